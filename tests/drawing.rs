@@ -2,8 +2,8 @@
 
 use bivalent::draw::{
     Camera, CausalCone, CausalRelation, DeliveryObstacle, DiagramHighlights, DiagramHit,
-    DiagramInput, EventCache, LayoutCache, MovableDelivery, NavigationDirection, Primitive, Shape,
-    ShapeRole, ShapeTone, draw_diagram, find_neighbour_event, hit_test,
+    DiagramInput, EventCache, LayoutCache, MovableDelivery, NavigationDirection, Point, Primitive,
+    Shape, ShapeRole, ShapeTone, Size, draw_diagram, find_neighbour_event, hit_test,
 };
 use bivalent::export::{link_svg, session_svg};
 use bivalent::session::{Session, open};
@@ -11,7 +11,7 @@ use bivalent::wire::{Answer, ColourTheme, Command, DiagramAxis, FigureOptions, R
 use bivalent::words::Language;
 use bivalent::worker::Worker;
 
-const SIZE: (f64, f64) = (1400.0, 300.0);
+const SIZE: Size = Size::new(1400.0, 300.0);
 
 /// A run's view, event log and index.
 struct RunFixture {
@@ -76,7 +76,8 @@ fn deliveries_are_drawn_at_their_step_and_process() {
     let shapes = fixture.shapes(DiagramAxis::Order, &plain());
     for event in fixture.event_log.values().filter(|event| event.kind.name() == "deliver") {
         let process = event.process.expect("a delivery is somewhere");
-        let at = (camera.axis_to_x(f64::from(event.step)), camera.row_to_y(process as usize));
+        let at =
+            Point::new(camera.axis_to_x(f64::from(event.step)), camera.row_to_y(process as usize));
         let is_there = |shape: &Shape| match &shape.form {
             Primitive::Circle(centre, _) => *centre == at,
             _ => event.decided.is_some() || event.turn.is_some(),
@@ -100,7 +101,7 @@ fn faults_are_drawn_with_their_own_shapes() {
     let spans = |role| {
         let lines = shapes.iter().filter(move |shape| shape.role == role);
         lines.filter_map(|shape| match shape.form {
-            Primitive::Line(from, to) => Some((from.0, to.0, from.1)),
+            Primitive::Line(from, to) => Some((from.x, to.x, from.y)),
             _ => None,
         })
     };
@@ -169,7 +170,7 @@ fn arrows_point_right_on_every_axis() {
             Primitive::Line(from, to) => Some((from, to)),
             _ => None,
         });
-        assert!(arrows.all(|(from, to)| to.0 >= from.0 - 2.0), "along {axis:?}");
+        assert!(arrows.all(|(from, to)| to.x >= from.x - 2.0), "along {axis:?}");
     }
 }
 
@@ -191,15 +192,17 @@ fn long_run_is_drawn_with_few_shapes() {
 fn hit_test_finds_events_and_arrows() {
     let fixture = RunFixture::new("#v1/paxos?do=14:crash.0;30:recover.0", 43, 43);
     let camera = fixture.camera(DiagramAxis::Order);
-    let at = |step: f64, row| (camera.axis_to_x(step), camera.row_to_y(row));
+    let at = |step: f64, row| Point::new(camera.axis_to_x(step), camera.row_to_y(row));
     assert_eq!(hit_test(fixture.run(), &camera, at(27.0, 1), 12.0), Some(DiagramHit::Event(27)));
-    let (x, y) = at(24.0, 4);
+    let Point { x, y } = at(24.0, 4);
     assert_eq!(
-        hit_test(fixture.run(), &camera, (x - 9.0, y - 9.0), 8.0),
+        hit_test(fixture.run(), &camera, Point::new(x - 9.0, y - 9.0), 8.0),
         Some(DiagramHit::Tip("1-11".to_owned()))
     );
-    let halfway =
-        (camera.axis_to_x((15.0 + 24.0) / 2.0), (camera.row_to_y(1) + camera.row_to_y(4)) / 2.0);
+    let halfway = Point::new(
+        camera.axis_to_x((15.0 + 24.0) / 2.0),
+        (camera.row_to_y(1) + camera.row_to_y(4)) / 2.0,
+    );
     assert_eq!(
         hit_test(fixture.run(), &camera, halfway, 12.0),
         Some(DiagramHit::Arrow("1-11".to_owned()))
@@ -348,7 +351,7 @@ fn events_show_timestamps_only_with_logical_clocks() {
         let is_it = |shape: &Shape| match &shape.form {
             Primitive::Text { at, text, .. } => {
                 shape.role == ShapeRole::Label
-                    && (at.0 - x).abs() < 0.5
+                    && (at.x - x).abs() < 0.5
                     && *text == clock.to_string()
             }
             _ => false,

@@ -2,8 +2,8 @@
 
 use bivalent::draw::{
     Camera, CausalCone, CausalRelation, DiagramHighlights, DiagramInput, EventCache, LayoutCache,
-    PlanOptions, Primitive, Rect, RunExtent, ShapeRole, ShapeTone, Timestamps, draw_diagram,
-    word_areas,
+    PlanOptions, Point, Primitive, Rect, RunExtent, ShapeRole, ShapeTone, Size, Timestamps,
+    draw_diagram, word_areas,
 };
 use bivalent::session::open;
 use bivalent::wire::figure::TimeDirection;
@@ -35,13 +35,17 @@ impl Diagram {
         let focus = violated.map(|it| it.witness.clone()).unwrap_or_default();
         let rows = view.processes.len();
         let clocks = Timestamps::new(&events, rows, view.clocks);
-        let mut camera =
-            Camera::new(axis, (width, 70.0 * rows as f64 + 50.0), rows, RunExtent::default());
+        let mut camera = Camera::new(
+            axis,
+            Size::new(width, 70.0 * rows as f64 + 50.0),
+            rows,
+            RunExtent::default(),
+        );
         camera.fit_names(&view.processes);
         let width = camera.fitting_width();
         let options = PlanOptions { focus: &focus, ..PlanOptions::new(&camera, &clocks, language) };
         let cache = LayoutCache::new(&view, &events).planned(&view, &events, options);
-        camera.size.0 += (cache.plan.length - width).max(0.0);
+        camera.size.width += (cache.plan.length - width).max(0.0);
         Self { view, events, cache, camera, clocks, focus }
     }
 
@@ -83,7 +87,7 @@ fn every_label_is_whole_and_none_overlaps_another() {
         for link in RUNS.lines() {
             let diagram = Diagram::new(link, DiagramAxis::Causal, width, language);
             let Camera { size, margins, .. } = diagram.camera;
-            let plot = Rect { min: (margins.names, 0.0), max: size };
+            let plot = Rect { min: Point::new(margins.names, 0.0), ..Rect::from_size(size) };
             let areas = word_areas(diagram.input(), &diagram.camera, &diagram.highlights());
             for (nth, area) in areas.iter().enumerate() {
                 assert!(plot.contains(area), "{link}: {area:?} is cut");
@@ -316,7 +320,7 @@ fn no_event_is_drawn_after_a_later_one_at_any_step() {
                 let camera = Camera::directed(
                     DiagramAxis::Causal,
                     time,
-                    (390.0, 600.0),
+                    Size::new(390.0, 600.0),
                     rows,
                     RunExtent::default(),
                 );

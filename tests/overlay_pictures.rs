@@ -1,8 +1,8 @@
 //! Tests the routes, events and keys that the pictures of small overlays show.
 
 use bivalent::draw::{
-    PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, SvgElement, draw_links,
-    draw_process,
+    PreviousFrame, Size, StageHighlights, StageLayout, StageScene, StageViewport, SvgElement,
+    draw_links, draw_process,
 };
 use bivalent::session::{Link, open_at_link_step};
 use bivalent::wire::routing::{RoutedHop, TrailStage, Transit};
@@ -11,10 +11,10 @@ use bivalent::words::Language::English;
 
 const PASTRY: &str = "pastry?ids=0010,0210,1020,1300,2001,2130,2210,2302,2320,2331,3110,3300";
 const ONE_HOP: &str = "one-hop?slices=3&units=2&ids=1,4,7,9,12,15,17,20,23,25,28,31,33,36,39,41,44,47,49,52,55,57,60,63";
-const DESK: (f64, f64) = (600.0, 560.0);
-const PHONE: (f64, f64) = (374.0, 320.0);
+const DESK: Size = Size::new(600.0, 560.0);
+const PHONE: Size = Size::new(374.0, 320.0);
 /// The page lays out once before it knows its size.
-const UNMEASURED: (f64, f64) = (0.0, 0.0);
+const UNMEASURED: Size = Size::ZERO;
 
 fn view(link: &str) -> RunView {
     let link = Link::read(&format!("#v1/{link}")).expect("the link is valid");

@@ -2,8 +2,9 @@
 //! clicked, and no label overlaps another or leaves the panel.
 
 use bivalent::draw::{
-    Camera, DiagramHighlights, DiagramInput, EventCache, HIT_RADIUS, LayoutCache, Playhead,
-    PreviousFrame, Primitive, Rect, Shape, StageLayout, StageMotion, StageViewport, draw_diagram,
+    Camera, DiagramHighlights, DiagramInput, EventCache, HIT_RADIUS, LayoutCache, Playhead, Point,
+    PreviousFrame, Primitive, Rect, Shape, Size, StageLayout, StageMotion, StageViewport,
+    draw_diagram,
 };
 use bivalent::session::{gallery, open};
 use bivalent::wire::{DiagramAxis, EventView, IdentityRc};
@@ -11,19 +12,27 @@ use bivalent::words::Language;
 use std::rc::Rc;
 
 /// Panel sizes from a phone with a task above the stage to a desktop.
-const PANELS: [(f64, f64); 5] =
-    [(390.0, 176.0), (390.0, 300.0), (320.0, 200.0), (700.0, 160.0), (1440.0, 520.0)];
+const PANELS: [Size; 5] = [
+    Size::new(390.0, 176.0),
+    Size::new(390.0, 300.0),
+    Size::new(320.0, 200.0),
+    Size::new(700.0, 160.0),
+    Size::new(1440.0, 520.0),
+];
 
 /// The two buttons in the upper corners of a phone's stage.
 fn buttons(width: f64) -> Vec<Rect> {
-    [6.0, width - 106.0].map(|x| Rect { min: (x, 4.0), max: (x + 100.0, 40.0) }).to_vec()
+    [6.0, width - 106.0]
+        .map(|x| Rect { min: Point::new(x, 4.0), max: Point::new(x + 100.0, 40.0) })
+        .to_vec()
 }
 
 fn assert_clickable(picture: &StageLayout, playhead: Playhead, context: &str) {
     let positions = picture.message_positions(playhead);
     let tokens = picture.channels.iter().flat_map(|lane| &lane.tokens);
     let drawn: Vec<usize> = tokens.filter(|it| it.count > 0).map(|it| it.message_index).collect();
-    let panel = Rect { min: (0.0, 0.0), max: (picture.viewport.width, picture.viewport.height) };
+    let panel =
+        Rect { min: Point::ZERO, max: Point::new(picture.viewport.width, picture.viewport.height) };
     for &index in &drawn {
         let (at, id) = (positions[index], &picture.view.messages[index].id);
         let centre = Rect::from_centre(at, 1.0, 1.0);
@@ -37,7 +46,7 @@ fn assert_clickable(picture: &StageLayout, playhead: Playhead, context: &str) {
         }
         assert_eq!(picture.message_at(&positions, at), Some(index), "{context}: {id}");
         for &other in drawn.iter().filter(|other| **other != index) {
-            let distance = (at.0 - positions[other].0).hypot(at.1 - positions[other].1);
+            let distance = (at.x - positions[other].x).hypot(at.y - positions[other].y);
             assert!(distance > HIT_RADIUS, "{context}: {id} is {distance} from another message");
         }
     }
@@ -96,12 +105,13 @@ fn every_message_in_flight_is_clickable() {
 }
 
 /// The first pane on a desk, on a laptop and on a phone.
-const PANES: [(f64, f64); 3] = [(600.0, 560.0), (450.0, 400.0), (370.0, 280.0)];
+const PANES: [Size; 3] =
+    [Size::new(600.0, 560.0), Size::new(450.0, 400.0), Size::new(370.0, 280.0)];
 
 /// Returns the flaws of a layout whose messages are waiting.
 fn flaws(picture: &StageLayout) -> Vec<String> {
     let StageViewport { width, height, radius, .. } = picture.viewport;
-    let panel = Rect { min: (0.0, 0.0), max: (width, height) };
+    let panel = Rect { min: Point::ZERO, max: Point::new(width, height) };
     let areas = picture.label_areas();
     let mut flaws = Vec::new();
     for (nth, area) in areas.iter().enumerate() {
@@ -195,7 +205,8 @@ fn diagram_texts(link: &str, step: u32) -> Vec<String> {
     let cache = LayoutCache::new(&view, &events);
     let input = DiagramInput { view: &view, events: &events, cache: &cache, reordering: None };
     let extent = input.extent(DiagramAxis::Order);
-    let mut camera = Camera::new(DiagramAxis::Order, (580.0, 480.0), view.processes.len(), extent);
+    let mut camera =
+        Camera::new(DiagramAxis::Order, Size::new(580.0, 480.0), view.processes.len(), extent);
     camera.fit_script(step, extent);
     let marks = DiagramHighlights { show_current_step: true, ..DiagramHighlights::default() };
     let text = |shape: Shape| match shape.form {

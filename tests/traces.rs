@@ -291,7 +291,7 @@ fn every_label_is_whole_and_uncovered_unless_it_is_filtered() {
             assert_eq!(drawn.contains(&bare(label)), is_shown, "{label} at {width}");
         }
         for (index, area) in picture.word_areas.iter().enumerate() {
-            assert!(area.min.0 >= 0.0 && area.max.0 <= width, "{area:?}");
+            assert!(area.min.x >= 0.0 && area.max.x <= width, "{area:?}");
             assert!(!picture.word_areas[..index].iter().any(|it| it.intersects(area)), "{area:?}");
         }
     }

@@ -46,7 +46,7 @@ fn history(link: &str) -> HistoryView {
 /// Returns the lines of text, each with its position along time and across the lines.
 fn texts(picture: &DiagramPicture) -> Vec<(String, Point)> {
     let texts = picture.at_step(u32::MAX).into_iter().filter_map(|shape| match shape.form {
-        Primitive::Text { text, at, .. } => Some((text, picture.time.turn(at))),
+        Primitive::Text { text, at, .. } => Some((text, at.turned(picture.time))),
         _ => None,
     });
     texts.collect()
@@ -59,11 +59,11 @@ fn count(picture: &DiagramPicture, text: &str) -> usize {
 }
 
 fn time_of(picture: &DiagramPicture, text: &str) -> f64 {
-    texts(picture).iter().find(|it| it.0 == text).unwrap_or_else(|| panic!("no {text}")).1.0
+    texts(picture).iter().find(|it| it.0 == text).unwrap_or_else(|| panic!("no {text}")).1.x
 }
 
 fn assert_whole(picture: &DiagramPicture, link: &str) {
-    let (all, areas) = (Rect { min: (0.0, 0.0), max: picture.size }, &picture.word_areas);
+    let (all, areas) = (Rect::from_size(picture.size), &picture.word_areas);
     for (nth, area) in areas.iter().enumerate() {
         assert!(all.contains(area), "{link}: {area:?} is cut");
         assert!(!areas[..nth].iter().any(|it| it.intersects(area)), "{link}: {area:?}");
@@ -167,7 +167,7 @@ fn linearization_points_lie_on_their_operations_in_a_valid_order() {
         });
         let points: Vec<Point> = points.collect();
         assert_eq!(points.len(), view.operations.len());
-        assert!(points.is_sorted_by_key(|at| board.picture.time.turn(*at).0));
+        assert!(points.is_sorted_by_key(|at| at.turned(board.picture.time).x));
         for (index, at) in view.lanes[0].order.iter().zip(points) {
             assert!(board.bars[*index as usize].distance_to(at) < 0.1);
         }

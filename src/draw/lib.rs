@@ -20,7 +20,7 @@ pub use grid::{GridOptions, GridPicture, draw_certificates, draw_grid, draw_log_
 pub use network::*;
 pub use ring::*;
 pub use scene::element::{SvgElement, draw_value_badge, hatch_pattern, term_class, value_class};
-pub use scene::geometry::{Point, Rect, extend_line, side_of_line};
+pub use scene::geometry::{Point, Rect, Size, extend_line, side_of_line};
 pub use scene::id_spaces::id_space_of;
 pub use scene::labels;
 pub use scene::markup::shapes_element;

@@ -6,7 +6,7 @@ use super::bars::{self, Bar};
 use super::layout::{DiagramLayout, MessageArrow};
 use super::plan::{PhaseHeading, PlanText, TextKind, crosses};
 use super::words::{Words, is_token};
-use crate::scene::geometry::{Point, Rect, lerp, turned_area};
+use crate::scene::geometry::{Point, Rect, Size, lerp, turned_area};
 use crate::scene::shape::{
     Primitive, Shape, TextAnchor, baseline_offset, phase_check, rounded_box, value_shape,
 };
@@ -58,8 +58,8 @@ pub struct Annotations<'a> {
     layers: [Vec<Shape>; 3],
 }
 
-fn centred_text((x, y): Point, text: &str, size: f64, bold: bool) -> Primitive {
-    let (at, text) = ((x, y + size * 0.35), text.to_owned());
+fn centred_text(Point { x, y }: Point, text: &str, size: f64, bold: bool) -> Primitive {
+    let (at, text) = (Point::new(x, y + size * 0.35), text.to_owned());
     Primitive::Text { at, text, size, anchor: TextAnchor::Middle, bold }
 }
 
@@ -81,8 +81,9 @@ impl<'a> Annotations<'a> {
         let camera = layout.camera;
         let rows = (0..camera.rows).map(|row| camera.row_to_y(row));
         let lines = drawn.flat_map(|(arrow, _)| arrow.pieces());
-        let lines = lines.chain(rows.map(|y| ((0.0, y), (camera.size.0, y))));
-        let lines = lines.map(|(a, b)| (camera.time.turn(a), camera.time.turn(b))).collect();
+        let lines =
+            lines.chain(rows.map(|y| (Point::new(0.0, y), Point::new(camera.size.width, y))));
+        let lines = lines.map(|(a, b)| (a.turned(camera.time), b.turned(camera.time))).collect();
         Self { layout, taken: Vec::new(), lines, obstacles: Vec::new(), layers: Default::default() }
     }
 
@@ -129,8 +130,8 @@ impl<'a> Annotations<'a> {
 
     fn plot(&self) -> Rect {
         let camera = self.layout.camera;
-        let max = (camera.size.0, camera.size.1 - camera.margins.below);
-        turned_area(camera.time, Rect { min: (camera.margins.names, 0.0), max })
+        let max = Point::new(camera.size.width, camera.size.height - camera.margins.below);
+        turned_area(camera.time, Rect { min: Point::new(camera.margins.names, 0.0), max })
     }
 
     fn is_free(&self, area: &Rect) -> bool {
@@ -153,26 +154,26 @@ impl<'a> Annotations<'a> {
 
     /// Draws a label on its line. Without room for the words, only its value's symbol is drawn.
     /// Returns half the size of what was drawn.
-    pub fn label(&mut self, placed: &PlacedLabel<'_>, text: &str) -> Option<Point> {
+    pub fn label(&mut self, placed: &PlacedLabel<'_>, text: &str) -> Option<Size> {
         let PlacedLabel { at, label, tone, .. } = *placed;
         let camera = self.layout.camera;
         if placed.is_in_bar {
             let half =
                 bars::half_thickness(BarTone::Operation, true, camera.time, camera.row_height);
-            return Some(camera.time.turn((0.0, half)));
+            return Some(Size::new(0.0, half).turned(camera.time));
         }
         if let Some(phase) = placed.completes {
             phase_check(phase, at)
                 .into_iter()
                 .for_each(|(role, form)| self.add(1, role, tone, form));
             self.keep_clear(at, 8.0);
-            return Some((8.0, 8.0));
+            return Some(Size::new(8.0, 8.0));
         }
         let (mut words, half) = Words::of_label(label, camera.time, camera.row_height);
         if text != label.text {
             words = Words::line(text, words.size, true);
         }
-        let area = Rect::from_centre(at, half.0, half.1);
+        let area = Rect::from_centre(at, half.width, half.height);
         let roles = label_roles(label);
         // Without a plan, nothing keeps a label away from the edges.
         let is_cut =
@@ -186,19 +187,19 @@ impl<'a> Annotations<'a> {
                 self.add(1, ShapeRole::Ring, tone, value_shape(value, at, radius * 1.45));
             }
             self.add(1, ShapeRole::Value(value), tone, value_shape(value, at, radius));
-            return Some((radius, radius));
+            return Some(Size::new(radius, radius));
         }
         self.taken.push(area.grown_by(1.0));
         let size = words.size;
         let (form, centre) =
-            match label.mark.filter(|_| text.chars().count() == 1 && half.0 <= half.1) {
+            match label.mark.filter(|_| text.chars().count() == 1 && half.width <= half.height) {
                 Some(value) => {
                     let down = baseline_offset(value, 10.0) - size * 0.35;
-                    (value_shape(value, at, 9.5), (at.0, at.1 + down))
+                    (value_shape(value, at, 9.5), Point::new(at.x, at.y + down))
                 }
                 None => {
                     let corner =
-                        if label.tone == LabelTone::Plain { 5.0 } else { half.1.min(16.0) };
+                        if label.tone == LabelTone::Plain { 5.0 } else { half.height.min(16.0) };
                     (rounded_box(area, corner), at)
                 }
             };
@@ -207,7 +208,7 @@ impl<'a> Annotations<'a> {
                 1,
                 ShapeRole::Ring,
                 tone,
-                rounded_box(area.grown_by(0.8), half.1.min(16.0) + 0.8),
+                rounded_box(area.grown_by(0.8), half.height.min(16.0) + 0.8),
             );
         }
         self.add_box(form, (&words, centre), roles, tone);
@@ -233,7 +234,7 @@ impl<'a> Annotations<'a> {
             TextKind::Heading => ShapeRole::AxisLabel,
         };
         let (at, anchor) = match text.kind {
-            TextKind::Heading => ((area.min.0 + 3.0, area.centre().1), TextAnchor::Start),
+            TextKind::Heading => (Point::new(area.min.x + 3.0, area.centre().y), TextAnchor::Start),
             _ => (area.centre(), TextAnchor::Middle),
         };
         text.words.anchored(at, anchor).for_each(|line| self.add(2, role, tone, line));
@@ -247,30 +248,33 @@ impl<'a> Annotations<'a> {
     /// Draws a remark above, below or beside an event, `clearance` away from its centre.
     pub fn remark(
         &mut self,
-        (x, y): Point,
-        clearance: Point,
+        Point { x, y }: Point,
+        clearance: Size,
         remark: Remark<'_>,
         role: ShapeRole,
         tone: ShapeTone,
     ) {
         let (Remark::Words(text) | Remark::Formula(text)) = remark;
         let plot = self.plot();
-        if plot.distance_to((x, y)) > 0.0 || !Self::has_room(self.layout) {
+        if plot.distance_to(Point::new(x, y)) > 0.0 || !Self::has_room(self.layout) {
             return;
         }
         let is_bold = role != ShapeRole::Note;
         let size = if role == ShapeRole::Label { 12.0 } else { SMALL_FONT_SIZE };
         let line = Words::new(text, size, is_bold, 240.0);
-        let wrapped = Words::new(text, size, is_bold, line.half.0 * 1.4);
+        let wrapped = Words::new(text, size, is_bold, line.half.width * 1.4);
         let is_down = self.layout.camera.time.is_down();
         let around = |words: &Words| {
-            let half = words.half.0 + 2.0;
-            let inside = |x: f64| x.min(plot.max.0 - half - 1.0).max(plot.min.0 + half + 1.0);
-            let (side, down) = (clearance.0 + half + 4.0, clearance.1 + words.half.1 + 4.0);
+            let half = words.half.width + 2.0;
+            let inside = |x: f64| x.min(plot.max.x - half - 1.0).max(plot.min.x + half + 1.0);
+            let (side, down) =
+                (clearance.width + half + 4.0, clearance.height + words.half.height + 4.0);
             let shifts = [0.0, half - 6.0, 6.0 - half, half + 4.0, -4.0 - half];
-            let stacked = shifts.map(|dx| [(inside(x + dx), y + down), (inside(x + dx), y - down)]);
+            let stacked = shifts.map(|dx| {
+                [Point::new(inside(x + dx), y + down), Point::new(inside(x + dx), y - down)]
+            });
             let mut spots = stacked.concat();
-            spots.extend([(x + side, y), (x - side, y)]);
+            spots.extend([Point::new(x + side, y), Point::new(x - side, y)]);
             spots.rotate_right(if is_down { 2 } else { 0 });
             spots.into_iter().map(|at| words.area(at)).collect::<Vec<_>>()
         };
@@ -293,12 +297,13 @@ impl<'a> Annotations<'a> {
         &mut self,
         nth: usize,
         stop: &Stop,
-        (x, y): Point,
+        Point { x, y }: Point,
         tone: ShapeTone,
     ) -> Option<Point> {
         let time = self.layout.camera.time;
         let around = |by: f64| {
-            Rect::from_centre((x, y), STOP_RADIUS, STOP_RADIUS).translated_by(time.turn((0.0, by)))
+            Rect::from_centre(Point::new(x, y), STOP_RADIUS, STOP_RADIUS)
+                .translated_by(Point::new(0.0, by).turned(time))
         };
         let mut distances =
             [22.0, 29.0, 38.0, 50.0].into_iter().take(if time.is_down() { 4 } else { 2 });
@@ -326,21 +331,23 @@ impl<'a> Annotations<'a> {
             BarTone::Error => ShapeRole::Warning,
             BarTone::Waiting | BarTone::Operation | BarTone::Value => ShapeRole::Name,
         };
-        let (width, height) = area.size();
+        let Size { width, height } = area.size();
         for is_small in [false, true] {
             let wrap = |text: &str| match is_small {
                 true => Words::new(text, 10.0, true, width - 4.0),
                 false => bars::words(text, camera.time, camera.row_height),
             };
             let words = wrap(last);
-            let spare = camera.time.turn((width / 2.0 - words.half.0, height / 2.0 - words.half.1));
-            let stride = (spare.0 / 60.0).max(3.0);
+            let spare = Size::new(width / 2.0 - words.half.width, height / 2.0 - words.half.height)
+                .turned(camera.time);
+            let stride = (spare.width / 60.0).max(3.0);
             let shifts = (0..=60).map(|nth| f64::from(nth) * stride);
             let shifts = shifts
-                .take_while(|by| *by < spare.0 - 1.0 && spare.1 > -1.5)
+                .take_while(|by| *by < spare.width - 1.0 && spare.height > -1.5)
                 .flat_map(|by| [by, -by]);
             let middle = words.area(area.centre());
-            let mut spots = shifts.map(|by| middle.translated_by(camera.time.turn((by, 0.0))));
+            let mut spots =
+                shifts.map(|by| middle.translated_by(Point::new(by, 0.0).turned(camera.time)));
             if let Some(spot) = self.reserve(&mut spots) {
                 return texts
                     .iter()
@@ -350,7 +357,7 @@ impl<'a> Annotations<'a> {
         if bar.tone == BarTone::Operation {
             self.remark(
                 area.centre(),
-                (width / 2.0, height / 2.0 - 2.0),
+                Size::new(width / 2.0, height / 2.0 - 2.0),
                 Remark::Words(last),
                 ShapeRole::Label,
                 tone,
@@ -419,22 +426,24 @@ impl<'a> Annotations<'a> {
     ) -> Vec<Rect> {
         let camera = self.layout.camera;
         let point = point_on(arrow, part);
-        let [(x, y), from, to] = [point, arrow.from, arrow.to].map(|it| camera.time.turn(it));
+        let [Point { x, y }, from, to] =
+            [point, arrow.from, arrow.to].map(|it| it.turned(camera.time));
         if !is_long {
-            let area = Rect::from_centre((x, y), (words.half.0 + 6.0).max(10.0), 9.0);
-            let off_line = (camera.row_to_y(camera.row_at(point.1)) - point.1).abs();
+            let area = Rect::from_centre(Point::new(x, y), (words.half.width + 6.0).max(10.0), 9.0);
+            let off_line = (camera.row_to_y(camera.row_at(point.y)) - point.y).abs();
             let is_clear = (off_line > 15.0 || camera.time.is_down()) && area.distance_to(to) > 7.0;
             return is_clear.then_some(area).into_iter().collect();
         }
         if !camera.time.is_down() {
-            return vec![words.area((x, y))];
+            return vec![words.area(Point::new(x, y))];
         }
         // The plan leaves room before the tail, between the sender's line and the next.
-        let line = self.layout.process_y(arrow.sender).unwrap_or(from.0);
-        let gap = line + (camera.row_height / 2.0).max(words.half.0 + 8.0).copysign(to.0 - from.0);
-        let is_flat = to.1 - from.1 < 60.0;
+        let line = self.layout.process_y(arrow.sender).unwrap_or(from.x);
+        let gap =
+            line + (camera.row_height / 2.0).max(words.half.width + 8.0).copysign(to.x - from.x);
+        let is_flat = to.y - from.y < 60.0;
         let spots = [(if is_flat { x } else { gap }, 1.0), (gap, 1.0), (gap, 12.0), (gap, 19.0)];
-        spots.map(|(x, up)| words.area((x, from.1 - words.half.1 - up))).into()
+        spots.map(|(x, up)| words.area(Point::new(x, from.y - words.half.height - up))).into()
     }
 
     /// Draws the title and purpose of a phase to the left of its rows.
@@ -443,20 +452,20 @@ impl<'a> Annotations<'a> {
         let size = (width / text_width(&heading.title, 1.06)).clamp(9.0, 13.0).floor();
         let title = Words::line(&heading.title, size, true);
         let about = Words::new(&heading.about, SMALL_FONT_SIZE, false, width);
-        let about = Some(about).filter(|it| 2.0 * (it.half.1 + title.half.1) < bottom - top);
+        let about =
+            Some(about).filter(|it| 2.0 * (it.half.height + title.half.height) < bottom - top);
         let middle = f64::midpoint(top, bottom);
-        let up = about.as_ref().map_or(0.0, |it| it.half.1);
-        let rule = Primitive::Box((8.0, top + 2.0), (2.5, bottom - top - 4.0));
-        for form in title.anchored((16.0, middle - up), TextAnchor::Start).chain([rule]) {
+        let up = about.as_ref().map_or(0.0, |it| it.half.height);
+        let rule = Primitive::Box(Point::new(8.0, top + 2.0), Size::new(2.5, bottom - top - 4.0));
+        for form in title.anchored(Point::new(16.0, middle - up), TextAnchor::Start).chain([rule]) {
             self.add(2, role, ShapeTone::Plain, form);
         }
-        for form in about
-            .iter()
-            .flat_map(|it| it.anchored((16.0, middle + title.half.1), TextAnchor::Start))
-        {
+        for form in about.iter().flat_map(|it| {
+            it.anchored(Point::new(16.0, middle + title.half.height), TextAnchor::Start)
+        }) {
             self.add(2, ShapeRole::AxisLabel, ShapeTone::Plain, form);
         }
-        self.taken.push(Rect { min: (0.0, top), max: (width + 12.0, bottom) });
+        self.taken.push(Rect { min: Point::new(0.0, top), max: Point::new(width + 12.0, bottom) });
     }
 
     /// Draws the title and purpose of each phase above its column.
@@ -478,20 +487,26 @@ impl<'a> Annotations<'a> {
                 0,
                 ShapeRole::Margin,
                 ShapeTone::Plain,
-                Primitive::Box((left, 0.0), (right - left, 38.0)),
+                Primitive::Box(Point::new(left, 0.0), Size::new(right - left, 38.0)),
             );
-            self.add(1, role, ShapeTone::Plain, Primitive::Box((left + 2.0, 36.0), (room, 2.5)));
+            self.add(
+                1,
+                role,
+                ShapeTone::Plain,
+                Primitive::Box(Point::new(left + 2.0, 36.0), Size::new(room, 2.5)),
+            );
             self.add(
                 2,
                 role,
                 ShapeTone::Plain,
-                centred_text((x, 10.0), &heading.title, size, true),
+                centred_text(Point::new(x, 10.0), &heading.title, size, true),
             );
             if text_width(&heading.about, SMALL_FONT_SIZE) <= room {
-                let about = centred_text((x, 26.0), &heading.about, SMALL_FONT_SIZE, false);
+                let about =
+                    centred_text(Point::new(x, 26.0), &heading.about, SMALL_FONT_SIZE, false);
                 self.add(2, ShapeRole::AxisLabel, ShapeTone::Plain, about);
             }
-            self.taken.push(Rect { min: (left, 0.0), max: (right, 39.0) });
+            self.taken.push(Rect { min: Point::new(left, 0.0), max: Point::new(right, 39.0) });
         }
     }
 }

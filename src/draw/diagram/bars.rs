@@ -3,7 +3,7 @@
 use super::camera::Camera;
 use super::layout::DiagramLayout;
 use super::words::Words;
-use crate::scene::geometry::Rect;
+use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::shape::{Primitive, rounded_box};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole};
 use bivalent_wire::figure::TimeDirection;
@@ -65,7 +65,11 @@ pub fn words(text: &str, time: TimeDirection, row_height: f64) -> Words {
 
 /// Returns the length that a text needs on a bar.
 pub fn text_length(text: &str, time: TimeDirection, row_height: f64) -> f64 {
-    if text.is_empty() { 0.0 } else { 2.0 * time.turn(words(text, time, row_height).half).0 + 12.0 }
+    if text.is_empty() {
+        0.0
+    } else {
+        2.0 * words(text, time, row_height).half.turned(time).width + 12.0
+    }
 }
 
 impl Bar {
@@ -77,8 +81,8 @@ impl Bar {
         let more =
             if self.tone == BarTone::Operation { (3.0 - (to - from) / 2.0).max(0.0) } else { 0.0 };
         Rect {
-            min: ((from - more).max(camera.margins.names - 8.0), y - half),
-            max: ((to + more).min(camera.size.0 + 8.0), y + half),
+            min: Point::new((from - more).max(camera.margins.names - 8.0), y - half),
+            max: Point::new((to + more).min(camera.size.width + 8.0), y + half),
         }
     }
 
@@ -103,7 +107,7 @@ impl Bar {
     }
 
     pub fn outline(&self, area: Rect) -> Primitive {
-        let (length, thickness) = area.size();
+        let Size { width: length, height: thickness } = area.size();
         match self.tone {
             BarTone::Value => Primitive::Box(area.min, area.size()),
             _ => rounded_box(area, (length.min(thickness) / 2.0).min(5.0)),
@@ -117,7 +121,7 @@ pub fn visible_bars(layout: DiagramLayout<'_>, end: f64) -> Vec<(Bar, Rect)> {
     let all = planned.chain(bars_of_events(layout, layout.camera.x_to_axis(end)));
     let placed = all.filter_map(|bar| {
         let area = bar.area(layout.camera, layout.process_y(bar.process)?);
-        (area.size().0 > 0.0).then_some((bar, area))
+        (area.size().width > 0.0).then_some((bar, area))
     });
     placed.collect()
 }

@@ -4,7 +4,7 @@
 //! crosses the lines. If time runs down, the finished shapes and the pointer exchange their axes.
 
 use super::names::LongNames;
-use crate::scene::geometry::Point;
+use crate::scene::geometry::{Point, Size};
 use crate::scene::text::text_width;
 use crate::scene::wrap::max_text_width;
 use bivalent_wire::figure::TimeDirection;
@@ -86,7 +86,7 @@ pub struct Camera {
     pub axis: DiagramAxis,
     pub time: TimeDirection,
     /// The drawing's size along time and across the lines.
-    pub size: Point,
+    pub size: Size,
     pub margins: Margins,
     /// The scale, in pixels per axis unit.
     pub scale: f64,
@@ -102,7 +102,7 @@ pub struct Camera {
 
 impl Camera {
     /// Creates a camera that shows the start of the run.
-    pub fn new(axis: DiagramAxis, size: Point, rows: usize, extent: RunExtent) -> Self {
+    pub fn new(axis: DiagramAxis, size: Size, rows: usize, extent: RunExtent) -> Self {
         Self::directed(axis, TimeDirection::Across, size, rows, extent)
     }
 
@@ -110,11 +110,11 @@ impl Camera {
     pub fn directed(
         axis: DiagramAxis,
         time: TimeDirection,
-        size: Point,
+        size: Size,
         rows: usize,
         extent: RunExtent,
     ) -> Self {
-        let (size, margins) = (time.turn(size), Margins::of(axis, time));
+        let (size, margins) = (size.turned(time), Margins::of(axis, time));
         let scale =
             if axis.shows_all() { DEFAULT_STEP_SPACING / units_per_step(extent) } else { 1.0 };
         let mut camera =
@@ -124,19 +124,19 @@ impl Camera {
     }
 
     /// Sets the size of the viewport and the number of process lines.
-    pub fn resize(&mut self, size: Point, rows: usize) {
+    pub fn resize(&mut self, size: Size, rows: usize) {
         (self.size, self.rows) = (size, rows);
         let (least, most) = self.margins.row_height_range;
-        let available = size.1 - self.margins.above - self.margins.below;
+        let available = size.height - self.margins.above - self.margins.below;
         self.row_height = (available / rows.max(1) as f64).clamp(least, most);
         self.top = self.top.clamp(0.0, self.max_top());
     }
 
     /// Resizes the viewport, but leaves the process lines where they are while they stay visible.
-    pub fn resize_in_place(&mut self, size: Point, rows: usize) {
+    pub fn resize_in_place(&mut self, size: Size, rows: usize) {
         let lowest = self.row_to_y(rows.saturating_sub(1));
-        let spare = size.1 - self.margins.below - lowest;
-        let stays = (size.0, rows) == (self.size.0, self.rows)
+        let spare = size.height - self.margins.below - lowest;
+        let stays = (size.width, rows) == (self.size.width, self.rows)
             && (8.0..self.row_height * 1.5).contains(&spare);
         if stays { self.size = size } else { self.resize(size, rows) }
     }
@@ -181,7 +181,7 @@ impl Camera {
 
     fn max_top(&self) -> f64 {
         let Margins { above, below, .. } = self.margins;
-        (self.row_height * self.rows as f64 + above + below - self.size.1).max(0.0)
+        (self.row_height * self.rows as f64 + above + below - self.size.height).max(0.0)
     }
 
     /// True if all process lines are visible.
@@ -191,7 +191,7 @@ impl Camera {
 
     /// Returns the width available for the run, in pixels.
     pub fn plot_width(&self) -> f64 {
-        (self.size.0 - self.margins.names).max(1.0)
+        (self.size.width - self.margins.names).max(1.0)
     }
 
     /// Returns the x coordinate of the axis origin, before scrolling.
@@ -222,7 +222,7 @@ impl Camera {
 
     /// Returns the axis positions of the left and right edges of the view.
     pub fn visible_axis_range(&self) -> (f64, f64) {
-        (self.x_to_axis(self.margins.names), self.x_to_axis(self.size.0))
+        (self.x_to_axis(self.margins.names), self.x_to_axis(self.size.width))
     }
 
     /// Returns the mean distance between two steps, in pixels.
@@ -267,7 +267,7 @@ impl Camera {
     }
 
     /// Scrolls the view.
-    pub fn pan(&mut self, (dx, dy): Point, extent: RunExtent) {
+    pub fn pan(&mut self, Point { x: dx, y: dy }: Point, extent: RunExtent) {
         (self.left, self.top) = (self.left + dx, self.top + dy);
         self.clamp(extent);
     }
@@ -309,7 +309,7 @@ impl Camera {
         let y = self.row_to_y(row);
         let Margins { above, below, .. } = self.margins;
         let least = above + self.row_height * 0.5;
-        let most = self.size.1 - below - self.row_height * 0.5;
+        let most = self.size.height - below - self.row_height * 0.5;
         self.top += (y - most).max(0.0) - (least - y).max(0.0);
         self.clamp(extent);
     }
@@ -345,13 +345,13 @@ mod tests {
     const EXTENT: RunExtent = RunExtent { steps: 1000.0, units: 1000.0 };
 
     fn camera() -> Camera {
-        Camera::new(DiagramAxis::Order, (1040.0, 300.0), 5, EXTENT)
+        Camera::new(DiagramAxis::Order, Size::new(1040.0, 300.0), 5, EXTENT)
     }
 
     #[test]
     fn zoom_keeps_its_anchor_fixed() {
         let mut camera = camera();
-        camera.pan((2000.0, 0.0), EXTENT);
+        camera.pan(Point::new(2000.0, 0.0), EXTENT);
         let unit = camera.x_to_axis(500.0);
         camera.zoom(1.5, 500.0, EXTENT);
         assert!((camera.axis_to_x(unit) - 500.0).abs() < 1e-9);
@@ -375,24 +375,24 @@ mod tests {
     #[test]
     fn ensure_spacing_only_zooms_in_and_keeps_short_run_visible() {
         let short = RunExtent { steps: 18.0, units: 18.0 };
-        let mut camera = Camera::new(DiagramAxis::Order, (1040.0, 300.0), 4, short);
+        let mut camera = Camera::new(DiagramAxis::Order, Size::new(1040.0, 300.0), 4, short);
         camera.ensure_spacing(50.0, 18.0, short);
         assert_eq!((camera.scale, camera.left), (50.0, 0.0));
         camera.ensure_spacing(30.0, 18.0, short);
         assert_eq!(camera.scale, 50.0);
         camera.ensure_spacing(100.0, 18.0, short);
-        assert!(camera.left > 0.0 && camera.axis_to_x(18.0) < camera.size.0, "{camera:?}");
+        assert!(camera.left > 0.0 && camera.axis_to_x(18.0) < camera.size.width, "{camera:?}");
     }
 
     #[test]
     fn pan_is_clamped_at_both_ends() {
         let mut camera = camera();
-        camera.pan((-500.0, -500.0), EXTENT);
+        camera.pan(Point::new(-500.0, -500.0), EXTENT);
         assert_eq!((camera.left, camera.top), (0.0, 0.0));
-        camera.pan((1e9, 1e9), EXTENT);
+        camera.pan(Point::new(1e9, 1e9), EXTENT);
         assert!(
             camera.axis_to_x(1000.0) > Margins::DEFAULT.names
-                && camera.axis_to_x(1000.0) < camera.size.0
+                && camera.axis_to_x(1000.0) < camera.size.width
         );
         assert_eq!(camera.top, 0.0, "five lines need no scrolling");
     }
@@ -413,7 +413,7 @@ mod tests {
 
     #[test]
     fn many_rows_scroll_vertically() {
-        let mut camera = Camera::new(DiagramAxis::Order, (1040.0, 300.0), 50, EXTENT);
+        let mut camera = Camera::new(DiagramAxis::Order, Size::new(1040.0, 300.0), 50, EXTENT);
         assert_eq!(camera.row_height, Margins::DEFAULT.row_height_range.0);
         camera.scroll_to_row(49, EXTENT);
         assert!(camera.row_to_y(49) < 300.0 - Margins::DEFAULT.below);

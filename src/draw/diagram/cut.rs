@@ -92,7 +92,7 @@ impl Cut {
             }
             None => behind(x),
         };
-        Some((x, layout.process_y(process)?))
+        Some(Point::new(x, layout.process_y(process)?))
     }
 }
 

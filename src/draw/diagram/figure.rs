@@ -6,7 +6,7 @@ use super::event_cache::EventCache;
 use super::layout::{DiagramInput, DiagramLayout, LayoutCache};
 use super::paint::{DiagramHighlights, draw_diagram};
 use super::picture::{PictureOptions, draw_history, draw_history_thumbnail, draw_run};
-use crate::scene::geometry::Point;
+use crate::scene::geometry::{Point, Size};
 use crate::scene::shape::{Primitive, Shape, TextAnchor};
 use crate::scene::styles::shapes::{ShapeRole, ShapeTone};
 use crate::scene::svg::{SvgDocument, render_svg};
@@ -19,7 +19,7 @@ use bivalent_wire::{
 };
 
 /// The size of a thumbnail.
-const THUMBNAIL_SIZE: (f64, f64) = (336.0, 168.0);
+const THUMBNAIL_SIZE: Size = Size::new(336.0, 168.0);
 
 /// The maximum number of steps in a thumbnail. A longer run shows only its last steps.
 const MAX_THUMBNAIL_STEPS: u32 = 96;
@@ -87,13 +87,13 @@ pub fn render_run_svg(
         (picture.at_step(view.step), picture.size)
     };
     if !figure.small {
-        let (header, heading) = header(&view, size.0, language);
-        size.1 += heading + FOOTER_HEIGHT;
+        let (header, heading) = header(&view, size.width, language);
+        size.height += heading + FOOTER_HEIGHT;
         shapes.iter_mut().for_each(|shape| shift_down(&mut shape.form, heading));
         shapes.extend(header);
         let verdicts = view.lanes.iter().map(|it| (it.title.as_str(), it.verdict_title.as_str()));
-        size.1 += append_verdicts(verdicts, size, language, &mut shapes);
-        size.1 += notes(&view, size, language, &mut shapes);
+        size.height += append_verdicts(verdicts, size, language, &mut shapes);
+        size.height += notes(&view, size, language, &mut shapes);
     }
     let heading = title_with_bugs(&view.title, &view.broken_rules);
     let title = format!("{heading} · {}", describe_position(&view, language));
@@ -115,7 +115,7 @@ pub fn render_history_svg(view: &HistoryView, figure: FigureOptions, language: L
     let chosen = Figure::of_link(&view.link);
     let options = |width| PictureOptions::new(&chosen, width, language);
     let picture = match figure.small {
-        true => draw_history_thumbnail(view, &options(THUMBNAIL_SIZE.0), THUMBNAIL_SIZE.1),
+        true => draw_history_thumbnail(view, &options(THUMBNAIL_SIZE.width), THUMBNAIL_SIZE.height),
         false => draw_history(view, &options(PLAN_WIDTH)),
     };
     let (mut shapes, mut size) = (picture.at_step(u32::MAX), picture.size);
@@ -123,10 +123,10 @@ pub fn render_history_svg(view: &HistoryView, figure: FigureOptions, language: L
     if !figure.small {
         shapes.iter_mut().for_each(|shape| shift_down(&mut shape.form, FOOTER_HEIGHT));
         shapes.push(title_shape(title));
-        size.1 += 2.0 * FOOTER_HEIGHT;
+        size.height += 2.0 * FOOTER_HEIGHT;
         let verdicts =
             view.lanes.iter().map(|it| (it.title.as_str(), it.status.title().say(language)));
-        size.1 += append_verdicts(verdicts, size, language, &mut shapes);
+        size.height += append_verdicts(verdicts, size, language, &mut shapes);
     }
     let operations: Vec<&str> = view.operations.iter().map(|it| it.told.as_str()).collect();
     let verdicts: Vec<String> =
@@ -147,7 +147,7 @@ fn draw_every_step(
     events: &EventCache,
     figure: FigureOptions,
     hidden: &[String],
-) -> (Vec<Shape>, Point) {
+) -> (Vec<Shape>, Size) {
     let clocks = Timestamps::new(events, view.processes.len(), view.clocks);
     let cache = LayoutCache::new(view, events).hiding(hidden);
     let run = DiagramInput { view, events, cache: &cache, reordering: None };
@@ -174,7 +174,7 @@ fn camera(run: DiagramInput<'_>, figure: FigureOptions, spacing: f64) -> Camera 
         camera.margins = Margins::THUMBNAIL;
         camera.resize(THUMBNAIL_SIZE, rows);
         // Centre the lines vertically.
-        camera.margins.above = (THUMBNAIL_SIZE.1 - camera.row_height * rows as f64) * 0.5;
+        camera.margins.above = (THUMBNAIL_SIZE.height - camera.row_height * rows as f64) * 0.5;
         let shown = (f64::from(MAX_THUMBNAIL_STEPS) / steps).min(1.0);
         camera.scale = (camera.plot_width() - 2.0 * LEFT_PADDING) / (units * shown);
         camera.left = units * (1.0 - shown) * camera.scale;
@@ -184,7 +184,7 @@ fn camera(run: DiagramInput<'_>, figure: FigureOptions, spacing: f64) -> Camera 
     let frame = camera.margins.names + 2.0 * LEFT_PADDING;
     let width = (steps * spacing + frame).clamp(WIDTHS.0, WIDTHS.1);
     let height = camera.margins.above + camera.margins.below + rows as f64 * ROW_HEIGHT;
-    camera.resize((width, height), rows);
+    camera.resize(Size::new(width, height), rows);
     camera.row_height = ROW_HEIGHT;
     camera.scale = (width - frame) / units;
     camera
@@ -193,9 +193,9 @@ fn camera(run: DiagramInput<'_>, figure: FigureOptions, spacing: f64) -> Camera 
 /// Moves a shape down.
 fn shift_down(form: &mut Primitive, by: f64) {
     match form {
-        Primitive::Line(from, to) => (from.1, to.1) = (from.1 + by, to.1 + by),
-        Primitive::Polygon(corners) => corners.iter_mut().for_each(|corner| corner.1 += by),
-        Primitive::Circle(at, _) | Primitive::Box(at, _) | Primitive::Text { at, .. } => at.1 += by,
+        Primitive::Line(from, to) => (from.y, to.y) = (from.y + by, to.y + by),
+        Primitive::Polygon(corners) => corners.iter_mut().for_each(|corner| corner.y += by),
+        Primitive::Circle(at, _) | Primitive::Box(at, _) | Primitive::Text { at, .. } => at.y += by,
     }
 }
 
@@ -207,7 +207,7 @@ fn header(view: &RunView, width: f64, language: Language) -> (Vec<Shape>, f64) {
     let below = below.chain([(ShapeRole::AxisLabel, describe_position(view, language))]);
     let mut shapes = vec![title_shape(&view.title)];
     shapes.extend(below.enumerate().map(|(nth, (role, text))| {
-        line(role, (SIDE_PADDING, 43.0 + LINE_HEIGHT * nth as f64), text)
+        line(role, Point::new(SIDE_PADDING, 43.0 + LINE_HEIGHT * nth as f64), text)
     }));
     let height = HEADER_HEIGHT + LINE_HEIGHT * (shapes.len() - 2) as f64;
     (shapes, height)
@@ -216,7 +216,7 @@ fn header(view: &RunView, width: f64, language: Language) -> (Vec<Shape>, f64) {
 /// Returns the title at the top of a full-size picture.
 pub(super) fn title_shape(title: &str) -> Shape {
     let form = Primitive::Text {
-        at: (SIDE_PADDING, 24.0),
+        at: Point::new(SIDE_PADDING, 24.0),
         text: title.to_owned(),
         size: 16.0,
         anchor: TextAnchor::Start,
@@ -229,11 +229,11 @@ pub(super) fn title_shape(title: &str) -> Shape {
 /// Returns the height that further lines add.
 pub(super) fn append_verdicts<'a>(
     verdicts: impl Iterator<Item = (&'a str, &'a str)>,
-    size: Point,
+    size: Size,
     language: Language,
     shapes: &mut Vec<Shape>,
 ) -> f64 {
-    let width = size.0 - 2.0 * SIDE_PADDING;
+    let width = size.width - 2.0 * SIDE_PADDING;
     let mut lines: Vec<String> = Vec::new();
     for (title, verdict) in verdicts {
         let text = say!(language, "{title}: {verdict}", "{title}：{verdict}");
@@ -246,8 +246,8 @@ pub(super) fn append_verdicts<'a>(
     }
     let added = LINE_HEIGHT * lines.len().saturating_sub(1) as f64;
     shapes.extend(lines.into_iter().enumerate().map(|(nth, text)| {
-        let y = size.1 - BOTTOM_PADDING + LINE_HEIGHT * nth as f64;
-        line(ShapeRole::AxisLabel, (SIDE_PADDING, y), text)
+        let y = size.height - BOTTOM_PADDING + LINE_HEIGHT * nth as f64;
+        line(ShapeRole::AxisLabel, Point::new(SIDE_PADDING, y), text)
     }));
     added
 }
@@ -267,34 +267,34 @@ fn notes_of(view: &RunView) -> impl Iterator<Item = &StepNote> {
 /// Returns a vertical marker for each step that has a note.
 fn note_markers(run: DiagramInput<'_>, camera: &Camera) -> Vec<Shape> {
     let layout = DiagramLayout::new(run, camera);
-    let floor = camera.size.1 - camera.margins.below;
+    let floor = camera.size.height - camera.margins.below;
     let places = notes_of(run.view).filter_map(|note| layout.step_x(note.step));
-    let line = |x| Primitive::Line((x, camera.margins.above * 0.5), (x, floor));
+    let line = |x| Primitive::Line(Point::new(x, camera.margins.above * 0.5), Point::new(x, floor));
     places
         .map(|x| Shape { role: ShapeRole::NoteMarker, tone: ShapeTone::Plain, form: line(x) })
         .collect()
 }
 
 /// Appends the user's notes at the bottom of the picture. Returns the height that they add.
-fn notes(view: &RunView, size: Point, language: Language, shapes: &mut Vec<Shape>) -> f64 {
+fn notes(view: &RunView, size: Size, language: Language, shapes: &mut Vec<Shape>) -> f64 {
     if notes_of(view).next().is_none() {
         return 0.0;
     }
     let left = SIDE_PADDING + STEP_COLUMN_WIDTH;
-    let mut y = size.1 - BOTTOM_PADDING + NOTES_GAP;
+    let mut y = size.height - BOTTOM_PADDING + NOTES_GAP;
     for StepNote { step, text } in notes_of(view) {
-        let lines = wrap_text(text, FONT_SIZE, size.0 - left - SIDE_PADDING);
+        let lines = wrap_text(text, FONT_SIZE, size.width - left - SIDE_PADDING);
         let step = say!(language, "step {step}", "第 {step} 步");
         let steps = lines
             .first()
-            .map(|_| line(ShapeRole::AxisLabel, (SIDE_PADDING, y + LINE_HEIGHT), step));
+            .map(|_| line(ShapeRole::AxisLabel, Point::new(SIDE_PADDING, y + LINE_HEIGHT), step));
         shapes.extend(steps);
         for text in lines {
             y += LINE_HEIGHT;
-            shapes.push(line(ShapeRole::Name, (left, y), text));
+            shapes.push(line(ShapeRole::Name, Point::new(left, y), text));
         }
     }
-    y + BOTTOM_PADDING - size.1
+    y + BOTTOM_PADDING - size.height
 }
 
 /// Describes the current step and time.

@@ -55,13 +55,13 @@ fn nearest_event(layout: &DiagramLayout<'_>, at: Point) -> Option<(u32, f64)> {
         return distances.min_by(|a, b| a.1.total_cmp(&b.1));
     }
     for event in layout.visible_events().filter(|event| event.kind != EventKind::Idle) {
-        let (x, y) = layout.event_point(event);
+        let Point { x, y } = layout.event_point(event);
         let y = if event.kind == EventKind::Start {
-            layout.camera.row_to_y(layout.camera.row_at(at.1))
+            layout.camera.row_to_y(layout.camera.row_at(at.y))
         } else {
             y
         };
-        let off = vector_length((x - at.0, y - at.1));
+        let off = vector_length(Point::new(x - at.x, y - at.y));
         if nearest.is_none_or(|(_, nearest)| off < nearest) {
             nearest = Some((event.step, off));
         }

@@ -393,11 +393,16 @@ impl<'a> DiagramLayout<'a> {
         let layout = *self;
         let nodes = self.plan().into_iter().flat_map(|plan| &plan.nodes);
         let placed = nodes.map(move |node| (node, layout.node_point(node)));
-        placed.filter(move |(_, (x, _))| (-80.0..layout.camera.size.0 + 80.0).contains(x))
+        placed.filter(move |(_, Point { x, .. })| {
+            (-80.0..layout.camera.size.width + 80.0).contains(x)
+        })
     }
 
     fn node_point(&self, node: &PlanNode) -> Point {
-        (self.camera.axis_to_x(node.position), self.process_y(node.process).unwrap_or_default())
+        Point::new(
+            self.camera.axis_to_x(node.position),
+            self.process_y(node.process).unwrap_or_default(),
+        )
     }
 
     /// Returns the arrow of a message in the plan. It begins and ends at the edges of labels.
@@ -408,14 +413,20 @@ impl<'a> DiagramLayout<'a> {
             let column = plan.headings.iter().find(|heading| heading.kind == arrow.kind);
             let reach = column.map_or(arrow.stub_length / 0.6, |it| it.span.1 - it.span.0)
                 * self.camera.scale;
-            lerp(from, (from.0 + reach, self.process_y(arrow.receiver).unwrap_or_default()), 0.6)
+            lerp(
+                from,
+                Point::new(from.x + reach, self.process_y(arrow.receiver).unwrap_or_default()),
+                0.6,
+            )
         });
         // An arrow meets the bar of an operation at its side.
         let side = |node: &PlanNode| {
-            if node.is_in_bar { node.half.1.copysign(to.1 - from.1) } else { 0.0 }
+            if node.is_in_bar { node.half.height.copysign(to.y - from.y) } else { 0.0 }
         };
-        let mut path =
-            arrow.path((from.0, from.1 + side(tail)), (to.0, to.1 - head.map_or(0.0, side)));
+        let mut path = arrow.path(
+            Point::new(from.x, from.y + side(tail)),
+            Point::new(to.x, to.y - head.map_or(0.0, side)),
+        );
         for (node, margin) in [(Some(tail), 0.0), (head, 1.0 - self.detail.dot)] {
             if let Some(node) = node.filter(|it| it.has_box() && self.camera.scale >= 1.0) {
                 let area = node.area(path[0]).grown_by(margin);
@@ -461,7 +472,7 @@ impl<'a> DiagramLayout<'a> {
     /// margin.
     pub fn event_point(&self, event: &EventView) -> Point {
         let y = event.process.and_then(|process| self.process_y(process));
-        (self.event_x(event), y.unwrap_or(self.camera.margins.above * 0.5))
+        Point::new(self.event_x(event), y.unwrap_or(self.camera.margins.above * 0.5))
     }
 
     /// Returns the x coordinate of the current step.
@@ -541,7 +552,7 @@ impl<'a> DiagramLayout<'a> {
         let left = layout.camera.axis_to_x(from) - 8.0;
         let right = layout.camera.axis_to_x(to) + 8.0;
         Box::new(ended.chain(layout.in_transit_arrows()).filter(move |arrow| {
-            arrow.from.0 <= right && arrow.to.0 >= left && !layout.run.hides_kind(arrow.kind)
+            arrow.from.x <= right && arrow.to.x >= left && !layout.run.hides_kind(arrow.kind)
         }))
     }
 
@@ -549,8 +560,8 @@ impl<'a> DiagramLayout<'a> {
         if message.from == message.to {
             return None;
         }
-        let from = (self.step_x(message.sent_step)?, self.process_y(message.from)?);
-        let to = (self.event_x(event), self.process_y(message.to)?);
+        let from = Point::new(self.step_x(message.sent_step)?, self.process_y(message.from)?);
+        let to = Point::new(self.event_x(event), self.process_y(message.to)?);
         let fate =
             if message.lost.is_some() { ArrowEnd::LostAtReceiver } else { ArrowEnd::Arrives };
         Some(self.arrow(message, from, to, event.step, fate))
@@ -558,10 +569,10 @@ impl<'a> DiagramLayout<'a> {
 
     /// Returns the arrow of a message that was lost when sent or dropped in transit.
     fn loss(&self, event: &'a EventView, message: &'a EventMessage) -> Option<MessageArrow<'a>> {
-        let from = (self.step_x(message.sent_step)?, self.process_y(message.from)?);
-        let reach = self.event_x(event).max(from.0 + self.detail.spacing.max(4.0) * 1.5);
+        let from = Point::new(self.step_x(message.sent_step)?, self.process_y(message.from)?);
+        let reach = self.event_x(event).max(from.x + self.detail.spacing.max(4.0) * 1.5);
         let part = if message.sent_step == event.step { 0.45 } else { 0.75 };
-        let to = lerp(from, (reach, self.process_y(message.to)?), part);
+        let to = lerp(from, Point::new(reach, self.process_y(message.to)?), part);
         Some(self.arrow(message, from, to, event.step, ArrowEnd::LostInTransit))
     }
 
@@ -599,8 +610,9 @@ impl<'a> DiagramLayout<'a> {
         let view = layout.run.view;
         let reach = layout.current_x() + layout.detail.spacing.clamp(6.0, 40.0) * 0.75;
         layout.run.in_transit().filter_map(move |message| {
-            let from = (layout.step_x(message.sent_step)?, layout.process_y(message.from)?);
-            let goal = (reach.max(from.0 + 6.0), layout.process_y(message.to)?);
+            let from =
+                Point::new(layout.step_x(message.sent_step)?, layout.process_y(message.from)?);
+            let goal = Point::new(reach.max(from.x + 6.0), layout.process_y(message.to)?);
             Some(MessageArrow {
                 id: &message.id,
                 kind: &message.kind,

@@ -33,7 +33,8 @@ impl LongNames {
                 names.tiers += 1;
             }
         }
-        let halves = all().map(|(row, it)| camera.time.turn(names.place(&it.name, row).0.half).0);
+        let halves =
+            all().map(|(row, it)| names.place(&it.name, row).0.half.turned(camera.time).width);
         Some(Self { depth: 2.0 * halves.fold(0.0, f64::max) + 3.0, ..names })
     }
 
@@ -58,13 +59,13 @@ impl LongNames {
         let line = self.camera.row_to_y(row);
         if !time.is_down() {
             let words = Words::within(name, 11.0, true, SIDE_WIDTH);
-            let centre = (margins.names - 6.0 - words.half.0, line);
+            let centre = Point::new(margins.names - 6.0 - words.half.width, line);
             return (words, centre);
         }
         let [left, right] = self.reach(row);
         let words = Words::within(name, self.font_size(), true, left + right);
-        let x = line + (right - words.half.0).min(0.0).max(words.half.0 - left);
-        let y = margins.names - 4.0 - (row % self.tiers) as f64 * self.depth - words.half.1;
-        (words, (x, y))
+        let x = line + (right - words.half.width).min(0.0).max(words.half.width - left);
+        let y = margins.names - 4.0 - (row % self.tiers) as f64 * self.depth - words.half.height;
+        (words, Point::new(x, y))
     }
 }

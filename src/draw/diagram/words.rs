@@ -1,7 +1,7 @@
 //! Measures and wraps the texts of a diagram. They stay upright in either direction of time, so
 //! their sizes are a width and a height on the screen.
 
-use crate::scene::geometry::{Point, Rect};
+use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::shape::{Primitive, TextAnchor};
 use crate::scene::styles::shapes::SMALL_FONT_SIZE;
 use crate::scene::text::{sentence_case, text_width};
@@ -22,7 +22,7 @@ pub struct Words {
     pub size: f64,
     bold: bool,
     /// Half the width and height.
-    pub half: Point,
+    pub half: Size,
 }
 
 impl Words {
@@ -49,7 +49,7 @@ impl Words {
     fn of_lines(lines: Vec<String>, size: f64, bold: bool) -> Self {
         let em = em(size, bold);
         let widest = lines.iter().map(|line| text_width(line, em)).fold(0.0, f64::max);
-        let half = (widest / 2.0, lines.len() as f64 * (size + 3.0) / 2.0);
+        let half = Size::new(widest / 2.0, lines.len() as f64 * (size + 3.0) / 2.0);
         Self { lines, size, bold, half }
     }
 
@@ -58,7 +58,7 @@ impl Words {
     }
 
     /// Returns the words of an event's label, and half the size of its box.
-    pub fn of_label(label: &EventLabel, time: TimeDirection, row_height: f64) -> (Self, Point) {
+    pub fn of_label(label: &EventLabel, time: TimeDirection, row_height: f64) -> (Self, Size) {
         let is_tight = time.is_down() && row_height < 80.0;
         let size = match label.tone {
             LabelTone::Clock if label.text.len() <= 4 => 17.0,
@@ -69,13 +69,13 @@ impl Words {
         let width = if time.is_down() { (row_height * 1.1).max(84.0) } else { 170.0 };
         let words = Self::new(&label.text, size, true, width);
         let down = match label.mark {
-            Some(_) if label.text.is_empty() => return (words, (8.0, 8.0)),
-            None if label.text.is_empty() => return (words, (4.5, 4.5)),
+            Some(_) if label.text.is_empty() => return (words, Size::new(8.0, 8.0)),
+            None if label.text.is_empty() => return (words, Size::new(4.5, 4.5)),
             _ if size > 14.0 => 16.0,
-            _ => words.half.1 + 3.0,
+            _ => words.half.height + 3.0,
         };
-        let across = (words.half.0 + if is_tight { 4.0 } else { 5.5 }).max(down);
-        (words, (across, down))
+        let across = (words.half.width + if is_tight { 4.0 } else { 5.5 }).max(down);
+        (words, Size::new(across, down))
     }
 
     /// Returns the words of an arrow, and true if they are too long to lie on it.
@@ -96,7 +96,7 @@ impl Words {
 
     /// Returns the area of the words around a centre.
     pub fn area(&self, centre: Point) -> Rect {
-        Rect::from_centre(centre, self.half.0 + 2.0, self.half.1)
+        Rect::from_centre(centre, self.half.width + 2.0, self.half.height)
     }
 
     pub fn centred(&self, at: Point) -> impl Iterator<Item = Primitive> {
@@ -104,10 +104,15 @@ impl Words {
     }
 
     /// Returns the lines, aligned at `x` and centred on `y`.
-    pub fn anchored(&self, (x, y): Point, anchor: TextAnchor) -> impl Iterator<Item = Primitive> {
+    pub fn anchored(
+        &self,
+        Point { x, y }: Point,
+        anchor: TextAnchor,
+    ) -> impl Iterator<Item = Primitive> {
         let Self { size, bold, half, .. } = *self;
         self.lines.iter().enumerate().map(move |(nth, line)| {
-            let at = (x, y - half.1 + (nth as f64 + 0.5) * (size + 3.0) + size * 0.35);
+            let at =
+                Point::new(x, y - half.height + (nth as f64 + 0.5) * (size + 3.0) + size * 0.35);
             Primitive::Text { at, text: line.clone(), size, anchor, bold }
         })
     }

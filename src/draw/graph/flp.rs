@@ -5,7 +5,7 @@ use crate::scene::element::{
     SvgElement, circle_element, draw_value_badge, group_element, path_element, rect_element,
     text_element, tooltip_element, value_class,
 };
-use crate::scene::geometry::{Point, Rect};
+use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::labels::value_name;
 use crate::scene::path::{arrowhead, line_path, round_to_tenths};
 use crate::scene::text::{bold_width, text_width};
@@ -29,7 +29,7 @@ const LINE_HEIGHT: f64 = 15.0;
 #[derive(Clone, Copy)]
 pub struct GraphOptions<'a> {
     /// The available space. The graph omits early configurations to fit it.
-    pub size: Point,
+    pub size: Size,
     /// The names of the values.
     pub values: &'a [String],
     pub language: Language,
@@ -44,15 +44,15 @@ pub struct GraphOptions<'a> {
 pub struct GraphPicture {
     pub element: SvgElement,
     /// Larger than the available space if the current configuration and its moves do not fit.
-    pub size: Point,
+    pub size: Size,
 }
 
 impl GraphPicture {
     /// Returns the element, scaled down and centred if it is larger than `room`.
-    pub fn fitted(self, room: Point) -> SvgElement {
-        let scale = (room.0 / self.size.0).min(room.1 / self.size.1).min(1.0);
+    pub fn fitted(self, room: Size) -> SvgElement {
+        let scale = (room.width / self.size.width).min(room.height / self.size.height).min(1.0);
         let scale = (scale * 1000.0).floor() / 1000.0;
-        let left = round_to_tenths((room.0 - scale * self.size.0) / 2.0);
+        let left = round_to_tenths((room.width - scale * self.size.width) / 2.0);
         self.element.with_attribute("transform", format!("translate({left} 0) scale({scale})"))
     }
 }
@@ -60,7 +60,7 @@ impl GraphPicture {
 /// Draws the run's latest configurations, and below them the moves that are possible now.
 pub fn draw_graph(graph: &GraphView, options: GraphOptions<'_>) -> GraphPicture {
     let layout = Layout::new(graph, options);
-    let (width, available) = (layout.width, options.size.1);
+    let (width, available) = (layout.width, options.size.height);
     let caption = wrap_text(&describe_bounds(graph, options.language), 11.0, width - 8.0);
     let caption_height = caption.len() as f64 * 14.0 + 8.0;
     let columns = layout.columns();
@@ -79,7 +79,7 @@ pub fn draw_graph(graph: &GraphView, options: GraphOptions<'_>) -> GraphPicture 
     let mut nodes = Vec::new();
     let mut previous = None;
     for (index, node) in graph.path.iter().enumerate().skip(first) {
-        let at = (layout.x_of(node.valency), top + (index - first) as f64 * spacing);
+        let at = Point::new(layout.x_of(node.valency), top + (index - first) as f64 * spacing);
         let number = graph.earlier + index as u32;
         let is_current = index + 1 == graph.path.len();
         let radius = if is_current { CURRENT_RADIUS + 4.0 } else { RADIUS };
@@ -109,11 +109,11 @@ pub fn draw_graph(graph: &GraphView, options: GraphOptions<'_>) -> GraphPicture 
     children.push(group_element("graph-path").with_children(nodes));
     children.push(group_element("graph-moves").with_children(moves.into_iter().map(|it| it.1)));
     for (line, text) in caption.into_iter().enumerate() {
-        let at = (width / 2.0, bottom + 17.0 + line as f64 * 14.0);
+        let at = Point::new(width / 2.0, bottom + 17.0 + line as f64 * 14.0);
         children.push(text_element("graph-note middle small", at, text));
     }
     let element = group_element("graph").with_children(children);
-    GraphPicture { element, size: (width, bottom + caption_height) }
+    GraphPicture { element, size: Size::new(width, bottom + caption_height) }
 }
 
 /// States the bounds of the searches.
@@ -185,13 +185,13 @@ impl<'a> Layout<'a> {
         let widest = |text: fn(&GraphMove) -> String| {
             graph.moves.iter().map(|it| bold_width(&text(it), FONT)).fold(0.0, f64::max)
         };
-        let half = options.size.0 / 2.0;
+        let half = options.size.width / 2.0;
         let lane = (half - 182.0).clamp(LANE_WIDTH.0, LANE_WIDTH.1);
         let one_line = widest(GraphMove::text) + 18.0;
         let has_two_lines = one_line + MOVE_EXTRA + lane > half;
         let two_lines = widest(|it| it.label.0.clone()).max(widest(|it| it.label.1.clone())) + 12.0;
         let pill = if has_two_lines { two_lines } else { one_line };
-        let width = options.size.0.max(2.0 * (pill + MOVE_EXTRA + lane));
+        let width = options.size.width.max(2.0 * (pill + MOVE_EXTRA + lane));
         Self { graph, options, width, lane, pill, has_two_lines }
     }
 
@@ -241,16 +241,19 @@ impl<'a> Layout<'a> {
         let heading = |x: f64, title: String, note: String, room: f64| {
             let note = (text_width(&note, FONT) <= room).then_some(note);
             let size = (13.5 * room / bold_width(&title, 13.5)).min(13.5);
-            let title = text_element("graph-title", (x, 22.0), title);
+            let title = text_element("graph-title", Point::new(x, 22.0), title);
             let title = title.with_attribute("font-size", round_to_tenths(size));
             [title]
                 .into_iter()
-                .chain(note.map(|it| text_element("graph-note middle", (x, 39.0), it)))
+                .chain(note.map(|it| text_element("graph-note middle", Point::new(x, 39.0), it)))
         };
         let mut all = Vec::new();
         for value in self.graph.values.iter().take(2) {
             let (x, name) = (self.x_of(Valency::Univalent(*value)), name(value));
-            let area = Rect { min: (x - self.lane / 2.0, 0.0), max: (x + self.lane / 2.0, bottom) };
+            let area = Rect {
+                min: Point::new(x - self.lane / 2.0, 0.0),
+                max: Point::new(x + self.lane / 2.0, bottom),
+            };
             all.push(rect_element("graph-lane", area, 12.0).with_class(&value_class(*value)));
             let title = say!(language, "{name}-valent", "{name} 价");
             let note = say!(language, "only {name} possible", "只可能是 {name}");
@@ -276,11 +279,14 @@ impl<'a> Layout<'a> {
                 .with_class(&value_class(value))
         };
         let sign = |text| {
-            [circle_element("graph-unknown", radius), text_element("graph-sign", (0.0, 4.0), text)]
+            [
+                circle_element("graph-unknown", radius),
+                text_element("graph-sign", Point::new(0.0, 4.0), text),
+            ]
         };
         let parts = match valency {
             Valency::Univalent(value) => {
-                vec![draw_value_badge(self.options.values, value, (0.0, 0.0), radius + 1.0, false)]
+                vec![draw_value_badge(self.options.values, value, Point::ZERO, radius + 1.0, false)]
             }
             Valency::Bivalent => vec![half(0), half(1), circle_element("graph-outline", radius)],
             Valency::Unknown | Valency::Unsearched => sign("?").into(),
@@ -331,9 +337,17 @@ impl<'a> Layout<'a> {
                 let name = value_name(self.options.values, value);
                 let text =
                     say!(language, "Only {name} can be decided now.", "现在只可能决定 {name}。");
-                labels.push(text_element("graph-here middle", (self.centre(), at.1 + 24.0), text));
+                labels.push(text_element(
+                    "graph-here middle",
+                    Point::new(self.centre(), at.y + 24.0),
+                    text,
+                ));
             }
-            _ => labels.push(text_element("graph-here end", (at.0 - 28.0, at.1 + 4.0), here)),
+            _ => labels.push(text_element(
+                "graph-here end",
+                Point::new(at.x - 28.0, at.y + 4.0),
+                here,
+            )),
         }
         let halo = circle_element("graph-halo", CURRENT_RADIUS + 6.0).translated_to(at);
         let group = group_element("graph-current")
@@ -351,37 +365,41 @@ impl<'a> Layout<'a> {
         };
         let is_right = self.side_of(node.valency).is_some_and(|side| side > 0.0);
         let (class, dx) = if is_right { ("graph-note end", -8.0) } else { ("graph-note", 8.0) };
-        let x = at.0 + dx + dx.signum() * radius;
+        let x = at.x + dx + dx.signum() * radius;
         // The label of an exit lies above its edge, so this one gives way.
         node.exits
             .is_empty()
-            .then(|| text_element(class, (x, at.1 + 4.0), text))
+            .then(|| text_element(class, Point::new(x, at.y + 4.0), text))
             .into_iter()
             .collect()
     }
 
     /// Draws the move from one configuration of the run to the next, whose radius is `radius`.
     fn path_edge(&self, from: Point, to: Point, radius: f64, label: &str) -> Vec<SvgElement> {
-        let start = (from.0, from.1 + RADIUS + 2.0);
-        let turn = to.0 - from.0;
+        let start = Point::new(from.x, from.y + RADIUS + 2.0);
+        let turn = to.x - from.x;
         let (data, before, tip) = if turn.abs() < 1.0 {
-            let tip = (to.0, to.1 - radius - 2.0);
-            (line_path(start, (tip.0, tip.1 - 4.0)), start, tip)
+            let tip = Point::new(to.x, to.y - radius - 2.0);
+            (line_path(start, Point::new(tip.x, tip.y - 4.0)), start, tip)
         } else {
-            let tip = (to.0 - turn.signum() * (radius + 4.0), to.1);
-            (elbow(start, (tip.0 - turn.signum() * 4.0, tip.1)), (from.0, to.1), tip)
+            let tip = Point::new(to.x - turn.signum() * (radius + 4.0), to.y);
+            (
+                elbow(start, Point::new(tip.x - turn.signum() * 4.0, tip.y)),
+                Point::new(from.x, to.y),
+                tip,
+            )
         };
-        let y = from.1 + (to.1 - radius + RADIUS - from.1) / 2.0 + 3.0;
-        let offset = from.0 - self.centre();
+        let y = from.y + (to.y - radius + RADIUS - from.y) / 2.0 + 3.0;
+        let offset = from.x - self.centre();
         let (class, x, room) = match offset {
             ..-1.0 => ("graph-label", self.lane + 6.0, 2.0 * self.inner() - 12.0),
             1.0.. => ("graph-label end", self.width - self.lane - 6.0, 2.0 * self.inner() - 12.0),
-            _ => ("graph-label", from.0 + 14.0, self.inner() - 16.0),
+            _ => ("graph-label", from.x + 14.0, self.inner() - 16.0),
         };
         vec![
             path_element("graph-edge taken", data),
             path_element("graph-tip taken", arrowhead(before, tip, 6.5)),
-            fitted_text(class, (x, y), label, room),
+            fitted_text(class, Point::new(x, y), label, room),
         ]
     }
 
@@ -389,8 +407,9 @@ impl<'a> Layout<'a> {
     fn exit(&self, from: Point, (value, labels): &(u32, Vec<String>)) -> Vec<SvgElement> {
         let valency = Valency::Univalent(*value);
         let Some(side) = self.side_of(valency) else { return Vec::new() };
-        let to = (self.x_of(valency), from.1);
-        let (start, tip) = ((from.0 + side * 13.0, from.1), (to.0 - side * 15.0, to.1));
+        let to = Point::new(self.x_of(valency), from.y);
+        let (start, tip) =
+            (Point::new(from.x + side * 13.0, from.y), Point::new(to.x - side * 15.0, to.y));
         let room = self.inner() - 18.0;
         let all = list(self.options.language, labels.iter());
         let text = match &labels[..] {
@@ -400,7 +419,7 @@ impl<'a> Layout<'a> {
             _ => all.clone(),
         };
         // On the right, the labels of the run's own moves take the space further up.
-        let at = (self.centre() + side * (self.inner() - 4.0), from.1 - 4.0);
+        let at = Point::new(self.centre() + side * (self.inner() - 4.0), from.y - 4.0);
         let class = if side > 0.0 { "graph-note small end" } else { "graph-note small" };
         let label = group_element("")
             .with_children([tooltip_element(all), fitted_text(class, at, &text, room + 8.0)]);
@@ -431,18 +450,25 @@ impl<'a> Layout<'a> {
             Some(_) => self.x_of(valency),
             None => self.centre() + side * (gap + self.pill + 30.0 + (slack / 2.0).min(10.0)),
         };
-        let (start, tip) = ((self.centre(), top + CURRENT_RADIUS + 6.0), (target - side * 14.0, y));
+        let (start, tip) = (
+            Point::new(self.centre(), top + CURRENT_RADIUS + 6.0),
+            Point::new(target - side * 14.0, y),
+        );
         let edge = group_element("").with_class_if(is_planned, "planned").with_children([
-            path_element("graph-edge open", elbow(start, (tip.0 - side * 4.0, y))),
-            path_element("graph-tip open", arrowhead((middle, y), tip, 6.5)),
+            path_element("graph-edge open", elbow(start, Point::new(tip.x - side * 4.0, y))),
+            path_element("graph-tip open", arrowhead(Point::new(middle, y), tip, 6.5)),
         ]);
         let half = if self.has_two_lines { 18.0 } else { 14.0 };
-        let area = Rect::from_centre((middle, y), self.pill / 2.0, half);
-        let reach = Rect::from_centre((middle, y), self.pill / 2.0 + 4.0, self.row_height() / 2.0);
+        let area = Rect::from_centre(Point::new(middle, y), self.pill / 2.0, half);
+        let reach = Rect::from_centre(
+            Point::new(middle, y),
+            self.pill / 2.0 + 4.0,
+            self.row_height() / 2.0,
+        );
         let mut parts =
             vec![rect_element("graph-reach", reach, 14.0), rect_element("graph-pill", area, 14.0)];
         let mut line = |dy: f64, text: &str| {
-            parts.push(text_element("graph-action", (middle, y + 4.0 + dy), text));
+            parts.push(text_element("graph-action", Point::new(middle, y + 4.0 + dy), text));
         };
         if self.has_two_lines {
             line(-LINE_HEIGHT / 2.0, &format!("{} ", it.label.0));
@@ -451,15 +477,20 @@ impl<'a> Layout<'a> {
             line(0.0, &it.text());
         }
         // These texts stay outside the button, whose visible text must be part of its name.
-        let mut marks = vec![edge, self.token(valency, (target, y), RADIUS)];
+        let mut marks = vec![edge, self.token(valency, Point::new(target, y), RADIUS)];
         if it.is_oldest {
             let text = match self.has_two_lines {
                 true => say!(language, "oldest", "最早的消息"),
                 false => say!(language, "oldest message", "最早的消息"),
             };
-            marks.push(text_element("graph-note middle small", (middle, y - half - 3.0), text));
+            marks.push(text_element(
+                "graph-note middle small",
+                Point::new(middle, y - half - 3.0),
+                text,
+            ));
         }
-        parts.push(circle_element("graph-reach", RADIUS + 2.0).translated_to((target, y)));
+        parts
+            .push(circle_element("graph-reach", RADIUS + 2.0).translated_to(Point::new(target, y)));
         let button = group_element("graph-move")
             .with_class_if(it.is_timeout, "timeout")
             .with_class_if(is_planned, "planned")
@@ -475,9 +506,9 @@ impl<'a> Layout<'a> {
 
 /// Returns a path that goes down from `from`, and then sideways to `to`.
 fn elbow(from: Point, to: Point) -> String {
-    let bend = 12.0_f64.min(to.1 - from.1);
+    let bend = 12.0_f64.min(to.y - from.y);
     let [x, top, corner, y, turned, end] =
-        [from.0, from.1, to.1 - bend, to.1, from.0 + (to.0 - from.0).signum() * bend, to.0]
+        [from.x, from.y, to.y - bend, to.y, from.x + (to.x - from.x).signum() * bend, to.x]
             .map(round_to_tenths);
     format!("M{x} {top}V{corner}Q{x} {y} {turned} {y}H{end}")
 }

@@ -6,14 +6,14 @@ use crate::scene::element::{
     SvgElement, draw_value_badge, group_element, path_element, rect_element, term_class,
     text_element, tooltip_element, value_class,
 };
-use crate::scene::geometry::Rect;
+use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::value_name;
 use crate::scene::text::{bold_width, text_width};
 use bivalent_wire::{CellForm, GridCell};
 
 impl GridPainter<'_> {
     pub(super) fn cell(&self, cell: Option<&GridCell>, area: Rect) -> SvgElement {
-        let corner = (area.size().0 / 5.0).min(7.0);
+        let corner = (area.size().width / 5.0).min(7.0);
         let Some(cell) = cell else {
             return rect_element("no-entry", area, corner).with_attribute("role", "cell");
         };
@@ -46,14 +46,17 @@ impl GridPainter<'_> {
     }
 
     fn content(&self, cell: &GridCell, text: &str, area: Rect) -> Vec<SvgElement> {
-        let ((x, y), room) = (area.centre(), area.size().0 - 3.0);
+        let (Point { x, y }, room) = (area.centre(), area.size().width - 3.0);
         let (note, at) = match self.is_compact {
-            true => {
-                (fitted("", &cell.note, (x + 9.0, y + 4.0), room - 18.0), (area.min.0 + 11.0, y))
+            true => (
+                fitted("", &cell.note, Point::new(x + 9.0, y + 4.0), room - 18.0),
+                Point::new(area.min.x + 11.0, y),
+            ),
+            false => {
+                (fitted("", &cell.note, Point::new(x, y + 14.0), room), Point::new(x, y - 7.0))
             }
-            false => (fitted("", &cell.note, (x, y + 14.0), room), (x, y - 7.0)),
         };
-        let at = if note.is_some() { at } else { (x, y) };
+        let at = if note.is_some() { at } else { Point::new(x, y) };
         let symbol = match (cell.form, cell.mark) {
             (CellForm::Check, _) => path_element("check", CHECK_PATH).translated_to(at),
             (CellForm::Badge | CellForm::Ringed, Some(value)) => {
@@ -66,21 +69,22 @@ impl GridPainter<'_> {
 
     /// Draws as much of a cell's text as fits: the main text or its short form, and the note.
     fn text(&self, cell: &GridCell, text: &str, area: Rect) -> Vec<SvgElement> {
-        let ((x, y), room) = (area.centre(), area.size().0 - 3.0);
+        let (Point { x, y }, room) = (area.centre(), area.size().width - 3.0);
         let short = cell.short.as_deref().unwrap_or(text);
         let lead = bold_width(short, FONT_SIZE);
         let rest = text_width(&cell.note, 10.0);
         if self.is_compact && !cell.note.is_empty() && lead + 3.0 + rest <= room {
             let left = x - (lead + 3.0 + rest) / 2.0;
-            let at = (left + lead + 3.0 + rest / 2.0, y + 4.2);
+            let at = Point::new(left + lead + 3.0 + rest / 2.0, y + 4.2);
             let note = text_element("", at, cell.note.as_str()).with_attribute("font-size", 10);
-            let short = fitted("heading", short, (left + lead / 2.0, y + 4.2), room);
+            let short = fitted("heading", short, Point::new(left + lead / 2.0, y + 4.2), room);
             return short.into_iter().chain([note]).collect();
         }
-        let note = fitted("", &cell.note, (x, y + 12.0), room).filter(|_| !self.is_compact);
+        let note =
+            fitted("", &cell.note, Point::new(x, y + 12.0), room).filter(|_| !self.is_compact);
         let is_long = !self.is_compact && bold_width(text, 11.0) <= room;
         let y = y + if note.is_some() { -3.5 } else { 4.2 };
-        let heading = fitted("heading", if is_long { text } else { short }, (x, y), room);
+        let heading = fitted("heading", if is_long { text } else { short }, Point::new(x, y), room);
         heading.into_iter().chain(note).collect()
     }
 }

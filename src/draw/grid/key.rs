@@ -5,7 +5,7 @@ use crate::scene::element::{
     SvgElement, circle_element, draw_value_badge, group_element, path_element, rect_element,
     text_element,
 };
-use crate::scene::geometry::Rect;
+use crate::scene::geometry::{Point, Rect};
 use crate::scene::text::text_width;
 use bivalent_wire::{CellForm, GridSymbol};
 
@@ -14,9 +14,9 @@ pub(super) const CHECK_PATH: &str = "M-4.5 .5l3 3l6-7";
 /// Draws a symbol around the origin. `height` is half the height of a bar.
 pub(super) fn marker(symbol: GridSymbol, height: f64) -> SvgElement {
     let tile =
-        |class, half| rect_element(class, Rect::from_centre((0.0, 0.0), half, height), half / 2.0);
+        |class, half| rect_element(class, Rect::from_centre(Point::ZERO, half, height), half / 2.0);
     match symbol {
-        GridSymbol::Cell(CellForm::Plain) => text_element("key-number", (0.0, 4.2), "?"),
+        GridSymbol::Cell(CellForm::Plain) => text_element("key-number", Point::new(0.0, 4.2), "?"),
         GridSymbol::Cell(CellForm::Check) => path_element("check", CHECK_PATH),
         GridSymbol::Cell(CellForm::Badge | CellForm::Ringed) => circle_element("key-filled", 5.0),
         GridSymbol::Cell(CellForm::Tentative) => tile("key-open", 6.0),
@@ -27,7 +27,7 @@ pub(super) fn marker(symbol: GridSymbol, height: f64) -> SvgElement {
             path_element("link-head", "M8 0L1-3V3z"),
         ]),
         GridSymbol::Conflict => tile("conflict", 6.0),
-        GridSymbol::Number => text_element("key-number", (0.0, 4.2), "1"),
+        GridSymbol::Number => text_element("key-number", Point::new(0.0, 4.2), "1"),
         GridSymbol::Bar => tile("commit-bar", 1.5),
         GridSymbol::Triangle => path_element("next-index", "M0-3.5l4 6.5h-8z"),
         GridSymbol::Dot => circle_element("match-index", 2.8),
@@ -45,7 +45,7 @@ pub(super) fn draw_key(painter: &GridPainter<'_>, top: f64) -> (SvgElement, f64)
         let drawn = match sample.map(|cell| (cell.form, cell.mark)) {
             Some((form @ (CellForm::Badge | CellForm::Ringed), Some(value))) => {
                 let is_ringed = form == CellForm::Ringed;
-                draw_value_badge(painter.options.values, value, (0.0, 0.0), 7.0, is_ringed)
+                draw_value_badge(painter.options.values, value, Point::ZERO, 7.0, is_ringed)
             }
             _ => marker(*symbol, 6.0),
         };
@@ -53,8 +53,8 @@ pub(super) fn draw_key(painter: &GridPainter<'_>, top: f64) -> (SvgElement, f64)
         if x > 2.0 && x + wide > painter.options.width {
             (x, y) = (2.0, y + LINE_HEIGHT);
         }
-        let text = text_element("key-text", (x + 20.0, y + 4.2), text.as_str());
-        key.children.extend([drawn.translated_to((x + 7.0, y)), text]);
+        let text = text_element("key-text", Point::new(x + 20.0, y + 4.2), text.as_str());
+        key.children.extend([drawn.translated_to(Point::new(x + 7.0, y)), text]);
         x += wide + 8.0;
     }
     // Room for a second line is always kept, so that nothing moves when a symbol is added.

@@ -11,7 +11,7 @@ use crate::scene::element::{
     SvgElement, draw_value_badge, group_element, path_element, rect_element, text_element,
     tooltip_element,
 };
-use crate::scene::geometry::{Point, Rect};
+use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::path::{arrowhead, line_path};
 use crate::scene::text::{bold_width, text_width};
 use crate::scene::wrap::wrap_text;
@@ -39,7 +39,7 @@ const LINE_HEIGHT: f64 = 20.0;
 pub struct GridPicture {
     /// A group whose top left corner is the origin.
     pub element: SvgElement,
-    pub size: Point,
+    pub size: Size,
 }
 
 /// The circumstances in which a grid is drawn.
@@ -70,9 +70,9 @@ struct GridPainter<'a> {
     /// The top edge of the first row.
     top: f64,
     /// The distances between two columns and between two rows.
-    pitch: Point,
+    pitch: Size,
     /// The gaps between two cells.
-    gap: Point,
+    gap: Size,
     is_compact: bool,
 }
 
@@ -177,8 +177,11 @@ impl<'a> GridPainter<'a> {
             groups: all().enumerate().map(&mut place).collect(),
             left,
             top: 3.0 + LINE_HEIGHT * lines.max(1) as f64,
-            pitch: (across, down),
-            gap: (if across < 34.0 { 3.0 } else { 8.0 }, if is_compact { 6.0 } else { 8.0 }),
+            pitch: Size::new(across, down),
+            gap: Size::new(
+                if across < 34.0 { 3.0 } else { 8.0 },
+                if is_compact { 6.0 } else { 8.0 },
+            ),
             is_compact,
         }
     }
@@ -196,25 +199,33 @@ impl<'a> GridPainter<'a> {
             .with_children(self.grid.links.iter().filter_map(|link| self.link(link)))
             .with_children(quorums)
             .with_children(self.placeholder());
-        let (footer, bottom) = self.footer(self.top + self.pitch.1 * self.grid.rows.len() as f64);
+        let (footer, bottom) =
+            self.footer(self.top + self.pitch.height * self.grid.rows.len() as f64);
         let (key, height) = key::draw_key(self, bottom);
         GridPicture {
             element: group_element("log-grid").with_children([table, lines, footer, key]),
-            size: (self.options.width, height),
+            size: Size::new(self.options.width, height),
         }
     }
 
     /// Returns the area of a cell in the row with index `row`.
     fn area(&self, placed: &Placed<'_>, column: u32, row: usize) -> Rect {
-        let x = placed.left + self.pitch.0 * (f64::from(column) + 0.5) - self.gap.0 / 2.0;
-        let half = ((self.pitch.0 - self.gap.0) / 2.0, (self.pitch.1 - self.gap.1) / 2.0);
-        Rect::from_centre((x, self.top + self.pitch.1 * row as f64 + half.1), half.0, half.1)
+        let x = placed.left + self.pitch.width * (f64::from(column) + 0.5) - self.gap.width / 2.0;
+        let half = Size::new(
+            (self.pitch.width - self.gap.width) / 2.0,
+            (self.pitch.height - self.gap.height) / 2.0,
+        );
+        Rect::from_centre(
+            Point::new(x, self.top + self.pitch.height * row as f64 + half.height),
+            half.width,
+            half.height,
+        )
     }
 
     /// Returns the centre and the width of a group.
     fn span(&self, placed: &Placed<'_>) -> (f64, f64) {
-        let width = self.pitch.0 * column_count(placed.group) as f64;
-        (placed.left + (width - self.gap.0) / 2.0, width)
+        let width = self.pitch.width * column_count(placed.group) as f64;
+        (placed.left + (width - self.gap.width) / 2.0, width)
     }
 
     fn row_of(&self, process: u32) -> Option<usize> {
@@ -236,7 +247,7 @@ impl<'a> GridPainter<'a> {
             true => say!(self.options.language, "Process", "进程"),
             false => corner.clone(),
         };
-        let first = text_element("index-title", (self.left - 8.0, 12.0), shown);
+        let first = text_element("index-title", Point::new(self.left - 8.0, 12.0), shown);
         let mut header = group_element("")
             .with_attribute("role", "row")
             .with_children([with_role(first, "columnheader", &name)]);
@@ -248,23 +259,25 @@ impl<'a> GridPainter<'a> {
             // The titles of narrow columns take turns.
             let half = text_width(title, FONT_SIZE) / 2.0;
             if column_count(placed.group) > 1 {
-                above.extend(fitted("group-title", title, (x, 12.0), width));
+                above.extend(fitted("group-title", title, Point::new(x, 12.0), width));
             } else if x - half >= free_from {
                 free_from = x + half + 3.0;
-                above.push(text_element("index", (x, 12.0), title.as_str()));
+                above.push(text_element("index", Point::new(x, 12.0), title.as_str()));
             }
-            above.extend(subtitle.iter().map(|it| self.remark(it, (x, 28.0), width + 6.0)));
+            above.extend(
+                subtitle.iter().map(|it| self.remark(it, Point::new(x, 28.0), width + 6.0)),
+            );
             if placed.folded > 0 {
                 above.push(self.fold_mark(placed));
             }
             for column in 0..column_count(placed.group) {
                 let name = columns.get(column).map_or("", String::as_str);
-                let at = (self.area(placed, column as u32, 0).centre().0, self.top - 9.0);
+                let at = Point::new(self.area(placed, column as u32, 0).centre().x, self.top - 9.0);
                 let parts = [title.as_str(), subtitle.as_ref().map_or("", |it| &it.text), name];
                 let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
                 let cell = with_role(group_element(""), "columnheader", &parts.join(", "))
                     .with_children(std::mem::take(&mut above))
-                    .with_children(fitted("column-title", name, at, self.pitch.0));
+                    .with_children(fitted("column-title", name, at, self.pitch.width));
                 header.children.push(cell);
             }
         }
@@ -274,24 +287,27 @@ impl<'a> GridPainter<'a> {
     fn fold_mark(&self, placed: &Placed<'_>) -> SvgElement {
         let count = placed.folded;
         let about = say!(self.options.language, "{count} more not shown", "另有 {count} 组未显示");
-        let x = placed.left - (GROUP_GAP + self.gap.0) / 2.0;
-        let bottom = self.top + self.pitch.1 * self.grid.rows.len() as f64 - self.gap.1;
-        let line = path_element("fold", line_path((x, self.top), (x, bottom)));
+        let x = placed.left - (GROUP_GAP + self.gap.width) / 2.0;
+        let bottom = self.top + self.pitch.height * self.grid.rows.len() as f64 - self.gap.height;
+        let line = path_element("fold", line_path(Point::new(x, self.top), Point::new(x, bottom)));
         group_element("").with_children([tooltip_element(about), line])
     }
 
     /// Draws a line of text and its badge, centred at `at`.
-    fn remark(&self, remark: &GridRemark, (x, y): Point, room: f64) -> SvgElement {
+    fn remark(&self, remark: &GridRemark, Point { x, y }: Point, room: f64) -> SvgElement {
         let is_boxed = matches!(remark.tone, LabelTone::Final | LabelTone::Fault);
         let badge = if remark.mark.is_some() { 23.0 } else { 0.0 };
         let room = room - badge - if is_boxed { 12.0 } else { 0.0 };
         let measure = if remark.tone == LabelTone::Plain { text_width } else { bold_width };
         let size = (room / measure(&remark.text, 1.0)).clamp(9.0, FONT_SIZE).floor();
         let width = measure(&remark.text, size);
-        let frame = Rect::from_centre((x, y), (width + badge) / 2.0 + 6.0, 10.0);
-        let text =
-            text_element("remark-text", (x - badge / 2.0, y + size * 0.35), remark.text.as_str());
-        let at = (x + (width + badge) / 2.0 - 8.0, y);
+        let frame = Rect::from_centre(Point::new(x, y), (width + badge) / 2.0 + 6.0, 10.0);
+        let text = text_element(
+            "remark-text",
+            Point::new(x - badge / 2.0, y + size * 0.35),
+            remark.text.as_str(),
+        );
+        let at = Point::new(x + (width + badge) / 2.0 - 8.0, y);
         group_element("remark")
             .with_class(tone_class(remark.tone))
             .with_children(is_boxed.then(|| rect_element("remark-box", frame, 6.0)))
@@ -315,7 +331,7 @@ impl<'a> GridPainter<'a> {
                 };
                 for text in lines {
                     let line = GridRemark { text, ..remark.clone() };
-                    footer.children.push(self.remark(&line, (x, y + 11.0), width + 4.0));
+                    footer.children.push(self.remark(&line, Point::new(x, y + 11.0), width + 4.0));
                     y += LINE_HEIGHT + 3.0;
                 }
             }
@@ -328,7 +344,7 @@ impl<'a> GridPainter<'a> {
     fn quorum(&self, placed: &Placed<'_>, quorum: &GridQuorum) -> SvgElement {
         let mut rows: Vec<usize> = quorum.members.iter().filter_map(|p| self.row_of(*p)).collect();
         rows.compact_sort();
-        let margin = (self.gap.1 / 2.0 - 1.0).min(self.gap.0 / 2.0);
+        let margin = (self.gap.height / 2.0 - 1.0).min(self.gap.width / 2.0);
         let around = |run: &[usize]| {
             let [first, last] =
                 [run[0], run[run.len() - 1]].map(|row| self.area(placed, quorum.column, row));
@@ -336,8 +352,11 @@ impl<'a> GridPainter<'a> {
         };
         let runs: Vec<Rect> = rows.chunk_by(|a, b| a + 1 == *b).map(around).collect();
         let joins = runs.windows(2).map(|pair| {
-            let x = pair[0].min.0;
-            path_element("", line_path((x, pair[0].max.1 - 8.0), (x, pair[1].min.1 + 8.0)))
+            let x = pair[0].min.x;
+            path_element(
+                "",
+                line_path(Point::new(x, pair[0].max.y - 8.0), Point::new(x, pair[1].min.y + 8.0)),
+            )
         });
         group_element("quorum")
             .with_class_if(quorum.outcome.is_some(), "final")
@@ -353,21 +372,33 @@ impl<'a> GridPainter<'a> {
             Some(self.area(placed, column, self.row_of(process)?))
         };
         let (from, to) = (area(link.from)?, area(link.to)?);
-        let tip = (to.min.0 + 4.0, to.centre().1);
+        let tip = Point::new(to.min.x + 4.0, to.centre().y);
         // A link that passes other cells runs along the gap below them.
-        let is_direct = to.min.0 - from.max.0 < self.pitch.0;
-        let start = (from.max.0, from.centre().1);
-        let turn = to.min.0 - self.gap.0;
+        let is_direct = to.min.x - from.max.x < self.pitch.width;
+        let start = Point::new(from.max.x, from.centre().y);
+        let turn = to.min.x - self.gap.width;
         let corners = match is_direct {
-            true => vec![start, (turn.max(start.0), start.1), (turn.max(start.0), tip.1), tip],
+            true => vec![
+                start,
+                Point::new(turn.max(start.x), start.y),
+                Point::new(turn.max(start.x), tip.y),
+                tip,
+            ],
             false => {
-                let below = from.max.1 + self.gap.1 / 2.0;
-                let out = start.0 + self.gap.0 / 2.0;
-                vec![start, (out, start.1), (out, below), (turn, below), (turn, tip.1), tip]
+                let below = from.max.y + self.gap.height / 2.0;
+                let out = start.x + self.gap.width / 2.0;
+                vec![
+                    start,
+                    Point::new(out, start.y),
+                    Point::new(out, below),
+                    Point::new(turn, below),
+                    Point::new(turn, tip.y),
+                    tip,
+                ]
             }
         };
         let line: String = corners.windows(2).map(|pair| line_path(pair[0], pair[1])).collect();
-        let head = arrowhead((tip.0 - 10.0, tip.1), tip, 7.0);
+        let head = arrowhead(Point::new(tip.x - 10.0, tip.y), tip, 7.0);
         let parts = [path_element("link-line", line), path_element("link-head", head)];
         Some(group_element("grid-link").with_class(tone_class(link.tone)).with_children(parts))
     }
@@ -375,7 +406,8 @@ impl<'a> GridPainter<'a> {
     fn placeholder(&self) -> Vec<SvgElement> {
         let text = if self.groups.is_empty() { self.grid.placeholder.as_str() } else { "" };
         let lines = wrap_text(text, FONT_SIZE, self.options.width - self.left - 16.0);
-        let at = |nth: usize| (self.left + 8.0, self.top + LINE_HEIGHT * (nth + 1) as f64);
+        let at =
+            |nth: usize| Point::new(self.left + 8.0, self.top + LINE_HEIGHT * (nth + 1) as f64);
         lines
             .into_iter()
             .enumerate()

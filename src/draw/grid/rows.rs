@@ -6,6 +6,7 @@ use crate::scene::element::{
     SvgElement, circle_element, group_element, name_element, name_size, shape_element,
     text_element, tooltip_element,
 };
+use crate::scene::geometry::Point;
 use crate::scene::labels::BYZANTINE_LABEL;
 use crate::scene::shape::jagged_outline;
 use crate::scene::text::{bold_width, capitalized};
@@ -36,12 +37,13 @@ impl GridPainter<'_> {
             let placed = self.groups.iter().find(|placed| placed.group.id == *id)?;
             let area = self.area(placed, 0, nth);
             let at = match symbol {
-                GridSymbol::Bar => (area.max.0 + self.gap.0 / 2.0, area.centre().1),
-                _ => (area.centre().0, area.max.1 + 0.5),
+                GridSymbol::Bar => Point::new(area.max.x + self.gap.width / 2.0, area.centre().y),
+                _ => Point::new(area.centre().x, area.max.y + 0.5),
             };
-            Some(marker(*symbol, area.size().1 / 2.0 + 1.0).translated_to(at))
+            Some(marker(*symbol, area.size().height / 2.0 + 1.0).translated_to(at))
         });
-        let y = self.top + self.pitch.1 * nth as f64 + (self.pitch.1 - self.gap.1) / 2.0;
+        let y =
+            self.top + self.pitch.height * nth as f64 + (self.pitch.height - self.gap.height) / 2.0;
         group_element("log-row")
             .with_attribute("role", "row")
             .with_children([self.row_header(row, y)])
@@ -52,7 +54,7 @@ impl GridPainter<'_> {
     fn row_header(&self, row: &GridRow, y: f64) -> SvgElement {
         let radius = if self.is_compact { 12.5 } else { 15.0 };
         let body = match row.byzantine {
-            true => shape_element(&jagged_outline((0.0, 0.0), radius * 1.12), "body"),
+            true => shape_element(&jagged_outline(Point::ZERO, radius * 1.12), "body"),
             false => circle_element("body", radius),
         };
         let role = row.role.as_ref();
@@ -65,7 +67,8 @@ impl GridPainter<'_> {
         let line = |(nth, text): (usize, &String)| {
             let size = (self.left - radius - x - 5.0) / bold_width(text, 1.0);
             let y = 4.3 + (nth as f64 - (shown.len() - 1) as f64 / 2.0) * 15.0;
-            let text = text_element(if nth == 0 { "role" } else { "role-term" }, (x, y), text);
+            let text =
+                text_element(if nth == 0 { "role" } else { "role-term" }, Point::new(x, y), text);
             (size >= 8.0).then(|| text.with_attribute("font-size", size.min(FONT_SIZE) as u32))
         };
         let byzantine = row.byzantine.then(|| BYZANTINE_LABEL.say(self.options.language));
@@ -76,7 +79,7 @@ impl GridPainter<'_> {
             .with_class(&format!("status-{}", row.status))
             .with_class_if(row.leads, "leader")
             .with_attribute("data-replica", row.process)
-            .translated_to((radius + 2.0, y))
+            .translated_to(Point::new(radius + 2.0, y))
             .with_children([tooltip_element(about), body, name_element(&row.name, radius, 0.0)])
             .with_children(shown.iter().enumerate().filter_map(line))
     }

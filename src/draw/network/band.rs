@@ -25,7 +25,7 @@ impl StageLayout {
     /// processes.
     pub(super) fn place_band_caption(&self) -> Option<(Rect, String)> {
         let quorum = latest_final_quorum(&self.view)?;
-        let lowest = self.points.iter().map(|at| at.1).fold(0.0, f64::max);
+        let lowest = self.points.iter().map(|at| at.y).fold(0.0, f64::max);
         let first = ((lowest + self.viewport.radius + MARGIN + FONT_SIZE) / SEARCH_STEP) as u32;
         let last = (self.viewport.height / SEARCH_STEP) as u32;
         // The strip at the bottom is free unless the scale bar is there.
@@ -33,11 +33,11 @@ impl StageLayout {
             true => self.viewport.content_height(),
             false => self.viewport.height,
         };
-        let panel = Rect { min: (0.0, 0.0), max: (self.viewport.width, bottom) };
+        let panel = Rect { min: Point::ZERO, max: Point::new(self.viewport.width, bottom) };
         let texts =
             || [&quorum.about].into_iter().chain(&quorum.outcome).filter(|it| !it.is_empty());
         let place = |text: &String, row: u32| {
-            let centre = (self.viewport.width / 2.0, f64::from(row) * SEARCH_STEP);
+            let centre = Point::new(self.viewport.width / 2.0, f64::from(row) * SEARCH_STEP);
             let area = Rect::from_centre(centre, bold_width(text, FONT_SIZE) / 2.0, 9.0);
             (panel.contains(&area) && self.covers_nothing(&area, &[])).then(|| (area, text.clone()))
         };
@@ -56,8 +56,8 @@ pub(super) fn draw_band(picture: &StageLayout) -> Option<SvgElement> {
     let width = round_to_tenths(2.0 * (picture.viewport.radius + MARGIN));
     let band = path_element("", lines.fold(dot, |path, line| path + &line));
     let caption = picture.band_caption.as_ref().map(|(area, text)| {
-        let (x, y) = area.centre();
-        text_element("", (x, y + 4.5), text)
+        let Point { x, y } = area.centre();
+        text_element("", Point::new(x, y + 4.5), text)
     });
     let group =
         group_element("quorum-band").with_class(&quorum.mark.map(value_class).unwrap_or_default());

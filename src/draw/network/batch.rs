@@ -23,7 +23,7 @@ pub fn draw_message_batch(picture: &StageLayout, positions: &[Point]) -> SvgElem
     let mut tracks = String::new();
     for ChannelLayout { line: track, .. } in &picture.channels {
         let [a, b, c, d] =
-            [track.from.0, track.from.1, track.to.0, track.to.1].map(round_to_tenths);
+            [track.from.x, track.from.y, track.to.x, track.to.y].map(round_to_tenths);
         put(&mut tracks, format_args!("M{a} {b}L{c} {d}"));
     }
     let colour = |nth: usize| if nth == 0 { String::new() } else { value_class(nth as u32 - 1) };
@@ -75,7 +75,7 @@ pub fn draw_single_marker(
     token: &MessageToken,
 ) -> SvgElement {
     let mut form = String::new();
-    append_marker(picture, channel, token, (0.0, 0.0), &mut form);
+    append_marker(picture, channel, token, Point::ZERO, &mut form);
     let value = picture.view.messages[token.message_index].mark;
     path_element("points", form).with_class(&value.map(value_class).unwrap_or_default())
 }
@@ -92,21 +92,24 @@ fn append_marker(
         let Primitive::Polygon(corners) = jagged_outline(at, radius * 1.3) else { return };
         return append_polygon(&corners, to);
     }
-    let (x, y) = at;
-    let (ax, ay) = ahead(&channel.line, radius);
+    let Point { x, y } = at;
+    let Point { x: ax, y: ay } = ahead(&channel.line, radius);
     let (bx, by) = (x - ax * 0.8, y - ay * 0.8);
     let (sx, sy) = (ay * 0.75, ax * 0.75);
-    append_polygon(&[(x + ax, y + ay), (bx - sx, by + sy), (bx + sx, by - sy)], to);
+    append_polygon(
+        &[Point::new(x + ax, y + ay), Point::new(bx - sx, by + sy), Point::new(bx + sx, by - sy)],
+        to,
+    );
 }
 
 /// Returns a vector of length `by` in the direction of a track.
 fn ahead(track: &Track, by: f64) -> Point {
     let length = track.length().max(0.1);
-    ((track.to.0 - track.from.0) / length * by, (track.to.1 - track.from.1) / length * by)
+    Point::new((track.to.x - track.from.x) / length * by, (track.to.y - track.from.y) / length * by)
 }
 
 fn append_polygon(corners: &[Point], to: &mut String) {
-    for (nth, (x, y)) in corners.iter().enumerate() {
+    for (nth, Point { x, y }) in corners.iter().enumerate() {
         put(
             to,
             format_args!(

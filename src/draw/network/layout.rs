@@ -236,11 +236,11 @@ impl StageLayout {
     /// itself, the line is above the process.
     pub fn track_between(&self, from: u32, to: u32) -> Option<Track> {
         if from == to {
-            let (x, y) = self.position_of_process(from)?;
+            let Point { x, y } = self.position_of_process(from)?;
             let above = (y - self.viewport.radius - self.radius - 4.0).max(self.radius + 1.0);
             return Some(Track {
-                from: (x - SELF_TRACK_HALF_LENGTH, above),
-                to: (x + SELF_TRACK_HALF_LENGTH, above),
+                from: Point::new(x - SELF_TRACK_HALF_LENGTH, above),
+                to: Point::new(x + SELF_TRACK_HALF_LENGTH, above),
             });
         }
         Some(Track::new(
@@ -253,7 +253,7 @@ impl StageLayout {
     /// Returns the positions of the messages at a playback position, in the order of
     /// `RunView::messages`.
     pub fn message_positions(&self, playhead: Playhead) -> Vec<Point> {
-        let mut positions = vec![(0.0, 0.0); self.view.messages.len()];
+        let mut positions = vec![Point::ZERO; self.view.messages.len()];
         for channel in &self.channels {
             self.position_tokens(channel, playhead, &mut positions);
         }
@@ -277,8 +277,9 @@ impl StageLayout {
     ) {
         if !self.is_crowded {
             for token in &channel.tokens {
-                let (x, y) = channel.track.point_at(token.trajectory.at(playhead));
-                positions[token.message_index] = (x + token.rest.offset.0, y + token.rest.offset.1);
+                let Point { x, y } = channel.track.point_at(token.trajectory.at(playhead));
+                positions[token.message_index] =
+                    Point::new(x + token.rest.offset.x, y + token.rest.offset.y);
             }
             return;
         }
@@ -453,7 +454,7 @@ pub fn is_partitioned(groups: &[Vec<u32>], a: u32, b: u32) -> bool {
 mod tests {
     use super::*;
     use crate::network::spacing::HIT_RADIUS;
-    use crate::scene::geometry::vector_length;
+    use crate::scene::geometry::{Size, vector_length};
     use bivalent_wire::NextStep;
     use std::rc::Rc;
 
@@ -484,7 +485,7 @@ mod tests {
         before: &PreviousFrame,
         on_clock: bool,
     ) -> Rc<StageLayout> {
-        let frame = StageViewport::new((1000.0, 600.0), &view.processes);
+        let frame = StageViewport::new(Size::new(1000.0, 600.0), &view.processes);
         let motion = StageMotion { playhead: Playhead::within(view, 0.0), playing: true, on_clock };
         Rc::new(StageLayout::new(view, frame, Language::English, &[], None, Some(motion), before))
     }
@@ -557,8 +558,10 @@ mod tests {
         let picture = playing(&view(0, pair, Some("0-0")), &PreviousFrame::default(), false);
         for at in [0.0, 0.3, 1.0] {
             let positions = picture.message_positions(at_step(at));
-            let apart =
-                vector_length((positions[0].0 - positions[1].0, positions[0].1 - positions[1].1));
+            let apart = vector_length(Point::new(
+                positions[0].x - positions[1].x,
+                positions[0].y - positions[1].y,
+            ));
             assert!(apart > HIT_RADIUS, "{apart}");
         }
     }
@@ -590,7 +593,7 @@ mod tests {
     fn simultaneous_messages_are_stacked() {
         let all: Vec<_> = (0..9).map(|nth| message(&format!("0-{nth}"), 1, 0, 1000)).collect();
         let view = view(0, all, None);
-        let frame = StageViewport::new((160.0, 100.0), &view.processes);
+        let frame = StageViewport::new(Size::new(160.0, 100.0), &view.processes);
         let picture = StageLayout::new(
             &view,
             frame,

@@ -5,7 +5,7 @@ use super::layout::StageLayout;
 use super::pill::{Pill, PillForm};
 use super::viewport::LEGEND_HEIGHT;
 use crate::scene::element::{SvgElement, group_element, text_element};
-use crate::scene::geometry::Rect;
+use crate::scene::geometry::{Point, Rect};
 use crate::scene::text::{capitalized, text_width};
 use bivalent_wire::say;
 
@@ -42,12 +42,16 @@ impl StageLayout {
             if entries.iter().any(is_listed) {
                 continue;
             }
-            let width = symbol.bounds((0.0, 0.0)).size().0 + text_width(&name, FONT_SIZE) + 15.0;
+            let width =
+                symbol.bounds(Point::ZERO).size().width + text_width(&name, FONT_SIZE) + 15.0;
             let columns = ((self.viewport.width - MARGIN - width) / 4.0).max(0.0) as u32;
             let area = |nth: u32| {
                 let left = MARGIN + f64::from(nth % columns) * 4.0;
                 let bottom = self.viewport.height - LEGEND_HEIGHT * f64::from(nth / columns);
-                Rect { min: (left, bottom - LEGEND_HEIGHT), max: (left + width, bottom) }
+                Rect {
+                    min: Point::new(left, bottom - LEGEND_HEIGHT),
+                    max: Point::new(left + width, bottom),
+                }
             };
             if let Some(bounds) =
                 (0..2 * columns).map(area).find(|it| self.covers_nothing(it, &taken))
@@ -63,10 +67,10 @@ impl StageLayout {
 /// Draws the legend of the tokens, if there are any.
 pub fn draw_token_legend(scene: &StageScene<'_>) -> Option<SvgElement> {
     let entry = |LegendEntry { symbol, name, bounds }: &LegendEntry| {
-        let width = symbol.bounds((0.0, 0.0)).size().0;
-        let (left, y) = (bounds.min.0, bounds.centre().1);
-        let name = text_element("token-name", (left + width + 5.0, y + 4.2), name);
-        [symbol.draw().translated_to((left + width / 2.0, y)), name]
+        let width = symbol.bounds(Point::ZERO).size().width;
+        let (left, y) = (bounds.min.x, bounds.centre().y);
+        let name = text_element("token-name", Point::new(left + width + 5.0, y + 4.2), name);
+        [symbol.draw().translated_to(Point::new(left + width / 2.0, y)), name]
     };
     let entries = &scene.picture.legend;
     let legend = group_element("token-legend").aria_hidden();

@@ -283,14 +283,14 @@ fn labels(
     let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
     let open = own.filter(|link| !cuts.contains(&(link.from, link.to)));
     let mut taken = taken.to_vec();
-    let panel = Rect { min: (0.0, 0.0), max: (frame.width, frame.content_height()) };
+    let panel = Rect { min: Point::ZERO, max: Point::new(frame.width, frame.content_height()) };
     let label = |link: &NetworkLinkView| {
         let at = |id: u32| points.get(id as usize).copied();
         let way = Track::new(at(link.from)?, at(link.to)?, frame.radius);
         let text = describe_link_quality(language, &link.quality);
         let half = text_width(&text, LABEL_SIZE) / 2.0 + 3.0;
-        let (dx, dy) = ((way.to.0 - way.from.0).abs(), (way.to.1 - way.from.1).abs());
-        let aside = (half * dy + 8.0 * dx) / vector_length((dx, dy)).max(1.0);
+        let (dx, dy) = ((way.to.x - way.from.x).abs(), (way.to.y - way.from.y).abs());
+        let aside = (half * dy + 8.0 * dx) / vector_length(Point::new(dx, dy)).max(1.0);
         let is_free =
             |area: &Rect| panel.contains(area) && !taken.iter().any(|other| other.intersects(area));
         let areas = |aside| {
@@ -358,8 +358,8 @@ pub fn link_label_areas(picture: &StageLayout) -> Vec<Rect> {
     taken.split_off(picture.process_areas.len())
 }
 
-fn name_bounds((x, y): Point, words: &str) -> Rect {
-    Rect::from_centre((x, y - 4.0), text_width(words, NAME_SIZE) / 2.0, 8.0)
+fn name_bounds(Point { x, y }: Point, words: &str) -> Rect {
+    Rect::from_centre(Point::new(x, y - 4.0), text_width(words, NAME_SIZE) / 2.0, 8.0)
 }
 
 /// Finds a free position for a region's name: below its lowest process, near its centre or above
@@ -372,28 +372,29 @@ fn name_position(
     taken: &[Rect],
 ) -> Option<Point> {
     let reach = frame.radius + MARGIN;
-    let low = points.iter().copied().max_by(|a, b| a.1.total_cmp(&b.1))?;
-    let high = points.iter().copied().min_by(|a, b| a.1.total_cmp(&b.1))?;
+    let low = points.iter().copied().max_by(|a, b| a.y.total_cmp(&b.y))?;
+    let high = points.iter().copied().min_by(|a, b| a.y.total_cmp(&b.y))?;
     let count = points.len() as f64;
-    let sum = points.iter().fold((0.0, 0.0), |sum, point| (sum.0 + point.0, sum.1 + point.1));
-    let middle = (sum.0 / count, sum.1 / count + 4.0);
-    let around = [0.0, -20.0, 20.0, -40.0, 40.0].map(|by| (middle.0, middle.1 + by));
+    let sum =
+        points.iter().fold(Point::ZERO, |sum, point| Point::new(sum.x + point.x, sum.y + point.y));
+    let middle = Point::new(sum.x / count, sum.y / count + 4.0);
+    let around = [0.0, -20.0, 20.0, -40.0, 40.0].map(|by| Point::new(middle.x, middle.y + by));
     let between = points.iter().enumerate().flat_map(|(nth, a)| {
-        let half = move |b: &Point| (f64::midpoint(a.0, b.0), f64::midpoint(a.1, b.1));
+        let half = move |b: &Point| Point::new(f64::midpoint(a.x, b.x), f64::midpoint(a.y, b.y));
         points[nth + 1..].iter().map(half)
     });
-    let below = (low.0, low.1 + reach + 15.0);
-    let above = (high.0, high.1 - reach - 7.0);
+    let below = Point::new(low.x, low.y + reach + 15.0);
+    let above = Point::new(high.x, high.y - reach - 7.0);
     let positions = [below].into_iter().chain(around).chain([above]).chain(between);
-    let bounds = Rect { min: (0.0, 0.0), max: (frame.width, frame.content_height()) };
+    let bounds = Rect { min: Point::ZERO, max: Point::new(frame.width, frame.content_height()) };
     let is_free = |position: &Point| {
         let name = name_bounds(*position, words);
         bounds.contains(&name) && !taken.iter().any(|other| other.intersects(&name))
     };
     let free: Vec<Point> = positions.filter(is_free).collect();
-    let is_passed = |&&(x, y): &&Point| {
+    let is_passed = |&&Point { x, y }: &&Point| {
         let part = text_width(words, NAME_SIZE) * 0.35;
-        let name = [x - part, x, x + part].map(|x| (x, y - 4.0));
+        let name = [x - part, x, x + part].map(|x| Point::new(x, y - 4.0));
         let mut ways = points
             .iter()
             .enumerate()
@@ -403,8 +404,8 @@ fn name_position(
     let (rings, spacing, count) = NAME_RINGS;
     let on_ring = |nth: u32| {
         let radius = f64::from(1 + nth / count) * spacing;
-        let (x, y) = point_at_turn(f64::from(nth % count) / f64::from(count));
-        (middle.0 + x * radius, middle.1 + y * radius)
+        let Point { x, y } = point_at_turn(f64::from(nth % count) / f64::from(count));
+        Point::new(middle.x + x * radius, middle.y + y * radius)
     };
     let preferred = free.iter().find(|position| !is_passed(position)).or(free.first());
     preferred.copied().or_else(|| (0..rings * count).map(on_ring).find(is_free))
@@ -421,7 +422,7 @@ fn outline(all: &[Point], group: &[u32], points: &[Point], near: f64) -> String 
         return joined.collect();
     }
     let corner =
-        |point: &Point| format!("{} {}", round_to_tenths(point.0), round_to_tenths(point.1));
+        |point: &Point| format!("{} {}", round_to_tenths(point.x), round_to_tenths(point.y));
     // A single point is drawn only if the path is closed to a zero-length line.
     format!("M{}z", corners.iter().map(corner).collect::<Vec<_>>().join("L"))
 }

@@ -66,21 +66,21 @@ impl Part {
         match self {
             Self::Sign(accepts) => {
                 let path = if *accepts { "M-4 0l3 3l5-6" } else { "M-3.5-3.5l7 7m0-7l-7 7" };
-                path_element("sign", path).translated_to((x, 0.0))
+                path_element("sign", path).translated_to(Point::new(x, 0.0))
             }
-            Self::Forged => shape_element(&jagged_outline((x, 0.0), half), "jagged"),
+            Self::Forged => shape_element(&jagged_outline(Point::new(x, 0.0), half), "jagged"),
             // The fixed length keeps the text inside its box in any typeface.
-            Self::Text(text, class) => text_element(class, (x, 4.2), text)
+            Self::Text(text, class) => text_element(class, Point::new(x, 4.2), text)
                 .with_attribute("textLength", round_to_tenths(self.width()))
                 .with_attribute("lengthAdjust", "spacingAndGlyphs"),
             Self::Term(term) => {
                 group_element("term-chip").with_class(term_class(*term)).with_children([
-                    rect_element("", Rect::from_centre((x, 0.0), half, 7.5), 3.0),
-                    text_element("", (x, 3.9), term.to_string()),
+                    rect_element("", Rect::from_centre(Point::new(x, 0.0), half, 7.5), 3.0),
+                    text_element("", Point::new(x, 3.9), term.to_string()),
                 ])
             }
             Self::Value(value, letters) => {
-                badge_with_text(*value, letters, (x, 0.0), half - 0.5, false)
+                badge_with_text(*value, letters, Point::new(x, 0.0), half - 0.5, false)
             }
         }
     }
@@ -173,7 +173,7 @@ impl Pill {
             }
             _ => (self.content_width() / 2.0 + 9.0, 12.0),
         };
-        Rect::from_centre((0.0, 0.0), half_width, half_height)
+        Rect::from_centre(Point::ZERO, half_width, half_height)
     }
 
     /// Returns the area of the marker when it is centred on `at`.
@@ -183,7 +183,7 @@ impl Pill {
 
     /// Draws the marker, centred on the origin.
     pub fn draw(&self) -> SvgElement {
-        let (x, y) = self.bounds((0.0, 0.0)).grown_by(-1.0).max;
+        let Point { x, y } = self.bounds(Point::ZERO).grown_by(-1.0).max;
         let (x, y) = (x as i32, y as i32);
         let clasp = self.is_held.then(|| {
             let inner = x - 5;
@@ -197,7 +197,7 @@ impl Pill {
             return pill.with_children([badge_with_text(
                 *value,
                 letters,
-                (0.0, 0.0),
+                Point::ZERO,
                 BARE_RADIUS,
                 false,
             )]);
@@ -208,7 +208,7 @@ impl Pill {
             part.draw(right - part.width() / 2.0)
         };
         let face = self.box_bounds();
-        pill.with_children([rect_element("face", face, face.max.1)])
+        pill.with_children([rect_element("face", face, face.max.y)])
             .with_children(self.parts.iter().map(part))
     }
 }

@@ -221,7 +221,7 @@ impl StageLayout {
     ) -> Option<(Spot, Rect)> {
         let message = &self.view.messages[members[0]];
         let track = self.track_between(message.from, message.to)?.shortened(self.radius);
-        let bounds = self.pill(members, form).bounds((0.0, 0.0)).grown_by(GAP / 2.0);
+        let bounds = self.pill(members, form).bounds(Point::ZERO).grown_by(GAP / 2.0);
         let fit = |spot: Spot| {
             let area = bounds.translated_by(track.point_at(spot.part)).translated_by(spot.offset);
             self.is_free(&area, others).then_some((spot, area))
@@ -233,7 +233,7 @@ impl StageLayout {
             (false, false) => 0,
         };
         let is_near =
-            |spot: &Spot| rings > 0 || spot.offset.0.abs().max(spot.offset.1.abs()) <= SIDESTEPS[1];
+            |spot: &Spot| rings > 0 || spot.offset.x.abs().max(spot.offset.y.abs()) <= SIDESTEPS[1];
         if let Some(found) = previous.filter(is_near).and_then(fit) {
             return Some(found);
         }
@@ -242,8 +242,8 @@ impl StageLayout {
             parts.compact_sort_by(|a, b| (a - wanted).abs().total_cmp(&(b - wanted).abs()));
         }
         for aside in SIDESTEPS {
-            let (x, y) = track.point_beside(0.0, aside);
-            let offset = (x - track.from.0, y - track.from.1);
+            let Point { x, y } = track.point_beside(0.0, aside);
+            let offset = Point::new(x - track.from.x, y - track.from.y);
             let found = parts.iter().find_map(|&part| fit(Spot { part, offset }));
             if found.is_some() {
                 return found;
@@ -255,8 +255,8 @@ impl StageLayout {
         let (spacing, points) = RINGS;
         (0..rings * points).find_map(|nth| {
             let radius = f64::from(1 + nth / points) * spacing;
-            let (x, y) = point_at_turn(f64::from(nth % points) / f64::from(points));
-            fit(Spot { part: REST_POSITIONS[0], offset: (x * radius, y * radius) })
+            let Point { x, y } = point_at_turn(f64::from(nth % points) / f64::from(points));
+            fit(Spot { part: REST_POSITIONS[0], offset: Point::new(x * radius, y * radius) })
         })
     }
 
@@ -272,14 +272,16 @@ impl StageLayout {
             PillForm::Named | PillForm::Token if !has_slices => &[32.0, 44.0, 56.0, 68.0],
             _ => &[],
         };
-        let (x, y) = layout.inward(track.point_at(0.5));
-        distances.iter().map(|it| Spot { part: 0.5, offset: (x * it, y * it) }).collect()
+        let Point { x, y } = layout.inward(track.point_at(0.5));
+        distances.iter().map(|it| Spot { part: 0.5, offset: Point::new(x * it, y * it) }).collect()
     }
 
     /// True if an area is inside the panel and covers no process, no label and none of `others`.
     pub(super) fn is_free(&self, area: &Rect, others: &[Rect]) -> bool {
-        let panel =
-            Rect { min: (0.0, 0.0), max: (self.viewport.width, self.viewport.content_height()) };
+        let panel = Rect {
+            min: Point::ZERO,
+            max: Point::new(self.viewport.width, self.viewport.content_height()),
+        };
         panel.contains(area) && self.covers_nothing(area, others)
     }
 

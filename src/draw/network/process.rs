@@ -7,7 +7,7 @@ use crate::scene::element::{
     SvgElement, circle_element, draw_value_badge, draw_value_name, group_element, name_element,
     path_element, rect_element, shape_element, tooltip_element, value_class,
 };
-use crate::scene::geometry::Rect;
+use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::{
     self, byzantine_label, decision_label, describe_quorum_progress, scheduled_crash_label,
 };
@@ -146,12 +146,12 @@ fn body(process: &ProcessView, radius: f64) -> SvgElement {
     match process.traitor {
         false if role_kind(process) == RoleKind::Client => rect_element(
             "body",
-            Rect::from_centre((0.0, 0.0), radius * 0.8, radius * 0.8),
+            Rect::from_centre(Point::ZERO, radius * 0.8, radius * 0.8),
             radius * 0.2,
         ),
         // A small process needs longer spikes to be recognizable.
-        true if radius < 13.0 => shape_element(&jagged_outline((0.0, 0.0), radius * 1.4), "body"),
-        true => shape_element(&jagged_outline((0.0, 0.0), radius * 1.1), "body"),
+        true if radius < 13.0 => shape_element(&jagged_outline(Point::ZERO, radius * 1.4), "body"),
+        true => shape_element(&jagged_outline(Point::ZERO, radius * 1.1), "body"),
         false => circle_element("body", radius),
     }
 }
@@ -184,10 +184,12 @@ pub fn decision_bounds(view: &RunView, process: &ProcessView, radius: f64) -> Op
     let badge = (radius / 3.0).clamp(7.0, 10.0) + 4.0;
     let offset = (radius * 0.72).max(radius.min(badge + 6.0));
     process.decided.map(|_| match decision_name(view, process, radius) {
-        Some(name) => {
-            Rect::from_centre((0.0, -radius - 2.0), bold_width(name, 11.0) / 2.0 + 8.0, size)
-        }
-        None => Rect::from_centre((offset, -offset), badge, badge),
+        Some(name) => Rect::from_centre(
+            Point::new(0.0, -radius - 2.0),
+            bold_width(name, 11.0) / 2.0 + 8.0,
+            size,
+        ),
+        None => Rect::from_centre(Point::new(offset, -offset), badge, badge),
     })
 }
 
@@ -196,9 +198,13 @@ fn decision(view: &RunView, process: &ProcessView, radius: f64) -> Option<[SvgEl
     let (value, area) = process.decided.zip(decision_bounds(view, process, radius))?;
     let badge = match decision_name(view, process, radius) {
         Some(name) => draw_value_name(value, name, area),
-        None => {
-            draw_value_badge(&view.values, value, area.centre(), area.size().0 / 2.0 - 4.0, true)
-        }
+        None => draw_value_badge(
+            &view.values,
+            value,
+            area.centre(),
+            area.size().width / 2.0 - 4.0,
+            true,
+        ),
     };
     Some([circle_element("decided-ring", radius + 2.0).with_class(&value_class(value)), badge])
 }
@@ -231,7 +237,7 @@ fn quorum_ring(view: &RunView, quorum: &QuorumProgress, radius: f64) -> SvgEleme
     let gap = if count > 12.0 { 0.0 } else { 0.6 / radius };
     let segment = |(nth, process): (usize, &ProcessView)| {
         let from = nth as f64 / count;
-        path_element("segment", arc_path((0.0, 0.0), radius, from + gap, from + 1.0 / count - gap))
+        path_element("segment", arc_path(Point::ZERO, radius, from + gap, from + 1.0 / count - gap))
             .with_class_if(quorum.have.contains(&process.id), "have")
             .with_children([tooltip_element(format!("{}: {}", quorum.title, process.name))])
     };
@@ -247,7 +253,7 @@ fn timers(process: &ProcessView, radius: f64, language: Language) -> SvgElement 
     let timer = |(nth, timer): (usize, &TimerView)| {
         let label = fire_now(language, &timer.title, &process.name);
         let from = nth as f64 * share;
-        let arc = arc_path((0.0, 0.0), radius + TIMER_GAP, from + 0.02, from + share - 0.02);
+        let arc = arc_path(Point::ZERO, radius + TIMER_GAP, from + 0.02, from + share - 0.02);
         let left = path_element("timer-arc", &arc).with_attribute("pathLength", 100);
         group_element("clock-face")
             .with_key(&timer.id)

@@ -8,7 +8,7 @@ use super::small_overlay::{MAX_LABELLED_NODES, wrapped_name};
 use crate::scene::element::{
     SvgElement, badge_with_text, group_element, name_size, rect_element, term_class, text_element,
 };
-use crate::scene::geometry::{Point, Rect, unit_direction};
+use crate::scene::geometry::{Point, Rect, Size, unit_direction};
 use crate::scene::id_spaces::id_space_of;
 use crate::scene::labels::{BYZANTINE_LABEL, badge_text, byzantine_label, value_name};
 use crate::scene::text::{bold_width, capitalized, text_width};
@@ -26,14 +26,14 @@ const BADGE_WIDTH: f64 = 21.0;
 
 /// The directions in which a label can lie from its process.
 const DIRECTIONS: [Point; 8] = [
-    (1.0, 0.0),
-    (-1.0, 0.0),
-    (0.0, -1.0),
-    (0.0, 1.0),
-    (0.7, -0.7),
-    (-0.7, -0.7),
-    (0.7, 0.7),
-    (-0.7, 0.7),
+    Point::new(1.0, 0.0),
+    Point::new(-1.0, 0.0),
+    Point::new(0.0, -1.0),
+    Point::new(0.0, 1.0),
+    Point::new(0.7, -0.7),
+    Point::new(-0.7, -0.7),
+    Point::new(0.7, 0.7),
+    Point::new(-0.7, 0.7),
 ];
 
 /// The amount of detail in a label, from most to least.
@@ -74,54 +74,58 @@ impl Line {
         Self::Text { name: String::new(), value, class, badge: None }
     }
 
-    fn size(&self) -> Point {
+    fn size(&self) -> Size {
         match self {
-            Self::Joined(parts) => (parts[0].size().0 + 3.0 + parts[1].size().0, LINE_HEIGHT),
-            Self::Term(_, text) => (text_width(text, FONT_SIZE) + 12.0, CHIP_HEIGHT + 2.0),
+            Self::Joined(parts) => {
+                Size::new(parts[0].size().width + 3.0 + parts[1].size().width, LINE_HEIGHT)
+            }
+            Self::Term(_, text) => Size::new(text_width(text, FONT_SIZE) + 12.0, CHIP_HEIGHT + 2.0),
             Self::Text { name, value, badge, .. } => {
                 let gap = if name.is_empty() || value.is_empty() { 0.0 } else { 4.0 };
                 let badge = if badge.is_some() { BADGE_WIDTH } else { 0.0 };
                 let text = text_width(name, FONT_SIZE) + gap + bold_width(value, FONT_SIZE);
-                (text + badge, LINE_HEIGHT)
+                Size::new(text + badge, LINE_HEIGHT)
             }
         }
     }
 
     /// Draws the line into `area`. `align` is 0 for left, 0.5 for centred and 1 for right.
     fn draw(&self, area: Rect, align: f64) -> Vec<SvgElement> {
-        let (x, y) = area.centre();
+        let Point { x, y } = area.centre();
         let (name, value, class, badge) = match self {
             Self::Text { name, value, class, badge } => (name, value, class, badge),
             Self::Joined(parts) => {
-                let [first, second] = [0, 1].map(|nth| parts[nth].size().0 / 2.0);
-                let part = |x, half| Rect::from_centre((x, y), half, LINE_HEIGHT / 2.0);
-                let mut elements = parts[0].draw(part(area.min.0 + first, first), 1.0);
-                elements.extend(parts[1].draw(part(area.max.0 - second, second), 0.0));
+                let [first, second] = [0, 1].map(|nth| parts[nth].size().width / 2.0);
+                let part = |x, half| Rect::from_centre(Point::new(x, y), half, LINE_HEIGHT / 2.0);
+                let mut elements = parts[0].draw(part(area.min.x + first, first), 1.0);
+                elements.extend(parts[1].draw(part(area.max.x - second, second), 0.0));
                 return elements;
             }
             Self::Term(number, text) => {
-                let chip = Rect::from_centre((x, y), area.size().0 / 2.0, CHIP_HEIGHT / 2.0);
-                let parts = [rect_element("", chip, 5.0), text_element("", (x, y + 4.3), text)];
+                let chip =
+                    Rect::from_centre(Point::new(x, y), area.size().width / 2.0, CHIP_HEIGHT / 2.0);
+                let parts =
+                    [rect_element("", chip, 5.0), text_element("", Point::new(x, y + 4.3), text)];
                 let chip = group_element("term-chip").with_class(term_class(*number));
                 return vec![chip.with_children(parts)];
             }
         };
         let (x, anchor) = match badge {
-            Some(_) if align > 0.0 => (area.max.0 - BADGE_WIDTH, "end"),
-            _ if align == 0.0 => (area.min.0, "start"),
-            _ if align == 1.0 => (area.max.0, "end"),
+            Some(_) if align > 0.0 => (area.max.x - BADGE_WIDTH, "end"),
+            _ if align == 0.0 => (area.min.x, "start"),
+            _ if align == 1.0 => (area.max.x, "end"),
             _ => (x, "middle"),
         };
         let gap = if name.is_empty() || value.is_empty() { "" } else { "\u{a0}" };
         let spans = [("quiet", format!("{name}{gap}")), (*class, value.clone())];
         let spans = spans.into_iter().filter(|(_, text)| !text.is_empty());
-        let text = text_element("words", (x, y + 4.3), "")
+        let text = text_element("words", Point::new(x, y + 4.3), "")
             .with_attribute("text-anchor", anchor)
             .with_children(
                 spans.map(|(class, text)| SvgElement::new("tspan", class).with_text(text)),
             );
         let badge = badge.as_ref().map(|(value, letters)| {
-            badge_with_text(*value, letters, (area.max.0 - 9.0, y), 7.5, false)
+            badge_with_text(*value, letters, Point::new(area.max.x - 9.0, y), 7.5, false)
         });
         [text].into_iter().chain(badge).collect()
     }
@@ -138,12 +142,15 @@ pub struct ProcessLabel {
 
 impl ProcessLabel {
     pub fn draw(&self) -> SvgElement {
-        let mut top = self.bounds.min.1;
+        let mut top = self.bounds.min.y;
         let line = |line: &Line| {
-            let (width, height) = line.size();
-            let left = self.bounds.min.0 + (self.bounds.size().0 - width) * self.align;
+            let Size { width, height } = line.size();
+            let left = self.bounds.min.x + (self.bounds.size().width - width) * self.align;
             top += height;
-            line.draw(Rect { min: (left, top - height), max: (left + width, top) }, self.align)
+            line.draw(
+                Rect { min: Point::new(left, top - height), max: Point::new(left + width, top) },
+                self.align,
+            )
         };
         group_element("glance").with_children(self.lines.iter().flat_map(line))
     }
@@ -188,9 +195,10 @@ impl StageLayout {
         details: &[Detail],
     ) -> Option<ProcessLabel> {
         let count = self.points.len() as f64;
-        let sum = self.points.iter().fold((0.0, 0.0), |sum, it| (sum.0 + it.0, sum.1 + it.1));
-        let outward = unit_direction((sum.0 / count, sum.1 / count), at);
-        let alignment = |(x, y): Point| x * outward.0 + y * outward.1;
+        let sum =
+            self.points.iter().fold(Point::ZERO, |sum, it| Point::new(sum.x + it.x, sum.y + it.y));
+        let outward = unit_direction(Point::new(sum.x / count, sum.y / count), at);
+        let alignment = |Point { x, y }: Point| x * outward.x + y * outward.y;
         // Messages pass on the inner side, so a shorter label outside is better than a long one
         // inside.
         // The inside of a ring is left to the fingers and the lookup.
@@ -203,7 +211,7 @@ impl StageLayout {
                 }
                 let mut best: Option<(f64, ProcessLabel)> = None;
                 for direction in DIRECTIONS.into_iter().filter(|it| alignment(*it) > least) {
-                    let score = alignment(direction) + if direction.1 == 0.0 { 1.1 } else { 0.0 };
+                    let score = alignment(direction) + if direction.y == 0.0 { 1.1 } else { 0.0 };
                     if best.as_ref().is_some_and(|(best, _)| *best + 0.01 >= score) {
                         continue;
                     }
@@ -223,24 +231,29 @@ impl StageLayout {
     /// Returns the label that appears on hover if a process has no permanent one.
     pub(super) fn hover_label(&self, process: &ProcessView, at: Point) -> Option<ProcessLabel> {
         let lines = self.label_lines(process, Detail::Full);
-        let side = if at.0 < self.viewport.width / 2.0 { 1.0 } else { -1.0 };
-        (!lines.is_empty()).then(|| self.label_towards(lines, at, (side, 0.0)))
+        let side = if at.x < self.viewport.width / 2.0 { 1.0 } else { -1.0 };
+        (!lines.is_empty()).then(|| self.label_towards(lines, at, Point::new(side, 0.0)))
     }
 
     /// Positions a label in a direction from its process, and shifts it into the panel.
-    fn label_towards(&self, lines: Vec<Line>, at: Point, (dx, dy): Point) -> ProcessLabel {
+    fn label_towards(
+        &self,
+        lines: Vec<Line>,
+        at: Point,
+        Point { x: dx, y: dy }: Point,
+    ) -> ProcessLabel {
         let sizes = lines.iter().map(Line::size);
-        let (width, height) =
-            sizes.fold((0.0, 0.0), |all: Point, it| (all.0.max(it.0), all.1 + it.1));
+        let Size { width, height } = sizes
+            .fold(Size::ZERO, |all, it| Size::new(all.width.max(it.width), all.height + it.height));
         let reach = self.viewport.radius + 15.0;
         let side = |it: f64| if it == 0.0 { 0.0 } else { it.signum() };
         let centre = |at: f64, direction: f64, size: f64, limit: f64| {
             let wanted = at + direction * reach + side(direction) * size / 2.0;
             wanted.min(limit - size / 2.0 - 3.0).max(size / 2.0 + 3.0) - at
         };
-        let x = centre(at.0, dx, width, self.viewport.width);
-        let y = centre(at.1, dy, height, self.viewport.content_height());
-        let bounds = Rect::from_centre((x, y), width / 2.0, height / 2.0);
+        let x = centre(at.x, dx, width, self.viewport.width);
+        let y = centre(at.y, dy, height, self.viewport.content_height());
+        let bounds = Rect::from_centre(Point::new(x, y), width / 2.0, height / 2.0);
         ProcessLabel { lines, bounds, align: 0.5 - side(dx) / 2.0 }
     }
 

@@ -6,7 +6,7 @@ use crate::scene::element::{
     SvgElement, badge_with_text, circle_element, group_element, rect_element, shape_element,
     text_element, value_class,
 };
-use crate::scene::geometry::{Point, Rect};
+use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::shape::jagged_outline;
 use crate::scene::text::{bold_width, text_width};
 use crate::scene::wrap::wrap_text;
@@ -26,7 +26,7 @@ const OFFSET: f64 = 5.0;
 /// A drawing with its width and height.
 pub struct QuorumPicture {
     pub element: SvgElement,
-    pub size: Point,
+    pub size: Size,
 }
 
 /// Returns the positions of the Byzantine replicas in the row. As many as possible are in both quorums.
@@ -68,19 +68,23 @@ impl Row {
         let system = self.system;
         let corner = (self.radius + PADDING).min(self.pitch * 0.55);
         let outline = |(first, down, value): (u32, f64, u32)| {
-            let min = (self.edge(first), top + down);
-            let max = (self.edge(first + system.quorum()), top + down + self.height() - OFFSET);
+            let min = Point::new(self.edge(first), top + down);
+            let max =
+                Point::new(self.edge(first + system.quorum()), top + down + self.height() - OFFSET);
             rect_element("quorum-set", Rect { min, max }, corner)
                 .with_class(&value_class(value))
                 .with_class_if(first > 0 && system.is_safe(), "unreached")
         };
         let replica = |position: u32| {
             let body = match byzantine_positions(system).contains(&position) {
-                true => shape_element(&jagged_outline((0.0, 0.0), self.radius * 1.17), "body"),
+                true => shape_element(&jagged_outline(Point::ZERO, self.radius * 1.17), "body"),
                 false => circle_element("body", self.radius),
             };
             group_element("replica")
-                .translated_to((self.edge(position) + self.pitch / 2.0, top + self.height() / 2.0))
+                .translated_to(Point::new(
+                    self.edge(position) + self.pitch / 2.0,
+                    top + self.height() / 2.0,
+                ))
                 .with_children([body])
         };
         group_element("")
@@ -102,8 +106,14 @@ impl Row {
         let title =
             |(((value, name), title), (x, direction, class)): ((_, String), (f64, f64, _))| {
                 [
-                    badge_with_text(value, name, (x + direction * 12.0, 12.0), 9.0, false),
-                    text_element("quorum-title", (x + direction * 28.0, 16.5), title)
+                    badge_with_text(
+                        value,
+                        name,
+                        Point::new(x + direction * 12.0, 12.0),
+                        9.0,
+                        false,
+                    ),
+                    text_element("quorum-title", Point::new(x + direction * 28.0, 16.5), title)
                         .with_class(class),
                 ]
             };
@@ -124,8 +134,8 @@ impl Row {
             };
             let x = x.max(half).min(width - half);
             [
-                text_element("quorum-role stressed", (x, top + 18.0), title),
-                text_element("quorum-role", (x, top + 35.0), text),
+                text_element("quorum-role stressed", Point::new(x, top + 18.0), title),
+                text_element("quorum-role", Point::new(x, top + 35.0), text),
             ]
         };
         let correct = self.system.is_safe().then(|| {
@@ -185,7 +195,10 @@ pub fn quorum_conclusion(system: QuorumSystem, language: Language) -> String {
 pub fn draw_quorum_sets(system: QuorumSystem, max_width: f64) -> QuorumPicture {
     let width = max_width.min(56.0 * f64::from(system.replicas()));
     let row = Row::new(system, width, 16.0);
-    QuorumPicture { element: row.draw(1.0).aria_hidden(), size: (width, row.height() + 2.0) }
+    QuorumPicture {
+        element: row.draw(1.0).aria_hidden(),
+        size: Size::new(width, row.height() + 2.0),
+    }
 }
 
 /// Draws the two quorums with their labels, the three sizes and the conclusion.
@@ -205,9 +218,10 @@ pub fn draw_quorums(system: QuorumSystem, width: f64, language: Language) -> Quo
         y += 2.0 * size;
         about += &format!("{meaning}: {formula} {value}. ");
         let line = [
-            text_element("quorum-meaning", (0.0, y), meaning),
-            text_element("quorum-formula", (width - 1.7 * size, y), formula),
-            text_element("quorum-size", (width, y), value).with_class_if(nth == 2, verdict),
+            text_element("quorum-meaning", Point::new(0.0, y), meaning),
+            text_element("quorum-formula", Point::new(width - 1.7 * size, y), formula),
+            text_element("quorum-size", Point::new(width, y), value)
+                .with_class_if(nth == 2, verdict),
         ];
         parts.push(group_element("").with_attribute("font-size", size).with_children(line));
     }
@@ -215,13 +229,13 @@ pub fn draw_quorums(system: QuorumSystem, width: f64, language: Language) -> Quo
     y += 8.0;
     for line in wrap_text(&conclusion, SMALL_FONT, width) {
         y += 18.0;
-        parts.push(text_element("quorum-conclusion", (0.0, y), line));
+        parts.push(text_element("quorum-conclusion", Point::new(0.0, y), line));
     }
     let element = group_element("")
         .with_attribute("role", "img")
         .with_attribute("aria-label", about + &conclusion)
         .with_children(parts);
-    QuorumPicture { element, size: (width, y + 6.0) }
+    QuorumPicture { element, size: Size::new(width, y + 6.0) }
 }
 
 #[cfg(test)]

@@ -38,7 +38,7 @@ pub fn draw_scale_bar(scene: &StageScene<'_>) -> Option<SvgElement> {
     Some(
         group_element("scale")
             .aria_hidden()
-            .with_children([ruler, text_element("", (left - 6.0, y + 4.0), span)]),
+            .with_children([ruler, text_element("", Point::new(left - 6.0, y + 4.0), span)]),
     )
 }
 
@@ -67,8 +67,8 @@ fn link_styles(view: &RunView, viewport: &StageViewport) -> Vec<(&'static str, P
 /// Returns the area of [`draw_link_legend`], if it draws anything.
 pub fn link_legend_area(view: &RunView, viewport: &StageViewport) -> Option<Rect> {
     let height = link_styles(view, viewport).len() as f64 * 18.0;
-    let max = (viewport.width - MARGIN, viewport.height - MARGIN - 11.0);
-    (height > 0.0).then_some(Rect { min: (max.0 - 78.0, max.1 - height), max })
+    let max = Point::new(viewport.width - MARGIN, viewport.height - MARGIN - 11.0);
+    (height > 0.0).then_some(Rect { min: Point::new(max.x - 78.0, max.y - height), max })
 }
 
 /// Draws a legend of the network link styles in use: lossy, slow or cut.
@@ -84,7 +84,10 @@ pub fn draw_link_legend(scene: &StageScene<'_>) -> SvgElement {
         } else {
             format!("M{} {}h22", round_to_tenths(x - 22.0), round_to_tenths(y))
         };
-        [path_element(class, line), text_element("", (x - 30.0, y + 4.0), word.say(scene.language))]
+        [
+            path_element(class, line),
+            text_element("", Point::new(x - 30.0, y + 4.0), word.say(scene.language)),
+        ]
     };
     group_element("legend").aria_hidden().with_children(shown.enumerate().flat_map(sign))
 }
@@ -96,9 +99,9 @@ pub fn draw_latencies(scene: &StageScene<'_>, moved: DraggedProcess) -> Option<S
     let from = picture.position_of_process(id)?;
     let one = |process: &ProcessView| {
         let to = picture.position_of_process(process.id).unwrap_or(from);
-        let apart = vector_length((f64::from(process.x - x), f64::from(process.y - y)));
+        let apart = vector_length(Point::new(f64::from(process.x - x), f64::from(process.y - y)));
         let latency = picture.view.base + (apart * picture.view.per_unit as f64) as u64;
-        let middle: Point = (f64::midpoint(from.0, to.0), f64::midpoint(from.1, to.1));
+        let middle: Point = Point::new(f64::midpoint(from.x, to.x), f64::midpoint(from.y, to.y));
         let latency = text_element("", middle, format_virtual_time(scene.language, latency))
             .with_attribute("dy", "0.36em");
         [path_element("", line_path(from, to)), latency]

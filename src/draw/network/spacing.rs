@@ -4,7 +4,7 @@
 use super::layout::{MessageToken, StageLayout};
 use super::motion::Playhead;
 use super::track::Track;
-use crate::scene::geometry::{Point, Rect, point_at_turn, vector_length};
+use crate::scene::geometry::{Point, Rect, Size, point_at_turn, vector_length};
 use bivalent_wire::compact::CompactSort;
 
 /// The radius of a message's click target.
@@ -40,7 +40,8 @@ impl StageLayout {
             taken.extend(self.points.iter().map(|at| (*at, self.viewport.radius + 1.0)));
         }
         let gap = HIT_RADIUS + 1.0;
-        let panel = Rect { min: (0.0, 0.0), max: (self.viewport.width, self.viewport.height) };
+        let panel =
+            Rect { min: Point::ZERO, max: Point::new(self.viewport.width, self.viewport.height) };
         for (track, token) in tokens {
             let is_free = |at: &Point| {
                 let core = Rect::from_centre(*at, MARGIN, MARGIN);
@@ -100,8 +101,8 @@ impl StageLayout {
             .filter(|token| token.count > 0);
         let distances = drawn.filter_map(|it| {
             let centre = *positions.get(it.message_index)?;
-            let (width, height) =
-                it.pill.as_ref().map_or((0.0, 0.0), |pill| pill.bounds(centre).size());
+            let Size { width, height } =
+                it.pill.as_ref().map_or(Size::ZERO, |pill| pill.bounds(centre).size());
             let spine = Rect::from_centre(centre, (width - height).max(0.0) / 2.0, 0.0);
             // Where markers overlap, the nearer centre wins.
             Some((it.message_index, spine.distance_to(at) + distance(at, centre) / 1000.0))
@@ -112,20 +113,20 @@ impl StageLayout {
 }
 
 fn distance(a: Point, b: Point) -> f64 {
-    vector_length((a.0 - b.0, a.1 - b.1))
+    vector_length(Point::new(a.x - b.x, a.y - b.y))
 }
 
 /// Lists positions for a message, best first. Steps of one pixel across the link keep its motion smooth.
-fn candidates(track: &Track, (x, y): Point) -> impl Iterator<Item = Point> {
+fn candidates(track: &Track, Point { x, y }: Point) -> impl Iterator<Item = Point> {
     let size = track.length().max(0.1);
-    let (dx, dy) = ((track.from.1 - track.to.1) / size, (track.to.0 - track.from.0) / size);
+    let (dx, dy) = ((track.from.y - track.to.y) / size, (track.to.x - track.from.x) / size);
     let offsets = (0..=MAX_SIDESTEP).map(f64::from).flat_map(|offset| [offset, -offset]);
     let (rings, spacing, points) = RINGS;
     let on_ring = move |nth: u32| {
         let radius = f64::from(1 + nth / points) * spacing;
-        let (dx, dy) = point_at_turn(f64::from(nth % points) / f64::from(points));
-        (x + dx * radius, y + dy * radius)
+        let Point { x: dx, y: dy } = point_at_turn(f64::from(nth % points) / f64::from(points));
+        Point::new(x + dx * radius, y + dy * radius)
     };
-    let across = offsets.map(move |offset| (x + dx * offset, y + dy * offset));
+    let across = offsets.map(move |offset| Point::new(x + dx * offset, y + dy * offset));
     across.chain((0..rings * points).map(on_ring))
 }

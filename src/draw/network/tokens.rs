@@ -68,9 +68,9 @@ pub fn draw_message(
     let label = say!(language, "{description}. {hint}", "{description}。{hint}");
     let pill =
         token.pill.clone().unwrap_or_else(|| picture.pill(&[token.message_index], PillForm::Named));
-    let half_width = pill.bounds((0.0, 0.0)).max.0.max(HIT_RADIUS);
+    let half_width = pill.bounds(Point::ZERO).max.x.max(HIT_RADIUS);
     let reach =
-        rect_element("body-of", Rect::from_centre((0.0, 0.0), half_width, HIT_RADIUS), HIT_RADIUS)
+        rect_element("body-of", Rect::from_centre(Point::ZERO, half_width, HIT_RADIUS), HIT_RADIUS)
             .with_attribute("role", "button")
             .with_attribute("aria-haspopup", "dialog")
             .with_attribute("aria-label", label)

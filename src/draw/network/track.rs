@@ -20,28 +20,28 @@ pub struct Track {
 impl Track {
     /// Creates the track between two circles of `radius` at `a` and `b`.
     pub fn new(a: Point, b: Point, radius: f64) -> Self {
-        let (dx, dy) = (b.0 - a.0, b.1 - a.1);
-        let length = vector_length((dx, dy)).max(1.0);
+        let (dx, dy) = (b.x - a.x, b.y - a.y);
+        let length = vector_length(Point::new(dx, dy)).max(1.0);
         let (ux, uy) = (dx / length, dy / length);
         let gap = (radius + 6.0).min(length / 2.0);
         let aside = TRACK_OFFSET;
         let (sx, sy) = (-uy * aside, ux * aside);
         Self {
-            from: (a.0 + ux * gap + sx, a.1 + uy * gap + sy),
-            to: (b.0 - ux * gap + sx, b.1 - uy * gap + sy),
+            from: Point::new(a.x + ux * gap + sx, a.y + uy * gap + sy),
+            to: Point::new(b.x - ux * gap + sx, b.y - uy * gap + sy),
         }
     }
 
     /// Returns the point at a fraction (0 to 1) of the track.
     pub fn point_at(&self, part: f64) -> Point {
-        (
-            self.from.0 + (self.to.0 - self.from.0) * part,
-            self.from.1 + (self.to.1 - self.from.1) * part,
+        Point::new(
+            self.from.x + (self.to.x - self.from.x) * part,
+            self.from.y + (self.to.y - self.from.y) * part,
         )
     }
 
     pub fn length(&self) -> f64 {
-        vector_length((self.to.0 - self.from.0, self.to.1 - self.from.1))
+        vector_length(Point::new(self.to.x - self.from.x, self.to.y - self.from.y))
     }
 
     /// Shortens the track so that a circle of `radius` moving along it touches neither end.
@@ -52,10 +52,10 @@ impl Track {
 
     /// Returns the point at a fraction of the track, offset sideways by `aside`.
     pub fn point_beside(&self, part: f64, aside: f64) -> Point {
-        let (dx, dy) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
+        let (dx, dy) = (self.to.x - self.from.x, self.to.y - self.from.y);
         let length = self.length().max(0.1);
-        let (x, y) = self.point_at(part);
-        (x - dy / length * aside, y + dx / length * aside)
+        let Point { x, y } = self.point_at(part);
+        Point::new(x - dy / length * aside, y + dx / length * aside)
     }
 
     /// Returns the SVG path of an arrowhead at the receiver's end of the track.
@@ -70,11 +70,11 @@ mod tests {
 
     #[test]
     fn opposite_tracks_do_not_overlap() {
-        let there = (0.0, 0.0);
-        let back = (100.0, 0.0);
+        let there = Point::ZERO;
+        let back = Point::new(100.0, 0.0);
         let track = Track::new(there, back, 10.0);
         let again = Track::new(back, there, 10.0);
-        assert!((track.point_at(0.5).1 - again.point_at(0.5).1).abs() > TRACK_OFFSET);
+        assert!((track.point_at(0.5).y - again.point_at(0.5).y).abs() > TRACK_OFFSET);
         assert!(track.shortened(8.0).length() < track.length());
     }
 }

@@ -1,7 +1,7 @@
 //! Conversion between the coordinates of processes and the pixels of a panel.
 
 use super::outline::visible_range;
-use crate::scene::geometry::{Point, point_at_turn, vector_length};
+use crate::scene::geometry::{Point, Size, point_at_turn, vector_length};
 use bivalent_wire::ProcessView;
 
 /// The side length of the square in which processes are positioned.
@@ -19,7 +19,7 @@ const RINGS: (u32, u32) = (60, 24);
 pub const LEGEND_HEIGHT: f64 = 24.0;
 
 /// The minimum size of a panel in which processes have full labels.
-const ROOMY: (f64, f64) = (420.0, 320.0);
+const ROOMY: Size = Size::new(420.0, 320.0);
 
 /// A panel shorter than this is stretched horizontally, by at most the given factor.
 const STRETCH: (f64, f64) = (420.0, 1.4);
@@ -50,20 +50,20 @@ pub struct StageViewport {
 
 impl StageViewport {
     /// Creates a viewport that shows the processes as large as the panel allows.
-    pub fn new(panel: (f64, f64), processes: &[ProcessView]) -> Self {
+    pub fn new(panel: Size, processes: &[ProcessView]) -> Self {
         Self::with(panel, processes, false)
     }
 
     /// Creates a viewport for presentation mode, with fewer and larger labels.
-    pub fn for_presentation(panel: (f64, f64), processes: &[ProcessView]) -> Self {
+    pub fn for_presentation(panel: Size, processes: &[ProcessView]) -> Self {
         Self::with(panel, processes, has_many_labels(processes))
     }
 
-    fn with(panel: (f64, f64), processes: &[ProcessView], brief: bool) -> Self {
+    fn with(panel: Size, processes: &[ProcessView], brief: bool) -> Self {
         let zoom = zoom(panel, processes.len(), brief);
-        let width = panel.0 / zoom;
-        let height = panel.1 / zoom;
-        let has_side_space = width >= ROOMY.0 && height >= ROOMY.1;
+        let width = panel.width / zoom;
+        let height = panel.height / zoom;
+        let has_side_space = width >= ROOMY.width && height >= ROOMY.height;
         let most = (width * 0.055).min(height * 0.072).clamp(14.0, 30.0);
         let beside = (width * 0.147).max(most + 30.0);
         let above = most + if height >= STRETCH.0 { 26.0 } else { 16.0 };
@@ -77,10 +77,10 @@ impl StageViewport {
         let down = height - above - below;
         let vertical = across.min(down / (south - north)).max(0.05);
         let stretch = if height < STRETCH.0 { STRETCH.1 } else { 1.0 };
-        let scale = (across.min(vertical * stretch), vertical);
+        let scale = Point::new(across.min(vertical * stretch), vertical);
         let room = vertical * f64::from(WORLD_SIZE);
         let radius = (room * 0.8 / (processes.len().max(1) as f64 + 4.0)).clamp(9.0, most);
-        let left = (width - (east - west) * scale.0) / 2.0 - west * scale.0;
+        let left = (width - (east - west) * scale.x) / 2.0 - west * scale.x;
         let top = above + (down - (south - north) * vertical) / 2.0 - north * vertical;
         let brief = brief || !has_side_space;
         Self { width, height, zoom, scale, left, top, radius, has_side_space, brief }
@@ -89,8 +89,8 @@ impl StageViewport {
     /// Maps the process coordinates `world` to the pixel `at`, with a horizontal and vertical scale.
     pub(super) fn map_world(&mut self, world: (i32, i32), at: Point, scale: Point) {
         self.scale = scale;
-        self.left = at.0 - f64::from(world.0) * scale.0;
-        self.top = at.1 - f64::from(world.1) * scale.1;
+        self.left = at.x - f64::from(world.0) * scale.x;
+        self.top = at.y - f64::from(world.1) * scale.y;
     }
 
     /// Returns the height above the legend.
@@ -100,13 +100,13 @@ impl StageViewport {
 
     /// Converts process coordinates to pixels.
     pub fn world_to_pixels(&self, x: i32, y: i32) -> Point {
-        (self.left + f64::from(x) * self.scale.0, self.top + f64::from(y) * self.scale.1)
+        Point::new(self.left + f64::from(x) * self.scale.x, self.top + f64::from(y) * self.scale.y)
     }
 
     /// Converts pixels to process coordinates, clamped to `0..=WORLD_SIZE`.
-    pub fn to_world(&self, (x, y): Point) -> (i32, i32) {
+    pub fn to_world(&self, Point { x, y }: Point) -> (i32, i32) {
         let place = |value: f64| (value.round() as i32).clamp(0, WORLD_SIZE);
-        (place((x - self.left) / self.scale.0), place((y - self.top) / self.scale.1))
+        (place((x - self.left) / self.scale.x), place((y - self.top) / self.scale.y))
     }
 
     /// Returns the position nearest to `at` at which a process overlaps no other, if there is one.
@@ -115,14 +115,15 @@ impl StageViewport {
         let on_ring = |ring: u32| {
             let far = self.radius * 0.25 * f64::from(ring);
             (0..if ring == 0 { 1 } else { points }).map(move |nth| {
-                let (dx, dy) = point_at_turn(f64::from(nth) / f64::from(points));
-                (at.0 + dx * far, at.1 + dy * far)
+                let Point { x: dx, y: dy } = point_at_turn(f64::from(nth) / f64::from(points));
+                Point::new(at.x + dx * far, at.y + dy * far)
             })
         };
         let positions = (0..rings).flat_map(on_ring).map(|point| self.to_world(point));
         let is_free = |&(x, y): &(i32, i32)| {
             let here = self.world_to_pixels(x, y);
-            let apart = |other: &Point| vector_length((here.0 - other.0, here.1 - other.1));
+            let apart =
+                |other: &Point| vector_length(Point::new(here.x - other.x, here.y - other.y));
             others.iter().all(|other| apart(other) >= self.radius * MIN_SEPARATION)
         };
         positions.into_iter().find(is_free)
@@ -130,7 +131,7 @@ impl StageViewport {
 
     /// Converts a horizontal distance in process coordinates to pixels.
     pub fn to_pixels(&self, positions: f64) -> f64 {
-        positions * self.scale.0
+        positions * self.scale.x
     }
 
     /// Returns the position of a process, in pixels.
@@ -145,11 +146,11 @@ fn has_many_labels(processes: &[ProcessView]) -> bool {
 }
 
 /// Returns the magnification for a panel with this number of processes.
-fn zoom((width, height): (f64, f64), processes: usize, brief: bool) -> f64 {
+fn zoom(Size { width, height }: Size, processes: usize, brief: bool) -> f64 {
     let processes = processes as f64;
     let high = if brief { 200.0 + 24.0 * processes } else { 230.0 + 32.0 * processes };
-    let enough = (440.0 + 60.0 * processes, high);
-    (width / enough.0).min(height / enough.1).clamp(1.0, 3.0)
+    let enough = Size::new(440.0 + 60.0 * processes, high);
+    (width / enough.width).min(height / enough.height).clamp(1.0, 3.0)
 }
 
 #[cfg(test)]
@@ -162,24 +163,34 @@ mod tests {
             width: 600.0,
             height: 600.0,
             zoom: 1.0,
-            scale: (0.5, 0.5),
+            scale: Point::new(0.5, 0.5),
             left: 50.0,
             top: 50.0,
             radius: 20.0,
             has_side_space: false,
             brief: false,
         };
-        let others = [(50.0, 50.0), (300.0, 300.0)];
-        assert_eq!(frame.free_position(&others, (450.0, 300.0)), Some((800, 500)));
-        for at in [(50.0, 50.0), (300.0, 300.0), (310.0, 280.0), (0.0, 0.0)] {
+        let others = [Point::new(50.0, 50.0), Point::new(300.0, 300.0)];
+        assert_eq!(frame.free_position(&others, Point::new(450.0, 300.0)), Some((800, 500)));
+        for at in [
+            Point::new(50.0, 50.0),
+            Point::new(300.0, 300.0),
+            Point::new(310.0, 280.0),
+            Point::ZERO,
+        ] {
             let (x, y) = frame.free_position(&others, at).expect("there is much room");
             let here = frame.world_to_pixels(x, y);
-            let apart = others.map(|other| vector_length((here.0 - other.0, here.1 - other.1)));
+            let apart =
+                others.map(|other| vector_length(Point::new(here.x - other.x, here.y - other.y)));
             assert!(apart.iter().all(|apart| *apart >= 72.0), "{at:?}: {apart:?}");
-            assert!(vector_length((here.0 - at.0, here.1 - at.1)) < 160.0, "{at:?}: {here:?}");
+            assert!(
+                vector_length(Point::new(here.x - at.x, here.y - at.y)) < 160.0,
+                "{at:?}: {here:?}"
+            );
         }
-        let everywhere: Vec<Point> =
-            (0..400).map(|n| (f64::from(n % 20) * 30.0, f64::from(n / 20) * 30.0)).collect();
-        assert_eq!(frame.free_position(&everywhere, (300.0, 300.0)), None);
+        let everywhere: Vec<Point> = (0..400)
+            .map(|n| Point::new(f64::from(n % 20) * 30.0, f64::from(n / 20) * 30.0))
+            .collect();
+        assert_eq!(frame.free_position(&everywhere, Point::new(300.0, 300.0)), None);
     }
 }

@@ -1,7 +1,7 @@
 //! Draws a large overlay with the parts that small ones use.
 
 use crate::scene::element::{SvgElement, path_element};
-use crate::scene::geometry::{Point, Rect};
+use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::ring_parts::{Hop, Line, NodeName, Prefixes, RingPainter, Symbol, distance};
 use crate::scene::shape::Primitive;
 use crate::scene::svg::append_to_path;
@@ -27,7 +27,7 @@ pub struct LargeOverlay<'a> {
     pub view: &'a OverlayView,
     pub outline: &'a NodePositionsView,
     pub language: Language,
-    pub size: Point,
+    pub size: Size,
     pub centre: Point,
     /// The radius of the ring; 0 for the plane.
     pub radius: f64,
@@ -50,13 +50,17 @@ pub struct LargeOverlay<'a> {
 pub fn draw_large_ring(
     view: &OverlayView,
     outline: &NodePositionsView,
-    size: Point,
+    size: Size,
     language: Language,
 ) -> SvgElement {
-    let is_thumbnail = size.1 < 200.0;
-    let radius = (size.1 / 2.0 - if is_thumbnail { 26.0 } else { 48.0 }).min(size.0 / 2.0 - 68.0);
-    let ring =
-        RingPainter { centre: (size.0 / 2.0, size.1 / 2.0), radius, ..RingPainter::default() };
+    let is_thumbnail = size.height < 200.0;
+    let radius =
+        (size.height / 2.0 - if is_thumbnail { 26.0 } else { 48.0 }).min(size.width / 2.0 - 68.0);
+    let ring = RingPainter {
+        centre: Point::new(size.width / 2.0, size.height / 2.0),
+        radius,
+        ..RingPainter::default()
+    };
     let all: Vec<u32> = (0..outline.ids.len() as u32).collect();
     let picture = LargeOverlay {
         view,
@@ -106,7 +110,7 @@ impl LargeOverlay<'_> {
             radius: self.radius,
             node_radius,
             rim: node_radius + if self.named().is_empty() { 13.0 } else { 6.0 },
-            panel: Rect { min: (0.0, 0.0), max: self.size },
+            panel: Rect::from_size(self.size),
             language: self.language,
             nodes: self.named().iter().map(|node| (self.position)(*node)).collect(),
             ..RingPainter::default()
@@ -163,7 +167,7 @@ impl LargeOverlay<'_> {
 
     /// Draws a circle at each of the nodes that is in sight, all in one path.
     fn discs(&self, class: &str, nodes: &[u32], radius: f64) -> SvgElement {
-        let (panel, mut path) = (Rect { min: (0.0, 0.0), max: self.size }, String::new());
+        let (panel, mut path) = (Rect::from_size(self.size), String::new());
         for at in nodes.iter().map(|node| (self.position)(*node)) {
             if panel.distance_to(at) < radius {
                 append_to_path(&Primitive::Circle(at, radius), &mut path);

@@ -48,7 +48,7 @@ impl SvgElement {
         if is { self.with_class(class) } else { self }
     }
 
-    pub fn translated_to(self, (x, y): Point) -> Self {
+    pub fn translated_to(self, Point { x, y }: Point) -> Self {
         self.with_attribute(
             "transform",
             format!("translate({} {})", round_to_tenths(x), round_to_tenths(y)),
@@ -91,14 +91,14 @@ pub fn circle_element(class: &str, radius: f64) -> SvgElement {
 /// Creates a rectangle whose corners have the given radius.
 pub fn rect_element(class: &str, area: Rect, corner: f64) -> SvgElement {
     SvgElement::new("rect", class)
-        .with_attribute("x", round_to_tenths(area.min.0))
-        .with_attribute("y", round_to_tenths(area.min.1))
-        .with_attribute("width", round_to_tenths(area.size().0))
-        .with_attribute("height", round_to_tenths(area.size().1))
+        .with_attribute("x", round_to_tenths(area.min.x))
+        .with_attribute("y", round_to_tenths(area.min.y))
+        .with_attribute("width", round_to_tenths(area.size().width))
+        .with_attribute("height", round_to_tenths(area.size().height))
         .with_attribute("rx", round_to_tenths(corner))
 }
 
-pub fn text_element(class: &str, (x, y): Point, text: impl Into<String>) -> SvgElement {
+pub fn text_element(class: &str, Point { x, y }: Point, text: impl Into<String>) -> SvgElement {
     SvgElement::new("text", class)
         .with_attribute("x", round_to_tenths(x))
         .with_attribute("y", round_to_tenths(y))
@@ -125,13 +125,13 @@ pub fn hatch_pattern() -> SvgElement {
 /// Converts a circle or polygon to an element.
 pub fn shape_element(form: &Primitive, class: &str) -> SvgElement {
     match form {
-        Primitive::Circle((x, y), radius) => circle_element(class, *radius)
+        Primitive::Circle(Point { x, y }, radius) => circle_element(class, *radius)
             .with_attribute("cx", round_to_tenths(*x))
             .with_attribute("cy", round_to_tenths(*y)),
         Primitive::Polygon(corners) => {
             let corners = corners
                 .iter()
-                .map(|(x, y)| format!("{},{}", round_to_tenths(*x), round_to_tenths(*y)));
+                .map(|Point { x, y }| format!("{},{}", round_to_tenths(*x), round_to_tenths(*y)));
             SvgElement::new("polygon", class)
                 .with_attribute("points", corners.collect::<Vec<_>>().join(" "))
         }
@@ -166,11 +166,11 @@ pub fn draw_value_badge(
 
 /// Draws a value's full name in a rounded rectangle.
 pub fn draw_value_name(value: u32, name: &str, area: Rect) -> SvgElement {
-    let (at, radius) = (area.centre(), area.size().1 / 2.0);
+    let (at, radius) = (area.centre(), area.size().height / 2.0);
     let shape = rect_element("badge-shape", area, radius);
     group_element("badge")
         .with_class(&value_class(value))
-        .with_children([shape, text_element("", (at.0, at.1 + radius * 0.4), name)])
+        .with_children([shape, text_element("", Point::new(at.x, at.y + radius * 0.4), name)])
 }
 
 /// Draws a badge in the colour and shape of `value`, labelled with `letters`.
@@ -182,7 +182,7 @@ pub fn badge_with_text(
     double: bool,
 ) -> SvgElement {
     let ring = double.then(|| shape_element(&value_shape(value, at, radius + 4.0), "badge-ring"));
-    let number = text_element("", (at.0, at.1 + baseline_offset(value, radius)), letters);
+    let number = text_element("", Point::new(at.x, at.y + baseline_offset(value, radius)), letters);
     let shape = shape_element(&value_shape(value, at, radius), "badge-shape");
     group_element("badge")
         .with_class(&value_class(value))
@@ -203,6 +203,6 @@ pub fn name_element(name: &str, radius: f64, down: f64) -> SvgElement {
         None => name.chars().take(1).collect(),
     };
     let size = name_size(&text, radius).unwrap_or(9);
-    text_element("process-name", (0.0, down + f64::from(size) * 0.34), text)
+    text_element("process-name", Point::new(0.0, down + f64::from(size) * 0.34), text)
         .with_attribute("font-size", size)
 }

@@ -3,43 +3,80 @@
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::figure::TimeDirection;
 
-/// A point, in pixels from the left and from the top.
-pub type Point = (f64, f64);
+/// A point or an offset, in pixels from the left and from the top.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Point {
+    pub x: f64,
+    pub y: f64,
+}
+
+impl Point {
+    pub const ZERO: Self = Self::new(0.0, 0.0);
+
+    pub const fn new(x: f64, y: f64) -> Self {
+        Self { x, y }
+    }
+
+    /// Exchanges the axes if time runs down.
+    pub fn turned(self, time: TimeDirection) -> Self {
+        if time.is_down() { Self::new(self.y, self.x) } else { self }
+    }
+}
+
+/// A width and a height, in pixels.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Size {
+    pub width: f64,
+    pub height: f64,
+}
+
+impl Size {
+    pub const ZERO: Self = Self::new(0.0, 0.0);
+
+    pub const fn new(width: f64, height: f64) -> Self {
+        Self { width, height }
+    }
+
+    /// Exchanges the axes if time runs down.
+    pub fn turned(self, time: TimeDirection) -> Self {
+        if time.is_down() { Self::new(self.height, self.width) } else { self }
+    }
+}
 
 /// Returns the length of a vector. Unlike `hypot`, a square root gives the same result on every
 /// platform.
-pub fn vector_length((dx, dy): Point) -> f64 {
+pub fn vector_length(Point { x: dx, y: dy }: Point) -> f64 {
     (dx * dx + dy * dy).sqrt()
 }
 
 /// Returns the distance from a point to a line segment.
 pub fn distance_to_segment(point: Point, from: Point, to: Point) -> f64 {
-    let segment = (to.0 - from.0, to.1 - from.1);
-    let off = (point.0 - from.0, point.1 - from.1);
-    let square = segment.0 * segment.0 + segment.1 * segment.1;
+    let segment = Point::new(to.x - from.x, to.y - from.y);
+    let off = Point::new(point.x - from.x, point.y - from.y);
+    let square = segment.x * segment.x + segment.y * segment.y;
     let fraction =
-        if square > 0.0 { (off.0 * segment.0 + off.1 * segment.1) / square } else { 0.0 };
+        if square > 0.0 { (off.x * segment.x + off.y * segment.y) / square } else { 0.0 };
     let fraction = fraction.clamp(0.0, 1.0);
-    vector_length((off.0 - segment.0 * fraction, off.1 - segment.1 * fraction))
+    vector_length(Point::new(off.x - segment.x * fraction, off.y - segment.y * fraction))
 }
 
 /// Returns the unit vector from `from` towards `to`.
 pub fn unit_direction(from: Point, to: Point) -> Point {
-    let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let long = vector_length((dx, dy)).max(0.1);
-    (dx / long, dy / long)
+    let (dx, dy) = (to.x - from.x, to.y - from.y);
+    let long = vector_length(Point::new(dx, dy)).max(0.1);
+    Point::new(dx / long, dy / long)
 }
 
 /// Interpolates linearly between two points.
 pub fn lerp(from: Point, to: Point, fraction: f64) -> Point {
-    (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction)
+    Point::new(from.x + (to.x - from.x) * fraction, from.y + (to.y - from.y) * fraction)
 }
 
 /// Returns the point `by` pixels before `to`, but not before the middle of the segment.
 pub fn point_before_end(from: Point, to: Point, by: f64) -> Point {
-    let (dx, dy) = unit_direction(from, to);
-    let by = by.min(vector_length((to.0 - from.0, to.1 - from.1)) * 0.5);
-    (to.0 - dx * by, to.1 - dy * by)
+    let Point { x: dx, y: dy } = unit_direction(from, to);
+    let by = by.min(vector_length(Point::new(to.x - from.x, to.y - from.y)) * 0.5);
+    Point::new(to.x - dx * by, to.y - dy * by)
 }
 
 /// Returns the point on the unit circle at an angle given in turns, clockwise from the top.
@@ -61,7 +98,7 @@ fn unit_circle_point(part: u32) -> Point {
         }
         cosine = ((1.0 + cosine) * 0.5).sqrt();
     }
-    (x, y)
+    Point::new(x, y)
 }
 
 /// An axis-aligned rectangle.
@@ -75,77 +112,88 @@ pub struct Rect {
 
 impl Rect {
     /// Creates a rectangle from its centre, half width and half height.
-    pub fn from_centre((x, y): Point, across: f64, down: f64) -> Self {
-        Self { min: (x - across, y - down), max: (x + across, y + down) }
+    pub fn from_centre(Point { x, y }: Point, across: f64, down: f64) -> Self {
+        Self { min: Point::new(x - across, y - down), max: Point::new(x + across, y + down) }
+    }
+
+    /// Creates a rectangle with its top left corner at the origin.
+    pub fn from_size(size: Size) -> Self {
+        Self { min: Point::ZERO, max: Point::new(size.width, size.height) }
     }
 
     pub fn centre(&self) -> Point {
-        (f64::midpoint(self.min.0, self.max.0), f64::midpoint(self.min.1, self.max.1))
+        Point::new(f64::midpoint(self.min.x, self.max.x), f64::midpoint(self.min.y, self.max.y))
     }
 
     /// Returns the width and height.
-    pub fn size(&self) -> Point {
-        (self.max.0 - self.min.0, self.max.1 - self.min.1)
+    pub fn size(&self) -> Size {
+        Size::new(self.max.x - self.min.x, self.max.y - self.min.y)
     }
 
     /// Returns the rectangle with a margin added on all sides.
     pub fn grown_by(&self, margin: f64) -> Self {
         let Self { min, max } = *self;
-        Self { min: (min.0 - margin, min.1 - margin), max: (max.0 + margin, max.1 + margin) }
+        Self {
+            min: Point::new(min.x - margin, min.y - margin),
+            max: Point::new(max.x + margin, max.y + margin),
+        }
     }
 
     /// Returns the distance to a point; 0 if the point is inside.
-    pub fn distance_to(&self, (x, y): Point) -> f64 {
-        let dx = (self.min.0 - x).max(x - self.max.0).max(0.0);
-        let dy = (self.min.1 - y).max(y - self.max.1).max(0.0);
-        vector_length((dx, dy))
+    pub fn distance_to(&self, Point { x, y }: Point) -> f64 {
+        let dx = (self.min.x - x).max(x - self.max.x).max(0.0);
+        let dy = (self.min.y - y).max(y - self.max.y).max(0.0);
+        vector_length(Point::new(dx, dy))
     }
 
-    pub fn translated_by(&self, (dx, dy): Point) -> Self {
+    pub fn translated_by(&self, Point { x: dx, y: dy }: Point) -> Self {
         let Self { min, max } = *self;
-        Self { min: (min.0 + dx, min.1 + dy), max: (max.0 + dx, max.1 + dy) }
+        Self { min: Point::new(min.x + dx, min.y + dy), max: Point::new(max.x + dx, max.y + dy) }
     }
 
     /// True if the rectangles overlap.
     pub fn intersects(&self, other: &Self) -> bool {
-        self.min.0 < other.max.0
-            && other.min.0 < self.max.0
-            && self.min.1 < other.max.1
-            && other.min.1 < self.max.1
+        self.min.x < other.max.x
+            && other.min.x < self.max.x
+            && self.min.y < other.max.y
+            && other.min.y < self.max.y
     }
 
     /// True if `other` is entirely inside this rectangle.
     pub fn contains(&self, other: &Self) -> bool {
-        self.min.0 <= other.min.0
-            && self.min.1 <= other.min.1
-            && other.max.0 <= self.max.0
-            && other.max.1 <= self.max.1
+        self.min.x <= other.min.x
+            && self.min.y <= other.min.y
+            && other.max.x <= self.max.x
+            && other.max.y <= self.max.y
     }
 }
 
 /// Exchanges the axes of a rectangle if time runs down.
 pub fn turned_area(time: TimeDirection, area: Rect) -> Rect {
-    Rect { min: time.turn(area.min), max: time.turn(area.max) }
+    Rect { min: area.min.turned(time), max: area.max.turned(time) }
 }
 
 /// Returns a cross product that is positive if `at` is to the right of the line from `from` to
 /// `to`, and negative if it is to the left.
 pub fn side_of_line(from: Point, to: Point, at: Point) -> f64 {
-    (to.0 - from.0) * (at.1 - from.1) - (to.1 - from.1) * (at.0 - from.0)
+    (to.x - from.x) * (at.y - from.y) - (to.y - from.y) * (at.x - from.x)
 }
 
 /// Extends the line through two points beyond the edges of a panel.
-pub fn extend_line(from: Point, to: Point, (width, height): (f64, f64)) -> (Point, Point) {
-    let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let length = vector_length((dx, dy)).max(0.1);
+pub fn extend_line(from: Point, to: Point, Size { width, height }: Size) -> (Point, Point) {
+    let (dx, dy) = (to.x - from.x, to.y - from.y);
+    let length = vector_length(Point::new(dx, dy)).max(0.1);
     let reach = (width + height) / length;
-    ((from.0 - dx * reach, from.1 - dy * reach), (from.0 + dx * reach, from.1 + dy * reach))
+    (
+        Point::new(from.x - dx * reach, from.y - dy * reach),
+        Point::new(from.x + dx * reach, from.y + dy * reach),
+    )
 }
 
 /// Returns the corners of the convex hull of the points, in order.
 pub fn convex_hull(points: &[Point]) -> Vec<Point> {
     let mut sorted = points.to_vec();
-    sorted.compact_sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.total_cmp(&b.1)));
+    sorted.compact_sort_by(|a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
     let mut corners = half_hull(sorted.iter());
     corners.pop();
     let mut lower = half_hull(sorted.iter().rev());
@@ -185,7 +233,7 @@ pub fn spanning_tree(points: &[Point]) -> Vec<(usize, usize)> {
         let pairs = apart.flat_map(|b| joined.iter().map(move |&a| (a, b)));
         let length = |&(a, b): &(usize, usize)| {
             let (a, b): (Point, Point) = (points[a], points[b]);
-            vector_length((a.0 - b.0, a.1 - b.1))
+            vector_length(Point::new(a.x - b.x, a.y - b.y))
         };
         let Some(line) = pairs.min_by(|a, b| length(a).total_cmp(&length(b))) else { break };
         joined.push(line.1);
@@ -200,22 +248,28 @@ mod tests {
 
     #[test]
     fn distance_to_segment_is_clamped_to_its_ends() {
-        assert_eq!(distance_to_segment((5.0, 3.0), (0.0, 0.0), (10.0, 0.0)), 3.0);
-        assert_eq!(distance_to_segment((13.0, 4.0), (0.0, 0.0), (10.0, 0.0)), 5.0);
-        assert_eq!(distance_to_segment((3.0, 4.0), (0.0, 0.0), (0.0, 0.0)), 5.0);
+        assert_eq!(
+            distance_to_segment(Point::new(5.0, 3.0), Point::ZERO, Point::new(10.0, 0.0)),
+            3.0
+        );
+        assert_eq!(
+            distance_to_segment(Point::new(13.0, 4.0), Point::ZERO, Point::new(10.0, 0.0)),
+            5.0
+        );
+        assert_eq!(distance_to_segment(Point::new(3.0, 4.0), Point::ZERO, Point::ZERO), 5.0);
     }
 
     #[test]
     fn quarter_turns_run_clockwise_from_top() {
-        let is_near = |part: u32, (x, y): Point| {
+        let is_near = |part: u32, Point { x, y }: Point| {
             let point = unit_circle_point(part);
-            (point.0 - x).abs() < 1e-3 && (point.1 - y).abs() < 1e-3
+            (point.x - x).abs() < 1e-3 && (point.y - y).abs() < 1e-3
         };
-        assert!(is_near(0, (0.0, -1.0)));
-        assert!(is_near(1 << 30, (1.0, 0.0)));
-        assert!(is_near(1 << 31, (0.0, 1.0)));
-        assert!(is_near(3 << 30, (-1.0, 0.0)));
-        assert!(is_near(u32::MAX, (0.0, -1.0)));
+        assert!(is_near(0, Point::new(0.0, -1.0)));
+        assert!(is_near(1 << 30, Point::new(1.0, 0.0)));
+        assert!(is_near(1 << 31, Point::new(0.0, 1.0)));
+        assert!(is_near(3 << 30, Point::new(-1.0, 0.0)));
+        assert!(is_near(u32::MAX, Point::new(0.0, -1.0)));
     }
 
     #[test]
@@ -223,7 +277,7 @@ mod tests {
         for part in -500..500 {
             let turn = f64::from(part) / 200.0;
             let angle = turn * std::f64::consts::TAU;
-            let (x, y) = point_at_turn(turn);
+            let Point { x, y } = point_at_turn(turn);
             let apart = (x - angle.sin()).abs().max((y + angle.cos()).abs());
             assert!(apart < 1e-3, "{turn}: {apart}");
         }
@@ -231,27 +285,34 @@ mod tests {
 
     #[test]
     fn convex_hull_omits_and_encloses_interior_points() {
-        let corners = convex_hull(&[(0.0, 0.0), (4.0, 0.0), (2.0, 1.0), (4.0, 4.0), (0.0, 4.0)]);
+        let corners = convex_hull(&[
+            Point::ZERO,
+            Point::new(4.0, 0.0),
+            Point::new(2.0, 1.0),
+            Point::new(4.0, 4.0),
+            Point::new(0.0, 4.0),
+        ]);
         assert_eq!(corners.len(), 4);
-        assert!(hull_contains(&corners, (2.0, 1.0), 0.0));
-        assert!(!hull_contains(&corners, (6.0, 1.0), 1.0));
-        assert!(hull_contains(&corners, (4.5, 1.0), 1.0));
-        assert_eq!(convex_hull(&[(1.0, 1.0)]), [(1.0, 1.0)]);
-        assert_eq!(convex_hull(&[(1.0, 1.0), (2.0, 2.0)]).len(), 2);
+        assert!(hull_contains(&corners, Point::new(2.0, 1.0), 0.0));
+        assert!(!hull_contains(&corners, Point::new(6.0, 1.0), 1.0));
+        assert!(hull_contains(&corners, Point::new(4.5, 1.0), 1.0));
+        assert_eq!(convex_hull(&[Point::new(1.0, 1.0)]), [Point::new(1.0, 1.0)]);
+        assert_eq!(convex_hull(&[Point::new(1.0, 1.0), Point::new(2.0, 2.0)]).len(), 2);
     }
 
     #[test]
     fn spanning_tree_joins_nearest_points() {
-        let points = [(0.0, 0.0), (10.0, 0.0), (11.0, 0.0), (1.0, 0.0)];
+        let points =
+            [Point::ZERO, Point::new(10.0, 0.0), Point::new(11.0, 0.0), Point::new(1.0, 0.0)];
         assert_eq!(spanning_tree(&points), [(0, 3), (3, 1), (1, 2)]);
         assert!(spanning_tree(&[]).is_empty());
     }
 
     #[test]
     fn side_of_line_has_opposite_signs() {
-        let from = (0.0, 0.0);
-        let to = (0.0, 10.0);
-        assert!(side_of_line(from, to, (-1.0, 5.0)) > 0.0);
-        assert!(side_of_line(from, to, (1.0, 50.0)) < 0.0);
+        let from = Point::ZERO;
+        let to = Point::new(0.0, 10.0);
+        assert!(side_of_line(from, to, Point::new(-1.0, 5.0)) > 0.0);
+        assert!(side_of_line(from, to, Point::new(1.0, 50.0)) < 0.0);
     }
 }

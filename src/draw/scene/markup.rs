@@ -43,8 +43,8 @@ fn text(form: &Primitive) -> Option<SvgElement> {
         TextAnchor::End => "end",
     };
     let element = SvgElement::new("text", "")
-        .with_attribute("x", format_number(at.0))
-        .with_attribute("y", format_number(at.1))
+        .with_attribute("x", format_number(at.x))
+        .with_attribute("y", format_number(at.y))
         .with_attribute("font-size", format_number(*size))
         .with_attribute("font-weight", if *bold { "600" } else { "400" })
         .with_attribute("text-anchor", anchor)

@@ -25,22 +25,22 @@ pub fn round_to_tenths(number: f64) -> Tenths {
 pub fn line_path(from: Point, to: Point) -> String {
     format!(
         "M{} {}L{} {}",
-        round_to_tenths(from.0),
-        round_to_tenths(from.1),
-        round_to_tenths(to.0),
-        round_to_tenths(to.1)
+        round_to_tenths(from.x),
+        round_to_tenths(from.y),
+        round_to_tenths(to.x),
+        round_to_tenths(to.y)
     )
 }
 
 /// Returns the path of a circular arc between two angles, given in turns clockwise from the top.
-pub fn arc_path((x, y): Point, radius: f64, from: f64, to: f64) -> String {
+pub fn arc_path(Point { x, y }: Point, radius: f64, from: f64, to: f64) -> String {
     let at = |turn: f64| {
-        let (dx, dy) = point_at_turn(turn);
-        (x + radius * dx, y + radius * dy)
+        let Point { x: dx, y: dy } = point_at_turn(turn);
+        Point::new(x + radius * dx, y + radius * dy)
     };
     let (a, b) = (at(from), at(to));
     let large = u8::from(to - from > 0.5);
-    let [ax, ay, bx, by, radius] = [a.0, a.1, b.0, b.1, radius].map(round_to_tenths);
+    let [ax, ay, bx, by, radius] = [a.x, a.y, b.x, b.y, radius].map(round_to_tenths);
     format!("M{ax} {ay}A{radius} {radius} 0 {large} 1 {bx} {by}")
 }
 

@@ -1,6 +1,6 @@
 //! The primitive shapes of a drawing.
 
-use super::geometry::{Point, Rect, lerp, unit_direction, vector_length};
+use super::geometry::{Point, Rect, Size, lerp, unit_direction, vector_length};
 use super::styles::shapes::{ShapeRole, ShapeTone};
 use bivalent_wire::figure::TimeDirection;
 use std::f64::consts::FRAC_1_SQRT_2;
@@ -23,7 +23,7 @@ pub enum Primitive {
     /// A circle: its centre and its radius.
     Circle(Point, f64),
     /// A rectangle: its top left corner and its size.
-    Box(Point, Point),
+    Box(Point, Size),
     Text {
         /// The anchor point, on the baseline.
         at: Point,
@@ -39,9 +39,10 @@ impl Primitive {
     /// Exchanges the axes if time runs down. A text moves, but stays upright.
     pub(crate) fn turn(&mut self, time: TimeDirection) {
         match self {
-            Self::Line(a, b) | Self::Box(a, b) => (*a, *b) = (time.turn(*a), time.turn(*b)),
-            Self::Polygon(corners) => corners.iter_mut().for_each(|at| *at = time.turn(*at)),
-            Self::Circle(at, _) | Self::Text { at, .. } => *at = time.turn(*at),
+            Self::Box(at, size) => (*at, *size) = (at.turned(time), size.turned(time)),
+            Self::Line(a, b) => (*a, *b) = (a.turned(time), b.turned(time)),
+            Self::Polygon(corners) => corners.iter_mut().for_each(|at| *at = at.turned(time)),
+            Self::Circle(at, _) | Self::Text { at, .. } => *at = at.turned(time),
         }
     }
 }
@@ -61,11 +62,11 @@ impl Shape {
 }
 
 /// Returns a check mark on a disc in the colour of a phase.
-pub fn phase_check(phase: u8, (x, y): Point) -> [(ShapeRole, Primitive); 2] {
+pub fn phase_check(phase: u8, Point { x, y }: Point) -> [(ShapeRole, Primitive); 2] {
     let corners = [(-4.6, 0.6), (-1.3, 3.9), (4.6, -2.2), (3.3, -3.5), (-1.3, 1.3), (-3.3, -0.7)];
-    let check = Primitive::Polygon(corners.map(|(dx, dy)| (x + dx, y + dy)).into());
+    let check = Primitive::Polygon(corners.map(|(dx, dy)| Point::new(x + dx, y + dy)).into());
     [
-        (ShapeRole::PhaseHead(phase), Primitive::Circle((x, y), 8.0)),
+        (ShapeRole::PhaseHead(phase), Primitive::Circle(Point::new(x, y), 8.0)),
         (ShapeRole::CursorLabelText, check),
     ]
 }
@@ -83,14 +84,15 @@ const VALUE_SHAPES: [&[(i32, i32)]; 6] = [
 ];
 
 /// Returns the shape of a value's badge. It is the same in all drawings.
-pub fn value_shape(value: u32, (x, y): Point, radius: f64) -> Primitive {
+pub fn value_shape(value: u32, Point { x, y }: Point, radius: f64) -> Primitive {
     let corners = VALUE_SHAPES[value as usize % VALUE_SHAPES.len()];
     if corners.is_empty() {
-        return Primitive::Circle((x, y), radius);
+        return Primitive::Circle(Point::new(x, y), radius);
     }
     let fraction = radius / 1000.0;
-    let corner =
-        |(dx, dy): &(i32, i32)| (x + f64::from(*dx) * fraction, y + f64::from(*dy) * fraction);
+    let corner = |(dx, dy): &(i32, i32)| {
+        Point::new(x + f64::from(*dx) * fraction, y + f64::from(*dy) * fraction)
+    };
     Primitive::Polygon(corners.iter().map(corner).collect())
 }
 
@@ -103,22 +105,25 @@ pub fn baseline_offset(value: u32, radius: f64) -> f64 {
 
 /// Returns an arrowhead that ends at `tip`.
 pub fn arrowhead_shape(from: Point, tip: Point, size: f64) -> Primitive {
-    let (ux, uy) = unit_direction(from, tip);
-    let (bx, by) = (tip.0 - ux * size, tip.1 - uy * size);
+    let Point { x: ux, y: uy } = unit_direction(from, tip);
+    let (bx, by) = (tip.x - ux * size, tip.y - uy * size);
     let (sx, sy) = (-uy * size * 0.42, ux * size * 0.42);
-    Primitive::Polygon(vec![tip, (bx + sx, by + sy), (bx - sx, by - sy)])
+    Primitive::Polygon(vec![tip, Point::new(bx + sx, by + sy), Point::new(bx - sx, by - sy)])
 }
 
 /// Returns a bar across the end of a line.
 pub fn end_bar_shape(from: Point, to: Point, size: f64) -> Primitive {
-    let (ux, uy) = unit_direction(from, to);
-    Primitive::Line((to.0 - uy * size, to.1 + ux * size), (to.0 + uy * size, to.1 - ux * size))
+    let Point { x: ux, y: uy } = unit_direction(from, to);
+    Primitive::Line(
+        Point::new(to.x - uy * size, to.y + ux * size),
+        Point::new(to.x + uy * size, to.y - ux * size),
+    )
 }
 
 /// Returns a line parallel to the segment from `from` to `to`, offset by `by` pixels.
 pub fn parallel_line(from: Point, to: Point, by: f64) -> Primitive {
-    let (ux, uy) = unit_direction(from, to);
-    let moved = |(x, y): Point| (x - uy * by, y + ux * by);
+    let Point { x: ux, y: uy } = unit_direction(from, to);
+    let moved = |Point { x, y }: Point| Point::new(x - uy * by, y + ux * by);
     Primitive::Line(moved(from), moved(to))
 }
 
@@ -147,43 +152,44 @@ const JAGS: [(i32, i32); 20] = [
 ];
 
 /// Returns the jagged outline that marks a Byzantine process or a forged message.
-pub fn jagged_outline((x, y): Point, radius: f64) -> Primitive {
+pub fn jagged_outline(Point { x, y }: Point, radius: f64) -> Primitive {
     let fraction = radius / 1000.0;
-    let corner =
-        |(dx, dy): (i32, i32)| (x + f64::from(dx) * fraction, y + f64::from(dy) * fraction);
+    let corner = |(dx, dy): (i32, i32)| {
+        Point::new(x + f64::from(dx) * fraction, y + f64::from(dy) * fraction)
+    };
     Primitive::Polygon(JAGS.map(corner).to_vec())
 }
 
 /// Returns a zigzag line with amplitude `size` and at most 400 segments.
 pub fn zigzag(from: Point, to: Point, size: f64) -> Vec<Primitive> {
-    let long = vector_length((to.0 - from.0, to.1 - from.1));
+    let long = vector_length(Point::new(to.x - from.x, to.y - from.y));
     let teeth = (long / (size * 2.0)).round().clamp(2.0, 400.0) as u32;
-    let (ux, uy) = unit_direction(from, to);
+    let Point { x: ux, y: uy } = unit_direction(from, to);
     let corner = |nth: u32| {
-        let (x, y) = lerp(from, to, f64::from(nth) / f64::from(teeth));
+        let Point { x, y } = lerp(from, to, f64::from(nth) / f64::from(teeth));
         let aside = match nth {
             0 => 0.0,
             nth if nth == teeth => 0.0,
             nth if nth % 2 == 0 => size,
             _ => -size,
         };
-        (x - uy * aside, y + ux * aside)
+        Point::new(x - uy * aside, y + ux * aside)
     };
     (0..teeth).map(|nth| Primitive::Line(corner(nth), corner(nth + 1))).collect()
 }
 
 /// A cross of two lines.
-pub fn cross((x, y): Point, radius: f64) -> [Primitive; 2] {
+pub fn cross(Point { x, y }: Point, radius: f64) -> [Primitive; 2] {
     let r = radius * FRAC_1_SQRT_2 * 1.2;
     [
-        Primitive::Line((x - r, y - r), (x + r, y + r)),
-        Primitive::Line((x + r, y - r), (x - r, y + r)),
+        Primitive::Line(Point::new(x - r, y - r), Point::new(x + r, y + r)),
+        Primitive::Line(Point::new(x + r, y - r), Point::new(x - r, y + r)),
     ]
 }
 
 /// Returns a rectangle whose corners have the given radius.
 pub fn rounded_box(Rect { min, max }: Rect, radius: f64) -> Primitive {
-    const QUARTER: [Point; 7] = [
+    const QUARTER: [(f64, f64); 7] = [
         (1.0, 0.0),
         (0.97, 0.26),
         (0.87, 0.5),
@@ -193,35 +199,44 @@ pub fn rounded_box(Rect { min, max }: Rect, radius: f64) -> Primitive {
         (0.0, 1.0),
     ];
     let ((left, top), (right, bottom)) =
-        ((min.0 + radius, min.1 + radius), (max.0 - radius, max.1 - radius));
+        ((min.x + radius, min.y + radius), (max.x - radius, max.y - radius));
     if left >= right && top >= bottom {
-        return Primitive::Circle((left, top), radius);
+        return Primitive::Circle(Point::new(left, top), radius);
     }
     let arcs = [
-        QUARTER.map(|(a, b)| (right + a * radius, bottom + b * radius)),
-        QUARTER.map(|(a, b)| (left - b * radius, bottom + a * radius)),
-        QUARTER.map(|(a, b)| (left - a * radius, top - b * radius)),
-        QUARTER.map(|(a, b)| (right + b * radius, top - a * radius)),
+        QUARTER.map(|(a, b)| Point::new(right + a * radius, bottom + b * radius)),
+        QUARTER.map(|(a, b)| Point::new(left - b * radius, bottom + a * radius)),
+        QUARTER.map(|(a, b)| Point::new(left - a * radius, top - b * radius)),
+        QUARTER.map(|(a, b)| Point::new(right + b * radius, top - a * radius)),
     ];
     Primitive::Polygon(arcs.concat())
 }
 
 /// Returns a square with the visual weight of a circle of `radius`.
-pub fn square((x, y): Point, radius: f64) -> Primitive {
+pub fn square(Point { x, y }: Point, radius: f64) -> Primitive {
     let r = radius * 0.9;
-    Primitive::Box((x - r, y - r), (2.0 * r, 2.0 * r))
+    Primitive::Box(Point::new(x - r, y - r), Size::new(2.0 * r, 2.0 * r))
 }
 
 /// Returns a diamond with the visual weight of a circle of `radius`.
-pub fn diamond((x, y): Point, radius: f64) -> Primitive {
+pub fn diamond(Point { x, y }: Point, radius: f64) -> Primitive {
     let r = radius * 1.2;
-    Primitive::Polygon(vec![(x, y - r), (x + r, y), (x, y + r), (x - r, y)])
+    Primitive::Polygon(vec![
+        Point::new(x, y - r),
+        Point::new(x + r, y),
+        Point::new(x, y + r),
+        Point::new(x - r, y),
+    ])
 }
 
 /// Returns an upward triangle with the visual weight of a circle of `radius`.
-pub fn triangle((x, y): Point, radius: f64) -> Primitive {
+pub fn triangle(Point { x, y }: Point, radius: f64) -> Primitive {
     let r = radius * 1.25;
-    Primitive::Polygon(vec![(x, y - r), (x + r * 0.95, y + r * 0.75), (x - r * 0.95, y + r * 0.75)])
+    Primitive::Polygon(vec![
+        Point::new(x, y - r),
+        Point::new(x + r * 0.95, y + r * 0.75),
+        Point::new(x - r * 0.95, y + r * 0.75),
+    ])
 }
 
 #[cfg(test)]
@@ -230,13 +245,14 @@ mod tests {
 
     #[test]
     fn arrowheads_and_bars_are_perpendicular() {
-        let Primitive::Polygon(corners) = arrowhead_shape((0.0, 0.0), (10.0, 0.0), 5.0) else {
+        let Primitive::Polygon(corners) = arrowhead_shape(Point::ZERO, Point::new(10.0, 0.0), 5.0)
+        else {
             panic!()
         };
-        assert_eq!(corners, [(10.0, 0.0), (5.0, 2.1), (5.0, -2.1)]);
+        assert_eq!(corners, [Point::new(10.0, 0.0), Point::new(5.0, 2.1), Point::new(5.0, -2.1)]);
         assert_eq!(
-            end_bar_shape((0.0, 0.0), (10.0, 0.0), 4.0),
-            Primitive::Line((10.0, 4.0), (10.0, -4.0))
+            end_bar_shape(Point::ZERO, Point::new(10.0, 0.0), 4.0),
+            Primitive::Line(Point::new(10.0, 4.0), Point::new(10.0, -4.0))
         );
     }
 

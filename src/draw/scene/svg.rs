@@ -1,6 +1,6 @@
 //! Serializes shapes as SVG. The same shapes give the same bytes on every platform.
 
-use super::geometry::Point;
+use super::geometry::{Point, Size};
 use super::shape::{Primitive, Shape, TextAnchor};
 use super::styles::shapes::{PaletteColour, ShapeStyle, shape_style};
 use bivalent_wire::ColourTheme;
@@ -9,7 +9,7 @@ use std::fmt::Write;
 /// The contents of an SVG file.
 pub struct SvgDocument<'a> {
     /// The width and height of the picture, in pixels.
-    pub size: Point,
+    pub size: Size,
     pub title: &'a str,
     /// The description for screen readers.
     pub description: &'a str,
@@ -22,8 +22,8 @@ pub struct SvgDocument<'a> {
 
 /// Renders a document as SVG text.
 pub fn render_svg(picture: &SvgDocument<'_>) -> String {
-    let width = format_number(picture.size.0);
-    let height = format_number(picture.size.1);
+    let width = format_number(picture.size.width);
+    let height = format_number(picture.size.height);
     let title = escape(picture.title);
     let about = escape(picture.description);
     let language = escape(picture.language);
@@ -69,19 +69,26 @@ pub fn append_to_path(form: &Primitive, path: &mut String) {
             }
             path.push('z');
         }
-        Primitive::Circle((x, y), radius) => {
+        Primitive::Circle(Point { x, y }, radius) => {
             // Round the radius first: two half circles with differently rounded sizes would form an
             // oval.
             let radius = (radius * 10.0).round() / 10.0;
             let r = format_number(radius);
             let two = format_number(2.0 * radius);
-            let start = point((x - radius, *y));
+            let start = point(Point::new(x - radius, *y));
             put(path, format_args!("M{start}a{r} {r} 0 1 0 {two} 0a{r} {r} 0 1 0 -{two} 0z"));
         }
-        Primitive::Box((x, y), (width, height)) => {
+        Primitive::Box(Point { x, y }, Size { width, height }) => {
             let right = format_number(x + width);
             let bottom = format_number(y + height);
-            put(path, format_args!("M{}H{right}V{bottom}H{}z", point((*x, *y)), format_number(*x)));
+            put(
+                path,
+                format_args!(
+                    "M{}H{right}V{bottom}H{}z",
+                    point(Point::new(*x, *y)),
+                    format_number(*x)
+                ),
+            );
         }
         Primitive::Text { .. } => {}
     }
@@ -97,8 +104,8 @@ fn write_text(form: &Primitive, look: &ShapeStyle, theme: ColourTheme, to: &mut 
     let bold = if *bold { " font-weight=\"600\"" } else { "" };
     // Paint the text's outline below its fill.
     let under = if look.stroke.is_some() { " paint-order=\"stroke\"" } else { "" };
-    let x = format_number(at.0);
-    let y = format_number(at.1);
+    let x = format_number(at.x);
+    let y = format_number(at.y);
     let size = format_number(*size);
     let look = attributes(look, theme);
     let text = escape(text);
@@ -131,7 +138,7 @@ fn attributes(look: &ShapeStyle, theme: ColourTheme) -> String {
     text
 }
 
-fn point((x, y): Point) -> String {
+fn point(Point { x, y }: Point) -> String {
     format!("{} {}", format_number(x), format_number(y))
 }
 
@@ -183,19 +190,25 @@ mod tests {
     fn same_style_shares_a_path_and_text_is_escaped() {
         let shape = |role, form| Shape { role, tone: ShapeTone::Plain, form };
         let label = Primitive::Text {
-            at: (1.0, 2.0),
+            at: Point::new(1.0, 2.0),
             text: "a<b>&\"\u{7}".to_owned(),
             size: 12.0,
             anchor: TextAnchor::End,
             bold: false,
         };
         let shapes = [
-            shape(ShapeRole::ProcessUp, Primitive::Line((0.0, 1.0), (2.0, 1.0))),
-            shape(ShapeRole::ProcessUp, Primitive::Line((0.0, 2.5), (2.0, 2.5))),
-            shape(ShapeRole::Dot, Primitive::Circle((5.0, 5.0), 2.0)),
+            shape(
+                ShapeRole::ProcessUp,
+                Primitive::Line(Point::new(0.0, 1.0), Point::new(2.0, 1.0)),
+            ),
+            shape(
+                ShapeRole::ProcessUp,
+                Primitive::Line(Point::new(0.0, 2.5), Point::new(2.0, 2.5)),
+            ),
+            shape(ShapeRole::Dot, Primitive::Circle(Point::new(5.0, 5.0), 2.0)),
             shape(ShapeRole::AxisLabel, label),
         ];
-        let size = (10.0, 10.0);
+        let size = Size::new(10.0, 10.0);
         let theme = ColourTheme::Light;
         let shapes = &shapes[..];
         let title = "<t>";

@@ -2,7 +2,7 @@
 
 use super::drawing::render_svg_element;
 use crate::context::use_page_context;
-use bivalent_draw::draw_value_badge;
+use bivalent_draw::{Point, draw_value_badge};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -19,7 +19,7 @@ pub fn ValueBadge(props: &ValueBadgeProps) -> Html {
     let page = use_page_context();
     html! {
         <svg class="mark" viewBox="-16 -16 32 32" aria-hidden="true" focusable="false">
-            { render_svg_element(&draw_value_badge(&page.values, props.value, (0.0, 0.0), 10.0, props.double)) }
+            { render_svg_element(&draw_value_badge(&page.values, props.value, Point::ZERO, 10.0, props.double)) }
         </svg>
     }
 }

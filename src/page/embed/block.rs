@@ -73,7 +73,7 @@ pub struct WholeDiagramProps {
 #[component]
 pub fn WholeDiagram(WholeDiagramProps { state, figure, has_phases }: &WholeDiagramProps) -> Html {
     let room = use_node_ref();
-    let (measured, _) = use_element_size(&room);
+    let measured = use_element_size(&room).width;
     let width = measured.max(MIN_WIDTH).floor();
     let axis = if *has_phases { DiagramAxis::Phase } else { DiagramAxis::Causal };
     let fork = state.figure.alternative().map(|it| it.what_if.fork);

@@ -27,6 +27,7 @@ use crate::shell::seeded_bugs::SeededBugList;
 use crate::state::overlay::OverlayState;
 use crate::state::{Document, PageAction, PageState, Version};
 use crate::{script, texts};
+use bivalent_draw::Size;
 use bivalent_wire::figure::{CaptionPause, Figure};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{HistoryView, SeededBug, phrase};
@@ -121,7 +122,7 @@ pub fn Embed() -> Html {
     });
 
     let place = use_node_ref();
-    let (_, height) = use_element_size(&place);
+    let Size { height, .. } = use_element_size(&place);
     // Until there is content, the host page keeps its estimated height.
     let is_open = state.has_open_document();
     let settled = is_open || state.toast.is_some() || state.failure.is_some();

@@ -59,7 +59,7 @@ pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: View
 
 /// Renders a whole diagram as it is at `step`.
 pub fn render_diagram(diagram: &DiagramPicture, step: u32) -> Html {
-    let (width, height) = (diagram.size.0 as u32, diagram.size.1.ceil() as u32);
+    let (width, height) = (diagram.size.width as u32, diagram.size.height.ceil() as u32);
     let shapes = render_svg_element(&shapes_element(&diagram.at_step(step)));
     html! { <svg viewBox={format!("0 0 {width} {height}")}>{ shapes }</svg> }
 }

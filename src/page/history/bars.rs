@@ -27,9 +27,9 @@ pub struct BarDrag {
     index: usize,
     part: BarPart,
     /// The pointer position at the start of the drag.
-    at: (f64, f64),
+    at: Point,
     /// The value of [`BarContext::unit`] at the start of the drag.
-    unit: (f64, f64),
+    unit: Point,
     original: OperationView,
     /// The text of the operation as last sent to the engine.
     sent: String,
@@ -119,7 +119,7 @@ impl BarContext<'_> {
             };
             let at = position(&event, time);
             let is_long = length > 3.0 * HANDLE_WIDTH;
-            let part = match (at.0 - start, start + length - at.0) {
+            let part = match (at.x - start, start + length - at.x) {
                 (before, _) if is_long && before < HANDLE_WIDTH => BarPart::Start,
                 (_, after) if is_long && after < HANDLE_WIDTH && was.end.is_some() => BarPart::End,
                 _ => BarPart::Whole,
@@ -138,8 +138,8 @@ impl BarContext<'_> {
         let session = self.page.session.clone();
         Callback::from(move |event: PointerEvent| {
             if let Some(drag) = drag.borrow_mut().as_mut() {
-                let (x, y) = position(&event, time);
-                let by = ((x - drag.at.0) / drag.unit.0, (y - drag.at.1) / drag.unit.1);
+                let Point { x, y } = position(&event, time);
+                let by = ((x - drag.at.x) / drag.unit.x, (y - drag.at.y) / drag.unit.y);
                 let now =
                     dragged(&drag.original, drag.part, (by.0.round() as i32, by.1.round() as i32));
                 let text = now.text();
@@ -202,7 +202,7 @@ fn render_history_value(value: &HistoryValue) -> Html {
 
 /// Returns the pointer's position along time and across the lines.
 fn position(event: &PointerEvent, time: TimeDirection) -> Point {
-    time.turn((f64::from(event.client_x()), f64::from(event.client_y())))
+    Point::new(f64::from(event.client_x()), f64::from(event.client_y())).turned(time)
 }
 
 fn bar_of(event: &PointerEvent) -> Option<Element> {

@@ -12,7 +12,7 @@ use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::state::IdentityRc;
 use crate::texts;
-use bivalent_draw::{PictureOptions, Rect, draw_history_board, shapes_element};
+use bivalent_draw::{PictureOptions, Point, Rect, Size, draw_history_board, shapes_element};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
@@ -140,7 +140,7 @@ fn Board(BoardProps { view, check, is_picking, chosen }: &BoardProps) -> Html {
     let page = &use_page_context();
     let drag = use_mut_ref(|| None::<BarDrag>);
     let room = use_node_ref();
-    let (width, _) = use_element_size(&room);
+    let Size { width, .. } = use_element_size(&room);
     let frozen = use_state_eq(|| None::<u32>);
     // Freeze the time scale during a drag, or the operation would move away from the pointer.
     let end = AxisEnd { now: frozen.unwrap_or_else(|| axis_end(view)), freeze: frozen.setter() };
@@ -168,7 +168,7 @@ fn Board(BoardProps { view, check, is_picking, chosen }: &BoardProps) -> Html {
     let zones = view.zones.iter().filter(|_| check.is_some());
     html! {
         <section ref={room} class="lab-room" data-time={picture.time.name()} aria-label={OPERATIONS.say(page.language)}>
-            <svg height={picture.size.1.to_string()} aria-hidden="true">
+            <svg height={picture.size.height.to_string()} aria-hidden="true">
                 <Drawing element={shapes_element(&picture.at_step(u32::MAX))} />
             </svg>
             <div>{ for buttons }</div>
@@ -247,7 +247,7 @@ fn place_buttons(room: &NodeRef, bars: &[Rect]) {
         let Some(button) = button.and_then(|it| it.dyn_into::<HtmlElement>().ok()) else {
             continue;
         };
-        let ((x, y), (width, height)) = (bar.centre(), bar.size());
+        let (Point { x, y }, Size { width, height }) = (bar.centre(), bar.size());
         for (name, pixels) in [("left", x), ("top", y), ("width", width), ("height", height)] {
             browser::set_style(&button, name, &format!("{pixels:.1}px"));
         }

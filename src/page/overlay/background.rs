@@ -8,7 +8,7 @@ use super::bitmap::PixelBuffer;
 use super::brush::CanvasPainter;
 use super::camera::{FULL_TURN, OverlayViewport};
 use super::scene::{CULL_MARGIN, OverlayScene, PictureKind};
-use bivalent_draw::PaletteColour;
+use bivalent_draw::{PaletteColour, Point};
 use std::f64::consts::TAU;
 
 /// The maximum number of visible nodes that are drawn as dots.
@@ -67,12 +67,12 @@ impl BaseLayer<'_> {
     }
 
     fn paint_plane(&mut self) -> PaintedNodes {
-        let low = self.viewport.to_screen((0.0, 0.0));
-        let high = self.viewport.to_screen((1.0, 1.0));
+        let low = self.viewport.to_screen(Point::ZERO);
+        let high = self.viewport.to_screen(Point::new(1.0, 1.0));
         let size = self.painter.size;
         let visible = self.scene.visible_in_plane(self.viewport, size);
-        let area = (high.0 - low.0).min(self.viewport.to_world((0.0, 0.0)).0.abs() + size.0)
-            * (high.1 - low.1).min(size.1);
+        let area = (high.x - low.x).min(self.viewport.to_world(Point::ZERO).x.abs() + size.width)
+            * (high.y - low.y).min(size.height);
         let apart = (area / visible.len().max(1) as f64).sqrt();
         let radius = (apart * 0.16).clamp(1.5, 8.0);
         if radius < MIN_STROKED_RADIUS {
@@ -112,7 +112,7 @@ impl BaseLayer<'_> {
         for (bin, count) in counts.into_iter().enumerate() {
             let angle = (from + (bin as f64 + 0.5) / bins as f64 * length) * TAU;
             let (x, y) = (angle.sin(), -angle.cos());
-            let foot = self.viewport.to_screen((x, y));
+            let foot = self.viewport.to_screen(Point::new(x, y));
             if !self.viewport.is_visible(foot, HISTOGRAM_HEIGHT * 2.0) {
                 continue;
             }
@@ -121,7 +121,7 @@ impl BaseLayer<'_> {
                 if many > 0 {
                     self.buffer.draw_line(
                         foot,
-                        self.viewport.to_screen((x * end, y * end)),
+                        self.viewport.to_screen(Point::new(x * end, y * end)),
                         BIN_WIDTH - 0.5,
                         colour,
                     );

@@ -40,7 +40,7 @@ impl PixelBuffer {
         }
     }
 
-    pub fn draw_pixel(&mut self, (x, y): Point, colour: Rgb) {
+    pub fn draw_pixel(&mut self, Point { x, y }: Point, colour: Rgb) {
         let (x, y) = (x * self.pixel_ratio, y * self.pixel_ratio);
         if x >= 0.0 && y >= 0.0 && x < self.width as f64 && y < self.height as f64 {
             self.blend(x as usize, y as usize, colour, POINT_OPACITY);
@@ -57,7 +57,7 @@ impl PixelBuffer {
     }
 
     /// Fills the area between two concentric circles, with one or two spans per row.
-    fn annulus(&mut self, (x, y): Point, (inner, outer): (f64, f64), colour: Rgb) {
+    fn annulus(&mut self, Point { x, y }: Point, (inner, outer): (f64, f64), colour: Rgb) {
         let [x, y, inner, outer] = [x, y, inner, outer].map(|length| length * self.pixel_ratio);
         for row in pixel_range(y - outer - 0.5, y + outer + 0.5, self.height) {
             let beside = row as f64 + 0.5 - y;
@@ -83,7 +83,7 @@ impl PixelBuffer {
     /// Draws a straight line with flat ends.
     pub fn draw_line(&mut self, from: Point, to: Point, width: f64, colour: Rgb) {
         let [ax, ay, bx, by, width] =
-            [from.0, from.1, to.0, to.1, width].map(|at| at * self.pixel_ratio);
+            [from.x, from.y, to.x, to.y, width].map(|at| at * self.pixel_ratio);
         let length = (bx - ax).hypot(by - ay).max(f64::MIN_POSITIVE);
         let (dx, dy) = ((bx - ax) / length, (by - ay) / length);
         let half = width / 2.0 + 0.5;
@@ -100,7 +100,7 @@ impl PixelBuffer {
 
     /// Draws a rectangle's outline, one CSS pixel wide.
     pub fn draw_rectangle(&mut self, low: Point, high: Point, colour: Rgb) {
-        let corners = [low, (high.0, low.1), high, (low.0, high.1)];
+        let corners = [low, Point::new(high.x, low.y), high, Point::new(low.x, high.y)];
         for (nth, corner) in corners.iter().enumerate() {
             self.draw_line(*corner, corners[(nth + 1) % corners.len()], 1.0, colour);
         }
@@ -159,7 +159,7 @@ mod tests {
     #[test]
     fn reset_buffer_is_blank_and_opaque() {
         let mut buffer = blank_buffer(1.0);
-        buffer.draw_disc((30.0, 20.0), 9.0, INK);
+        buffer.draw_disc(Point::new(30.0, 20.0), 9.0, INK);
         buffer.reset((60, 40), 1.0, PAPER);
         assert!(buffer.bytes.chunks(4).all(|dot| dot == [250, 250, 250, 255]));
     }
@@ -174,10 +174,15 @@ mod tests {
             };
             let pi = std::f64::consts::PI;
             let cases = [
-                (area(&|buffer| buffer.draw_disc((10.3, 9.6), 4.0, INK)), pi * 16.0),
-                (area(&|buffer| buffer.draw_circle((12.0, 9.0), 6.0, 1.0, INK)), pi * 12.0),
+                (area(&|buffer| buffer.draw_disc(Point::new(10.3, 9.6), 4.0, INK)), pi * 16.0),
                 (
-                    area(&|buffer| buffer.draw_line((4.0, 3.0), (14.0, 12.0), 2.5, INK)),
+                    area(&|buffer| buffer.draw_circle(Point::new(12.0, 9.0), 6.0, 1.0, INK)),
+                    pi * 12.0,
+                ),
+                (
+                    area(&|buffer| {
+                        buffer.draw_line(Point::new(4.0, 3.0), Point::new(14.0, 12.0), 2.5, INK)
+                    }),
                     181_f64.sqrt() * 2.5,
                 ),
             ];
@@ -190,7 +195,7 @@ mod tests {
     #[test]
     fn huge_circle_draws_only_its_visible_part() {
         let mut buffer = blank_buffer(1.0);
-        buffer.draw_circle((30.0, 1e7 + 20.0), 1e7, 1.0, INK);
+        buffer.draw_circle(Point::new(30.0, 1e7 + 20.0), 1e7, 1.0, INK);
         assert!((drawn_area(&buffer) - 60.0).abs() < 2.0, "{}", drawn_area(&buffer));
         assert!((0..60).all(|column| red(&buffer, column, 5) == PAPER[0]));
     }
@@ -198,20 +203,25 @@ mod tests {
     #[test]
     fn shapes_outside_the_buffer_are_clipped() {
         let mut buffer = blank_buffer(1.0);
-        for at in [(-1.0, 20.0), (60.0, 20.0), (30.0, -0.5), (30.0, 40.0)] {
+        for at in [
+            Point::new(-1.0, 20.0),
+            Point::new(60.0, 20.0),
+            Point::new(30.0, -0.5),
+            Point::new(30.0, 40.0),
+        ] {
             buffer.draw_pixel(at, INK);
         }
-        buffer.draw_disc((-50.0, 20.0), 9.0, INK);
-        buffer.draw_line((100.0, 100.0), (300.0, 90.0), 3.0, INK);
+        buffer.draw_disc(Point::new(-50.0, 20.0), 9.0, INK);
+        buffer.draw_line(Point::new(100.0, 100.0), Point::new(300.0, 90.0), 3.0, INK);
         assert!(drawn_area(&buffer).abs() < 0.001);
     }
 
     #[test]
     fn overlapping_points_are_darker() {
         let mut buffer = blank_buffer(1.0);
-        buffer.draw_pixel((5.5, 5.5), INK);
+        buffer.draw_pixel(Point::new(5.5, 5.5), INK);
         let one = red(&buffer, 5, 5);
-        buffer.draw_pixel((5.5, 5.5), INK);
+        buffer.draw_pixel(Point::new(5.5, 5.5), INK);
         assert!(red(&buffer, 5, 5) < one && one < PAPER[0]);
     }
 }

@@ -3,7 +3,7 @@
 use super::bitmap::{PixelBuffer, Rgb};
 use crate::platform::browser;
 use crate::platform::canvas::{add_polygon, prepare_canvas, set_dash};
-use bivalent_draw::{PaletteColour, Point};
+use bivalent_draw::{PaletteColour, Point, Size};
 use bivalent_wire::ColourTheme;
 use std::f64::consts::TAU;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -14,14 +14,14 @@ pub struct CanvasPainter {
     context: CanvasRenderingContext2d,
     theme: ColourTheme,
     /// The size of the canvas, in CSS pixels.
-    pub size: Point,
+    pub size: Size,
     /// The number of device pixels per CSS pixel.
     pub pixel_ratio: f64,
 }
 
 impl CanvasPainter {
     /// Clears the canvas and creates a painter for it.
-    pub fn new(canvas: &NodeRef, theme: ColourTheme, size: Point) -> Option<Self> {
+    pub fn new(canvas: &NodeRef, theme: ColourTheme, size: Size) -> Option<Self> {
         let context = prepare_canvas(&canvas.cast::<HtmlCanvasElement>()?, size)?;
         Some(Self { context, theme, size, pixel_ratio: browser::pixel_ratio() })
     }
@@ -32,7 +32,7 @@ impl CanvasPainter {
         self.context.begin_path();
     }
 
-    fn add_arc(&self, (x, y): Point, radius: f64, (from, to): (f64, f64)) {
+    fn add_arc(&self, Point { x, y }: Point, radius: f64, (from, to): (f64, f64)) {
         // A non-negative radius cannot fail.
         let _ = self.context.arc(x, y, radius, from, to);
     }
@@ -65,25 +65,25 @@ impl CanvasPainter {
         self.context.fill();
     }
 
-    pub fn draw_jagged_disc(&self, (x, y): Point, radius: f64, ink: PaletteColour) {
+    pub fn draw_jagged_disc(&self, Point { x, y }: Point, radius: f64, ink: PaletteColour) {
         let corner = |nth: u32| {
             let radius = if nth.is_multiple_of(2) { radius } else { radius * 0.72 };
             let angle = f64::from(nth) / 18.0 * TAU;
-            (x + radius * angle.sin(), y - radius * angle.cos())
+            Point::new(x + radius * angle.sin(), y - radius * angle.cos())
         };
         self.fill_polygon(&(0..18).map(corner).collect::<Vec<_>>(), ink);
     }
 
     pub fn draw_rectangle(&self, low: Point, high: Point, ink: PaletteColour) {
         self.begin_path(ink, 1.0);
-        self.context.rect(low.0, low.1, high.0 - low.0, high.1 - low.1);
+        self.context.rect(low.x, low.y, high.x - low.x, high.y - low.y);
         self.context.stroke();
     }
 
     /// Resizes `buffer` to the canvas and fills it with the background colour.
     pub fn reset_buffer(&self, buffer: &mut PixelBuffer) {
-        let wide = (self.size.0 * self.pixel_ratio).round() as u32;
-        let high = (self.size.1 * self.pixel_ratio).round() as u32;
+        let wide = (self.size.width * self.pixel_ratio).round() as u32;
+        let high = (self.size.height * self.pixel_ratio).round() as u32;
         buffer.reset((wide, high), self.pixel_ratio, self.rgb_of(PaletteColour::Background));
     }
 

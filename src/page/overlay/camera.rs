@@ -1,7 +1,7 @@
 //! Pan and zoom for the ring and plane views of an overlay network: converts between world and
 //! screen coordinates.
 
-use bivalent_draw::Point;
+use bivalent_draw::{Point, Size};
 use std::f64::consts::TAU;
 
 /// The maximum zoom factor, at which a hundred thousand nodes are well apart.
@@ -20,7 +20,7 @@ pub struct OverlayCamera {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct OverlayViewport {
     camera: OverlayCamera,
-    pub size: Point,
+    pub size: Size,
     /// The number of pixels per world unit.
     pub scale: f64,
 }
@@ -33,27 +33,31 @@ impl OverlayCamera {
 
     /// Returns the viewport for a canvas of `size` pixels. At zoom 1, `span` world units fit its
     /// shorter side.
-    pub fn viewport(self, size: Point, span: f64) -> OverlayViewport {
-        OverlayViewport { camera: self, size, scale: self.zoom * size.0.min(size.1) / span }
+    pub fn viewport(self, size: Size, span: f64) -> OverlayViewport {
+        OverlayViewport {
+            camera: self,
+            size,
+            scale: self.zoom * size.width.min(size.height) / span,
+        }
     }
 }
 
 impl OverlayViewport {
     /// Converts world coordinates to screen coordinates.
-    pub fn to_screen(self, (x, y): Point) -> Point {
+    pub fn to_screen(self, Point { x, y }: Point) -> Point {
         let centre = self.camera.centre;
-        (
-            (x - centre.0) * self.scale + self.size.0 / 2.0,
-            (y - centre.1) * self.scale + self.size.1 / 2.0,
+        Point::new(
+            (x - centre.x) * self.scale + self.size.width / 2.0,
+            (y - centre.y) * self.scale + self.size.height / 2.0,
         )
     }
 
     /// Converts screen coordinates to world coordinates.
-    pub fn to_world(self, (x, y): Point) -> Point {
+    pub fn to_world(self, Point { x, y }: Point) -> Point {
         let centre = self.camera.centre;
-        (
-            (x - self.size.0 / 2.0) / self.scale + centre.0,
-            (y - self.size.1 / 2.0) / self.scale + centre.1,
+        Point::new(
+            (x - self.size.width / 2.0) / self.scale + centre.x,
+            (y - self.size.height / 2.0) / self.scale + centre.y,
         )
     }
 
@@ -64,30 +68,30 @@ impl OverlayViewport {
         let anchor = self.to_world(here);
         let centre = self.camera.centre;
         let go = |anchor: f64, centre: f64| anchor - (anchor - centre) / factor;
-        OverlayCamera { zoom, centre: (go(anchor.0, centre.0), go(anchor.1, centre.1)) }
+        OverlayCamera { zoom, centre: Point::new(go(anchor.x, centre.x), go(anchor.y, centre.y)) }
     }
 
     /// Returns the camera panned by a distance in pixels.
-    pub fn panned(&self, (dx, dy): Point) -> OverlayCamera {
+    pub fn panned(&self, Point { x: dx, y: dy }: Point) -> OverlayCamera {
         let centre = self.camera.centre;
         OverlayCamera {
-            centre: (centre.0 - dx / self.scale, centre.1 - dy / self.scale),
+            centre: Point::new(centre.x - dx / self.scale, centre.y - dy / self.scale),
             ..self.camera
         }
     }
 
     /// Returns true if a screen point is on the canvas or within `margin` pixels of it.
-    pub fn is_visible(&self, (x, y): Point, margin: f64) -> bool {
-        x > -margin && y > -margin && x < self.size.0 + margin && y < self.size.1 + margin
+    pub fn is_visible(&self, Point { x, y }: Point, margin: f64) -> bool {
+        x > -margin && y > -margin && x < self.size.width + margin && y < self.size.height + margin
     }
 
     /// Returns the start and the length of the part of the identifier ring that may be visible, in
     /// turns (fractions of a full circle) clockwise from the top. `None` if the ring is out of
     /// view.
     pub fn visible_arc(&self) -> Option<(f64, f64)> {
-        let (dx, dy) = self.camera.centre;
+        let Point { x: dx, y: dy } = self.camera.centre;
         let far = dx.hypot(dy);
-        let reach = self.size.0.hypot(self.size.1) / 2.0 / self.scale * 1.15;
+        let reach = self.size.width.hypot(self.size.height) / 2.0 / self.scale * 1.15;
         if (far - 1.0).abs() > reach {
             return None;
         }
@@ -95,7 +99,7 @@ impl OverlayViewport {
             return Some((0.0, 1.0));
         }
         let half = (reach / far.max(0.1)).min(1.0).asin().abs() / TAU + 0.01 * reach;
-        let towards = angle_in_turns((dx, dy));
+        let towards = angle_in_turns(Point::new(dx, dy));
         Some(((towards - half).rem_euclid(1.0), (2.0 * half).min(1.0)))
     }
 }
@@ -106,11 +110,11 @@ pub const FULL_TURN: f64 = 4_294_967_296.0;
 /// Returns the point on the unit circle for an identifier's top 32 bits, clockwise from the top.
 pub fn point_on_ring(top: u32) -> Point {
     let angle = f64::from(top) / FULL_TURN * TAU;
-    (angle.sin(), -angle.cos())
+    Point::new(angle.sin(), -angle.cos())
 }
 
 /// Returns the angle of a point, in turns (fractions of a full circle) clockwise from the top.
-pub fn angle_in_turns((x, y): Point) -> f64 {
+pub fn angle_in_turns(Point { x, y }: Point) -> f64 {
     (x.atan2(-y) / TAU).rem_euclid(1.0)
 }
 
@@ -126,12 +130,13 @@ mod tests {
 
     #[test]
     fn zoom_keeps_the_point_under_the_pointer() {
-        let viewport = OverlayCamera::centred_on((0.0, 0.0)).viewport((400.0, 300.0), 2.4);
-        let here = (310.0, 40.0);
+        let viewport =
+            OverlayCamera::centred_on(Point::ZERO).viewport(Size::new(400.0, 300.0), 2.4);
+        let here = Point::new(310.0, 40.0);
         let anchor = viewport.to_world(here);
-        let nearer = viewport.zoomed(37.0, here).viewport((400.0, 300.0), 2.4);
-        let (x, y) = nearer.to_screen(anchor);
-        assert!((x - here.0).abs() < 1e-6 && (y - here.1).abs() < 1e-6, "({x}, {y})");
+        let nearer = viewport.zoomed(37.0, here).viewport(Size::new(400.0, 300.0), 2.4);
+        let Point { x, y } = nearer.to_screen(anchor);
+        assert!((x - here.x).abs() < 1e-6 && (y - here.y).abs() < 1e-6, "({x}, {y})");
     }
 
     #[test]
@@ -139,7 +144,7 @@ mod tests {
         for top in [0, 1 << 20, 1 << 30, 3 << 30, u32::MAX] {
             for zoom in [1.0, 4.0, 60.0, 5_000.0] {
                 let viewport = OverlayCamera { zoom, centre: point_on_ring(top) }
-                    .viewport((500.0, 400.0), 2.4);
+                    .viewport(Size::new(500.0, 400.0), 2.4);
                 let (from, long) = viewport.visible_arc().expect("the ring is in the middle");
                 let turn = f64::from(top) / FULL_TURN;
                 let into = (turn - from).rem_euclid(1.0);

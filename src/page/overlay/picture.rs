@@ -13,7 +13,7 @@ use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::state::overlay::OverlayState;
-use bivalent_draw::{Point, SvgElement};
+use bivalent_draw::{Point, Size, SvgElement};
 use bivalent_wire::ColourTheme;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -96,7 +96,7 @@ pub struct OverlayPictureProps {
 /// The state of the ring or plane view that persists between animation frames.
 struct PictureState {
     camera: OverlayCamera,
-    size: Point,
+    size: Size,
     scene: Option<OverlayScene>,
     buffer: PixelBuffer,
     pressed: Option<PointerPress>,
@@ -192,7 +192,7 @@ impl PictureController {
     ) -> Self {
         let state = PictureState {
             camera: OverlayCamera::centred_on(kind.centre()),
-            size: (0.0, 0.0),
+            size: Size::ZERO,
             scene: None,
             buffer: PixelBuffer::default(),
             pressed: None,
@@ -224,7 +224,7 @@ impl PictureController {
 
     /// Updates the scene from the props. The canvas is repainted only if the nodes, the theme
     /// or the size changed.
-    fn show(&self, props: &OverlayPictureProps, size: Point, language: Language) {
+    fn show(&self, props: &OverlayPictureProps, size: Size, language: Language) {
         let Some(outline) = props.overlay.outline.clone() else { return };
         let mut state = self.state.borrow_mut();
         let same = state.scene.as_ref().is_some_and(|scene| {
@@ -275,7 +275,9 @@ impl PictureController {
             scene, buffer, size, is_frame_requested, is_base_stale, painted, ..
         } = &mut *state;
         *is_frame_requested = false;
-        let Some(scene) = scene.as_ref().filter(|_| size.0 >= 1.0 && size.1 >= 1.0) else { return };
+        let Some(scene) = scene.as_ref().filter(|_| size.width >= 1.0 && size.height >= 1.0) else {
+            return;
+        };
         if std::mem::take(is_base_stale)
             && let Some(painter) = &CanvasPainter::new(&self.canvas, scene.shade, *size)
         {
@@ -314,10 +316,11 @@ impl PictureController {
                 Some(viewport.to_screen(scene.position(self.kind, node)))
                     .filter(|at| viewport.is_visible(*at, 0.0))
             });
-            let top = (state.size.0 / 2.0, viewport.to_screen((0.0, -1.0)).1);
+            let top =
+                Point::new(state.size.width / 2.0, viewport.to_screen(Point::new(0.0, -1.0)).y);
             let usual = match self.kind {
                 PictureKind::Ring if state.camera.zoom <= 1.0 => top,
-                _ => (state.size.0 / 2.0, state.size.1 / 2.0),
+                _ => Point::new(state.size.width / 2.0, state.size.height / 2.0),
             };
             match factor {
                 Some(factor) => viewport.zoomed(factor, chosen.unwrap_or(usual)),
@@ -329,7 +332,7 @@ impl PictureController {
 
     fn wheel(&self, event: WheelEvent) {
         event.prevent_default();
-        let at = (f64::from(event.offset_x()), f64::from(event.offset_y()));
+        let at = Point::new(f64::from(event.offset_x()), f64::from(event.offset_y()));
         let pixels = if event.delta_mode() == 0 { event.delta_y() } else { event.delta_y() * 16.0 };
         let camera =
             self.viewport(&self.state.borrow()).zoomed((-pixels * WHEEL_ZOOM_RATE).exp(), at);
@@ -369,7 +372,7 @@ impl PictureController {
         }
         let slack = if press.touch { DRAG_THRESHOLD.1 } else { DRAG_THRESHOLD.0 };
         let moved = press.moved || distance(press.start, at) > slack;
-        let by = (at.0 - press.last.0, at.1 - press.last.1);
+        let by = Point::new(at.x - press.last.x, at.y - press.last.y);
         self.state.borrow_mut().pressed = Some(PointerPress { last: at, moved, ..press });
         if !moved {
             return;
@@ -407,15 +410,15 @@ impl PictureController {
             press.node = None;
         }
         let factor = distance(other, at) / distance(other, before).max(1.0);
-        let middle = (f64::midpoint(other.0, at.0), f64::midpoint(other.1, at.1));
+        let middle = Point::new(f64::midpoint(other.x, at.x), f64::midpoint(other.y, at.y));
         Some(self.viewport(&state).zoomed(factor, middle))
     }
 
     fn drag_node(&self, node: u32, at: Point) {
         let mut state = self.state.borrow_mut();
-        let (x, y) = self.viewport(&state).to_world(at);
+        let Point { x, y } = self.viewport(&state).to_world(at);
         if let Some(scene) = &mut state.scene {
-            scene.dragged = Some((node, (x.clamp(0.0, 1.0), y.clamp(0.0, 1.0))));
+            scene.dragged = Some((node, Point::new(x.clamp(0.0, 1.0), y.clamp(0.0, 1.0))));
         }
         drop(state);
         self.request_paint();
@@ -430,7 +433,7 @@ impl PictureController {
             (state.pressed.take(), self.viewport(&state), moving, state.is_picking_key)
         };
         let Some(press) = press else { return };
-        if let Some((node, (x, y))) = moving {
+        if let Some((node, Point { x, y })) = moving {
             return self.emit(PictureInput::Move(node, millionths(x), millionths(y)));
         }
         if press.moved {
@@ -526,17 +529,17 @@ impl PictureController {
             return None;
         }
         let state = self.state.borrow();
-        let (x, y) = state.scene.as_ref()?.position(PictureKind::Plane, node);
+        let Point { x, y } = state.scene.as_ref()?.position(PictureKind::Plane, node);
         Some(PictureInput::Move(node, millionths(x + dx), millionths(y + dy)))
     }
 }
 
 fn pointer_position(event: &PointerEvent) -> Point {
-    (f64::from(event.offset_x()), f64::from(event.offset_y()))
+    Point::new(f64::from(event.offset_x()), f64::from(event.offset_y()))
 }
 
 fn distance(a: Point, b: Point) -> f64 {
-    (a.0 - b.0).hypot(a.1 - b.1)
+    (a.x - b.x).hypot(a.y - b.y)
 }
 
 /// Converts a plane coordinate from 0..=1 to millionths, the unit of the engine's `move` command.

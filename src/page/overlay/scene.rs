@@ -5,7 +5,7 @@ use super::background::PaintedNodes;
 use super::camera::{FULL_TURN, OverlayViewport, angle_in_turns, id_prefix_at, point_on_ring};
 use crate::state::IdentityRc;
 use crate::state::overlay::is_bit_set;
-use bivalent_draw::{LargeOverlay, Point, SvgElement};
+use bivalent_draw::{LargeOverlay, Point, Size, SvgElement};
 use bivalent_wire::ColourTheme;
 use bivalent_wire::overlay::{NodePositionsView, NodeView, OverlayView};
 use bivalent_wire::words::Language;
@@ -64,8 +64,8 @@ impl PictureKind {
     /// Returns the centre of the picture, in world coordinates.
     pub fn centre(self) -> Point {
         match self {
-            Self::Ring => (0.0, 0.0),
-            Self::Plane => (0.5, 0.5),
+            Self::Ring => Point::ZERO,
+            Self::Plane => Point::new(0.5, 0.5),
         }
     }
 }
@@ -76,8 +76,9 @@ impl OverlayScene {
         match (kind, self.dragged) {
             (PictureKind::Ring, _) => {
                 let id = self.outline.ids.get(node as usize).copied().unwrap_or_default();
-                let ((x, y), radius) = (point_on_ring(id), 1.0 - 0.1 * f64::from(self.inset(node)));
-                (x * radius, y * radius)
+                let (Point { x, y }, radius) =
+                    (point_on_ring(id), 1.0 - 0.1 * f64::from(self.inset(node)));
+                Point::new(x * radius, y * radius)
             }
             (PictureKind::Plane, Some((moving, at))) if moving == node => at,
             (PictureKind::Plane, _) => self.plane_position(node),
@@ -99,7 +100,7 @@ impl OverlayScene {
     /// Returns a node's position in the plane, ignoring a drag in progress.
     pub fn plane_position(&self, node: u32) -> Point {
         let unit = |all: &[u32]| f64::from(all.get(node as usize).copied().unwrap_or(0)) / 1e6;
-        (unit(&self.outline.xs), unit(&self.outline.ys))
+        Point::new(unit(&self.outline.xs), unit(&self.outline.ys))
     }
 
     /// Returns true if `node` is up.
@@ -151,14 +152,14 @@ impl OverlayScene {
         reach: f64,
     ) -> Option<u32> {
         let distance = |node: u32| {
-            let (x, y) = viewport.to_screen(self.position(kind, node));
-            (x - at.0).hypot(y - at.1)
+            let Point { x, y } = viewport.to_screen(self.position(kind, node));
+            (x - at.x).hypot(y - at.y)
         };
         let near: Box<dyn Iterator<Item = u32>> = match kind {
             PictureKind::Ring => Box::new(self.around(angle_in_turns(viewport.to_world(at)))),
             PictureKind::Plane => {
-                let across = viewport.to_world((at.0 - reach, 0.0)).0
-                    ..viewport.to_world((at.0 + reach, 0.0)).0;
+                let across = viewport.to_world(Point::new(at.x - reach, 0.0)).x
+                    ..viewport.to_world(Point::new(at.x + reach, 0.0)).x;
                 Box::new(self.between(across).iter().copied())
             }
         };
@@ -188,9 +189,10 @@ impl OverlayScene {
     }
 
     /// Returns the visible nodes in the plane.
-    pub fn visible_in_plane(&self, viewport: &OverlayViewport, size: Point) -> Vec<u32> {
-        let (left, top) = viewport.to_world((-CULL_MARGIN, -CULL_MARGIN));
-        let (right, bottom) = viewport.to_world((size.0 + CULL_MARGIN, size.1 + CULL_MARGIN));
+    pub fn visible_in_plane(&self, viewport: &OverlayViewport, size: Size) -> Vec<u32> {
+        let Point { x: left, y: top } = viewport.to_world(Point::new(-CULL_MARGIN, -CULL_MARGIN));
+        let Point { x: right, y: bottom } =
+            viewport.to_world(Point::new(size.width + CULL_MARGIN, size.height + CULL_MARGIN));
         let ys = &self.outline.ys;
         let is_seen = |node: &u32| (top..bottom).contains(&(f64::from(ys[*node as usize]) / 1e6));
         self.between(left..right).iter().copied().filter(is_seen).collect()

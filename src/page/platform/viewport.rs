@@ -2,6 +2,7 @@
 
 use super::browser;
 use super::theme::Theme;
+use bivalent_draw::Size;
 use bivalent_wire::ColourTheme;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -24,10 +25,10 @@ impl Drop for SizeObserver {
     }
 }
 
-fn observe_size(element: Element, notify: impl Fn((f64, f64)) + 'static) -> Option<SizeObserver> {
+fn observe_size(element: Element, notify: impl Fn(Size) + 'static) -> Option<SizeObserver> {
     let observed = element.clone();
     let changed = Closure::<dyn Fn()>::new(move || {
-        notify((f64::from(observed.client_width()), f64::from(observed.client_height())));
+        notify(Size::new(f64::from(observed.client_width()), f64::from(observed.client_height())));
     });
     let observer = ResizeObserver::new(changed.as_ref().unchecked_ref()).ok()?;
     observer.observe(&element);
@@ -36,8 +37,8 @@ fn observe_size(element: Element, notify: impl Fn((f64, f64)) + 'static) -> Opti
 
 /// Returns the width and height of an element in CSS pixels, or zeros until they are known.
 #[hook]
-pub fn use_element_size(node: &NodeRef) -> (f64, f64) {
-    let size = use_state_eq(|| (0.0, 0.0));
+pub fn use_element_size(node: &NodeRef) -> Size {
+    let size = use_state_eq(|| Size::ZERO);
     let notify = size.setter();
     use_effect_with(node.clone(), move |node| {
         let watching = node

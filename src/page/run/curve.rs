@@ -3,7 +3,7 @@
 use crate::components::format_tenths;
 use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
-use bivalent_draw::value_class;
+use bivalent_draw::{Size, value_class};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Series, TimeSeriesView, say};
@@ -135,7 +135,7 @@ fn clocks(plot: &Plot, all: &[Series], now: f64, language: Language) -> Html {
 fn charts(
     curve: &TimeSeriesView,
     now: u64,
-    (width, height): (f64, f64),
+    Size { width, height }: Size,
     language: Language,
 ) -> Html {
     let TimeSeriesView { title, points: skews, bound, since, series, .. } = curve;
@@ -173,8 +173,8 @@ fn charts(
 pub fn TimeSeriesChart(props: &TimeSeriesChartProps) -> Html {
     let language = use_page_context().language;
     let room = use_node_ref();
-    let (width, height) = use_element_size(&room);
-    let size = (width.max(240.0), height.max(200.0));
+    let Size { width, height } = use_element_size(&room);
+    let size = Size::new(width.max(240.0), height.max(200.0));
     let TimeSeriesView { title, points, bound, promised, .. } = &props.curve;
     let last = millis(points.last().map_or(0, |(_, value)| *value), language);
     let bound = millis(*bound, language);
@@ -187,7 +187,7 @@ pub fn TimeSeriesChart(props: &TimeSeriesChartProps) -> Html {
     html! {
         <figure class="curve">
             <div ref={room}>
-                <svg viewBox={format!("0 0 {} {}", size.0 as u32, size.1 as u32)} role="img" aria-label={label}>
+                <svg viewBox={format!("0 0 {} {}", size.width as u32, size.height as u32)} role="img" aria-label={label}>
                     { charts(&props.curve, props.now, size, language) }
                 </svg>
             </div>

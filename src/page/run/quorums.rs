@@ -5,7 +5,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use bivalent_draw::{
-    QuorumPicture, draw_quorum_sets, draw_quorums, quorum_conclusion, shared_and_correct,
+    QuorumPicture, Size, draw_quorum_sets, draw_quorums, quorum_conclusion, shared_and_correct,
 };
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{QuorumSystem, RunView, phrase, say};
@@ -36,7 +36,7 @@ fn Quorums(QuorumsProps { start, attack }: &QuorumsProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let room = use_node_ref();
-    let (width, _) = use_element_size(&room);
+    let Size { width, .. } = use_element_size(&room);
     let chosen = use_state_eq(|| (*start, *start));
     let system = if chosen.0 == *start { chosen.1 } else { *start };
     let (n, f) = (system.replicas(), system.faults());
@@ -73,7 +73,7 @@ fn Quorums(QuorumsProps { start, attack }: &QuorumsProps) -> Html {
 }
 
 fn svg(QuorumPicture { element, size }: &QuorumPicture) -> Html {
-    html! { <svg width={format_tenths(size.0)} height={format_tenths(size.1)}>{ render_svg_element(element) }</svg> }
+    html! { <svg width={format_tenths(size.width)} height={format_tenths(size.height)}>{ render_svg_element(element) }</svg> }
 }
 
 fn other_title(system: QuorumSystem, language: Language) -> String {

@@ -5,6 +5,7 @@ use crate::components::{format_tenths, stop_class, timeline_slider_to};
 use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
 use crate::state::IdentityRc;
+use bivalent_draw::Size;
 use bivalent_wire::{FaultKind, RunView, ScriptedFault, Stop, StopKind, VerdictStatus};
 use yew::prelude::*;
 
@@ -76,7 +77,7 @@ fn fault_icon(kind: FaultKind) -> &'static str {
 pub fn Track(TrackProps { view, end, shows_script }: &TrackProps) -> Html {
     let page = &use_page_context();
     let node = use_node_ref();
-    let (width, _) = use_element_size(&node);
+    let Size { width, .. } = use_element_size(&node);
     let x = |step: u32| f64::from(step.min(*end)) * width / f64::from((*end).max(1));
     let (faults, stops) = match shows_script {
         true => (&view.script.faults[..], &view.script.stops[..]),

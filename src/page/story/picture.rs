@@ -60,7 +60,7 @@ pub fn StoryPicture(
         _ => None,
     };
     let room = use_node_ref();
-    let width = use_element_size(&room).0;
+    let width = use_element_size(&room).width;
     let width = (width / ZOOM).max(width.min(ARTICLE_WIDTH)).max(MIN_WIDTH).floor();
     let options = PictureOptions::new(figure, width, state.language);
     let fork = state.figure.alternative().map(|it| it.what_if.fork);

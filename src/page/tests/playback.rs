@@ -1,7 +1,7 @@
 //! Tests playback timing against the real worker, with a frame every 16 ms.
 
 use crate::state::pacing::{NORMAL_SPEED_INDEX, PLAYBACK_SPEEDS, PacingDecision, Playback};
-use bivalent_draw::{PreviousFrame, StageLayout, StageViewport};
+use bivalent_draw::{PreviousFrame, Size, StageLayout, StageViewport};
 use bivalent_playground as session;
 use bivalent_playground::worker::Worker;
 use bivalent_wire::words::Language;
@@ -96,7 +96,7 @@ fn still_fraction(link: &str) -> f64 {
     watch(link, NORMAL_SPEED_INDEX, &mut |view, playback| {
         let playhead = playback.playhead;
         let picture = drawn.layout.clone().filter(|it| it.view == *view).unwrap_or_else(|| {
-            let frame = StageViewport::new((600.0, 560.0), &view.processes);
+            let frame = StageViewport::new(Size::new(600.0, 560.0), &view.processes);
             let motion = Some(playback.animation_state(true));
             Rc::new(StageLayout::new(view, frame, Language::English, &[], None, motion, &drawn))
         });

@@ -4,7 +4,7 @@
 //! stores only what changed, and equal elements are stored once.
 
 use bivalent_draw::{
-    Playhead, Point, PreviousFrame, StageHighlights, StageLayout, StageMotion, StageScene,
+    Playhead, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageMotion, StageScene,
     StageViewport, SvgElement, draw_bare_message, draw_links, draw_message, draw_process,
     draw_token_legend, draw_tracks, hatch_pattern, is_process_unchanged,
 };
@@ -73,7 +73,7 @@ impl StageRecorder {
     /// Records the next step and returns its changes. `process` is where the step occurred, if
     /// anywhere.
     pub fn record(&mut self, view: RunView, process: Option<u32>) -> StageDelta {
-        let size = (f64::from(self.size.0), f64::from(self.size.1));
+        let size = Size::new(f64::from(self.size.0), f64::from(self.size.1));
         let frame = StageViewport::new(size, &view.processes);
         let [start, end] = [0.0, 1.0].map(|fraction| Playhead::within(&view, fraction));
         // Every step of a figure must be readable as a still picture, which the clock's are not.
@@ -117,7 +117,7 @@ impl StageRecorder {
         {
             let rests = start == end && before.get(&message.id) == Some(&start);
             if !rests {
-                let path = [start.0, start.1, end.0, end.1].map(|at| (at * 10.0).round() as i64);
+                let path = [start.x, start.y, end.x, end.y].map(|at| (at * 10.0).round() as i64);
                 moves.push((message.id.clone(), path));
             }
             self.positions.insert(message.id.clone(), end);
@@ -166,10 +166,10 @@ impl StageRecorder {
             picture.channels.iter().flat_map(|lane| lane.tokens.iter().map(move |one| (lane, one)));
         let shown = all.filter(|(_, one)| one.count > 0);
         if picture.is_crowded() {
-            let small = |(lane, one)| draw_bare_message(scene, lane, one, (0.0, 0.0));
+            let small = |(lane, one)| draw_bare_message(scene, lane, one, Point::ZERO);
             return shown.map(|(lane, one)| (id(one.message_index), small((lane, one)))).collect();
         }
-        let whole = |one| draw_message(scene, one, (0.0, 0.0), false);
+        let whole = |one| draw_message(scene, one, Point::ZERO, false);
         shown.map(|(_, one)| (id(one.message_index), whole(one))).collect()
     }
 

@@ -2,6 +2,7 @@
 
 use super::DiagramPainter;
 use crate::diagram::words::Words;
+use crate::scene::geometry::{Point, Size};
 use crate::scene::shape::{Primitive, arrowhead_shape, cross};
 use crate::scene::styles::shapes::ShapeRole;
 
@@ -18,8 +19,8 @@ impl DiagramPainter<'_> {
         let Some(to) = self.layout.process_y(ghost.to).filter(|_| ghost.tail > left) else {
             return;
         };
-        let corner = (left, to - high * 0.42);
-        let sides = (ghost.tail - left, high * 0.84);
+        let corner = Point::new(left, to - high * 0.42);
+        let sides = Size::new(ghost.tail - left, high * 0.84);
         self.add(ShapeRole::BlockedArea, Primitive::Box(corner, sides));
     }
 
@@ -28,8 +29,8 @@ impl DiagramPainter<'_> {
         let rows = self.layout.process_y(ghost.from).zip(self.layout.process_y(ghost.to));
         let Some((from, to)) = rows else { return };
         let role = if ghost.is_blocked { ShapeRole::Blocked } else { ShapeRole::DragPreview };
-        let start = (ghost.tail, from);
-        let tip = (ghost.x, to);
+        let start = Point::new(ghost.tail, from);
+        let tip = Point::new(ghost.x, to);
         self.add(role, Primitive::Line(start, tip));
         if ghost.is_blocked {
             cross(tip, 6.0).into_iter().for_each(|form| self.add(ShapeRole::Blocked, form));
@@ -40,9 +41,9 @@ impl DiagramPainter<'_> {
         let y = if is_low || from > to { to - 12.0 } else { to + 20.0 };
         let time = self.camera().time;
         let (x, y) = if time.is_down() { (to, ghost.x + 20.0) } else { (ghost.x, y - 4.0) };
-        let width = time.turn(self.camera().size).0;
+        let width = self.camera().size.turned(time).width;
         let words = Words::new(&ghost.label, 12.0, false, width - 60.0);
-        let half = words.half.0 + 8.0;
-        self.write(ShapeRole::Label, &words, ((x + half).min(width - half), y));
+        let half = words.half.width + 8.0;
+        self.write(ShapeRole::Label, &words, Point::new((x + half).min(width - half), y));
     }
 }

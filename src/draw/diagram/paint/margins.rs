@@ -3,7 +3,7 @@
 use super::DiagramPainter;
 use crate::diagram::names::LongNames;
 use crate::diagram::words::Words;
-use crate::scene::geometry::Point;
+use crate::scene::geometry::{Point, Size};
 use crate::scene::shape::{Primitive, Shape, TextAnchor, jagged_outline};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole};
 use crate::scene::text::{bold_width, capitalized, text_width};
@@ -26,16 +26,22 @@ impl DiagramPainter<'_> {
         }
         let right = self.right();
         let floor = self.plot_bottom();
-        let bottom = self.camera().size.1;
-        self.add(ShapeRole::Margin, Primitive::Box((0.0, floor), (right, bottom - floor)));
+        let bottom = self.camera().size.height;
+        self.add(
+            ShapeRole::Margin,
+            Primitive::Box(Point::new(0.0, floor), Size::new(right, bottom - floor)),
+        );
         if bottom - floor > SMALL_FONT_SIZE {
-            self.add(ShapeRole::Rule, Primitive::Line((self.left(), floor), (right, floor)));
+            self.add(
+                ShapeRole::Rule,
+                Primitive::Line(Point::new(self.left(), floor), Point::new(right, floor)),
+            );
             self.axis_labels();
         }
         if self.marks.show_current_step && self.layout.plan().is_none() {
             self.cursor_label();
         }
-        self.add(ShapeRole::Margin, Primitive::Box((0.0, 0.0), (self.left(), bottom)));
+        self.add(ShapeRole::Margin, Primitive::Box(Point::ZERO, Size::new(self.left(), bottom)));
         self.names();
     }
 
@@ -57,9 +63,9 @@ impl DiagramPainter<'_> {
             }
             if has_circles {
                 let (at, room) = match camera.time.is_down() {
-                    true => ((y, NAME_RADIUS + 3.0), camera.row_height),
-                    false if has_roles => ((self.left() * 0.5, y), self.left()),
-                    false => ((self.left() - NAME_RADIUS - 6.0, y), 0.0),
+                    true => (Point::new(y, NAME_RADIUS + 3.0), camera.row_height),
+                    false if has_roles => (Point::new(self.left() * 0.5, y), self.left()),
+                    false => (Point::new(self.left() - NAME_RADIUS - 6.0, y), 0.0),
                 };
                 self.circled_name(process, at);
                 if let Some(role) =
@@ -70,7 +76,7 @@ impl DiagramPainter<'_> {
                     self.write(
                         ShapeRole::AxisLabel,
                         &Words::line(&title, size, false),
-                        (at.0, at.1 + 23.0),
+                        Point::new(at.x, at.y + 23.0),
                     );
                 }
                 continue;
@@ -87,12 +93,13 @@ impl DiagramPainter<'_> {
                     fitting.min(size)
                 };
                 let words = Words::line(&process.name, size, true);
-                let x = y.min(camera.size.1 - words.half.0).max(words.half.0);
+                let x = y.min(camera.size.height - words.half.width).max(words.half.width);
                 let up = if is_staggered && row % 2 == 0 { 28.0 } else { 13.0 };
-                self.write(role, &words, (x, self.left() - up));
+                self.write(role, &words, Point::new(x, self.left() - up));
             } else {
                 let words = Words::line(&process.name, size, !camera.is_thumbnail());
-                let lines = words.anchored((self.left() - size * 0.6, y), TextAnchor::End);
+                let lines =
+                    words.anchored(Point::new(self.left() - size * 0.6, y), TextAnchor::End);
                 self.shapes.extend(lines.map(|form| Shape::plain(role, form)));
             }
         }
@@ -121,7 +128,8 @@ impl DiagramPainter<'_> {
 
     /// Returns the point on the screen at which the axis labels the x coordinate.
     fn axis_point(&self, x: f64) -> Point {
-        self.camera().time.turn((x, self.plot_bottom() + self.camera().margins.below / 2.0))
+        Point::new(x, self.plot_bottom() + self.camera().margins.below / 2.0)
+            .turned(self.camera().time)
     }
 
     fn axis_labels(&mut self) {
@@ -135,7 +143,10 @@ impl DiagramPainter<'_> {
         for nth in first..=last.min(first + 1000) {
             let unit = nth as f64 * step;
             let x = camera.axis_to_x(unit);
-            self.add(ShapeRole::Rule, Primitive::Line((x, floor), (x, floor + 4.0)));
+            self.add(
+                ShapeRole::Rule,
+                Primitive::Line(Point::new(x, floor), Point::new(x, floor + 4.0)),
+            );
             let number = Words::line(&format_axis_label(unit, camera.axis), SMALL_FONT_SIZE, false);
             self.write(ShapeRole::AxisLabel, &number, self.axis_point(x));
         }

@@ -15,7 +15,7 @@ use super::cut::Cut;
 use super::event_cache::{CausalCone, CausalRelation};
 use super::layout::{ArrowEnd, DiagramInput, DiagramLayout, MessageArrow};
 use super::words::Words;
-use crate::scene::geometry::{Point, Rect, lerp, point_before_end, unit_direction};
+use crate::scene::geometry::{Point, Rect, Size, lerp, point_before_end, unit_direction};
 use crate::scene::shape::{
     Primitive, Shape, arrowhead_shape, cross, diamond, end_bar_shape, parallel_line, square,
     triangle, value_shape, zigzag,
@@ -165,7 +165,7 @@ impl<'a> DiagramPainter<'a> {
 
     /// Returns the y coordinate of the bottom of the plot area.
     fn plot_bottom(&self) -> f64 {
-        self.camera().size.1 - self.camera().margins.below
+        self.camera().size.height - self.camera().margins.below
     }
 
     /// Returns the x coordinate of the left edge of the plot area.
@@ -174,7 +174,7 @@ impl<'a> DiagramPainter<'a> {
     }
 
     fn right(&self) -> f64 {
-        self.camera().size.0
+        self.camera().size.width
     }
 
     /// Returns the highlighting of an event or message that spans the steps from `began` to
@@ -252,16 +252,16 @@ impl<'a> DiagramPainter<'a> {
         let mut lines = Vec::new();
         for point in layout.plan().into_iter().flat_map(|plan| &plan.points) {
             let Some(y) = layout.process_y(point.process) else { continue };
-            let at = (camera.axis_to_x(point.position), y + half(BarTone::Operation));
+            let at = Point::new(camera.axis_to_x(point.position), y + half(BarTone::Operation));
             if let Some(y) = point.object.and_then(|line| layout.process_y(line)) {
                 let (role, side) = if point.sets {
                     (ShapeRole::Cursor, 1.0)
                 } else {
                     (ShapeRole::Observation, -1.0)
                 };
-                let end = (at.0, y + side * half(BarTone::Value));
+                let end = Point::new(at.x, y + side * half(BarTone::Value));
                 self.extend([Shape { role, tone, form: Primitive::Line(at, end) }]);
-                lines.push((camera.time.turn(at), camera.time.turn(end)));
+                lines.push((at.turned(camera.time), end.turned(camera.time)));
             }
             self.extend([Shape {
                 role: ShapeRole::CursorLabel,
@@ -299,7 +299,7 @@ impl<'a> DiagramPainter<'a> {
                 let from = since.max(self.left());
                 let to = end.min(self.right());
                 if to > from {
-                    let teeth = zigzag((from, y), (to, y), ZIGZAG_SIZE);
+                    let teeth = zigzag(Point::new(from, y), Point::new(to, y), ZIGZAG_SIZE);
                     teeth.into_iter().for_each(|tooth| self.add(ShapeRole::Byzantine, tooth));
                 }
             }
@@ -367,7 +367,7 @@ impl<'a> DiagramPainter<'a> {
         let from = from.max(self.left() - 10.0);
         let to = to.min(self.right() + 10.0);
         if to > from {
-            self.add(role, Primitive::Line((from, y), (to, y)));
+            self.add(role, Primitive::Line(Point::new(from, y), Point::new(to, y)));
         }
     }
 
@@ -395,7 +395,10 @@ impl<'a> DiagramPainter<'a> {
             let high = self.camera().row_height;
             self.add(
                 ShapeRole::Partition,
-                Primitive::Box((from, y - high * 0.42), (to - from, high * 0.84)),
+                Primitive::Box(
+                    Point::new(from, y - high * 0.42),
+                    Size::new(to - from, high * 0.84),
+                ),
             );
         }
     }
@@ -496,7 +499,7 @@ impl<'a> DiagramPainter<'a> {
             arrow.mark.filter(|_| detail.spacing >= 14.0 && self.layout.plan().is_none())
         {
             let time = self.camera().time;
-            let mut form = value_shape(mark, time.turn(lerp(from, end, 0.5)), 3.6);
+            let mut form = value_shape(mark, lerp(from, end, 0.5).turned(time), 3.6);
             form.turn(time);
             to.push(Shape { role: ShapeRole::Value(mark), tone, form });
         }
@@ -511,7 +514,7 @@ impl<'a> DiagramPainter<'a> {
         if self.marks.show_current_step {
             let x = self.layout.current_x();
             let floor = self.plot_bottom();
-            self.add(ShapeRole::Cursor, Primitive::Line((x, 4.0), (x, floor)));
+            self.add(ShapeRole::Cursor, Primitive::Line(Point::new(x, 4.0), Point::new(x, floor)));
         }
         if self.layout.detail.is_zoomed_out {
             self.ticks();
@@ -525,7 +528,10 @@ impl<'a> DiagramPainter<'a> {
             let x = self.camera().axis_to_x(heading.span.1);
             self.add(
                 ShapeRole::Rule,
-                Primitive::Line((x, self.camera().margins.above), (x, self.plot_bottom())),
+                Primitive::Line(
+                    Point::new(x, self.camera().margins.above),
+                    Point::new(x, self.plot_bottom()),
+                ),
             );
         }
     }
@@ -555,7 +561,7 @@ impl<'a> DiagramPainter<'a> {
     fn ticks(&mut self) {
         let mut ticks: BTreeMap<(ShapeTone, u64), Vec<(f64, f64)>> = BTreeMap::new();
         for event in self.layout.visible_events().filter(|event| is_drawn(event)) {
-            let (x, y) = self.layout.event_point(event);
+            let Point { x, y } = self.layout.event_point(event);
             let spans = ticks.entry((self.tone(event.step, event.step), y.to_bits())).or_default();
             match spans.last_mut() {
                 Some((_, end)) if x - *end < 1.0 => *end = end.max(x),
@@ -566,8 +572,8 @@ impl<'a> DiagramPainter<'a> {
         for ((tone, y), spans) in ticks {
             let y = f64::from_bits(y);
             for (from, to) in spans {
-                let corner = (from - 0.5, y - high * 0.5);
-                let sides = (to - from + 1.0, high);
+                let corner = Point::new(from - 0.5, y - high * 0.5);
+                let sides = Size::new(to - from + 1.0, high);
                 self.extend([Shape {
                     role: ShapeRole::Tick,
                     tone,
@@ -587,7 +593,10 @@ impl<'a> DiagramPainter<'a> {
                 let high = self.layout.detail.dot * 1.6;
                 for row in 0..self.camera().rows {
                     let y = self.camera().row_to_y(row);
-                    add(ShapeRole::Cross, Primitive::Line((x, y - high), (x, y + high)));
+                    add(
+                        ShapeRole::Cross,
+                        Primitive::Line(Point::new(x, y - high), Point::new(x, y + high)),
+                    );
                 }
             } else {
                 let at = self.layout.event_point(event);
@@ -606,17 +615,22 @@ impl<'a> DiagramPainter<'a> {
         for (event, message) in cut.crossing_messages(layout.run).orphans {
             let from = layout.step_x(message.sent_step).zip(layout.process_y(message.from));
             let to = layout.event_point(event);
-            from.into_iter()
-                .for_each(|from| self.add(ShapeRole::Blocked, Primitive::Line(from, to)));
+            from.into_iter().for_each(|(x, y)| {
+                self.add(ShapeRole::Blocked, Primitive::Line(Point::new(x, y), to))
+            });
         }
         let high = self.camera().row_height * 0.3;
         let all = (0..self.camera().rows).filter_map(|row| layout.run.process_at(row));
         let mut last = None;
-        for (x, y) in all.filter_map(|process| cut.crossing_point(&layout, process)) {
-            let from = last.replace((x, y + high));
-            from.into_iter()
-                .for_each(|from| self.add(ShapeRole::Cut, Primitive::Line(from, (x, y - high))));
-            self.add(ShapeRole::Cut, Primitive::Line((x, y - high), (x, y + high)));
+        for Point { x, y } in all.filter_map(|process| cut.crossing_point(&layout, process)) {
+            let from = last.replace(Point::new(x, y + high));
+            from.into_iter().for_each(|from| {
+                self.add(ShapeRole::Cut, Primitive::Line(from, Point::new(x, y - high)))
+            });
+            self.add(
+                ShapeRole::Cut,
+                Primitive::Line(Point::new(x, y - high), Point::new(x, y + high)),
+            );
         }
     }
 }
@@ -624,10 +638,10 @@ impl<'a> DiagramPainter<'a> {
 /// Returns the bar drawn in front of an arrowhead to show that the message is held back from
 /// delivery.
 fn hold_bar(from: Point, end: Point, size: f64) -> Primitive {
-    let (ux, uy) = unit_direction(from, end);
+    let Point { x: ux, y: uy } = unit_direction(from, end);
     let out = size * 0.5;
     let side = size * 0.8;
-    let tip = (end.0 + ux * out, end.1 + uy * out);
+    let tip = Point::new(end.x + ux * out, end.y + uy * out);
     end_bar_shape(from, tip, side)
 }
 

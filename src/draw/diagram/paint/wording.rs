@@ -6,7 +6,7 @@ use crate::diagram::bars::Bar;
 use crate::diagram::clocks::Timestamps;
 use crate::diagram::layout::MessageArrow;
 use crate::diagram::plan::main_label;
-use crate::scene::geometry::{Point, Rect, turned_area};
+use crate::scene::geometry::{Point, Rect, Size, turned_area};
 use crate::scene::shape::{Primitive, Shape, TextAnchor, rounded_box};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
 use crate::scene::wrap::max_text_width;
@@ -31,7 +31,7 @@ impl<'a> DiagramPainter<'a> {
                 let tone = self.tone_in_focus(node.step, node.step, node.is_focused);
                 Some(PlacedLabel {
                     step: node.step,
-                    at: time.turn(node.area(at).centre()),
+                    at: node.area(at).centre().turned(time),
                     label: node.label.as_ref()?,
                     tone,
                     completes: node.completes,
@@ -53,7 +53,7 @@ impl<'a> DiagramPainter<'a> {
                 let (step, tone) = (event.step, self.tone(event.step, event.step));
                 labels.extend(y.map(|y| PlacedLabel {
                     step,
-                    at: time.turn((layout.event_x(event), y)),
+                    at: Point::new(layout.event_x(event), y).turned(time),
                     completes: None,
                     is_in_bar: false,
                     label,
@@ -101,8 +101,9 @@ impl<'a> DiagramPainter<'a> {
             sizes.extend(words.label(placed, text).map(|half| (placed.step, half)));
         }
         self.trace_texts(&mut words);
-        let size =
-            |step: u32| sizes.get(&step).copied().unwrap_or((layout.detail.dot, layout.detail.dot));
+        let size = |step: u32| {
+            sizes.get(&step).copied().unwrap_or(Size::new(layout.detail.dot, layout.detail.dot))
+        };
         let tokens = labels.iter().filter(|it| it.label.text.is_empty() && it.label.mark.is_some());
         for placed in tokens.filter(|it| !it.is_in_bar) {
             words.keep_clear(placed.at, 7.0);
@@ -135,7 +136,7 @@ impl<'a> DiagramPainter<'a> {
             );
         }
         for (at, title, tone) in titles {
-            words.remark(at, (9.0, 8.0), Remark::Words(title), ShapeRole::Label, tone);
+            words.remark(at, Size::new(9.0, 8.0), Remark::Words(title), ShapeRole::Label, tone);
         }
         // The note of the event in question comes first, in case there is no room for all.
         let asked = pointed.unwrap_or(layout.run.view.step);
@@ -195,7 +196,7 @@ impl<'a> DiagramPainter<'a> {
                 .filter(|it| it.process.is_none_or(|p| self.layout.run.row(p).is_some()))
                 .map(|event| self.layout.event_point(event)),
         };
-        point.map(|at| self.camera().time.turn(at))
+        point.map(|at| at.turned(self.camera().time))
     }
 
     /// Outlines the operations and events that are evidence for a verdict. A figure outlines only the
@@ -204,7 +205,7 @@ impl<'a> DiagramPainter<'a> {
         &mut self,
         labels: &[PlacedLabel<'_>],
         bars: &[(Bar, Rect)],
-        half: &dyn Fn(u32) -> Point,
+        half: &dyn Fn(u32) -> Size,
     ) {
         let mut steps = self.marks.witness_steps.to_vec();
         let is_recorded = self.marks.is_recorded;
@@ -241,13 +242,13 @@ impl<'a> DiagramPainter<'a> {
         }
     }
 
-    fn ring(&mut self, role: ShapeRole, tone: ShapeTone, step: u32, half: Point, margin: f64) {
+    fn ring(&mut self, role: ShapeRole, tone: ShapeTone, step: u32, half: Size, margin: f64) {
         if let Some(at) = self.point_of(step).filter(|_| step > 0) {
-            let area = Rect::from_centre(at, half.0, half.1).grown_by(margin);
+            let area = Rect::from_centre(at, half.width, half.height).grown_by(margin);
             self.shapes.push(Shape {
                 role,
                 tone,
-                form: rounded_box(area, half.0.min(half.1) + margin),
+                form: rounded_box(area, half.width.min(half.height) + margin),
             });
         }
     }
@@ -275,9 +276,10 @@ impl<'a> DiagramPainter<'a> {
             let Some((clock, process)) = clock.zip(event.process) else { continue };
             let is_hidden = self.marks.hide_timestamps && pointed != Some(event.step);
             let number = if is_hidden { HIDDEN.to_owned() } else { clock };
-            let (x, y) = layout.event_point(event);
-            let (half, aside) =
-                layout.camera.time.turn((max_text_width(&number, SMALL_FONT_SIZE) * 0.5, 5.0));
+            let Point { x, y } = layout.event_point(event);
+            let Size { width: half, height: aside } =
+                Size::new(max_text_width(&number, SMALL_FONT_SIZE) * 0.5, 5.0)
+                    .turned(layout.camera.time);
             let other = event.received.as_ref().map(|message| message.from);
             let other = other.or_else(|| event.sends.first().map(|message| message.to));
             let is_arrow_above =
@@ -298,10 +300,10 @@ impl<'a> DiagramPainter<'a> {
             };
             let below = (y + dot + gap + 8.0).min(self.plot_bottom() - 2.0);
             let at = match (layout.camera.time.is_down(), is_below) {
-                (true, true) => (y + dot + gap + aside, x + 4.0),
-                (true, false) => (y - dot - gap - aside, x + 4.0),
-                (false, true) => (x, below),
-                (false, false) => (x, y - dot - gap),
+                (true, true) => Point::new(y + dot + gap + aside, x + 4.0),
+                (true, false) => Point::new(y - dot - gap - aside, x + 4.0),
+                (false, true) => Point::new(x, below),
+                (false, false) => Point::new(x, y - dot - gap),
             };
             let form = Primitive::Text {
                 at,

@@ -43,8 +43,10 @@ impl<'a> Bands<'a> {
             _ => LETTER,
         };
         let length = |note: &StepNote| match time {
-            TimeDirection::Across => (caption(note, f64::MAX).half.0 * 0.4 + LETTER).max(MIN_WIDTH),
-            TimeDirection::Down if side > LETTER => 2.0 * caption(note, side).half.1 + 20.0,
+            TimeDirection::Across => {
+                (caption(note, f64::MAX).half.width * 0.4 + LETTER).max(MIN_WIDTH)
+            }
+            TimeDirection::Down if side > LETTER => 2.0 * caption(note, side).half.height + 20.0,
             TimeDirection::Down => LETTER,
         };
         let lengths = notes.iter().map(|note| (note.step, length(note))).collect();
@@ -60,43 +62,50 @@ impl<'a> Bands<'a> {
         for (nth, (note, span)) in notes.iter().zip(edges.windows(2)).enumerate() {
             let width = if is_down { self.side } else { span[1] - span[0] };
             let words = (!is_listed).then(|| caption(note, width));
-            let half = words.as_ref().map_or(8.0, |words| words.half.1);
+            let half = words.as_ref().map_or(8.0, |words| words.half.height);
             let corner = match is_down {
-                true => (camera.size.1, f64::midpoint(span[0], span[1]) - half),
-                false => (span[0], camera.size.1 + 4.0),
+                true => Point::new(camera.size.height, f64::midpoint(span[0], span[1]) - half),
+                false => Point::new(span[0], camera.size.height + 4.0),
             };
             self.write(picture, nth, words, corner);
         }
-        let across = camera.time.turn(picture.size).1;
+        let across = picture.size.turned(camera.time).height;
         for span in edges.windows(2).skip(1).step_by(2) {
             let area = turned_area(
                 camera.time,
-                Rect { min: (span[0], 2.0), max: (span[1], across - 2.0) },
+                Rect { min: Point::new(span[0], 2.0), max: Point::new(span[1], across - 2.0) },
             );
             picture.shapes.insert(0, Shape::plain(ShapeRole::Band, rounded_box(area, 6.0)));
             picture.layers = picture.layers.map(|start| start + 1);
         }
         let left = self.options.padding() - 6.0;
         for (nth, note) in notes.iter().enumerate().filter(|_| is_listed) {
-            let words = caption(note, picture.size.0 - 2.0 * left);
-            self.write(picture, nth, Some(words), (left, picture.size.1 + 2.0));
+            let words = caption(note, picture.size.width - 2.0 * left);
+            self.write(picture, nth, Some(words), Point::new(left, picture.size.height + 2.0));
         }
     }
 
     /// Adds a band's letter and caption at their top left corner, and makes room for them.
-    fn write(&self, picture: &mut DiagramPicture, nth: usize, words: Option<Words>, (x, y): Point) {
+    fn write(
+        &self,
+        picture: &mut DiagramPicture,
+        nth: usize,
+        words: Option<Words>,
+        Point { x, y }: Point,
+    ) {
         let first = nth.checked_sub(1).map_or(0, |before| self.options.bands[before].step + 1);
         let shape = |role, form| Shape { role, tone: ShapeTone::OfStep(first), form };
-        let centre = (x + LETTER / 2.0, y + 8.0);
+        let centre = Point::new(x + LETTER / 2.0, y + 8.0);
         let letter = Words::line(&Stop::letter(nth).to_string(), SMALL_FONT_SIZE, true);
         picture.shapes.push(shape(ShapeRole::Cursor, Primitive::Circle(centre, 8.5)));
         picture
             .shapes
             .extend(letter.centred(centre).map(|form| shape(ShapeRole::CursorLabel, form)));
-        let half = words.as_ref().map_or(8.0, |words| words.half.1);
-        let lines =
-            words.iter().flat_map(|it| it.anchored((x + LETTER, y + half), TextAnchor::Start));
+        let half = words.as_ref().map_or(8.0, |words| words.half.height);
+        let lines = words
+            .iter()
+            .flat_map(|it| it.anchored(Point::new(x + LETTER, y + half), TextAnchor::Start));
         picture.shapes.extend(lines.map(|form| shape(ShapeRole::Name, form)));
-        picture.size.1 = picture.size.1.max(y + 2.0 * half + 10.0).ceil();
+        picture.size.height = picture.size.height.max(y + 2.0 * half + 10.0).ceil();
     }
 }

@@ -215,7 +215,8 @@ pub fn draw_history_board(
     let bars = plan.bars.iter().take(history.operations.len());
     let bars =
         bars.map(|it| turned_area(time, it.area(&camera, camera.row_to_y(it.process as usize))));
-    let (bars, unit) = (bars.collect(), (plan.length / f64::from(axis_end), camera.row_height));
+    let (bars, unit) =
+        (bars.collect(), Point::new(plan.length / f64::from(axis_end), camera.row_height));
     let mut picture = scene.paint(&camera, plan);
     let entries = scene.key(&picture);
     key::append(&mut picture, entries, options.padding());

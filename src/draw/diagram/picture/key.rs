@@ -93,22 +93,27 @@ pub fn of_run(
 }
 
 /// Returns a sample of a mark, around a point.
-fn sample(role: ShapeRole, (x, y): Point) -> Vec<(ShapeRole, Primitive)> {
-    let (from, to) = ((x - SYMBOL_WIDTH / 2.0, y), (x + SYMBOL_WIDTH / 2.0, y));
+fn sample(role: ShapeRole, Point { x, y }: Point) -> Vec<(ShapeRole, Primitive)> {
+    let (from, to) = (Point::new(x - SYMBOL_WIDTH / 2.0, y), Point::new(x + SYMBOL_WIDTH / 2.0, y));
     let line = Primitive::Line(from, to);
     match role {
-        ShapeRole::PhaseHead(phase) => phase_check(phase, (x, y)).into(),
+        ShapeRole::PhaseHead(phase) => phase_check(phase, Point::new(x, y)).into(),
         ShapeRole::Value(_) => {
-            vec![(ShapeRole::Arrow, line), (role, Primitive::Circle((x, y), 5.0))]
+            vec![(ShapeRole::Arrow, line), (role, Primitive::Circle(Point::new(x, y), 5.0))]
         }
         ShapeRole::Loss => vec![(ShapeRole::Arrow, line), (role, end_bar_shape(from, to, 5.0))],
         ShapeRole::Byzantine => zigzag(from, to, 2.4).into_iter().map(|it| (role, it)).collect(),
-        ShapeRole::Hollow | ShapeRole::CursorLabel => vec![(role, Primitive::Circle((x, y), 4.0))],
+        ShapeRole::Hollow | ShapeRole::CursorLabel => {
+            vec![(role, Primitive::Circle(Point::new(x, y), 4.0))]
+        }
         ShapeRole::ValueLine(_)
         | ShapeRole::Partition
         | ShapeRole::Witness
         | ShapeRole::WaitingBar => {
-            vec![(role, rounded_box(Rect::from_centre((x, y), SYMBOL_WIDTH / 2.0, 5.0), 3.0))]
+            vec![(
+                role,
+                rounded_box(Rect::from_centre(Point::new(x, y), SYMBOL_WIDTH / 2.0, 5.0), 3.0),
+            )]
         }
         _ => vec![(role, line)],
     }
@@ -116,32 +121,33 @@ fn sample(role: ShapeRole, (x, y): Point) -> Vec<(ShapeRole, Primitive)> {
 
 /// Adds the entries below a picture, in as many rows as they need.
 pub fn append(picture: &mut DiagramPicture, entries: Vec<Entry>, padding: f64) {
-    let right = picture.size.0 - padding;
-    let (mut x, mut top) = (padding, picture.size.1 + 4.0);
+    let right = picture.size.width - padding;
+    let (mut x, mut top) = (padding, picture.size.height + 4.0);
     for (symbol, meaning) in entries {
         let indent = 8.0
             + match &symbol {
                 Symbol::Shape(_) => SYMBOL_WIDTH,
-                Symbol::Text(text) => 2.0 * Words::line(text, FONT_SIZE, true).half.0,
+                Symbol::Text(text) => 2.0 * Words::line(text, FONT_SIZE, true).half.width,
             };
         let words = Words::new(&meaning, FONT_SIZE, false, right - padding - indent);
-        let width = indent + 2.0 * words.half.0;
+        let width = indent + 2.0 * words.half.width;
         if x > padding && x + width > right {
-            (x, top) = (padding, picture.size.1);
+            (x, top) = (padding, picture.size.height);
         }
         let mut forms = match symbol {
-            Symbol::Shape(role) => sample(role, (x + SYMBOL_WIDTH / 2.0, top + 7.5)),
+            Symbol::Shape(role) => sample(role, Point::new(x + SYMBOL_WIDTH / 2.0, top + 7.5)),
             Symbol::Text(text) => {
                 let text = Words::line(&text, FONT_SIZE, true);
-                text.anchored((x, top + 7.5), TextAnchor::Start)
+                text.anchored(Point::new(x, top + 7.5), TextAnchor::Start)
                     .map(|it| (ShapeRole::Name, it))
                     .collect()
             }
         };
-        let lines = words.anchored((x + indent, top + words.half.1), TextAnchor::Start);
+        let lines =
+            words.anchored(Point::new(x + indent, top + words.half.height), TextAnchor::Start);
         forms.extend(lines.map(|line| (ShapeRole::AxisLabel, line)));
         picture.shapes.extend(forms.into_iter().map(|(role, form)| Shape::plain(role, form)));
-        picture.size.1 = picture.size.1.max(top + 2.0 * words.half.1 + 5.0).ceil();
+        picture.size.height = picture.size.height.max(top + 2.0 * words.half.height + 5.0).ceil();
         x += width * 1.04 + 14.0;
     }
 }

@@ -14,7 +14,7 @@ use super::event_cache::EventCache;
 use super::layout::{DiagramInput, LayoutCache};
 use super::paint::{DiagramHighlights, Painting, paint};
 use super::plan::{DiagramPlan, PlanOptions};
-use crate::scene::geometry::{Point, Rect};
+use crate::scene::geometry::{Rect, Size};
 use crate::scene::shape::Shape;
 use crate::scene::styles::shapes::ShapeTone;
 use bands::Bands;
@@ -73,10 +73,11 @@ impl<'a> PictureOptions<'a> {
     ) -> Camera {
         let Margins { above, below, .. } = Margins::of(self.axis, time);
         let size = match time {
-            TimeDirection::Across => {
-                (self.width - self.padding() + 8.0, above + below + rows as f64 * row_height + 8.0)
-            }
-            TimeDirection::Down => (self.width, USUAL_HEIGHT),
+            TimeDirection::Across => Size::new(
+                self.width - self.padding() + 8.0,
+                above + below + rows as f64 * row_height + 8.0,
+            ),
+            TimeDirection::Down => Size::new(self.width, USUAL_HEIGHT),
         };
         let mut camera = Camera::directed(self.axis, time, size, rows, RunExtent::default());
         camera.margins.row_height_range =
@@ -110,7 +111,7 @@ fn fit(camera: &mut Camera, plan: &DiagramPlan) {
     let room = if camera.time.is_down() { most } else { camera.fitting_width() };
     camera.scale = if length > room + 1.0 { room / length } else { 1.0 };
     if camera.time.is_down() {
-        camera.size.0 = (camera.axis_to_x(length.max(30.0)) + LEFT_PADDING).ceil();
+        camera.size.width = (camera.axis_to_x(length.max(30.0)) + LEFT_PADDING).ceil();
     }
 }
 
@@ -119,7 +120,7 @@ fn fit(camera: &mut Camera, plan: &DiagramPlan) {
 pub struct DiagramPicture {
     /// The shapes of all steps, whose tones say when they are shown.
     pub shapes: Vec<Shape>,
-    pub size: Point,
+    pub size: Size,
     pub time: TimeDirection,
     /// The areas of the words between the margins.
     pub word_areas: Vec<Rect>,
@@ -128,7 +129,7 @@ pub struct DiagramPicture {
 
 impl DiagramPicture {
     fn new(Painting { shapes, layers, word_areas }: Painting, camera: &Camera, width: f64) -> Self {
-        let size = (width, camera.time.turn(camera.size).1);
+        let size = Size::new(width, camera.size.turned(camera.time).height);
         Self { shapes, size, time: camera.time, word_areas, layers }
     }
 

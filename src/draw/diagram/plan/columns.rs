@@ -75,7 +75,7 @@ struct Unplaced {
 }
 
 fn share_lines(a: &Rect, b: &Rect) -> bool {
-    a.min.1 < b.max.1 + 2.0 && b.min.1 < a.max.1 + 2.0
+    a.min.y < b.max.y + 2.0 && b.min.y < a.max.y + 2.0
 }
 
 /// Splits a column whose labels would touch those of neighbouring lines.
@@ -178,20 +178,21 @@ impl Placer<'_> {
         let mut node = self.graph.events[event].node.clone();
         node.measure(self.run, self.options);
         let y = self.y(node.process);
-        let (mut claim, mut lead) = (node.area((0.0, y)), 0.0_f64);
+        let (mut claim, mut lead) = (node.area(Point::new(0.0, y)), 0.0_f64);
         let label = node.label.as_ref().filter(|it| it.tone == LabelTone::Clock);
         if self.options.time.is_down() {
             // Arrows and formulas need a gap between two timestamps.
-            claim.max.0 += if label.is_some() { GAPS.1 } else { 0.0 };
+            claim.max.x += if label.is_some() { GAPS.1 } else { 0.0 };
             for arrow in outgoing {
                 let Some((words, true)) = self.words_of(arrow) else { continue };
-                let far = y + (2.0 * words.half.0 + 12.0).copysign(self.y(arrow.receiver) - y);
-                (claim.min.1, claim.max.1) = (claim.min.1.min(far), claim.max.1.max(far));
-                lead = lead.max(2.0 * words.half.1 + node.half.0 + 2.0);
+                let far = y + (2.0 * words.half.width + 12.0).copysign(self.y(arrow.receiver) - y);
+                (claim.min.y, claim.max.y) = (claim.min.y.min(far), claim.max.y.max(far));
+                lead = lead.max(2.0 * words.half.height + node.half.width + 2.0);
             }
         } else if let Some(formula) = label.and_then(|label| label.note.as_ref()) {
-            let reach = (text_width(formula, SMALL_FONT_SIZE) * 0.36).min(32.0).max(node.half.0);
-            (claim.min.0, claim.max.0) = (-reach, reach);
+            let reach =
+                (text_width(formula, SMALL_FONT_SIZE) * 0.36).min(32.0).max(node.half.width);
+            (claim.min.x, claim.max.x) = (-reach, reach);
         }
         Unplaced { event, node, claim, lead }
     }
@@ -199,15 +200,15 @@ impl Placer<'_> {
     /// Returns the first position at which an event leaves room for the labels and bars before it.
     fn after_labels(&self, Unplaced { event, node, claim, lead }: &Unplaced) -> f64 {
         let recent =
-            self.claims.iter().rev().take_while(|it| it.max.0 > self.plan.length - MAX_REACH);
-        let edges = recent.filter(|it| share_lines(it, claim)).map(|it| it.max.0);
+            self.claims.iter().rev().take_while(|it| it.max.x > self.plan.length - MAX_REACH);
+        let edges = recent.filter(|it| share_lines(it, claim)).map(|it| it.max.x);
         let start = self.plan.band_ends.last().copied().unwrap_or(-GAPS.0 - 10.0);
         let bar = self.bars[node.process as usize].zip(self.graph.events[*event].bars.first());
         let bar = bar.map(|((start, length), change)| match change {
             BarChange::Return(text) => start + self.bar_length(text) - GAPS.0,
             _ => start + length - GAPS.0,
         });
-        let free = edges.chain(bar).fold(start, f64::max) + GAPS.0 - claim.min.0;
+        let free = edges.chain(bar).fold(start, f64::max) + GAPS.0 - claim.min.x;
         if *lead > 0.0 { free.max(self.plan.length + lead) } else { free }
     }
 
@@ -224,22 +225,22 @@ impl Placer<'_> {
             + match (self.words_of(arrow), self.options.time.is_down()) {
                 (None, false) => slope,
                 (Some((_, false)), false) => slope + 8.0,
-                (Some((words, true)), false) => 2.0 * words.half.0 + GAPS.1,
-                (None, true) => slope.max(tail.half.0 + half + 14.0),
-                (Some((_, false)), true) => slope.max(tail.half.0 + half + 28.0),
+                (Some((words, true)), false) => 2.0 * words.half.width + GAPS.1,
+                (None, true) => slope.max(tail.half.width + half + 14.0),
+                (Some((_, false)), true) => slope.max(tail.half.width + half + 28.0),
                 (Some((_, true)), true) => GAPS.1,
             }
     }
 
     /// Returns the number of arrows that would cross a label if the column were at `position`.
     fn blocked(&self, column: &[Unplaced], arrows: &[(&PlanArrow, f64)], position: f64) -> usize {
-        let point = |node: &PlanNode| -> Point { (node.position, self.y(node.process)) };
+        let point = |node: &PlanNode| -> Point { Point::new(node.position, self.y(node.process)) };
         let near = self.plan.nodes.iter().rev().take(3 * self.bars.len().min(12));
-        let own = column.iter().map(|it| (&it.node, (position, self.y(it.node.process))));
+        let own = column.iter().map(|it| (&it.node, Point::new(position, self.y(it.node.process))));
         let labels = near.map(|it| (it, point(it))).chain(own).filter(|it| it.0.has_box());
         let is_blocked = |(arrow, _): &&(&PlanArrow, f64)| {
             let from = point(&self.plan.nodes[self.indexes[arrow.from]]);
-            let to = (position, self.y(arrow.receiver));
+            let to = Point::new(position, self.y(arrow.receiver));
             let mut others = labels.clone().filter(|(_, at)| *at != from && *at != to);
             others.any(|(node, at)| crosses(from, to, node.area(at).grown_by(1.0)))
         };
@@ -251,7 +252,7 @@ impl Placer<'_> {
         let mut arrows = Vec::new();
         for one in &column {
             let drawn = graph.incoming[one.event].iter().filter(|it| selection.arrows[**it]);
-            arrows.extend(drawn.map(|it| (&graph.arrows[*it], one.node.half.0)));
+            arrows.extend(drawn.map(|it| (&graph.arrows[*it], one.node.half.width)));
         }
         let by_labels = column.iter().map(|it| self.after_labels(it));
         let by_arrows = arrows.iter().map(|(arrow, half)| self.after_arrow(arrow, *half));
@@ -263,15 +264,16 @@ impl Placer<'_> {
         let best = pushes.map(|push| (cost(push), push)).min_by(|a, b| a.0.total_cmp(&b.0));
         let position = earliest + best.map_or(0.0, |(_, push)| push);
         for Unplaced { event, node, claim, .. } in column {
-            let (claim, process) = (claim.translated_by((position, 0.0)), node.process as usize);
+            let (claim, process) =
+                (claim.translated_by(Point::new(position, 0.0)), node.process as usize);
             self.bars[process] = match graph.events[event].bars.last() {
-                Some(BarChange::Open(_, text)) => Some((claim.max.0, self.bar_length(text))),
+                Some(BarChange::Open(_, text)) => Some((claim.max.x, self.bar_length(text))),
                 Some(_) => None,
-                None if node.has_box() => self.bars[process].map(|it| (claim.max.0, it.1)),
+                None if node.has_box() => self.bars[process].map(|it| (claim.max.x, it.1)),
                 None => self.bars[process],
             };
             self.indexes[event] = self.plan.nodes.len();
-            self.plan.length = self.plan.length.max(claim.max.0);
+            self.plan.length = self.plan.length.max(claim.max.x);
             self.plan.nodes.push(PlanNode { position, ..node });
             self.claims.push(claim);
         }

@@ -21,7 +21,7 @@ use super::camera::Camera;
 use super::clocks::Timestamps;
 use super::layout::{ArrowEnd, DiagramInput};
 use super::words::Words;
-use crate::scene::geometry::{Point, Rect};
+use crate::scene::geometry::{Point, Rect, Size};
 use bivalent_wire::figure::TimeDirection;
 use bivalent_wire::words::Language;
 use bivalent_wire::{BarTone, DiagramAxis, EventLabel, EventView, StatusChange};
@@ -97,7 +97,7 @@ pub struct PlanNode {
     pub label: Option<EventLabel>,
     pub is_focused: bool,
     /// Half the event's size along time and across the lines.
-    pub half: Point,
+    pub half: Size,
     /// The distance from the line to the label's centre, which keeps the label inside the picture.
     pub shift: f64,
     /// True if the bar of an operation stands for the event.
@@ -108,13 +108,13 @@ pub struct PlanNode {
 
 impl PlanNode {
     /// Returns the area of the event, given its point on the line.
-    pub fn area(&self, (x, y): Point) -> Rect {
-        Rect::from_centre((x, y + self.shift), self.half.0, self.half.1)
+    pub fn area(&self, Point { x, y }: Point) -> Rect {
+        Rect::from_centre(Point::new(x, y + self.shift), self.half.width, self.half.height)
     }
 
     /// True if the event is larger than a dot, so that arrows avoid it.
     pub fn has_box(&self) -> bool {
-        self.half.0 > 5.0
+        self.half.width > 5.0
     }
 
     /// Sets `half` and `shift`.
@@ -124,15 +124,15 @@ impl PlanNode {
         PlanOptions { time, row_height, .. }: PlanOptions<'_>,
     ) {
         self.half = match &self.label {
-            _ if self.completes.is_some() => (8.0, 8.0),
+            _ if self.completes.is_some() => Size::new(8.0, 8.0),
             _ if self.is_in_bar => {
-                (4.5, bars::half_thickness(BarTone::Operation, true, time, row_height))
+                Size::new(4.5, bars::half_thickness(BarTone::Operation, true, time, row_height))
             }
-            Some(label) => time.turn(Words::of_label(label, time, row_height).1),
-            None => (4.5, 4.5),
+            Some(label) => Words::of_label(label, time, row_height).1.turned(time),
+            None => Size::new(4.5, 4.5),
         };
         let line = (run.row(self.process).unwrap_or(0) as f64 + 0.5) * row_height;
-        let (reach, all) = (self.half.1 - 1.0, run.cache.rows() as f64 * row_height);
+        let (reach, all) = (self.half.height - 1.0, run.cache.rows() as f64 * row_height);
         self.shift = line.min(all - reach).max(reach) - line;
     }
 }

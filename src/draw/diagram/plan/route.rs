@@ -12,7 +12,7 @@ const PIECES: u32 = 12;
 pub fn crosses(from: Point, to: Point, area: Rect) -> bool {
     let (mut enters, mut leaves) = (0.0_f64, 1.0_f64);
     for (start, end, low, high) in
-        [(from.0, to.0, area.min.0, area.max.0), (from.1, to.1, area.min.1, area.max.1)]
+        [(from.x, to.x, area.min.x, area.max.x), (from.y, to.y, area.min.y, area.max.y)]
     {
         let way = if end == start { 1e-9 } else { end - start };
         let (a, b) = ((low - start) / way, (high - start) / way);
@@ -32,7 +32,10 @@ fn curve(from: Point, to: Point, [a, b]: [Point; 2]) -> Vec<Point> {
     let point = |piece: u32| {
         let s = f64::from(piece) / f64::from(PIECES);
         let cubic = |a: f64, b: f64| 3.0 * (1.0 - s) * s * ((1.0 - s) * a + s * b) + s * s * s;
-        (from.0 + (to.0 - from.0) * cubic(a.0, b.0), from.1 + (to.1 - from.1) * cubic(a.1, b.1))
+        Point::new(
+            from.x + (to.x - from.x) * cubic(a.x, b.x),
+            from.y + (to.y - from.y) * cubic(a.y, b.y),
+        )
     };
     (0..=PIECES).map(point).collect()
 }
@@ -45,11 +48,11 @@ fn bends() -> Vec<[Point; 2]> {
     for (nth, a) in along.into_iter().enumerate() {
         for b in &along[nth..] {
             let across = [(0.33, 0.67), (0.1, 0.9), (0.0, 0.4), (0.6, 1.0)];
-            all.extend(across.map(|(c, d)| [(a, c), (*b, d)]));
+            all.extend(across.map(|(c, d)| [Point::new(a, c), Point::new(*b, d)]));
         }
     }
     all.compact_sort_by_key(|[a, b]: &[Point; 2]| {
-        (((a.0 - a.1).abs() + (b.0 - b.1).abs()) * 100.0) as u32
+        (((a.x - a.y).abs() + (b.x - b.y).abs()) * 100.0) as u32
     });
     all
 }
@@ -59,7 +62,7 @@ pub fn bend_arrows(run: DiagramInput<'_>, plan: &mut DiagramPlan, options: PlanO
     let DiagramPlan { nodes, arrows, .. } = plan;
     let point = |index: usize| {
         let node = &nodes[index];
-        (node.position, run.row(node.process).unwrap_or(0) as f64 * options.row_height)
+        Point::new(node.position, run.row(node.process).unwrap_or(0) as f64 * options.row_height)
     };
     let now = nodes
         .iter()
@@ -70,13 +73,16 @@ pub fn bend_arrows(run: DiagramInput<'_>, plan: &mut DiagramPlan, options: PlanO
     for arrow in arrows {
         let Some(end) = arrow.to else { continue };
         let (from, to) = (point(arrow.from), point(end));
-        if (to.0 - now).abs() > if options.is_figure { 4.0 } else { 2.0 } * options.width {
+        if (to.x - now).abs() > if options.is_figure { 4.0 } else { 2.0 } * options.width {
             continue;
         }
         // Nodes are in the order of their positions, and no label is wider than this margin.
-        let first = nodes.partition_point(|node| node.position < from.0 - 90.0);
-        let last = nodes.partition_point(|node| node.position < to.0 + 90.0);
-        let hull = Rect { min: (from.0, from.1.min(to.1)), max: (to.0, from.1.max(to.1)) };
+        let first = nodes.partition_point(|node| node.position < from.x - 90.0);
+        let last = nodes.partition_point(|node| node.position < to.x + 90.0);
+        let hull = Rect {
+            min: Point::new(from.x, from.y.min(to.y)),
+            max: Point::new(to.x, from.y.max(to.y)),
+        };
         let others = (first..last).filter(|index| ![arrow.from, end].contains(index));
         let areas = others.filter_map(|index| {
             let area = nodes[index].area(point(index)).grown_by(1.0);

@@ -5,7 +5,7 @@ use super::select::{arrow, main_label};
 use super::{DiagramPlan, PlanArrow, PlanNode, PlanOptions, STUB_LENGTH};
 use crate::diagram::layout::{ArrowEnd, DiagramInput};
 use crate::diagram::words::{Words, longest_word};
-use crate::scene::geometry::Rect;
+use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::text::text_width;
 use bivalent_wire::trace::{SectionKind, TraceSection};
 use bivalent_wire::{EventLabel, EventMessage, EventView, LabelTone, say};
@@ -96,28 +96,35 @@ impl<'a> Arranger<'a> {
     /// Wraps a text, around the origin. If time runs down, it aims at `width`.
     fn measure(&self, text: &str, kind: TextKind, step: u32, width: f64) -> PlanText {
         let time = self.options.time;
-        let padding = if kind == TextKind::Note { (7.0, 4.0) } else { (2.0, 0.0) };
+        let padding =
+            if kind == TextKind::Note { Size::new(7.0, 4.0) } else { Size::new(2.0, 0.0) };
         let is_bold = matches!(kind, TextKind::Heading | TextKind::Loss);
         // A text grows wider before it breaks a word or takes more than a few lines.
         let least = longest_word(text, FONT_SIZE, is_bold).max(text_width(text, FONT_SIZE) / 2.5);
         let width = match time.is_down() {
-            true => width.max(least + 2.0 * padding.0).min(self.breadth() - 2.0 * self.inset()),
+            true => width.max(least + 2.0 * padding.width).min(self.breadth() - 2.0 * self.inset()),
             false => TEXT_WIDTH,
         };
-        let words = Words::within(text, FONT_SIZE, is_bold, width - 2.0 * padding.0);
-        let half = time.turn((words.half.0 + padding.0, words.half.1 + padding.1));
-        PlanText { words, area: Rect::from_centre((0.0, 0.0), half.0, half.1), kind, step }
+        let words = Words::within(text, FONT_SIZE, is_bold, width - 2.0 * padding.width);
+        let half = Size::new(words.half.width + padding.width, words.half.height + padding.height)
+            .turned(time);
+        PlanText {
+            words,
+            area: Rect::from_centre(Point::ZERO, half.width, half.height),
+            kind,
+            step,
+        }
     }
 
     /// Adds a text as near to `across` as the edges allow.
     fn put(&mut self, text: PlanText, position: f64, across: f64) {
-        let reach = text.area.max.1 + self.inset();
-        let centre = (position, across.min(self.breadth() - reach).max(reach));
+        let reach = text.area.max.y + self.inset();
+        let centre = Point::new(position, across.min(self.breadth() - reach).max(reach));
         self.plan.texts.push(PlanText { area: text.area.translated_by(centre), ..text });
     }
 
     fn put_next(&mut self, text: PlanText, across: f64) {
-        let position = self.take(text.area.max.0);
+        let position = self.take(text.area.max.x);
         self.put(text, position, across);
     }
 
@@ -127,8 +134,8 @@ impl<'a> Arranger<'a> {
             let Some(from) = lines.next() else { return };
             let span = lines.next_back().unwrap_or(from) - from;
             let mut note = self.measure(text, TextKind::Note, step, (span + 40.0).max(TEXT_WIDTH));
-            let reach = note.area.max.1.max(span / 2.0 + 10.0);
-            note.area = Rect::from_centre((0.0, 0.0), note.area.max.0, reach);
+            let reach = note.area.max.y.max(span / 2.0 + 10.0);
+            note.area = Rect::from_centre(Point::ZERO, note.area.max.x, reach);
             self.plan.length += GAP;
             return self.put_next(note, from + span / 2.0);
         }
@@ -146,7 +153,10 @@ impl<'a> Arranger<'a> {
     fn end_branch(&mut self) -> bool {
         let Some(start) = self.blocks.pop() else { return false };
         let (end, inset) = (self.take(0.0), self.inset());
-        self.plan.frames.push(Rect { min: (start, inset), max: (end, self.breadth() - inset) });
+        self.plan.frames.push(Rect {
+            min: Point::new(start, inset),
+            max: Point::new(end, self.breadth() - inset),
+        });
         true
     }
 
@@ -203,7 +213,7 @@ impl<'a> Arranger<'a> {
 
     /// Adds an event with its note, which points away from the line at `other` if there is room.
     fn node(&mut self, mut node: PlanNode, line: f64, note: Option<&str>, other: Option<f64>) {
-        let (centre, clearance) = (line + node.shift, node.half.1 + GAP);
+        let (centre, clearance) = (line + node.shift, node.half.height + GAP);
         let room = |side: f64| {
             (if side > 0.0 { self.breadth() - centre } else { centre }) - clearance - self.inset()
         };
@@ -221,13 +231,13 @@ impl<'a> Arranger<'a> {
             )
         });
         match note {
-            Some(note) if is_beside && note.area.size().1 <= width + 1.0 => {
-                node.position = self.take(node.half.0.max(note.area.max.0));
-                let across = centre + side * (clearance + note.area.max.1);
+            Some(note) if is_beside && note.area.size().height <= width + 1.0 => {
+                node.position = self.take(node.half.width.max(note.area.max.x));
+                let across = centre + side * (clearance + note.area.max.y);
                 self.put(note, node.position, across);
             }
             below => {
-                node.position = self.take(node.half.0);
+                node.position = self.take(node.half.width);
                 below.into_iter().for_each(|note| self.put_next(note, line));
             }
         }
@@ -254,7 +264,7 @@ impl<'a> Arranger<'a> {
             // The text of a delayed message stays near its sender.
             let is_direct = arriving.is_some_and(|it| it.id == *id);
             let offset =
-                if is_direct { span / 2.0 } else { (text.area.max.1 + 8.0).min(span / 2.0) };
+                if is_direct { span / 2.0 } else { (text.area.max.y + 8.0).min(span / 2.0) };
             self.put_next(text, from + offset.copysign(to - from));
         }
     }

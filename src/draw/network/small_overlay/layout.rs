@@ -56,9 +56,9 @@ impl IdLayout {
     /// Returns the point at a position along the outline, `outward` pixels from it.
     pub(super) fn point(&self, along: f64, outward: f64) -> Point {
         if self.curve.is_empty() {
-            let (x, y) = point_at_turn(along);
+            let Point { x, y } = point_at_turn(along);
             let radius = self.radius + outward;
-            return (self.origin.0 + x * radius, self.origin.1 + y * radius);
+            return Point::new(self.origin.x + x * radius, self.origin.y + y * radius);
         }
         let mut left = along * path_length(&self.curve);
         let mut index = 0;
@@ -68,9 +68,9 @@ impl IdLayout {
             index += 1;
         }
         let (from, to) = (self.curve[index], self.curve[index + 1]);
-        let (x, y) = lerp(from, to, left / length(index));
-        let (dx, dy) = unit_direction(from, to);
-        (x - dy * outward, y + dx * outward)
+        let Point { x, y } = lerp(from, to, left / length(index));
+        let Point { x: dx, y: dy } = unit_direction(from, to);
+        Point::new(x - dy * outward, y + dx * outward)
     }
 
     /// Returns the position of an identifier on the ring, in turns. It increases with `id`, also
@@ -136,7 +136,8 @@ impl StageLayout {
         }
         let processes = &self.view.processes;
         let is_long = processes.iter().any(|process| name_size(&process.name, 16.0).is_none());
-        let widths = processes.iter().map(|process| 2.0 * outside_name(space, process).half().0);
+        let widths =
+            processes.iter().map(|process| 2.0 * outside_name(space, process).half().width);
         let has_names_outside = !space.is_tree && (is_long || space.digit_bits.is_some());
         let name_width = has_names_outside.then(|| widths.fold(0.0, f64::max));
         let (mut layout, length) = fit(&mut self.viewport, space, name_width);
@@ -183,7 +184,7 @@ impl StageLayout {
     fn waiting_position(&self, layout: &IdLayout, node: usize) -> Point {
         let StageViewport { width, height, radius, .. } = self.viewport;
         let outward = 2.0 * radius + ARROW_GAP + 8.0;
-        let panel = Rect { min: (0.0, 0.0), max: (width, height) };
+        let panel = Rect { min: Point::ZERO, max: Point::new(width, height) };
         let is_free = |at: &Point| {
             let area = Rect::from_centre(*at, radius + 2.0, radius + 2.0);
             let mut others = self.points.iter().enumerate().filter(|other| other.0 != node);
@@ -237,7 +238,7 @@ fn fit(
     };
     viewport.radius = node;
     let mut layout = IdLayout {
-        origin: (width / 2.0, height / 2.0),
+        origin: Point::new(width / 2.0, height / 2.0),
         radius: (side / 2.0 - node - ARROW_GAP - 6.0).max(20.0),
         curve: Vec::new(),
         depth: 1,
@@ -267,17 +268,18 @@ fn fit(
             layout.radius -= 8.0;
         }
         let scale = layout.radius / 400.0;
-        viewport.map_world((500, 500), layout.origin, (scale, scale));
+        viewport.map_world((500, 500), layout.origin, Point::new(scale, scale));
         let length = TAU * layout.radius;
         return (layout, length);
     }
-    layout.origin.1 = 20.0;
+    layout.origin.y = 20.0;
     let down = (height - node - 36.0).max(40.0);
     let across = (width / 2.0 - node - 4.0).clamp(40.0, 2.0 * down);
-    viewport.map_world((500, 100), layout.origin, (across / 400.0, down / 800.0));
+    viewport.map_world((500, 100), layout.origin, Point::new(across / 400.0, down / 800.0));
     let point = |step: u32| {
-        let (x, y) = point_at_turn(0.5 + TREE_SPAN * (0.5 - f64::from(step) / f64::from(SEGMENTS)));
-        (layout.origin.0 + x * across, layout.origin.1 + y * down)
+        let Point { x, y } =
+            point_at_turn(0.5 + TREE_SPAN * (0.5 - f64::from(step) / f64::from(SEGMENTS)));
+        Point::new(layout.origin.x + x * across, layout.origin.y + y * down)
     };
     layout.curve = (0..=SEGMENTS).map(point).collect();
     let length = path_length(&layout.curve);
@@ -325,6 +327,7 @@ fn path_length(points: &[Point]) -> f64 {
 pub(super) mod tests {
     use super::*;
     use crate::network::motion::PreviousFrame;
+    use crate::scene::geometry::Size;
     use bivalent_wire::identifiers::{IdFormat, PeerView};
     use bivalent_wire::words::Language;
     use bivalent_wire::{IdentityRc, ProcessView, RunView};
@@ -339,7 +342,7 @@ pub(super) mod tests {
         RunView { processes: (0..).zip(ids).map(process).collect(), overlay, ..RunView::default() }
     }
 
-    fn lay_out(view: RunView, panel: Point) -> StageLayout {
+    fn lay_out(view: RunView, panel: Size) -> StageLayout {
         let viewport = StageViewport::new(panel, &view.processes);
         let (view, before) = (IdentityRc::new(view), PreviousFrame::default());
         StageLayout::new(&view, viewport, Language::English, &[], None, None, &before)
@@ -348,12 +351,14 @@ pub(super) mod tests {
     #[test]
     fn nodes_are_inside_the_panel_and_apart_and_at_their_identifiers() {
         let rings = [vec![63, 0, 1, 2, 30], vec![5, 6], (0..20).collect(), (0..64).collect()];
-        for (ids, panel) in rings.iter().flat_map(|it| [(it, (600.0, 560.0)), (it, (374.0, 330.0))])
+        for (ids, panel) in rings
+            .iter()
+            .flat_map(|it| [(it, Size::new(600.0, 560.0)), (it, Size::new(374.0, 330.0))])
         {
             let picture = lay_out(ring_view(ids), panel);
             let StageViewport { width, height, radius, .. } = picture.viewport;
             let layout = picture.id_layout.as_ref().unwrap();
-            let panel = Rect { min: (0.0, 0.0), max: (width, height) };
+            let panel = Rect { min: Point::ZERO, max: Point::new(width, height) };
             for (node, at) in picture.points.iter().enumerate() {
                 assert!(panel.contains(&Rect::from_centre(*at, radius, radius)), "{ids:?}");
                 let mut earlier = picture.points[..node].iter();
@@ -367,7 +372,7 @@ pub(super) mod tests {
     fn newcomer_waits_outside_the_ring() {
         let mut view = ring_view(&[8, 40, 0]);
         view.overlay.as_mut().unwrap().nodes[2].is_member = false;
-        let picture = lay_out(view, (600.0, 400.0));
+        let picture = lay_out(view, Size::new(600.0, 400.0));
         let layout = picture.id_layout.as_ref().unwrap();
         let outside = distance(picture.points[2], layout.origin) - layout.radius;
         assert!(outside > 2.0 * picture.viewport.radius, "{outside}");

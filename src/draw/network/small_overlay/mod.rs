@@ -19,7 +19,7 @@ use super::StageScene;
 use super::layout::StageLayout;
 use super::selection::Selection;
 use crate::scene::element::{SvgElement, group_element, name_size, text_element};
-use crate::scene::geometry::Rect;
+use crate::scene::geometry::{Point, Rect};
 use crate::scene::ring_parts::{ARROW_GAP, RingPainter, Symbol};
 use crate::scene::text::bold_width;
 use bivalent_wire::identifiers::{IdSpaceView, LookupStatus, LookupTrace};
@@ -49,7 +49,7 @@ fn draw_fixed_parts(
         radius: if space.is_tree { 0.0 } else { layout.radius },
         node_radius: viewport.radius,
         rim: viewport.radius + 6.0 + if shows_neighbours(space) { ARROW_GAP } else { 0.0 },
-        panel: Rect { min: (0.0, 0.0), max: (viewport.width, viewport.height) },
+        panel: Rect { min: Point::ZERO, max: Point::new(viewport.width, viewport.height) },
         language,
         nodes: picture.points.clone(),
         taken: picture.taken.clone(),
@@ -186,7 +186,8 @@ pub(super) fn wrapped_name(name: &str, radius: f64) -> Option<SvgElement> {
     let (first, second) = name.split_at(name.len().div_ceil(2));
     let size = (radius * 1.6 / bold_width(first, 1.0)).min(radius * 0.8).min(13.0).floor();
     let line = |text: &str, y: f64| {
-        text_element("process-name", (0.0, y * size), text).with_attribute("font-size", size as u32)
+        text_element("process-name", Point::new(0.0, y * size), text)
+            .with_attribute("font-size", size as u32)
     };
     (size >= 7.0).then(|| group_element("").with_children([line(first, -0.12), line(second, 0.85)]))
 }

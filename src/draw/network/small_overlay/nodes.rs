@@ -3,6 +3,7 @@
 use super::Painter;
 use crate::network::layout::partition_groups;
 use crate::scene::element::{SvgElement, circle_element, group_element, text_element, value_class};
+use crate::scene::geometry::{Point, Size};
 use crate::scene::ring_parts::{NodeName, Symbol, towards};
 use crate::scene::text::capitalized;
 use bivalent_wire::compact::CompactSort;
@@ -73,7 +74,7 @@ impl Painter<'_> {
             };
             let full = NodeName { note: name.note.clone().or(note), ..name.clone() };
             let name = self.pen.name(at, &full, true).or_else(|| self.pen.name(at, &name, true));
-            look.name = name.map(|name| name.translated_to((-at.0, -at.1)));
+            look.name = name.map(|name| name.translated_to(Point::new(-at.x, -at.y)));
         }
         looks
     }
@@ -88,11 +89,11 @@ impl Painter<'_> {
             let class = format!("id-side {}", value_class(side));
             for at in group.iter().map(|node| self.picture.points[*node as usize]) {
                 let badge = towards(at, self.pen.centre, radius + 10.0);
-                self.pen.reserve((4.0, 4.0), &[badge]);
+                self.pen.reserve(Size::new(4.0, 4.0), &[badge]);
                 self.pen.arrows.push(group_element(&class).with_children([
                     circle_element("", radius + 5.0).translated_to(at),
                     circle_element("", 7.5).translated_to(badge),
-                    text_element("", (badge.0, badge.1 + 3.6), &letter),
+                    text_element("", Point::new(badge.x, badge.y + 3.6), &letter),
                 ]));
             }
             if side < 4 {
@@ -109,7 +110,7 @@ impl Painter<'_> {
         for (index, (node, at)) in self.space.nodes.iter().zip(&self.picture.points).enumerate() {
             if node.mark.is_some() && self.is_up(index) {
                 let dot = circle_element("id-mark", 5.0);
-                self.pen.labels.push(dot.translated_to((at.0 + offset, at.1 - offset)));
+                self.pen.labels.push(dot.translated_to(Point::new(at.x + offset, at.y - offset)));
                 first = first.or(node.mark.as_ref());
             }
         }

@@ -4,7 +4,7 @@ use super::Painter;
 use super::layout::IdLayout;
 use crate::network::selection::Selection;
 use crate::scene::element::{SvgElement, circle_element, group_element, path_element};
-use crate::scene::geometry::Point;
+use crate::scene::geometry::{Point, Size};
 use crate::scene::path::line_path;
 use crate::scene::ring_parts::{FONT_SIZE, RingPainter};
 use crate::scene::text::text_width;
@@ -80,7 +80,7 @@ impl KeyRange {
 }
 
 /// Returns positions for the label of an arc, first inside the ring and then outside.
-fn near_arc(pen: &RingPainter, (from, to): (f64, f64), half: Point) -> Vec<Point> {
+fn near_arc(pen: &RingPainter, (from, to): (f64, f64), half: Size) -> Vec<Point> {
     let gaps = [-11.0, -24.0, -36.0, -52.0, 42.0].into_iter().filter(|gap| -gap < pen.radius * 0.6);
     let points = [0.0, 0.025, -0.025].map(|shift| pen.point(f64::midpoint(from, to) + shift, 0.0));
     gaps.flat_map(|gap| points.map(|at| pen.beside(at, gap, half))).collect()

@@ -4,7 +4,7 @@
 
 use super::Painter;
 use crate::scene::element::{circle_element, path_element, shape_element};
-use crate::scene::geometry::{Point, lerp};
+use crate::scene::geometry::{Point, Size, lerp};
 use crate::scene::path::line_path;
 use crate::scene::ring_parts::{RingPainter, distance};
 use crate::scene::shape::Primitive;
@@ -94,9 +94,13 @@ impl Painter<'_> {
             let rest =
                 if bits > 8 { "…".to_owned() } else { "x".repeat((bits - depth) as usize) };
             let name = format!("{prefix:0width$b}{rest}", width = depth as usize);
-            let beside = |_: &RingPainter, half: Point| {
-                let (x, y) = (half.0 + 7.0, half.1 + 2.0);
-                vec![(top.0 + x, top.1 - y), (top.0 - x, top.1 - y), (top.0, top.1 + 2.0 * y)]
+            let beside = |_: &RingPainter, half: Size| {
+                let (x, y) = (half.width + 7.0, half.height + 2.0);
+                vec![
+                    Point::new(top.x + x, top.y - y),
+                    Point::new(top.x - x, top.y - y),
+                    Point::new(top.x, top.y + 2.0 * y),
+                ]
             };
             if depth < layout.depth {
                 self.pen.label("id-chosen", &[name], &beside);

@@ -2,7 +2,7 @@
 
 use super::{RingPainter, towards};
 use crate::scene::element::{SvgElement, group_element, path_element, rect_element, text_element};
-use crate::scene::geometry::{Point, Rect, unit_direction};
+use crate::scene::geometry::{Point, Rect, Size, unit_direction};
 use crate::scene::path::line_path;
 use crate::scene::text::{bold_width, text_width};
 
@@ -36,25 +36,26 @@ impl NodeName {
     }
 
     /// Returns half the width and height.
-    pub fn half(&self) -> Point {
+    pub fn half(&self) -> Size {
         let note = self.note.as_ref().map(|note| text_width(note, FONT_SIZE));
         let width = bold_width(&self.shown_parts().concat(), FONT_SIZE).max(note.unwrap_or(0.0));
-        (width / 2.0 + 1.0, if note.is_some() { LINE_HEIGHT } else { LINE_HEIGHT / 2.0 })
+        Size::new(width / 2.0 + 1.0, if note.is_some() { LINE_HEIGHT } else { LINE_HEIGHT / 2.0 })
     }
 
     pub(super) fn draw(
         &self,
         class: &str,
-        (x, y): Point,
+        Point { x, y }: Point,
     ) -> impl Iterator<Item = SvgElement> + use<> {
         let [prefix, rest] = self.shown_parts();
         let prefix = SvgElement::new("tspan", "id-matched")
             .with_attribute("text-decoration", "underline")
             .with_text(prefix);
         let spans = [prefix, SvgElement::new("tspan", "").with_text(rest)];
-        let name = text_element(class, (x, y + self.half().1 - 3.5), "")
+        let name = text_element(class, Point::new(x, y + self.half().height - 3.5), "")
             .with_children(spans.into_iter().filter(|span| !span.text.is_empty()));
-        let note = self.note.as_ref().map(|note| text_element("id-label", (x, y - 3.5), note));
+        let note =
+            self.note.as_ref().map(|note| text_element("id-label", Point::new(x, y - 3.5), note));
         note.into_iter().chain([name])
     }
 }
@@ -67,8 +68,8 @@ impl RingPainter {
     }
 
     /// Reserves the first free area around one of `centres`. `half` is half its size.
-    pub fn reserve(&mut self, half: Point, centres: &[Point]) -> Option<Rect> {
-        let mut areas = centres.iter().map(|at| Rect::from_centre(*at, half.0, half.1));
+    pub fn reserve(&mut self, half: Size, centres: &[Point]) -> Option<Rect> {
+        let mut areas = centres.iter().map(|at| Rect::from_centre(*at, half.width, half.height));
         let area = areas.find(|area| self.is_free(area))?;
         self.taken.push(area);
         Some(area)
@@ -76,18 +77,25 @@ impl RingPainter {
 
     /// Returns the centre of a label whose edge is `gap` pixels from a point: away from the centre
     /// of the ring, or towards it if `gap` is negative.
-    pub fn beside(&self, at: Point, gap: f64, half: Point) -> Point {
-        let (x, y) = unit_direction(self.centre, at);
-        let reach = gap + gap.signum() * (x.abs() * half.0 + y.abs() * half.1);
-        (at.0 + x * reach, at.1 + y * reach)
+    pub fn beside(&self, at: Point, gap: f64, half: Size) -> Point {
+        let Point { x, y } = unit_direction(self.centre, at);
+        let reach = gap + gap.signum() * (x.abs() * half.width + y.abs() * half.height);
+        Point::new(at.x + x * reach, at.y + y * reach)
     }
 
     /// Returns positions for a label at each of `gaps` from a point, as in [`Self::beside`].
-    pub fn near(&self, at: Point, gaps: &[f64], half: Point) -> Vec<Point> {
-        let shifts =
-            [(0.0, 0.0), (0.0, -7.0), (0.0, 7.0), (-0.7 * half.0, 0.0), (0.7 * half.0, 0.0)];
+    pub fn near(&self, at: Point, gaps: &[f64], half: Size) -> Vec<Point> {
+        let shifts = [
+            (0.0, 0.0),
+            (0.0, -7.0),
+            (0.0, 7.0),
+            (-0.7 * half.width, 0.0),
+            (0.7 * half.width, 0.0),
+        ];
         let centres = gaps.iter().map(|gap| self.beside(at, *gap, half));
-        centres.flat_map(|(x, y)| shifts.map(|(dx, dy)| (x + dx, y + dy))).collect()
+        centres
+            .flat_map(|Point { x, y }| shifts.map(|(dx, dy)| Point::new(x + dx, y + dy)))
+            .collect()
     }
 
     /// Writes lines of text at the first position where they cover nothing. `positions` gets half
@@ -96,13 +104,13 @@ impl RingPainter {
         &mut self,
         class: &str,
         lines: &[String],
-        positions: &dyn Fn(&Self, Point) -> Vec<Point>,
+        positions: &dyn Fn(&Self, Size) -> Vec<Point>,
     ) {
         let width = lines.iter().map(|line| text_width(line, FONT_SIZE)).fold(0.0, f64::max);
-        let half = (width / 2.0 + 1.0, lines.len() as f64 * LINE_HEIGHT / 2.0);
+        let half = Size::new(width / 2.0 + 1.0, lines.len() as f64 * LINE_HEIGHT / 2.0);
         let Some(area) = self.reserve(half, &positions(self, half)) else { return };
         for (row, line) in (0..).zip(lines) {
-            let at = (area.centre().0, area.min.1 + f64::from(row) * LINE_HEIGHT + 11.5);
+            let at = Point::new(area.centre().x, area.min.y + f64::from(row) * LINE_HEIGHT + 11.5);
             self.labels.push(text_element("id-label", at, line).with_class(class));
         }
     }
@@ -110,13 +118,13 @@ impl RingPainter {
     /// Writes a text in a rounded box: at one of `on`, or else near `anchor` with a line to it.
     /// Returns false if there is no room.
     pub fn pill(&mut self, class: &str, text: &str, on: &[Point], anchor: Point) -> bool {
-        let half = ((bold_width(text, 11.0) / 2.0 + 5.0).max(9.0), 9.0);
+        let half = Size::new((bold_width(text, 11.0) / 2.0 + 5.0).max(9.0), 9.0);
         let gaps = [7.0, 18.0, 34.0, 52.0].map(|gap| -self.node_radius - gap);
         let centres = [on, &self.near(anchor, &gaps, half)].concat();
         let Some(area) = self.reserve(half, &centres) else { return false };
-        let (x, y) = area.centre();
+        let Point { x, y } = area.centre();
         let is_on = on.contains(&anchor) && on.iter().any(|at| area.distance_to(*at) == 0.0);
-        let parts = [rect_element("", area, 9.0), text_element("", (x, y + 3.8), text)];
+        let parts = [rect_element("", area, 9.0), text_element("", Point::new(x, y + 3.8), text)];
         let pill = group_element("id-pill").with_class(class);
         self.shapes.extend((!is_on).then(|| leader_line(anchor, area, 0.0)));
         self.labels.push(pill.with_children(parts));
@@ -140,6 +148,7 @@ impl RingPainter {
 /// Draws a line to the edge of a label. It begins `gap` pixels from a point.
 pub fn leader_line(at: Point, area: Rect, gap: f64) -> SvgElement {
     let area = area.grown_by(-2.0);
-    let edge = (at.0.max(area.min.0).min(area.max.0), at.1.max(area.min.1).min(area.max.1));
+    let edge =
+        Point::new(at.x.max(area.min.x).min(area.max.x), at.y.max(area.min.y).min(area.max.y));
     path_element("id-leader-line", line_path(towards(at, edge, gap), edge))
 }

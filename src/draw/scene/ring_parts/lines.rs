@@ -66,8 +66,8 @@ impl RingPainter {
         // A sideways bow separates the two directions, and a pull inwards clears nearby nodes.
         let (middle, bend) = (lerp(a, b, 0.5), if self.radius > 0.0 { 0.42 } else { 0.15 });
         let pull = (distance(middle, self.centre) * bend).min(distance(a, b) * bend + 2.0 * radius);
-        let (x, y) = towards(middle, self.centre, pull);
-        let control = (x - (b.1 - a.1) * 0.05, y + (b.0 - a.0) * 0.05);
+        let Point { x, y } = towards(middle, self.centre, pull);
+        let control = Point::new(x - (b.y - a.y) * 0.05, y + (b.x - a.x) * 0.05);
         let start = towards(a, control, radius + 3.0);
         let tip = towards(b, control, radius + if arrives { 3.0 } else { 11.0 });
         let at = |part: f64| lerp(lerp(start, control, part), lerp(control, tip, part), part);
@@ -78,12 +78,12 @@ impl RingPainter {
 
     /// Returns a curve that leaves the ring and returns, for nodes that are too close for another.
     fn bow(&self, a: Point, b: Point) -> Line {
-        let (x, y) = unit_direction(lerp(a, b, 0.5), self.centre);
+        let Point { x, y } = unit_direction(lerp(a, b, 0.5), self.centre);
         let spread = (1.0 - distance(a, b) / 20.0).max(0.0);
-        let spread = spread * (x * (b.1 - a.1) - y * (b.0 - a.0)).signum();
+        let spread = spread * (x * (b.y - a.y) - y * (b.x - a.x)).signum();
         let at = |node: Point, inward: f64, aside: f64| {
             let (inward, aside) = (self.node_radius + inward, aside * spread);
-            (node.0 + x * inward - y * aside, node.1 + y * inward + x * aside)
+            Point::new(node.x + x * inward - y * aside, node.y + y * inward + x * aside)
         };
         let (first, neck, tip) = (at(a, 36.0, -24.0), at(b, 36.0, 24.0), at(b, 3.0, 5.0));
         let [start, first, second, end] =

@@ -3,7 +3,7 @@
 use super::labels::leader_line;
 use super::{NodeName, RingPainter, distance, towards};
 use crate::scene::element::{circle_element, group_element, path_element, rect_element};
-use crate::scene::geometry::{Point, Rect};
+use crate::scene::geometry::{Point, Rect, Size};
 use bivalent_wire::routing::Transit;
 
 const DIAMOND: &str = "M0-6L6 0L0 6L-6 0z";
@@ -48,20 +48,25 @@ impl RingPainter {
             &NodeName { note: name.note.clone().filter(|_| !self.is_compact()), ..name.clone() };
         let mark = self.clear_of_nodes(at);
         self.labels.push(path_element("id-key", DIAMOND).with_class(class).translated_to(mark));
-        let half = (name.half().0 + 5.0, name.half().1 + 3.0);
+        let half = Size::new(name.half().width + 5.0, name.half().height + 3.0);
         let mut centres = Vec::new();
         if self.radius > 0.0 {
             centres = self.near(at, &[0.0, 22.0, 40.0, 56.0].map(|gap| self.rim + gap), half);
-            let (x, y) = self.beside(at, self.rim, half);
-            centres.extend([-24.0, 24.0, -40.0, 40.0, -56.0, 56.0].map(|down| (x, y + down)));
+            let Point { x, y } = self.beside(at, self.rim, half);
+            centres.extend(
+                [-24.0, 24.0, -40.0, 40.0, -56.0, 56.0].map(|down| Point::new(x, y + down)),
+            );
         }
         centres.extend(self.near(
             at,
             &[18.0, 40.0, 62.0, 84.0].map(|gap| -self.node_radius - gap),
             half,
         ));
-        centres.extend([1.0, -1.0].map(|side| (mark.0 + side * (half.0 + 10.0), mark.1)));
-        centres.retain(|it| Rect::from_centre(*it, half.0, half.1).distance_to(mark) > 7.0);
+        centres.extend(
+            [1.0, -1.0].map(|side| Point::new(mark.x + side * (half.width + 10.0), mark.y)),
+        );
+        centres
+            .retain(|it| Rect::from_centre(*it, half.width, half.height).distance_to(mark) > 7.0);
         let Some(area) = self.reserve(half, &centres) else { return };
         self.shapes.push(leader_line(mark, area, 0.0));
         let flag =

@@ -49,11 +49,11 @@ pub struct RingPainter {
 impl RingPainter {
     /// Returns the point at an angle in turns, `outward` pixels from the ring.
     pub fn point(&self, turn: f64, outward: f64) -> Point {
-        let (x, y) = point_at_turn(turn);
+        let Point { x, y } = point_at_turn(turn);
         // That has 16 bits of the angle, and a magnified ring needs the rest.
         let rest = (turn.rem_euclid(1.0) * 65_536.0).fract() / 65_536.0 * TAU;
         let radius = self.radius + outward;
-        (self.centre.0 + (x - y * rest) * radius, self.centre.1 + (y + x * rest) * radius)
+        Point::new(self.centre.x + (x - y * rest) * radius, self.centre.y + (y + x * rest) * radius)
     }
 
     /// Returns the angle, in turns, of an arc of the ring that is `pixels` long.
@@ -76,7 +76,7 @@ impl RingPainter {
 
     /// True if the picture is small enough to need shorter labels.
     pub fn is_compact(&self) -> bool {
-        self.panel.max.0.min(self.panel.max.1) < 400.0
+        self.panel.max.x.min(self.panel.max.y) < 400.0
     }
 
     pub fn finish(self) -> SvgElement {
@@ -86,7 +86,7 @@ impl RingPainter {
 }
 
 pub fn distance(a: Point, b: Point) -> f64 {
-    vector_length((a.0 - b.0, a.1 - b.1))
+    vector_length(Point::new(a.x - b.x, a.y - b.y))
 }
 
 /// Returns the point that is `length` pixels from `at` in the direction of `target`.
@@ -94,6 +94,6 @@ pub fn towards(at: Point, target: Point, length: f64) -> Point {
     lerp(at, target, length / distance(at, target).max(1.0))
 }
 
-fn coordinates((x, y): Point) -> String {
+fn coordinates(Point { x, y }: Point) -> String {
     format!("{} {}", round_to_tenths(x), round_to_tenths(y))
 }

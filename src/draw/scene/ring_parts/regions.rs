@@ -117,7 +117,7 @@ impl RingPainter {
                     .iter()
                     .flat_map(|gap| along.map(|at| pen.beside(at, *gap, half)))
                     // The last line belongs to the legend.
-                    .filter(|at| at.1 + half.1 < pen.panel.max.1 - 24.0)
+                    .filter(|at| at.y + half.height < pen.panel.max.y - 24.0)
                     .collect()
             });
         }

@@ -2,7 +2,7 @@
 
 use super::lines::Line;
 use super::{RingPainter, distance};
-use crate::scene::geometry::{Point, Rect};
+use crate::scene::geometry::{Point, Rect, Size};
 use bivalent_wire::routing::{TrailMessage, TrailStage, Transit};
 
 /// A shorter arrow is omitted.
@@ -30,9 +30,10 @@ impl RingPainter {
                 self.arrows.extend((!lines.is_empty()).then(|| Line::draw_all(&lines, class)));
                 for Line { middles, .. } in lines.iter().rev().take(24) {
                     let is_long = distance(middles[0], middles[middles.len() - 1]) > 40.0;
-                    let half = (38.0, 10.0);
+                    let half = Size::new(38.0, 10.0);
                     let outside = [self.beside(middles[0], 14.0, half)];
-                    if follows_ring && !self.is_free(&Rect::from_centre(outside[0], half.0, half.1))
+                    if follows_ring
+                        && !self.is_free(&Rect::from_centre(outside[0], half.width, half.height))
                     {
                         continue;
                     }

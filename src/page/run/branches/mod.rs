@@ -9,6 +9,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::{use_element_size, use_is_narrow_layout};
 use crate::state::{IdentityRc, LayoutAction, PageAction};
 use crate::texts;
+use bivalent_draw::Size;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{BranchComparison, BranchView, Command, RunView};
@@ -187,7 +188,7 @@ struct TreeProps {
 #[component]
 fn Tree(props: &TreeProps) -> Html {
     let room = use_node_ref();
-    let (width, _) = use_element_size(&room);
+    let Size { width, .. } = use_element_size(&room);
     let high = if use_is_narrow_layout() { NARROW_ROW_HEIGHT } else { ROW_HEIGHT };
     let view = &props.view;
     let rows = sort_in_tree_order(&view.branches);

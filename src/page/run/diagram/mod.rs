@@ -167,7 +167,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     // A figure does not turn when the reader changes its run.
     let original = use_mut_ref(|| None::<(f64, TimeDirection)>);
     let is_changed = props.is_figure && (props.view.script.is_changed || props.fork.is_some());
-    let kept = original.borrow().filter(|(width, _)| is_changed && *width == size.0);
+    let kept = original.borrow().filter(|(width, _)| is_changed && *width == size.width);
     let time = props.time.or(figure.time_in(&props.view)).or(kept.map(|(_, time)| time));
     let choices = (figure.hidden.clone(), time, shown_axis, (*instance).clone(), *clocks, language);
     let inputs = (props.view.clone(), events.clone(), props.focus.clone(), size, choices);
@@ -189,15 +189,15 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         // Unless the user asks, time runs down only where there is more room for it.
         let stays_across = shown_axis.shows_all()
             || props.has_phases && !props.is_figure
-            || size.1 < size.0 * if props.is_figure { 0.6 } else { 0.78 };
+            || size.height < size.width * if props.is_figure { 0.6 } else { 0.78 };
         let time = time.or(stays_across.then_some(TimeDirection::Across));
-        let (time, other) = directions(time, size.0, cache.rows());
+        let (time, other) = directions(time, size.width, cache.rows());
         let tried = arrange(time);
         other.filter(|_| props.is_figure && !is_changed && !tried.0).map_or(tried, arrange)
     });
     let (_, index, time) = (*planned).clone();
     if !is_changed {
-        original.replace(Some((size.0, time)));
+        original.replace(Some((size.width, time)));
     }
     let explained = index.plan.explained().into_iter();
     let meanings: Vec<_> =

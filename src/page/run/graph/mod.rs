@@ -149,13 +149,14 @@ fn Graph(GameProps { view, game }: &GameProps) -> Html {
         shows_plan: game.shows_plan(),
         is_interactive: true,
     };
-    let picture = game.graph.as_ref().filter(|_| size.0 > 0.0).map(|it| draw_graph(it, options));
+    let picture =
+        game.graph.as_ref().filter(|_| size.width > 0.0).map(|it| draw_graph(it, options));
     let is_busy = game.current_graph(view).is_none_or(|graph| graph.is_searching);
     html! {
         <section class="graph-panel" aria-label={ViewKind::Game.title().say(language)} aria-busy={is_busy.to_string()}>
             <div class="graph-room" ref={room}>
                 if let Some(picture) = picture {
-                    <svg viewBox={format!("0 0 {} {}", format_tenths(picture.size.0), format_tenths(picture.size.1))}
+                    <svg viewBox={format!("0 0 {} {}", format_tenths(picture.size.width), format_tenths(picture.size.height))}
                         {onclick} {onkeydown}>{ render_svg_element(&picture.element) }</svg>
                 } else {
                     <p class="quiet" role="status">{ LOADING.say(language) }</p>

@@ -4,6 +4,7 @@ use super::{ContextMenu, close_menu};
 use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::state::{PageState, Selection, SelectionAction};
+use bivalent_draw::{Point, Size};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -12,8 +13,8 @@ pub fn open_menu_at(session: &SessionHandle, thing: Selection, event: &MouseEven
     let control = event.target_dyn_into::<Element>().map(|it| it.get_bounding_client_rect());
     // The click that a key causes has no position.
     let at = match (event.client_x(), event.client_y(), control) {
-        (0, 0, Some(control)) => (control.right(), control.top()),
-        (x, y, _) => (f64::from(x), f64::from(y)),
+        (0, 0, Some(control)) => Point::new(control.right(), control.top()),
+        (x, y, _) => Point::new(f64::from(x), f64::from(y)),
     };
     session.pause();
     session.dispatch(match browser::is_embedded() {
@@ -34,7 +35,7 @@ pub fn floating_menu(session: &SessionHandle, state: &PageState) -> Html {
         return Html::default();
     }
     let width = browser::root_element().map_or(0.0, |root| f64::from(root.client_width()));
-    let room = (width, browser::viewport_height());
+    let room = Size::new(width, browser::viewport_height());
     let (session, closed) = (session.clone(), thing.clone());
     html! {
         <div class="menu-layer">

@@ -19,7 +19,7 @@ use crate::platform::{browser, keys};
 use crate::session::SessionHandle;
 use crate::state::{ActionRejectionReasons, IdentityRc, Selection, SelectionAction};
 use crate::texts;
-use bivalent_draw::id_space_of;
+use bivalent_draw::{Point, Size, id_space_of};
 use bivalent_wire::RunView;
 use bivalent_wire::intervention::Action;
 use bivalent_wire::phrase;
@@ -46,9 +46,9 @@ pub struct MenuProps {
     pub refusals: ActionRejectionReasons,
     pub thing: Selection,
     /// The position in `room` of the item that the menu was opened for, in pixels.
-    pub at: (f64, f64),
+    pub at: Point,
     /// The size of the menu's positioned parent, in pixels.
-    pub room: (f64, f64),
+    pub room: Size,
     /// Called after an action was applied, instead of closing the context menu.
     #[prop_or_default]
     pub ondone: Option<Callback<()>>,
@@ -62,9 +62,9 @@ impl MenuProps {
         refusals: ActionRejectionReasons,
         ondone: &Callback<()>,
     ) -> Self {
-        let (thing, nowhere) = (Selection::Process(id), (0.0, 0.0));
+        let thing = Selection::Process(id);
         let ondone = Some(ondone.clone());
-        Self { view: view.clone(), refusals, thing, at: nowhere, room: nowhere, ondone }
+        Self { view: view.clone(), refusals, thing, at: Point::ZERO, room: Size::ZERO, ondone }
     }
 
     /// Returns the reason why an action is currently impossible, if one is known.
@@ -276,7 +276,7 @@ fn interventions_to_check(view: &RunView, thing: &Selection) -> Vec<Action> {
 
 /// Positions the menu at the height of the point `at`, within the viewport. A tall menu goes beside
 /// the network view if there is room, so that it covers no process. A single row goes below `at`.
-fn position_menu(menu: &HtmlElement, at: (f64, f64), room: (f64, f64), is_tall: bool) {
+fn position_menu(menu: &HtmlElement, at: Point, room: Size, is_tall: bool) {
     let Some(stage) = menu.offset_parent().map(|it| it.get_bounding_client_rect()) else { return };
     let width = f64::from(menu.offset_width());
     let height = f64::from(menu.offset_height());
@@ -284,26 +284,27 @@ fn position_menu(menu: &HtmlElement, at: (f64, f64), room: (f64, f64), is_tall: 
     let fits_left = is_tall && stage.left() >= width + MARGIN;
     let fits_right = is_tall && viewport - stage.right() >= width + 2.0 * MARGIN;
     // The inspector on the right shows the selected process.
-    let prefers_left = at.0 < room.0 / 2.0 - TARGET_OFFSET || browser::has_element(".inspector");
-    let beside = at.0 + TARGET_OFFSET;
+    let prefers_left =
+        at.x < room.width / 2.0 - TARGET_OFFSET || browser::has_element(".inspector");
+    let beside = at.x + TARGET_OFFSET;
     let is_row = height < 2.0 * TARGET_OFFSET;
     let left = if is_row {
-        (at.0 - width / 2.0).min(room.0 - width - MARGIN).max(MARGIN)
+        (at.x - width / 2.0).min(room.width - width - MARGIN).max(MARGIN)
     } else if fits_left && (prefers_left || !fits_right) {
         -width
     } else if fits_right {
-        room.0 + MARGIN
-    } else if beside + width + MARGIN <= room.0 {
+        room.width + MARGIN
+    } else if beside + width + MARGIN <= room.width {
         beside
     } else {
-        (at.0 - TARGET_OFFSET - width).max(MARGIN)
+        (at.x - TARGET_OFFSET - width).max(MARGIN)
     };
     let above = stage.top();
     let bottom = browser::viewport_height() - above - MARGIN;
-    let top = match at.1 + ROW_OFFSET {
-        below if is_row && below + height <= room.1 => below,
-        _ if is_row => at.1 - ROW_OFFSET - height,
-        _ => at.1 - height / 2.0,
+    let top = match at.y + ROW_OFFSET {
+        below if is_row && below + height <= room.height => below,
+        _ if is_row => at.y - ROW_OFFSET - height,
+        _ => at.y - height / 2.0,
     };
     let top = top.min(bottom - height).max(MARGIN);
     browser::set_style(menu, "left", &format!("{left:.0}px"));

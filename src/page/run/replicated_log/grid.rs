@@ -5,7 +5,7 @@ use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
 use crate::run::menu::floating::open_menu_at;
 use crate::state::Selection;
-use bivalent_draw::{GridOptions, draw_certificates, draw_grid, draw_log_grid};
+use bivalent_draw::{GridOptions, Size, draw_certificates, draw_grid, draw_log_grid};
 use bivalent_wire::{GridView, LogRowView, ReplicatedLogView};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -39,7 +39,7 @@ pub fn Grid(props: &GridProps) -> Html {
     let page = use_page_context();
     let language = page.language;
     let room = use_node_ref();
-    let (width, _) = use_element_size(&room);
+    let Size { width, .. } = use_element_size(&room);
     let grid = (width > 0.0).then(|| match &props.content {
         GridContent::Own(grid, focus) => {
             draw_grid(grid, GridOptions { width, values: &page.values, focus, language })
@@ -56,7 +56,7 @@ pub fn Grid(props: &GridProps) -> Html {
     html! {
         <div class="log-grid-room" ref={room}>
             if let Some(grid) = grid {
-                <svg width="100%" height={format_tenths(grid.size.1)} {onclick}>{ render_svg_element(&grid.element) }</svg>
+                <svg width="100%" height={format_tenths(grid.size.height)} {onclick}>{ render_svg_element(&grid.element) }</svg>
             }
         </div>
     }

@@ -5,7 +5,7 @@ use super::pointer::{self, DragPreview};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::{IdentityRc, Selection};
-use bivalent_draw::{PreviousFrame, Rect, StageLayout, StageViewport};
+use bivalent_draw::{Point, PreviousFrame, Rect, StageLayout, StageViewport};
 use bivalent_wire::RunView;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -36,7 +36,7 @@ pub fn use_network_layout(
 fn button_areas(panel: &NodeRef, zoom: f64) -> Vec<Rect> {
     let Some(panel) = panel.cast::<Element>() else { return Vec::new() };
     let origin = panel.get_bounding_client_rect();
-    let point = |x: f64, y: f64| ((x - origin.left()) / zoom, (y - origin.top()) / zoom);
+    let point = |x: f64, y: f64| Point::new((x - origin.left()) / zoom, (y - origin.top()) / zoom);
     let area = |button: &Element| {
         let rect = button.get_bounding_client_rect();
         Rect { min: point(rect.left(), rect.top()), max: point(rect.right(), rect.bottom()) }

@@ -26,9 +26,10 @@ use crate::state::{
 };
 use crate::texts;
 use bivalent_draw::{
-    EventCache, Point, PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport,
-    draw_latencies, draw_link_legend, draw_links, draw_message_batch, draw_scale_bar,
-    draw_token_legend, extend_line, hatch_pattern, line_path, partition_groups, round_to_tenths,
+    EventCache, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageScene,
+    StageViewport, draw_latencies, draw_link_legend, draw_links, draw_message_batch,
+    draw_scale_bar, draw_token_legend, extend_line, hatch_pattern, line_path, partition_groups,
+    round_to_tenths,
 };
 use bivalent_wire::RunView;
 use bivalent_wire::presentation::ViewKind;
@@ -140,7 +141,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     html! {
         <section class="panel stage" aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)}>
             <div class="stage-room" ref={panel}>
-                if size.0 > 0.0 {
+                if size.width > 0.0 {
                     if picture.is_crowded() {
                         <svg ref={crowd_layer} class="crowd" viewBox={view_box.clone()} aria-hidden="true">
                             { render_svg_element(&draw_message_batch(&picture, &picture.message_positions(picture.start_playhead()))) }
@@ -265,7 +266,7 @@ impl StageRenderer<'_> {
         }
         let DragPreview::Line(from, to) = self.pull else { return html! {} };
         let frame = &self.picture.viewport;
-        let (start, end) = extend_line(from, to, (frame.width, frame.height));
+        let (start, end) = extend_line(from, to, Size::new(frame.width, frame.height));
         html! {
             <g class="cut-line" aria-hidden="true">
                 <path class="reaches" d={line_path(start, end)} />
@@ -300,7 +301,8 @@ impl StageRenderer<'_> {
         let Some(at) = self.menu_anchor(&thing, places) else { return html! {} };
         let key = thing.css_selector();
         let StageViewport { width, height, zoom, .. } = self.picture.viewport;
-        let [at, room] = [at, (width, height)].map(|(x, y)| (x * zoom, y * zoom));
+        let at = Point::new(at.x * zoom, at.y * zoom);
+        let room = Size::new(width * zoom, height * zoom);
         html! {
             <ContextMenu {key} view={self.props.view.clone()} refusals={self.props.refusals.clone()}
                 {thing} {at} {room} />
@@ -310,7 +312,7 @@ impl StageRenderer<'_> {
     /// Returns the position of an item's menu. Items that are not drawn get the bottom left corner.
     fn menu_anchor(&self, thing: &Selection, places: &[Point]) -> Option<Point> {
         let view = &self.props.view;
-        let corner = (0.0, self.picture.viewport.height);
+        let corner = Point::new(0.0, self.picture.viewport.height);
         match thing {
             Selection::Process(id) => {
                 view.process(*id).and_then(|_| self.picture.position_of_process(*id))
@@ -322,7 +324,7 @@ impl StageRenderer<'_> {
             Selection::Link(a, b) => {
                 let (a, b) =
                     (self.picture.position_of_process(*a)?, self.picture.position_of_process(*b)?);
-                Some((f64::midpoint(a.0, b.0), f64::midpoint(a.1, b.1)))
+                Some(Point::new(f64::midpoint(a.x, b.x), f64::midpoint(a.y, b.y)))
             }
             Selection::Key(key) => Some(self.picture.id_layout()?.point_of_key(*key)),
             Selection::Network => Some(corner),

@@ -2,7 +2,9 @@
 //! Yew render.
 
 use crate::session::PlayheadListener;
-use bivalent_draw::{PreviousFrame, StageLayout, batch_paths, round_to_tenths, timer_dashes};
+use bivalent_draw::{
+    Point, PreviousFrame, StageLayout, batch_paths, round_to_tenths, timer_dashes,
+};
 use bivalent_wire::TimerView;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -26,7 +28,7 @@ pub fn create_animation_callback(
         let now = picture.message_positions(playhead);
         let shrunken = picture.shrunken_messages(&now, playhead);
         for (token, place) in &tokens {
-            if let Some((x, y)) = now.get(*place) {
+            if let Some(Point { x, y }) = now.get(*place) {
                 // Setting a valid attribute name cannot fail.
                 let _ = token.set_attribute(
                     "transform",

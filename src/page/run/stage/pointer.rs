@@ -194,7 +194,7 @@ impl PointerController {
         let StageLayout { viewport, points, view, .. } = &*self.picture;
         let others = (0..).zip(points).filter(|(other, _)| *other != id);
         let on = |(_, other): &(u32, &Point)| {
-            (at.0 - other.0).hypot(at.1 - other.1) < viewport.radius * DROP_RADIUS
+            (at.x - other.x).hypot(at.y - other.y) < viewport.radius * DROP_RADIUS
         };
         let met = others.clone().find(on).filter(|_| view.inputs.iter().any(InputView::is_send));
         if let Some((to, _)) = met {
@@ -211,7 +211,7 @@ impl PointerController {
         let mut drag = self.drag.borrow_mut();
         let drag = drag.as_mut().filter(|drag| drag.phase != DragPhase::Released)?;
         let is_new = drag.phase == DragPhase::Pressed;
-        if is_new && (at.0 - drag.start.0).hypot(at.1 - drag.start.1) < DRAG_THRESHOLD {
+        if is_new && (at.x - drag.start.x).hypot(at.y - drag.start.y) < DRAG_THRESHOLD {
             return None;
         }
         if is_new {
@@ -434,17 +434,17 @@ impl PointerController {
     }
 
     fn point_of(&self, event: &MouseEvent) -> Point {
-        let Some(drawing) = self.drawing.cast::<Element>() else { return (0.0, 0.0) };
+        let Some(drawing) = self.drawing.cast::<Element>() else { return Point::ZERO };
         let rect = drawing.get_bounding_client_rect();
         let zoom = self.picture.viewport.zoom;
         let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-        ((x - rect.left()) / zoom, (y - rect.top()) / zoom)
+        Point::new((x - rect.left()) / zoom, (y - rect.top()) / zoom)
     }
 }
 
 /// Returns the index of the point nearest to `at`, and its distance.
 fn nearest(places: &[Point], at: Point) -> Option<(usize, f64)> {
-    let apart = |place: &Point| (place.0 - at.0).hypot(place.1 - at.1);
+    let apart = |place: &Point| (place.x - at.x).hypot(place.y - at.y);
     places.iter().map(apart).enumerate().min_by(|a, b| a.1.total_cmp(&b.1))
 }
 

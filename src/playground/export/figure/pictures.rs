@@ -5,7 +5,7 @@ use super::{Layout, MAX_STEPS, WIDTHS};
 use crate::{Session, recent_events};
 use bivalent_draw::{
     DiagramPicture, EventCache, GraphOptions, GridOptions, GridPicture, PictureOptions, Point,
-    QuorumPicture, Shape, ShapeTone, SvgElement, draw_graph, draw_grid, draw_history,
+    QuorumPicture, Shape, ShapeTone, Size, SvgElement, draw_graph, draw_grid, draw_history,
     draw_log_grid, draw_quorums, draw_run, round_to_tenths, shapes_element,
 };
 use bivalent_history::lab::HistoryEditor;
@@ -68,7 +68,7 @@ pub fn run_canvases(
         let events: EventCache =
             recent_events(session, MAX_STEPS + 1, language).into_iter().collect();
         for canvas in &mut canvases {
-            let options = PictureOptions { axis, width: canvas.size().0, ..options };
+            let options = PictureOptions { axis, width: canvas.size().width, ..options };
             canvas.diagram(&draw_run(run, &events, &options), first..=run.step);
         }
     } else if view == ViewKind::History
@@ -76,7 +76,7 @@ pub fn run_canvases(
     {
         for canvas in &mut canvases {
             let whole =
-                draw_history(&history, &PictureOptions { width: canvas.size().0, ..options });
+                draw_history(&history, &PictureOptions { width: canvas.size().width, ..options });
             canvas.figure =
                 Figure { time: Some(whole.time), properties: None, ..options.figure.clone() };
         }
@@ -92,7 +92,7 @@ pub fn history_canvases(
     language: Language,
 ) -> [Canvas; 2] {
     canvases(0, language).map(|mut canvas| {
-        let options = PictureOptions::new(figure, canvas.size().0, language);
+        let options = PictureOptions::new(figure, canvas.size().width, language);
         canvas.diagram(&draw_history(history, &options), steps.clone());
         canvas
     })
@@ -157,8 +157,8 @@ pub fn draw_step(
         match view {
             ViewKind::Diagram | ViewKind::Phases => {}
             ViewKind::Log | ViewKind::Grid => {
-                let margin = if size.0 < 500.0 { 14.0 } else { 24.0 };
-                let width = size.0 - 2.0 * margin;
+                let margin = if size.width < 500.0 { 14.0 } else { 24.0 };
+                let width = size.width - 2.0 * margin;
                 let options = GridOptions { width, values: &network.values, focus: &[], language };
                 let grid = match view {
                     ViewKind::Log => {
@@ -166,26 +166,27 @@ pub fn draw_step(
                     }
                     _ => network.grid.as_ref().map(|grid| draw_grid(grid, options)),
                 };
-                let mut picture = group(None).translated_to((margin, 4.0));
+                let mut picture = group(None).translated_to(Point::new(margin, 4.0));
                 if let Some(GridPicture { element, size }) = grid {
-                    canvas.size.1 = canvas.size.1.max(size.1 as u32 + 12);
+                    canvas.size.1 = canvas.size.1.max(size.height as u32 + 12);
                     picture.children.push(element);
                 }
                 canvas.still(picture);
             }
             ViewKind::Quorums => {
-                let width = (size.0 - 28.0).min(480.0);
-                let mut picture = group(None).translated_to(((size.0 - width) / 2.0, 8.0));
+                let width = (size.width - 28.0).min(480.0);
+                let mut picture =
+                    group(None).translated_to(Point::new((size.width - width) / 2.0, 8.0));
                 if let Some(system) = whole.as_ref().and_then(QuorumSystem::of) {
                     let QuorumPicture { element, size } = draw_quorums(system, width, language);
-                    canvas.size.1 = size.1 as u32 + 16;
+                    canvas.size.1 = size.height as u32 + 16;
                     picture.children.push(element);
                 }
                 canvas.still(picture);
             }
             ViewKind::Game => {
                 let options = GraphOptions {
-                    size: (size.0 - 16.0, size.1 - 8.0),
+                    size: Size::new(size.width - 16.0, size.height - 8.0),
                     values: &network.values,
                     language,
                     hides_valencies: false,
@@ -194,14 +195,14 @@ pub fn draw_step(
                 };
                 let picture =
                     graph.iter().map(|graph| draw_graph(graph, options).fitted(options.size));
-                canvas.still(group(picture).translated_to((8.0, 4.0)));
+                canvas.still(group(picture).translated_to(Point::new(8.0, 4.0)));
             }
             ViewKind::Program => canvas.still(group(program.map(|it| draw_code(it, size)))),
             ViewKind::History => {
-                let options = PictureOptions::new(&canvas.figure, size.0, language);
+                let options = PictureOptions::new(&canvas.figure, size.width, language);
                 let picture = history.as_ref().map(|history| draw_history(history, &options));
                 canvas.size.1 =
-                    canvas.size.1.max(picture.as_ref().map_or(0, |it| it.size.1 as u32));
+                    canvas.size.1.max(picture.as_ref().map_or(0, |it| it.size.height as u32));
                 canvas.still(group(picture.map(|it| shapes_element(&it.at_step(u32::MAX)))));
             }
             _ => {
@@ -223,8 +224,8 @@ impl Canvas {
         }
     }
 
-    pub fn size(&self) -> Point {
-        (f64::from(self.size.0), f64::from(self.size.1))
+    pub fn size(&self) -> Size {
+        Size::new(f64::from(self.size.0), f64::from(self.size.1))
     }
 
     /// Adds a frame in which nothing moves.
@@ -236,7 +237,7 @@ impl Canvas {
     /// Adds a frame for each step, with the shapes that appear and disappear at it.
     fn diagram(&mut self, picture: &DiagramPicture, steps: RangeInclusive<u32>) {
         self.time = Some(picture.time);
-        self.size.1 = picture.size.1 as u32;
+        self.size.1 = picture.size.height as u32;
         let first = *steps.start();
         self.deltas = steps.map(|_| StageDelta { parts: Vec::new(), moves: Vec::new() }).collect();
         let frame = |step: u32| step.saturating_sub(first) as usize;
@@ -286,7 +287,7 @@ impl Canvas {
 }
 
 /// Draws the lines of a program around those that the last step executed.
-fn draw_code(program: &ProgramView, (width, _): Point) -> SvgElement {
+fn draw_code(program: &ProgramView, Size { width, .. }: Size) -> SvgElement {
     let count = program.source.lines().count() as u32;
     let (from, to) = program.ran.unwrap_or_default();
     let hidden = from.saturating_sub(4).min(count.saturating_sub(CODE_LINES));
@@ -297,15 +298,16 @@ fn draw_code(program: &ProgramView, (width, _): Point) -> SvgElement {
         let number = hidden + row + 1;
         let top = 4.0 + f64::from(row) * height;
         if (from..=to).contains(&number) {
-            let band = rectangle((0.0, top), (width, height), "var(--highlight)");
+            let band =
+                rectangle(Point::new(0.0, top), Size::new(width, height), "var(--highlight)");
             listing.push(band.with_attribute("opacity", 0.14));
         }
         let code = line.trim_start();
         let indent = (line.len() - code.len()) as f64 * size * 0.6;
-        let number = label((size * 3.0, top + 14.0), number.to_string());
+        let number = label(Point::new(size * 3.0, top + 14.0), number.to_string());
         listing.extend([
             number.with_attribute("text-anchor", "end").with_attribute("fill", "var(--quiet)"),
-            label((size * 4.0 + indent, top + 14.0), code.to_owned()),
+            label(Point::new(size * 4.0 + indent, top + 14.0), code.to_owned()),
         ]);
     }
     group(listing)
@@ -318,14 +320,14 @@ fn group(children: impl IntoIterator<Item = SvgElement>) -> SvgElement {
     SvgElement::new("g", "").with_children(children)
 }
 
-fn label((x, y): Point, text: String) -> SvgElement {
+fn label(Point { x, y }: Point, text: String) -> SvgElement {
     SvgElement::new("text", "")
         .with_attribute("x", round_to_tenths(x))
         .with_attribute("y", round_to_tenths(y))
         .with_text(text)
 }
 
-fn rectangle((x, y): Point, (width, height): Point, fill: &str) -> SvgElement {
+fn rectangle(Point { x, y }: Point, Size { width, height }: Size, fill: &str) -> SvgElement {
     let data = format!("M{x} {y}h{width}v{height}H{x}z");
     SvgElement::new("path", "").with_attribute("d", data).with_attribute("fill", fill)
 }

@@ -3,7 +3,7 @@
 use super::super::film::SvgNode;
 use super::cascade::Cascade;
 use super::style::{SCENE_STYLES, colours, language_tag};
-use bivalent_draw::{SvgElement, draw_large_ring, escape_markup as escape};
+use bivalent_draw::{Size, SvgElement, draw_large_ring, escape_markup as escape};
 use bivalent_wire::overlay::{NodePositionsView, OverlayView};
 use bivalent_wire::words::Language;
 use bivalent_wire::{FigureOptions, title_with_bugs};
@@ -30,7 +30,7 @@ pub fn ring_svg(
         cascade.colour("sheet"),
     );
     let mut nodes = Vec::new();
-    let ring = draw_large_ring(view, outline, (width.into(), height.into()), language);
+    let ring = draw_large_ring(view, outline, Size::new(width.into(), height.into()), language);
     let root = flatten(ring, &mut nodes);
     cascade.write(&nodes, root, "", &mut svg);
     svg + "\n</svg>\n"

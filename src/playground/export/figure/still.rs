@@ -5,7 +5,7 @@ use super::cascade::Cascade;
 use super::style::{SCENE_STYLES, colours, language_tag};
 use super::{Film, Layout};
 use bivalent_draw::{
-    Point, escape_markup as escape, round_to_tenths, sentence_case, text_width, wrap_text,
+    Point, Size, escape_markup as escape, round_to_tenths, sentence_case, text_width, wrap_text,
 };
 use bivalent_wire::{ColourTheme, Stop, VerdictStatus};
 use std::collections::BTreeMap;
@@ -58,7 +58,7 @@ impl Frame {
         let is_beside = film.moments.iter().all(|it| verdicts_width(&it.verdicts) <= beside);
         let rows = film.moments.iter().filter_map(|it| flow(&it.verdicts, room).pop());
         let verdicts =
-            rows.filter(|_| !is_beside).map(|(_, y)| y + VERDICT_ROW).fold(0.0, f64::max);
+            rows.filter(|_| !is_beside).map(|Point { y, .. }| y + VERDICT_ROW).fold(0.0, f64::max);
         let mut frame = Self {
             width,
             padding,
@@ -100,7 +100,7 @@ fn flow(verdicts: &[(VerdictStatus, String)], width: f64) -> Vec<Point> {
             (x, y) = (0.0, y + VERDICT_ROW);
         }
         x += own;
-        (x - own, y)
+        Point::new(x - own, y)
     };
     verdicts.chunks(1).map(verdicts_width).map(place).collect()
 }
@@ -124,16 +124,20 @@ pub fn render(film: &Film, layout: &Layout, index: usize, theme: ColourTheme) ->
     let Frame { width, padding, picture_top, .. } = frame;
     let height = frame.height(layout);
     let mut still = Still::new(film, index, theme);
-    still.picture(layout, (0.0, picture_top));
+    still.picture(layout, Point::new(0.0, picture_top));
     still.heading(&frame);
-    let beside = (width - padding + 10.0 - verdicts_width(&film.moments[index].verdicts), 11.0);
-    still.verdicts(frame.verdicts_top.map_or(beside, |top| (padding, top)), width - 2.0 * padding);
+    let beside =
+        Point::new(width - padding + 10.0 - verdicts_width(&film.moments[index].verdicts), 11.0);
+    still.verdicts(
+        frame.verdicts_top.map_or(beside, |top| Point::new(padding, top)),
+        width - 2.0 * padding,
+    );
     let top = picture_top + f64::from(layout.size.1);
     let number = film.caption_at(index).0;
     if let Some(number) = number {
-        still.stop((padding + 10.0, top + 15.0), number, true);
+        still.stop(Point::new(padding + 10.0, top + 15.0), number, true);
     }
-    still.caption(&frame, (padding + number.map_or(0.0, |_| LETTER_WIDTH), top));
+    still.caption(&frame, Point::new(padding + number.map_or(0.0, |_| LETTER_WIDTH), top));
     still.svg += &format!(
         "<path fill=\"none\" stroke=\"{}\" d=\"M0 {}.5H{width}M.5 .5H{}.5V{}.5H.5z\"/>\n",
         still.cascade.colour("rule"),
@@ -142,7 +146,7 @@ pub fn render(film: &Film, layout: &Layout, index: usize, theme: ColourTheme) ->
         height - 1.0
     );
     still.track(&frame, height - BAR / 2.0);
-    still.finish((width, height))
+    still.finish(Size::new(width, height))
 }
 
 /// Renders a panel for each caption, or for the poster if there is none.
@@ -161,20 +165,20 @@ pub fn render_panels(film: &Film, layout: &Layout, theme: ColourTheme) -> String
         let left = (nth % columns) as f64 * width;
         top = if left == 0.0 { bottom } else { top };
         still.index = index;
-        still.picture(layout, (left, top));
+        still.picture(layout, Point::new(left, top));
         let y = top + f64::from(layout.size.1);
         still.text(
-            (left + padding, y + 20.0),
+            Point::new(left + padding, y + 20.0),
             CAPTION_FONT_SIZE,
             "ink",
             BOLD,
             &format!("({})", Stop::letter(nth)),
         );
-        let y = still.caption(&panel, (left + padding + LETTER_WIDTH, y));
-        bottom =
-            bottom.max(still.verdicts((left + padding, y + 8.0), width - 2.0 * padding) + 16.0);
+        let y = still.caption(&panel, Point::new(left + padding + LETTER_WIDTH, y));
+        bottom = bottom
+            .max(still.verdicts(Point::new(left + padding, y + 8.0), width - 2.0 * padding) + 16.0);
     }
-    still.finish((whole.width, bottom))
+    still.finish(Size::new(whole.width, bottom))
 }
 
 struct Still<'a> {
@@ -190,7 +194,7 @@ impl<'a> Still<'a> {
         Self { film, index, cascade: Cascade::parse(&sheet), svg: String::new() }
     }
 
-    fn finish(self, (width, height): Point) -> String {
+    fn finish(self, Size { width, height }: Size) -> String {
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
              height=\"{height}\" role=\"img\" lang=\"{}\" font-family=\"system-ui, sans-serif\">\n\
@@ -203,7 +207,7 @@ impl<'a> Still<'a> {
         )
     }
 
-    fn picture(&mut self, layout: &Layout, (left, top): Point) {
+    fn picture(&mut self, layout: &Layout, Point { x: left, y: top }: Point) {
         let mut parts = BTreeMap::new();
         let changes = layout.deltas[..=self.index].iter().flat_map(|delta| &delta.parts);
         for (nth, (layer, name, _)) in changes.clone().enumerate() {
@@ -242,7 +246,7 @@ impl<'a> Still<'a> {
     fn heading(&mut self, frame: &Frame) {
         for (row, (text, size, colour, attributes)) in (0..).zip(&frame.heading) {
             self.text(
-                (frame.padding, 29.0 + LINE * f64::from(row)),
+                Point::new(frame.padding, 29.0 + LINE * f64::from(row)),
                 *size,
                 colour,
                 attributes,
@@ -252,19 +256,19 @@ impl<'a> Still<'a> {
     }
 
     /// Draws the caption, and returns the y coordinate of its bottom.
-    fn caption(&mut self, frame: &Frame, (left, mut y): Point) -> f64 {
+    fn caption(&mut self, frame: &Frame, Point { x: left, mut y }: Point) -> f64 {
         for line in clamp(frame.wrap(self.film.caption_at(self.index).1), frame.caption_lines) {
             y += LINE;
-            self.text((left, y - 1.0), CAPTION_FONT_SIZE, "ink", "", &line);
+            self.text(Point::new(left, y - 1.0), CAPTION_FONT_SIZE, "ink", "", &line);
         }
         y
     }
 
     /// Draws the verdicts, and returns the y coordinate of their bottom.
-    fn verdicts(&mut self, (left, top): Point, width: f64) -> f64 {
+    fn verdicts(&mut self, Point { x: left, y: top }: Point, width: f64) -> f64 {
         let verdicts = &self.film.moments[self.index].verdicts;
         let mut bottom = top;
-        for ((status, text), (x, y)) in verdicts.iter().zip(flow(verdicts, width)) {
+        for ((status, text), Point { x, y }) in verdicts.iter().zip(flow(verdicts, width)) {
             let (colour, icon) = icon(*status);
             self.svg += &format!(
                 "<path transform=\"translate({} {})\" d=\"{icon}\" fill=\"none\" stroke=\"{}\" \
@@ -275,7 +279,7 @@ impl<'a> Still<'a> {
             );
             let (colour, weight) = if colour == "violated" { (colour, BOLD) } else { ("ink", "") };
             self.text(
-                (left + x + 20.0, top + y + 18.0),
+                Point::new(left + x + 20.0, top + y + 18.0),
                 SMALL_FONT_SIZE,
                 colour,
                 weight,
@@ -304,11 +308,15 @@ impl<'a> Still<'a> {
         let current = self.film.caption_at(self.index).0;
         let others = (0..self.film.captions.len()).filter(|number| Some(*number) != current);
         for number in others.chain(current) {
-            self.stop((x(self.film.captions[number].0), y), number, Some(number) == current);
+            self.stop(
+                Point::new(x(self.film.captions[number].0), y),
+                number,
+                Some(number) == current,
+            );
         }
     }
 
-    fn stop(&mut self, (x, y): (f64, f64), number: usize, is_current: bool) {
+    fn stop(&mut self, Point { x, y }: Point, number: usize, is_current: bool) {
         let (fill, letter) =
             if is_current { ("highlight", "sheet") } else { ("sheet", "highlight") };
         self.svg += &format!(
@@ -318,10 +326,17 @@ impl<'a> Still<'a> {
             self.cascade.colour("highlight"),
         );
         let centred = " text-anchor=\"middle\" font-weight=\"600\"";
-        self.text((x, y + 4.0), 12.0, letter, centred, &Stop::letter(number).to_string());
+        self.text(Point::new(x, y + 4.0), 12.0, letter, centred, &Stop::letter(number).to_string());
     }
 
-    fn text(&mut self, (x, y): (f64, f64), size: f64, colour: &str, attributes: &str, text: &str) {
+    fn text(
+        &mut self,
+        Point { x, y }: Point,
+        size: f64,
+        colour: &str,
+        attributes: &str,
+        text: &str,
+    ) {
         self.svg += &format!(
             "<text x=\"{}\" y=\"{}\" font-size=\"{size}\" fill=\"{}\"{attributes}>{}</text>\n",
             round_to_tenths(x),

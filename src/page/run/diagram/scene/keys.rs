@@ -2,7 +2,7 @@
 
 use super::DiagramCanvas;
 use crate::state::{Selection, SelectionAction};
-use bivalent_draw::{NavigationDirection, find_neighbour_event};
+use bivalent_draw::{NavigationDirection, Point, find_neighbour_event};
 use yew::prelude::*;
 
 /// The zoom factor of one key press.
@@ -39,10 +39,18 @@ impl DiagramCanvas {
             "+" | "=" => self.zoom(ZOOM_STEP),
             "-" => self.zoom(1.0 / ZOOM_STEP),
             "0" => self.zoom_to_fit(),
-            "ArrowLeft" if shift => self.update_camera(|camera, e| camera.pan((-PAN_STEP, 0.0), e)),
-            "ArrowRight" if shift => self.update_camera(|camera, e| camera.pan((PAN_STEP, 0.0), e)),
-            "ArrowUp" if shift => self.update_camera(|camera, e| camera.pan((0.0, -PAN_STEP), e)),
-            "ArrowDown" if shift => self.update_camera(|camera, e| camera.pan((0.0, PAN_STEP), e)),
+            "ArrowLeft" if shift => {
+                self.update_camera(|camera, e| camera.pan(Point::new(-PAN_STEP, 0.0), e))
+            }
+            "ArrowRight" if shift => {
+                self.update_camera(|camera, e| camera.pan(Point::new(PAN_STEP, 0.0), e))
+            }
+            "ArrowUp" if shift => {
+                self.update_camera(|camera, e| camera.pan(Point::new(0.0, -PAN_STEP), e))
+            }
+            "ArrowDown" if shift => {
+                self.update_camera(|camera, e| camera.pan(Point::new(0.0, PAN_STEP), e))
+            }
             "ArrowLeft" => self.move_selection(NavigationDirection::Back),
             "ArrowRight" => self.move_selection(NavigationDirection::Forward),
             "ArrowUp" => self.move_selection(NavigationDirection::Up),

@@ -13,7 +13,7 @@ use crate::state::event_log::EventConsumer;
 use crate::state::{IdentityRc, Selection, SelectionAction, current_branch_id};
 use bivalent_draw::{
     Camera, CausalCone, Cut, CutReordering, DiagramHighlights, DiagramInput, DiagramLayout,
-    DiagramPlan, DragPreview, EventCache, LayoutCache, MovableDelivery, Point, RunExtent,
+    DiagramPlan, DragPreview, EventCache, LayoutCache, MovableDelivery, Point, RunExtent, Size,
     Timestamps, draw_diagram,
 };
 use bivalent_wire::figure::TimeDirection;
@@ -34,7 +34,7 @@ const DEFAULT_VISIBLE_STEPS: u32 = 32;
 pub struct DiagramData {
     pub language: Language,
     pub shade: ColourTheme,
-    pub size: Point,
+    pub size: Size,
     pub axis: DiagramAxis,
     pub time: TimeDirection,
     /// The last step that the run shares with its original.
@@ -265,7 +265,7 @@ impl CanvasState {
         let rows = data.index.rows();
         let axis = data.axis;
         let extent = run.extent(axis);
-        if data.size.0 < 1.0 || data.size.1 < 1.0 {
+        if data.size.width < 1.0 || data.size.height < 1.0 {
             return;
         }
         // A plan has its own margins and scale.
@@ -276,10 +276,10 @@ impl CanvasState {
         let camera = self
             .camera
             .get_or_insert_with(|| Camera::directed(axis, data.time, data.size, rows, extent));
-        if (camera.size, camera.rows) != (data.time.turn(data.size), rows) {
+        if (camera.size, camera.rows) != (data.size.turned(data.time), rows) {
             // While the user draws, the lines must not move under the pointer.
             let resize = if data.view.by_hand { Camera::resize_in_place } else { Camera::resize };
-            resize(camera, data.time.turn(data.size), rows);
+            resize(camera, data.size.turned(data.time), rows);
         }
         camera.fit_names(&data.view.processes);
         let length = |data: &DiagramData| data.view.script.length;
@@ -334,7 +334,7 @@ impl CanvasState {
         } else if let Some(target) = target.filter(|it| !(from..to).contains(it)) {
             camera.scroll_to_position(target, extent);
         } else if is_edited {
-            camera.pan((0.0, 0.0), extent);
+            camera.pan(Point::ZERO, extent);
         } else if (moved || is_replanned) && !is_held && !(is_new && data.view.by_hand) {
             camera.scroll_to_position(run.current_position(axis), extent);
         }
@@ -363,7 +363,7 @@ impl CanvasState {
             show_current_step: true,
         };
         let shapes = draw_diagram(data.run(), camera, &marks);
-        canvas::paint(&canvas, camera.time.turn(camera.size), &shapes, data.shade);
+        canvas::paint(&canvas, camera.size.turned(camera.time), &shapes, data.shade);
         self.place_menu();
         self.write_data_attributes(&canvas);
         self.session.request_events(EventConsumer::Diagram, vec![self.visible_steps()]);
@@ -390,8 +390,8 @@ impl CanvasState {
         let lit: Vec<String> = data.witness.iter().map(ToString::to_string).collect();
         let nodes = DiagramLayout::new(data.run(), camera).visible_nodes();
         let nodes: Vec<String> = nodes
-            .map(|(it, at)| (it, camera.time.turn(at)))
-            .map(|(it, (x, y))| format!("{}:{x:.0}:{y:.0}", it.step))
+            .map(|(it, at)| (it, at.turned(camera.time)))
+            .map(|(it, Point { x, y })| format!("{}:{x:.0}:{y:.0}", it.step))
             .collect();
         let facts = [
             ("data-nodes", nodes.join(" ")),
@@ -425,12 +425,12 @@ impl CanvasState {
         let unit = delivery.arrival.and_then(|step| run.step_axis_position(camera.axis, step));
         let x = camera.axis_to_x(unit.unwrap_or_else(|| run.current_position(camera.axis)));
         let y = run.row(delivery.to).map_or(0.0, |row| camera.row_to_y(row));
-        let (x, y) = camera.time.turn((x, y));
+        let Point { x, y } = Point::new(x, y).turned(camera.time);
         let width = f64::from(menu.offset_width());
         let height = f64::from(menu.offset_height());
-        let left = (x + 18.0).min(data.size.0 - width - 8.0).max(camera.margins.names);
+        let left = (x + 18.0).min(data.size.width - width - 8.0).max(camera.margins.names);
         // Keep the menu off the process's line.
-        let is_low = y + 16.0 + height > data.size.1;
+        let is_low = y + 16.0 + height > data.size.height;
         let top = if is_low { y - 16.0 - height } else { y + 16.0 };
         browser::set_style(&menu, "left", &format!("{left:.0}px"));
         browser::set_style(&menu, "top", &format!("{top:.0}px"));

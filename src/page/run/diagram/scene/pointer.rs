@@ -81,16 +81,16 @@ impl DiagramCanvas {
                 1.0
             };
             let (dx, dy) = (event.delta_x() * unit, event.delta_y() * unit);
-            let x = scene.0.borrow().point(&event).0;
+            let x = scene.0.borrow().point(&event).x;
             scene.update_camera(|camera, extent| {
                 if event.ctrl_key() || event.meta_key() {
                     camera.zoom((1.0 - dy * WHEEL_ZOOM_RATE).clamp(0.5, 2.0), x, extent);
                 } else if camera.time.is_down() {
-                    camera.pan((dy, dx), extent);
+                    camera.pan(Point::new(dy, dx), extent);
                 } else if event.shift_key() || dx != 0.0 || camera.fits_in_height() {
-                    camera.pan((if dx == 0.0 { dy } else { dx }, 0.0), extent);
+                    camera.pan(Point::new(if dx == 0.0 { dy } else { dx }, 0.0), extent);
                 } else {
-                    camera.pan((0.0, dy), extent);
+                    camera.pan(Point::new(0.0, dy), extent);
                 }
             });
         })
@@ -166,8 +166,8 @@ impl DiagramCanvas {
     /// Returns the process whose name is at a point.
     fn named_process(&self, at: Point) -> Option<u32> {
         let state = self.0.borrow();
-        let camera = state.camera.as_ref().filter(|camera| at.0 < camera.margins.names)?;
-        state.run()?.process_at(camera.row_at(at.1))
+        let camera = state.camera.as_ref().filter(|camera| at.x < camera.margins.names)?;
+        state.run()?.process_at(camera.row_at(at.y))
     }
 
     fn hover(&self, event: &PointerEvent) {
@@ -191,7 +191,7 @@ impl DiagramCanvas {
     fn scrub(&self, event: &PointerEvent) {
         let (session, step) = {
             let state = self.0.borrow();
-            (state.session.clone(), state.step_at(state.point(event).0))
+            (state.session.clone(), state.step_at(state.point(event).x))
         };
         if let Some(step) = step {
             session.seek(step);
@@ -204,7 +204,7 @@ impl DiagramCanvas {
         let (session, process, step) = {
             let state = self.0.borrow();
             let process = state.line_at(at, is_touch).filter(|_| state.can_draw_events());
-            (state.session.clone(), process, state.next_at(at.0))
+            (state.session.clone(), process, state.next_at(at.x))
         };
         if let Some(process) = process {
             session.draw_message((process, process), step, step);
@@ -270,12 +270,13 @@ impl DiagramCanvas {
 impl CanvasState {
     /// Returns the pointer's position along time and across the lines.
     fn point(&self, event: &MouseEvent) -> Point {
-        self.canvas.cast::<Element>().map_or((0.0, 0.0), |canvas| {
+        self.canvas.cast::<Element>().map_or(Point::ZERO, |canvas| {
             let rect = canvas.get_bounding_client_rect();
-            self.time().turn((
+            Point::new(
                 f64::from(event.client_x()) - rect.left(),
                 f64::from(event.client_y()) - rect.top(),
-            ))
+            )
+            .turned(self.time())
         })
     }
 
@@ -335,7 +336,7 @@ impl CanvasState {
     }
 
     fn is_axis(&self, at: Point) -> bool {
-        self.camera.as_ref().is_some_and(|camera| at.1 > camera.size.1 - camera.margins.below)
+        self.camera.as_ref().is_some_and(|camera| at.y > camera.size.height - camera.margins.below)
     }
 
     fn drag(&mut self, event: &PointerEvent) {
@@ -352,7 +353,7 @@ impl CanvasState {
                     let is_touch = *is_touch;
                     let dragged = hit.as_ref().and_then(|hit| self.dragged_delivery(hit, is_touch));
                     self.gesture = match (self.sender(start, at, is_touch), dragged) {
-                        (Some(from), _) => PointerMode::Send(from, start.0),
+                        (Some(from), _) => PointerMode::Send(from, start.x),
                         (None, Some(delivery)) => PointerMode::DragArrow(delivery),
                         (None, None) => PointerMode::Pan(start),
                     };
@@ -360,14 +361,14 @@ impl CanvasState {
                 }
             }
             PointerMode::Pan(last) => {
-                let by = (last.0 - at.0, last.1 - at.1);
+                let by = Point::new(last.x - at.x, last.y - at.y);
                 self.gesture = PointerMode::Pan(at);
                 self.update_camera(|camera, extent| camera.pan(by, extent));
             }
             PointerMode::Pinch(was, from) => self.pinch(*was, *from),
             PointerMode::DragArrow(delivery) => {
                 let delivery = delivery.clone();
-                self.drag_arrow(&delivery, at.0);
+                self.drag_arrow(&delivery, at.x);
             }
             PointerMode::Send(from, tail) => {
                 let from = *from;
@@ -375,7 +376,7 @@ impl CanvasState {
                 self.ghost = self.message_to((from, tail), at);
             }
             PointerMode::DragCut(process) => {
-                self.move_cut(*process, self.last_before(*process, at.0))
+                self.move_cut(*process, self.last_before(*process, at.x))
             }
             PointerMode::None | PointerMode::Scrub => {}
         }
@@ -386,10 +387,10 @@ impl CanvasState {
         let data = self.data.as_ref()?;
         let camera = self.camera.as_ref()?;
         let layout = DiagramLayout::new(data.run(), camera);
-        let process = data.run().process_at(camera.row_at(at.1))?;
-        let (x, _) = data.cut.as_ref()?.crossing_point(&layout, process)?;
+        let process = data.run().process_at(camera.row_at(at.y))?;
+        let Point { x, .. } = data.cut.as_ref()?.crossing_point(&layout, process)?;
         let reach = if is_touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 };
-        ((x - at.0).abs() <= reach).then_some(process)
+        ((x - at.x).abs() <= reach).then_some(process)
     }
 
     /// Returns the step of a process's last event left of `x`, or 0.
@@ -422,7 +423,7 @@ impl CanvasState {
             (true, false) => 0.0,
             (false, _) => 1.0,
         };
-        let leaves = (at.1 - start.1).abs() >= (at.0 - start.0).abs() * steep;
+        let leaves = (at.y - start.y).abs() >= (at.x - start.x).abs() * steep;
         let may = leaves && data.view.inputs.iter().any(InputView::is_send);
         self.line_at(start, is_touch).filter(|_| may)
     }
@@ -430,9 +431,9 @@ impl CanvasState {
     /// Returns the process whose line is under the pointer.
     fn line_at(&self, at: Point, is_touch: bool) -> Option<u32> {
         let camera = self.camera.as_ref()?;
-        let row = camera.row_at(at.1);
+        let row = camera.row_at(at.y);
         let reach = if is_touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 };
-        self.run()?.process_at(row).filter(|_| (camera.row_to_y(row) - at.1).abs() <= reach)
+        self.run()?.process_at(row).filter(|_| (camera.row_to_y(row) - at.y).abs() <= reach)
     }
 
     /// Returns true if internal events can be drawn at any point of the run.
@@ -464,7 +465,7 @@ impl CanvasState {
         let camera = self.camera.as_ref()?;
         let run = data.run();
         let view = &data.view;
-        let to = run.process_at(camera.row_at(at.1)).filter(|to| *to != from)?;
+        let to = run.process_at(camera.row_at(at.y)).filter(|to| *to != from)?;
         let (a, b) = (view.name(from), view.name(to));
         let present = camera.axis_to_x(run.current_position(camera.axis));
         let tail = if self.can_draw_messages() { tail } else { present };
@@ -473,7 +474,7 @@ impl CanvasState {
             tail,
             from,
             to,
-            x: at.0.max(tail),
+            x: at.x.max(tail),
             is_blocked: false,
             label: texts::describe_message_send(data.language, &a, &b),
         })
@@ -485,8 +486,8 @@ impl CanvasState {
         let to = midpoint(a, b);
         self.gesture = PointerMode::Pinch(now, to);
         self.update_camera(|camera, extent| {
-            camera.zoom(now / was.max(1.0), to.0, extent);
-            camera.pan((from.0 - to.0, from.1 - to.1), extent);
+            camera.zoom(now / was.max(1.0), to.x, extent);
+            camera.pan(Point::new(from.x - to.x, from.y - to.y), extent);
         });
     }
 
@@ -510,7 +511,7 @@ impl CanvasState {
         let (Some(run), Some(camera), Some(data)) = (self.run(), &self.camera, &self.data) else {
             return;
         };
-        let x = x.clamp(camera.margins.names, camera.size.0);
+        let x = x.clamp(camera.margins.names, camera.size.width);
         let step = delivery.arrival_step_at(run, camera.axis, camera.x_to_axis(x));
         let refusal = delivery.find_obstacle(run, step);
         let tail = run
@@ -553,11 +554,11 @@ impl CanvasState {
 }
 
 fn distance(a: Point, b: Point) -> f64 {
-    (a.0 - b.0).hypot(a.1 - b.1)
+    (a.x - b.x).hypot(a.y - b.y)
 }
 
 fn midpoint(a: Point, b: Point) -> Point {
-    ((a.0 + b.0) * 0.5, (a.1 + b.1) * 0.5)
+    Point::new((a.x + b.x) * 0.5, (a.y + b.y) * 0.5)
 }
 
 fn refusal_text(refusal: &DeliveryObstacle, language: Language) -> String {
