@@ -25,7 +25,7 @@ use crate::scene::geometry::{Point, Rect, Size};
 use bivalent_wire::figure::TimeDirection;
 use bivalent_wire::words::Language;
 use bivalent_wire::{BarTone, DiagramAxis, EventLabel, EventView, StatusChange};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
 /// The number of steps that a plan covers at most, so that its cost does not grow with the run.
@@ -284,6 +284,8 @@ impl DiagramPlan {
             known[(step - self.first) as usize] = Some(position);
         }
         self.positions = vec![0.0; known.len()];
+        // A gathered delivery lies at a later event, which a partition must not follow.
+        let drawn: BTreeSet<u32> = self.nodes.iter().map(|node| node.step).collect();
         let (mut latest, mut by_process) = (0.0_f64, BTreeMap::new());
         for event in events {
             let index = (event.step - self.first) as usize;
@@ -291,7 +293,9 @@ impl DiagramPlan {
             let hidden = if event.process.is_some() { *own } else { latest + JUST_AFTER };
             let position = known[index].unwrap_or(hidden);
             *own = own.max(position);
-            latest = latest.max(known[index].unwrap_or(0.0));
+            if drawn.contains(&event.step) {
+                latest = latest.max(position);
+            }
             self.positions[index] = position;
         }
     }
