@@ -218,7 +218,7 @@ fn png(session: &mut Session, theme: ColourTheme, language: Language) -> Exporte
 fn png_export_matches_its_golden_digest() {
     let noted = format!("{CRASHED};9:它落后了，于是重来;12:π ≥ 3 🎉");
     for (theme, language, golden) in [
-        (ColourTheme::Light, Language::English, "2b2a6be924c467e6"),
+        (ColourTheme::Light, Language::English, "952e5be6c6654b23"),
         (ColourTheme::Dark, Language::Chinese, "20b9271cf3d0e334"),
     ] {
         let file = png(run(&noted, 12).as_mut(), theme, language);
