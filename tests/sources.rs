@@ -67,6 +67,18 @@ fn protocols_do_not_import_each_other() {
 }
 
 #[test]
+fn pictures_share_only_the_scene() {
+    for own in ["scene", "diagram", "network", "ring", "grid", "graph"] {
+        for (path, text) in sources(&format!("draw/{own}")) {
+            for import in text.split("use crate::").skip(1) {
+                let folder = import.split("::").next().unwrap_or_default();
+                assert!(folder == own || folder == "scene", "{} uses {folder}", path.display());
+            }
+        }
+    }
+}
+
+#[test]
 fn every_protocol_has_its_files_and_docs_and_is_registered() {
     let folders = protocols();
     for folder in &folders {

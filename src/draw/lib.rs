@@ -1,11 +1,14 @@
-//! Drawing of runs, overlay networks and operation histories: as a list of shapes, and that list as
-//! SVG.
+//! The pictures of runs, overlay networks and histories, for the page and for exports.
 //!
-//! One layout serves the page's canvas, the gallery's thumbnails and exported files. It gives each
-//! event, arrow and badge a position and a meaning ([`ShapeRole`], [`ShapeTone`]), and
-//! [`shape_style`] maps the meaning to an appearance. The module uses only floating-point
-//! operations that give the same result on every platform (`+ - * /`, square roots, rounding), so a
-//! picture is byte-identical everywhere.
+//! Each kind of picture has a folder: `diagram`, `network`, `ring`, `grid` and `graph`. They share
+//! `scene`, and do not import each other.
+//!
+//! The space-time diagram is a list of [`Shape`]s, styled by [`shape_style`], because the page
+//! paints it on a canvas. Every other picture is a tree of [`SvgElement`]s, styled by
+//! [`SCENE_STYLES`].
+//!
+//! The crate uses only floating-point operations that give the same result on every platform
+//! (`+ - * /`, square roots, rounding), so a picture is byte-identical everywhere.
 
 mod diagram;
 mod graph;
