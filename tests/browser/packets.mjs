@@ -1,10 +1,10 @@
 // What travels between a page and its worker, read and written by hand, for measurements that ask a
-// worker without its page.  The form is postcard's (src/wire/packet.rs): numbers in groups of seven
+// worker without its page.  The form is postcard's (src/wire/worker/packet.rs): numbers in groups of seven
 // bits, texts with their length before them, a variant by its place in its declaration.
 //
 // These functions are handed to a page as text, so none may use anything from outside itself.
 
-/** A request: a command by its place in src/wire/command.rs, with one argument, that wants no events. */
+/** A request: a command by its place in src/wire/worker/command.rs, with one argument, that wants no events. */
 export function request(id, command, argument) {
   const bytes = [];
   const number = (n) => {

@@ -5,11 +5,11 @@ mod marking;
 #[cfg(test)]
 mod tests;
 
-pub(super) use encoding::unescaped;
+pub(crate) use encoding::unescaped;
 pub use encoding::without_question;
 
-use super::{AnswerOption, FaultBudget};
 use crate::words::LocalizedError;
+use crate::{AnswerOption, FaultBudget};
 
 /// The minimum and maximum number of options of a question.
 pub const OPTION_COUNT_RANGE: (usize, usize) = (2, 8);

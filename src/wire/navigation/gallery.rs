@@ -1,6 +1,6 @@
 //! The list of protocols and their built-in scenarios.
 
-use super::status::VerdictStatus;
+use crate::view::status::VerdictStatus;
 use serde::{Deserialize, Serialize};
 
 /// All protocols and their scenarios.

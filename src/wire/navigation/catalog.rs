@@ -1,7 +1,7 @@
 //! The catalog of algorithms and the search index. Both are generated at build time, and fetched by
 //! the page on demand.
 
-use super::lesson::LessonEntry;
+use crate::course::lesson::LessonEntry;
 use serde::{Deserialize, Serialize};
 
 /// The page's navigation data. Its file also holds the [`Gallery`](crate::Gallery), which has the

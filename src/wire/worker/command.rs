@@ -1,7 +1,7 @@
 //! Commands that the page sends to the engine.
 
-use super::explore::{FaultBudget, SearchAssumptions, SearchRound, SearchTarget};
-use super::overlay::OverlayCommand;
+use crate::overlays::overlay::OverlayCommand;
+use crate::search::explore::{FaultBudget, SearchAssumptions, SearchRound, SearchTarget};
 use crate::what_if::WhatIfCommand;
 use crate::words::Language;
 use serde::{Deserialize, Serialize};

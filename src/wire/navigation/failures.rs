@@ -1,6 +1,6 @@
 //! The table that shows which protocol tolerates which failure model.
 
-use super::status::VerdictStatus;
+use crate::view::status::VerdictStatus;
 use serde::{Deserialize, Serialize};
 
 /// A failure model, and the result for each protocol when one process fails that way.

@@ -1,6 +1,6 @@
 //! Results of grading a run against a task, and suggestions for task authors.
 
-use super::VerdictStatus;
+use crate::VerdictStatus;
 use serde::{Deserialize, Serialize};
 
 /// The conditions that a task checks, each with its current state.

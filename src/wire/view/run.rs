@@ -2,18 +2,18 @@
 
 use super::annotation::PhaseView;
 use super::branches::{BranchView, CounterpartRun, StepNote};
-use super::command::ShownClocks;
 use super::curve::TimeSeriesView;
 use super::grid::GridView;
 use super::history::OperationView;
-use super::identifiers::IdSpaceView;
 use super::presentation::{ActionHints, ViewKind};
-use super::process_view::{MessageView, ProcessView};
+use super::process::{MessageView, ProcessView};
 use super::replicated_log::{ReplicatedLogView, SummaryView};
 use super::script::ScriptView;
 use super::settings::{InputView, ParameterView, ProgramView};
 use super::status::PropertyStatus;
 use super::trace::{TraceCounts, TraceOutline};
+use crate::overlays::identifiers::IdSpaceView;
+use crate::worker::command::ShownClocks;
 use serde::{Deserialize, Serialize};
 
 /// The state of a run at one step, as the page displays it.

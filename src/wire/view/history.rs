@@ -1,7 +1,7 @@
 //! Views for the history editor: clients' operations on shared objects, and the consistency
 //! verdicts on them.
 
-use super::VerdictStatus;
+use crate::VerdictStatus;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -246,7 +246,7 @@ pub struct OperationView {
 }
 
 impl OperationView {
-    /// Returns the text form, which [`Command::Act`](super::Command::Act) accepts.
+    /// Returns the text form, which [`Command::Act`](crate::Command::Act) accepts.
     pub fn text(&self) -> String {
         let Self { client, start, end, of, deed: kind, value, expected, .. } = self;
         let expected = if kind.has_expected() { format!("{expected}-") } else { String::new() };

@@ -1,20 +1,20 @@
 //! Responses of the engine: plain data, with texts in one language.
 
-use super::branches::BranchComparison;
-use super::events::{EventBatch, MessageMatrix};
-use super::explore::{ExplorationStatus, RoundResult};
-use super::failures::FailureRow;
-use super::gallery::Gallery;
-use super::graph::GraphView;
-use super::history::HistoryView;
-use super::overlay::OverlayAnswer;
-use super::settings::DiagnosticView;
-use super::task::{RunOutcomeView, TaskAttempt, TaskChecklist, TaskSuggestions};
-use super::valence::ValenceView;
-use super::view::RunView;
+use crate::course::task::{RunOutcomeView, TaskAttempt, TaskChecklist, TaskSuggestions};
+use crate::navigation::failures::FailureRow;
+use crate::navigation::gallery::Gallery;
+use crate::overlays::overlay::OverlayAnswer;
+use crate::search::explore::{ExplorationStatus, RoundResult};
+use crate::search::valence::ValenceView;
+use crate::view::branches::BranchComparison;
+use crate::view::events::{EventBatch, MessageMatrix};
+use crate::view::graph::GraphView;
+use crate::view::history::HistoryView;
+use crate::view::run::RunView;
+use crate::view::settings::DiagnosticView;
 use serde::{Deserialize, Serialize};
 
-/// The answer to a [`Request`](super::Request).
+/// The answer to a [`Request`](crate::Request).
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Response {
     /// The ID of the request.
@@ -69,7 +69,7 @@ pub enum Answer {
     /// Message counts by sender and receiver.
     Matrix(MessageMatrix),
     /// The same scenario under two protocols; empty if no second protocol has this scenario.
-    SideBySide(Vec<super::SideBySideRun>),
+    SideBySide(Vec<crate::SideBySideRun>),
     /// The serialized tree of branches, to be saved.
     Kept(String),
     /// A run's space-time diagram, as SVG text.
@@ -79,7 +79,7 @@ pub enum Answer {
     /// The run as a file.
     File(ExportedFile),
     /// The reply to `figure`.
-    Figure(Box<super::figure::FigureFiles>),
+    Figure(Box<crate::link::figure::FigureFiles>),
     /// The result of each evaluated condition.
     Judged(Vec<ConditionResult>),
     /// The result of grading a task.
@@ -105,11 +105,11 @@ pub enum Answer {
         message: String,
     },
     /// The what-ifs with their outcomes.
-    Alternatives(super::what_if::Alternatives),
+    Alternatives(crate::link::what_if::Alternatives),
     /// The point at which a reader takes over.
-    Invitation(Box<super::what_if::Invitation>),
+    Invitation(Box<crate::link::what_if::Invitation>),
     /// A recorded what-if.
-    WhatIf(super::what_if::WhatIf),
+    WhatIf(crate::link::what_if::WhatIf),
 }
 
 /// An exported file.

@@ -4,8 +4,8 @@
 //! worksheet = "#v1/sheet?of=" packed( title *( NL link ) )  ; each link is a question or a solution
 //! ```
 
-use super::fragment::{DROPPED_AT_END, LinkFragment, pack, unpack};
 use super::question::{Question, QuestionError};
+use crate::link::fragment::{DROPPED_AT_END, LinkFragment, pack, unpack};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 const NAME: &str = "sheet";

@@ -2,7 +2,7 @@
 //! the same types.
 
 use super::node_names::NodeNames;
-use super::{ParameterView, SeededBug, VerdictStatus};
+use crate::{ParameterView, SeededBug, VerdictStatus};
 use serde::{Deserialize, Serialize};
 
 /// The identifiers of the overlay networks in scenario URLs.

@@ -11,7 +11,7 @@
 //! network (`overlay/open/link.rs`). Only the page reads the question (`question/`). A link is
 //! untrusted input: its size is limited, it is never evaluated, and parsing never panics.
 
-use super::question::{unescaped, without_question};
+use crate::course::question::{unescaped, without_question};
 use crate::figure::FigureError;
 use crate::overlay::OVERLAY_NAMES;
 use crate::phrase;

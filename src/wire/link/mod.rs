@@ -1,0 +1,7 @@
+//! The syntax of links, and the figures, fenced blocks and what-ifs that are written with it.
+
+pub mod fenced_block;
+pub mod figure;
+pub mod fragment;
+pub mod snippet;
+pub mod what_if;

@@ -1,0 +1,6 @@
+//! The commands and views of peer-to-peer overlays, small and large.
+
+pub mod identifiers;
+pub mod node_names;
+pub mod overlay;
+pub mod routing;

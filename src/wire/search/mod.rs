@@ -1,0 +1,7 @@
+//! The model checker's parameters and results, and the schedule of its rounds.
+
+pub(crate) mod explore;
+pub(crate) mod result_table;
+pub(crate) mod simulation;
+pub(crate) mod valence;
+pub mod widening;
