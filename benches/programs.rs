@@ -9,8 +9,8 @@
 
 use bivalent::protocols::own;
 use bivalent::session::{self, Session, link_of};
-use bivalent::widening::SearchPortfolio;
 use bivalent::wire::SearchTarget;
+use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::words::Language;
 use std::collections::BTreeSet;
 use std::fs;

@@ -99,6 +99,7 @@ pub mod session_task {
 }
 
 pub mod wire {
+    pub use bivalent_wire::search::schedule as widening;
     #[deprecated = "renamed to `SummaryView`"]
     pub type AccountView = bivalent_wire::SummaryView;
     #[deprecated = "renamed to `GoalCandidate`"]

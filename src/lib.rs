@@ -134,4 +134,3 @@ pub use bivalent_playground::{exercises, lesson};
 pub use bivalent_protocols as protocols;
 #[cfg(feature = "cli")]
 pub use bivalent_validation::{papers, refute};
-pub use bivalent_wire::widening;

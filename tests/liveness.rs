@@ -2,7 +2,7 @@
 //! safety properties of clocks and memories.
 
 use bivalent::session::{Link, Session, open_at_link_step};
-use bivalent::widening::tuning::DEFAULT_FAULT_BUDGET;
+use bivalent::wire::search::schedule::tuning::DEFAULT_FAULT_BUDGET;
 use bivalent::wire::{
     Counterexample, FaultBudget, FindingKind, RoundResult, SearchRound, SearchTarget, VerdictStatus,
 };

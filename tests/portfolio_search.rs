@@ -6,7 +6,7 @@ use crate::variants::{
     seeded_bugs,
 };
 use bivalent::session::{Session, open};
-use bivalent::widening::SearchPortfolio;
+use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::wire::{
     Counterexample, FaultBudget, RandomStrategy, SearchRound, SearchTarget, VerdictStatus,
 };

@@ -4,8 +4,8 @@ use bivalent::check::VerdictStatus;
 use bivalent::protocols::own;
 use bivalent::session::task::grade;
 use bivalent::session::{Document, Session, open};
-use bivalent::widening::{SEARCHES_PER_PROGRAM_CHECK, SearchPortfolio};
 use bivalent::wire::fragment::{pack, unpack};
+use bivalent::wire::search::schedule::{SEARCHES_PER_PROGRAM_CHECK, SearchPortfolio};
 use bivalent::wire::{
     ExplorationStatus, FaultBudget, PropertyResult, SearchTarget, TaskAttempt, TaskRestrictions,
     TaskSpec,

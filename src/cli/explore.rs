@@ -8,8 +8,8 @@ use super::{
 };
 use bivalent_playground::{EarlyStop, Link, ParallelOptions, Reductions, SearchStrategy, Session};
 use bivalent_wire::say;
-use bivalent_wire::widening::tuning::{MAX_BOUNDED_SEARCH_BYTES, MIN_SIMULATED_ROUNDS};
-use bivalent_wire::widening::{NO_BYZANTINE_PROCESS_WARNING, SearchPortfolio};
+use bivalent_wire::search::schedule::tuning::{MAX_BOUNDED_SEARCH_BYTES, MIN_SIMULATED_ROUNDS};
+use bivalent_wire::search::schedule::{NO_BYZANTINE_PROCESS_WARNING, SearchPortfolio};
 use bivalent_wire::words::{Language, Phrase, group_digits, one_of};
 use bivalent_wire::{DiagnosticView, ExplorationStatus, FaultBudget, PropertyResult, SearchTarget};
 use serde::{Deserialize, Serialize};

@@ -7,7 +7,7 @@ use super::seeds::interrupt_flag;
 use super::start::SearchStart;
 use bivalent_playground::Session;
 use bivalent_wire::SearchTarget;
-use bivalent_wire::widening::SearchPortfolio;
+use bivalent_wire::search::schedule::SearchPortfolio;
 use bivalent_wire::words::{Language, Phrase};
 use std::error::Error;
 use std::sync::atomic::Ordering;

@@ -10,7 +10,7 @@ pub mod intervention;
 mod link;
 mod navigation;
 mod overlays;
-mod search;
+pub mod search;
 mod support;
 mod text;
 #[cfg(test)]
@@ -55,7 +55,6 @@ pub use search::result_table::{
 };
 pub use search::simulation::{FindingKind, SimulatedRuns};
 pub use search::valence::{AdversaryResult, ContinuationView, ValenceView};
-pub use search::widening;
 pub use support::compact;
 pub use support::identity_rc::IdentityRc;
 pub use text::encoding::{decode_lossy, read_text, utf16_text};

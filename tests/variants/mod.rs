@@ -3,9 +3,9 @@
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::{ParameterKind, Protocol, Scenario};
 use bivalent::session::{Link, Session, open, open_at_start, plain_link};
-use bivalent::widening::SearchPortfolio;
 use bivalent::wire::SearchTarget;
 use bivalent::wire::overlay::OVERLAY_NAMES;
+use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::words::Language;
 
 /// The states within which one worker must find a seeded bug.

@@ -4,7 +4,7 @@ use super::Driver;
 use crate::explore::{FaultCounts, max_faults, system_model};
 use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::{CrashModel, Recovery, SystemModel, Timing};
-use bivalent_wire::widening::tuning::{MAX_INVENTED_MESSAGES, RANDOM_ROUNDS_FACTOR};
+use bivalent_wire::search::schedule::tuning::{MAX_INVENTED_MESSAGES, RANDOM_ROUNDS_FACTOR};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{FaultBudget, phrase, say};
 

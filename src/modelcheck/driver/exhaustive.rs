@@ -10,8 +10,8 @@ use crate::explore::SearchStrategy;
 use crate::explore::{CounterexampleTrace, FaultCounts, ModelChecker, Reductions, SearchStatus};
 use bivalent_protocols::AnyProtocol;
 #[cfg(feature = "cli")]
-use bivalent_wire::widening::tuning::MAX_REQUESTED_REDUCTION_CALLS;
-use bivalent_wire::widening::tuning::{
+use bivalent_wire::search::schedule::tuning::MAX_REQUESTED_REDUCTION_CALLS;
+use bivalent_wire::search::schedule::tuning::{
     MAX_BOUNDED_SEARCH_BYTES, MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_REDUCTION_BYTES,
     MAX_REDUCTION_CALLS, MAX_STANDALONE_BYTES, REDUCTION_ATTEMPTS, REDUCTION_BYTES_PER_STATE,
 };

@@ -5,7 +5,7 @@ use super::query::Query;
 use crate::explore::{
     CounterexampleKind, CounterexampleTrace, FairRuns, ModelChecker, Reductions, SearchStatus,
 };
-use bivalent_wire::widening::tuning::{
+use bivalent_wire::search::schedule::tuning::{
     LIVENESS_CALLS_PER_STATE, MAX_EXHAUSTIVE_BUTTON_PRESSES, liveness_bytes,
 };
 use bivalent_wire::words::Language;

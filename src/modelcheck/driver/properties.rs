@@ -10,7 +10,7 @@ use bivalent_engine::sim::{Action, Recovery};
 use bivalent_protocols::{AnyProcess, own};
 use bivalent_wire::PropertyResult::{self, Holds, NotChecked, NotProved, Reached, Refuted};
 use bivalent_wire::property::is_assumption;
-use bivalent_wire::widening::tuning::{
+use bivalent_wire::search::schedule::tuning::{
     MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_BYTES, STATES_PER_MEMORY_CHECK,
 };
 use bivalent_wire::words::{Language, Phrase};

@@ -9,7 +9,7 @@ use crate::explore::{EpisodeConfig, Guidance, ModelChecker, RandomSearchResult};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{KeyedRng, Timing};
 use bivalent_protocols::{AnyProtocol, own};
-use bivalent_wire::widening::tuning::{
+use bivalent_wire::search::schedule::tuning::{
     EPISODE_FAULT_DISTRIBUTIONS, FaultDistributions, GUIDED_EPISODE_STEPS,
     MAX_BOUNDED_SEARCH_BYTES, MAX_COUNTEREXAMPLES_PER_BATCH, MAX_EPISODE_STEPS,
     MAX_REQUESTS_PER_PROCESS, OPERATIONS_PER_WORK, WORK_PER_SAMPLE,

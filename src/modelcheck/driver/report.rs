@@ -1,4 +1,4 @@
-//! The results of a search as text. [`bivalent_wire::widening`] adds the summary of a whole
+//! The results of a search as text. [`bivalent_wire::search::schedule`] adds the summary of a whole
 //! sequence of searches.
 
 use super::Driver;
@@ -13,7 +13,7 @@ use bivalent_engine::sim::{Action, Event, FailureModel, Process, Recovery};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_session::{Link, OpenRun, describe};
 use bivalent_wire::property::is_assumption;
-use bivalent_wire::widening::{
+use bivalent_wire::search::schedule::{
     describe_omitted_runs, describe_unchecked_properties, describe_unreached_handlers,
 };
 use bivalent_wire::words::{Language, group_digits, property_name, property_names, quoted};

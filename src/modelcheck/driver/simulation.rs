@@ -6,7 +6,7 @@ use crate::simulation::{Finding, Simulation};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Guarantee, Protocol, Scenario};
 use bivalent_wire::property::is_assumption;
-use bivalent_wire::widening::tuning::{MAX_FAIR_STATES, SIMULATED_ROUND_STEPS};
+use bivalent_wire::search::schedule::tuning::{MAX_FAIR_STATES, SIMULATED_ROUND_STEPS};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{FaultBudget, RoundResult, SimulatedRuns, say};
 

@@ -7,7 +7,7 @@ use bivalent_engine::run::{Protocol, RunState};
 use bivalent_engine::sim::{Action, Engine, MessageId, ProcessId, ProcessSet};
 use bivalent_protocols::{AnyProcess, AnyProtocol, own};
 use bivalent_wire::fragment::{pack, unpack};
-use bivalent_wire::widening::tuning::{
+use bivalent_wire::search::schedule::tuning::{
     DEFAULT_FAULT_BUDGET, MAX_REDUCTION_BYTES, OPERATIONS_PER_WORK, WORK_PER_SAMPLE,
 };
 use bivalent_wire::words::{Language, Phrase, list};

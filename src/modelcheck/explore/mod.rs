@@ -47,7 +47,7 @@ use bivalent_protocols::own;
 use bivalent_statespace::{Explorer, InitialState, Progress, TransitionTables};
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
-use bivalent_wire::widening::tuning::{MAX_PROGRAM_OPERATIONS, WORK_PER_EPISODE_STEP};
+use bivalent_wire::search::schedule::tuning::{MAX_PROGRAM_OPERATIONS, WORK_PER_EPISODE_STEP};
 use bivalent_wire::words::{Language, Phrase, property_name};
 use cache::Cache;
 use declared::GlobalSearch;

@@ -11,7 +11,7 @@ use bivalent_engine::sim::{Process, ProcessId, ProcessStatus, digest_of};
 use bivalent_statespace::{
     FaultCounts, Id, InitialState, Model, StepOutcome, TraceStep, TransitionTables,
 };
-use bivalent_wire::widening::tuning::MAX_REQUESTS_PER_PROCESS;
+use bivalent_wire::search::schedule::tuning::MAX_REQUESTS_PER_PROCESS;
 use bivalent_wire::words::Phrase;
 use std::rc::Rc;
 

@@ -16,7 +16,7 @@ use crate::state::{
 };
 use bivalent_wire::intervention::parse_continuation;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::widening::SEARCHES_PER_TASK_CHECK;
+use bivalent_wire::search::schedule::SEARCHES_PER_TASK_CHECK;
 use bivalent_wire::words::{Language, Phrase, group_digits, property_name};
 use bivalent_wire::{
     Answer, Command, Counterexample, FaultBudget, ParameterView, SearchAssumptions, SearchTarget,

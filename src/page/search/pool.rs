@@ -3,8 +3,8 @@
 
 use crate::platform::browser;
 use crate::platform::client::{WORKER_NOT_LOADED, WorkerConnection};
-use bivalent_wire::widening::SearchPortfolio;
-use bivalent_wire::widening::tuning::MIN_SIMULATED_ROUNDS;
+use bivalent_wire::search::schedule::SearchPortfolio;
+use bivalent_wire::search::schedule::tuning::MIN_SIMULATED_ROUNDS;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     Answer, Command, FaultBudget, Request, Response, SearchAssumptions, SearchTarget,

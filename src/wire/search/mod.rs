@@ -2,6 +2,6 @@
 
 pub(crate) mod explore;
 pub(crate) mod result_table;
+pub mod schedule;
 pub(crate) mod simulation;
 pub(crate) mod valence;
-pub mod widening;

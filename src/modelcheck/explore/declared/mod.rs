@@ -38,7 +38,7 @@ use super::{
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_protocols::own;
 use bivalent_statespace::Progress;
-use bivalent_wire::widening::tuning::{
+use bivalent_wire::search::schedule::tuning::{
     MAX_PROGRAM_OPERATIONS, RANDOM_ROUNDS_FACTOR, WORK_PER_EPISODE_STEP, liveness_bytes,
 };
 use exhaustive::{HAS_CRASH, HAS_TIMEOUT};

@@ -10,8 +10,8 @@ use bivalent_engine::sim::{Action, MessageId, ProcessId, TimerId, digest_of};
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::{Link, OpenRun, open_at_link_step};
 use bivalent_wire::fragment::pack;
-use bivalent_wire::widening::SearchPortfolio;
-use bivalent_wire::widening::tuning::RANDOM_BATCH_WORK_BUDGET;
+use bivalent_wire::search::schedule::SearchPortfolio;
+use bivalent_wire::search::schedule::tuning::RANDOM_BATCH_WORK_BUDGET;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     Counterexample, FaultBudget, RandomStrategy, RoundResult, SearchAssumptions, SearchRound,

@@ -6,7 +6,7 @@ use super::NO_TASK;
 use crate::{Condition, Document, Link, Session};
 use bivalent_engine::run::Parameter;
 use bivalent_protocols::own;
-use bivalent_wire::widening::{SEARCHES_PER_TASK_CHECK, SearchPortfolio};
+use bivalent_wire::search::schedule::{SEARCHES_PER_TASK_CHECK, SearchPortfolio};
 use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
 use bivalent_wire::{
     FaultBudget, PropertyResult, PropertyRow, SearchAssumptions, SearchBounds, SearchTarget,

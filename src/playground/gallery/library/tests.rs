@@ -2,7 +2,7 @@
 
 use super::*;
 use bivalent_wire::SearchTarget;
-use bivalent_wire::widening::SearchPortfolio;
+use bivalent_wire::search::schedule::SearchPortfolio;
 
 /// The number of search rounds within which every bug is found, and for which the correct programs
 /// are searched.
