@@ -7,34 +7,31 @@
 //! a step, timers fire, messages are duplicated, and one process is Byzantine. A search without a
 //! counterexample proves nothing beyond the budget that it covered.
 //!
-//! A protocol that declares a system model restricts these runs; see the `declared` module.
+//! A protocol that declares a system model restricts these runs; see `models::global_moves`.
 #![deny(clippy::float_arithmetic)]
 
 mod archive;
 mod cache;
 mod counterexample;
-mod declared;
 mod environment;
 mod episodes;
 mod forgery;
 mod id_map;
 mod interner;
+mod models;
 mod moves;
 #[cfg(feature = "cli")]
 mod parallel;
 mod requests;
-mod rollout;
-mod rollout_replayer;
 mod rules;
 mod shape;
 mod shrinking;
-mod tables;
 
 pub use bivalent_statespace::{FaultCounts, SearchStatus, TraceStep};
 #[cfg(feature = "cluster")]
 pub use bivalent_statespace::{VisitedSet, WorkItem};
-pub use declared::FairRuns;
 pub use episodes::{EpisodeConfig, Guidance};
+pub use models::global_moves::FairRuns;
 #[cfg(feature = "cluster")]
 pub use parallel::DistributedSearch;
 pub use rules::{checks_liveness, max_faults, system_model};
@@ -50,15 +47,16 @@ use bivalent_wire::say;
 use bivalent_wire::search::schedule::tuning::{MAX_PROGRAM_OPERATIONS, WORK_PER_EPISODE_STEP};
 use bivalent_wire::words::{Language, Phrase, property_name};
 use cache::Cache;
-use declared::GlobalSearch;
 use environment::Environment;
 use episodes::DirectRun;
+use models::global_moves::GlobalSearch;
+use models::rollout::Rollout;
+use models::rollout::replayer::replay_without_loss;
+use models::transition_tables::TableModel;
 use moves::Move;
 use requests::ClientRequests;
-use rollout::Rollout;
 use rules::Rules;
 use std::collections::BTreeSet;
-use tables::TableModel;
 
 /// A model-checking search from one state of a run. It can be paused and resumed.
 pub struct ModelChecker<P: Protocol> {
@@ -504,7 +502,7 @@ impl<P: Protocol> ModelChecker<P> {
         // A counterexample drops messages only if it needs to.
         if environment.is_lossy_fifo {
             environment.is_lossy_fifo = false;
-            match rollout_replayer::replay_without_loss(
+            match replay_without_loss(
                 Rollout::from_run(&self.start, &environment, self.budget),
                 &trace,
             ) {

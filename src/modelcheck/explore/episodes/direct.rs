@@ -4,9 +4,9 @@ use super::run::{Action, ActionKind, Draw, MAX_TRIES, Observed, Run, RunStatus, 
 use crate::explore::FaultCounts;
 use crate::explore::environment::Environment;
 use crate::explore::forgery::{Forgery, forged_values};
+use crate::explore::models::rollout::{Rollout, SharedMessage, large_message_cost};
 use crate::explore::moves::{Move, MoveKind};
 use crate::explore::requests::ClientRequests;
-use crate::explore::rollout::{Rollout, SharedMessage, large_message_cost};
 use crate::explore::shape::ValueShape;
 use bivalent_engine::sim::{
     Effect, LocalEvent, Process, ProcessId, ProcessSet, ProcessStatus, digest_of,

@@ -1,11 +1,11 @@
 //! Compiles the steps of a [`Cache`] into transition tables, in which every move depends on one process.
 
-use super::TargetKind;
-use super::cache::{Cache, Event, MessageOf, Step};
-use super::forgery::{Forgery, forged_values};
-use super::id_map::KeyedList;
-use super::moves::{LinkMessage, Move, MoveKind};
-use super::requests::ClientRequests;
+use crate::explore::TargetKind;
+use crate::explore::cache::{Cache, Event, MessageOf, Step};
+use crate::explore::forgery::{Forgery, forged_values};
+use crate::explore::id_map::KeyedList;
+use crate::explore::moves::{LinkMessage, Move, MoveKind};
+use crate::explore::requests::ClientRequests;
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_engine::sim::{Process, ProcessId, ProcessStatus, digest_of};
 use bivalent_statespace::{
@@ -18,7 +18,7 @@ use std::rc::Rc;
 /// The approximate size of a local state, message or transition in the tables, in bytes.
 const BYTES_PER_ENTRY: u64 = 300;
 
-pub(super) struct TableModel<P: Protocol> {
+pub(in crate::explore) struct TableModel<P: Protocol> {
     pub cache: Cache<P>,
     budget: FaultCounts,
     /// For each process that may forge messages, those that it has in transit at the start. Its first

@@ -3,9 +3,11 @@
 //!
 //! Random runs seldom repeat a step, so a rollout runs the processes directly and caches nothing.
 
-use super::FaultCounts;
-use super::environment::{Environment, MidStepCrash};
-use super::moves::{LinkMessage, Move, MoveKind};
+pub(crate) mod replayer;
+
+use crate::explore::FaultCounts;
+use crate::explore::environment::{Environment, MidStepCrash};
+use crate::explore::moves::{LinkMessage, Move, MoveKind};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_engine::sim::{

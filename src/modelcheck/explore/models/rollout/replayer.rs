@@ -4,11 +4,11 @@
 //! therefore delivers the message it names if that is in transit, and otherwise the latest message
 //! of the same shape on its link.
 
-use super::forgery::Forgery;
-use super::moves::{Move, MoveKind};
-use super::rollout::{Rollout, SharedMessage, large_message_cost};
-use super::shape::ValueShape;
-use super::shrinking::{Replayer, ShrinkableMove};
+use super::{Rollout, SharedMessage, large_message_cost};
+use crate::explore::forgery::Forgery;
+use crate::explore::moves::{Move, MoveKind};
+use crate::explore::shape::ValueShape;
+use crate::explore::shrinking::{Replayer, ShrinkableMove};
 use bivalent_engine::sim::{Process, ProcessId, ProcessSet, ProcessStatus};
 use std::rc::Rc;
 
@@ -37,7 +37,7 @@ impl<P: Process> ShrinkableMove for Move<P> {
 
 /// Replays a trace on lossless FIFO links, delivering the messages that it had dropped. Returns
 /// `None` if it then misses the search target.
-pub(super) fn replay_without_loss<P: Process>(
+pub(in crate::explore) fn replay_without_loss<P: Process>(
     mut rollout: Rollout<'_, P>,
     trace: &[Move<P>],
 ) -> Option<Vec<Move<P>>> {

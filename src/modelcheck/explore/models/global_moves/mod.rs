@@ -28,10 +28,10 @@ mod system;
 mod tests;
 mod zone;
 
-pub(super) use exhaustive::GlobalSearch;
+pub(in crate::explore) use exhaustive::GlobalSearch;
 
-use super::rules::{Rules, UNLIMITED, needs_down_states};
-use super::{
+use crate::explore::rules::{Rules, UNLIMITED, needs_down_states};
+use crate::explore::{
     CounterexampleTrace, EpisodeConfig, FaultCounts, ModelChecker, RandomSearchResult, Reductions,
     SearchStatus, TargetKind,
 };
@@ -75,7 +75,7 @@ impl<P: Protocol> ModelChecker<P> {
     }
 
     /// Returns the exhaustive search; `None` if the model has no global moves.
-    pub(super) fn global_search(&mut self) -> Option<&mut GlobalSearch<P>> {
+    pub(in crate::explore) fn global_search(&mut self) -> Option<&mut GlobalSearch<P>> {
         if self.declared.is_none() && self.has_global_moves() {
             let system = self.system(self.rules.clone()?);
             self.declared = Some(Box::new(GlobalSearch::new(system, None, self.is_depth_first)));
@@ -89,7 +89,7 @@ impl<P: Protocol> ModelChecker<P> {
     }
 
     /// Restarts the search with global moves and the bisimulation reduction, if that can be computed.
-    pub(super) fn reduce_globally(&mut self, max_calls: usize) {
+    pub(in crate::explore) fn reduce_globally(&mut self, max_calls: usize) {
         let Some(mut rules) = self.rules.clone() else { return };
         rules.has_global_moves = true;
         let mut system = self.system(rules);
@@ -130,7 +130,7 @@ impl<P: Protocol> ModelChecker<P> {
     }
 
     /// Returns the counterexample that the exhaustive search has found.
-    pub(super) fn declared_counterexample(&mut self) -> Option<CounterexampleTrace> {
+    pub(in crate::explore) fn declared_counterexample(&mut self) -> Option<CounterexampleTrace> {
         let search = self.declared.as_mut()?;
         let trace = search.counterexample()?;
         // Such a loop is short already, and may hold random choices, which shrinking cannot judge.
@@ -150,7 +150,7 @@ impl<P: Protocol> ModelChecker<P> {
         replay::replay(start, system, &trace)
     }
 
-    pub(super) fn search_global_episodes(
+    pub(in crate::explore) fn search_global_episodes(
         &self,
         mut rules: Rules,
         episodes: EpisodeConfig,
@@ -175,7 +175,10 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// Returns the faults that a search covers under the declared model, given those that it covers
     /// according to the transition tables.
-    pub(super) fn covered_declared_faults(&self, mut covered: FaultCounts) -> FaultCounts {
+    pub(in crate::explore) fn covered_declared_faults(
+        &self,
+        mut covered: FaultCounts,
+    ) -> FaultCounts {
         if needs_down_states(&self.start) {
             covered.crashes = 0;
         }

@@ -1,0 +1,12 @@
+//! The three models of a protocol that a search can explore. Each enumerates the moves in its own
+//! way, for speed, so a new kind of fault concerns all three.
+//!
+//! | Model | Moves | Search |
+//! |---|---|---|
+//! | [`transition_tables`] | Depend on one process, and are cached | Exhaustive |
+//! | [`global_moves`] | Depend on the whole state, and are five times slower | Exhaustive or random |
+//! | [`rollout`] | Run the processes directly | Random |
+
+pub(crate) mod global_moves;
+pub(crate) mod rollout;
+pub(crate) mod transition_tables;
