@@ -44,7 +44,7 @@ fn protocols() -> Vec<PathBuf> {
     let all = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/protocols");
     let entries = fs::read_dir(all).expect("the protocols can be read");
     let is_protocol =
-        |path: &PathBuf| path.is_dir() && !path.ends_with("any") && !path.ends_with("peers");
+        |path: &PathBuf| path.is_dir() && !["any", "peers", "shared"].contains(&&*name(path));
     entries.filter_map(|entry| Some(entry.ok()?.path())).filter(is_protocol).collect()
 }
 
@@ -58,7 +58,7 @@ fn protocols_do_not_import_each_other() {
     for own in &names {
         for (path, text) in sources(&format!("protocols/{own}")) {
             for other in names.iter().filter(|other| *other != own) {
-                // Shared code belongs in a file next to the protocols' folders.
+                // Shared code belongs in `protocols::shared`.
                 let uses = text.contains(&format!("crate::{other}::"));
                 assert!(!uses, "{}: {own} uses {other}", path.display());
             }

@@ -3,57 +3,36 @@
 //! To add a protocol, add a folder, a `mod` line and a line in the registry below. The gallery, URL
 //! parsing, parameter sweeps, determinism tests and the browser smoke test all iterate over this
 //! list, and so do the browser's small engines.
-//! Code shared by several protocols is in the files next to the folders.
+//! Code shared by several protocols is in [`shared`].
 #![deny(clippy::float_arithmetic)]
 
-pub mod access;
 mod any;
 pub mod attempts;
-mod ballot_causes;
 pub mod ben_or;
-mod blocks;
-pub mod broadcast;
 pub mod chandra_toueg;
 pub mod chord;
-mod chosen;
 pub mod commit;
-mod common_order;
-mod consensus_text;
-pub mod content;
 pub mod diagram;
 pub mod dls;
-pub mod events;
-mod initial_logs;
 pub mod initially_dead;
 pub mod kademlia;
-mod labels;
 pub mod lamport_clocks;
-mod logs;
 pub mod memory;
 pub mod multi_paxos;
 pub mod mutual_exclusion;
 pub mod one_hop;
-pub mod ordering;
 pub mod own;
-mod part;
 pub mod pastry;
 pub mod paxos;
 pub mod pbft;
 pub mod peers;
 pub mod physical_clocks;
-mod picture;
 pub mod primary_backup;
-mod progress;
-pub mod proposals;
 pub mod raft;
-mod reasons;
 pub mod register;
 pub mod ring;
-mod roles;
-mod rounds;
-pub mod service;
+pub mod shared;
 pub mod total_order;
-mod versions;
 
 use any::{
     BufferedProcess, Downcast, ErasedMonitor, Inline, PROTOCOL_MISMATCH, TypedState,
@@ -74,8 +53,8 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     ArrowLabel, EventLabel, GridView, ProgramView, ReplicatedLogView, SummaryView,
 };
-pub use part::{Part, SmallEngine};
-use part::{define_parts, linked};
+pub use shared::part::{Part, SmallEngine};
+use shared::part::{define_parts, linked};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::fmt;

@@ -3,7 +3,9 @@
 use bivalent_engine::run::Protocol;
 use bivalent_history::lab;
 use bivalent_protocols::AnyProtocol;
-use bivalent_protocols::content::{AlgorithmContent, Exercise, ExerciseKind, Listing, QuizAnswer};
+use bivalent_protocols::shared::content::{
+    AlgorithmContent, Exercise, ExerciseKind, Listing, QuizAnswer,
+};
 use bivalent_wire::TaskRestrictions;
 use bivalent_wire::words::Phrase;
 

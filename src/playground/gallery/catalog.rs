@@ -6,7 +6,7 @@ use super::library::EXAMPLE_PROGRAMS;
 use crate::Document;
 use crate::exercises::exercises;
 use bivalent_draw::sentence_case;
-use bivalent_protocols::content::{AlgorithmContent, Exercise};
+use bivalent_protocols::shared::content::{AlgorithmContent, Exercise};
 use bivalent_wire::catalog::{Algorithm, Bug, Catalog, compact};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::overlay::OverlayAnswer;

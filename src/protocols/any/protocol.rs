@@ -11,8 +11,8 @@ macro_rules! define_any_protocol {
             pub const ALL: &[Self] = &[$(Self::$Protocol,)*];
 
             /// Returns the protocol's catalog entry and exercises.
-            pub fn content(self) -> &'static content::AlgorithmContent {
-                match self { $(Self::$Protocol => &content::$module::CONTENT,)* }
+            pub fn content(self) -> &'static shared::content::AlgorithmContent {
+                match self { $(Self::$Protocol => &shared::content::$module::CONTENT,)* }
             }
         }
 

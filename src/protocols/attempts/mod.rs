@@ -50,10 +50,10 @@ mod termination;
 #[cfg(test)]
 mod tests;
 
-use crate::consensus_text::consensus_output_text;
-use crate::picture::picture_hooks;
-use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
-use crate::reasons;
+use crate::shared::consensus_text::consensus_output_text;
+use crate::shared::picture::picture_hooks;
+use crate::shared::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
+use crate::shared::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Parameter, ProcessSummary,
@@ -230,7 +230,7 @@ impl Protocol for Attempts {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::attempts::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::attempts::SCENARIOS)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::messages::Message;
 use super::process::NaiveProcess;
-use crate::picture::consensus_label;
+use crate::shared::picture::consensus_label;
 use bivalent_engine::run::Step;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ArrowLabel, EventLabel, say};

@@ -29,11 +29,11 @@ mod termination;
 #[cfg(test)]
 mod tests;
 
-use crate::consensus_text::consensus_output_text;
-use crate::labels;
-use crate::picture::picture_hooks;
-use crate::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
-use crate::reasons;
+use crate::shared::consensus_text::consensus_output_text;
+use crate::shared::labels;
+use crate::shared::picture::picture_hooks;
+use crate::shared::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
+use crate::shared::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Guarantee, Milestone, Parameter, ProcessSummary, Protocol,
@@ -147,7 +147,7 @@ impl Protocol for BenOr {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::ben_or::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::ben_or::SCENARIOS)
     }
 }
 

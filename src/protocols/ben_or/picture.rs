@@ -2,8 +2,8 @@
 
 use super::messages::{Message, Phase, RoundPhase};
 use super::process::{BenOrProcess, max_faults};
-use crate::picture::{decided, decision_label, proposed};
-use crate::rounds::{Decision, Rounds, round_title, text_cell, value_cell};
+use crate::shared::picture::{decided, decision_label, proposed};
+use crate::shared::rounds::{Decision, Rounds, round_title, text_cell, value_cell};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};

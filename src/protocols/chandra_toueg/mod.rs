@@ -30,12 +30,12 @@ mod termination;
 #[cfg(test)]
 mod tests;
 
-use crate::consensus_text::consensus_output_text;
-use crate::labels;
-use crate::picture::picture_hooks;
-use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
-use crate::reasons;
-use crate::roles;
+use crate::shared::consensus_text::consensus_output_text;
+use crate::shared::labels;
+use crate::shared::picture::picture_hooks;
+use crate::shared::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
+use crate::shared::reasons;
+use crate::shared::roles;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
@@ -170,7 +170,7 @@ impl Protocol for ChandraToueg {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::chandra_toueg::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::chandra_toueg::SCENARIOS)
     }
 }
 

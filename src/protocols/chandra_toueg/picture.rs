@@ -2,8 +2,8 @@
 
 use super::messages::{Estimate, Input, Message, Timer};
 use super::process::{Bug, ChandraTouegProcess, coordinator, majority};
-use crate::picture::{decided, decision_label, proposed};
-use crate::rounds::{
+use crate::shared::picture::{decided, decision_label, proposed};
+use crate::shared::rounds::{
     Decision, Rounds, coordinator_remark, proposal_remark, round_title, text_cell, value_cell,
 };
 use bivalent_engine::check::Value;

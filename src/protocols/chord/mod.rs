@@ -182,7 +182,7 @@ impl Overlay for ChordNode {
     ];
     const MAINTENANCE_KINDS: &'static [&'static str] =
         &["stabilize", "neighbours", "probe", "successors", "notify", "ping", "fix-finger", ACK.0];
-    const SCENARIOS: &'static [ScenarioSpec] = crate::content::chord::SCENARIOS;
+    const SCENARIOS: &'static [ScenarioSpec] = crate::shared::content::chord::SCENARIOS;
 
     fn config(settings: &ProtocolSettings, _: &IdSpace) -> Config {
         Config {

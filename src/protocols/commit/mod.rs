@@ -28,8 +28,8 @@ mod termination;
 #[cfg(test)]
 mod tests;
 
-use crate::picture::picture_hooks;
-use crate::roles;
+use crate::shared::picture::picture_hooks;
+use crate::shared::roles;
 use bivalent_engine::check::{Monitor, Termination, Value};
 use bivalent_engine::run::Standing;
 use bivalent_engine::run::{
@@ -193,7 +193,7 @@ impl Protocol for TwoPhaseCommit {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::commit::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::commit::SCENARIOS)
     }
 }
 

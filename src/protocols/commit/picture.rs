@@ -2,7 +2,7 @@
 
 use super::messages::{AbortCause, CommitOutput, LogRecord, Message, Outcome, TransactionState};
 use super::process::{COORDINATOR, CommitProcess};
-use crate::rounds::{Rounds, text_cell, value_cell};
+use crate::shared::rounds::{Rounds, text_cell, value_cell};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessSet};
 use bivalent_wire::words::Language;

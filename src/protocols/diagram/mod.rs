@@ -24,7 +24,7 @@ mod process;
 mod tests;
 pub mod trace;
 
-use crate::events::{self, INPUTS};
+use crate::shared::events::{self, INPUTS};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
     BuiltInScenario, InputError, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings,
@@ -150,7 +150,7 @@ impl Protocol for Diagram {
                 self.scripted_scenario(&settings, run.interventions, run.until)
             })
         };
-        crate::content::diagram::SCENARIOS.iter().map(built_in).collect()
+        crate::shared::content::diagram::SCENARIOS.iter().map(built_in).collect()
     }
 }
 

@@ -26,13 +26,13 @@ mod termination;
 #[cfg(test)]
 mod tests;
 
-use crate::labels;
-use crate::picture::picture_hooks;
-use crate::proposals::{
+use crate::shared::labels;
+use crate::shared::picture::picture_hooks;
+use crate::shared::proposals::{
     self, ALTERNATING_PROPOSALS, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal,
 };
-use crate::reasons;
-use crate::roles;
+use crate::shared::reasons;
+use crate::shared::roles;
 use bivalent_engine::check::{Ballot, ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Guarantee, Milestone, Parameter, ProcessSummary, Protocol,
@@ -165,7 +165,7 @@ impl Protocol for Dls {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::dls::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::dls::SCENARIOS)
     }
 }
 

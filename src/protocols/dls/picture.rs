@@ -2,8 +2,10 @@
 
 use super::messages::{Message, Payload};
 use super::process::{Bug, DlsProcess, ROUNDS_PER_PHASE, coordinator, max_faults, phase_of_round};
-use crate::picture::{decision_label, proposed};
-use crate::rounds::{Decision, Rounds, coordinator_remark, proposal_remark, text_cell, value_cell};
+use crate::shared::picture::{decision_label, proposed};
+use crate::shared::rounds::{
+    Decision, Rounds, coordinator_remark, proposal_remark, text_cell, value_cell,
+};
 use bivalent_engine::check::{ConsensusEvent, Value};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};

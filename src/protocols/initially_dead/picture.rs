@@ -2,7 +2,7 @@
 
 use super::messages::Message;
 use super::process::InitiallyDeadProcess;
-use crate::picture::{decision_label, proposed};
+use crate::shared::picture::{decision_label, proposed};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{ArrowLabel, EventLabel, say};

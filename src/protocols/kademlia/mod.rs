@@ -19,12 +19,12 @@ mod properties;
 mod tests;
 mod text;
 
-use crate::labels;
 use crate::peers::{
     self, ACK, ATTEMPTS, Argument, GET, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, OverlayProtocol,
     PRESENTATION, PUT, PeerProcess, ROUND, TIMEOUT, UPKEEP, World, crash_stop, key_ref, name,
     request,
 };
+use crate::shared::labels;
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
     EnumOption, IdSpace, InputSpec, LookupResult, Parameter, ProcessSummary, ProtocolInfo,
@@ -149,7 +149,7 @@ impl Overlay for KademliaNode {
         &[(Task::Refresh, REFRESH), (Task::Republish, REPUBLISH)];
     const MAINTENANCE_KINDS: &'static [&'static str] = &["ping", "pong", "refresh", "refreshed"];
     const BEHAVIOURS: &'static [&'static str] = &[DENY];
-    const SCENARIOS: &'static [ScenarioSpec] = crate::content::kademlia::SCENARIOS;
+    const SCENARIOS: &'static [ScenarioSpec] = crate::shared::content::kademlia::SCENARIOS;
 
     fn config(settings: &ProtocolSettings, _: &IdSpace) -> Config {
         let period = Time::millis(settings.get(&PERIOD).into());

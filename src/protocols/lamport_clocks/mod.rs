@@ -24,8 +24,8 @@ pub mod process;
 #[cfg(test)]
 mod tests;
 
-use crate::events::{self, INPUTS, Input};
-use crate::labels;
+use crate::shared::events::{self, INPUTS, Input};
+use crate::shared::labels;
 use bivalent_engine::check::{ClockCondition, ClockEventKind, LogicalClock, Monitor};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Guarantee, InputError, Milestone, Parameter, ProcessSummary,
@@ -144,7 +144,7 @@ impl Protocol for LamportClocks {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::lamport_clocks::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::lamport_clocks::SCENARIOS)
     }
 }
 

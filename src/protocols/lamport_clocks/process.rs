@@ -1,7 +1,7 @@
 //! A process with a logical clock.
 
 use super::messages::{Message, Reason, Tick, TimestampedEvent};
-use crate::events::Input;
+use crate::shared::events::Input;
 use bivalent_engine::check::{ClockEventKind, LogicalClock, StampedEvent};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 

@@ -26,7 +26,7 @@ pub mod process;
 mod tests;
 pub mod word;
 
-use crate::picture::picture_hooks;
+use crate::shared::picture::picture_hooks;
 use bivalent_engine::check::{Monitor, Value};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
@@ -178,7 +178,7 @@ impl Protocol for BitFlips {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::memory::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::memory::SCENARIOS)
     }
 }
 

@@ -2,8 +2,8 @@
 
 use super::messages::{Entry, Message};
 use super::process::Server;
-use crate::ballot_causes::{Fact, Instance, Proposal, Record};
-use crate::chosen::Acceptor;
+use crate::shared::ballot_causes::{Fact, Instance, Proposal, Record};
+use crate::shared::chosen::Acceptor;
 use bivalent_engine::check::Ballot;
 use bivalent_engine::run::{Cause, Trace};
 use bivalent_engine::sim::{ProcessId, digest_of};

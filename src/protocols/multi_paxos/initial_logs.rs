@@ -3,7 +3,7 @@
 
 use super::messages::{Ballot, Disk, Entry, SlotValue};
 use super::process::majority;
-use crate::initial_logs;
+use crate::shared::initial_logs;
 use bivalent_engine::run::TextSyntax;
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;

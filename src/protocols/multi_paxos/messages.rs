@@ -1,9 +1,9 @@
 //! The messages, timers, inputs and persistent state of Multi-Paxos.
 
-use crate::access;
-use crate::blocks::BlockList;
-pub use crate::service::ServerOutput;
-use crate::service::{ClientIgnoreReason, Request};
+use crate::shared::access;
+use crate::shared::blocks::BlockList;
+pub use crate::shared::service::ServerOutput;
+use crate::shared::service::{ClientIgnoreReason, Request};
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::{Context, ProcessId};
 use std::sync::Arc;

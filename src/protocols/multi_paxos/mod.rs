@@ -32,9 +32,9 @@ mod settings;
 mod tests;
 mod text;
 
-use crate::access;
-use crate::broadcast::{TotalOrder, broadcast_monitors};
-use crate::{roles, service};
+use crate::shared::access;
+use crate::shared::broadcast::{TotalOrder, broadcast_monitors};
+use crate::shared::{roles, service};
 use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
 use bivalent_engine::run::{
     BuiltInScenario, Guarantee, InputError, InputSpec, Milestone, Parameter, Protocol,
@@ -158,13 +158,13 @@ impl Protocol for MultiPaxos {
         let mut all = vec![
             invariant_monitor::<_, SlotAgreement>(),
             invariant_monitor::<_, TotalOrder<_>>(),
-            crate::progress::progress_monitor(),
+            crate::shared::progress::progress_monitor(),
         ];
         if settings::has_clients(settings) {
             all.extend(consistency_monitors());
             all.extend(broadcast_monitors());
         }
-        all.push(crate::chosen::one_value_chosen());
+        all.push(crate::shared::chosen::one_value_chosen());
         all
     }
 
@@ -178,6 +178,6 @@ impl Protocol for MultiPaxos {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::multi_paxos::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::multi_paxos::SCENARIOS)
     }
 }

@@ -3,8 +3,8 @@
 use super::messages::{
     Ballot, Disk, Entry, Input, Message, Reason, ServerOutput, SlotValue, Timer, ballot_above,
 };
-use crate::access::{Output, Workload};
-use crate::service::{Client, ClientHost, ClientIgnoreReason, Request, StateMachine};
+use crate::shared::access::{Output, Workload};
+use crate::shared::service::{Client, ClientHost, ClientIgnoreReason, Request, StateMachine};
 use bivalent_engine::check::{RegisterEvent, RegisterProtocol, StoreKey, Value};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 use std::collections::BTreeMap;

@@ -2,7 +2,7 @@
 
 use super::messages::{Ballot, Entry, Log, Message};
 use super::process::{Bug, Role, Server, majority};
-use crate::progress::{LogReplica, ReplicationState};
+use crate::shared::progress::{LogReplica, ReplicationState};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 
 impl LogReplica for Server {

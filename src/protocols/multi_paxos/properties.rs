@@ -3,9 +3,9 @@
 
 use super::messages::{Ballot, Message, SlotValue};
 use super::process::Server;
-use crate::broadcast::AtomicBroadcast;
-use crate::chosen::{Acceptor, AcceptorStep, Proposal};
-use crate::service::{Client, Request, StateMachine};
+use crate::shared::broadcast::AtomicBroadcast;
+use crate::shared::chosen::{Acceptor, AcceptorStep, Proposal};
+use crate::shared::service::{Client, Request, StateMachine};
 use bivalent_engine::check::Invariant;
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
 use bivalent_wire::words::{Language, Phrase};

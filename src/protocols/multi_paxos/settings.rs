@@ -2,8 +2,8 @@
 
 use super::initial_logs;
 use super::process::{Bug, Config};
-use crate::access::Workload;
-use crate::labels;
+use crate::shared::access::Workload;
+use crate::shared::labels;
 use bivalent_engine::run::{EnumOption, Parameter, ProtocolSettings, option_names};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;

@@ -6,12 +6,12 @@ use super::messages::{Disk, Input, Log, Message, Reason, ServerOutput, SlotValue
 use super::picture;
 use super::process::{Role, Server, majority};
 use super::settings::INITIAL_LOGS;
-use crate::access;
-use crate::initial_logs;
-use crate::labels;
-use crate::logs::{self, LogCell};
-use crate::picture::picture_hooks;
-use crate::service;
+use crate::shared::access;
+use crate::shared::initial_logs;
+use crate::shared::labels;
+use crate::shared::logs::{self, LogCell};
+use crate::shared::picture::picture_hooks;
+use crate::shared::service;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{self, ProcessSummary, ProtocolSettings, ProtocolText, StateEntry};
 use bivalent_engine::run::{Cause, Trace};

@@ -1,7 +1,7 @@
 //! The messages, timers, input and outputs of Lamport's mutual exclusion.
 
-pub use crate::ordering::Reason;
-use crate::ordering::{self, Timestamp};
+pub use crate::shared::ordering::Reason;
+use crate::shared::ordering::{self, Timestamp};
 use std::sync::Arc;
 
 pub type Message = ordering::Message<Body>;

@@ -33,9 +33,9 @@ mod properties;
 #[cfg(test)]
 mod tests;
 
-use crate::access::Workload;
-use crate::labels;
-use crate::picture::picture_hooks;
+use crate::shared::access::Workload;
+use crate::shared::labels;
+use crate::shared::picture::picture_hooks;
 use bivalent_engine::check::{
     Liveness, Monitor, always_eventually_monitor, always_monitor, invariant_monitor,
     mutual_exclusion_violators,
@@ -234,7 +234,7 @@ impl Protocol for MutualExclusion {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::mutual_exclusion::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::mutual_exclusion::SCENARIOS)
     }
 }
 

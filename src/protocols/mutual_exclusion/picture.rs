@@ -2,7 +2,7 @@
 
 use super::messages::{Message, MessageKind, MutexOutput};
 use super::process::{Bug, MutexProcess};
-use crate::ordering::Timestamp;
+use crate::shared::ordering::Timestamp;
 use bivalent_engine::run::Step;
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::Language;

@@ -3,8 +3,8 @@
 use super::messages::{
     Body, Message, MessageKind, MutexOutput, Reason, RequestClock, RequestInput, Timer,
 };
-use crate::access::Workload;
-use crate::ordering::{
+use crate::shared::access::Workload;
+use crate::shared::ordering::{
     Arrival, FifoProcess, LOST_STATE_REASON, Peer, Timestamp, blocked_reason, describe_unheard,
     describe_waits, inbound_channels, unreliable_senders,
 };

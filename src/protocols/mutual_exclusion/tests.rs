@@ -3,7 +3,7 @@
 use super::MutualExclusion;
 use super::messages::MutexOutput;
 use super::process::{Bug, MutexProcess};
-use crate::ordering::Timestamp;
+use crate::shared::ordering::Timestamp;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{LoggedEffect, Protocol, TimeMachine};
 use bivalent_engine::sim::{Event, ProcessId};

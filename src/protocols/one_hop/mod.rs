@@ -19,12 +19,12 @@ mod spread;
 mod tests;
 mod view;
 
-use crate::labels;
 use crate::peers::{
     self, ACK, ATTEMPTS, BASE, GET, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, OverlayProtocol,
     PERIOD, PUT, PeerProcess, ROUND, STORAGE_KINDS, Setup, TIMEOUT, UPKEEP, World, key_ref, name,
     names, to_id,
 };
+use crate::shared::labels;
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
     Cause, EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary, ProtocolInfo,
@@ -147,7 +147,7 @@ impl Overlay for OneHopNode {
     const NODES: u32 = 6;
     const TASKS: &'static [(KeepAlive, InputSpec)] = &[(KeepAlive, KEEP_ALIVE)];
     const MAINTENANCE_KINDS: &'static [&'static str] = &["keep-alive", ACK.0];
-    const SCENARIOS: &'static [ScenarioSpec] = crate::content::one_hop::SCENARIOS;
+    const SCENARIOS: &'static [ScenarioSpec] = crate::shared::content::one_hop::SCENARIOS;
 
     fn config(settings: &ProtocolSettings, space: &IdSpace) -> Config {
         let ids: Vec<Id> = space.ids.iter().map(|number| to_id(space, *number)).collect();

@@ -3,7 +3,7 @@
 
 use super::messages::Output;
 use super::process::ScriptProcess;
-use crate::common_order::{CommonOrder, Divergence};
+use crate::shared::common_order::{CommonOrder, Divergence};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_language::{Problem, Program, Value};

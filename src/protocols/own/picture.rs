@@ -2,7 +2,7 @@
 
 use super::process::ScriptProcess;
 use super::truncated;
-use crate::logs::{LogCell, LogRow, log_table_view};
+use crate::shared::logs::{LogCell, LogRow, log_table_view};
 use bivalent_engine::run::Appearance;
 use bivalent_engine::sim::{GlobalState, ProcessId, digest_of};
 use bivalent_language::{Diagnostic, Process, Shown, Value};

@@ -1,7 +1,7 @@
 //! The built-in example programs and exercises.
 
 use super::{CODE, Own};
-use crate::content::own::SCENARIOS;
+use crate::shared::content::own::SCENARIOS;
 use bivalent_engine::run::{BuiltInScenario, Protocol, RunSpec, Scenario, ScenarioSpec};
 use bivalent_language::{EXAMPLES, Example};
 use bivalent_wire::fragment::{pack, unpack};

@@ -205,7 +205,7 @@ impl Overlay for PastryNode {
     const TASKS: &'static [(Task, InputSpec)] =
         &[(Task::KeepAlive, KEEP_ALIVE), (Task::Refresh, REFRESH)];
     const MAINTENANCE_KINDS: &'static [&'static str] = text::MAINTENANCE_KINDS;
-    const SCENARIOS: &'static [ScenarioSpec] = crate::content::pastry::SCENARIOS;
+    const SCENARIOS: &'static [ScenarioSpec] = crate::shared::content::pastry::SCENARIOS;
 
     fn radix(settings: &ProtocolSettings) -> u32 {
         1 << settings.get(&B)

@@ -4,7 +4,7 @@
 //! [`BugSelection`], which gives the paper's behaviour unless that bug is selected.
 
 use super::messages::{Disk, Vote};
-use crate::labels;
+use crate::shared::labels;
 use bivalent_engine::check::Ballot;
 use bivalent_engine::run::EnumOption;
 use bivalent_wire::phrase;

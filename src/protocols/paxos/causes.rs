@@ -2,7 +2,7 @@
 
 use super::Paxos;
 use super::messages::{Message, Vote};
-use crate::ballot_causes::{Fact, Instance, Proposal};
+use crate::shared::ballot_causes::{Fact, Instance, Proposal};
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_engine::run::{Cause, Protocol, Trace};
 use bivalent_wire::words::Language;

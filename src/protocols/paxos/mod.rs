@@ -52,8 +52,8 @@ mod termination;
 mod tests;
 mod values;
 
-use crate::chosen::one_value_chosen;
-use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
+use crate::shared::chosen::one_value_chosen;
+use crate::shared::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::Step;
 use bivalent_engine::run::{
@@ -313,7 +313,7 @@ impl Protocol for Paxos {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::paxos::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::paxos::SCENARIOS)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::messages::Vote;
 use super::process::PaxosProcess;
-use crate::chosen::{Acceptor, AcceptorStep, Proposal};
+use crate::shared::chosen::{Acceptor, AcceptorStep, Proposal};
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_wire::words::Language;
 

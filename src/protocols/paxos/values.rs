@@ -19,7 +19,7 @@ pub fn of_letter(text: &str) -> Option<Value> {
 /// built-in scenario have letters, unless the user has typed them as numbers, in a request or in
 /// the notes.
 pub fn names(scenario: &Scenario, configured: u32) -> Vec<String> {
-    let mut specs = crate::content::paxos::SCENARIOS.iter();
+    let mut specs = crate::shared::content::paxos::SCENARIOS.iter();
     let spec = specs.find(|spec| Some(spec.name) == scenario.name.as_deref());
     let script = spec.map_or("", |spec| spec.run.interventions);
     let scripted = || script.split(';').filter_map(|act| Some(act.split_once("ask.")?.1));

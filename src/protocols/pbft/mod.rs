@@ -97,8 +97,8 @@ mod totality;
 pub mod view_change;
 mod views;
 
-use crate::labels;
-use crate::roles;
+use crate::shared::labels;
+use crate::shared::roles;
 use bivalent_engine::check::{KeyValueOperation, Monitor, StoreKey, consistency_monitors};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter, Protocol,
@@ -514,6 +514,6 @@ impl Protocol for Pbft {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::pbft::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::pbft::SCENARIOS)
     }
 }

@@ -23,7 +23,7 @@ mod properties;
 #[cfg(test)]
 mod tests;
 
-use crate::labels;
+use crate::shared::labels;
 use bivalent_engine::check::{Monitor, invariant_monitor};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Guarantee, Parameter, ProcessSummary, Protocol, ProtocolInfo,
@@ -152,7 +152,7 @@ impl Protocol for PhysicalClocks {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::physical_clocks::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::physical_clocks::SCENARIOS)
     }
 }
 

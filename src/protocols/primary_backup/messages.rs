@@ -1,6 +1,6 @@
 //! The messages and timers of primary-backup replication.
 
-use crate::access::KEY_COUNT;
+use crate::shared::access::KEY_COUNT;
 use bivalent_engine::check::{StoreKey, Value};
 
 /// A copy of the whole key-value store, with a version that counts its writes.

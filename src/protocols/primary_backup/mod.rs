@@ -26,11 +26,11 @@ mod termination;
 #[cfg(test)]
 mod tests;
 
-use super::access::{self, INPUTS, Input, Output, Workload, colour_value};
-use crate::labels;
-use crate::picture::picture_hooks;
-use crate::reasons;
-use crate::roles;
+use crate::shared::access::{self, INPUTS, Input, Output, Workload, colour_value};
+use crate::shared::labels;
+use crate::shared::picture::picture_hooks;
+use crate::shared::reasons;
+use crate::shared::roles;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::Standing;
 use bivalent_engine::run::{
@@ -147,7 +147,7 @@ impl Protocol for PrimaryBackup {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::primary_backup::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::primary_backup::SCENARIOS)
     }
 }
 

@@ -3,9 +3,9 @@
 
 use super::messages::{Message, StoreOperation, VersionedStore};
 use super::process::{PRIMARY, PrimaryBackupProcess};
-use crate::access::Output;
-use crate::picture::operation_label;
-use crate::versions::{StoredVersion, versions_grid};
+use crate::shared::access::Output;
+use crate::shared::picture::operation_label;
+use crate::shared::versions::{StoredVersion, versions_grid};
 use bivalent_engine::check::{ReadWriteEvent, StoreKey, Value};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};

@@ -1,7 +1,7 @@
 //! A primary-backup process: a client and a replica of the store. p0 is the primary.
 
 use super::messages::{Message, Reason, StoreOperation, Timer, VersionedStore};
-use crate::access::{Input, OptionalKey, Output, Workload, is_next_write, value_to_write};
+use crate::shared::access::{Input, OptionalKey, Output, Workload, is_next_write, value_to_write};
 use bivalent_engine::check::{ReadWriteEvent, RegisterEvent, RegisterProtocol, StoreKey, Value};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 

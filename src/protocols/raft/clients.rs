@@ -6,8 +6,8 @@
 
 use super::messages::{EntryPayload, Message, Reason, ServerOutput, Timer};
 use super::process::{Bug, Server};
-use crate::access::{Output, Workload};
-use crate::service::{Client, ClientHost, ClientIgnoreReason, Request};
+use crate::shared::access::{Output, Workload};
+use crate::shared::service::{Client, ClientHost, ClientIgnoreReason, Request};
 use bivalent_engine::check::{RegisterEvent, RegisterProtocol, StoreKey};
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Time};
 use std::collections::BTreeMap;

@@ -2,7 +2,7 @@
 
 use super::log::Log;
 use super::messages::{Disk, Entry, EntryPayload, LogPosition};
-use crate::initial_logs;
+use crate::shared::initial_logs;
 use bivalent_engine::run::{TextError, TextSyntax};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::{Language, list};

@@ -2,7 +2,7 @@
 
 use super::membership::MembershipChange;
 use super::messages::{Entry, EntryPayload, LogPosition};
-use crate::blocks::BlockList;
+use crate::shared::blocks::BlockList;
 use std::sync::Arc;
 
 /// A log, indexed from 1. The entries up to `start` have been compacted into the snapshot.

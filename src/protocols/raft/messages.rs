@@ -3,9 +3,9 @@
 use super::log::Log;
 use super::membership::MembershipChange;
 use super::snapshots::Snapshot;
-use crate::access;
-pub use crate::service::ServerOutput;
-use crate::service::{ClientIgnoreReason, Request};
+use crate::shared::access;
+pub use crate::shared::service::ServerOutput;
+use crate::shared::service::{ClientIgnoreReason, Request};
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::ProcessId;
 use std::hash::{Hash, Hasher};

@@ -47,10 +47,10 @@ mod snapshots;
 mod tests;
 mod text;
 
-use crate::access;
-use crate::broadcast::{TotalOrder, broadcast_monitors};
-use crate::roles;
-use crate::service;
+use crate::shared::access;
+use crate::shared::broadcast::{TotalOrder, broadcast_monitors};
+use crate::shared::roles;
+use crate::shared::service;
 use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
 use bivalent_engine::run::{
     BuiltInScenario, Guarantee, InputError, InputSpec, MAX_PROCESSES, Milestone, Parameter,
@@ -222,7 +222,7 @@ impl Protocol for Raft {
             invariant_monitor::<_, LogMatching>(),
             invariant_monitor::<_, LeaderCompleteness>(),
             invariant_monitor::<_, TotalOrder<_>>(),
-            crate::progress::progress_monitor(),
+            crate::shared::progress::progress_monitor(),
         ];
         let reads = settings::read_mode(settings);
         if reads.is_some() {
@@ -249,6 +249,6 @@ impl Protocol for Raft {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::raft::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::raft::SCENARIOS)
     }
 }

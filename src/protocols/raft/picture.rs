@@ -2,7 +2,7 @@
 
 use super::messages::{Input, Message, Timer};
 use super::process::Server;
-use crate::picture::{command_label, describe_timeout, server_label};
+use crate::shared::picture::{command_label, describe_timeout, server_label};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_wire::words::Language;
 use bivalent_wire::{ArrowLabel, EventLabel, say};

@@ -3,8 +3,8 @@
 use super::clients::{ReadMode, ReadState};
 use super::membership::MembershipChange;
 use super::messages::{Disk, Entry, EntryPayload, Input, Message, Reason, ServerOutput, Timer};
-use crate::access::Workload;
-use crate::service::{Client, ClientHost, StateMachine};
+use crate::shared::access::Workload;
+use crate::shared::service::{Client, ClientHost, StateMachine};
 use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessSet};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -4,7 +4,7 @@
 use super::membership::Membership;
 use super::messages::{AppendResult, Message};
 use super::process::{Bug, Role, Server};
-use crate::progress::{LogReplica, ReplicationState};
+use crate::shared::progress::{LogReplica, ReplicationState};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 
 impl LogReplica for Server {

@@ -1,12 +1,12 @@
 //! The five safety properties of the paper's figure 3. State Machine Safety is the total order of
-//! [`crate::broadcast`].
+//! [`crate::shared::broadcast`].
 
 use super::log::Log;
 use super::messages::{Entry, EntryPayload, LogPosition};
 use super::process::Server;
-use crate::blocks::BlockList;
-use crate::broadcast::AtomicBroadcast;
-use crate::service::{Client, Request, StateMachine};
+use crate::shared::blocks::BlockList;
+use crate::shared::broadcast::AtomicBroadcast;
+use crate::shared::service::{Client, Request, StateMachine};
 use bivalent_engine::check::Invariant;
 use bivalent_engine::run::MAX_PROCESSES;
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};

@@ -5,7 +5,7 @@ use super::log::Log;
 use super::membership::Membership;
 use super::messages::{AppendResult, LogPosition, Message, Reason};
 use super::process::{Bug, Server};
-use crate::service::StateMachine;
+use crate::shared::service::StateMachine;
 use bivalent_engine::sim::{Context, Effects, ProcessId};
 use std::sync::Arc;
 

@@ -12,12 +12,12 @@ use super::messages::{
 use super::picture;
 use super::process::{Role, Server, possible_voters};
 use super::settings::{INITIAL_LOGS, server_config};
-use crate::access;
-use crate::initial_logs;
-use crate::labels;
-use crate::logs::{self, LogCell, LogRow};
-use crate::picture::picture_hooks;
-use crate::service;
+use crate::shared::access;
+use crate::shared::initial_logs;
+use crate::shared::labels;
+use crate::shared::logs::{self, LogCell, LogRow};
+use crate::shared::picture::picture_hooks;
+use crate::shared::service;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{self, ProcessSummary, ProtocolSettings, ProtocolText, StateEntry};
 use bivalent_engine::run::{Cause, Trace};

@@ -1,6 +1,6 @@
 //! The messages, timers and persistent state of the ABD register.
 
-use crate::access::{KEY_COUNT, OptionalKey};
+use crate::shared::access::{KEY_COUNT, OptionalKey};
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::ProcessId;
 

@@ -36,10 +36,10 @@ mod termination;
 #[cfg(test)]
 mod tests;
 
-use super::access::{self, INPUTS, Input, OptionalKey, Output, Workload, colour_value};
-use crate::labels;
-use crate::picture::picture_hooks;
-use crate::reasons;
+use crate::shared::access::{self, INPUTS, Input, OptionalKey, Output, Workload, colour_value};
+use crate::shared::labels;
+use crate::shared::picture::picture_hooks;
+use crate::shared::reasons;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
@@ -179,7 +179,7 @@ impl Protocol for Register {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::register::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::register::SCENARIOS)
     }
 }
 

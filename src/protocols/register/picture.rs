@@ -3,9 +3,9 @@
 use super::format_tag;
 use super::messages::{Body, Message, Timer, Version};
 use super::process::{AbdProcess, Bug};
-use crate::access::{KEY_COUNT, OptionalKey, Output};
-use crate::picture::operation_label;
-use crate::versions::{StoredVersion, versions_grid};
+use crate::shared::access::{KEY_COUNT, OptionalKey, Output};
+use crate::shared::picture::operation_label;
+use crate::shared::versions::{StoredVersion, versions_grid};
 use bivalent_engine::check::{ReadWriteEvent, StoreKey, Value};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};

@@ -1,7 +1,7 @@
 //! A process of the ABD register: a client that may also hold a replica.
 
 use super::messages::{Body, Disk, Message, Reason, Timer, Version};
-use crate::access::{Input, OptionalKey, Output, Workload, is_next_write, value_to_write};
+use crate::shared::access::{Input, OptionalKey, Output, Workload, is_next_write, value_to_write};
 use bivalent_engine::check::{
     ReadWriteEvent, RegisterEvent, RegisterProtocol, StoreKey, Value, senders_in_transit,
 };

@@ -23,9 +23,9 @@ pub mod process;
 #[cfg(test)]
 mod tests;
 
-use crate::labels;
-use crate::picture::picture_hooks;
-use crate::roles;
+use crate::shared::labels;
+use crate::shared::picture::picture_hooks;
+use crate::shared::roles;
 use bivalent_engine::check::{
     Liveness, Monitor, Value, always_monitor, eventually_monitor, mutual_exclusion_violators,
 };
@@ -184,7 +184,7 @@ impl Protocol for Ring {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::ring::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::ring::SCENARIOS)
     }
 }
 

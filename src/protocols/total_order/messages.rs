@@ -1,8 +1,8 @@
 //! The messages, timer, inputs and outputs of totally ordered multicast.
 
-use crate::access::{Input, Output};
-pub use crate::ordering::Reason;
-use crate::ordering::{self, Timestamp};
+use crate::shared::access::{Input, Output};
+pub use crate::shared::ordering::Reason;
+use crate::shared::ordering::{self, Timestamp};
 use bivalent_engine::check::Value;
 
 pub type Message = ordering::Message<Body>;

@@ -25,9 +25,9 @@ mod properties;
 #[cfg(test)]
 mod tests;
 
-use crate::access::{self, INPUTS, Workload, colour_value};
-use crate::labels;
-use crate::picture::picture_hooks;
+use crate::shared::access::{self, INPUTS, Workload, colour_value};
+use crate::shared::labels;
+use crate::shared::picture::picture_hooks;
 use bivalent_engine::check::{
     Liveness, Monitor, Value, always_eventually_monitor, consistency_monitors, invariant_monitor,
 };
@@ -191,7 +191,7 @@ impl Protocol for TotalOrder {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::content::total_order::SCENARIOS)
+        BuiltInScenario::all(self, crate::shared::content::total_order::SCENARIOS)
     }
 }
 

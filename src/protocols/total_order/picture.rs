@@ -2,7 +2,7 @@
 
 use super::messages::{Body, Message, ReplicaOutput};
 use super::process::Replica;
-use crate::picture::operation_label;
+use crate::shared::picture::operation_label;
 use bivalent_engine::run::Step;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ArrowLabel, EventLabel, say};

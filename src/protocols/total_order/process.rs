@@ -3,8 +3,8 @@
 use super::messages::{
     Body, ClientInput, Command, Message, NextOperationTimer, PhoneCall, Reason, ReplicaOutput,
 };
-use crate::access::{Input, OptionalKey, Output, Workload, is_next_write, value_to_write};
-use crate::ordering::{
+use crate::shared::access::{Input, OptionalKey, Output, Workload, is_next_write, value_to_write};
+use crate::shared::ordering::{
     Arrival, FifoProcess, LOST_STATE_REASON, Peer, Timestamp, blocked_reason, describe_unheard,
     describe_waits, inbound_channels, unreliable_senders,
 };

@@ -3,8 +3,8 @@
 
 use super::messages::ReplicaOutput;
 use super::process::Replica;
-use crate::common_order::{CommonOrder, Divergence};
-use crate::ordering::Timestamp;
+use crate::shared::common_order::{CommonOrder, Divergence};
+use crate::shared::ordering::Timestamp;
 use bivalent_engine::check::{Invariant, Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
 use bivalent_wire::words::{Language, Phrase};

@@ -13,7 +13,7 @@ pub use versions::{name_of, sheet_of_address};
 use crate::Link;
 use crate::gallery::algorithms::algorithms;
 use bivalent_engine::run::{Protocol, Scenario};
-use bivalent_protocols::content::{Exercise, ExerciseKind, QuizAnswer};
+use bivalent_protocols::shared::content::{Exercise, ExerciseKind, QuizAnswer};
 use bivalent_protocols::{AnyProtocol, own};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{

@@ -1,7 +1,7 @@
 //! Agreement: one request per sequence number.
 
 use super::{Replication, ReplicationEvent, replication_digest, with_faulty_replicas};
-use crate::common_order::{CommonOrder, Divergence};
+use crate::shared::common_order::{CommonOrder, Divergence};
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId};
 use bivalent_wire::property::AGREEMENT;

@@ -4,7 +4,7 @@ use super::{
     Replication, ReplicationEvent, RequestId, SequenceNumber, replication_digest,
     with_faulty_replicas,
 };
-use crate::common_order::{CommonOrder, Divergence};
+use crate::shared::common_order::{CommonOrder, Divergence};
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
 use bivalent_wire::words::{Language, Phrase, concat_spaced, list};

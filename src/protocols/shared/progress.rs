@@ -1,7 +1,7 @@
 //! The liveness property of a replicated log: every member eventually commits its whole log, and
 //! every entry that another member has committed.
 
-use crate::broadcast::NO_QUORUM;
+use super::broadcast::NO_QUORUM;
 use bivalent_engine::check::{
     Monitor, PropertyVerdict, VerdictStatus, can_hear_from, describe_pending, with_blocking_faults,
 };

@@ -5,7 +5,7 @@
 //! records each client's last operation and its result, so a request that appears twice in the log
 //! is executed only once.
 
-use crate::access::{self, OptionalKey, Output, Workload, is_next_write, value_to_write};
+use super::access::{self, OptionalKey, Output, Workload, is_next_write, value_to_write};
 use bivalent_engine::check::{ReadWriteEvent, RegisterEvent, StoreKey, Value};
 use bivalent_engine::run::{InputSpec, StateEntry};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};

@@ -1,6 +1,6 @@
 //! The grid of a consensus protocol that runs in rounds: a group of columns per round.
 
-use crate::picture::describe_decision;
+use super::picture::describe_decision;
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::words::Language;

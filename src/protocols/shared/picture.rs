@@ -1,7 +1,7 @@
 //! The labels that several protocols share in the diagram, and the hooks that reach a `picture.rs`.
 
-use crate::access::Output;
-use crate::service::ServerOutput;
+use super::access::Output;
+use super::service::ServerOutput;
 use bivalent_engine::check::{ConsensusEvent, ReadWriteEvent, Value};
 use bivalent_engine::run::Step;
 use bivalent_engine::sim::{Process, ProcessId};

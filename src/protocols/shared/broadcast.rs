@@ -10,9 +10,9 @@
 //! * **Integrity**: a message is delivered at most once, and only if it was broadcast.
 //! * **Total order**: all servers deliver the same messages in the same order.
 
-use crate::common_order::CommonOrder;
-use crate::progress::{LogReplica, current_leader, describe_missing_leader};
-use crate::service::{Client, Request, StateMachine};
+use super::common_order::CommonOrder;
+use super::progress::{LogReplica, current_leader, describe_missing_leader};
+use super::service::{Client, Request, StateMachine};
 use bivalent_engine::check::{
     Invariant, Liveness, Monitor, PropertyVerdict, VerdictStatus, always_eventually_monitor,
     invariant_monitor, with_blocking_faults,

@@ -1,0 +1,24 @@
+//! The code that several protocols use. Protocols do not import each other.
+
+pub mod access;
+pub(crate) mod ballot_causes;
+pub(crate) mod blocks;
+pub mod broadcast;
+pub(crate) mod chosen;
+pub(crate) mod common_order;
+pub(crate) mod consensus_text;
+pub mod content;
+pub mod events;
+pub(crate) mod initial_logs;
+pub(crate) mod labels;
+pub(crate) mod logs;
+pub mod ordering;
+pub(crate) mod part;
+pub(crate) mod picture;
+pub(crate) mod progress;
+pub mod proposals;
+pub(crate) mod reasons;
+pub(crate) mod roles;
+pub(crate) mod rounds;
+pub mod service;
+pub(crate) mod versions;
