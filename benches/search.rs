@@ -12,9 +12,9 @@
     reason = "a measurement reads the machine's clock; a run never does"
 )]
 
-#[path = "../tests/rival/mod.rs"]
+#[path = "../tests/support/rival/mod.rs"]
 mod rival;
-#[path = "../tests/variants/mod.rs"]
+#[path = "../tests/support/variants/mod.rs"]
 #[allow(dead_code)]
 mod variants;
 

@@ -14,9 +14,9 @@ const BIVALENT = process.env.BIVALENT ?? "target/release/bivalent";
 /** Runs the command and parses its JSON output. @param {string[]} words */
 const query = (...words) => JSON.parse(execFileSync(BIVALENT, [...words, "--json"], { encoding: "utf8", stdio: "pipe", maxBuffer: Infinity }));
 
-/** The seeded bugs that the search must find, as in tests/variants. @type {[string, string][]} */
+/** The seeded bugs that the search must find, as in tests/support/variants. @type {[string, string][]} */
 const variants = [];
-const testSource = readFileSync("tests/variants/mod.rs", "utf8").split("\n");
+const testSource = readFileSync("tests/support/variants/mod.rs", "utf8").split("\n");
 const { protocols, overlays } = query("list");
 for (const { name } of protocols) {
   // The bugs of overlays need identifiers of their own.

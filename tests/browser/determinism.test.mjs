@@ -1,5 +1,5 @@
 // The same scenario gives the same run in Chromium and in Firefox as natively, to the bit: each engine that
-// visitors get is compared with the files that tests/determinism.rs writes.
+// visitors get is compared with the files that tests/simulator/determinism.rs writes.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-// The timeline and the Play tab of a scripted run. tests/story.rs checks the stops themselves.
+// The timeline and the Play tab of a scripted run. tests/figures/story.rs checks the stops themselves.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

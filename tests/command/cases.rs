@@ -1,0 +1,33 @@
+//! Runs the command on the sample files in `tests/cases/`, once for each row of `expected.tsv`.
+#![cfg(feature = "cli")]
+
+use std::path::Path;
+use std::process::Command;
+
+/// Splits at spaces, and keeps text between single quotes together.
+fn arguments(line: &str) -> Vec<&str> {
+    let split = |(index, part): (usize, _)| match index % 2 {
+        0 => str::split_whitespace(part).collect(),
+        _ => vec![part],
+    };
+    line.split('\'').enumerate().flat_map(split).collect()
+}
+
+#[test]
+fn sample_files_give_the_expected_exit_code_and_output() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cases");
+    let mut failures = Vec::new();
+    for row in include_str!("../cases/expected.tsv").lines().skip(1) {
+        let [line, code, expected, _] = row.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("a row has four columns: {row}")
+        };
+        let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
+        let output = command.args(arguments(line)).current_dir(&folder).output();
+        let output = output.expect("the command starts");
+        let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        if output.status.code() != code.parse().ok() || !text.contains(expected) {
+            failures.push(format!("{row}\n{}\n{text}", output.status));
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}

@@ -1,0 +1,9 @@
+//! Tests of figures, stories and exported files.
+
+mod exports;
+pub mod fields;
+mod markdown;
+mod sample_post;
+pub mod story;
+mod value_names;
+mod what_ifs;

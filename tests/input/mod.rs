@@ -1,0 +1,7 @@
+//! Tests of links, pasted notations and invalid input.
+
+mod exam_notation;
+mod hostile;
+mod links;
+mod salvaged_links;
+mod traces;

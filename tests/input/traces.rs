@@ -1,0 +1,371 @@
+//! Tests sequence diagrams and vector-clock logs as runs, and the Mermaid export that writes them.
+
+use bivalent::draw::{EventCache, PictureOptions, Primitive, draw_run};
+use bivalent::export::export;
+use bivalent::protocols::AnyProtocol;
+use bivalent::run::Protocol;
+use bivalent::session::{Document, Link, Session, link_of, open};
+use bivalent::wire::figure::Figure;
+use bivalent::wire::{EventKind, EventView, ExportFormat, FigureOptions, FileContent};
+use bivalent::words::Language::English;
+use proptest::prelude::*;
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::path::Path;
+
+const DESIGN: &str = include_str!("../cases/05-design.md");
+const LOG: &str = "c {\"a\":1, \"b\":1, \"c\":1}\njoin\na {\"a\":1}\nleft\na {\"a\":2, \"b\":1, \"c\":1}\ndone\nb {\"b\":1}\nright\n";
+
+fn part(text: &str, index: usize) -> Box<Session> {
+    match Document::import_part(text, index).unwrap_or_else(|error| panic!("{error}\n{text}")) {
+        Document::Run(run) => run,
+        _ => panic!("no run: {text}"),
+    }
+}
+
+/// Returns a diagram whose lines are separated by `|`.
+fn diagram(lines: &str) -> String {
+    format!("sequenceDiagram\n{}\n", lines.replace('|', "\n"))
+}
+
+fn error(text: &str) -> String {
+    Document::import(text).err().unwrap_or_else(|| panic!("accepted: {text}")).to_string()
+}
+
+fn events(run: &Session) -> Vec<EventView> {
+    bivalent::session::recent_events(run, u32::MAX, English)
+}
+
+fn sentences(run: &Session) -> Vec<String> {
+    events(run).into_iter().skip(1).map(|event| event.text).collect()
+}
+
+fn counts(run: &mut Session) -> [u32; 3] {
+    let trace = run.view(English).trace.expect("a trace");
+    [trace.participants, trace.messages, trace.events]
+}
+
+fn file(run: &mut Session, format: ExportFormat) -> String {
+    match export(run, format, FigureOptions::default(), English, None).expect("a file").content {
+        FileContent::Text(text) => text,
+        FileContent::Bytes(_) => panic!("no text"),
+    }
+}
+
+#[test]
+fn directives_delay_lose_and_crash() {
+    let mut run = part(
+        &diagram(
+            "p1->>p0: ask p0|%% @delay old|%% @also|p1-xC: ask p0|%% @crash C|p0->>C: hi|%% @at 2.5|\
+         %% @deliver old|%% @caption Late.|%% @recover C|C->>p1: never|%% @delay open",
+        ),
+        0,
+    );
+    let expected = [
+        "p1 sends “ask p0” to p0 and C.",
+        "C never receives “ask p0”.",
+        "C crashes.",
+        "p0 sends “hi” to C.",
+        "C never receives “hi”.",
+        "p0 receives “ask p0” from p1.",
+        "C restarts.",
+        "C sends “never” to p1.",
+    ];
+    assert_eq!((run.step(5), sentences(&run)), (0, expected.map(str::to_owned).into()));
+    let view = run.view(English);
+    assert_eq!((view.now, view.under_way, view.quiescent), (2500, 1, true));
+    let captions = Figure::captions_of(&view);
+    assert_eq!((captions[0].step, captions[0].text.as_str()), (6, "Late."));
+    assert!(run.act("crash.0").is_err() && open(&format!("{}&do=crash.0", view.link)).is_err());
+    let mut shared = open(&view.link).expect("its own link");
+    shared.seek(view.step);
+    assert_eq!(shared.view(English).digest, view.digest);
+}
+
+#[test]
+fn link_can_carry_plain_text() {
+    let link = "#v1/diagram?text=sequenceDiagram%0AA-%3E%3EB%3A%20a%20%26%20%23b%20%3D%2050%25&fig-names=X";
+    let mut run = open(link).expect("a trace");
+    run.seek(2);
+    assert_eq!(run.view(English).happened, "B receives “a & #b = 50%” from X.");
+}
+
+#[test]
+fn markdown_offers_each_diagram_however_it_was_saved() {
+    for text in [
+        DESIGN.to_owned(),
+        DESIGN.replace('\n', "\r"),
+        format!("\u{feff}{}", DESIGN.replace('\n', "\r\n")),
+    ] {
+        let mut run = part(&text, 0);
+        assert_eq!(counts(&mut run), [5, 6, 12]);
+        assert_eq!(run.view(English).outline.parts, ["Checkout", "Refund"]);
+        run.set("part", "2").expect("a second diagram");
+        assert_eq!(
+            sentences(&run),
+            ["Shop sends “refund” to Bank.", "Bank receives “refund” from Shop."]
+        );
+    }
+}
+
+#[test]
+fn errors_name_their_line_in_the_file() {
+    for (lines, expected) in [
+        ("A=>B: x", "line 4: unsupported syntax `A=>B: x`"),
+        ("A->>B: x|loop|A->>B: y", "line 5: this block has no `end`"),
+        ("A->>B: x|%% @deliver m", "line 5: no message named `m`"),
+        ("A->>B: x|%% @dleay m", "line 5: unknown directive `@dleay`"),
+        ("A->>B: x|%% @crash A|A->>B: y", "line 6: `A` has crashed"),
+    ] {
+        let found = error(&format!("# Title\n```mermaid\n{}```\n", diagram(lines)));
+        assert!(found.starts_with(expected), "{found}");
+    }
+    assert!(
+        error(&format!("{LOG}b {{\"b\":1, \"a\":1}}\nagain"))
+            .starts_with("line 9: this clock contradicts")
+    );
+}
+
+#[test]
+fn size_limit_is_exact() {
+    let log = |events: u32| {
+        (1..=events).map(|nth| format!("a {{\"a\":{nth}}}\ntick\n")).collect::<String>()
+    };
+    assert_eq!(counts(&mut part(&log(10_000), 0)), [1, 0, 10_000]);
+    for text in [log(10_001), diagram(&"A->>B: x|".repeat(5001))] {
+        assert!(error(&text).contains("10,000"));
+    }
+}
+
+#[test]
+fn dragging_an_arrowhead_rewrites_the_text() {
+    let text = diagram("A->>B: one|%% @caption Here.|A->>B: two|B->>A: ok");
+    let mut run = part(&text, 0);
+    let before = sentences(&run);
+    run.redeliver("0-1", 4).expect("a later arrival");
+    let moved = "A->>B: one|%% @delay m1|A->>B: two|%% @deliver m1|%% @caption Here.|B->>A: ok";
+    assert_eq!(file(&mut run, ExportFormat::Mermaid), diagram(moved));
+    run.redeliver("0-1", 2).expect("an earlier arrival");
+    assert_eq!(sentences(&run), before);
+    run.undo();
+    run.undo();
+    assert_eq!(file(&mut run, ExportFormat::Mermaid), text);
+}
+
+#[test]
+fn log_is_sorted_and_its_messages_come_from_the_clocks() {
+    let lines: Vec<&str> = LOG.lines().collect();
+    let layout = |write: fn(&[&str]) -> String| lines.chunks(2).map(write).collect::<String>();
+    for text in [
+        LOG.to_owned(),
+        layout(|it| format!("\u{1b}[1;32m{}\u{1b}[0m\r\n{}\r\n", it[0], it[1])),
+        layout(|it| format!("{}\n{}\n", it[1], it[0])),
+        layout(|it| format!("[INFO] {} {}\n", it[0].replace('"', "\\\""), it[1])),
+    ] {
+        let mut run = part(&text, 0);
+        assert_eq!(counts(&mut run), [3, 3, 4]);
+        let last =
+            ["c receives “right” from b and sends “join” to a.", "a receives “join” from c: done"];
+        assert_eq!(sentences(&run)[3..], last);
+    }
+    let warnings = part(&lines[..6].join("\n"), 0).view(English).warnings;
+    assert!(warnings[0].contains("the log lacks, at b."), "{warnings:?}");
+}
+
+/// Returns the lines of a log in a layout with the words HOST, TEXT and CLOCK.
+fn ping_pong(layout: &str) -> [String; 4] {
+    [
+        ("ann", "ping bob", r#"{"ann":1}"#),
+        ("bob", "heard ann", r#"{"ann":1,"bob":1}"#),
+        ("bob", "pong ann", r#"{"ann":1,"bob":2}"#),
+        ("ann", "heard bob", r#"{"ann":2,"bob":2}"#),
+    ]
+    .map(|(host, text, clock)| {
+        layout.replace("HOST", host).replace("TEXT", text).replace("CLOCK", clock)
+    })
+}
+
+#[test]
+fn host_is_the_one_whose_entry_is_new() {
+    let expected = sentences(&part(&ping_pong("HOST CLOCK\nTEXT").join("\n"), 0));
+    assert_eq!(expected[1], "bob receives “ping bob” from ann: heard ann");
+    for layout in [
+        "10:00:03 HOST: TEXT CLOCK",
+        "INFO [HOST] TEXT vc=CLOCK",
+        "TEXT HOST CLOCK",
+        "TEXT CLOCK",
+        r#"{"host":"HOST","event":"TEXT","clock":CLOCK,"msg_id":1}"#,
+        r#"{"sizes":{"ann":9},"vector_clock":CLOCK,"msg":"TEXT","by":"HOST","to":"ann"},"#,
+        r#"{"fields":{"node":"HOST","vc":CLOCK},"what":"TEXT"}"#,
+    ] {
+        let mut lines = ping_pong(layout);
+        assert_eq!(sentences(&part(&lines.join("\n"), 0)), expected, "{layout}");
+        lines.reverse();
+        assert_eq!(sentences(&part(&lines.join("\n"), 0)), expected, "{layout}");
+    }
+}
+
+#[test]
+fn file_of_one_host_has_no_event_of_its_peer() {
+    for layout in ["HOST: TEXT CLOCK", "TEXT HOST CLOCK"] {
+        let run = part(&ping_pong(layout)[1..3].join("\n"), 0);
+        assert_eq!(sentences(&run), ["bob: heard ann", "bob: pong ann"], "{layout}");
+    }
+}
+
+#[test]
+fn host_can_be_any_json_string() {
+    for host in ["Thread[main,5,main]", "pool{1}", "[::1]:80", "ann's node"] {
+        let mut run = part(&ping_pong("HOST CLOCK\nTEXT").join("\n").replace("ann", host), 0);
+        assert_eq!(counts(&mut run), [2, 2, 4], "{host}");
+        assert_eq!(run.view(English).processes[0].name, host);
+    }
+}
+
+/// Returns both ends of each delivered message, as a process and a rank among its ends. These
+/// determine the happened-before relation.
+fn communication(run: &Session) -> Vec<[(u32, usize); 2]> {
+    let all = events(run);
+    let deliveries = all.iter().filter(|it| it.kind == EventKind::Deliver);
+    let arrows: Vec<_> = (deliveries.filter_map(|event| {
+        let message = event.received.as_ref()?;
+        let original = message.id.split('.').next()?;
+        let send = all.iter().find(|it| it.sends.iter().any(|sent| sent.id == original))?;
+        Some(((message.from, send.step), (message.to, event.step)))
+    }))
+    .collect();
+    let ends: BTreeSet<_> = arrows.iter().flat_map(|it| [it.0, it.1]).collect();
+    let rank = |(p, step): (u32, u32)| (p, ends.range((p, 0)..(p, step)).count());
+    arrows.iter().map(|(send, delivery)| [rank(*send), rank(*delivery)]).collect()
+}
+
+#[test]
+fn mermaid_export_of_every_scenario_imports_with_the_same_causal_order() {
+    let built_in =
+        AnyProtocol::ALL.iter().flat_map(Protocol::scenarios).map(|it| link_of(it.scenario));
+    let stormy =
+        (1..9).map(|seed| format!("#v1/paxos?seed={seed}&storm=30&dup=200&loss=100&at=150"));
+    let mut arrows = 0;
+    for link in built_in.chain(stormy) {
+        let mut run = open(&link).expect("a valid link");
+        run.seek(Link::read(&link).expect("a valid link").scenario.at.min(300));
+        let imported = part(&file(&mut run, ExportFormat::Mermaid), 0);
+        let original = communication(&run);
+        assert_eq!(communication(&imported), original, "{link}");
+        arrows += original.len();
+    }
+    assert!(arrows > 1000, "{arrows}");
+}
+
+#[test]
+fn multicast_has_one_vector_timestamp_in_every_text_format() {
+    let mut run = open("#v1/diagram?n=3&event-clocks=vector&do=ask.0.send.1-2;next.0-1;next.0-2")
+        .expect("a link");
+    run.seek(3);
+    assert!(file(&mut run, ExportFormat::Text).contains("(1,0,1)  p2 receives"));
+    assert!(file(&mut run, ExportFormat::Mermaid).contains("Note over p2: (1,0,1)"));
+    let json: Value = serde_json::from_str(&file(&mut run, ExportFormat::Json)).expect("JSON");
+    assert_eq!(json["events"][3]["vector"], serde_json::json!([1, 0, 1]));
+}
+
+#[test]
+fn every_label_is_whole_and_uncovered_unless_it_is_filtered() {
+    let mut run = part(DESIGN, 0);
+    let (view, all) = (run.view(English), events(&run));
+    let cache: EventCache = all.iter().cloned().collect();
+    let bare = |text: &str| text.replace(char::is_whitespace, "");
+    for (width, fields) in [(700.0, ""), (360.0, ""), (700.0, "fig-hide=charge")] {
+        let figure = Figure::parse(fields).expect("a figure");
+        let picture = draw_run(&view, &cache, &PictureOptions::new(&figure, width, English));
+        let lines = picture.shapes.iter().filter_map(|shape| match &shape.form {
+            Primitive::Text { text, .. } => Some(bare(text)),
+            _ => None,
+        });
+        let drawn: String = lines.collect();
+        let labels = (all.iter().flat_map(|it| &it.sends).map(|it| &it.text))
+            .chain(all.iter().flat_map(|it| &it.labels).filter_map(|it| it.note.as_ref()))
+            .chain(view.outline.sections.iter().map(|it| &it.text))
+            .chain(view.processes.iter().map(|it| &it.name));
+        for label in labels {
+            let is_shown = fields.is_empty() || !label.starts_with("charge");
+            assert_eq!(drawn.contains(&bare(label)), is_shown, "{label} at {width}");
+        }
+        for (index, area) in picture.word_areas.iter().enumerate() {
+            assert!(area.min.x >= 0.0 && area.max.x <= width, "{area:?}");
+            assert!(!picture.word_areas[..index].iter().any(|it| it.intersects(area)), "{area:?}");
+        }
+    }
+}
+
+const STATEMENTS: [&str; 16] = [
+    "A->>B: x",
+    "B-xA: é",
+    "A->>A: y",
+    "B<<->>C: z; C->>A:",
+    "A->>B: x|%% @delay m",
+    "B->>B: x|%% @delay m",
+    "%% @deliver m",
+    "%% @drop m",
+    "%% @also",
+    "%% @crash B",
+    "%% @recover B",
+    "%% @caption c",
+    "Note over B: n",
+    "Note over A,C: n",
+    "alt|A->>C: #|else|end",
+    "%% @at 1",
+];
+
+proptest! {
+    #[test]
+    fn accepted_diagrams_replay_without_refusals(
+        lines in prop::collection::vec(prop::sample::select(&STATEMENTS[..]), 0..20),
+        (nth, step) in (0..4u32, 0..20u32),
+    ) {
+        let mut text = diagram("A->>B: first");
+        for line in lines {
+            let longer = format!("{text}{}\n", line.replace('|', "\n"));
+            text = if Document::import(&longer).is_ok() { longer } else { text };
+        }
+        let mut run = part(&text, 0);
+        let messages = counts(&mut run)[1];
+        run.redeliver(&format!("0-{nth}"), step).ok();
+        let all = events(&run);
+        prop_assert!(all.iter().all(|event| event.kind != EventKind::Refused));
+        let sent = all.iter().flat_map(|it| &it.sends).filter(|it| it.lost.is_none());
+        prop_assert_eq!(sent.count() as u32, messages);
+        prop_assert!(file(&mut run, ExportFormat::Svg).contains("first"));
+    }
+}
+
+#[test]
+#[ignore = "needs the external data sets in ../shared/data"]
+fn public_logs_have_the_counts_that_shiviz_finds() {
+    for folder in ["shiviz", "traces/shiviz"] {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/data").join(folder);
+        let read = |name: &str| std::fs::read_to_string(folder.join(name)).expect("the data set");
+        for log in serde_json::from_str::<Vec<Value>>(&read("expected.json")).expect("a list") {
+            let text = read(log["file"].as_str().expect("a name"));
+            for (index, expected) in
+                log["executions"].as_array().expect("a list").iter().enumerate()
+            {
+                let expected =
+                    ["hosts", "message_edges", "events"].map(|key| expected[key].clone());
+                assert_eq!(
+                    counts(&mut part(&text, index)).map(Value::from),
+                    expected,
+                    "{}",
+                    log["file"]
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn other_text_is_told_which_notations_open() {
+    for text in ["flowchart LR\nA-->B\n", "# Design\n\nNo diagram yet.\n"] {
+        let error = bivalent::session::Document::import(text).err().expect("it is no run");
+        assert!(error.to_string().contains("sequenceDiagram"), "{error}");
+    }
+}

@@ -1,0 +1,13 @@
+//! Tests of peer-to-peer overlays, small and large.
+
+mod chord;
+mod command;
+mod compare;
+mod kademlia;
+mod keys;
+mod one_hop;
+mod pastry;
+mod pictures;
+mod session;
+mod sizes;
+mod verdicts;

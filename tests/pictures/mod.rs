@@ -1,0 +1,7 @@
+//! Tests of the pictures of runs.
+
+mod annotations;
+mod drawing;
+mod labelled_diagram;
+mod network;
+mod whole_diagram;

@@ -1,0 +1,210 @@
+//! Tests the diagram of figures: its direction, filters, key and bands, and histories on it.
+
+use bivalent::draw::{
+    DiagramPicture, EventCache, PictureOptions, Point, Primitive, Rect, ShapeRole, draw_history,
+    draw_history_board, draw_run,
+};
+use bivalent::export::Film;
+use bivalent::history::lab::HistoryEditor;
+use bivalent::session::open;
+use bivalent::wire::figure::{Figure, TimeDirection};
+use bivalent::wire::fragment::LinkFragment;
+use bivalent::wire::{ColourTheme, EventView, FileContent, HistoryView, RunView};
+use bivalent::words::Language::{self, Chinese, English};
+
+const RUNS: &str = include_str!("../diagram-runs.txt");
+/// A later proposer adopts the earlier value.
+const PAXOS: &str = "#v1/paxos?schedule=async&proposers=0&learn=off&do=ask.0.propose.1;next.0-1;next.0-2;next.0-3;\
+    next.0-6;next.1-1;next.2-1;next.0-9;ask.4.propose.2;next.4-3;next.4-4;next.4-5;next.2-3;next.3-1;next.4-6;\
+    next.0-7;next.0-8;next.4-9;next.4-10;next.4-11&at=20&fig-values=1:X,2:Y&fig-view=diagram";
+/// A read returns the new value, and a later read the old one.
+const QUORUM: &str = "#v1/register?n=6&copies=3&operations=0&schedule=async&bug=no-write-back&do=ask.3.write;\
+    next.3-1;next.3-2;next.0-1;next.1-1;next.3-4;ask.4.read;next.4-1;next.4-2;next.0-3;next.1-2;ask.5.read;\
+    next.5-2;next.5-3;next.1-3;next.2-1&at=16&fig-values=4:1&fig-view=diagram";
+const HISTORY: &str =
+    "#v1/history?ops=0.w1.4-46;1.w2.16-34;2.r0.0-14;2.r2.20-35;1.c1-3.50-76;2.r1.42-56;0.r3.64-86";
+
+fn load(link: &str, language: Language) -> (RunView, Vec<EventView>) {
+    let mut run = open(link).unwrap_or_else(|error| panic!("{link}: {error}"));
+    let target = run.view(language).target;
+    run.seek(target);
+    (run.view(language), run.events(0, target + 1, language).events)
+}
+
+fn draw((view, events): &(RunView, Vec<EventView>), width: f64) -> DiagramPicture {
+    let (figure, events) =
+        (Figure::of_link(&view.link), events.iter().cloned().collect::<EventCache>());
+    let options = PictureOptions::new(&figure, width, English);
+    draw_run(view, &events, &PictureOptions { bands: &view.notes, ..options })
+}
+
+fn history(link: &str) -> HistoryView {
+    let fragment = LinkFragment::read(link).expect("a link");
+    HistoryEditor::of_fragment(&fragment).expect("a history").view(English)
+}
+
+/// Returns the lines of text, each with its position along time and across the lines.
+fn texts(picture: &DiagramPicture) -> Vec<(String, Point)> {
+    let texts = picture.at_step(u32::MAX).into_iter().filter_map(|shape| match shape.form {
+        Primitive::Text { text, at, .. } => Some((text, at.turned(picture.time))),
+        _ => None,
+    });
+    texts.collect()
+}
+
+/// Counts the occurrences of a text, however it is wrapped.
+fn count(picture: &DiagramPicture, text: &str) -> usize {
+    let all: String = texts(picture).into_iter().map(|it| it.0).collect();
+    all.replace(' ', "").matches(&text.replace(' ', "")).count()
+}
+
+fn time_of(picture: &DiagramPicture, text: &str) -> f64 {
+    texts(picture).iter().find(|it| it.0 == text).unwrap_or_else(|| panic!("no {text}")).1.x
+}
+
+fn assert_whole(picture: &DiagramPicture, link: &str) {
+    let (all, areas) = (Rect::from_size(picture.size), &picture.word_areas);
+    for (nth, area) in areas.iter().enumerate() {
+        assert!(all.contains(area), "{link}: {area:?} is cut");
+        assert!(!areas[..nth].iter().any(|it| it.intersects(area)), "{link}: {area:?}");
+    }
+}
+
+#[test]
+fn no_word_is_cut_or_covered_at_either_width() {
+    for (link, language) in RUNS.lines().zip([English, Chinese].into_iter().cycle()) {
+        let run = load(link, language);
+        [360.0, 700.0].into_iter().for_each(|width| assert_whole(&draw(&run, width), link));
+    }
+}
+
+#[test]
+fn time_runs_down_on_a_phone_or_if_labels_do_not_fit() {
+    let time = |link: &str, width| draw(&load(link, English), width).time;
+    assert_eq!([700.0, 360.0].map(|width| time(PAXOS, width)), TimeDirection::ALL);
+    assert!(time("#v1/paxos?n=5&learn=off&retry=45&spread=0&jitter=0&at=150", 700.0).is_down());
+    assert!(time(&format!("{PAXOS}&fig-time=down"), 700.0).is_down());
+    assert!(!time(&format!("{PAXOS}&fig-time=across"), 360.0).is_down());
+}
+
+#[test]
+fn ballots_values_and_results_are_written_in_both_directions() {
+    for width in [360.0, 700.0] {
+        let paxos = draw(&load(PAXOS, English), width);
+        let words =
+            ["P 1", "A 1·X", "wants Y", "value in a message", "adopts X", "accepts X in ballot 5"];
+        assert_eq!(words.map(|it| count(&paxos, it)), [3, 3, 1, 1, 1, 1], "{width}");
+        let quorum = draw(&load(QUORUM, English), width);
+        assert_eq!(
+            ["write 1", "read → 1", "read → 0"].map(|it| count(&quorum, it)),
+            [1; 3],
+            "{width}"
+        );
+    }
+}
+
+#[test]
+fn a_frame_shows_no_result_before_the_operation_returns() {
+    let film = Film::record(QUORUM, English).expect("a figure");
+    let [before, after] = [15, 16].map(|step| film.frame(step, ColourTheme::Light).svg);
+    assert!(before.contains(">read<") && !before.contains(">read → 0<"));
+    assert!(!after.contains(">read<") && after.contains(">read → 0<"));
+}
+
+#[test]
+fn filters_hide_arrows_and_lines_but_keep_the_causal_order() {
+    let picture =
+        draw(&load(&format!("{PAXOS}&fig-hide=prepare,promise,accept,p1"), English), 700.0);
+    assert!(picture.shapes.iter().all(|shape| shape.role != ShapeRole::Head));
+    assert_eq!(["p0", "p1", "P 1"].map(|it| count(&picture, it)), [1, 0, 2]);
+    assert!(
+        ["wants X", "P 1", "A 1·X", "P 5", "A 5·X"]
+            .map(|it| time_of(&picture, it))
+            .is_sorted_by(|a, b| a < b)
+    );
+}
+
+#[test]
+fn long_texts_of_arrows_are_whole() {
+    let mut run = load("#v1/lamport?n=4&at=40&fig-time=down", English);
+    let text = "put report.csv, with fencing token 33";
+    for event in &mut run.1 {
+        event.labels.iter_mut().for_each(|label| {
+            *label = bivalent::wire::EventLabel { process: label.process, ..Default::default() }
+        });
+        event.received.iter_mut().for_each(|message| message.label.text = Some(text.to_owned()));
+    }
+    let delivered = run.1.iter().filter(|event| event.received.is_some()).count();
+    for width in [360.0, 700.0] {
+        let picture = draw(&run, width);
+        assert_whole(&picture, text);
+        assert!(delivered > 5 && count(&picture, text) == delivered, "{width}: {delivered}");
+    }
+}
+
+#[test]
+fn every_band_has_its_caption_and_starts_after_the_previous_one() {
+    let run = load(
+        &format!("{PAXOS}&notes=8:Only%20p2%20accepts.;15:It%20tells%20p4.;20:So%20X%20wins."),
+        English,
+    );
+    for width in [360.0, 490.0, 1080.0] {
+        let picture = draw(&run, width);
+        assert!(run.0.notes.iter().all(|note| count(&picture, &note.text) == 1), "{width}");
+        assert!(["a", "A 1·X", "b", "c"].map(|it| time_of(&picture, it)).is_sorted(), "{width}");
+    }
+}
+
+#[test]
+fn linearization_points_lie_on_their_operations_in_a_valid_order() {
+    let (view, figure) = (history(HISTORY), Figure::default());
+    for width in [360.0, 700.0] {
+        let options = PictureOptions::new(&figure, width, English);
+        let board = draw_history_board(&view, view.lanes.first(), 100, &options);
+        let points = board.picture.layers()[2].iter().filter_map(|shape| match shape.form {
+            Primitive::Circle(at, _) => Some(at),
+            _ => None,
+        });
+        let points: Vec<Point> = points.collect();
+        assert_eq!(points.len(), view.operations.len());
+        assert!(points.is_sorted_by_key(|at| at.turned(board.picture.time).x));
+        for (index, at) in view.lanes[0].order.iter().zip(points) {
+            assert!(board.bars[*index as usize].distance_to(at) < 0.1);
+        }
+        let picture = draw_history(&view, &options);
+        assert_whole(&picture, HISTORY);
+        assert_eq!(count(&picture, "0 2 1 3"), 1, "the register's values");
+        let stale = draw_history(&history(&HISTORY.replace("0.r3", "0.r2")), &options);
+        assert_eq!(["linearization point", "no valid order"].map(|it| count(&stale, it)), [0, 1]);
+    }
+}
+
+#[test]
+fn names_of_values_reach_sentences_but_never_change_a_verdict() {
+    let stale = "#v1/history?ops=0.w1.0-10;1.r0.20-30";
+    assert!(history(&format!("{stale}&fig-values=1:new")).operations[0].told.contains("new"));
+    assert_eq!(history(&format!("{stale}&fig-values=0:x,1:x")).lanes, history(stale).lanes);
+    assert!(load(QUORUM, English).1.iter().any(|event| event.text.contains("has read 1")));
+}
+
+#[test]
+fn strip_has_a_panel_for_each_caption() {
+    let film = Film::record(&format!("{PAXOS}&fig-title=%3Cx%3E&notes=8:One;20:Two"), English)
+        .expect("a figure");
+    let FileContent::Text(svg) = film.panels_file(ColourTheme::Light).content else {
+        panic!("not text")
+    };
+    let counts = [">(a)<", ">(b)<", ">(c)<", ">wants X<", ">wants Y<", "<x>"]
+        .map(|it| svg.matches(it).count());
+    assert_eq!(counts, [1, 1, 0, 2, 1, 0]);
+}
+
+#[test]
+fn a_phone_keeps_the_variable_that_a_caption_mentions() {
+    let shows_result = |caption: &str| {
+        let link = format!("#v1/pbft?jitter=0&at=29&fig-from=29&fig-view=stage&notes=29:{caption}");
+        let film = Film::record(&link, English).expect("a figure").into_narrow();
+        film.frame(0, ColourTheme::Light).svg.contains(">p4#1: 0<")
+    };
+    assert_eq!(["Done", "The%20result"].map(shows_result), [false, true]);
+}

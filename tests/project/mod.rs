@@ -1,0 +1,6 @@
+//! Tests of the source tree, the manual and the public interface.
+
+mod public_api;
+mod reference;
+pub mod sources;
+mod wording;

@@ -1,0 +1,14 @@
+//! Tests of the protocols and their verdicts, in whole runs.
+
+mod chosen;
+mod clocks;
+mod event_lines;
+mod paxos;
+mod pbft;
+mod raft;
+mod raft_figures;
+mod reasons;
+mod refute;
+mod scenarios;
+mod snapshots;
+pub mod verdicts;

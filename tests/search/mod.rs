@@ -1,0 +1,12 @@
+//! Tests of the model checker.
+
+mod adversary;
+mod claims;
+mod completeness;
+mod cross_check;
+mod explore;
+mod liveness;
+mod parallel;
+mod portfolio;
+mod program_results;
+mod valency;

@@ -1,0 +1,9 @@
+//! Tests of the simulator and the sessions around it.
+
+mod determinism;
+mod failure_models;
+mod memory_budget;
+mod random_user;
+mod time_machine;
+mod view_size;
+mod worker;

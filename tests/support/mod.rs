@@ -1,0 +1,5 @@
+//! Helpers of tests and benchmarks.
+
+pub mod rival;
+pub mod sweep;
+pub mod variants;
