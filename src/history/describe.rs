@@ -93,7 +93,7 @@ impl RecordedHistory {
     }
 
     /// Describes an operation without its client and key, such as `wrote 3`.
-    pub fn deed(&self, index: usize, language: Language) -> String {
+    pub fn describe_action(&self, index: usize, language: Language) -> String {
         let operations = self.operations.erased();
         let action = operations.describe_action(index, language);
         match operations.has_response(index) {
@@ -102,10 +102,16 @@ impl RecordedHistory {
         }
     }
 
+    /// See [`Self::describe_action`].
+    #[deprecated = "renamed to `describe_action`"]
+    pub fn deed(&self, index: usize, language: Language) -> String {
+        self.describe_action(index, language)
+    }
+
     /// Describes an operation with its client and, if it has one, its key.
     pub fn told(&self, index: usize, language: Language) -> String {
         let client = self.client(index, language);
-        let action = self.deed(index, language);
+        let action = self.describe_action(index, language);
         match self.key(index) {
             "" => say!(language, "{client} {action}", "{client} {action}"),
             key => say!(language, "{client} {action} at {key}", "{client} {action}（{key}）"),

@@ -133,7 +133,7 @@ impl RecordedHistory {
             line,
             index: self.indices.get(at).copied().or((line == 0).then_some(at as u64)),
             client: self.client(at, language),
-            action: self.deed(at, language),
+            action: self.describe_action(at, language),
             key: self.key(at).to_owned(),
             is_in_conflict,
         }

@@ -148,10 +148,10 @@ fn has_one_slow_message(view: &RunView) -> bool {
 fn actions(page: &PageContext, view: &RunView, playing: bool) -> [Html; 2] {
     let language = page.language;
     let main = |label: Phrase, action: ButtonAction| {
-        button(page, "deed primary", label.say(language), action)
+        button(page, "button primary", label.say(language), action)
     };
     let other =
-        |label: Phrase, action: ButtonAction| button(page, "deed", label.say(language), action);
+        |label: Phrase, action: ButtonAction| button(page, "button", label.say(language), action);
     let undo = || other(texts::UNDO_LABEL, Box::new(|it| it.execute_command(Command::Undo)));
     match RunOutcome::from_view(view) {
         RunOutcome::Violated(..) => [
@@ -186,13 +186,13 @@ fn first_moves(page: &PageContext, view: &RunView, playing: bool) -> Option<[Htm
     Some([
         button(
             page,
-            "deed primary",
+            "button primary",
             &delay,
             Box::new(move |it| it.apply_actions(&[Action::Hold(id)])),
         ),
         button(
             page,
-            "deed",
+            "button",
             &crash,
             Box::new(move |it| it.apply_actions(&[Action::Crash(sender)])),
         ),

@@ -226,12 +226,12 @@ impl AutomorphismSearch<'_> {
             if image == UNKNOWN || self.tables.is_violation(monitor_state) {
                 continue;
             }
-            for (transition, deed_twin) in self.transitions.iter().copied().enumerate() {
-                if closure.observations[transition] == 0 || deed_twin == UNKNOWN {
+            for (transition, transition_twin) in self.transitions.iter().copied().enumerate() {
+                if closure.observations[transition] == 0 || transition_twin == UNKNOWN {
                     continue;
                 }
                 let after = self.tables.step_monitors(self.model, monitor_state, transition as Id);
-                let after_twin = self.tables.step_monitors(self.model, image, deed_twin);
+                let after_twin = self.tables.step_monitors(self.model, image, transition_twin);
                 let name = &mut names[after as usize];
                 if *name == UNKNOWN {
                     *name = after_twin;

@@ -258,7 +258,7 @@ test("with a finger: a tap points, a second one goes there, a button moves its a
   await tap();
   await until(async () => (await caption(page)).startsWith("第 41 步（p0）"), "the caption");
   assert.equal(await step(page), 43, "one tap only points");
-  await page.locator(".caption-deeds .chip").nth(1).click();
+  await page.locator(".caption-buttons .chip").nth(1).click();
   await page.locator(".arrow-menu").waitFor();
   await accessible(page);
   await page.keyboard.press("Escape");

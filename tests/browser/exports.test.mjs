@@ -45,7 +45,7 @@ const sheet = async (page, part = FILE) => {
 /** Downloads the file that is chosen, and gives its name and its text. */
 async function download(page) {
   const coming = page.waitForEvent("download");
-  await page.locator(".export-deeds .deed:enabled").click();
+  await page.locator(".export-buttons .button:enabled").click();
   const file = await coming;
   return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
 }
@@ -153,9 +153,9 @@ test("a PNG has the same bytes in Firefox too", async (t) => {
     await press(".share summary", FILE);
     await page.waitForSelector(".exports");
     await press(".exports > .chips .chip", KINDS.findIndex(([kind]) => kind === "PNG"));
-    await press(".export-deeds .chips .chip", THEMES.indexOf(theme));
+    await press(".export-buttons .chips .chip", THEMES.indexOf(theme));
     await page.waitForSelector('.export-preview img[src^="data:image/png"]');
-    await press(".export-deeds .deed", 0);
+    await press(".export-buttons .button", 0);
     const bytes = await page.evaluate(async () => [...new Uint8Array(await globalThis.saved.arrayBuffer())]);
     const expected = written(NOTED, "png", language, theme);
     assert.ok(Buffer.from(bytes).equals(expected), `${language}, ${theme}`);
@@ -178,7 +178,7 @@ test("what draws in pixels comes once somebody asks for a PNG, and trouble is to
   assert.deepEqual(asked, []);
   await choose(page, "PNG");
   await page.locator('.exports [role="alert"]', { hasText: "check your connection" }).waitFor();
-  assert.equal(await page.locator(".export-deeds .deed").isDisabled(), true);
+  assert.equal(await page.locator(".export-buttons .button").isDisabled(), true);
   assert.ok(asked.length > 0);
   page.faults = page.faults.filter((fault) => !/Failed to load resource/.test(fault));
   comes = true;

@@ -374,7 +374,7 @@ test("every verb on a process, by menu; what is impossible says why", async (t) 
   await handle(page, 1).click();
   await openMore(page);
   await group(page, "Fire a timer");
-  await menu(page).locator("details details[open] .deed").first().click();
+  await menu(page).locator("details details[open] .button").first().click();
   await written(page, /fire\.1-\d/);
   await handle(page, 1).click();
   await openMore(page);
@@ -449,7 +449,7 @@ test("a phone: sheets with words, targets for a thumb, and a line by finger", as
   const sheet = await menu(page).boundingBox();
   assert.equal(Math.round(sheet.width), 390);
   assert.equal(Math.round(sheet.y + sheet.height), 844);
-  for (const button of await menu(page).locator(".deed:visible, summary:visible").all()) {
+  for (const button of await menu(page).locator(".button:visible, summary:visible").all()) {
     assert.ok((await button.boundingBox()).height >= 44, await button.innerText());
   }
   await accessible(page);

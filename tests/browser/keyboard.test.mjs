@@ -47,7 +47,7 @@ test("a story by keyboard alone", async (t) => {
   await tabTo(page, '[data-process="1"] .body-of');
   await page.keyboard.press("Enter");
   await menu(page).waitFor();
-  await tabTo(page, ".menu .deeds .deed");
+  await tabTo(page, ".menu .buttons .button");
   await page.keyboard.press("Enter");
   await page.locator('[data-process="1"].status-crashed').waitFor();
   await rewritten(page, /11:crash\.1/);
@@ -56,7 +56,7 @@ test("a story by keyboard alone", async (t) => {
   await page.keyboard.press("u");
   await dialog(page).waitFor();
   await tabTo(page, "input[type=radio]:checked");
-  await tabTo(page, ".deed.primary");
+  await tabTo(page, ".button.primary");
   await page.keyboard.press("Enter");
   await dialog(page).waitFor({ state: "detached" });
   await until(async () => (await step(page)) > 11, "the run to go on");
@@ -105,7 +105,7 @@ test("a story by keyboard alone", async (t) => {
   await dialog(page).waitFor();
   await until(() => page.evaluate(() => document.activeElement.matches("textarea")), "a field");
   await page.keyboard.type("p1 falls here");
-  await tabTo(page, ".deed.primary");
+  await tabTo(page, ".button.primary");
   await page.keyboard.press("Enter");
   await page.locator(".notices .note").waitFor();
 
@@ -157,7 +157,7 @@ test("the focus is never lost when a sheet closes", async (t) => {
   // Also where what is in the sheet closes it.
   await page.keyboard.press("Enter");
   await dialog(page).waitFor();
-  await tabTo(page, ".deed.primary");
+  await tabTo(page, ".button.primary");
   await page.keyboard.press("Enter");
   await dialog(page).waitFor({ state: "detached" });
   await until(isBack, "the focus to be back");
@@ -184,7 +184,7 @@ test("the keys that a menu prints work while it is open, and not in its fields",
   await menu(page).locator("input").first().focus();
   await page.keyboard.press("c");
   assert.equal(await menu(page).count(), 1);
-  await menu(page).locator("button.deed").first().focus();
+  await menu(page).locator("button.button").first().focus();
   await page.keyboard.press("c");
   await page.locator('[data-process="1"].status-crashed').waitFor();
   assert.equal(await menu(page).count(), 0);

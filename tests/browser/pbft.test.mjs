@@ -129,7 +129,7 @@ test("the focus stays on a way to misbehave while it is learnt late which of the
   await page.keyboard.press("Enter");
   await menu(page).locator("summary", { hasText: "Make it Byzantine" }).focus();
   await page.keyboard.press("Enter");
-  const deeds = menu(page).locator(".deeds").filter({ hasText: "colludes" }).getByRole("button");
+  const deeds = menu(page).locator(".buttons").filter({ hasText: "colludes" }).getByRole("button");
   const listed = await deeds.count();
   await menu(page).getByRole("button", { name: "colludes", exact: true }).focus();
   await until(async () => (await deeds.count()) < listed, "what does not suit to go");

@@ -41,9 +41,9 @@ test("an embed has the whole scenario, unless its author chooses less", async (t
 test("a file has the whole scenario, unless its author chooses less", async (t) => {
   const { page, length } = await share(t, "Download a file");
   const download = async (name) => {
-    await page.locator(".export-deeds", { hasText: name }).waitFor();
+    await page.locator(".export-buttons", { hasText: name }).waitFor();
     const coming = page.waitForEvent("download");
-    await page.locator(".export-deeds .primary").click();
+    await page.locator(".export-buttons .primary").click();
     return readFileSync(await (await coming).path(), "utf8");
   };
   const choose = (name) => page.locator(".exports").getByRole("button", { name, exact: true }).click();

@@ -192,7 +192,7 @@ test("a message offers Drop first and a process Crash", async (t) => {
   const page = await at(open, "#v1/paxos?n=3&proposers=1", 1);
   for (const [thing, first] of [[tokens(page).first(), /^Drop/], [process(page, 1), /^Crash/]]) {
     await thing.locator(".body-of").click();
-    assert.match(await menu(page).locator(".deed").first().innerText(), first);
+    assert.match(await menu(page).locator(".button").first().innerText(), first);
     await accessible(page);
     await page.keyboard.press("Escape");
   }

@@ -115,7 +115,7 @@ impl DrawnHistory {
     fn with_object(mut self, object: ObjectType) -> Self {
         for one in &mut self.operations {
             let asks = one.deed.asks() || one.deed == OperationKind::Release;
-            one.deed = object.deeds()[usize::from(asks)];
+            one.deed = object.operation_kinds()[usize::from(asks)];
             one.expected = HistoryValue::Nothing;
             match (one.deed.has_value(), &one.value) {
                 (true, HistoryValue::Nothing) if !asks => one.value = HistoryValue::Number(1),

@@ -17,7 +17,7 @@ pub fn action_row(language: Language, buttons: Html) -> Html {
 }
 
 pub fn action_button(icon: Html, label: String, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" class="deed action" {onclick}>{ icon }<span>{ label }</span></button> }
+    html! { <button type="button" class="button action" {onclick}>{ icon }<span>{ label }</span></button> }
 }
 
 /// Renders the injected bugs, each with a button that removes it, or else the button that lists the

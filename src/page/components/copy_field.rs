@@ -57,7 +57,7 @@ pub fn CopyField(props: &CopyFieldProps) -> Html {
                     <input ref={field} type="text" class="link-field" readonly=true value={text.clone()}
                         aria-label={label.clone()} />
                 }
-                <button type="button" class="deed primary" {onclick}>{ copy.say(language) }</button>
+                <button type="button" class="button primary" {onclick}>{ copy.say(language) }</button>
                 { children.clone() }
             </div>
             <p role="status">{ (*outcome).map(|phrase| phrase.say(language)) }</p>

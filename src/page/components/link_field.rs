@@ -32,7 +32,7 @@ pub fn LinkField(props: &LinkFieldProps) -> Html {
     html! {
         <CopyField label={texts::SCENARIO_URL_LABEL.say(language)} text={address.clone()} copy={COPY}>
             if browser::can_share() {
-                <button type="button" class="deed" onclick={hand_over}>{ SHARE_LINK.say(language) }</button>
+                <button type="button" class="button" onclick={hand_over}>{ SHARE_LINK.say(language) }</button>
             }
         </CopyField>
     }

@@ -135,7 +135,7 @@ fn scroll_to_draft_button(language: Language, count: usize) -> Html {
         Callback::from(|_: MouseEvent| browser::scroll_to_selector(".your-sheet", ".sheet"));
     html! {
         <p class="to-sheet">
-            <button type="button" class="deed primary" {onclick}>
+            <button type="button" class="button primary" {onclick}>
                 { say!(language, "Your sheet: {count}", "你的练习卷：{count} 题") }
             </button>
         </p>

@@ -372,7 +372,7 @@ impl BeatSections<'_> {
             false => {
                 let press = self.press(BeatProgress { started: true, ..progress }, true);
                 let onclick = press.reform(|_: MouseEvent| ());
-                html! { <button type="button" class="deed go" {onclick}>{ RUN.say(language) }</button> }
+                html! { <button type="button" class="button go" {onclick}>{ RUN.say(language) }</button> }
             }
             true => beat.until.map(|until| self.skip(until)).unwrap_or_default(),
         }
@@ -382,7 +382,7 @@ impl BeatSections<'_> {
         let session = self.page.session.clone();
         let onclick = Callback::from(move |_: MouseEvent| session.seek(until));
         html! {
-            <button type="button" class="deed go" {onclick}>{ TO_END.say(self.language()) }</button>
+            <button type="button" class="button go" {onclick}>{ TO_END.say(self.language()) }</button>
         }
     }
 
@@ -484,13 +484,13 @@ impl BeatSections<'_> {
                     { for lesson.beats.iter().enumerate().map(step) }
                 </div>
                 <div class="lesson-turn">
-                    <button type="button" class="deed" disabled={place == 0} onclick={turn(place.saturating_sub(1))}>
+                    <button type="button" class="button" disabled={place == 0} onclick={turn(place.saturating_sub(1))}>
                         { BACK.say(language) }
                     </button>
                     <select aria-label={PROGRESS.say(language)} {onchange}>
                         { for lesson.beats.iter().enumerate().map(option) }
                     </select>
-                    <button type="button" class="deed primary lesson-next" onclick={onward}>
+                    <button type="button" class="button primary lesson-next" onclick={onward}>
                         { if next.is_some() { NEXT } else { texts::LESSONS_LABEL }.say(language) }
                     </button>
                 </div>

@@ -70,7 +70,7 @@ pub fn PrintableWorksheet(props: &PrintableWorksheetProps) -> Html {
     };
     html! {
         <>
-            <button type="button" class="deed primary" onclick={onprint}>{ PRINT.say(language) }</button>
+            <button type="button" class="button primary" onclick={onprint}>{ PRINT.say(language) }</button>
             <article class="paper">
                 <header>
                     <h2>{ title }</h2>

@@ -74,7 +74,7 @@ pub fn render_next_button(page: &PageContext, working: &OpenWorksheet) -> Html {
     let is_done = working.solutions.contains_key(&working.task_index);
     let Some(next) = working.next_unsolved_task().filter(|_| is_done) else { return html! {} };
     let onclick = go_to_task(page, working, next);
-    html! { <button type="button" class="deed primary" {onclick}>{ NEXT.say(page.language) }</button> }
+    html! { <button type="button" class="button primary" {onclick}>{ NEXT.say(page.language) }</button> }
 }
 
 fn go_to_task(page: &PageContext, working: &OpenWorksheet, index: usize) -> Callback<MouseEvent> {

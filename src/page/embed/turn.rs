@@ -25,7 +25,7 @@ pub fn caption(embed: &EmbedContext<'_>, view: &RunView) -> Option<Html> {
     let button = |offer: &Offer| {
         let (session, accepted, until) = (embed.session.clone(), offer.clone(), invitation.until);
         let onclick = move |_| session.accept_offer(&accepted, until);
-        html! { <button type="button" class="deed what-if" {onclick}>{ &offer.label }</button> }
+        html! { <button type="button" class="button what-if" {onclick}>{ &offer.label }</button> }
     };
     (view.step == invitation.step).then(|| {
         html! {

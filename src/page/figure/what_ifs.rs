@@ -34,7 +34,7 @@ pub fn what_if_buttons(session: &SessionHandle, state: &PageState) -> Html {
         let onclick =
             move |_| if is_open { session.close_what_if() } else { session.open_what_if(index) };
         html! {
-            <button type="button" class="deed what-if" aria-pressed={is_open.to_string()} {onclick}>
+            <button type="button" class="button what-if" aria-pressed={is_open.to_string()} {onclick}>
                 { icons::branches() }{ question }
             </button>
         }

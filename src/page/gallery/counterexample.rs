@@ -29,7 +29,7 @@ pub fn bug_scenario_hint(page: &PageContext, scenario: &ScenarioView) -> Html {
     html! {
         <div class="provoked">
             <p>{ say!(page.language, "How to trigger it: {about}", "触发条件：{about}") }</p>
-            <button type="button" class="deed" {onclick}>
+            <button type="button" class="button" {onclick}>
                 { say!(page.language, "Open “{title}”", "打开“{title}”") }
             </button>
         </div>

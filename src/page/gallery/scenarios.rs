@@ -105,7 +105,7 @@ pub fn exercise_button(page: &PageContext, protocol: &ProtocolView) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| open_scenario(&session, &link));
     html! {
-        <p><button type="button" class="deed" {onclick}>{ WRITE.say(page.language) }</button></p>
+        <p><button type="button" class="button" {onclick}>{ WRITE.say(page.language) }</button></p>
     }
 }
 

@@ -131,7 +131,7 @@ pub fn add_operation_button(
         session.apply_action_text(format!("add.{}", operation.text()));
         choose.set(Some(place));
     });
-    html! { <button type="button" class="deed" {onclick}>{ add_label(op_kind).say(page.language) }</button> }
+    html! { <button type="button" class="button" {onclick}>{ add_label(op_kind).say(page.language) }</button> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -149,7 +149,7 @@ pub fn OperationForm(props: &OperationProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let operation = &props.operation;
-    let op_kinds = operation.deed.object().deeds();
+    let op_kinds = operation.deed.object().operation_kinds();
     let nth = op_kinds.iter().position(|op_kind| *op_kind == operation.deed).unwrap_or_default();
     let client = use_field_value(operation.client.to_string());
     let does = use_field_value(nth.to_string());
@@ -207,7 +207,7 @@ pub fn OperationForm(props: &OperationProps) -> Html {
             </label>
             { field(FROM, start, OperationField::Start) }
             { field(TO, end, OperationField::End) }
-            <button type="button" class="deed" onclick={onremove}>{ REMOVE.say(language) }</button>
+            <button type="button" class="button" onclick={onremove}>{ REMOVE.say(language) }</button>
         </div>
     }
 }
@@ -243,7 +243,7 @@ impl OperationField {
             match self {
                 Self::Client => now.client = number.unwrap_or(now.client),
                 Self::Kind => {
-                    let op_kinds = now.deed.object().deeds();
+                    let op_kinds = now.deed.object().operation_kinds();
                     now.deed = number
                         .and_then(|nth| op_kinds.get(nth as usize))
                         .copied()

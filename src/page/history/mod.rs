@@ -102,8 +102,8 @@ pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
                 <Board view={view.clone()} check={check.cloned()} {is_picking} chosen={chosen.clone()} />
                 <div class="lab-tools">
                     { object_select(page, view) }
-                    { for view.object.deeds()[..2].iter().map(|kind| add_operation_button(page, view, &choose, *kind)) }
-                    <button type="button" class="deed" aria-pressed={is_picking.to_string()} onclick={propose}>
+                    { for view.object.operation_kinds()[..2].iter().map(|kind| add_operation_button(page, view, &choose, *kind)) }
+                    <button type="button" class="button" aria-pressed={is_picking.to_string()} onclick={propose}>
                         { PROPOSE.say(language) }
                     </button>
                     <span class="lab-undo">

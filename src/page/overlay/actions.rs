@@ -93,7 +93,7 @@ pub fn ActionsPanel(props: &ActionsPanelProps) -> Html {
     };
     let busy = view.work.is_some();
     html! {
-        <section class="overlay-deeds">
+        <section class="overlay-actions">
             { for SLIDER_ACTIONS.iter().enumerate().filter(|(_, action)| supports(action.verb)).map(|(nth, _)| html! {
                 <Slider {nth} {busy} key={nth} />
             }) }
@@ -147,7 +147,7 @@ fn Slider(props: &SliderProps) -> Html {
         }
     };
     html! {
-        <form class="overlay-deed" {onsubmit}>
+        <form class="overlay-action" {onsubmit}>
             <h3>{ action.title.say(language) }</h3>
             <p class="quiet">{ action.about.say(language) }</p>
             <div class="overlay-slider">

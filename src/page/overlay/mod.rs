@@ -285,7 +285,7 @@ fn actions(page: &PageContext, overlay: &OverlayState, selection: &OverlaySelect
     });
     html! {
         <>
-            <button type="button" class="deed action aim" aria-pressed={selection.is_picking_key.to_string()}
+            <button type="button" class="button action aim" aria-pressed={selection.is_picking_key.to_string()}
                 disabled={node.is_none()} onclick={onaim}>
                 { icons::key() }<span>{ PICK_KEY.say(language) }</span>
             </button>

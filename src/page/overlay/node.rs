@@ -80,7 +80,7 @@ fn action_buttons(page: &PageContext, props: &NodeProps, node: &NodeView) -> Htm
         Callback::from(move |_: MouseEvent| onrandom.emit(number))
     };
     html! {
-        <div class="node-deeds">
+        <div class="node-buttons">
             if node.up {
                 <button type="button" class="chip" onclick={random}>{ RANDOM.say(language) }</button>
                 if knows("kill") { { action_button(KILL, format!("kill.{number}")) } }

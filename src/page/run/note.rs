@@ -54,10 +54,10 @@ pub fn NoteForm(props: &NoteFormProps) -> Html {
             <textarea id="note-text" ref={text} rows="4" maxlength={MAX_NOTE_CHARS} autofocus=true
                 aria-describedby="note-about" />
             <p class="quiet" id="note-about">{ ABOUT.say(language) }</p>
-            <div class="deeds">
-                <button class="deed primary">{ SAVE.say(language) }</button>
+            <div class="buttons">
+                <button class="button primary">{ SAVE.say(language) }</button>
                 if here.is_some() {
-                    <button type="button" class="deed" onclick={onremove}>{ REMOVE.say(language) }</button>
+                    <button type="button" class="button" onclick={onremove}>{ REMOVE.say(language) }</button>
                 }
             </div>
             if !view.notes.is_empty() {

@@ -154,7 +154,7 @@ fn row(
                     if is_next { { " · " }{ NEXT_BY_TIME.say(language) } }
                 </span>
             </div>
-            <div class="chance-deeds">{ event_buttons(page, props, event) }</div>
+            <div class="chance-buttons">{ event_buttons(page, props, event) }</div>
         </li>
     }
 }

@@ -219,7 +219,7 @@ pub fn Suggestions(props: &SuggestionsProps) -> Html {
         };
         let page = page.clone();
         let onclick = Callback::from(move |_: MouseEvent| prompt.apply(&page));
-        html! { <button type="button" class="deed prompt" {onclick}>{ said }</button> }
+        html! { <button type="button" class="button prompt" {onclick}>{ said }</button> }
     };
     let mut suggestions = Suggestion::all(&props.view, props.is_found);
     suggestions.retain(|it| !(props.playing && *it == Suggestion::Play));

@@ -128,7 +128,7 @@ pub fn UntilForm(props: &UntilFormProps) -> Html {
             if view.quiescent {
                 <p class="quiet" role="status">{ IS_OVER.say(language) }</p>
             } else {
-                <button class="deed primary">{ RUN.say(language) }</button>
+                <button class="button primary">{ RUN.say(language) }</button>
             }
         </form>
     }

@@ -206,7 +206,7 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
             if !props.is_shown {
                 <div class="search-status">
                     <p role="status" aria-busy={is_running.to_string()}>{ status }</p>
-                    { button(page, "deed", Html::default(), label, Box::new(act)) }
+                    { button(page, "button", Html::default(), label, Box::new(act)) }
                     if is_violation && !is_running {
                         { button(page, "tool", icons::close(), CLOSE, Box::new(close)) }
                     }
@@ -390,7 +390,7 @@ fn result(page: &PageContext, props: &SearchFormProps, progress: &SearchProgress
             let end = parse_continuation(&act).map(|(_, end)| end);
             session.replay(start.step, end.unwrap_or(start.step + act.split(';').count() as u32));
         };
-        button(page, "deed primary", Html::default(), WATCH_STUCK, Box::new(watch))
+        button(page, "button primary", Html::default(), WATCH_STUCK, Box::new(watch))
     });
     html! {
         <details class="search-result" open={progress.search.is_exhausted() || watch.is_some()}>
@@ -496,7 +496,7 @@ fn FaultLimits(props: &FaultLimitsProps) -> Html {
         <form {onsubmit}>
             <p>{ AT_MOST.say(language) }</p>
             <div class="limits">{ for FAULT_FIELDS.iter().map(limit) }</div>
-            <button class="deed">{ SEARCH.say(language) }</button>
+            <button class="button">{ SEARCH.say(language) }</button>
         </form>
     }
 }

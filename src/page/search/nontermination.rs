@@ -76,7 +76,7 @@ pub fn NonterminationSearch(props: &NonterminationSearchProps) -> Html {
     });
     html! {
         <div class="nontermination" aria-live="polite">
-            { button(page, "deed", Html::default(), if is_running { CANCEL } else { SHOW }, Box::new(toggle)) }
+            { button(page, "button", Html::default(), if is_running { CANCEL } else { SHOW }, Box::new(toggle)) }
             if let Some(status) = status { <p class="quiet small">{ status }</p> }
         </div>
     }

@@ -51,7 +51,7 @@ fn offer(page: &PageContext, suggestion: &SuggestedAssumption) -> Html {
         <div class="suggested-assumption">
             <p>{ &suggestion.told }</p>
             <code>{ &suggestion.line }</code>
-            { button(page, "deed", Html::default(), ADD_LINE, Box::new(add)) }
+            { button(page, "button", Html::default(), ADD_LINE, Box::new(add)) }
         </div>
     }
 }
@@ -76,7 +76,7 @@ pub fn liveness_replays(page: &PageContext, view: &RunView, finding: &Counterexa
             if entry < end { <p class="loop">{ parts }</p> }
             if finding.kind == FindingKind::ReplayedLoop { <p class="quiet small">{ AFTER_LOOP.say(page.language) }</p> }
             <div class="replays">
-                if entry < end { { button(page, "deed", icons::play(), PLAY_LOOP, Box::new(play_loop)) } }
+                if entry < end { { button(page, "button", icons::play(), PLAY_LOOP, Box::new(play_loop)) } }
                 if start < end { { replay_buttons(page, view, end, Some(finding)) } }
             </div>
             if !finding.background.is_empty() { <p class="background">{ glossary::text(page, &finding.background) }</p> }

@@ -137,7 +137,7 @@ fn restart_offer(page: &PageContext, crashes: &str) -> Html {
     html! {
         <div class="ruled-out" role="status">
             <p>{ NEEDS_RESTART.say(page.language) }</p>
-            { button(page, "deed primary", Html::default(), ALLOW_RESTARTS, Box::new(allow)) }
+            { button(page, "button primary", Html::default(), ALLOW_RESTARTS, Box::new(allow)) }
         </div>
     }
 }
@@ -182,7 +182,7 @@ fn stop_list(page: &PageContext, view: &RunView, is_violated: bool, playing: boo
             </ol>
             // One button stays in place, so that it keeps the keyboard focus from stop to stop.
             if view.step < script.length && !is_key {
-                { button(page, "deed next-stop", icon, label, Box::new(SessionHandle::toggle_playback)) }
+                { button(page, "button next-stop", icon, label, Box::new(SessionHandle::toggle_playback)) }
             }
         </>
     }
@@ -217,9 +217,9 @@ pub(super) fn replay_buttons(
     };
     html! {
         <>
-            { button(page, "deed", icons::play(), label, Box::new(replay)) }
+            { button(page, "button", icons::play(), label, Box::new(replay)) }
             if !view.broken_rules.is_empty() {
-                { button(page, "deed", Html::default(), WITHOUT_BUG, Box::new(without_bug)) }
+                { button(page, "button", Html::default(), WITHOUT_BUG, Box::new(without_bug)) }
             }
         </>
     }

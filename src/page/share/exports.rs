@@ -284,12 +284,12 @@ pub fn ExportPanel(props: &ExportPanelProps) -> Html {
             </div>
             <p class="export-about">{ about.say(language) }</p>
             if source != Source::Stage { { extent.choice } }
-            <div class="export-deeds">
-                <button type="button" class="deed primary" onclick={save} disabled={file.is_none()}>
+            <div class="export-buttons">
+                <button type="button" class="button primary" onclick={save} disabled={file.is_none()}>
                     { if is_pending { GENERATING } else { SAVE }.say(language) }
                 </button>
                 if is_animating || is_stopped {
-                    <button type="button" class="deed" onclick={toggle}>
+                    <button type="button" class="button" onclick={toggle}>
                         { if is_stopped { RETRY } else { CANCEL }.say(language) }
                     </button>
                 }

@@ -105,7 +105,7 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
         <div class="share">
             <ShareLink given={given.clone()} />
             <p class="share-figure">
-                <button type="button" class="deed what-if" onclick={compose}>{ FIGURE_TITLE.say(language) }{ icons::step_forward() }</button>
+                <button type="button" class="button what-if" onclick={compose}>{ FIGURE_TITLE.say(language) }{ icons::step_forward() }</button>
                 { FIGURE_ABOUT.say(language) }
             </p>
             if let Some(view) = &given.run {
@@ -226,8 +226,8 @@ fn InlineNoteForm(props: &NoteProps) -> Html {
         <form class="note-form" {onsubmit}>
             <label for="share-note">{ note_at(language, view.step) }</label>
             <textarea id="share-note" ref={text} rows="2" maxlength={MAX_NOTE_CHARS} />
-            <div class="deeds">
-                <button class="deed">{ SAVE_NOTE.say(language) }</button>
+            <div class="buttons">
+                <button class="button">{ SAVE_NOTE.say(language) }</button>
                 <p role="status">{ saved.then(|| NOTE_SAVED.say(language)) }</p>
             </div>
         </form>
@@ -278,7 +278,7 @@ fn OpenFileForm() -> Html {
     html! {
         <section>
             <p class="quiet" id="share-open-about">{ OPEN_ABOUT.say(language) }</p>
-            <label class="deed file">
+            <label class="button file">
                 { CHOOSE.say(language) }
                 <input type="file" class="hidden" multiple=true accept=".mmd,.mermaid,.md,.json,.jsonl,.edn,.txt,.log,application/json,text/plain,application/octet-stream" {onchange}
                     aria-describedby="share-open-about" />
@@ -287,7 +287,7 @@ fn OpenFileForm() -> Html {
                 <label for="share-text">{ TYPE.say(language) }</label>
                 <textarea id="share-text" ref={text} rows="5" wrap="off" required=true spellcheck="false"
                     autocapitalize="off" placeholder={EXAMPLES} {oninput} />
-                <div class="deeds"><button class="deed">{ OPEN_TEXT.say(language) }</button></div>
+                <div class="buttons"><button class="button">{ OPEN_TEXT.say(language) }</button></div>
             </form>
             if let Some(error) = &*error {
                 <p class="warning" role="alert">{ error }</p>

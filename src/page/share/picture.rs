@@ -46,5 +46,5 @@ pub fn LinkPicture(&LinkPictureProps { step }: &LinkPictureProps) -> Html {
             });
         });
     };
-    html! { <button type="button" class="deed" {onclick}>{ label.say(language) }</button> }
+    html! { <button type="button" class="button" {onclick}>{ label.say(language) }</button> }
 }

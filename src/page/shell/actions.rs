@@ -80,7 +80,8 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
             Form::Crash => crash_form(page, view, &ondone),
             Form::Partition => partition_form(page, view, &ondone),
         });
-        let class = if form == Form::Byzantine { "deed action byzantine" } else { "deed action" };
+        let class =
+            if form == Form::Byzantine { "button action byzantine" } else { "button action" };
         html! { <Popover {class} {icon} {label} {is_open} {is_direct} {ontoggle}>{ content }</Popover> }
     };
     let role = view.actions.leader.as_ref();
@@ -119,7 +120,7 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
             { button(Form::Crash, icons::crash(), crash, target) }
             { button(Form::Partition, icons::cut_link(), PARTITION.say(language).to_owned(), None) }
             { props.bugs.clone() }
-            <button type="button" class="deed action primary" disabled={!props.can_search}
+            <button type="button" class="button action primary" disabled={!props.can_search}
                 title={(!props.can_search).then(|| NO_SEARCH.say(language))} onclick={move |_| find_counterexample(&session)}>
                 { icons::explore() }<span>{ texts::FIND_COUNTEREXAMPLE_LABEL.say(language) }</span>
             </button>

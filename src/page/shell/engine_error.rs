@@ -55,13 +55,13 @@ pub fn EngineFailureAlert(props: &EngineFailureAlertProps) -> Html {
             <h2>{ title }</h2>
             <p>{ about.say(language) }</p>
             <p class="failure-ways">
-                <button ref={first} type="button" class="deed" onclick={move |_: MouseEvent| session.restart_and_resume()}>
+                <button ref={first} type="button" class="button" onclick={move |_: MouseEvent| session.restart_and_resume()}>
                     { RESUME.say(language) }
                 </button>
-                <button type="button" class="deed" onclick={move |_: MouseEvent| other.restart_from_beginning()}>
+                <button type="button" class="button" onclick={move |_: MouseEvent| other.restart_from_beginning()}>
                     { RESTART.say(language) }
                 </button>
-                <button type="button" class="deed" onclick={|_: MouseEvent| browser::reload()}>
+                <button type="button" class="button" onclick={|_: MouseEvent| browser::reload()}>
                     { texts::RELOAD_PAGE_LABEL.say(language) }
                 </button>
             </p>

@@ -162,7 +162,7 @@ fn skip_button(language: Language, is_home: bool) -> Html {
         false => (SKIP_TO_ACTIONS, ".actions button, .places button"),
     };
     let onclick = move |_: MouseEvent| browser::focus(target);
-    html! { <button type="button" class="deed skip" {onclick}>{ label.say(language) }</button> }
+    html! { <button type="button" class="button skip" {onclick}>{ label.say(language) }</button> }
 }
 
 /// The algorithm's name, which opens the list of algorithms.

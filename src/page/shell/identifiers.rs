@@ -158,7 +158,7 @@ fn IdentifierForm(props: &IdentifierFormProps) -> Html {
             <>{ for fields.iter().enumerate().map(row) }</>
             <div class="identifier-submit">
                 if let Some(message) = &*error { <p class="warning" role="alert">{ message }</p> }
-                <button class="deed primary">{ say!(language, "Start with this network", "用这个网络开始") }</button>
+                <button class="button primary">{ say!(language, "Start with this network", "用这个网络开始") }</button>
             </div>
         </form>
     }

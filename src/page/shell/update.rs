@@ -46,7 +46,7 @@ pub fn UpdateBanner() -> Html {
     html! {
         <div class="update" role="status">
             <p>{ READY.say(page.language) }</p>
-            <button type="button" class="deed" onclick={|_: MouseEvent| browser::apply_update()}>
+            <button type="button" class="button" onclick={|_: MouseEvent| browser::apply_update()}>
                 { RELOAD.say(page.language) }
             </button>
         </div>

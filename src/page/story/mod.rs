@@ -82,7 +82,7 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
             <header class="top story-top">
                 <HomeLink />
                 { language_button(session, language) }
-                <button type="button" class="deed" onclick={move |_| leaving.leave_story()}>
+                <button type="button" class="button" onclick={move |_| leaving.leave_story()}>
                     { OPEN.say(language) }{ icons::step_forward() }
                 </button>
             </header>
@@ -91,7 +91,7 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
                     <h1 tabindex="-1">{ title }</h1>
                     <p>{ about }</p>
                     if step.is_some() || last > 0 {
-                        <button type="button" class="deed primary story-play" onclick={play}>{ icon }{ label.say(language) }</button>
+                        <button type="button" class="button primary story-play" onclick={play}>{ icon }{ label.say(language) }</button>
                     }
                 </div>
                 { for warnings.iter().map(|warning| html! { <p class="warning">{ warning }</p> }) }

@@ -87,11 +87,17 @@ pub enum ObjectType {
 }
 
 impl ObjectType {
+    /// See [`Self::operation_kinds`].
+    #[deprecated = "renamed to `operation_kinds`"]
+    pub fn deeds(self) -> &'static [OperationKind] {
+        self.operation_kinds()
+    }
+
     pub const ALL: [Self; 3] = [Self::Register, Self::Queue, Self::Lock];
 
     /// Returns the kinds of operation on this data type, starting with one that modifies the
     /// object.
-    pub fn deeds(self) -> &'static [OperationKind] {
+    pub fn operation_kinds(self) -> &'static [OperationKind] {
         match self {
             Self::Register => {
                 use OperationKind::{Add, Append, Miss, Read, Swap, Write};
@@ -151,7 +157,7 @@ impl OperationKind {
     /// Returns the data type that this kind of operation applies to.
     pub fn object(self) -> ObjectType {
         let mut all = ObjectType::ALL.into_iter();
-        all.find(|object| object.deeds().contains(&self)).unwrap_or_default()
+        all.find(|object| object.operation_kinds().contains(&self)).unwrap_or_default()
     }
 
     /// True if the operation has a value. Lock operations have none.

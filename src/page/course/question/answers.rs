@@ -65,7 +65,7 @@ pub fn AnswerSection(props: &AnswerSectionProps) -> Html {
             if let Some(chosen) = &asked.answer {
                 { feedback(page, answers, chosen, &asked.typed) }
                 if page.session.state().run_view().is_some() {
-                    <button type="button" class="deed" onclick={onplay}>{ WATCH.say(language) }</button>
+                    <button type="button" class="button" onclick={onplay}>{ WATCH.say(language) }</button>
                 }
             } else {
                 <p class="quiet">{ ANSWER_FIRST.say(language) }</p>
@@ -171,7 +171,7 @@ fn MultipleChoice(props: &AnswerInputProps) -> Html {
             if !is_over {
                 <p class="all-answers">
                     { ALL.say(language) }{ " " }
-                    <button type="button" class="deed primary" disabled={ticked.is_empty()} {onclick}>
+                    <button type="button" class="button primary" disabled={ticked.is_empty()} {onclick}>
                         { CHECK.say(language) }
                     </button>
                 </p>
@@ -207,7 +207,7 @@ fn TypedAnswer(props: &AnswerInputProps) -> Html {
         <form class="link-row" {onsubmit}>
             <input ref={field} type="text" maxlength="100" autocomplete="off" aria-label={ANSWER.say(language)}
                 placeholder={ANSWER.say(language)} inputmode={is_number.then_some("decimal")} />
-            <button class="deed primary">{ CHECK.say(language) }</button>
+            <button class="button primary">{ CHECK.say(language) }</button>
         </form>
     }
 }

@@ -40,7 +40,7 @@ impl BuiltInExercise {
         let label = say!(page.language, "Next exercise: {title}", "下一个练习：{title}");
         let onclick = move |_: MouseEvent| open_exercise(&session, &next);
         Some(
-            html! { <button type="button" class="deed primary next-exercise" {onclick}>{ label }</button> },
+            html! { <button type="button" class="button primary next-exercise" {onclick}>{ label }</button> },
         )
     }
 }

@@ -103,7 +103,7 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
                 <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(language)} key_hint="Esc"
                     onclick={props.onclose.clone()} />
             </header>
-            <button type="button" class="deed primary" onclick={drop}>
+            <button type="button" class="button primary" onclick={drop}>
                 { icons::close() }<span>{ texts::DROP_MESSAGE_LABEL.say(language) }</span>
             </button>
             <p class="quiet">{ text }{ " " }{ timing_text(language, *sent, *arrival) }</p>

@@ -110,7 +110,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
                 { relation(page, props, cone) }
                 { for clock_comparisons(page, props, cone).into_iter().map(|description| html! { <>{ " " }{ description }</> }) }
             </p>
-            <div class="caption-deeds">
+            <div class="caption-buttons">
                 { action(GO, &props.go) }
                 if arrives { { action(CHANGE_ARRIVAL, &props.carry) } }
             </div>

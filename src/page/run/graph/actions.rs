@@ -43,13 +43,13 @@ pub fn game_actions(
     };
     let buttons = html! {
         <>
-            <button type="button" class="deed action" disabled={!can_help} onclick={hint}>
+            <button type="button" class="button action" disabled={!can_help} onclick={hint}>
                 { icons::help() }<span>{ say!(language, "Hint", "提示") }</span>
             </button>
             { action_button(icons::theme(), visibility, hide) }
             { action_button(icons::skip_to_start(), say!(language, "Restart", "重新开始"), restart) }
             if !view.broken_rules.is_empty() { { bugs } }
-            <button type="button" class="deed action primary" disabled={!can_help && !plays} onclick={play}>
+            <button type="button" class="button action primary" disabled={!can_help && !plays} onclick={play}>
                 { icon }<span>{ label }</span>
             </button>
         </>

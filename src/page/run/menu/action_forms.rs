@@ -120,8 +120,8 @@ pub fn partition_form(
         <>
             <p class="menu-about">{ WHICH_SIDE.say(page.language) }</p>
             <PartitionForm view={view.clone()} doing={doing.clone()} />
-            <div class="deeds rest">
-                <button type="button" class="deed" onclick={ondraw}>{ DRAW.say(page.language) }</button>
+            <div class="buttons rest">
+                <button type="button" class="button" onclick={ondraw}>{ DRAW.say(page.language) }</button>
             </div>
             { heal(page, view, &doing) }
         </>

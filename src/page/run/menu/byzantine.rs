@@ -153,7 +153,7 @@ fn BehaviourForm(props: &ByzantineFormProps) -> Html {
         html! {
             // The list may be filtered later. The key keeps the focus on the same button.
             <div key={name.clone()} class="behaviour">
-                <button type="button" class="deed" aria-pressed={is_now.to_string()}
+                <button type="button" class="button" aria-pressed={is_now.to_string()}
                     aria-describedby={about_id.clone()} {onclick}>
                     <span>{ title }</span>
                 </button>
@@ -169,7 +169,7 @@ fn BehaviourForm(props: &ByzantineFormProps) -> Html {
     let shown = if props.folds { MAIN_BEHAVIOURS } else { listed.len() };
     let (main, rest) = listed.split_at(shown.min(listed.len()));
     let list = |part: &[&(String, String)]| {
-        html! { <div class="deeds">{ for part.iter().copied().map(conduct) }</div> }
+        html! { <div class="buttons">{ for part.iter().copied().map(conduct) }</div> }
     };
     let ticks = html! {
         <div class="ticks" role="group" aria-label={ACCOMPLICES.say(language)}>
@@ -269,7 +269,7 @@ fn ReplayForm(props: &ByzantineFormProps) -> Html {
                     }) }
                 </select>
             </label>
-            <button type="button" class="deed" {onclick}>{ SEND.say(language) }</button>
+            <button type="button" class="button" {onclick}>{ SEND.say(language) }</button>
         </div>
     }
 }
@@ -372,7 +372,7 @@ fn ForgeChoice(props: &ForgeChoiceProps) -> Html {
     };
     html! {
         <form class="ask" {onsubmit}>
-            <button class="deed">{ &props.word }</button>
+            <button class="button">{ &props.word }</button>
             <label>
                 <span>{ &props.part.title }</span>
                 <select ref={choice} required=true>

@@ -86,7 +86,7 @@ pub fn KeyForm(props: &KeyFormProps) -> Html {
     let first = props.buttons.first().map(|(_, onkey)| submit(onkey)).unwrap_or_default();
     let onsubmit = first.reform(|event: SubmitEvent| event.prevent_default());
     let button = |(label, onkey): &(String, Callback<u32>)| {
-        html! { <button type="button" class="deed" onclick={submit(onkey).reform(|_| ())}>{ label }</button> }
+        html! { <button type="button" class="button" onclick={submit(onkey).reform(|_| ())}>{ label }</button> }
     };
     let (low, high, radix) = (format.write(0), format.write(format.last()), format.radix);
     let error = match radix {
@@ -254,8 +254,8 @@ pub(super) fn key_menu(
         <>
             <LookupForm view={view.clone()} sought={Some(key)} {ondone} />
             if can_join {
-                <div class="deeds rest">
-                    <button type="button" class="deed" {onclick}>
+                <div class="buttons rest">
+                    <button type="button" class="button" {onclick}>
                         { say!(language, "Join here, as a node with identifier {digits}", "以标识符 {digits} 在此加入") }
                     </button>
                 </div>

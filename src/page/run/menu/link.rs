@@ -47,7 +47,7 @@ pub fn render_link_menu(page: &PageContext, props: &MenuProps, a: u32, b: u32) -
     };
     html! {
         <>
-            <div class="deeds">{ both(CUT_BOTH, Action::Cut, false) }{ both(HEAL_BOTH, Action::Heal, true) }</div>
+            <div class="buttons">{ both(CUT_BOTH, Action::Cut, false) }{ both(HEAL_BOTH, Action::Heal, true) }</div>
             { one_way(page, props, a, b) }
             { one_way(page, props, b, a) }
         </>
@@ -70,7 +70,7 @@ fn button(
         }
     });
     html! {
-        <button type="button" class={classes!("deed", (!possible).then_some("deed-not"))}
+        <button type="button" class={classes!("button", (!possible).then_some("button-unavailable"))}
             aria-disabled={(!possible).then_some("true")} {onclick}>
             <span>{ word.say(page.language) }</span>
             if !possible { <span class="reason">{ reason.unwrap_or_default().to_owned() }</span> }
@@ -91,7 +91,7 @@ fn one_way(page: &PageContext, props: &MenuProps, from: u32, to: u32) -> Html {
     html! {
         <details class="group">
             <summary>{ title }{ " " }<span class="quiet">{ state }</span></summary>
-            <div class="deeds">{ button(page, props, word, vec![act], None) }</div>
+            <div class="buttons">{ button(page, props, word, vec![act], None) }</div>
             <LinkQualityForm {quality} link={Some((from, to))} thing={props.thing.clone()} />
         </details>
     }
@@ -156,7 +156,7 @@ pub fn LinkQualityForm(props: &LinkQualityFormProps) -> Html {
             <label><span>{ SLOW.say(language) }</span>
                 <input ref={slow} type="number" min="0" max={MAX_DELAY_MS.to_string()} required=true />
             </label>
-            <button class="deed">{ SET.say(language) }</button>
+            <button class="button">{ SET.say(language) }</button>
         </form>
     }
 }

@@ -67,13 +67,13 @@ pub fn render_message_menu(page: &PageContext, props: &MenuProps, message: &Mess
                 { texts::describe_sender_and_receiver(language, &from, &to) }
             </p>
             <NumberForm label={BY.say(language)} low={1} high={MAX_DELAY_MS} value={20} {buttons} />
-            <div class="deeds">{ for rest.iter().map(|one| menu_button(page, props, one)) }</div>
+            <div class="buttons">{ for rest.iter().map(|one| menu_button(page, props, one)) }</div>
             { same_link_messages(page, props, message) }
         </>
     };
     html! {
         <>
-            <div class="deeds">{ for main.iter().map(|one| menu_button(page, props, one)) }</div>
+            <div class="buttons">{ for main.iter().map(|one| menu_button(page, props, one)) }</div>
             { byzantine::render_forgery_section(page, props, message) }
             { group(MORE.say(language).to_owned(), more) }
         </>

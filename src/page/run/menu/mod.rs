@@ -218,7 +218,7 @@ fn handle_shortcut(page: &PageContext, props: &MenuProps, event: &KeyboardEvent)
 }
 
 /// The selector of the element that gets the focus when a menu opens.
-const INITIAL_FOCUS: &str = "button.deed, summary, input:not(.key-field), select";
+const INITIAL_FOCUS: &str = "button.button, summary, input:not(.key-field), select";
 
 /// Returns the menu's title and content, or `None` if its target no longer exists.
 fn content(page: &PageContext, props: &MenuProps) -> Option<(String, Html)> {
@@ -327,8 +327,11 @@ fn menu_button(page: &PageContext, props: &MenuProps, item: &MenuItem) -> Html {
         Action::Crash(_) if possible => Some(icons::crash()),
         _ => None,
     };
-    let class =
-        classes!("deed", (!possible).then_some("deed-not"), icon.as_ref().map(|_| "foremost"));
+    let class = classes!(
+        "button",
+        (!possible).then_some("button-unavailable"),
+        icon.as_ref().map(|_| "foremost")
+    );
     html! {
         <button key={item.intervention.to_string()} type="button" {class}
             aria-disabled={(!possible).then_some("true")} {onclick}>
@@ -397,7 +400,7 @@ fn NumberForm(props: &NumberFormProps) -> Html {
     let button = |(word, on_submit): &(AttrValue, Callback<i64>)| {
         let press = press(on_submit);
         html! {
-            <button type="button" class="deed" onclick={move |_: MouseEvent| press()}>{ word }</button>
+            <button type="button" class="button" onclick={move |_: MouseEvent| press()}>{ word }</button>
         }
     };
     html! {

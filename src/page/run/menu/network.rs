@@ -126,8 +126,8 @@ pub(super) fn heal(page: &PageContext, view: &RunView, doing: &Callback<Action>)
         }
     });
     html! {
-        <div class="deeds">
-            <button type="button" class={classes!("deed", nothing.then_some("deed-not"))}
+        <div class="buttons">
+            <button type="button" class={classes!("button", nothing.then_some("button-unavailable"))}
                 aria-disabled={nothing.then_some("true")} {onclick}>
                 <span>{ HEAL_ALL.say(page.language) }</span>
                 if nothing {
@@ -164,7 +164,7 @@ pub(super) fn PartitionForm(props: &PartitionProps) -> Html {
             <div class="ticks">
                 { for processes.iter().map(|process| process_checkbox(&picked, process.id, &process.name)) }
             </div>
-            <button type="button" class="deed boxed" disabled={whole} {onclick}>
+            <button type="button" class="button boxed" disabled={whole} {onclick}>
                 { CUT_OFF.say(page.language) }
             </button>
         </>
@@ -231,7 +231,7 @@ fn ScheduleForm(props: &ChoiceProps) -> Html {
                 </label>
             }
             <p class="quiet">{ FROM_NOW_ON.say(language) }</p>
-            <button class="deed">{ SET.say(language) }</button>
+            <button class="button">{ SET.say(language) }</button>
         </form>
     }
 }
@@ -285,7 +285,7 @@ fn CrashModelForm(props: &ChoiceProps) -> Html {
         <form class="quality" {onsubmit}>
             { for (0..rows.len()).map(row) }
             <p class="quiet">{ FROM_NOW_ON.say(language) }</p>
-            <button class="deed">{ SET.say(language) }</button>
+            <button class="button">{ SET.say(language) }</button>
         </form>
     }
 }

@@ -103,12 +103,12 @@ pub fn render_process_menu(page: &PageContext, props: &MenuProps, process: &Proc
             { clock(page, props, process) }
             { links(page, props, process) }
             { failures(page, props, process) }
-            <div class="deeds rest">{ for rest.iter().map(|one| menu_button(page, props, one)) }</div>
+            <div class="buttons rest">{ for rest.iter().map(|one| menu_button(page, props, one)) }</div>
         </>
     };
     html! {
         <>
-            <div class="deeds">{ for first.iter().map(|one| menu_button(page, props, one)) }</div>
+            <div class="buttons">{ for first.iter().map(|one| menu_button(page, props, one)) }</div>
             { choices(page, props, process) }
             { inputs(page, props, process.id, join.map_or(main, std::slice::from_ref)) }
             { byzantine::render_byzantine_sections(page, props, process) }
@@ -125,10 +125,10 @@ fn choices(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html
     let choice = |(option, words): (u32, &String)| {
         let on_apply = props.on_apply(page, vec![Action::Choose(ProcessId(process.id), option)]);
         html! {
-            <button type="button" class="deed" onclick={on_apply.reform(|_: MouseEvent| ())}>{ words }</button>
+            <button type="button" class="button" onclick={on_apply.reform(|_: MouseEvent| ())}>{ words }</button>
         }
     };
-    html! { <div class="deeds">{ for (0..).zip(&process.choices).map(choice) }</div> }
+    html! { <div class="buttons">{ for (0..).zip(&process.choices).map(choice) }</div> }
 }
 
 /// Renders `content` if the action `act` is possible, and otherwise the reason why it is not.
@@ -164,7 +164,7 @@ fn input_control(page: &PageContext, props: &MenuProps, id: u32, input: &InputVi
         let on_apply = props.on_apply(page, vec![Action::Input(ProcessId(id), name)]);
         return html! {
             <div class="ask">
-                <button type="button" class="deed" onclick={on_apply.reform(|_: MouseEvent| ())}>
+                <button type="button" class="button" onclick={on_apply.reform(|_: MouseEvent| ())}>
                     { &input.title }
                 </button>
             </div>
@@ -225,13 +225,13 @@ fn timers(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html 
         let Some(id) = TimerId::parse(&timer.id) else { return html! {} };
         let on_apply = props.on_apply(page, vec![Action::Fire(id)]);
         html! {
-            <button type="button" class="deed" onclick={on_apply.reform(|_: MouseEvent| ())}>
+            <button type="button" class="button" onclick={on_apply.reform(|_: MouseEvent| ())}>
                 <span>{ &timer.title }</span>
                 <span class="quiet">{ texts::format_virtual_time(page.language, timer.due) }</span>
             </button>
         }
     };
-    let content = html! { <div class="deeds">{ for process.timers.iter().map(timer) }</div> };
+    let content = html! { <div class="buttons">{ for process.timers.iter().map(timer) }</div> };
     group(TIMERS.say(page.language).to_owned(), content)
 }
 
@@ -272,7 +272,7 @@ fn links(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let omission = |(title, action): (Phrase, Action)| {
         let on_apply = props.on_apply(page, vec![action]);
         html! {
-            <button type="button" class="deed" onclick={on_apply.reform(|_: MouseEvent| ())}>
+            <button type="button" class="button" onclick={on_apply.reform(|_: MouseEvent| ())}>
                 { title.say(page.language) }
             </button>
         }
@@ -295,7 +295,7 @@ fn links(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     } else {
         html! { <LinkSelect menu={props.clone()} {id} {others} /> }
     };
-    let content = html! { <><div class="deeds">{ for omissions }</div>{ one_by_one }</> };
+    let content = html! { <><div class="buttons">{ for omissions }</div>{ one_by_one }</> };
     group(LINKS.say(page.language).to_owned(), content)
 }
 
@@ -307,12 +307,12 @@ fn failures(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Htm
         let on_apply = props.on_apply(page, vec![act(model)]);
         let is_now = (model == process.fails).to_string();
         html! {
-            <button type="button" class="deed" aria-pressed={is_now} onclick={on_apply.reform(|_: MouseEvent| ())}>
+            <button type="button" class="button" aria-pressed={is_now} onclick={on_apply.reform(|_: MouseEvent| ())}>
                 { model.title().say(page.language) }
             </button>
         }
     };
-    let all = || html! { <div class="deeds">{ for FailureModel::ALL.map(model) }</div> };
+    let all = || html! { <div class="buttons">{ for FailureModel::ALL.map(model) }</div> };
     let content = unless_refused(props, &act(FailureModel::Any), all);
     group(FAILS.say(page.language).to_owned(), content)
 }
@@ -355,7 +355,7 @@ fn LinkSelect(props: &LinkSelectProps) -> Html {
                     }) }
                 </select>
             </label>
-            <button type="button" class="deed" {onclick}>{ OPEN.say(language) }</button>
+            <button type="button" class="button" {onclick}>{ OPEN.say(language) }</button>
         </div>
     }
 }

@@ -43,7 +43,7 @@ pub fn trace_actions(page: &PageContext, view: &RunView) -> Html {
                 </select>
             }
             <p class="trace-caption">{ caption }</p>
-            <button type="button" class="deed action primary" {onclick}>
+            <button type="button" class="button action primary" {onclick}>
                 { icons::share() }<span>{ say!(language, "Embed", "嵌入") }</span>
             </button>
         </>

@@ -131,7 +131,7 @@ pub fn Publish(props: &PublishProps) -> Html {
     let download = |label: Phrase, file: Option<ExportedFile>| {
         let disabled = file.is_none();
         let onclick = move |_| file.iter().for_each(files::download_file);
-        html! { <button type="button" class="deed primary" {disabled} {onclick}>{ label.say(language) }</button> }
+        html! { <button type="button" class="button primary" {disabled} {onclick}>{ label.say(language) }</button> }
     };
     let code = |text: String, copy: Phrase, more: Html| {
         html! { <CopyField label={CODE.say(language)} {text} {copy} rows={2}>{ more }</CopyField> }

@@ -77,7 +77,7 @@ impl Form {
             <>
                 <h3>{ WHAT_IFS.say(language) }</h3>
                 <ol class="plain composer-list">{ for all.iter().enumerate().map(row) }</ol>
-                <button type="button" class="deed" {disabled} {onclick}>{ icons::branches() }{ RECORD.say(language) }</button>
+                <button type="button" class="button" {disabled} {onclick}>{ icons::branches() }{ RECORD.say(language) }</button>
             </>
         }
     }
@@ -94,8 +94,8 @@ pub fn recording_bar(page: &PageContext, recording: &Recording) -> Html {
     html! {
         <section class="recording" aria-label={RECORDING.say(language)}>
             <p role="status"><b>{ RECORDING.say(language) }</b>{ " " }{ about.say(language) }</p>
-            <button type="button" class="deed" onclick={end.reform(|_| false)}>{ CANCEL.say(language) }</button>
-            <button type="button" class="deed primary" onclick={end.reform(|_| true)}>{ DONE.say(language) }</button>
+            <button type="button" class="button" onclick={end.reform(|_| false)}>{ CANCEL.say(language) }</button>
+            <button type="button" class="button primary" onclick={end.reform(|_| true)}>{ DONE.say(language) }</button>
         </section>
     }
 }
