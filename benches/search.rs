@@ -2,7 +2,7 @@
 //!
 //! | part | measurement |
 //! |---|---|
-//! | `bugs` | the time that the default search takes to find each seeded bug |
+//! | `bugs` | the time that the default search takes to find each injected bug |
 //! | `paxos`, `raft` | an exhaustive search on one thread, two threads and two processes |
 //! | `stateright-1`, `stateright-2` | the same Paxos code in stateright, on one and on two threads |
 //! | `declared` | programs with declarations: without and with merging, and on several workers |
@@ -138,9 +138,9 @@ fn find_bug_on_two_cores(protocol: &str, bug: &str) -> usize {
     search().visited_state_count() as usize
 }
 
-/// Prints the time to find each seeded bug, and how many are found within one and five seconds.
+/// Prints the time to find each injected bug, and how many are found within one and five seconds.
 fn find_all_bugs() {
-    println!("Seeded bugs, found from the initial state without hints, on one core and on two");
+    println!("Injected bugs, found from the initial state without hints, on one core and on two");
     let mut times = Vec::new();
     for (protocol, bug) in variants::searchable_bugs() {
         let mut samples = 0;

@@ -352,7 +352,7 @@ export interface BranchView {
 }
 
 /**
- * A seeded bug: a rule of the algorithm that is deliberately disabled. A violation in such a run
+ * An injected bug: a rule of the algorithm that is deliberately disabled. A violation in such a run
  * is not a flaw of the algorithm.
  */
 export interface BrokenRule {
@@ -1034,7 +1034,7 @@ export interface Finding {
    * and their number. Delays are not listed.
    */
   faults: Array<string>;
-  /** True if the same trace violates no property once the seeded bug is fixed. */
+  /** True if the same trace violates no property once the injected bug is fixed. */
   is_rule_at_fault: boolean;
   /** The faults in the trace that the user's program neither allows nor rules out. */
   suggestions: Array<SuggestedAssumption>;
@@ -1893,7 +1893,7 @@ export interface OverlayView {
   title: string;
   /** A description of the scenario. */
   about: string;
-  /** The seeded bugs that are enabled. */
+  /** The injected bugs that are enabled. */
   broken_rules: Array<BrokenRule>;
   /** The paper that describes the overlay network. */
   paper: string;
@@ -2382,7 +2382,7 @@ export interface ScenarioView {
   until: number;
   /** The verdicts expected at step `until`. */
   expect: Array<Expectation>;
-  /** The seeded bugs that are enabled: (parameter, value), as written in a scenario URL. */
+  /** The injected bugs that are enabled: (parameter, value), as written in a scenario URL. */
   broken: Array<[string, string]>;
 }
 
@@ -2774,7 +2774,7 @@ export interface View {
   about: string;
   /** The same scenario under another protocol. */
   beside: Beside | null;
-  /** The seeded bugs that are enabled. */
+  /** The injected bugs that are enabled. */
   broken_rules: Array<BrokenRule>;
   /** The built-in scenario that the run started from. */
   scenario: string | null;

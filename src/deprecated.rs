@@ -116,8 +116,10 @@ pub mod wire {
     pub type Beat = bivalent_wire::LessonSection;
     #[deprecated = "renamed to `CounterpartRun`"]
     pub type Beside = bivalent_wire::CounterpartRun;
-    #[deprecated = "renamed to `SeededBug`"]
-    pub type BrokenRule = bivalent_wire::SeededBug;
+    #[deprecated = "renamed to `InjectedBug`"]
+    pub type BrokenRule = bivalent_wire::InjectedBug;
+    #[deprecated = "renamed to `InjectedBug`"]
+    pub type SeededBug = bivalent_wire::InjectedBug;
     #[deprecated = "renamed to `MessageMatrixCell`"]
     pub type Cell = bivalent_wire::MessageMatrixCell;
     #[deprecated = "renamed to `SummarySectionView`"]

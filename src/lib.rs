@@ -44,7 +44,7 @@
 //! | `engine/` | the simulator ([`sim`]), property monitors ([`check`]), scenarios and branches ([`run`]) |
 //! | `language/` | the Python-like language for users' own protocols |
 //! | `overlay/` | Pastry, One-Hop, Chord and Kademlia |
-//! | `protocols/` | Paxos, Raft, PBFT and the others, each with its scenarios and seeded bugs |
+//! | `protocols/` | Paxos, Raft, PBFT and the others, each with its scenarios and injected bugs |
 //! | `statespace/` | exploration of a state space whose states are numbered, and its reductions |
 //! | `session/` | one open run: its link, file, branches and views |
 //! | `modelcheck/` | the search for counterexamples, and the FLP adversary |

@@ -8,7 +8,7 @@
 //!   "engine": "0.1.0",           the version of the program that wrote it
 //!   "language": "en",            the language of its texts
 //!   "title": "...", "about": "...",
-//!   "broken_rules": [...],       the seeded bugs, as in a view
+//!   "broken_rules": [...],       the injected bugs, as in a view
 //!   "link": "#v1/...",           the same run as a link
 //!   "scenario": {
 //!     "protocol": "paxos",

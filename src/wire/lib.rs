@@ -90,7 +90,7 @@ pub use view::replicated_log::{
 };
 pub use view::role::{MessageLabel, RoleKind, RoleView};
 pub use view::run::{
-    LinkQualityView, NetworkLinkView, NextStep, RunView, SeededBug, title_with_bugs,
+    InjectedBug, LinkQualityView, NetworkLinkView, NextStep, RunView, title_with_bugs,
 };
 pub use view::script::{
     DataFlow, FaultKind, KeyLine, ReadVariable, ScriptView, ScriptedFault, Stop, StopKind,

@@ -321,13 +321,13 @@ fn mismatched_check_digest_gives_a_warning() {
     assert!(view["warnings"].to_string().contains("another version"), "{}", view["warnings"]);
 }
 
-/// Paxos with a seeded bug (votes do not survive a crash), under random faults.
+/// Paxos with an injected bug (votes do not survive a crash), under random faults.
 const BUGGY: &str = "#v1/paxos?bug=vote-amnesia&storm=40&loss=50";
 /// Correct Paxos under the same faults.
 const CORRECT: &str = "#v1/paxos?storm=40&loss=50";
 
 #[test]
-fn sweep_finds_a_seeded_paxos_bug_and_its_link_replays() {
+fn sweep_finds_an_injected_paxos_bug_and_its_link_replays() {
     let sweep = json(&["sweep", BUGGY, "--seeds", "0..200", "--json"], 1);
     let violation = &sweep["violation"];
     assert_eq!(violation["lane"], "one-chosen");
@@ -521,7 +521,7 @@ fn help_examples_work() {
     for example in examples {
         let words: Vec<&str> = example.split(' ').map(|word| word.trim_matches('\'')).collect();
         let output = bivalent(&words);
-        // The `explore` example has a seeded bug, so it finds a violation.
+        // The `explore` example has an injected bug, so it finds a violation.
         let code = if words[0] == "explore" { 1 } else { 0 };
         assert_eq!(output.status.code(), Some(code), "{example}: {}", err(&output));
     }

@@ -65,7 +65,7 @@ fn json_export_has_scenario_events_and_verdicts() {
 }
 
 #[test]
-fn every_export_format_names_the_seeded_bug() {
+fn every_export_format_names_the_injected_bug() {
     for format in [
         ExportFormat::Json,
         ExportFormat::Text,

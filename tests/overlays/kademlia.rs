@@ -72,7 +72,7 @@ fn contacts(dht: &Kademlia, node: u32) -> &[u32] {
 }
 
 #[test]
-fn full_bucket_keeps_live_contacts_unless_the_bug_is_seeded() {
+fn full_bucket_keeps_live_contacts_unless_the_bug_is_injected() {
     for evicts_live in [false, true] {
         let mut dht = busy(Time::NEVER, evicts_live);
         let before = dht.clone();

@@ -1,6 +1,6 @@
 //! Tests that the labels, bars, grids and charts of the protocols agree with their runs.
 
-use crate::support::variants::seeded_bugs;
+use crate::support::variants::injected_bugs;
 use bivalent::check::VerdictStatus::Violated;
 use bivalent::session::{Session, gallery, open};
 use bivalent::wire::presentation::ViewKind;
@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 fn runs(protocol: &str, steps: u32) -> Vec<(String, Box<Session>)> {
     let listed = gallery(English).protocols.into_iter().find(|it| it.name == protocol);
     let scenarios = listed.expect("the protocol exists").scenarios.into_iter().map(|it| it.link);
-    let bugs = seeded_bugs().into_iter().filter(|(name, _)| *name == protocol);
+    let bugs = injected_bugs().into_iter().filter(|(name, _)| *name == protocol);
     let fields =
         bugs.map(|(_, bug)| format!("bug={bug}")).chain(["loss=100&dup=100&storm=3".to_owned()]);
     let seeded = fields.flat_map(|fields| {

@@ -208,7 +208,7 @@ fn reasons_use_the_terms_of_their_protocol() {
 }
 
 #[test]
-fn reason_names_a_seeded_bug_only_if_there_is_one() {
+fn reason_names_an_injected_bug_only_if_there_is_one() {
     let bug = "#v1/register?n=3&operations=1&bug=own-copy&name=cache&do=fire.0-1;next.0-1;next.1-1;next.0-3;\
                next.1-2;fire.2-1&at=11";
     assert_reason(bug, "linearizable", ("Injected bug: ", "注入的缺陷："), &[]);

@@ -1,5 +1,5 @@
 //! Tests that every built-in scenario has its expected verdicts, and that violations are due to the
-//! seeded bug.
+//! injected bug.
 
 use crate::courses::content::scenario_files;
 use crate::support::variants::is_overlay;
@@ -9,7 +9,7 @@ use bivalent::protocols::AnyProtocol;
 use bivalent::run::{ParameterKind, Protocol, Scenario};
 use bivalent::session::{Link, first_link, gallery, open, open_at_start, plain_link};
 use bivalent::wire::fragment::LinkFragment;
-use bivalent::wire::{ExpectedVerdict, ParameterView, ScenarioView, SeededBug};
+use bivalent::wire::{ExpectedVerdict, InjectedBug, ParameterView, ScenarioView};
 use bivalent::words::Language::{Chinese, English};
 
 #[test]
@@ -106,8 +106,8 @@ fn control_runs_satisfy_their_properties() {
     }
 }
 
-/// Returns the seeded bugs of a protocol or overlay: (parameter, value, description).
-fn seeded_bugs(parameters: &[ParameterView]) -> Vec<(String, String, String)> {
+/// Returns the injected bugs of a protocol or overlay: (parameter, value, description).
+fn injected_bugs(parameters: &[ParameterView]) -> Vec<(String, String, String)> {
     let variants = parameters.iter().filter(|one| ["bug", "variant"].contains(&one.name.as_str()));
     let faults = variants.flat_map(|one| {
         let options = one.options.iter().skip(1);
@@ -116,15 +116,15 @@ fn seeded_bugs(parameters: &[ParameterView]) -> Vec<(String, String, String)> {
     faults.collect()
 }
 
-/// Asserts that there is exactly one seeded bug and that its title ends with `words`.
-fn only(rules: Vec<SeededBug>, words: &str) -> SeededBug {
+/// Asserts that there is exactly one injected bug and that its title ends with `words`.
+fn only(rules: Vec<InjectedBug>, words: &str) -> InjectedBug {
     let [rule] = rules.try_into().expect("one rule is broken");
     assert!(!words.is_empty() && rule.title.ends_with(words), "{}: {words}", rule.title);
     rule
 }
 
 #[test]
-fn view_names_each_seeded_bug_and_how_to_remove_it() {
+fn view_names_each_injected_bug_and_how_to_remove_it() {
     let mut tried = 0;
     let both = [English, Chinese].into_iter();
     let all = both.flat_map(|it| gallery(it).protocols.into_iter().map(move |one| (it, one)));
@@ -133,7 +133,7 @@ fn view_names_each_seeded_bug_and_how_to_remove_it() {
         let separator = if is_overlay(&protocol.name) { '&' } else { '?' };
         let view = open(&plain).expect("it opens").view(language);
         assert_eq!(view.broken_rules, [], "{plain}");
-        for (parameter, value, words) in seeded_bugs(&view.parameters) {
+        for (parameter, value, words) in injected_bugs(&view.parameters) {
             let mut session =
                 open(&format!("{plain}{separator}{parameter}={value}")).expect("it opens");
             let rule = only(session.view(language).broken_rules, &words);
@@ -154,16 +154,16 @@ fn view_names_each_seeded_bug_and_how_to_remove_it() {
 }
 
 #[test]
-fn overlay_view_names_each_seeded_bug() {
+fn overlay_view_names_each_injected_bug() {
     let mut tried = 0;
     for overlay in gallery(English).overlays {
         let plain = format!("#v1/{}?nodes=64", overlay.name);
         let open = |link: &str| OverlaySession::open(link).expect("it opens");
         let view = open(&plain).view(English);
         assert_eq!(view.broken_rules, [], "{plain}");
-        for (parameter, value, words) in seeded_bugs(&view.parameters) {
+        for (parameter, value, words) in injected_bugs(&view.parameters) {
             let mut session = open(&format!("{plain}&{parameter}={value}"));
-            let SeededBug { parameter, restored: value, .. } =
+            let InjectedBug { parameter, restored: value, .. } =
                 only(session.view(English).broken_rules, &words);
             let restored = session.set(&parameter, &value);
             assert!(restored.is_ok() && session.view(English).broken_rules.is_empty());
@@ -206,10 +206,10 @@ fn no_process_decides_after_termination_is_reported_impossible() {
 }
 
 #[test]
-fn every_seeded_bug_has_a_scenario_that_exposes_it() {
+fn every_injected_bug_has_a_scenario_that_exposes_it() {
     for protocol in gallery(English).protocols {
         let view = open(&plain_link(&protocol.name)).expect("it opens").view(English);
-        for (parameter, value, words) in seeded_bugs(&view.parameters) {
+        for (parameter, value, words) in injected_bugs(&view.parameters) {
             let exposes_bug = |scenario: &ScenarioView| {
                 scenario.broken == [(parameter.clone(), value.clone())]
                     && scenario

@@ -1,4 +1,4 @@
-//! Tests the model checker: it finds the seeded bugs from the initial state, its counterexamples
+//! Tests the model checker: it finds the injected bugs from the initial state, its counterexamples
 //! replay, and its state counts match stateright's.
 
 use crate::support::rival;
@@ -50,7 +50,7 @@ fn assert_replays(mut scenario: Scenario, found: CounterexampleTrace) {
 }
 
 #[test]
-fn every_seeded_paxos_bug_is_found_and_replays() {
+fn every_injected_paxos_bug_is_found_and_replays() {
     // These are the shortest lengths if processes receive their own messages first.
     for (bug, budget, steps) in [
         ("promise-amnesia", REBOOT, 14),
@@ -177,7 +177,7 @@ fn two_phase_commit_needs_all_votes_to_commit() {
 }
 
 #[test]
-fn random_searches_find_seeded_pbft_bugs() {
+fn random_searches_find_injected_pbft_bugs() {
     let two_clients = [("n", "6"), ("clients", "2")];
     let two_requests = [("requests", "2"), ("auth", "macs")];
     let two_short = [("n", "6"), ("clients", "2"), ("requests", "1")];

@@ -1,9 +1,9 @@
-//! Tests the portfolio search: without any configuration, it finds the seeded bugs of every
+//! Tests the portfolio search: without any configuration, it finds the injected bugs of every
 //! protocol from the initial state.
 
 use crate::support::variants::{
-    DEEP_BUGS, UNSEARCHABLE_BUGS, max_states, open_with_bug, run_portfolio, searchable_bugs,
-    seeded_bugs,
+    DEEP_BUGS, UNSEARCHABLE_BUGS, injected_bugs, max_states, open_with_bug, run_portfolio,
+    searchable_bugs,
 };
 use bivalent::session::{Session, open};
 use bivalent::wire::search::schedule::SearchPortfolio;
@@ -24,17 +24,17 @@ fn assert_bugs_are_found(is_selected: fn(&str) -> bool) {
 }
 
 #[test]
-fn seeded_pbft_bugs_are_found() {
+fn injected_pbft_bugs_are_found() {
     assert_bugs_are_found(|protocol| protocol == "pbft");
 }
 
 #[test]
-fn seeded_multi_paxos_bugs_are_found() {
+fn injected_multi_paxos_bugs_are_found() {
     assert_bugs_are_found(|protocol| protocol == "multi-paxos");
 }
 
 #[test]
-fn seeded_bugs_of_other_protocols_are_found() {
+fn injected_bugs_of_other_protocols_are_found() {
     assert_bugs_are_found(|protocol| protocol != "pbft" && protocol != "multi-paxos");
 }
 
@@ -156,8 +156,8 @@ fn every_method_works_with_one_or_two_processes() {
 }
 
 #[test]
-fn every_exception_names_a_seeded_bug() {
-    let bugs = seeded_bugs();
+fn every_exception_names_an_injected_bug() {
+    let bugs = injected_bugs();
     for (protocol, listed) in UNSEARCHABLE_BUGS {
         for bug in *listed {
             assert!(bugs.contains(&(protocol, bug)), "{protocol}: {bug}");

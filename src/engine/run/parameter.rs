@@ -2,7 +2,7 @@
 
 use super::MAX_PROCESSES;
 use bivalent_wire::words::{Language, Phrase, clip};
-use bivalent_wire::{ParameterGroup, ParameterView, SeededBug};
+use bivalent_wire::{InjectedBug, ParameterGroup, ParameterView};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -511,10 +511,10 @@ impl ProtocolSettings {
 
     /// Describes the deliberate bugs that are enabled, each with the parameter value that disables
     /// it.
-    pub fn seeded_bugs(&self, language: Language) -> Vec<SeededBug> {
+    pub fn injected_bugs(&self, language: Language) -> Vec<InjectedBug> {
         let rule = |(parameter, wrong): (&Parameter, Phrase)| {
             let wrong = wrong.say(language);
-            SeededBug {
+            InjectedBug {
                 title: say!(language, "Injected bug: {wrong}", "注入的缺陷：{wrong}"),
                 parameter: parameter.name.to_owned(),
                 restored: parameter.format(parameter.default),

@@ -122,7 +122,7 @@ impl Driver<'_> {
         let warnings =
             |settings| self.run.protocol().warnings(settings, scenario.processes, language);
         let mut correct = scenario.settings.clone();
-        for bug in scenario.settings.seeded_bugs(language) {
+        for bug in scenario.settings.injected_bugs(language) {
             _ = correct.set(&bug.parameter, &bug.restored);
         }
         let unrelated = warnings(&correct);

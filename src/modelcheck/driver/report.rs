@@ -262,7 +262,7 @@ impl Driver<'_> {
         }
     }
 
-    /// Explains a counterexample: the violation, the faults it needs, and whether a seeded bug causes it.
+    /// Explains a counterexample: the violation, the faults it needs, and whether an injected bug causes it.
     pub(super) fn explain(
         &self,
         sought: SearchTarget,
@@ -308,7 +308,7 @@ impl Driver<'_> {
             })
             .collect();
 
-        let bugs = link.scenario.settings.seeded_bugs(language);
+        let bugs = link.scenario.settings.injected_bugs(language);
         let is_fixed =
             bugs.iter().all(|bug| link.scenario.set(&bug.parameter, &bug.restored).is_ok());
         let is_safe = |run: OpenRun| {

@@ -111,7 +111,7 @@ impl<'a> Simulation<'a> {
     /// Replays the interventions of `run` on the correct algorithm, if a bug is injected.
     fn without_bug(&self, run: &Run, step: u32) -> Option<Run> {
         let mut scenario = self.scenario_of(run);
-        let bugs = scenario.settings.seeded_bugs(Default::default());
+        let bugs = scenario.settings.injected_bugs(Default::default());
         bugs.first()?;
         bugs.iter().try_for_each(|bug| scenario.set(&bug.parameter, &bug.restored)).ok()?;
         Run::new(replay(*self.open.protocol(), &scenario, step)?.state(), self.guarantee.property)

@@ -349,7 +349,7 @@ impl OverlaySession {
             name: kind.name().to_owned(),
             title,
             about,
-            broken_rules: self.link.settings.seeded_bugs(language),
+            broken_rules: self.link.settings.injected_bugs(language),
             paper: kind.paper().to_owned(),
             link: self.link.text(),
             parameters: parameters::view(&self.link, language),

@@ -5,7 +5,7 @@ use crate::context::PageContext;
 use crate::platform::browser;
 use crate::state::{LayoutAction, PageState, SideTab};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Command, SeededBug, phrase};
+use bivalent_wire::{Command, InjectedBug, phrase};
 use yew::prelude::*;
 
 const ACTIONS: Phrase = phrase!("Actions", "操作");
@@ -25,7 +25,7 @@ pub fn action_button(icon: Html, label: String, onclick: Callback<MouseEvent>) -
 pub fn bug_buttons(
     page: &PageContext,
     state: &PageState,
-    bugs: &[SeededBug],
+    bugs: &[InjectedBug],
     can_inject: bool,
 ) -> Html {
     let is_free = state.course.open_lesson.is_none();
@@ -40,7 +40,7 @@ pub fn bug_buttons(
         });
         return action_button(icons::bug(), INJECT.say(page.language).to_owned(), onclick);
     }
-    let bug = |bug: &SeededBug| {
+    let bug = |bug: &InjectedBug| {
         let session = page.session.clone();
         let (parameter, value) = (bug.parameter.clone(), bug.restored.clone());
         let onclick = Callback::from(move |()| {

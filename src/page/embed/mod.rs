@@ -21,16 +21,16 @@ use crate::platform::theme::Theme;
 use crate::platform::viewport::{use_element_size, use_in_view};
 use crate::session::SessionHandle;
 use crate::shell::engine_error::EngineFailureAlert;
+use crate::shell::injected_bugs::InjectedBugList;
 use crate::shell::keyboard;
 use crate::shell::preferences::{apply_preferences, preferred_language};
-use crate::shell::seeded_bugs::SeededBugList;
 use crate::state::overlay::OverlayState;
 use crate::state::{Document, PageAction, PageState, Version};
 use crate::{script, texts};
 use bivalent_draw::Size;
 use bivalent_wire::figure::{CaptionPause, Figure};
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{HistoryView, SeededBug, phrase};
+use bivalent_wire::{HistoryView, InjectedBug, phrase};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -242,7 +242,7 @@ struct EmbedContext<'a> {
 /// The rendered parts of an embedded run, overlay network or history of operations.
 #[derive(Default)]
 struct EmbedParts {
-    bugs: Vec<SeededBug>,
+    bugs: Vec<InjectedBug>,
     tabs: Html,
     picture: Html,
     caption: Html,
@@ -286,9 +286,9 @@ impl EmbedParts {
                     <a class="tool in-full" href={browser::page_url() + query + document.scenario_url()} target="_blank"
                         rel="noopener" title={full} aria-label={full}>{ icons::maximize() }</a>
                 </div>
-                // The seeded bugs may give away the answer.
+                // The injected bugs may give away the answer.
                 if !state.course.has_unanswered_question() && !self.bugs.is_empty() {
-                    <SeededBugList rules={self.bugs} restorable={!options.readonly} />
+                    <InjectedBugList rules={self.bugs} restorable={!options.readonly} />
                 }
                 <div class="embed-hands" inert={options.readonly}>{ self.picture }</div>
                 { what_if_comparison(state).unwrap_or(self.caption) }

@@ -9,7 +9,7 @@ use crate::session::search::find_counterexample;
 use crate::state::{Document, LayoutAction};
 use bivalent_wire::catalog::{Bug, normalize};
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Command, ScenarioView, SeededBug, phrase, say};
+use bivalent_wire::{Command, InjectedBug, ScenarioView, phrase, say};
 use yew::prelude::*;
 
 const ABOUT: Phrase = phrase!(
@@ -84,7 +84,7 @@ pub fn injected_bugs(document: &Document) -> Vec<[String; 3]> {
         Document::Overlay(overlay) => (&overlay.view.broken_rules, &overlay.view.parameters),
         Document::History(_) => return Vec::new(),
     };
-    let setting = |bug: &SeededBug| {
+    let setting = |bug: &InjectedBug| {
         let parameter = parameters.iter().find(|it| it.name == bug.parameter)?;
         Some([bug.parameter.clone(), parameter.value.clone(), bug.restored.clone()])
     };

@@ -1,4 +1,4 @@
-//! Finds the scenario that exposes a deliberately introduced (seeded) bug, and renders the button
+//! Finds the scenario that exposes an injected bug, and renders the button
 //! that opens it.
 
 use super::scenarios;
@@ -7,7 +7,7 @@ use bivalent_wire::say;
 use bivalent_wire::{Gallery, ParameterView, ScenarioView, VerdictStatus};
 use yew::prelude::*;
 
-/// Returns a scenario in which the seeded bug that `parameter` enables makes a property fail.
+/// Returns a scenario in which the injected bug that `parameter` enables makes a property fail.
 pub fn find_bug_scenario<'a>(
     gallery: &'a Gallery,
     protocol: &str,
@@ -20,7 +20,7 @@ pub fn find_bug_scenario<'a>(
     })
 }
 
-/// Describes what triggers a seeded bug, with a button that opens its scenario.
+/// Describes what triggers an injected bug, with a button that opens its scenario.
 pub fn bug_scenario_hint(page: &PageContext, scenario: &ScenarioView) -> Html {
     let session = page.session.clone();
     let link = scenario.link.clone();

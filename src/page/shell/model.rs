@@ -6,7 +6,7 @@ use crate::state::{Dialog, Document, LayoutAction};
 use bivalent_draw::{id_space_of, sentence_case};
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::words::{Language, Phrase, group_digits};
-use bivalent_wire::{ParameterView, RunView, SeededBug, phrase, say};
+use bivalent_wire::{InjectedBug, ParameterView, RunView, phrase, say};
 use yew::prelude::*;
 
 const MODEL: Phrase = phrase!("Model", "模型");
@@ -87,7 +87,7 @@ fn failures(view: &RunView, language: Language) -> String {
     [crashes.say(language), byzantine].concat()
 }
 
-fn bug(bugs: &[SeededBug], parameters: &[ParameterView], language: Language) -> String {
+fn bug(bugs: &[InjectedBug], parameters: &[ParameterView], language: Language) -> String {
     let is_injected = |it: &&ParameterView| bugs.iter().any(|bug| bug.parameter == it.name);
     let names: Vec<_> =
         parameters.iter().filter(is_injected).map(|it| it.words(&it.value)).collect();

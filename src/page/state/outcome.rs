@@ -51,7 +51,7 @@ impl<'a> RunOutcome<'a> {
     /// Returns a headline and an explanation of how the run turned out, or `None` if there is
     /// nothing to report.
     pub fn describe(self, view: &RunView, language: Language) -> Option<(String, String)> {
-        // Credit the user only if they intervened and no seeded bug is enabled.
+        // Credit the user only if they intervened and no injected bug is enabled.
         let is_theirs = view.script.is_changed && view.broken_rules.is_empty();
         match self {
             Self::Violated(lane, _) => {

@@ -19,7 +19,7 @@
 //! that times out requests a retransmission. If it has missed a whole round, it adopts the value of
 //! a process that is ahead.
 //!
-//! Each seeded bug omits one rule. `no-coin` is a deterministic protocol, to which the FLP theorem
+//! Each injected bug omits one rule. `no-coin` is a deterministic protocol, to which the FLP theorem
 //! applies.
 
 pub mod messages;

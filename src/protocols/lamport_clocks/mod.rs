@@ -16,7 +16,7 @@
 //! by timestamp and breaking ties by process gives one of many total orders that extend
 //! happened-before, which is why timestamps are shown as `clock.process`.
 //!
-//! There are two seeded bugs: `no-jump` sets the clock to at least Tm instead of above it, and
+//! There are two injected bugs: `no-jump` sets the clock to at least Tm instead of above it, and
 //! `no-tick` omits IR1. The monitor computes its own vector clocks and detects both.
 
 pub mod messages;

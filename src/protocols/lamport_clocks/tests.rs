@@ -1,4 +1,4 @@
-//! Tests of the rules IR1 and IR2 and of the seeded bugs.
+//! Tests of the rules IR1 and IR2 and of the injected bugs.
 
 use super::messages::Message;
 use super::process::{Bug, LamportProcess, Workload};

@@ -15,7 +15,7 @@
 //! code (R. Hamming, *Error Detecting and Error Correcting Codes*, 1950) corrects one flipped bit
 //! and detects two. Triple redundancy outvotes one corrupted copy.
 //!
-//! The seeded bug `no-parity` omits the code's overall parity bit. Two flipped bits then look like
+//! The injected bug `no-parity` omits the code's overall parity bit. Two flipped bits then look like
 //! a single different one and are miscorrected, so a detectable error becomes a silent one.
 
 pub mod messages;

@@ -21,7 +21,7 @@
 //!
 //! In the paper, one process holds the resource initially. Here it starts out free.
 //!
-//! The seeded bugs are common mistakes. `removes-first` alone is harmless, because requests are
+//! The injected bugs are common mistakes. `removes-first` alone is harmless, because requests are
 //! granted in queue order. It does harm once a process can withdraw its request (`patience`). With
 //! `scheduler`, p0 grants requests in arrival order: the paper's example of how arrival order
 //! differs from happened-before.

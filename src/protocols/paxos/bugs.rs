@@ -1,4 +1,4 @@
-//! The seeded bugs of Paxos.
+//! The injected bugs of Paxos.
 //!
 //! [`process`](super::process) follows the paper. Wherever a bug could deviate, it consults
 //! [`BugSelection`], which gives the paper's behaviour unless that bug is selected.
@@ -79,7 +79,7 @@ pub const BUGS: [EnumOption<BugSelection>; 10] = [
     ),
 ];
 
-/// The selected seeded bug, if any. Its methods give the rules that a bug can change.
+/// The selected injected bug, if any. Its methods give the rules that a bug can change.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct BugSelection(Option<Bug>);
 
@@ -100,7 +100,7 @@ impl BugSelection {
     }
 
     /// True if a promise made for `promised_ballot` counts toward the proposer's `current` ballot.
-    /// Without a seeded bug, the two must be equal.
+    /// Without an injected bug, the two must be equal.
     pub fn counts_promise(self, current: Ballot, promised_ballot: Ballot) -> bool {
         current == promised_ballot || self.0 == Some(Bug::StaleReplies)
     }
@@ -111,7 +111,7 @@ impl BugSelection {
     }
 
     /// Returns whichever of two reported votes a proposer must take its value from: the one with
-    /// the higher ballot, unless a seeded bug is enabled.
+    /// the higher ballot, unless an injected bug is enabled.
     pub fn vote_to_adopt(self, a: Vote, b: Vote) -> Vote {
         let is_bound_by_first = match self.0 {
             Some(Bug::PicksOldestValue) => a.ballot <= b.ballot,

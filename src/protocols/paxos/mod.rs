@@ -34,7 +34,7 @@
 //! has not heard the outcome for a long time starts a ballot to learn it, where the paper's
 //! learners would ask. It keeps asking until it knows the outcome.
 //!
-//! Each of the nine seeded bugs in [`bugs`] breaks one rule. For each, a scenario violates
+//! Each of the nine injected bugs in [`bugs`] breaks one rule. For each, a scenario violates
 //! agreement with the bug and satisfies it without.
 
 pub mod ballots;

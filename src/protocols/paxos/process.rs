@@ -10,7 +10,7 @@ use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Tim
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PaxosProcess {
     pub config: Config,
-    /// The in-memory copy of the persistent state. A seeded bug may fail to write parts of it.
+    /// The in-memory copy of the persistent state. An injected bug may fail to write parts of it.
     pub disk: Disk,
     /// The highest round seen in any message. Volatile, and only an optimization.
     pub highest_round_seen: u32,
@@ -204,7 +204,7 @@ impl PaxosProcess {
 /// The fixed configuration of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
-    /// The seeded bug, if any.
+    /// The injected bug, if any.
     pub bug: BugSelection,
     /// The minimum and maximum wait before the next ballot, in milliseconds.
     pub retry: (u32, u32),
@@ -229,7 +229,7 @@ pub enum ProposerState {
     Preparing {
         ballot: Ballot,
         promises: ProcessSet,
-        /// The number of promises counted. It exceeds the size of `promises` only with a seeded
+        /// The number of promises counted. It exceeds the size of `promises` only with an injected
         /// bug.
         count: u32,
         /// The highest-ballot vote reported in the promises. The proposer must adopt its value.
@@ -358,7 +358,7 @@ impl PaxosProcess {
         fx.persist(self.config.bug.state_to_persist(self.disk));
     }
 
-    /// Persists the acceptor's state, then sends its reply. A seeded bug reverses the order.
+    /// Persists the acceptor's state, then sends its reply. An injected bug reverses the order.
     fn persist_and_reply(&self, to: ProcessId, message: Message, fx: &mut Effects<Self>) {
         if self.config.bug.persists_before_reply() {
             self.persist(fx);

@@ -116,7 +116,7 @@ fn may_succeed(configuration: &dyn GlobalState<PaxosProcess>, p: ProcessId) -> b
     let is_voting = matches!(process.proposer, ProposerState::Proposing { .. });
     let of_ballot = PossibleReplies::of(configuration, p).filter(|_| is_voting);
     let in_ballot = of_ballot.is_some_and(|replies| replies.all().len() >= need);
-    // With a seeded bug, votes from other ballots count too.
+    // With an injected bug, votes from other ballots count too.
     let voters = process
         .tally
         .iter()
@@ -124,7 +124,7 @@ fn may_succeed(configuration: &dyn GlobalState<PaxosProcess>, p: ProcessId) -> b
     in_ballot || may_count_duplicates(configuration, p) || voters.max() >= Some(need)
 }
 
-/// True if `p` counts duplicate replies (a seeded bug) and is in a ballot or will start one. A
+/// True if `p` counts duplicate replies (an injected bug) and is in a ballot or will start one. A
 /// minority can then decide that ballot.
 fn may_count_duplicates(configuration: &dyn GlobalState<PaxosProcess>, p: ProcessId) -> bool {
     let process = &configuration.state_of(p).process;
@@ -244,7 +244,7 @@ impl Consensus for PaxosProcess {
     }
 
     /// True if the votes of `voters` in `ballot` rule out every other value: all are persisted, and
-    /// no seeded bug is enabled. By B2 and B3, any later vote of theirs is for the same value.
+    /// no injected bug is enabled. By B2 and B3, any later vote of theirs is for the same value.
     fn locks_value(
         configuration: &dyn GlobalState<Self>,
         ballot: Ballot,

@@ -1,4 +1,4 @@
-//! The configuration of a PBFT run: sizes, options and the seeded bug.
+//! The configuration of a PBFT run: sizes, options and the injected bug.
 
 use bivalent_engine::run::ProtocolSettings;
 use bivalent_engine::sim::{ProcessId, Time};
@@ -68,7 +68,7 @@ pub struct Config {
     pub fast_reads: bool,
     /// True if one replica sends the client the full result and the others only its digest.
     pub digest_replies: bool,
-    /// The seeded bug, if any.
+    /// The injected bug, if any.
     pub bug: Option<Bug>,
 }
 
@@ -176,9 +176,9 @@ impl Config {
     }
 }
 
-/// The points at which a seeded bug deviates from the protocol.
+/// The points at which an injected bug deviates from the protocol.
 impl Config {
-    /// True if the seeded bug makes a client accept the first reply instead of waiting for matching
+    /// True if the injected bug makes a client accept the first reply instead of waiting for matching
     /// ones.
     pub fn accepts_first_reply(&self) -> bool {
         self.bug == Some(Bug::FirstReply)
@@ -204,7 +204,7 @@ impl Config {
         self.bug == Some(Bug::CommitOnPrepared)
     }
 
-    /// True if the seeded bug makes a replica keep participating in a view that it has asked to
+    /// True if the injected bug makes a replica keep participating in a view that it has asked to
     /// leave.
     pub fn stays_in_old_view(&self) -> bool {
         self.bug == Some(Bug::StayInView)
@@ -221,7 +221,7 @@ impl Config {
         self.bug == Some(Bug::NotHighestView)
     }
 
-    /// True if the seeded bug makes a new view skip, instead of filling with null requests, the
+    /// True if the injected bug makes a new view skip, instead of filling with null requests, the
     /// sequence numbers at which nothing prepared.
     pub fn skips_null_requests(&self) -> bool {
         self.bug == Some(Bug::NoNull)
@@ -232,7 +232,7 @@ impl Config {
         self.bug == Some(Bug::NoJoin)
     }
 
-    /// True if the seeded bug makes a backup accept a NEW-VIEW without recomputing its
+    /// True if the injected bug makes a backup accept a NEW-VIEW without recomputing its
     /// PRE-PREPAREs.
     pub fn skips_new_view_check(&self) -> bool {
         self.bug == Some(Bug::NoRecompute)
@@ -243,7 +243,7 @@ impl Config {
         self.bug == Some(Bug::DropPrepared)
     }
 
-    /// True if the seeded bug lets read-only requests overtake prepared writes, and lets f+1
+    /// True if the injected bug lets read-only requests overtake prepared writes, and lets f+1
     /// replies confirm a write.
     pub fn allows_stale_reads(&self) -> bool {
         self.bug == Some(Bug::CheapReads)

@@ -70,7 +70,7 @@
 //! that open, and it is implemented here ([`messages::ReplicaStatus`]). The rule that a backup's timer
 //! stops only for the *first* request in its queue is also from TOCS'02.
 //!
-//! Each of the fifteen seeded bugs breaks one rule, and has a scenario that shows why the rule is
+//! Each of the fifteen injected bugs breaks one rule, and has a scenario that shows why the rule is
 //! needed.
 
 pub mod byzantine;

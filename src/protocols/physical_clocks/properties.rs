@@ -67,7 +67,7 @@ impl BoundParameters {
 /// are lost or held, or a clock drifts more than allowed.
 #[derive(Clone, Debug, Default)]
 pub struct BoundedSkew {
-    /// True if a bug is seeded, so that the skew bound is not guaranteed.
+    /// True if a bug is injected, so that the skew bound is not guaranteed.
     has_bug: bool,
     parameters: BoundParameters,
     /// The number of injected faults and other user actions when `parameters` was last computed.

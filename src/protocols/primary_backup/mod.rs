@@ -10,7 +10,7 @@
 //! backup. If they do (synchronous replication), a single crash blocks all writes. If not,
 //! replication is asynchronous.
 //!
-//! Many systems serve reads from the local replica for speed, which is the seeded bug `own-copy`.
+//! Many systems serve reads from the local replica for speed, which is the injected bug `own-copy`.
 //! The store is then still sequentially consistent with synchronous replication. With asynchronous
 //! replication, a client may miss even its own write. The bug `last-arrival` also ignores message
 //! reordering, so a backup can revert to an older store.

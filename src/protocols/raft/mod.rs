@@ -24,7 +24,7 @@
 //! The extensions from the paper's later sections and the dissertation are options: clients with
 //! four ways to read, PreVote, CheckQuorum, leadership transfer, snapshots and membership changes.
 //!
-//! Each seeded bug breaks one rule, and most have occurred in real systems. The monitors in
+//! Each injected bug breaks one rule, and most have occurred in real systems. The monitors in
 //! [`properties`] detect those that violate safety.
 
 mod causes;

@@ -12,7 +12,7 @@ pub enum Role {
     Follower,
     Candidate {
         votes: ProcessSet,
-        /// The number of vote messages received, including duplicates. Only a seeded bug uses it.
+        /// The number of vote messages received, including duplicates. Only an injected bug uses it.
         count: u32,
     },
     Leader {
@@ -245,7 +245,7 @@ impl Server {
         self.config.bug == bug
     }
 
-    /// Returns the state to persist, given the state `before` this step. Some seeded bugs omit
+    /// Returns the state to persist, given the state `before` this step. Some injected bugs omit
     /// parts of it.
     fn state_to_persist(&self, before: &Disk) -> Disk {
         let disk = self.disk.clone();

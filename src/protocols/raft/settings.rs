@@ -316,7 +316,7 @@ pub const INITIAL_MEMBERS: Parameter = Parameter::new_process_count(
     100,
 );
 
-/// Returns the read mode, or `None` if there are no clients. Seeded bugs that need clients enable
+/// Returns the read mode, or `None` if there are no clients. Injected bugs that need clients enable
 /// them.
 pub fn read_mode(settings: &ProtocolSettings) -> Option<ReadMode> {
     let reads = settings.selected_option(&READ_MODE_PARAMETER, &READ_MODES);

@@ -17,7 +17,7 @@
 //! linearizable, so is the store (M. Herlihy, J. Wing, *Linearizability*, TOPLAS 12(3), 1990).
 //! Sequential consistency does not compose.
 //!
-//! The seeded bugs are shortcuts that many systems take for speed:
+//! The injected bugs are shortcuts that many systems take for speed:
 //!
 //! * `no-write-back`: reads have only one phase. The register is then *regular*: during a write,
 //!   one read may return the new value and a later read the old one.

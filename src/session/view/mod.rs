@@ -72,7 +72,7 @@ impl OpenRun {
             title,
             about,
             beside: self.counterpart(language),
-            broken_rules: self.scenario().settings.seeded_bugs(language),
+            broken_rules: self.scenario().settings.injected_bugs(language),
             scenario: self.scenario().name.clone(),
             program: self.protocol().program(&self.scenario().settings, engine, acted, language),
             steps: machine.log().last_step(),

@@ -6,11 +6,11 @@ use bivalent_wire::identifiers::{IdRegion, IdSpaceView, PeerCell, PeerTable, Pee
 use bivalent_wire::routing::{RoutedHop, RoutingChoice, SpreadView};
 use bivalent_wire::{
     ArrowLabel, BarChange, BranchView, ComparedBranch, DataFlow, EventLabel, EventMessage,
-    EventView, GridCell, GridGroup, GridQuorum, GridRemark, GridRow, GridView, KeyLine,
-    LogEntryView, LogRowView, MessageLabel, MessageView, ParameterView, ProcessView,
+    EventView, GridCell, GridGroup, GridQuorum, GridRemark, GridRow, GridView, InjectedBug,
+    KeyLine, LogEntryView, LogRowView, MessageLabel, MessageView, ParameterView, ProcessView,
     PropertyStatus, ReadVariable, ReplayableMessage, ReplicaView, ReplicatedLogView, RunView,
-    ScriptView, ScriptedFault, SeededBug, StateField, Stop, StopKind, SummaryLineView,
-    SummarySectionView, SummaryView, TimeSeriesView, TimerView, ViolationView,
+    ScriptView, ScriptedFault, StateField, Stop, StopKind, SummaryLineView, SummarySectionView,
+    SummaryView, TimeSeriesView, TimerView, ViolationView,
 };
 
 /// A value that contains texts about processes.
@@ -89,7 +89,7 @@ texts! {
         trace outline target now coming timed quiescent digest under_way topology cuts quality links by_hand
         clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule
         schedule_title crashes crashes_title kinds values conducts tolerated has_history quorum_attack operations phases;
-    SeededBug [title] parameter restored;
+    InjectedBug [title] parameter restored;
     PropertyStatus [why] name title verdict verdict_title witness strip history;
     ProcessView [name glance state stable timers choices seen]
         id status status_title role x y clock clock_offset clock_drift gathering decided doomed

@@ -52,7 +52,7 @@ const FAULTS: FaultCounts = FaultCounts { crashes: 1, timeouts: 1, duplicates: 1
 
 /// The oracle for liveness verdicts. It remembers each property's previous status.
 pub struct LivenessOracle<'a> {
-    /// True if the algorithm is as published, without a seeded bug.
+    /// True if the algorithm is as published, without an injected bug.
     is_correct: bool,
     inputs: RequestSpecs,
     budget: &'a Budget<'a>,

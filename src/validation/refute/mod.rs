@@ -195,7 +195,7 @@ fn random_value<P: Protocol>(protocol: &P, parameter: &Parameter, rng: &mut Keye
     }
 }
 
-/// True if the scenario runs an algorithm as published, without a seeded bug and not one that is
+/// True if the scenario runs an algorithm as published, without an injected bug and not one that is
 /// known to be incorrect.
 fn is_correct<P: Protocol>(protocol: &P, scenario: &Scenario) -> bool {
     let has_variants =

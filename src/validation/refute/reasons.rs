@@ -68,7 +68,7 @@ fn refute_awaits<P: Protocol>(
         let monitors = run_state.monitors().iter();
         monitors.flat_map(|monitor| monitor.claims(run_state.engine())).any(|other| other == claim)
     };
-    // With a seeded bug, only messages without effect may ever arrive. That does not refute the
+    // With an injected bug, only messages without effect may ever arrive. That does not refute the
     // claim.
     let mut had_effect = false;
     let state =
@@ -76,7 +76,7 @@ fn refute_awaits<P: Protocol>(
     for continuation in 0..CONTINUATIONS {
         let mut run_state = start.clone();
         heal_all(&mut run_state);
-        // With a seeded bug, the awaited message may have to arrive twice.
+        // With an injected bug, the awaited message may have to arrive twice.
         if continuation % 2 == 1 {
             let duplicating = LinkQuality { duplicate: 1000, ..LinkQuality::default() };
             apply_if_possible(&mut run_state, &Action::SetLink(None, duplicating));

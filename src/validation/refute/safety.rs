@@ -19,7 +19,7 @@ const NON_SAFETY_PROPERTIES: [&str; 6] =
 /// An independent checker of safety properties, which records the proposals, decisions and commits
 /// of a run.
 pub struct SafetyOracle {
-    /// True if the algorithm is as published, without a seeded bug.
+    /// True if the algorithm is as published, without an injected bug.
     is_correct: bool,
     /// True if the algorithm's assumptions have held throughout the run.
     assumptions_held: bool,

@@ -74,7 +74,7 @@ fn some_have_statement_needs_a_running_process() {
 }
 
 #[test]
-fn stated_bound_must_hold_with_a_seeded_bug() {
+fn stated_bound_must_hold_with_an_injected_bug() {
     let link = "#v1/dls?n=3&crashes=stop.lost.kept.lost&do=mute.0;22:mute.1;crash.2;30:join&at=60";
     let why = "If messages keep arriving in time, p0 and p1 will have decided by round 26.";
     assert_refuted(&format!("{link}&bug=keeps-locks"), "deadline", why, "it is violated");

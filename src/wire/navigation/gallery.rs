@@ -111,7 +111,7 @@ pub struct ScenarioView {
     pub until: u32,
     /// The verdicts expected at step `until`.
     pub expect: Vec<ExpectedVerdict>,
-    /// The seeded bugs that are enabled: (parameter, value), as written in a scenario URL.
+    /// The injected bugs that are enabled: (parameter, value), as written in a scenario URL.
     pub broken: Vec<(String, String)>,
 }
 

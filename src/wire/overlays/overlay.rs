@@ -2,7 +2,7 @@
 //! the same types.
 
 use super::node_names::NodeNames;
-use crate::{ParameterView, SeededBug, VerdictStatus};
+use crate::{InjectedBug, ParameterView, VerdictStatus};
 use serde::{Deserialize, Serialize};
 
 /// The identifiers of the overlay networks in scenario URLs.
@@ -74,8 +74,8 @@ pub struct OverlayView {
     pub title: String,
     /// A description of the scenario.
     pub about: String,
-    /// The seeded bugs that are enabled.
-    pub broken_rules: Vec<SeededBug>,
+    /// The injected bugs that are enabled.
+    pub broken_rules: Vec<InjectedBug>,
     /// The paper that describes the overlay network.
     pub paper: String,
     /// The URL fragment, including `#`, that reopens exactly this state.

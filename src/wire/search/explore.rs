@@ -211,7 +211,7 @@ pub struct Counterexample {
     /// The faults in the trace, one sentence each. If there are many, only the most unusual ones
     /// and their number. Delays are not listed.
     pub faults: Vec<String>,
-    /// True if the same trace violates no property once the seeded bug is fixed.
+    /// True if the same trace violates no property once the injected bug is fixed.
     pub is_rule_at_fault: bool,
     /// The faults in the trace that the user's program neither allows nor rules out.
     #[serde(default)]

@@ -39,8 +39,8 @@ pub struct RunView {
     pub about: String,
     /// The same scenario under another protocol.
     pub beside: Option<CounterpartRun>,
-    /// The seeded bugs that are enabled.
-    pub broken_rules: Vec<SeededBug>,
+    /// The injected bugs that are enabled.
+    pub broken_rules: Vec<InjectedBug>,
     /// The built-in scenario that the run started from.
     pub scenario: Option<String>,
     /// The program, if the protocol is user-written.
@@ -221,11 +221,11 @@ impl NextStep {
     }
 }
 
-/// A seeded bug: a rule of the algorithm that is deliberately disabled. A violation in such a run
+/// An injected bug: a rule of the algorithm that is deliberately disabled. A violation in such a run
 /// is not a flaw of the algorithm.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "BrokenRule"))]
-pub struct SeededBug {
+pub struct InjectedBug {
     /// A one-sentence description: `Injected bug: promises are not persisted`.
     pub title: String,
     /// The parameter that enables the bug.
@@ -234,8 +234,8 @@ pub struct SeededBug {
     pub restored: String,
 }
 
-/// Joins a title and the enabled seeded bugs into one line.
-pub fn title_with_bugs(title: &str, broken_rules: &[SeededBug]) -> String {
+/// Joins a title and the enabled injected bugs into one line.
+pub fn title_with_bugs(title: &str, broken_rules: &[InjectedBug]) -> String {
     let rules = broken_rules.iter().map(|rule| rule.title.as_str());
     std::iter::once(title).chain(rules).collect::<Vec<_>>().join(" · ")
 }

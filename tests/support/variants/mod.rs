@@ -1,4 +1,4 @@
-//! The seeded bugs of all protocols, and the budget within which the search must find each.
+//! The injected bugs of all protocols, and the budget within which the search must find each.
 
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::{ParameterKind, Protocol, Scenario};
@@ -8,7 +8,7 @@ use bivalent::wire::overlay::OVERLAY_NAMES;
 use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::words::Language;
 
-/// The states within which one worker must find a seeded bug.
+/// The states within which one worker must find an injected bug.
 const MAX_STATES: u64 = 2_000_000;
 
 /// The bugs that need more: (protocol, bug, maximum states).
@@ -33,8 +33,8 @@ pub const UNSEARCHABLE_BUGS: &[(&str, &[&str])] = &[
     ("pastry", &["leaf-set-on-a-line", "no-rare-case"]),
 ];
 
-/// Every seeded bug in the registry: (protocol, bug).
-pub fn seeded_bugs() -> Vec<(&'static str, &'static str)> {
+/// Every injected bug in the registry: (protocol, bug).
+pub fn injected_bugs() -> Vec<(&'static str, &'static str)> {
     let mut bugs = Vec::new();
     for protocol in AnyProtocol::ALL {
         let about = protocol.info();
@@ -48,9 +48,9 @@ pub fn seeded_bugs() -> Vec<(&'static str, &'static str)> {
     bugs
 }
 
-/// The seeded bugs that the search must find: (protocol, bug).
+/// The injected bugs that the search must find: (protocol, bug).
 pub fn searchable_bugs() -> Vec<(&'static str, &'static str)> {
-    let mut bugs = seeded_bugs();
+    let mut bugs = injected_bugs();
     bugs.retain(|(protocol, bug)| {
         !UNSEARCHABLE_BUGS.iter().any(|(name, listed)| name == protocol && listed.contains(bug))
     });
@@ -77,7 +77,7 @@ pub fn run_link(protocol: &str, fields: &str) -> String {
     }
 }
 
-/// Opens a protocol with its default settings and a seeded bug, as *Set up* does. An overlay gets the
+/// Opens a protocol with its default settings and an injected bug, as *Set up* does. An overlay gets the
 /// nodes of the bug's scenario, because most of its bugs need a node that joins.
 pub fn open_with_bug(protocol: &str, bug: &str) -> Box<Session> {
     if let Some(overlay) = AnyProtocol::from_name(protocol).filter(|_| is_overlay(protocol)) {

@@ -14,7 +14,7 @@ use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::what_if::Alternative;
 use bivalent_wire::words::{Language, clip, concat_spaced};
 use bivalent_wire::{
-    HistoryView, NextStep, PropertyStatus, RunView, SeededBug, StepNote, VerdictStatus, say,
+    HistoryView, InjectedBug, NextStep, PropertyStatus, RunView, StepNote, VerdictStatus, say,
 };
 use sha2::{Digest, Sha256};
 
@@ -29,7 +29,7 @@ struct Recording {
     /// The identifier of the protocol or overlay network.
     subject: String,
     title: String,
-    bugs: Vec<SeededBug>,
+    bugs: Vec<InjectedBug>,
     view: ViewKind,
     first: u32,
     captions: Vec<StepNote>,

@@ -475,7 +475,7 @@ impl SearchPortfolio {
 }
 
 impl Counterexample {
-    /// Returns a sentence saying that fixing the seeded bug prevents the violation, if it does.
+    /// Returns a sentence saying that fixing the injected bug prevents the violation, if it does.
     pub fn describe_bug_fix_effect(&self, language: Language) -> Option<String> {
         // The description of a stall already has the comparison.
         (self.is_rule_at_fault && self.kind != FindingKind::Stall).then(|| {
@@ -491,7 +491,7 @@ impl Counterexample {
     }
 
     /// Describes the counterexample in full: the violation, its cause, the faults that it needs,
-    /// and whether fixing the seeded bug prevents it.
+    /// and whether fixing the injected bug prevents it.
     pub fn full_description(&self, language: Language) -> String {
         let Self { told: description, why, faults, .. } = self;
         let faults = match &faults[..] {

@@ -4,23 +4,23 @@
 use crate::context::use_page_context;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Command, SeededBug};
+use bivalent_wire::{Command, InjectedBug};
 use yew::prelude::*;
 
 const RESTORE: Phrase = phrase!("Restore", "恢复");
 
 #[derive(PartialEq, Properties)]
-pub struct SeededBugListProps {
-    pub rules: Vec<SeededBug>,
+pub struct InjectedBugListProps {
+    pub rules: Vec<InjectedBug>,
     /// True if the user may disable the bugs.
     pub restorable: bool,
 }
 
 /// One line per enabled bug, with a button that restarts the run without it.
 #[component]
-pub fn SeededBugList(props: &SeededBugListProps) -> Html {
+pub fn InjectedBugList(props: &InjectedBugListProps) -> Html {
     let page = &use_page_context();
-    let line = |rule: &SeededBug| {
+    let line = |rule: &InjectedBug| {
         let session = page.session.clone();
         let rule = rule.clone();
         let title = rule.title.clone();
