@@ -377,7 +377,8 @@ fn search_that_ran_no_operation_gives_no_tick() {
     assert_eq!(result(&link(&unasked, ""), "0", "never_a_gap"), "holds");
     assert_eq!(result("#v1/register?n=2&operations=0", "1", "linearizable"), "not_proved");
     assert_eq!(result("#v1/register?n=2&operations=1", "0", "linearizable"), "holds");
-    assert_eq!(result("#v1/paxos?n=3&proposers=0", "0", "agreement"), "not_checked");
+    assert_eq!(result("#v1/paxos?n=3&proposers=0", "0", "agreement"), "not_proved");
+    assert_eq!(result("#v1/paxos?n=3&proposers=0", "1", "agreement"), "not_proved");
     assert_eq!(result("#v1/pbft?n=4&requests=0", "0", "agreement"), "not_proved");
     assert_eq!(result("#v1/attempts?n=2&rule=own&values=same", "0", "agreement"), "holds");
 

@@ -130,9 +130,17 @@ impl Driver<'_> {
         if self.inputs().is_empty() || past.any(|it| matches!(it.action, Action::Input(..))) {
             return false;
         }
-        let has_decided = self.run.tree().current_run().log().effects(0).iter().any(|effect| {
-            matches!(effect, LoggedEffect::Output(_, output) if self.run.protocol().values(output).0.is_some())
-        });
+        let (mut has_decided, mut has_proposed) = (false, false);
+        for effect in self.run.tree().current_run().log().effects(0).iter() {
+            if let LoggedEffect::Output(_, output) = effect {
+                let (decided, proposed) = self.run.protocol().values(output);
+                has_decided |= decided.is_some();
+                has_proposed |= proposed.is_some();
+            }
+        }
+        if !has_proposed && self.inputs().iter().any(|input| input.name == "propose") {
+            return true;
+        }
         // The search itself starts an overlay's joins and maintenance.
         let is_idle = self.ends_at_step_zero()
             && !has_decided
