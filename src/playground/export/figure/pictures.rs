@@ -129,10 +129,11 @@ pub fn changed_variables(
     names
 }
 
-/// Puts one of these variables first in each process, so that its label drops it last.
+/// Puts one of these variables first in each process, so that its label drops it last. Of several
+/// it takes the last, because protocols list a result after its request.
 pub fn prefer_variables(network: &mut RunView, names: &[String]) {
     for process in &mut network.processes {
-        if let Some(index) = process.glance.iter().position(|field| names.contains(&field.name)) {
+        if let Some(index) = process.glance.iter().rposition(|field| names.contains(&field.name)) {
             process.glance[..=index].rotate_right(1);
         }
     }
