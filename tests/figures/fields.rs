@@ -158,6 +158,7 @@ fn names_and_captions_never_become_markup() {
 fn the_quorums_figure_has_the_sizes_of_its_run() {
     let film = film("#v1/pbft?n=8&fig-view=quorums&at=2");
     let svg = film.frame(film.poster, ColourTheme::Light).svg;
-    assert!(svg.contains(">p6<") && !svg.contains(">p7<"), "seven replicas: {svg}");
+    assert_eq!(svg.matches("<circle").count(), 5, "five of seven replicas are correct: {svg}");
+    assert!(!svg.contains(">p0<"), "the replicas are not those of the run: {svg}");
     assert!(svg.contains(">5<") && svg.contains("n − 3f") && !svg.contains("var("), "{svg}");
 }
