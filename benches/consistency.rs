@@ -17,7 +17,7 @@ use std::path::Path;
 use std::time::Instant;
 
 /// The time that checking the etcd logs may take, as a multiple of the time to read them.
-const MAX_ETCD_RATIO: f64 = 10.0;
+const MAX_ETCD_RATIO: f64 = 3.0;
 
 /// The factor by which ten times as many operations may take longer.
 const MAX_GROWTH: f64 = 20.0;

@@ -18,10 +18,10 @@ use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 )]
 use std::time::Instant;
 
-/// The targets, in events of a [bare queue](bare_queue).
-const MAX_EVENT_COST: f64 = 10.0;
-const MAX_LOGGED_EVENT_COST: f64 = 30.0;
-const MAX_PBFT_MESSAGE_COST: f64 = 200.0;
+/// The targets, in events of a [bare queue](bare_queue). They leave a fifth for noise.
+const MAX_EVENT_COST: f64 = 12.0;
+const MAX_LOGGED_EVENT_COST: f64 = 42.0;
+const MAX_PBFT_MESSAGE_COST: f64 = 45.0;
 
 fn main() {
     println!("{:<58} {:>14}  {:>12}", "figure", "measured", "target");
