@@ -215,6 +215,10 @@ impl Consensus for PaxosProcess {
         will_begin(configuration, p)
     }
 
+    fn all_can_decide(configuration: &dyn GlobalState<Self>) -> bool {
+        configuration.surviving().len() >= majority(configuration.processes())
+    }
+
     /// Returns whether `p` can still decide. If a majority survives, another ballot can succeed.
     /// Otherwise `p` can only be told the chosen value or collect votes that were already cast.
     fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {

@@ -184,6 +184,12 @@ pub trait Consensus: Process {
         configuration.processes() / 2 + 1
     }
 
+    /// True only if [`Self::decision_prospect`] is `Possible` for every process. This shortcut
+    /// saves asking about each of them after every step.
+    fn all_can_decide(_: &dyn GlobalState<Self>) -> bool {
+        false
+    }
+
     /// Classifies whether an undecided process can still decide.
     fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect;
 

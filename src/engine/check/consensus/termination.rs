@@ -354,7 +354,7 @@ impl<P: Consensus> Monitor<P> for Termination {
         if owing.peek().is_none() {
             return VerdictStatus::Holds;
         }
-        match owing.any(|p| Self::can_never_decide(engine, p)) {
+        match !P::all_can_decide(engine) && owing.any(|p| Self::can_never_decide(engine, p)) {
             true => VerdictStatus::Impossible,
             false => VerdictStatus::Pending,
         }
