@@ -45,7 +45,7 @@ test("ten thousand events are fetched in pieces and move smoothly", async (t) =>
   took.sort((a, b) => a - b);
   assert.ok(took[took.length >> 1] < 8, `half of the frames take over ${took[took.length >> 1]} ms`);
   await page.mouse.move((await point(page, 6000, 2)).x, (await point(page, 0, 2)).y);
-  await until(async () => /\d{3,} steps lead/.test(await caption(page)), "a cone of thousands");
+  await until(async () => /\d{3,} events lead/.test(await caption(page)), "a cone of thousands");
 });
 
 test("a run out of view stands still, and costs the post nothing", async (t) => {
