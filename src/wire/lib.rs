@@ -78,6 +78,7 @@ pub use view::history::{
     OperationKind, OperationView, ZoneView, object_name,
 };
 pub use view::hybrid::HybridTimestamp;
+pub use view::outcome::{Outcome, OutcomeKind, Proposal};
 pub use view::presentation;
 pub use view::process::{
     ForgeableField, MessageView, ProcessView, ReplayableMessage, StateField, TimerView,
@@ -92,6 +93,7 @@ pub use view::role::{MessageLabel, RoleKind, RoleView};
 pub use view::run::{
     InjectedBug, LinkQualityView, NetworkLinkView, NextStep, RunView, title_with_bugs,
 };
+pub use view::screen::{ActionButton, ActionKind, Move, ScreenView, UserAction};
 pub use view::script::{
     DataFlow, FaultKind, KeyLine, ReadVariable, ScriptView, ScriptedFault, Stop, StopKind,
     ViolationView,

@@ -520,6 +520,8 @@ pub(super) fn property_statuses(
     language: Language,
 ) -> Vec<PropertyStatus> {
     let show = |property: bivalent_engine::run::MonitoredProperty<'_>| PropertyStatus {
+        progress: None,
+        is_stuck: false,
         name: property.name.to_owned(),
         title: property.title.say(language).to_owned(),
         verdict: property.verdict.status,

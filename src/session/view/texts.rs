@@ -5,12 +5,13 @@
 use bivalent_wire::identifiers::{IdRegion, IdSpaceView, PeerCell, PeerTable, PeerView};
 use bivalent_wire::routing::{RoutedHop, RoutingChoice, SpreadView};
 use bivalent_wire::{
-    ArrowLabel, BarChange, BranchView, ComparedBranch, DataFlow, EventLabel, EventMessage,
-    EventView, GridCell, GridGroup, GridQuorum, GridRemark, GridRow, GridView, InjectedBug,
-    KeyLine, LogEntryView, LogRowView, MessageLabel, MessageView, ParameterView, ProcessView,
-    PropertyStatus, ReadVariable, ReplayableMessage, ReplicaView, ReplicatedLogView, RunView,
-    ScriptView, ScriptedFault, StateField, Stop, StopKind, SummaryLineView, SummarySectionView,
-    SummaryView, TimeSeriesView, TimerView, ViolationView,
+    ActionButton, ArrowLabel, BarChange, BranchView, ComparedBranch, DataFlow, EventLabel,
+    EventMessage, EventView, GridCell, GridGroup, GridQuorum, GridRemark, GridRow, GridView,
+    InjectedBug, KeyLine, LogEntryView, LogRowView, MessageLabel, MessageView, Outcome,
+    ParameterView, ProcessView, PropertyStatus, Proposal, ReadVariable, ReplayableMessage,
+    ReplicaView, ReplicatedLogView, RunView, ScreenView, ScriptView, ScriptedFault, StateField,
+    Stop, StopKind, SummaryLineView, SummarySectionView, SummaryView, TimeSeriesView, TimerView,
+    UserAction, ViolationView,
 };
 
 /// A value that contains texts about processes.
@@ -84,13 +85,15 @@ macro_rules! texts {
 
 texts! {
     RunView [title about happened warnings lanes processes messages branches ledger grid account curve script overlay
-        broken_rules parameters]
+        broken_rules parameters outcome screen]
         protocol algorithm opens main_properties actions lesson beside scenario program step steps
         trace outline target now coming timed quiescent digest under_way topology cuts quality links by_hand
         clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule
         schedule_title crashes crashes_title kinds values conducts tolerated has_history quorum_attack operations phases;
     InjectedBug [title] parameter restored;
-    PropertyStatus [why] name title verdict verdict_title witness strip history;
+    Outcome [headline reason remedy earlier] kind step;
+    Proposal [label] act step;
+    PropertyStatus [why progress] name title verdict verdict_title witness strip history is_stuck;
     ProcessView [name glance state stable timers choices seen]
         id status status_title role x y clock clock_offset clock_drift gathering decided doomed
         fails traitor conduct;
@@ -110,6 +113,9 @@ texts! {
     SummaryLineView [text] who mark;
     TimeSeriesView [title promised] points bound since series;
     ScriptView [faults stops violation] length allow_restarts is_changed is_counterexample intervened_at what_ifs;
+    ScreenView [buttons next acted] promise challenge pictures is_wide opening is_opening;
+    ActionButton [label] name kind;
+    UserAction [target text] step kind is_replayed;
     ScriptedFault [title] step kind;
     ViolationView [cause explanation data_flow] step property;
     DataFlow [lines check variables];

@@ -5,9 +5,11 @@ use super::branches::{BranchView, CounterpartRun, StepNote};
 use super::curve::TimeSeriesView;
 use super::grid::GridView;
 use super::history::OperationView;
+use super::outcome::Outcome;
 use super::presentation::{ActionHints, ViewKind};
 use super::process::{MessageView, ProcessView};
 use super::replicated_log::{ReplicatedLogView, SummaryView};
+use super::screen::ScreenView;
 use super::script::ScriptView;
 use super::settings::{InputView, ParameterView, ProgramView};
 use super::status::PropertyStatus;
@@ -156,6 +158,13 @@ pub struct RunView {
     /// The length, faults and stops of the run's script.
     #[serde(default)]
     pub script: ScriptView,
+    /// The outcome of the last intervention, which may lie ahead. Null if the run has only the
+    /// interventions of its built-in scenario, or none.
+    #[serde(default)]
+    pub outcome: Option<Outcome>,
+    /// The challenge, pictures and named actions of the simple screen.
+    #[serde(default)]
+    pub screen: ScreenView,
     /// The identifiers, pointers and tables of the nodes, if the protocol is an overlay.
     #[serde(default)]
     pub overlay: Option<IdSpaceView>,

@@ -255,4 +255,10 @@ pub struct PropertyStatus {
     pub strip: Vec<(u32, VerdictStatus)>,
     /// A URL that opens the checked history of operations in the history editor.
     pub history: Option<String>,
+    /// The progress of a pending liveness property: `3 of 5 decided`, or `stuck`.
+    #[serde(default)]
+    pub progress: Option<String>,
+    /// True if the property cannot come to hold without a repair.
+    #[serde(default)]
+    pub is_stuck: bool,
 }

@@ -2,6 +2,7 @@
 
 use crate::overlays::overlay::OverlayCommand;
 use crate::search::explore::{FaultBudget, SearchAssumptions, SearchRound, SearchTarget};
+use crate::view::screen::Move;
 use crate::what_if::WhatIfCommand;
 use crate::words::Language;
 use serde::{Deserialize, Serialize};
@@ -227,6 +228,13 @@ pub enum Command {
     At { step: u32, query: Box<Command> },
     /// A command about alternatives to the open run or history.
     WhatIf(WhatIfCommand),
+    /// Acts as the page's gestures and buttons do: discards the future of a built-in scenario, and
+    /// gives a service another request. The run stays at the action, and one `undo` reverts it all.
+    Perform {
+        action: Move,
+        /// True to rewind a run that has already decided to where the action matters.
+        rewinds: bool,
+    },
 }
 
 /// The format of an exported file.

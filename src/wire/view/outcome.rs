@@ -1,0 +1,56 @@
+//! The outcome of a user's last action: what comes of it, and what repairs it.
+
+use serde::{Deserialize, Serialize};
+
+/// The kind of an [`Outcome`]. The first that applies wins.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum OutcomeKind {
+    /// A safety property fails, or a lookup is misdelivered.
+    Violated,
+    /// Nothing is violated, and the protocol has no goal to reach.
+    #[default]
+    Safe,
+    /// Some processes still wait, and no reason is known. The run may only be slow.
+    Stalled,
+    /// Some processes are served, and others cannot be.
+    Partial,
+    /// No waiting process can be served.
+    Blocked,
+    /// Every running process had decided before the action.
+    TooLate,
+    /// The run has the same result at the same time as without the action.
+    Unchanged,
+    /// Every running process is served.
+    Survived,
+}
+
+/// The result of a run after its last intervention.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ActionOutcome"))]
+pub struct Outcome {
+    pub kind: OutcomeKind,
+    /// The answer in a few words, with its final punctuation: `Blocked.`
+    pub headline: String,
+    /// The reason in the protocol's terms: `p1 and p2 voted yes and cannot decide without p0.`
+    pub reason: String,
+    /// The step at which the run shows the outcome.
+    pub step: u32,
+    /// The actions that were found to serve every waiting process, if applied at `step`.
+    pub remedy: Option<Proposal>,
+    /// For an action that came too late: the same action at the step where it matters most.
+    pub earlier: Option<Proposal>,
+}
+
+/// Actions that an [`Outcome`] offers as a button.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Proposal {
+    /// The button's label: `Restart p0`.
+    pub label: String,
+    /// The actions in the syntax of links, without step numbers: `recover.0`.
+    pub act: String,
+    /// The step after which the actions are applied.
+    pub step: u32,
+}

@@ -1,0 +1,85 @@
+//! An algorithm's first screen: its challenge, its pictures and its named actions.
+
+use crate::presentation::ViewKind;
+use serde::{Deserialize, Serialize};
+
+/// The parts of the simple screen that depend on the algorithm.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Screen"))]
+pub struct ScreenView {
+    /// The algorithm's promise: `Five processes must choose one value.` Empty if it has none.
+    pub promise: String,
+    /// The invitation to break the promise: `Try to stop them.`
+    pub challenge: String,
+    /// One or two pictures. Of two, the first is the network.
+    pub pictures: Vec<ViewKind>,
+    /// True if the second picture needs two thirds of the width.
+    pub is_wide: bool,
+    /// The link of the algorithm's opening run, with the bugs that this run has.
+    pub opening: String,
+    /// True if this run is that opening run, whatever the user has done to it since.
+    pub is_opening: bool,
+    /// The named actions.
+    pub buttons: Vec<ActionButton>,
+    /// The action to try next, if the run survived the last one.
+    pub next: Option<ActionButton>,
+    /// The user's actions on this branch, in the order of their steps.
+    pub acted: Vec<UserAction>,
+}
+
+/// A named action, which chooses its own target and moment.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ActionButton {
+    /// The name that the `perform` command takes.
+    pub name: String,
+    pub label: String,
+    pub kind: ActionKind,
+}
+
+/// An action that the user has taken.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct UserAction {
+    pub step: u32,
+    pub kind: ActionKind,
+    /// The target in a word: `p3`.
+    pub target: String,
+    /// A sentence: `p3 crashes.`
+    pub text: String,
+    /// True if the run was rewound for this action, and it is the latest.
+    pub is_replayed: bool,
+}
+
+/// The kind of an action, which selects its icon.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum ActionKind {
+    Crash,
+    Repair,
+    Drop,
+    Delay,
+    Move,
+    Partition,
+    Byzantine,
+    #[default]
+    Request,
+    Lookup,
+    Setting,
+}
+
+/// The argument of the `perform` command.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub enum Move {
+    /// Actions at the current step, in the syntax of `act`.
+    Gesture(String),
+    /// The named action with this name.
+    Button(String),
+    /// The remedy of the current outcome.
+    Remedy,
+    /// The last action again, at the earlier step that the current outcome offers.
+    Earlier,
+}
