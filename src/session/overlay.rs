@@ -36,6 +36,8 @@ impl OpenRun {
         for ((p, node), home) in (0..).map(ProcessId).zip(&mut view.nodes).zip(space.positions()) {
             node.id = space.id(p);
             node.is_moved = engine.position(p) != home;
+            node.is_named =
+                space.is_named(p) || self.scenario().figure.name(p.0 as usize).is_some();
         }
         let lookup = request.and_then(|request| self.trace_lookup(space, request, &view.nodes));
         self.complete_keys(space, &mut view);

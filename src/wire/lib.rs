@@ -81,7 +81,7 @@ pub use view::hybrid::HybridTimestamp;
 pub use view::outcome::{Outcome, OutcomeKind, Proposal};
 pub use view::presentation;
 pub use view::process::{
-    ForgeableField, MessageView, ProcessView, ReplayableMessage, StateField, TimerView,
+    ForgeableField, LossView, MessageView, ProcessView, ReplayableMessage, StateField, TimerView,
 };
 pub use view::property;
 pub use view::quorums::QuorumSystem;

@@ -300,6 +300,11 @@ impl IdSpace {
         format!("{prefix}{}", self.format.write(self.id(p)))
     }
 
+    /// True if the user gave a node a name.
+    pub fn is_named(&self, p: ProcessId) -> bool {
+        self.node_names.get(self.id(p)).is_some()
+    }
+
     /// Returns the name that the user gave to a key.
     pub fn key_name(&self, key: u32) -> Option<&str> {
         self.key_names.get(key)

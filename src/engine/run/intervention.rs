@@ -130,6 +130,17 @@ pub fn describe_action<P: ProtocolText>(
                 "从现在起，经{which}的消息多用 {by} 毫秒",
             )
         }
+        Action::Lag(p, by) if by.0 == 0 => {
+            say!(language, "{p} is no longer slow", "{p} 恢复正常速度")
+        }
+        Action::Lag(p, by) => {
+            let ms = by.0 / 1000;
+            say!(
+                language,
+                "{p} becomes slow: its messages take {ms} ms longer",
+                "{p} 变慢：收发的消息多用 {ms} 毫秒",
+            )
+        }
         Action::SetSchedule(to) => {
             let to = describe_schedule(*to, language);
             say!(language, "from now on the schedule is {to}", "从现在起，调度方式为{to}")

@@ -127,9 +127,17 @@ pub trait ProtocolText: Protocol {
         Appearance::default()
     }
 
-    /// Returns the label of a message in the network drawing.
-    fn message_label(&self, _: &<Self::Process as Process>::Message, _: Language) -> MessageLabel {
-        MessageLabel::default()
+    /// Returns the label of a message in the network drawing. By default, a message is routine if
+    /// its arrow in the diagram is minor.
+    fn message_label(
+        &self,
+        message: &<Self::Process as Process>::Message,
+        language: Language,
+    ) -> MessageLabel {
+        MessageLabel {
+            is_routine: self.arrow_label(message, language).is_minor,
+            ..MessageLabel::default()
+        }
     }
 
     /// Returns the labels of a step in the diagram; none if it does not matter by itself. By default,

@@ -48,6 +48,7 @@ impl<P: Process> Event<P> {
                 | Action::Resume(p)
                 | Action::Input(p, _)
                 | Action::Move(p, _)
+                | Action::Lag(p, _)
                 | Action::SetClock(p, _) => Some(p),
                 _ => None,
             },

@@ -57,6 +57,8 @@ pub struct Network {
     pub extra_latency: Time,
     /// The extra latency of individual links, (from, to).
     pub link_extra_latency: BTreeMap<(ProcessId, ProcessId), Time>,
+    /// The extra latency of all links of each slow process.
+    pub lags: BTreeMap<ProcessId, Time>,
     /// The links that are cut, (from, to).
     pub cuts: BTreeSet<(ProcessId, ProcessId)>,
     /// On FIFO links, the arrival time of the last message.
@@ -75,6 +77,7 @@ impl Default for Network {
             links: BTreeMap::new(),
             extra_latency: Time(0),
             link_extra_latency: BTreeMap::new(),
+            lags: BTreeMap::new(),
             cuts: BTreeSet::new(),
             last_arrival: BTreeMap::new(),
         }
@@ -104,6 +107,16 @@ impl Network {
         self.link_extra_latency.get(&(from, to)).copied().unwrap_or(self.extra_latency)
     }
 
+    /// Returns the extra latency of all links of a process.
+    pub fn lag(&self, p: ProcessId) -> Time {
+        self.lags.get(&p).copied().unwrap_or_default()
+    }
+
+    /// Returns the extra latency of a link and of the processes at its ends.
+    fn added_latency(&self, from: ProcessId, to: ProcessId) -> Time {
+        self.extra_latency(from, to) + self.lag(from) + self.lag(to)
+    }
+
     /// The latency of a message over `distance`, with random jitter.
     fn latency(&self, distance: u64, rng: &mut KeyedRng) -> Time {
         let travel = self.per_unit.0.saturating_mul(distance);
@@ -112,7 +125,7 @@ impl Network {
 
     /// The maximum latency of a message that is not lost.
     pub fn max_latency(&self, from: ProcessId, to: ProcessId, distance: u64) -> Time {
-        self.max_latency_with(self.quality(from, to), distance) + self.extra_latency(from, to)
+        self.max_latency_with(self.quality(from, to), distance) + self.added_latency(from, to)
     }
 
     pub(super) fn max_latency_with(&self, quality: LinkQuality, distance: u64) -> Time {
@@ -121,11 +134,13 @@ impl Network {
         Time(travel.0.saturating_mul(times))
     }
 
-    /// True if every link with default settings delivers within `span`, at any distance.
+    /// True if every link with default settings delivers within `span`, at any distance, and
+    /// no process is slow.
     pub fn delivers_within(&self, span: Time) -> bool {
         let furthest = CanvasPosition { x: CanvasPosition::SIZE, y: CanvasPosition::SIZE }
             .distance(CanvasPosition::default());
         self.quality.loss == 0
+            && self.lags.is_empty()
             && self.max_latency_with(self.quality, furthest) + self.extra_latency <= span
     }
 
@@ -159,7 +174,7 @@ impl Network {
         if rng.chance(quality.reorder) {
             latency = Time(latency.0.saturating_mul(2 + u64::from(rng.below(3))));
         }
-        let sent = now + self.extra_latency(from, to);
+        let sent = now + self.added_latency(from, to);
         let first = self.in_order((from, to), sent + latency);
         if rng.chance(quality.duplicate) {
             let second = sent + self.latency(distance, rng);

@@ -93,7 +93,7 @@ pub fn marked_name(view: &RunView, space: &IdSpaceView, p: u32) -> [String; 2] {
     let [prefix, rest] = space.split(id, space.shared_digits(id));
     match space.digit_bits {
         None => [String::new(), name],
-        Some(_) if name == space.format.write(id) => [prefix, rest],
+        Some(_) if !space.nodes[p as usize].is_named => [prefix, rest],
         Some(_) => [prefix, format!("{rest} {name}")],
     }
 }

@@ -63,7 +63,7 @@ use bivalent_engine::sim::ProcessId;
 use bivalent_wire::MessageLabel;
 use bivalent_wire::presentation::Presentation;
 use bivalent_wire::property::TERMINATION;
-use bivalent_wire::words::{Language, Phrase, list, or_dash};
+use bivalent_wire::words::{Language, Phrase, VALUE_LETTERS, list, or_dash, refers_to_numbers};
 use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
 use messages::{Disk, Input, Message, Reason, Timer};
@@ -318,6 +318,19 @@ impl ProtocolText for Attempts {
             quorum: quorum_progress(process, n, language),
             decided: stable.decided,
         }
+    }
+
+    /// Gives the initial proposals letters. The votes of two-phase commit stay 0 and 1.
+    fn placeholder_names(&self, scenario: &Scenario) -> Option<Vec<String>> {
+        let Scenario { settings, processes, notes, .. } = scenario;
+        if settings.selected_option(&RULE, &RULES).is_two_phase_commit() {
+            return None;
+        }
+        let proposers = (0..settings.get(&PROPOSERS).min(*processes)).map(ProcessId);
+        let highest = proposers.map(settings.selected_option(&VALUES, &PROPOSALS)).max()?;
+        let letters = VALUE_LETTERS.chars().take(highest as usize);
+        let names: Vec<String> = std::iter::once('0').chain(letters).map(String::from).collect();
+        (!refers_to_numbers(notes.values(), &names)).then_some(names)
     }
 
     fn message_label(&self, message: &Message, _: Language) -> MessageLabel {

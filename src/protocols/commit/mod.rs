@@ -268,7 +268,8 @@ impl ProtocolText for TwoPhaseCommit {
 
     fn message_label(&self, message: &Message, _: Language) -> MessageLabel {
         match message {
-            Message::Yes | Message::Acknowledgement => MessageLabel::reply(true),
+            Message::Yes => MessageLabel::reply(true),
+            Message::Acknowledgement => MessageLabel::acknowledgement(),
             Message::No => MessageLabel::reply(false),
             _ => MessageLabel::default(),
         }

@@ -225,6 +225,7 @@ impl ProtocolText for MultiPaxos {
                     .with_detail(slot(index))
             }
             Message::Accepted { index, .. } => MessageLabel::reply(true).with_detail(slot(index)),
+            Message::Heartbeat { .. } => MessageLabel::default().routine(),
             Message::Promise { .. } | Message::ClientReply { .. } => MessageLabel::reply(true),
             Message::Rejected { .. } | Message::NotLeader { .. } => MessageLabel::reply(false),
             _ => MessageLabel::default(),

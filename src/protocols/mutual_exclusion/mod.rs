@@ -267,7 +267,7 @@ impl ProtocolText for MutualExclusion {
         ProcessSummary { highlights: state.clone(), state, quorum, ..ProcessSummary::default() }
     }
 
-    picture_hooks!(labels, arrow_label, grid);
+    picture_hooks!(labels, message_label, arrow_label, grid);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message.body.kind {

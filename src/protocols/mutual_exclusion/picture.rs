@@ -8,7 +8,7 @@ use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     ArrowLabel, BarTone, CellForm, EventLabel, GridCell, GridGroup, GridRemark, GridSymbol,
-    GridView, LabelTone, say,
+    GridView, LabelTone, MessageLabel, say,
 };
 
 /// The number of places of a queue that the grid shows.
@@ -37,6 +37,13 @@ pub fn labels(step: &Step<'_, MutexProcess>, language: Language) -> Vec<EventLab
         })
     };
     step.outputs.iter().filter_map(label).collect()
+}
+
+pub fn message_label(message: &Message) -> MessageLabel {
+    match message.body.kind {
+        MessageKind::Ack => MessageLabel::acknowledgement(),
+        _ => MessageLabel::default(),
+    }
 }
 
 pub fn arrow_label(message: &Message, language: Language) -> ArrowLabel {

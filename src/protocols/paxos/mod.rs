@@ -358,7 +358,8 @@ impl ProtocolText for Paxos {
             Message::Chosen(..) | Message::Forward(_) => {
                 MessageLabel::default().with_detail(String::new())
             }
-            Message::Prepare(_) | Message::Heartbeat => MessageLabel::default(),
+            Message::Prepare(_) => MessageLabel::default(),
+            Message::Heartbeat => MessageLabel::default().routine(),
         }
     }
 

@@ -70,11 +70,15 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
 
     fn message_label(&self, message: &Message<P::Message>, language: Language) -> MessageLabel {
         match message.body() {
-            Some(Body::Peer(it)) => P::message_label(it, language),
+            Some(Body::Peer(body)) => match P::ABOUT.kinds[P::kind_of(body)].0 {
+                "ping" | "keep-alive" => MessageLabel::default().routine(),
+                "pong" => MessageLabel::acknowledgement(),
+                _ => P::message_label(body, language),
+            },
             Some(Body::Storage(it)) => {
                 MessageLabel { detail: Some(it.detail()), ..MessageLabel::default() }
             }
-            None => MessageLabel::default(),
+            None => MessageLabel::acknowledgement(),
         }
     }
 

@@ -182,7 +182,7 @@ impl ProtocolText for PrimaryBackup {
         }
     }
 
-    picture_hooks!(labels_in_run, arrow_label, grid);
+    picture_hooks!(labels_in_run, message_label, arrow_label, grid);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {

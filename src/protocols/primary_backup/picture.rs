@@ -10,7 +10,7 @@ use bivalent_engine::check::{ReadWriteEvent, StoreKey, Value};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::Language;
-use bivalent_wire::{ArrowLabel, BarTone, EventLabel, GridView, say};
+use bivalent_wire::{ArrowLabel, BarTone, EventLabel, GridView, MessageLabel, say};
 use std::collections::BTreeMap;
 
 /// The number of earlier steps that are searched for the write behind a replicated store.
@@ -70,6 +70,13 @@ pub fn labels<'a>(
     let text = if is_invoked { String::new() } else { lane.text.clone() };
     labels.insert(usize::from(is_invoked), EventLabel { text, ..lane.opening(BarTone::Value, "") });
     labels
+}
+
+pub fn message_label(message: &Message) -> MessageLabel {
+    match message {
+        Message::Ack(_) => MessageLabel::acknowledgement(),
+        _ => MessageLabel::default(),
+    }
 }
 
 pub fn arrow_label(message: &Message, _: Language) -> ArrowLabel {

@@ -267,17 +267,16 @@ impl ProtocolText for Raft {
         let plain = MessageLabel::default();
         let term = message.term().unwrap_or_default();
         match message {
+            Message::AppendEntries { entries, .. } if entries.is_empty() => plain.routine(),
             Message::AppendEntries { entries, .. } => {
                 MessageLabel { terms: entries.iter().map(|entry| entry.term).collect(), ..plain }
             }
             Message::AppendEntriesReply { result, .. } => {
-                let label =
-                    match result {
-                        AppendResult::Success(index) => MessageLabel::reply(true)
-                            .with_detail(say!(language, "matchIndex {index}", "匹配到 {index}")),
-                        _ => MessageLabel::reply(false)
-                            .with_detail(say!(language, "rejected", "拒绝")),
-                    };
+                let label = match result {
+                    AppendResult::Success(index) => MessageLabel::acknowledgement()
+                        .with_detail(say!(language, "matchIndex {index}", "匹配到 {index}")),
+                    _ => MessageLabel::reply(false).with_detail(say!(language, "rejected", "拒绝")),
+                };
                 MessageLabel { name: Some(say!(language, "reply", "应答")), ..label }
             }
             Message::RequestVote { .. } | Message::RequestTransferVote { .. } => {

@@ -257,7 +257,7 @@ impl ProtocolText for Register {
         }
     }
 
-    picture_hooks!(labels_in_run, arrow_label, grid);
+    picture_hooks!(labels_in_run, message_label, arrow_label, grid);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message.body {

@@ -10,7 +10,7 @@ use bivalent_engine::check::{ReadWriteEvent, StoreKey, Value};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::Language;
-use bivalent_wire::{ArrowLabel, BarTone, EventLabel, GridView, say};
+use bivalent_wire::{ArrowLabel, BarTone, EventLabel, GridView, MessageLabel, say};
 use std::collections::BTreeMap;
 
 fn format_value(key: OptionalKey, value: Value) -> String {
@@ -70,6 +70,13 @@ pub fn labels<'a>(
     }
     labels.extend(returned.into_iter().map(|output| operation_label(*output, language)));
     labels
+}
+
+pub fn message_label(message: &Message) -> MessageLabel {
+    match message.body {
+        Body::UpdateAck => MessageLabel::acknowledgement(),
+        _ => MessageLabel::default(),
+    }
 }
 
 pub fn arrow_label(message: &Message, _: Language) -> ArrowLabel {

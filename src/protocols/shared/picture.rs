@@ -36,6 +36,11 @@ macro_rules! picture_hooks {
             picture::arrow_label(message, language)
         }
     };
+    (message_label) => {
+        fn message_label(&self, message: &Message, _: Language) -> bivalent_wire::MessageLabel {
+            picture::message_label(message)
+        }
+    };
     (grid) => {
         fn grid<'a>(
             &self,

@@ -224,7 +224,7 @@ impl ProtocolText for TotalOrder {
         ProcessSummary { highlights: state.clone(), state, quorum, ..ProcessSummary::default() }
     }
 
-    picture_hooks!(labels, arrow_label);
+    picture_hooks!(labels, message_label, arrow_label);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message.body {

@@ -5,7 +5,7 @@ use super::process::Replica;
 use crate::shared::picture::operation_label;
 use bivalent_engine::run::Step;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ArrowLabel, EventLabel, say};
+use bivalent_wire::{ArrowLabel, EventLabel, MessageLabel, say};
 
 pub fn labels(step: &Step<'_, Replica>, language: Language) -> Vec<EventLabel> {
     let mut labels: Vec<EventLabel> = Vec::new();
@@ -19,6 +19,13 @@ pub fn labels(step: &Step<'_, Replica>, language: Language) -> Vec<EventLabel> {
         }
     }
     labels
+}
+
+pub fn message_label(message: &Message) -> MessageLabel {
+    match message.body {
+        Body::Ack => MessageLabel::acknowledgement(),
+        _ => MessageLabel::default(),
+    }
 }
 
 pub fn arrow_label(message: &Message, _: Language) -> ArrowLabel {

@@ -28,7 +28,9 @@ fn fault_kind(action: &Action) -> Option<FaultKind> {
         Action::SetBehaviour(..) | Action::Forge(..) | Action::Replay(..) | Action::Send(..) => {
             FaultKind::Byzantine
         }
+        Action::Lag(_, by) if by.0 == 0 => FaultKind::Repair,
         Action::Cut(..)
+        | Action::Lag(..)
         | Action::Partition(_)
         | Action::Mute(_)
         | Action::Deafen(_)

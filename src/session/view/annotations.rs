@@ -35,6 +35,7 @@ pub(super) fn labels(
     if let Some(Event::Intervention(action)) = log.step_record(event.step).map(|it| &it.event) {
         labels.extend(match **action {
             _ if event.kind == EventKind::Refused => None,
+            Action::Lag(p, by) if by.0 > 0 => Some(fault(p.0, say!(language, "slow", "变慢"))),
             Action::Mute(p) => Some(fault(p.0, say!(language, "cannot send", "无法发送"))),
             Action::Deafen(p) => Some(fault(p.0, say!(language, "cannot receive", "无法接收"))),
             _ => None,

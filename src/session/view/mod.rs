@@ -13,6 +13,7 @@ mod roles;
 mod sentence;
 mod side_by_side;
 mod texts;
+mod traffic;
 
 use super::run::{OpenRun, PreviousState};
 use crate::{LinkError, LoadError};
@@ -84,6 +85,10 @@ impl OpenRun {
             operations: latest_operations(self.protocol(), machine),
             by_hand: self.tree.is_manual(),
             clocks: self.scenario().clocks,
+            edge_lag: match engine.is_timed() && !self.tree.is_manual() {
+                true => latencies::edge_lag(machine, &stage.processes),
+                false => 0,
+            },
             jitter: self.scenario().jitter,
             fifo: self.scenario().fifo,
             happened: happened.map_or_else(String::new, |event| event.text),
@@ -152,7 +157,8 @@ impl OpenRun {
             now: engine.now().0,
             coming: machine.preview_next().map(coming),
             processes,
-            messages: self.messages(language),
+            messages: traffic::with_late_replies(self.messages(language)),
+            losses: traffic::losses(machine, language),
             under_way: engine.configuration().buffer.len() as u32,
             topology: topology(self.protocol(), engine.configuration()),
             cuts: engine.network().cuts.iter().map(|(a, b)| (a.0, b.0)).collect(),
@@ -227,6 +233,7 @@ impl OpenRun {
             role: roles::role(self.protocol(), engine, p, language),
             x: index.x,
             y: index.y,
+            lag: (engine.network().lag(p).0 / 1000) as u32,
             clock: clock.reading(engine.now()).0,
             clock_offset: clock.offset,
             clock_drift: clock.drift,
@@ -269,6 +276,7 @@ impl OpenRun {
                 sent: flight.sent.0,
                 due: flight.due.0,
                 held: flight.held,
+                is_delayed: flight.is_delayed,
                 sent_step: log.step_of_effect(flight.origin),
                 forged: envelope.forged,
                 parts: byzantine::forgeable_fields(

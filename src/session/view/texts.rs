@@ -7,7 +7,7 @@ use bivalent_wire::routing::{RoutedHop, RoutingChoice, SpreadView};
 use bivalent_wire::{
     ActionButton, ArrowLabel, BarChange, BranchView, ComparedBranch, DataFlow, EventLabel,
     EventMessage, EventView, GridCell, GridGroup, GridQuorum, GridRemark, GridRow, GridView,
-    InjectedBug, KeyLine, LogEntryView, LogRowView, MessageLabel, MessageView, Outcome,
+    InjectedBug, KeyLine, LogEntryView, LogRowView, LossView, MessageLabel, MessageView, Outcome,
     ParameterView, ProcessView, PropertyStatus, Proposal, ReadVariable, ReplayableMessage,
     ReplicaView, ReplicatedLogView, RunView, ScreenView, ScriptView, ScriptedFault, StateField,
     Stop, StopKind, SummaryLineView, SummarySectionView, SummaryView, TimeSeriesView, TimerView,
@@ -85,10 +85,10 @@ macro_rules! texts {
 
 texts! {
     RunView [title about happened warnings lanes processes messages branches ledger grid account curve script overlay
-        broken_rules parameters outcome screen]
+        broken_rules parameters outcome screen losses]
         protocol algorithm opens main_properties actions lesson beside scenario program step steps
         trace outline target now coming timed quiescent digest under_way topology cuts quality links by_hand
-        clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule
+        edge_lag clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule
         schedule_title crashes crashes_title kinds values conducts tolerated has_history quorum_attack operations phases;
     InjectedBug [title] parameter restored;
     Outcome [headline reason remedy earlier] kind step;
@@ -96,12 +96,13 @@ texts! {
     PropertyStatus [why progress] name title verdict verdict_title witness strip history is_stuck;
     ProcessView [name glance state stable timers choices seen]
         id status status_title role x y clock clock_offset clock_drift gathering decided doomed
-        fails traitor conduct;
+        fails traitor conduct lag;
     StateField [value was] name title mark changed;
     TimerView [title] id set due;
     ReplayableMessage [title text] id from to;
-    MessageView [title text label] id from to kind mark sent due held sent_step forged parts;
-    MessageLabel [name detail] accepts terms;
+    MessageView [title text label] id from to kind mark sent due held is_delayed sent_step forged parts;
+    MessageLabel [name detail] accepts terms is_routine;
+    LossView [title] from to count is_dropped is_at_receiver id mark;
     BranchView [title] id parent at steps current;
     ComparedBranch [branch parts_with lanes] step time messages decided;
     ReplicatedLogView [holders rows] title stages focus parts number index_title commit_title is_list;
@@ -123,7 +124,7 @@ texts! {
     ReadVariable [name] value part written;
     IdSpaceView [nodes regions route spread]
         digit_bits format is_tree keys large_link lookup maintenance;
-    PeerView [mark tables] id is_member is_moved pointers claim;
+    PeerView [mark tables] id is_member is_moved is_named pointers claim;
     PeerTable [title columns rows];
     PeerCell [text correction] node is_used is_heading note;
     RoutedHop [choice] from to transit latency;

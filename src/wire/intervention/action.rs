@@ -79,6 +79,8 @@ pub enum Action<I = String> {
     /// Makes a Byzantine process send a message of its own: sender, receiver, and the message in
     /// the protocol's syntax.
     Send(ProcessId, ProcessId, String),
+    /// Sets the extra latency of all messages to and from the process, including those in transit.
+    Lag(ProcessId, Time),
     // New variants come last: their indexes are part of digests.
 }
 
@@ -118,6 +120,7 @@ impl<I> Action<I> {
             Action::Forge(id, field, value) => Action::Forge(id, field, value),
             Action::Replay(id, to) => Action::Replay(id, to),
             Action::Send(from, to, message) => Action::Send(from, to, message),
+            Action::Lag(p, by) => Action::Lag(p, by),
             Action::Mute(p) => Action::Mute(p),
             Action::Deafen(p) => Action::Deafen(p),
             Action::SetFailures(p, model) => Action::SetFailures(p, model),

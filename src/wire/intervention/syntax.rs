@@ -64,7 +64,7 @@ impl LocalizedError for InterventionError {
 
 /// All kinds of user action: (letter in compressed URLs, verb, syntax of the arguments). Entries
 /// can be added but not changed.
-const VERBS: [(char, &str, &str); 32] = [
+const VERBS: [(char, &str, &str); 33] = [
     ('c', "crash", "a process, as in crash.0"),
     ('d', "crashduring", "a process and a number of effects, as in crashduring.0.1"),
     ('r', "recover", "a process, and optionally stable or nothing, as in recover.0.nothing"),
@@ -113,6 +113,7 @@ const VERBS: [(char, &str, &str); 32] = [
         "fails",
         "a process and any, amnesia, recovery, omission, stop or correct, as in fails.0.stop",
     ),
+    ('L', "lag", "a process and milliseconds (at most an hour), as in lag.0.600"),
 ];
 
 /// Returns the verbs of all user actions, separated by commas, for error messages.
@@ -213,6 +214,7 @@ impl fmt::Display for Action {
             Action::Forge(id, field, value) => write!(f, "forge.{id}.{field}.{value}"),
             Action::Send(from, to, message) => write!(f, "send.{}-{}.{message}", from.0, to.0),
             Action::Replay(id, to) => write!(f, "replay.{id}.{}", to.0),
+            Action::Lag(p, by) => write!(f, "lag.{}.{}", p.0, by.0 / 1000),
             Action::Mute(p) => write!(f, "mute.{}", p.0),
             Action::Deafen(p) => write!(f, "deafen.{}", p.0),
             Action::SetFailures(p, model) => write!(f, "fails.{}.{}", p.0, model.name()),
@@ -321,6 +323,10 @@ fn parse_arguments(verb: &str, rest: &str) -> Option<Action<String>> {
         },
         "slow" => match parts[..] {
             [link, by] => Action::Slow(links(link)?, duration(by)?),
+            _ => return None,
+        },
+        "lag" => match parts[..] {
+            [p, by] => Action::Lag(process(p)?, duration(by)?),
             _ => return None,
         },
         "schedule" => Action::SetSchedule(parse_schedule(rest)?),

@@ -154,6 +154,9 @@ pub struct PeerView {
     pub is_member: bool,
     /// True if the user has dragged the node away from its initial position.
     pub is_moved: bool,
+    /// True if the node has a name besides its identifier.
+    #[serde(default)]
+    pub is_named: bool,
     /// The nodes that this one knows. Pointers of one kind are in order of preference.
     pub pointers: Vec<PeerPointer>,
     /// The keys that the node believes it owns: (first, last), clockwise and inclusive.

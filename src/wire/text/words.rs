@@ -120,6 +120,9 @@ pub fn one_of(language: Language, items: impl IntoIterator<Item = impl ToString>
     join_with_conjunction(items, language, "或", " or ")
 }
 
+/// The names of the values 1, 2, 3 and so on, in protocols that give them letters.
+pub const VALUE_LETTERS: &str = "XYZABCDEFGHIJKLMNOPQRSTUVW";
+
 /// True if an author's `texts` refer to a value by its number, and to none by its letter. `names`
 /// has the name of each value, by number.
 pub fn refers_to_numbers<'a>(texts: impl Iterator<Item = &'a String>, names: &[String]) -> bool {

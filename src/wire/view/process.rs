@@ -23,6 +23,9 @@ pub struct ProcessView {
     pub x: i32,
     /// The process's vertical position in the drawing, 0 to 1000.
     pub y: i32,
+    /// The extra latency of the process's messages, in milliseconds; 0 unless it is slow.
+    #[serde(default)]
+    pub lag: u32,
     /// The reading of the process's local clock, in microseconds.
     pub clock: u64,
     /// The offset of the process's clock from virtual time, in microseconds.
@@ -152,10 +155,34 @@ pub struct MessageView {
     pub due: u64,
     /// True if the user is holding the message back.
     pub held: bool,
+    /// True if the user has delayed the message.
+    #[serde(default)]
+    pub is_delayed: bool,
     /// The step that sent the message.
     pub sent_step: u32,
     /// True if a Byzantine process forged the message or sent it outside the protocol.
     pub forged: bool,
     /// The message's fields that can be forged, if its sender is Byzantine.
     pub parts: Vec<ForgeableField>,
+}
+
+/// The messages that were recently lost on one network link.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LossView {
+    /// The sender.
+    pub from: u32,
+    /// The receiver.
+    pub to: u32,
+    pub count: u32,
+    /// True if the user dropped all of them.
+    pub is_dropped: bool,
+    /// True if the latest one reached a receiver that was down.
+    pub is_at_receiver: bool,
+    /// The ID of the latest one.
+    pub id: String,
+    /// The display name of its kind.
+    pub title: String,
+    /// The proposed value that it carried, if any.
+    pub mark: Option<u32>,
 }

@@ -57,12 +57,25 @@ pub struct MessageLabel {
     pub accepts: Option<bool>,
     /// The terms of the log entries in the message.
     pub terms: Vec<u32>,
+    /// True for a heartbeat, a ping, an acknowledgement or a late reply, which is drawn as a small
+    /// token.
+    #[serde(default)]
+    pub is_routine: bool,
 }
 
 impl MessageLabel {
     /// Creates the label of a reply.
     pub fn reply(accepts: bool) -> Self {
         Self { accepts: Some(accepts), ..Self::default() }
+    }
+
+    /// Creates the label of a routine reply.
+    pub fn acknowledgement() -> Self {
+        Self::reply(true).routine()
+    }
+
+    pub fn routine(self) -> Self {
+        Self { is_routine: true, ..self }
     }
 
     pub fn with_detail(self, detail: String) -> Self {

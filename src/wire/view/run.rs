@@ -7,7 +7,7 @@ use super::grid::GridView;
 use super::history::OperationView;
 use super::outcome::Outcome;
 use super::presentation::{ActionHints, ViewKind};
-use super::process::{MessageView, ProcessView};
+use super::process::{LossView, MessageView, ProcessView};
 use super::replicated_log::{ReplicatedLogView, SummaryView};
 use super::screen::ScreenView;
 use super::script::ScriptView;
@@ -75,6 +75,13 @@ pub struct RunView {
     pub messages: Vec<MessageView>,
     /// The number of messages in transit, including unlisted ones.
     pub under_way: u32,
+    /// The network links that have recently lost messages, the latest first.
+    #[serde(default)]
+    pub losses: Vec<LossView>,
+    /// The lag that makes a process slower than the protocol's timeouts, in milliseconds; 0 if
+    /// latencies have no effect on the run.
+    #[serde(default)]
+    pub edge_lag: u32,
     /// The network links that the protocol uses, as (from, to); empty if each process sends to all
     /// others.
     pub topology: Vec<(u32, u32)>,

@@ -21,14 +21,13 @@ pub struct NodeLook {
 /// Returns the name of a node that stands outside its circle: its identifier, below its own name if
 /// it has one.
 pub(super) fn outside_name(space: &IdSpaceView, process: &ProcessView) -> NodeName {
-    let id = space.nodes[process.id as usize].id;
-    let parts = space.split(id, space.shared_digits(id));
-    match process.name.strip_prefix('N') {
-        Some(digits) if digits == parts.concat() => NodeName::plain(process.name.clone()),
-        _ => {
-            NodeName { note: (process.name != parts.concat()).then(|| process.name.clone()), parts }
-        }
+    let node = &space.nodes[process.id as usize];
+    // Decimal identifiers have no prefix to underline.
+    if !node.is_named && space.format.radix == 10 {
+        return NodeName::plain(process.name.clone());
     }
+    let parts = space.split(node.id, space.shared_digits(node.id));
+    NodeName { note: node.is_named.then(|| process.name.clone()), parts }
 }
 
 impl Painter<'_> {

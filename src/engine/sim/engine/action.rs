@@ -8,6 +8,7 @@ use crate::sim::{
     PARTS_PER_THOUSAND, Process, ProcessId, ProcessSet, ProcessStatus, RecoveredState, Recovery,
     Time, TimerId,
 };
+use bivalent_wire::compact::CompactSort;
 use std::hash::Hash;
 
 impl<P: Process> Engine<P> {
@@ -117,6 +118,7 @@ impl<P: Process> Engine<P> {
                 Some((from, to)) => self.link(*from, *to).map(|_| ()),
                 None => Ok(()),
             },
+            Action::Lag(p, _) => self.status(*p).map(|_| ()),
             Action::Mute(p) | Action::Deafen(p) => {
                 self.status(*p)?;
                 self.check_failure_model(*p, FailureModel::Omission)
@@ -163,7 +165,7 @@ impl<P: Process> Engine<P> {
             }
             Action::Drop(id) => self.lose(|e| e.id == id, LossReason::Dropped, observer),
             Action::Duplicate(id) => self.duplicate(id, observer),
-            Action::Delay(id, by) => self.reschedule(id, |flight| flight.due + by),
+            Action::Delay(id, by) => self.delay(id, by),
             Action::Hurry(id, by) => {
                 let now = self.env.now;
                 self.reschedule(id, |flight| flight.due.since(by).max(now));
@@ -207,6 +209,7 @@ impl<P: Process> Engine<P> {
                 self.env.network.link_extra_latency.insert(link, by);
             }
             Action::Slow(None, by) => self.env.network.extra_latency = by,
+            Action::Lag(p, lag) => self.set_lag(p, lag),
             Action::SetSchedule(schedule) => {
                 self.env.schedule = schedule;
                 self.requeue(|_| true);
@@ -479,11 +482,51 @@ impl<P: Process> Engine<P> {
     fn reschedule(&mut self, id: MessageId, due: impl FnOnce(DeliveryState) -> Time) {
         let Some(key) = self.configuration.buffer.find(id) else { return };
         let due = due(self.env.deliveries[key as usize]);
-        self.env.has_rescheduled = true;
         (id, due).hash(&mut self.env.digest);
+        self.set_arrival(key, due);
+    }
+
+    fn set_arrival(&mut self, key: u32, due: Time) {
+        self.env.has_rescheduled = true;
         let ticket = self.enqueue(due, PendingEvent::Message(key));
         let flight = &mut self.env.deliveries[key as usize];
         (flight.due, flight.ticket, flight.held) = (due, ticket, false);
+    }
+
+    fn delay(&mut self, id: MessageId, by: Time) {
+        self.reschedule(id, |flight| flight.due + by);
+        if let Some(key) = self.configuration.buffer.find(id) {
+            self.env.deliveries[key as usize].is_delayed = true;
+        }
+    }
+
+    /// Sets the lag of `p`, and shifts the arrivals of its messages in transit by the difference.
+    fn set_lag(&mut self, p: ProcessId, lag: Time) {
+        let now = self.env.now;
+        let network = &mut self.env.network;
+        let previous = network.lags.remove(&p).unwrap_or_default();
+        if lag > Time(0) {
+            network.lags.insert(p, lag);
+        }
+        let shifted = |due: Time| (due + lag).since(previous).max(now);
+        let is_affected = |from: ProcessId, to: ProcessId| (from == p) != (to == p);
+        for (&(from, to), arrival) in &mut network.last_arrival {
+            if is_affected(from, to) && *arrival >= now {
+                *arrival = shifted(*arrival);
+            }
+        }
+        let mut flights = Vec::new();
+        for (key, envelope) in self.configuration.buffer.iter() {
+            let flight = self.env.deliveries[key as usize];
+            if is_affected(envelope.id.from, envelope.to) && !flight.held {
+                flights.push((key, flight));
+            }
+        }
+        // Messages that become due at the same time keep their order.
+        flights.compact_sort_by_key(|(_, flight)| (flight.due, flight.origin));
+        for (key, flight) in flights {
+            self.set_arrival(key, shifted(flight.due));
+        }
     }
 
     fn hold(&mut self, id: MessageId) {

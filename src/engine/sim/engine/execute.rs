@@ -258,7 +258,14 @@ impl<P: Process> Engine<P> {
             observer.effect(ObservedEffect::Sent { id, to, message, due, forged, original });
         let key = self.configuration.buffer.insert(envelope);
         let ticket = self.enqueue(due, PendingEvent::Message(key));
-        let flight = DeliveryState { sent: self.env.now, due, held: false, origin, ticket };
+        let flight = DeliveryState {
+            sent: self.env.now,
+            due,
+            held: false,
+            is_delayed: false,
+            origin,
+            ticket,
+        };
         match self.env.deliveries.get_mut(key as usize) {
             Some(slot) => *slot = flight,
             None => self.env.deliveries.push(flight),

@@ -44,6 +44,8 @@ pub struct DeliveryState {
     pub due: Time,
     /// True if the user has blocked the message's delivery.
     pub held: bool,
+    /// True if the user has delayed the message.
+    pub is_delayed: bool,
     /// The index of the effect that sent the message.
     pub origin: u32,
     ticket: u64,

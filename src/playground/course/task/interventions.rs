@@ -22,9 +22,9 @@ pub struct LinkInterventions {
     fixed: usize,
 }
 
-const TIMING_VERBS: [&str; 12] = [
+const TIMING_VERBS: [&str; 13] = [
     "delay", "hurry", "hold", "release", "next", "fire", "slow", "pause", "resume", "schedule",
-    "clock", "move",
+    "clock", "move", "lag",
 ];
 
 /// The categories of user actions: the command words in each category, and its label.
