@@ -18,7 +18,7 @@
   document.documentElement.lang = ours === "zh" ? "zh-Hans" : "en";
   document.documentElement.toggleAttribute("data-embed", query.has("embed") || location.pathname.endsWith("/embed.html"));
   const isElsewhere = ["lesson", "exercise", "algorithm", "tab", "embed"].some((name) => query.has(name));
-  const isHome = !isElsewhere && (query.has("home") || !location.hash) && !location.pathname.endsWith("/embed.html");
+  const isHome = !isElsewhere && !location.hash && !location.pathname.endsWith("/embed.html");
   document.documentElement.toggleAttribute("data-not-home", !isHome);
 
   const titles = new Map(Object.entries(JSON.parse(document.getElementById("titles")?.textContent ?? "{}")));

@@ -6,6 +6,7 @@ pub mod catalog;
 pub mod exercises;
 mod file;
 pub mod gallery;
+pub mod ladder;
 mod rust;
 pub mod scenarios;
 

@@ -4,12 +4,12 @@ use crate::components::bug_buttons;
 use crate::context::PageContext;
 use crate::glossary::TermDefinition;
 use crate::history::HistoryEditor;
-use crate::home::HomePage;
 use crate::overlay::{OverlayPage, has_variants};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::platform::{browser, focus};
 use crate::run::announcer::Narrator;
 use crate::run::trace::TraceEditor;
+use crate::screen;
 use crate::session::{SessionHandle, import};
 use crate::share::recording_bar;
 use crate::shell::dialogs::ActiveDialog;
@@ -22,7 +22,6 @@ use crate::shell::side_panel::SidePanel;
 use crate::shell::toast::render_error_toast;
 use crate::shell::update::UpdateBanner;
 use crate::state::{Document, LayoutAction, LayoutState, PageState, SideTab};
-use crate::story::StoryPage;
 use wasm_bindgen::{JsCast, closure::Closure};
 use yew::prelude::*;
 
@@ -66,28 +65,30 @@ pub fn App() -> Html {
     use_effect_with((page.session.clone(), has_cover), |(session, is)| {
         session.set_dialog_open(*is)
     });
-    let place = (state.layout.side_tab, state.layout.is_side_expanded, state.navigation.is_home);
+    let is_simple = state.is_simple();
+    let place =
+        (is_simple, state.layout.side_tab, state.layout.is_side_expanded, state.navigation.is_home);
     use_effect_with((page.session.clone(), place), |(session, _)| session.write_tab_address());
     if !state.has_open_document() && state.toast.is_none() && state.failure.is_none() {
         return Html::from_html_unchecked(browser::placeholder_html().trim().to_owned().into());
     }
     let session = page.session.clone();
-    let content = document(&page, &state);
+    let content = if is_simple { screen::content(&state) } else { document(&page, &state) };
     let recording = state.figure.recording.as_ref().map(|it| recording_bar(&page, it));
     let light = move |_: MouseEvent| session.dispatch(LayoutAction::Blackout(false));
     html! {
         <ContextProvider<PageContext> context={page}>
-            if state.figure.is_story {
-                <StoryPage key={state.figure.opened} state={(*state).clone()} />
+            if is_simple {
+                { screen::header(&state) }
             } else {
-                <Header theme={state.theme} location={Location::of(&state)} />
+                <Header theme={state.theme} location={Location::of(&state)} has_simple_view={state.fits_simple_screen()} />
             }
             { recording }
             <UpdateBanner />
             <TermDefinition />
-            if state.shows_home() {
-                <HomePage state={(*state).clone()} />
-            } else if !state.figure.is_story {
+            if is_simple {
+                { content }
+            } else {
                 <main class={classes!("frame", state.layout.is_presenting().then_some("presenting"))}>
                     <>{ side(&state) }</>
                     <>{ content }</>

@@ -25,9 +25,8 @@
 //! | `share` | links, embed snippets, exported files |
 //! | `course` | lessons, questions, exercises, worksheets |
 //! | `overlay` | the views of an overlay network |
-//! | `home` | the home page |
-//! | `shell` | header, layout, dialogs, keyboard shortcuts |
-//! | `story` | the page of a link that tells a story |
+//! | `shell` | the workbench's header and layout; dialogs, keyboard shortcuts |
+//! | `screen` | the simple screen and its card: first screens, the home page, stories |
 //! | `app` | the root component of the page |
 //! | `embed` | the root component of an embed |
 //! | `tests` | tests that span several modules |
@@ -41,18 +40,17 @@ mod figure;
 mod gallery;
 mod glossary;
 mod history;
-mod home;
 mod manual;
 mod overlay;
 mod platform;
 mod run;
+mod screen;
 mod script;
 mod search;
 mod session;
 mod share;
 mod shell;
 mod state;
-mod story;
 #[cfg(test)]
 mod tests;
 mod texts;

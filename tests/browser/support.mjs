@@ -54,6 +54,15 @@ export async function until(condition, what = "the condition") {
   }
 }
 
+/** Stores the choice of the workbench. It runs in the page. */
+export function preferWorkbench() {
+  try {
+    localStorage["bivalent.screen"] = "workbench";
+  } catch {
+    // A sandboxed frame has no storage.
+  }
+}
+
 /** Waits until the program has replaced the skeleton of the first paint. */
 export async function ready(page) {
   await until(
@@ -77,6 +86,8 @@ export async function ready(page) {
  * panels that the reader left open; all of them, unless the test is about a first visit.  `page.faults` may
  * be emptied by a test that provokes faults on purpose.  With `card` the browser draws with a graphics card; `letters` is how high its letters
  * are, in pixels. `server` goes to `serve`.
+ *
+ * Runs open in the workbench, unless `simple` is set.
  *
  * The page saves data, so that it fetches nothing while idle, unless `prefetch` is set or service workers are allowed.
  *
@@ -133,6 +144,7 @@ export async function chromium(t, { base = "/", root = dist, friends = [], card 
         // A frame may be kept from keeping anything.
       }
     }, options.panels ?? "diagram inspector tabs");
+    if (!options.simple) await page.addInitScript(preferWorkbench);
     if (!(options.prefetch ?? options.serviceWorkers === "allow")) await page.addInitScript(saveData);
     await page.addInitScript(() => {
       addEventListener("securitypolicyviolation", ({ violatedDirective, blockedURI }) =>
@@ -170,11 +182,12 @@ export async function firefox(t, { base = "/", root = dist, friends = [], server
     for (const page of pages) assert.deepEqual(page.faults, []);
   });
 
-  async function open(hash = "", { viewport } = {}) {
+  async function open(hash = "", { viewport, simple } = {}) {
     const page = await profile.newPage();
     page.setDefaultTimeout(patience);
     if (viewport) await page.setViewport(viewport);
     await page.evaluateOnNewDocument(saveData);
+    if (!simple) await page.evaluateOnNewDocument(preferWorkbench);
     page.faults = [];
     pages.push(page);
     page.on("console", (message) => {

@@ -8,7 +8,7 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Command, InjectedBug, phrase};
 use yew::prelude::*;
 
-const ACTIONS: Phrase = phrase!("Actions", "操作");
+pub const ACTIONS: Phrase = phrase!("Actions", "操作");
 const INJECT: Phrase = phrase!("Inject a bug", "注入缺陷");
 const REMOVE: Phrase = phrase!("Remove the bug", "移除缺陷");
 

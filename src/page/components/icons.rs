@@ -1,6 +1,6 @@
 //! Icons on a 20 by 20 grid, all with the same stroke width.
 
-use bivalent_wire::VerdictStatus;
+use bivalent_wire::{ActionKind, VerdictStatus};
 use yew::prelude::*;
 
 /// An icon that consists of one stroked path.
@@ -194,6 +194,21 @@ pub fn theme() -> Html {
             <circle cx="10" cy="10" r="6.5" />
             <path class="solid" d="M10 3.5a6.5 6.5 0 0 0 0 13z" />
         </svg>
+    }
+}
+
+pub fn action(kind: ActionKind) -> Html {
+    match kind {
+        ActionKind::Crash => crash(),
+        ActionKind::Repair => redo(),
+        ActionKind::Drop => close(),
+        ActionKind::Delay => timer(),
+        ActionKind::Move => drag(),
+        ActionKind::Partition => cut_link(),
+        ActionKind::Byzantine => byzantine(),
+        ActionKind::Request => zoom_in(),
+        ActionKind::Lookup => key(),
+        ActionKind::Setting => setup(),
     }
 }
 

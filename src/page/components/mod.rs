@@ -15,17 +15,19 @@ mod home;
 pub mod icons;
 mod link_field;
 mod mark;
+mod moves;
 mod panes;
 mod popover;
 mod quiz;
 pub mod routing;
+pub mod sentence;
 mod stop;
 mod strip;
 mod tabs;
 mod ticks;
 mod transport;
 
-pub use action_row::{action_button, action_row, bug_buttons};
+pub use action_row::{ACTIONS, action_button, action_row, bug_buttons};
 pub use button::IconButton;
 pub use code::with_code;
 pub use copy_field::CopyField;
@@ -37,6 +39,7 @@ pub use fold::Collapsible;
 pub use home::HomeLink;
 pub use link_field::LinkField;
 pub use mark::ValueBadge;
+pub use moves::{labelled, named_buttons, outcome_button, outcome_sentence, session_button};
 pub use panes::{PaneView, Panes};
 pub use popover::Popover;
 pub use quiz::{

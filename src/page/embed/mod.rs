@@ -1,14 +1,14 @@
 //! The root component of the version that other sites embed in an iframe. It shows the figure of a
-//! run, an overlay network or a history of operations: one view, a caption and a row of controls.
+//! run, an overlay network or a history of operations: a title above the card of the simple screen.
 //!
 //! The host page configures it through the URL, which `embed/embed.js` writes. Playback pauses
 //! while the embed is out of view.
 
 pub mod block;
 mod run;
-mod turn;
 
 use crate::components::icons;
+use crate::components::sentence::Sentence;
 use crate::context::PageContext;
 use crate::course::question::render_question_panel;
 use crate::figure::playback::use_figure_playback;
@@ -19,6 +19,7 @@ use crate::overlay::embedded::{self, EmbeddedRing};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::{use_element_size, use_in_view};
+use crate::screen::card::{self, Card};
 use crate::session::SessionHandle;
 use crate::shell::engine_error::EngineFailureAlert;
 use crate::shell::injected_bugs::InjectedBugList;
@@ -28,10 +29,9 @@ use crate::state::overlay::OverlayState;
 use crate::state::{Document, PageAction, PageState, Version};
 use crate::{script, texts};
 use bivalent_draw::Size;
-use bivalent_wire::figure::{CaptionPause, Figure};
+use bivalent_wire::figure::Figure;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{HistoryView, InjectedBug, phrase};
-use std::rc::Rc;
 use yew::prelude::*;
 
 const OPEN_FULL_VERSION: Phrase = phrase!("Open full version", "打开完整版");
@@ -138,20 +138,9 @@ pub fn Embed() -> Html {
         first_version.borrow_mut().clone_from(&version);
     }
     let is_authors = state.figure.what_if.is_none() && version == *first_version.borrow();
-    // A reader who has taken over is shown the outcome where the invitation ends.
-    let until = state.figure.invitation.as_ref().map(|invitation| invitation.until);
-    let to = until.filter(|until| state.run_view().is_some_and(|view| view.steps <= *until));
-    let own =
-        to.map(|to| Figure { to: Some(to), pause: CaptionPause::Seconds(0), ..Figure::default() });
-    let played = if is_authors { Some(figure.clone()) } else { own.map(Rc::new) };
+    let played = is_authors.then(|| figure.clone());
     let playback = use_figure_playback(&session, &state, played);
     script::use_stop_event(playback.is_running, state.run_view());
-    use_effect_with((), {
-        let playback = playback.clone();
-        move |()| {
-            browser::add_permanent_listener(script::PAUSE_EVENT, move |_: Event| playback.stop())
-        }
-    });
     let shows_network = use_state_eq(|| false);
 
     let in_view = use_in_view(&place);
@@ -198,7 +187,7 @@ pub fn Embed() -> Html {
                     <HistoryEditor view={view.clone()} waits={state.course.has_unanswered_question()} />
                 },
                 caption: figure.captions.last().filter(|_| is_authors).map(|it| caption(&it.text)).unwrap_or_default(),
-                controls: history_verdicts(&embed, view),
+                properties: history_verdicts(&embed, view),
                 ..EmbedParts::default()
             },
         };
@@ -244,6 +233,8 @@ struct EmbedContext<'a> {
 struct EmbedParts {
     bugs: Vec<InjectedBug>,
     tabs: Html,
+    hints: Html,
+    properties: Html,
     picture: Html,
     caption: Html,
     warnings: Vec<String>,
@@ -276,6 +267,15 @@ impl EmbedParts {
         // The reader has seen the story already.
         let query =
             if embed.figure.tells_a_story() || question.is_some() { "?tab=play" } else { "" };
+        let card = Card {
+            tools: self.hints,
+            properties: self.properties,
+            pictures: card::picture(self.picture, options.readonly),
+            warnings: self.warnings,
+            sentence: what_if_comparison(state).unwrap_or(self.caption),
+            track: self.controls,
+            ..Card::default()
+        };
         let full = OPEN_FULL_VERSION.say(language);
         html! {
             <>
@@ -290,13 +290,8 @@ impl EmbedParts {
                 if !state.course.has_unanswered_question() && !self.bugs.is_empty() {
                     <InjectedBugList rules={self.bugs} restorable={!options.readonly} />
                 }
-                <div class="embed-hands" inert={options.readonly}>{ self.picture }</div>
-                { what_if_comparison(state).unwrap_or(self.caption) }
+                { card.render() }
                 if has_what_ifs { { what_if_buttons(embed.session, state) } }
-                { for self.warnings.iter().map(|warning| html! { <p class="warning">{ warning }</p> }) }
-                <footer class="embed-bar" role="group" aria-label={texts::TIMELINE_LABEL.say(language)}>
-                    { self.controls }
-                </footer>
             </>
         }
     }
@@ -310,7 +305,7 @@ fn history_verdicts(embed: &EmbedContext<'_>, view: &HistoryView) -> Html {
 }
 
 fn caption(text: &str) -> Html {
-    html! { <p class="embed-happened" aria-live="polite" tabindex="0">{ text }</p> }
+    html! { <div aria-live="polite"><Sentence text={text.to_owned()} /></div> }
 }
 
 fn overlay_parts(
@@ -329,12 +324,8 @@ fn overlay_parts(
         },
         caption: caption(&text),
         warnings: view.warnings.clone(),
-        controls: html! {
-            <>
-                { embedded::render_embed_controls(page, overlay, embed.options.readonly) }
-                { embedded::verdict_line(language, view, embed.figure) }
-            </>
-        },
+        properties: embedded::verdict_line(language, view, embed.figure),
+        controls: embedded::render_embed_controls(page, overlay, embed.options.readonly),
         ..EmbedParts::default()
     }
 }

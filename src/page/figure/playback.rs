@@ -1,6 +1,7 @@
 //! Plays the author's figure: its range of steps, the pauses at its captions, and its loop.
 
 use crate::platform::browser;
+use crate::script::PAUSE_EVENT;
 use crate::session::SessionHandle;
 use crate::state::PageState;
 use bivalent_wire::figure::{CaptionPause, Figure, LOOP_PAUSE_MS};
@@ -8,6 +9,9 @@ use bivalent_wire::{RunView, VerdictStatus};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// The pause of the simple screen before a run repeats, in milliseconds.
+const REST_MS: u32 = 3000;
 
 /// Playback that includes the pauses from which it resumes by itself.
 #[derive(Clone)]
@@ -44,7 +48,8 @@ impl FigurePlayback {
         browser::set_timeout(milliseconds as i32, move || {
             if playback.holds.get() == hold {
                 // A reader who opened a menu is about to intervene.
-                if !playback.session.state().selection.is_menu_open {
+                let state = playback.session.state();
+                if !state.selection.is_menu_open && state.layout.dialog.is_none() {
                     playback.session.play_from(from);
                 }
                 playback.cancel_hold();
@@ -68,7 +73,8 @@ impl FigurePlayback {
         {
             self.session.pause();
         } else if is_end {
-            self.hold(pause.max(LOOP_PAUSE_MS), Some(figure.from.unwrap_or(0)));
+            let rest = if browser::is_embedded() { LOOP_PAUSE_MS } else { REST_MS };
+            self.hold(pause.max(rest), Some(figure.from.unwrap_or(0)));
         } else if resumes {
             self.hold(pause, None);
         }
@@ -81,7 +87,7 @@ pub fn end(figure: &Figure, view: &RunView) -> Option<u32> {
     figure.to.or((figure.looping && planned > figure.from.unwrap_or(0)).then_some(planned))
 }
 
-/// Controls the playback of an embed or a story. `figure` is `None` once the reader has intervened.
+/// Controls the playback of a card. `figure` is `None` once the reader has intervened.
 #[hook]
 pub fn use_figure_playback(
     session: &SessionHandle,
@@ -96,9 +102,15 @@ pub fn use_figure_playback(
         set_holding: is_holding.setter(),
         holds: use_memo((), |()| Cell::new(0)),
     };
-    use_effect_with((), {
-        let playback = playback.clone();
-        move |()| move || playback.cancel_hold()
+    use_effect_with((figure.is_some(), state.figure.opened), {
+        let (playback, paused) = (playback.clone(), playback.clone());
+        move |_| {
+            let remove = browser::add_removable_listener(PAUSE_EVENT, move |_| paused.stop());
+            move || {
+                remove();
+                playback.cancel_hold();
+            }
+        }
     });
     let previous = use_memo((), |()| Cell::new((0, false)));
     let view = state.run_view().cloned();

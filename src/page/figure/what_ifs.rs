@@ -23,10 +23,10 @@ fn questions(state: &PageState) -> Vec<String> {
 }
 
 /// A button for each what-if. Lessons and questions have none, because they would give answers away.
-pub fn what_if_buttons(session: &SessionHandle, state: &PageState) -> Html {
+pub fn what_if_buttons(session: &SessionHandle, state: &PageState) -> Option<Html> {
     let questions = questions(state);
     if questions.is_empty() || state.reading_tab().is_some() || state.figure.recording.is_some() {
-        return Html::default();
+        return None;
     }
     let open = state.figure.what_if.as_ref().map(|(_, index)| *index);
     let button = |(index, question): (usize, String)| {
@@ -44,7 +44,7 @@ pub fn what_if_buttons(session: &SessionHandle, state: &PageState) -> Html {
         browser::focus(".what-if[aria-pressed=true]");
         closing.close_what_if();
     };
-    html! {
+    Some(html! {
         <div class="what-ifs">
             { for questions.into_iter().enumerate().map(button) }
             if open.is_some() {
@@ -53,7 +53,7 @@ pub fn what_if_buttons(session: &SessionHandle, state: &PageState) -> Html {
                 </button>
             }
         </div>
-    }
+    })
 }
 
 /// The comparison of the open what-if with its original, once it has played to its end unchanged.
@@ -67,7 +67,7 @@ pub fn what_if_comparison(state: &PageState) -> Option<Html> {
     has_ended.then(|| comparison(&alternative.endings, state.language))
 }
 
-pub fn comparison(endings: &[ComparedEnding; 2], language: Language) -> Html {
+fn comparison(endings: &[ComparedEnding; 2], language: Language) -> Html {
     let row = |(label, ComparedEnding { text, verdict }): (&Phrase, &ComparedEnding)| {
         let status = verdict.as_ref().map(|(status, _)| status.title().say(language));
         html! {

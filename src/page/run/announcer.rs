@@ -38,11 +38,16 @@ struct Announcer {
 }
 
 impl Announcer {
-    /// Chooses the sentence to announce for a new view. A changed verdict takes priority over the
-    /// event.
+    /// Chooses the sentence to announce for a new view. An outcome takes priority over a changed
+    /// verdict, and that over the event.
     fn observe(&mut self, view: &RunView, language: Language, is_followed: bool) {
         let changed = self.changed_property(view);
-        if let Some(property) = changed {
+        if let Some(outcome) =
+            view.outcome.as_ref().filter(|it| it.step == view.step && view.script.is_changed)
+        {
+            let sentence = [&*outcome.headline, &outcome.reason].join(language.gap());
+            (self.pending, self.is_verdict) = (sentence, true);
+        } else if let Some(property) = changed {
             (self.pending, self.is_verdict) = (verdict(property, language), true);
         } else if is_followed && !self.is_verdict {
             self.pending.clone_from(&view.happened);

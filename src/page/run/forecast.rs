@@ -89,7 +89,7 @@ fn choose(page: &PageContext, future: &ContinuationView, until: u32) {
     let session = page.session.clone();
     session.pause();
     let Some(act) = future.act.clone() else { return session.play_to(until) };
-    session.apply_action_text(act);
+    session.edit_run(act);
     session.clone().send_request_then(Command::Foresee { advise: false }, move |answer| {
         if let Answer::Outlook(valence) = answer {
             session.play_to(valence.until);

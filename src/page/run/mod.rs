@@ -13,7 +13,8 @@
 //! | the editor for a user's protocol, and its checks | `program/` |
 //! | the editor for a sequence diagram | `trace/` |
 //! | the graph of configurations, and the decision if a process is slow | `graph/`, `forecast` |
-//! | suggested next actions, screen-reader announcements | `suggestions`, `announcer` |
+//! | the sentence, hints and screen-reader announcements | `narration`, `gestures`, `announcer` |
+//! | any of these views, by its kind | `panel` |
 
 pub mod announcer;
 mod avoidability;
@@ -23,12 +24,15 @@ pub mod curve;
 pub mod diagram;
 pub mod events;
 mod forecast;
+pub mod gestures;
 pub mod graph;
 pub mod inspector;
 pub mod matrix;
 pub mod menu;
+pub mod narration;
 mod node_tables;
 pub mod note;
+pub mod panel;
 pub mod pending;
 pub mod process_table;
 pub mod program;
@@ -41,7 +45,6 @@ pub mod side_by_side;
 pub mod spread;
 pub mod stage;
 pub mod status;
-pub mod suggestions;
 pub mod timeline;
 pub mod trace;
 pub mod track;

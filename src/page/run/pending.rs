@@ -238,7 +238,7 @@ fn intervention_button(page: &PageContext, word: Phrase, act: Action) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         session.pause();
-        session.apply_actions(std::slice::from_ref(&act));
+        session.edit_run(act.to_string());
     });
     html! { <button type="button" class="chip" {onclick}>{ word.say(page.language) }</button> }
 }

@@ -6,8 +6,11 @@ use crate::components::{IconButton, VerdictStrip, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::platform::browser;
+use crate::session::SessionHandle;
+use crate::state::outcome::failed_property;
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction, current_branch_id};
 use crate::texts;
+use bivalent_wire::figure::Figure;
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
@@ -24,24 +27,70 @@ pub struct PropertyListProps {
     pub highlight: Option<PropertyHighlight>,
 }
 
-/// A row of all properties with their verdict icons. Clicking one expands its explanation.
+/// Returns the properties that a card names: those that the figure's author chose, or else the main
+/// ones. Another that has failed comes first, unless a main one has failed too.
+pub fn main_property_names(view: &RunView, figure: &Figure) -> Vec<String> {
+    if figure.properties.is_some() {
+        let chosen = view.lanes.iter().filter(|property| figure.shows(&property.name));
+        return chosen.map(|property| property.name.clone()).collect();
+    }
+    let main = &view.main_properties;
+    let is_told =
+        |verdict| view.lanes.iter().any(|it| it.verdict == verdict && main.contains(&it.name));
+    let broken = |it: &&PropertyStatus| it.verdict == VerdictStatus::Impossible;
+    let failed = failed_property(view).or_else(|| view.lanes.iter().find(broken));
+    let other = failed.filter(|it| !is_told(it.verdict)).map(|property| &property.name);
+    other.into_iter().chain(main).cloned().collect()
+}
+
+#[derive(PartialEq, Properties)]
+pub struct MainPropertiesProps {
+    pub view: IdentityRc<RunView>,
+    pub highlight: Option<PropertyHighlight>,
+    pub names: Vec<String>,
+    /// True if no property gets a tick.
+    pub is_inconclusive: bool,
+}
+
+/// A row of properties by name. Clicking one shows its reason.
 #[component]
-pub fn PropertyList(props: &PropertyListProps) -> Html {
+pub fn MainProperties(props: &MainPropertiesProps) -> Html {
     let page = &use_page_context();
-    let lit =
-        props.highlight.as_ref().filter(|highlight| highlight.is_expanded).and_then(|highlight| {
-            let property =
-                props.view.lanes.iter().find(|property| property.name == highlight.property)?;
-            Some((property, highlight))
-        });
+    let list = &PropertyListProps { view: props.view.clone(), highlight: props.highlight.clone() };
+    let find = |name: &String| props.view.lanes.iter().find(|property| property.name == *name);
+    let expanded = props.highlight.as_ref().filter(|highlight| highlight.is_expanded);
+    let reason = expanded.and_then(|it| Some(explanation(page, list, find(&it.property)?, it)));
+    let row = |property: &PropertyStatus| {
+        let mut property = property.clone();
+        property.is_stuck |= props.is_inconclusive; // UNPROVED
+        entry(page, list, &property, None, Html::default())
+    };
+    let (session, is_open) = (page.session.clone(), reason.is_some());
+    let onkeydown = move |event: KeyboardEvent| {
+        if is_open && event.key() == "Escape" {
+            event.prevent_default();
+            close_explanation(&session);
+        }
+    };
     html! {
-        <section class="verdicts" aria-label={texts::PROPERTIES_TITLE.say(page.language)}>
-            // The key preserves the list and its focus when the explanation is added after it.
-            <ul class="plain" key="lanes">
-                { for props.view.lanes.iter().map(|property| entry(page, props, property, None, Html::default())) }
-            </ul>
-            { for lit.map(|(property, highlight)| explanation(page, props, property, highlight)) }
+        <section class="verdicts" aria-label={texts::PROPERTIES_TITLE.say(page.language)} {onkeydown}>
+            <ul class="plain">{ for props.names.iter().filter_map(find).map(row) }</ul>
+            <div>{ reason }</div>
         </section>
+    }
+}
+
+fn close_explanation(session: &SessionHandle) {
+    browser::focus(".verdict-counts, .card .lit .lane-head");
+    session.dispatch(SelectionAction::SetHighlight(None));
+}
+
+/// Returns the verdict whose icon a property gets.
+fn shown_verdict(property: &PropertyStatus) -> VerdictStatus {
+    match property.verdict {
+        VerdictStatus::Holds if property.is_stuck => VerdictStatus::Unknown, // UNPROVED
+        VerdictStatus::Pending if property.is_stuck => VerdictStatus::Impossible,
+        verdict => verdict,
     }
 }
 
@@ -131,7 +180,7 @@ fn counts(properties: &[&PropertyStatus], language: Language) -> Vec<Html> {
             <span>{ icons::verdict(*verdict) }{ before - failed.len() }<span class="count-word">{ word }</span></span>
         });
     }
-    let text = match (rest.len(), rest.iter().all(|it| it.verdict == VerdictStatus::Holds)) {
+    let text = match (rest.len(), rest.iter().all(|it| shown_verdict(it) == VerdictStatus::Holds)) {
         (0, _) => return counts,
         (1, true) => say!(language, "1 more holds", "另有 1 项成立"),
         (count, true) => say!(language, "{count} more hold", "另有 {count} 项成立"),
@@ -163,20 +212,20 @@ fn entry(
     // The icon for "holds" suffices, and that for "pending" where all properties share a row.
     let needs_label = match property.verdict {
         VerdictStatus::Holds => false,
-        VerdictStatus::Pending => class.is_some(),
+        VerdictStatus::Pending => class.is_some() || property.progress.is_some(),
         _ => true,
     };
     let word = classes!(
         "verdict-word",
-        format!("verdict-{}", property.verdict),
+        format!("verdict-{}", shown_verdict(property)),
         (!needs_label).then_some("hidden")
     );
     html! {
         <li class={classes!("lane", class, highlight.is_some().then_some("lit"))} key={property.name.clone()}>
             <button type="button" class="lane-head" aria-expanded={highlight.is_some_and(|highlight| highlight.is_expanded).to_string()} {onclick}>
-                { icons::verdict(property.verdict) }
+                { icons::verdict(shown_verdict(property)) }
                 <span class="lane-title">{ &property.title }</span>
-                <span class={word}>{ &property.verdict_title }</span>
+                <span class={word}>{ property.progress.as_ref().unwrap_or(&property.verdict_title) }</span>
             </button>
             { details }
         </li>
@@ -191,10 +240,7 @@ fn explanation(
     highlight: &PropertyHighlight,
 ) -> Html {
     let session = page.session.clone();
-    let onclick = Callback::from(move |()| {
-        session.dispatch(SelectionAction::SetHighlight(None));
-        browser::focus(".verdict-counts, .embed .lit .lane-head");
-    });
+    let onclick = Callback::from(move |()| close_explanation(&session));
     html! {
         <div class="explanation" key={property.name.clone()}>
             <IconButton class="explanation-close" icon={icons::close()}

@@ -1,32 +1,59 @@
 //! The status line below the panes, and the notes and warnings of the current step.
 
-use super::properties::{PropertyListProps, PropertySummary};
-use crate::components::icons;
+use super::narration::{narrate, shown_outcome, stop_captions};
+use super::properties::PropertySummary;
+use crate::components::sentence::{Sentence, SentenceProps};
+use crate::components::{icons, outcome_button, outcome_sentence};
 use crate::context::use_page_context;
 use crate::manual::{ManualPage, manual_links};
+use crate::state::{IdentityRc, PropertyHighlight};
 use crate::texts;
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::Language;
 use bivalent_wire::{RunView, VerdictStatus};
 use yew::prelude::*;
 
-/// One line with the current event and the summary of the properties.
+#[derive(PartialEq, Properties)]
+pub struct StatusLineProps {
+    pub view: IdentityRc<RunView>,
+    pub highlight: Option<PropertyHighlight>,
+    pub playing: bool,
+    /// True if the Play tab, which has the outcome otherwise, is hidden.
+    pub shows_outcome: bool,
+}
+
+/// One line with the summary of the properties, and the current event. During playback, the latest
+/// stop or action takes the event's place.
 #[component]
-pub fn StatusLine(props: &PropertyListProps) -> Html {
-    let language = use_page_context().language;
-    let view = &props.view;
+pub fn StatusLine(props: &StatusLineProps) -> Html {
+    let page = use_page_context();
+    let (language, view, state) = (page.language, &props.view, page.session.state());
+    let text = match props.playing {
+        true => {
+            narrate(&state, view, &state.script().map(|_| stop_captions(view)).unwrap_or_default())
+                .text
+        }
+        false => view.happened.clone().into(),
+    };
+    let outcome = shown_outcome(&state, view).filter(|_| props.shows_outcome).map(|outcome| {
+        let children = outcome_button(&page.session, view, outcome);
+        SentenceProps { children, ..outcome_sentence(view, outcome) }
+    });
     html! {
-        <div class="status-line">
-            <p class="happened" title={view.happened.clone()}>
-                <span class="quiet">{ texts::format_virtual_time(language, view.now) }</span>{ " " }
-                { &view.happened }
-                if view.program.is_some() { { changed_variables(view) } }
-                if view.quiescent && view.trace.is_none() {
-                    <span class="quiet">{ language.gap() }{ texts::RUN_FINISHED_NOTICE.say(language) }</span>
-                }
-            </p>
-            <PropertySummary view={view.clone()} highlight={props.highlight.clone()} />
-        </div>
+        <>
+            if let Some(outcome) = outcome { <Sentence ..outcome /> }
+            <div class="status-line">
+                <p class="happened" title={text.clone()}>
+                    <span class="quiet">{ texts::format_virtual_time(language, view.now) }</span>{ " " }
+                    { &text }
+                    if view.program.is_some() && !props.playing { { changed_variables(view) } }
+                    if view.quiescent && view.trace.is_none() {
+                        <span class="quiet">{ language.gap() }{ texts::RUN_FINISHED_NOTICE.say(language) }</span>
+                    }
+                </p>
+                <PropertySummary view={view.clone()} highlight={props.highlight.clone()} />
+            </div>
+        </>
     }
 }
 

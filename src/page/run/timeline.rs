@@ -34,7 +34,8 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let view = &props.view;
     let language = page.language;
     let shows_script = props.shows_script;
-    let end = view.steps.max(if shows_script { view.script.length } else { 0 });
+    let planned = view.outcome.as_ref().map_or(0, |outcome| outcome.step).max(view.script.length);
+    let end = view.steps.max(if shows_script { planned } else { 0 });
     // A phone shows the less common controls on request.
     let is_open = use_state(|| false);
     let toggle = is_open.clone();

@@ -3,11 +3,11 @@
 use super::form::{SearchForm, explain_counterexample};
 use super::notes::{assumption_notes, liveness_replays};
 use crate::components::data_flow::quoted_lines;
-use crate::components::{icons, stop_class};
+use crate::components::{icons, outcome_button, stop_class};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::session::SessionHandle;
-use crate::state::outcome::RunOutcome;
+use crate::state::outcome::{failed_property, failure_headline, reached_outcome};
 use crate::state::{IdentityRc, LayoutAction, PageAction, PageState, current_branch_id};
 use crate::texts;
 use bivalent_wire::words::{Phrase, property_name};
@@ -48,7 +48,9 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
     let no_script = ScriptView::default();
     let script = state.script().unwrap_or(&no_script);
     let found = state.current_counterexample();
-    let outcome = RunOutcome::from_view(view).describe(view, language);
+    let reached = reached_outcome(view).filter(|_| state.is_free_play() && found.is_none());
+    let failure = failed_property(view).map(|it| (failure_headline(it, language), it.why.clone()));
+    let outcome = reached.map(|it| (it.headline.clone(), it.reason.clone())).or(failure);
     let violation = script
         .violation
         .as_ref()
@@ -89,6 +91,9 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
                     }
                     <h2 class="headline">{ title }</h2>
                     <p class="about">{ glossary::text(page, about) }</p>
+                    if let Some(outcome) = reached.filter(|_| violation.is_none()) {
+                        <div class="replays">{ outcome_button(&page.session, view, outcome) }</div>
+                    }
                 </div>
             }
             if let Some(value) = &script.allow_restarts { { restart_offer(page, value) } }

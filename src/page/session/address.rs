@@ -2,6 +2,7 @@
 //! run's branches under its scenario URL.
 
 use super::catalog::ALGORITHM;
+use super::screen::asks_for_workbench;
 use super::{SessionHandle, layout, lesson};
 use crate::platform::browser;
 use crate::state::reading::lesson_from_url;
@@ -27,7 +28,7 @@ const TAB_NAMES: [(SideTab, &str); 5] = [
     (SideTab::Bugs, "bugs"),
     (SideTab::Exercises, "exercises"),
 ];
-/// The query parameter that shows a link's run on the home page.
+/// The query parameter of older links to a run of the home page. They are never stories.
 const HOME: &str = "home";
 
 /// Removes the query parameters that say what to show.
@@ -50,8 +51,6 @@ const NO_LESSON: [(&str, Option<&str>); 7] = [
 pub(super) struct UrlState {
     /// The URL fragment that the page wrote or opened last.
     pub written: RefCell<String>,
-    /// The scenario URL of the unchanged default run, which is not written to the address bar.
-    pub fallback_link: RefCell<String>,
     /// Counts scheduled writes to the address bar. Only the latest one takes effect.
     writes: Cell<u32>,
     entry: Cell<u32>,
@@ -66,10 +65,9 @@ impl SessionHandle {
     pub(crate) fn schedule_url_update(&self, link: String) {
         let turn = self.next_write();
         // An embed has no visible address bar and no storage.
-        if browser::is_embedded() || link == *self.address.fallback_link.borrow() {
+        if browser::is_embedded() {
             return;
         }
-        self.address.fallback_link.borrow_mut().clear();
         let session = self.clone();
         let before = browser::url_fragment();
         browser::set_timeout(URL_DEBOUNCE_MS, move || {
@@ -91,11 +89,11 @@ impl SessionHandle {
     fn write_url(&self, link: &str) {
         let state = self.state();
         // While a question is open, the URL stays that of the question, so a reload restarts it.
-        if state.course.open_question.is_some() || link == *self.address.fallback_link.borrow() {
+        if state.course.open_question.is_some() {
             return;
         }
-        // A story keeps the link that was shared.
-        if state.figure.is_story {
+        // A story keeps the link that was shared, and the home page has none.
+        if state.figure.is_story || state.navigation.is_home {
             return;
         }
         // The worker is about to hold another document, which must not be saved under this link.
@@ -112,24 +110,26 @@ impl SessionHandle {
     /// True if the address bar has `link` and names the selected tab. The tab can be missing,
     /// because `write_tab_address` does nothing while a run opens.
     fn is_address_current(&self, link: &str) -> bool {
-        let addressed = browser::query_parameter(TAB).filter(|name| name != TAB_NAMES[0].1);
+        let addressed = browser::query_parameter(TAB);
         link == browser::url_fragment() && addressed.as_deref() == self.tab_name()
     }
 
-    /// Returns the name of the selected tab, or `None` if it is hidden or the default.
+    /// Returns the name of the selected tab, or `None` if the address opens the same without it.
     fn tab_name(&self) -> Option<&'static str> {
-        let layout = &self.state().layout;
+        let state = self.state();
+        let layout = &state.layout;
         let is_visible = layout.is_side_expanded || !browser::is_narrow_layout();
-        TAB_NAMES[1..].iter().find(|(tab, _)| is_visible && *tab == layout.side_tab).map(|it| it.1)
+        let shown = if is_visible { layout.side_tab } else { SideTab::Play };
+        let is_implied = shown == SideTab::Play
+            && (state.navigation.prefers_workbench || !state.fits_simple_screen());
+        let named = TAB_NAMES.iter().find(|(tab, _)| *tab == shown);
+        named.filter(|_| !is_implied && !state.is_simple()).map(|(_, name)| *name)
     }
 
-    /// Writes `fragment` to the address bar, with the query that selects the home page or the tab.
+    /// Writes `fragment` to the address bar, with the query that selects the tab.
     fn replace_address(&self, fragment: &str) {
         let mut changes = NO_LESSON;
-        changes[5..].copy_from_slice(&[
-            (TAB, self.tab_name()),
-            (HOME, self.state().navigation.is_home.then_some("1")),
-        ]);
+        changes[5] = (TAB, self.tab_name());
         browser::replace_url(
             &browser::url_with_changes(&changes, fragment),
             self.address.entry.get(),
@@ -147,8 +147,16 @@ impl SessionHandle {
         if self.address.is_home.take() {
             self.push_opened(link);
         }
-        self.address.fallback_link.borrow_mut().clear();
         self.replace_address(link);
+    }
+
+    /// Shows the workbench if the address names one of its tabs, and otherwise the preferred screen.
+    pub(super) fn show_addressed_screen(&self) {
+        self.dispatch(match browser::query_parameter(TAB) {
+            Some(_) => NavigationAction::ShowWorkbench(true),
+            None => NavigationAction::ShowPreferred,
+        });
+        self.show_addressed_tab();
     }
 
     /// Selects the tab that the address names, unless a lesson or question has selected its own.
@@ -169,6 +177,13 @@ impl SessionHandle {
                 true => self.dispatch(FigureAction::Story(false)),
                 false => self.update_story(answer),
             }
+            if self.state().figure.is_story {
+                self.dispatch(NavigationAction::ShowWorkbench(false));
+            } else if matches!(answer, Answer::View(view) if asks_for_workbench(view))
+                && self.state().reading_tab().is_none()
+            {
+                self.dispatch(NavigationAction::ShowWorkbench(true));
+            }
         }
     }
 
@@ -177,10 +192,14 @@ impl SessionHandle {
         [HOME, TAB].into_iter().any(|name| browser::query_parameter(name).is_some())
     }
 
+    pub(super) fn can_show_home(&self) -> bool {
+        !browser::is_embedded()
+            && browser::query_parameter(TAB).is_none()
+            && self.state().reading_tab().is_none()
+    }
+
     fn set_home(&self, is_default_run: bool) {
-        let has = |name| browser::query_parameter(name).is_some();
-        let is_home =
-            (is_default_run || has(HOME)) && !has(TAB) && self.state().reading_tab().is_none();
+        let is_home = is_default_run && self.can_show_home();
         self.address.is_home.set(is_home);
         self.dispatch(NavigationAction::SetHome(is_home));
     }
@@ -344,7 +363,7 @@ impl SessionHandle {
             self.remember_fragment();
             self.open_fragment(fragment);
         }
-        self.show_addressed_tab();
+        self.show_addressed_screen();
     }
 
     /// Returns the scenario URL of whatever is open, or the address bar's fragment if nothing is

@@ -84,6 +84,7 @@ impl SessionHandle {
             browser::close_open_dialog();
             session.dispatch(LayoutAction::Close);
             session.navigate_to(link, false);
+            session.dispatch(NavigationAction::ShowPreferred);
         });
     }
 

@@ -3,6 +3,7 @@
 //! All rendered state is in [`PageState`]. The session holds only the machinery: the worker connection,
 //! playback, event fetching and the address bar.
 
+mod acting;
 mod address;
 mod api;
 pub mod catalog;
@@ -14,6 +15,7 @@ mod opening;
 mod overlay;
 mod player;
 mod saved_runs;
+mod screen;
 pub mod search;
 mod story;
 mod what_if;
@@ -28,10 +30,11 @@ use crate::platform::browser;
 use crate::platform::client::{AnswerCallback, EngineClient, PendingRequest};
 use crate::state::event_log::{EventConsumer, EventFetcher};
 use crate::state::{
-    EngineFailure, IdentityRc, LayoutAction, PageAction, PageState, Selection, SelectionAction,
+    EngineFailure, IdentityRc, LayoutAction, NavigationAction, PageAction, PageState, Selection,
+    SelectionAction,
 };
 use crate::{script, texts};
-use bivalent_wire::intervention::{Action, ProcessId, format_actions};
+use bivalent_wire::intervention::Action;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Command, HistoryView, LogUpdate, Response, RunView, ShownClocks};
@@ -362,6 +365,9 @@ impl SessionHandle {
             }
             command => command,
         };
+        if command.opens() {
+            self.dispatch(NavigationAction::SetHome(false));
+        }
         self.prepare(&command);
         let id = self.send(command, Some(Box::new(then)));
         // Visitors of a host page did not write its scripts, so they are not shown the errors.
@@ -384,35 +390,20 @@ impl SessionHandle {
         {
             self.pause();
         }
+        if matches!(
+            command,
+            Command::Undo | Command::Redo | Command::Branch { .. } | Command::Set { .. }
+        ) {
+            self.player.borrow_mut().prepare_for_open(false);
+        }
         if command.opens() || matches!(command, Command::Set { .. }) {
             self.dispatch(PageAction::ResetSelection);
         }
     }
 
-    /// Applies user actions, given in text form, at the current step. A finished run then resumes
-    /// playback in a lesson, or after a request to an overlay's node.
-    pub fn apply_action_text(&self, act: impl Into<String>) {
-        let (state, act) = (self.state(), act.into());
-        let is_overlay = state.run_view().is_some_and(|view| view.overlay.is_some());
-        let resume = state.course.open_lesson.is_some() || (is_overlay && act.starts_with("ask."));
-        self.send_intervention(act, resume);
-    }
-
     /// Returns the display name of a process of the open run.
     pub fn process_name(&self, id: u32) -> String {
         self.state().run_view().map(|view| view.name(id)).unwrap_or_default()
-    }
-
-    /// Applies user actions, such as injected faults, at the current step, as one undo entry.
-    pub fn apply_actions(&self, actions: &[Action]) {
-        self.apply_action_text(format_actions(actions));
-    }
-
-    /// Makes one process send a message to another, after a drag between them. A finished run
-    /// resumes playback.
-    pub fn send_message(&self, from: u32, to: u32) {
-        let request = Action::Input(ProcessId(from), format!("send.{to}"));
-        self.send_intervention(request.to_string(), true);
     }
 
     /// Adds a hand-drawn message that is sent at step `sent` and received at step `arrival`.
@@ -426,23 +417,6 @@ impl SessionHandle {
         self.send_request(Command::Set {
             parameter: ShownClocks::FIELD.to_owned(),
             value: clocks.to_string(),
-        });
-    }
-
-    /// Applies user actions, given in text form, at the current step. If `resume` is true, a
-    /// finished run resumes playback.
-    fn send_intervention(&self, act: String, resume: bool) {
-        let was_over = self.state().run_view().is_some_and(|view| view.quiescent);
-        let session = self.clone();
-        let resume = resume && was_over;
-        let command = match self.state().script() {
-            Some(_) => Command::Intervene { act },
-            None => Command::Act { act },
-        };
-        self.send_request_then(command, move |answer| {
-            if resume && matches!(answer, Answer::View(view) if !view.quiescent) {
-                browser::next_frame(move |_| session.play_from(None));
-            }
         });
     }
 

@@ -7,7 +7,8 @@ use super::{SessionHandle, api, lesson};
 use crate::platform::browser;
 use crate::state::worksheet::OpenWorksheet;
 use crate::state::{
-    CourseAction, FigureAction, LayoutAction, OpenQuestion, PageAction, QuestionStart,
+    CourseAction, FigureAction, LayoutAction, NavigationAction, OpenQuestion, PageAction,
+    QuestionStart,
 };
 use bivalent_wire::fragment::{self, LinkEncoding, LinkFragment};
 use bivalent_wire::phrase;
@@ -38,7 +39,7 @@ impl SessionHandle {
             Some(reading) => lesson::open_lesson(self, &reading.id, reading.beat),
             None => self.open_fragment(browser::url_fragment()),
         }
-        self.show_addressed_tab();
+        self.show_addressed_screen();
     }
 
     /// Opens the scenario in an embedded page's URL or reports an error, then enables the scripting
@@ -83,6 +84,8 @@ impl SessionHandle {
     /// Closes the open dialog and opens the default run.
     pub fn go_home(&self) {
         self.dispatch(LayoutAction::Close);
+        self.dispatch(NavigationAction::Rung(0));
+        self.dispatch(NavigationAction::ShowPreferred);
         self.navigate_to(DEFAULT_SCENARIO_URL, false);
     }
 
@@ -293,7 +296,7 @@ impl SessionHandle {
 
     /// Stops playback and clears the state of the current run. With `autoplay`, the next run plays
     /// as soon as it is loaded.
-    fn leave_run(&self, autoplay: bool) {
+    pub(super) fn leave_run(&self, autoplay: bool) {
         self.pause();
         self.player.borrow_mut().prepare_for_open(autoplay);
         self.cancel_run_until();
@@ -318,15 +321,14 @@ impl SessionHandle {
         }
     }
 
-    /// Opens the home page's run. The address bar stays as it is until the run changes.
+    /// Opens the home page, or else the gallery's first scenario.
     fn open_default_run(&self) {
-        let session = self.clone();
-        let link = DEFAULT_SCENARIO_URL.to_owned();
+        if self.can_show_home() {
+            return self.open_rung(self.state().navigation.rung);
+        }
+        let (session, link) = (self.clone(), DEFAULT_SCENARIO_URL.to_owned());
         self.send_request_then(Command::Open { link }, move |answer| {
-            if let Answer::View(view) = answer {
-                session.address.fallback_link.borrow_mut().clone_from(&view.link);
-            }
-            session.update_home(answer, true);
+            session.update_home(answer, true)
         });
     }
 }

@@ -3,12 +3,16 @@
 use super::SessionHandle;
 use crate::platform::browser;
 use crate::platform::client::PendingRequest;
-use crate::state::pacing::{PacingDecision, Playback};
+use crate::state::outcome::reached_outcome;
+use crate::state::pacing::{Destination, OUTCOME_MS, PLAY_TO_MS, PacingDecision, Playback};
 use crate::state::{PageAction, PlaybackAction, PropertyHighlight, Selection, SelectionAction};
 use crate::texts;
 use bivalent_draw::{Playhead, StageMotion};
 use bivalent_wire::identifiers::LookupStatus;
-use bivalent_wire::{Answer, Command, LogUpdate, Response, RunView, StopCondition, VerdictStatus};
+use bivalent_wire::{
+    Answer, Command, LogUpdate, Outcome, OutcomeKind, Response, RunView, StopCondition,
+    VerdictStatus,
+};
 use std::rc::Rc;
 
 /// The number of steps per request of "Run until". It is small enough to show progress and allow
@@ -29,12 +33,21 @@ fn has_running_lookup(view: &RunView) -> bool {
     lookup.is_some_and(|lookup| lookup.status == LookupStatus::Running)
 }
 
+/// True if the protocol never ends, and has got over the user's last action.
+fn keeps_running(view: &RunView) -> bool {
+    let has_survived =
+        |outcome: &Outcome| matches!(outcome.kind, OutcomeKind::Survived | OutcomeKind::Unchanged);
+    view.screen.is_wide && view.script.is_changed && reached_outcome(view).is_some_and(has_survived) // ENDLESS
+}
+
 /// The state of playback and seeking.
 #[derive(Default)]
 pub(super) struct Player {
     playback: Playback,
     /// True if the run being opened should play as soon as it is loaded.
     autoplay: bool,
+    /// True if the next view is that of an action, and plays on to its outcome.
+    expects_outcome: bool,
     /// The step at which playback should pause.
     stop_at: Option<u32>,
     /// The last step of the figure that is shown. Its own playback pauses or repeats there.
@@ -54,6 +67,11 @@ impl Player {
     /// Resets the autoplay and stop settings for a run that is about to be opened.
     pub fn prepare_for_open(&mut self, autoplay: bool) {
         (self.autoplay, self.stop_at, self.after_lookup) = (autoplay, None, None);
+    }
+
+    pub fn expect_outcome(&mut self) {
+        self.prepare_for_open(false);
+        self.expects_outcome = true;
     }
 
     /// True on the way to a given step or to a lookup's answer, where nothing else pauses playback.
@@ -141,7 +159,17 @@ impl SessionHandle {
         self.dispatch(PlaybackAction::Play(true));
         {
             let player = &mut *self.player.borrow_mut();
-            player.playback.start(player.stop_at.map(|stop| stop.saturating_sub(view.step)));
+            // An author's figure has its own end.
+            let is_open_ended = state.is_free_play()
+                && state.is_simple()
+                && player.figure_end.is_none()
+                && (view.script.is_changed || !browser::is_embedded());
+            let outcome = view.outcome.as_ref().map(|outcome| outcome.step);
+            let ahead = outcome.filter(|end| is_open_ended && *end > step.unwrap_or(view.step));
+            player.stop_at = player.stop_at.or(ahead);
+            let within_ms =
+                if std::mem::take(&mut player.expects_outcome) { OUTCOME_MS } else { PLAY_TO_MS };
+            player.playback.start(player.stop_at.map(|step| Destination { step, within_ms }));
         }
         if let Some(step) = step {
             self.dispatch(SelectionAction::SetHighlight(None));
@@ -177,9 +205,12 @@ impl SessionHandle {
     }
 
     /// Plays until the lookup that was just requested ends. A run that the user had paused then
-    /// pauses again.
+    /// pauses again. In free play, the outcome of the request does this.
     pub fn play_to_answer(&self) {
         let state = self.state();
+        if state.is_free_play() {
+            return;
+        }
         let is_paused = !state.playback.playing && state.run_view().is_some_and(|it| !it.quiescent);
         let then = if is_paused { AfterLookup::Pause } else { AfterLookup::Continue };
         let session = self.clone();
@@ -193,13 +224,11 @@ impl SessionHandle {
         });
     }
 
-    /// Returns the next step at which the script pauses playback. It does not pause in an embed, in
-    /// a story or on the way to a destination.
+    /// Returns the next step at which the script pauses playback. It pauses only in the workbench,
+    /// and not on the way to a destination.
     fn next_pause(&self) -> Option<u32> {
         let state = self.state();
-        let is_free = !browser::is_embedded()
-            && !state.figure.is_story
-            && !self.player.borrow().has_destination();
+        let is_free = !state.is_simple() && !self.player.borrow().has_destination();
         let script = state.script().filter(|script| is_free && script.length > 0)?;
         script.next_pause(state.run_view()?.step)
     }
@@ -264,6 +293,9 @@ impl SessionHandle {
     /// Pauses playback at the end of the run or at the target step, or starts autoplay, once a new
     /// view is shown.
     pub(super) fn after_view_shown(&self, view: &RunView) {
+        if self.player.borrow().expects_outcome {
+            return self.play_to_outcome(view);
+        }
         let step = view.step;
         let is_playing = self.state().playback.playing;
         let is_opening = self.client.borrow().is_opening_document();
@@ -274,6 +306,7 @@ impl SessionHandle {
             let autoplay = !is_opening && std::mem::take(&mut player.autoplay);
             (stop, autoplay)
         };
+        let stop = stop.filter(|_| !(self.state().is_simple() && keeps_running(view)));
         let answered = self.player.borrow_mut().after_lookup.take_if(|_| !has_running_lookup(view));
         if view.quiescent || stop.is_some() || answered == Some(AfterLookup::Pause) {
             self.pause();
@@ -285,6 +318,20 @@ impl SessionHandle {
         if autoplay && step == 0 {
             self.play();
         }
+    }
+
+    /// Plays from an action to its outcome. An action that only changed a setting has none.
+    fn play_to_outcome(&self, view: &RunView) {
+        self.pause();
+        let end = view.outcome.as_ref().map_or(view.script.length, |outcome| outcome.step);
+        if end > view.step {
+            self.play_to(end);
+        } else if (view.outcome.is_none() || keeps_running(view))
+            && !browser::prefers_reduced_motion()
+        {
+            self.play_from(None);
+        }
+        self.player.borrow_mut().expects_outcome = false;
     }
 
     /// Runs the simulation in batches until the condition `until` holds, the run ends or the user
@@ -347,10 +394,8 @@ impl SessionHandle {
         if !self.player.borrow().has_destination() {
             self.pause();
         }
-        // Do not expand the explanation in an embed, where it would cover the processes, or in a
-        // lesson on a small screen, whose text explains it and needs the space.
-        let is_expanded = !browser::is_embedded()
-            && (state.course.open_lesson.is_none() || !browser::is_narrow_layout());
+        // The sentence of a card, or of an outcome, already gives the reason.
+        let is_expanded = !state.is_simple() && view.outcome.is_none();
         let highlight = PropertyHighlight {
             property: property.name.clone(),
             witness: property.witness.clone(),

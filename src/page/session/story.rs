@@ -43,7 +43,7 @@ impl SessionHandle {
         self.dispatch(FigureAction::Story(is_story && self.state().reading_tab().is_none()));
     }
 
-    /// Opens the workbench. Back returns to the story.
+    /// Makes the run the reader's own. Back returns to the story.
     pub fn leave_story(&self) {
         self.pause();
         self.address.has_left_story.set(true);

@@ -69,12 +69,15 @@ impl SessionHandle {
         });
     }
 
-    /// Applies an offered intervention, and plays on to step `until`.
-    pub fn accept_offer(&self, offer: &Offer, until: u32) {
+    /// Applies an offered intervention, and plays on to its outcome.
+    pub fn accept_offer(&self, offer: &Offer) {
         self.execute_command(Command::WhatIf(WhatIfCommand::Rewind { step: offer.step }));
-        self.send_request(Command::Intervene { act: offer.act.clone() });
-        let session = self.clone();
-        self.send_request_then(Command::Look, move |_| session.play_to(until));
+        let (session, intervene) = (self.clone(), Command::Intervene { act: offer.act.clone() });
+        self.send_request_then(intervene, move |answer| {
+            if matches!(answer, Answer::View(_)) {
+                session.player.borrow_mut().expect_outcome();
+            }
+        });
     }
 
     /// Shows the workbench at `step`, where the author makes the changes of a what-if.

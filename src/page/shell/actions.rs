@@ -1,12 +1,14 @@
 //! The row of actions of a run: request, Byzantine behaviour, crash, partition, bugs, and the search.
 
-use crate::components::{Popover, action_button, action_row, icons};
+use crate::components::{Popover, action_button, action_row, icons, named_buttons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::run::menu::action_forms::{RequestForm, crash_form, next_command, partition_form};
 use crate::run::menu::byzantine::MakeByzantine;
 use crate::run::menu::identifiers::{JOIN, JoinForm, LookupForm, running_nodes};
 use crate::search::find_counterexample;
-use crate::state::{ActionRejectionReasons, IdentityRc, Selection};
+use crate::state::{
+    ActionRejectionReasons, Dialog, IdentityRc, LayoutAction, PageState, Selection,
+};
 use crate::texts;
 use bivalent_draw::id_space_of;
 use bivalent_wire::identifiers::IdSpaceView;
@@ -15,8 +17,8 @@ use bivalent_wire::words::Phrase;
 use bivalent_wire::{ProcessView, RunView, phrase, say};
 use yew::prelude::*;
 
-const BYZANTINE: Phrase = phrase!("Make Byzantine", "设为拜占庭");
-const CRASH: Phrase = phrase!("Crash a process", "使进程崩溃");
+const BYZANTINE: Phrase = phrase!("Byzantine faults", "拜占庭故障");
+const CRASH: Phrase = phrase!("Crash", "崩溃");
 const NO_SEARCH: Phrase = phrase!("This task does not allow the search.", "本题不允许使用搜索。");
 const PARTITION: Phrase = phrase!("Partition", "网络分区");
 
@@ -84,10 +86,6 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
             if form == Form::Byzantine { "button action byzantine" } else { "button action" };
         html! { <Popover {class} {icon} {label} {is_open} {is_direct} {ontoggle}>{ content }</Popover> }
     };
-    let role = view.actions.leader.as_ref();
-    let crash = role.map(|role| say!(language, "Crash {role}", "使{role}崩溃"));
-    let crash = crash.unwrap_or_else(|| CRASH.say(language).to_owned());
-    let leader = role.and(view.leader()).map(|leader| Action::Crash(ProcessId(leader.id)));
     let space = id_space_of(view);
     let selected = match props.selected {
         Some(Selection::Process(p)) if space.is_some() => view.process(p),
@@ -97,8 +95,7 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
         Some(ProcessView { id, name, .. }) => {
             (say!(language, "Crash {name}", "使 {name} 崩溃"), Some(Action::Crash(ProcessId(*id))))
         }
-        None if space.is_some() => (say!(language, "Crash", "崩溃"), None),
-        None => (crash, leader),
+        None => (CRASH.say(language).to_owned(), None),
     };
     let session = page.session.clone();
     let buttons = html! {
@@ -127,6 +124,23 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
         </>
     };
     action_row(language, buttons)
+}
+
+/// Renders the buttons of the Play tab: the named actions, and the comparison with another protocol.
+pub fn play_actions(page: &PageContext, state: &PageState, view: &RunView) -> Html {
+    let comparison = view.beside.as_ref().filter(|_| !view.can_undo).map(|beside| {
+        let other = &beside.protocol;
+        let label = say!(page.language, "Compare with {other}", "与 {other} 对照");
+        session_button(&page.session, "text-link", label.into(), |session| {
+            session.dispatch(LayoutAction::OpenDialog(Dialog::SideBySide));
+        })
+    });
+    html! {
+        <div class="named-actions">
+            if state.is_free_play() { { named_buttons(&page.session, view) } }
+            { comparison }
+        </div>
+    }
 }
 
 fn accepts(view: &RunView, request: &str) -> bool {

@@ -1,6 +1,6 @@
 //! The page header: where the user is, and the tools.
 
-use crate::components::{HomeLink, IconButton, Popover, icons};
+use crate::components::{HomeLink, IconButton, Popover, icons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::switcher::ALGORITHMS;
 use crate::platform::browser;
@@ -18,14 +18,16 @@ const TAGLINE: Phrase =
     phrase!("Break distributed algorithms in your browser", "在浏览器里破坏分布式算法");
 const SKIP_TO_ALGORITHMS: Phrase = phrase!("Skip to the algorithms", "跳到算法列表");
 const SKIP_TO_ACTIONS: Phrase = phrase!("Skip to the actions", "跳到操作栏");
-const MORE: Phrase = phrase!("More", "更多");
+const WORKBENCH: Phrase = phrase!("Workbench", "工作台");
+const SIMPLE_VIEW: Phrase = phrase!("Simple view", "简洁视图");
+pub const MORE: Phrase = phrase!("More", "更多");
 const COUNTEREXAMPLE: Phrase = phrase!("Counterexample", "反例");
 const HISTORIES: Phrase = phrase!("Linearizability", "线性一致性");
 
 /// The user's place, as in "Raft › Leader crash".
 #[derive(Clone, Default, PartialEq)]
 pub struct Location {
-    algorithm: String,
+    pub algorithm: String,
     /// The title of the scenario, lesson or question. Empty if it would repeat the algorithm.
     detail: String,
     is_lesson: bool,
@@ -66,7 +68,7 @@ impl Location {
     }
 
     /// Returns the title of the browser's tab.
-    fn tab_title(&self) -> String {
+    pub fn tab_title(&self) -> String {
         match (self.algorithm.as_str(), self.detail.as_str()) {
             ("", _) => "Bivalent".to_owned(),
             (algorithm, "") => format!("{algorithm} · Bivalent"),
@@ -79,6 +81,9 @@ impl Location {
 pub struct HeaderProps {
     pub theme: Theme,
     pub location: Location,
+    /// True if the simple screen can show the open document.
+    #[prop_or_default]
+    pub has_simple_view: bool,
 }
 
 /// The header. Its last crumb is the page's heading.
@@ -88,11 +93,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     let language = page.language;
     let is_narrow = use_is_narrow_layout();
     let is_menu_open = use_state_eq(|| false);
-    use_effect_with(props.location.tab_title(), |title| {
-        if let Some(document) = browser::document() {
-            document.set_title(title);
-        }
-    });
+    use_tab_title(Some(props.location.tab_title()));
     let Location { algorithm, detail, is_lesson, is_home } = &props.location;
     let (first_crumb, last_crumb) = match is_lesson {
         true => (
@@ -113,6 +114,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             { language_button(&page.session, language) }
             { theme_button(&page.session, language, props.theme) }
             { help_button(&page.session, language) }
+            if props.has_simple_view { { screen_switch(page, false) } }
         </>
     };
     let is_open = *is_menu_open;
@@ -155,6 +157,24 @@ pub fn Header(props: &HeaderProps) -> Html {
     }
 }
 
+/// Sets the title of the browser's tab, if there is one.
+#[hook]
+pub fn use_tab_title(title: Option<String>) {
+    use_effect_with(title, |title| {
+        if let Some((document, title)) = browser::document().zip(title.as_ref()) {
+            document.set_title(title);
+        }
+    });
+}
+
+/// The button that leads to the workbench, or back to the simple screen.
+pub fn screen_switch(page: &PageContext, to_workbench: bool) -> Html {
+    let label = if to_workbench { WORKBENCH } else { SIMPLE_VIEW }.say(page.language);
+    let content = html! { <>{ label }{ icons::step_forward() }</> };
+    let choose = move |session: &SessionHandle| session.choose_screen(to_workbench);
+    session_button(&page.session, "button screen-switch", content, choose)
+}
+
 /// The first tab stop, visible only while it has the focus.
 fn skip_button(language: Language, is_home: bool) -> Html {
     let (label, target) = match is_home {
@@ -166,7 +186,7 @@ fn skip_button(language: Language, is_home: bool) -> Html {
 }
 
 /// The algorithm's name, which opens the list of algorithms.
-fn algorithm_crumb(page: &PageContext, title: &str) -> Html {
+pub fn algorithm_crumb(page: &PageContext, title: &str) -> Html {
     crumb(page, "algorithm", title, || LayoutAction::OpenDialog(Dialog::Gallery))
 }
 
@@ -209,9 +229,15 @@ fn crumb(
     }
 }
 
-fn dialog_button(page: &PageContext, icon: Html, label: Phrase, dialog: Dialog) -> Html {
+pub fn dialog_button(page: &PageContext, icon: Html, label: Phrase, dialog: Dialog) -> Html {
     let session = page.session.clone();
-    let onclick = Callback::from(move |()| session.dispatch(LayoutAction::OpenDialog(dialog)));
+    let onclick = Callback::from(move |()| {
+        // The link that is shared must not change under the reader.
+        if dialog == Dialog::Share {
+            session.pause();
+        }
+        session.dispatch(LayoutAction::OpenDialog(dialog));
+    });
     html! { <IconButton {icon} label={label.say(page.language)} worded={true} {onclick} /> }
 }
 

@@ -1,34 +1,20 @@
 //! Arranges a run's actions, panes, status line and timeline.
 
 use super::actions::RunActions;
-use crate::components::data_flow::{LineNotes, read_variables};
+use crate::components::data_flow::read_variables;
 use crate::components::{PaneView, Panes, bug_buttons};
-use crate::context::{PageContext, use_page_context};
+use crate::context::use_page_context;
 use crate::platform::throttle::{THROTTLE_MS, use_throttle};
 use crate::platform::viewport::{use_has_tall_panes, use_is_narrow_layout};
-use crate::run::client_history::ClientHistory;
-use crate::run::curve::TimeSeriesChart;
-use crate::run::diagram::Diagram;
-use crate::run::events::EventList;
-use crate::run::graph::{game_actions, render_graph};
-use crate::run::inspector::Inspector;
-use crate::run::matrix::MessageMatrixPanel;
+use crate::run::graph::game_actions;
 use crate::run::menu::floating::floating_menu;
-use crate::run::pending::PendingEventList;
-use crate::run::process_table::ProcessTable;
-use crate::run::program::{ProgramPanel, ProgramTask, reference};
-use crate::run::quorums::render_quorums;
-use crate::run::replicated_log::{GridPanel, LogPanel};
-use crate::run::route::route_panel;
-use crate::run::spread::spread_panel;
-use crate::run::stage::render_network_view;
+use crate::run::panel::PanelRenderer;
 use crate::run::status::{StatusLine, notices};
 use crate::run::timeline::Timeline;
 use crate::run::trace::trace_actions;
 use crate::state::panes::{Arrangement, PaneTabs, arrange, companion};
-use crate::state::{IdentityRc, LayoutAction, OpenQuestion, PageState, Pane, tab_title};
+use crate::state::{LayoutAction, OpenQuestion, PageState, Pane, SideTab, tab_title};
 use crate::texts;
-use bivalent_draw::EventCache;
 use bivalent_wire::RunView;
 use bivalent_wire::presentation::ViewKind;
 use yew::prelude::*;
@@ -115,7 +101,8 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
             <Panes {class}
                 first={first.map(|tabs| renderer.pane(Pane::First, tabs, below[0], can_split)).unwrap_or_default()}
                 second={second.map(|tabs| renderer.pane(Pane::Second, tabs, below[1], false))}
-                status={html! { <StatusLine view={status.clone()} highlight={state.selection.highlight.clone()} /> }}
+                status={html! { <StatusLine view={status.clone()} highlight={state.selection.highlight.clone()} playing={state.playback.playing}
+                    shows_outcome={is_narrow || layout.side_tab != SideTab::Play} /> }}
                 usual={if has_two_pictures { 50 } else { 57 }} {alone} />
             { notices(status, state.language) }
             { floating_menu(&page.session, state) }
@@ -145,17 +132,6 @@ fn presented_caption(state: &PageState, view: &RunView) -> Html {
         None => (&view.title, &view.about),
     };
     html! { <p class="presented-caption"><b>{ title }</b>{ " " }{ text }</p> }
-}
-
-struct PanelRenderer<'a> {
-    page: &'a PageContext,
-    state: &'a PageState,
-    /// The current view, for the drawings.
-    latest: &'a IdentityRc<RunView>,
-    /// The throttled view and log, for the text panels.
-    view: &'a IdentityRc<RunView>,
-    log: &'a IdentityRc<EventCache>,
-    is_narrow: bool,
 }
 
 impl PanelRenderer<'_> {
@@ -191,77 +167,6 @@ impl PanelRenderer<'_> {
             content: html! { <>{ self.panel(active, false) }{ below.map(|it| self.panel(it, true)).unwrap_or_default() }{ variables }</> },
         };
         view.render(self.page, &self.state.layout)
-    }
-
-    fn panel(&self, panel: ViewKind, is_compact: bool) -> Html {
-        let state = self.state;
-        let view = self.view.clone();
-        let log = self.log.clone();
-        let playing = state.playback.playing;
-        let hovered_step = state.selection.hovered_step;
-        let highlight = state.selection.highlight.clone();
-        match panel {
-            ViewKind::Program => self.program().unwrap_or_default(),
-            ViewKind::Reference => reference(state.language),
-            ViewKind::Curve => html! {
-                if let Some(curve) = view.curve.clone() { <TimeSeriesChart {curve} now={view.now} /> }
-            },
-            ViewKind::Game => render_graph(state, self.latest),
-            ViewKind::Network => render_network_view(state, self.latest),
-            ViewKind::Route => match &view.overlay {
-                Some(space) if space.hierarchy().is_some() => {
-                    spread_panel(&view, space, state.language)
-                }
-                Some(space) => route_panel(&view, space, self.page, self.is_narrow),
-                None => Html::default(),
-            },
-            ViewKind::Quorums => render_quorums(&view),
-            ViewKind::Diagram | ViewKind::Phases => html! {
-                <Diagram theme={state.theme} view={self.latest.clone()} log={state.log.clone()} {hovered_step} {highlight}
-                    focus={state.focus().steps} has_phases={panel == ViewKind::Phases} {is_compact} />
-            },
-            ViewKind::Log => html! { <LogPanel {view} /> },
-            ViewKind::Grid => html! { <GridPanel {view} focus={state.focus().steps} /> },
-            ViewKind::History => html! { <ClientHistory {view} /> },
-            ViewKind::Processes => html! { <ProcessTable {view} /> },
-            ViewKind::Inspector => {
-                html! { <Inspector {view} {log} selected={state.selection.selected.clone()} /> }
-            }
-            ViewKind::Events => html! { <EventList {view} {log} {hovered_step} {highlight} /> },
-            ViewKind::Pending => {
-                html! { <PendingEventList {view} refusals={state.refusals.clone()} {playing} /> }
-            }
-            ViewKind::Matrix => {
-                html! { <MessageMatrixPanel {view} matrix={state.matrix.clone()} {playing} /> }
-            }
-        }
-    }
-
-    fn program(&self) -> Option<Html> {
-        // The throttled view may still have the previous program.
-        let latest = self.latest.program.as_ref()?;
-        let throttled = self.view.program.as_ref().filter(|it| it.source == latest.source);
-        let program = throttled.unwrap_or(latest).clone();
-        let task =
-            match self.state.course.open_question.as_ref().filter(|asked| asked.allows_editing()) {
-                Some(asked) => match asked.start.as_ref().and_then(|start| start.program.clone()) {
-                    Some(original) => Some(ProgramTask { link: asked.opened.clone(), original }),
-                    // The view is still that of the previous run.
-                    None => return Some(html! { <section class="panel lesson program" /> }),
-                },
-                None => None,
-            };
-        let key = match &task {
-            Some(task) => task.link.clone(),
-            None => self.page.session.opened_count().to_string(),
-        };
-        let restarts = self.page.session.worker_restart_count();
-        let notes = self
-            .state
-            .script()
-            .map(|script| LineNotes::new(script, self.view.step, self.page.language))
-            .unwrap_or_default();
-        Some(html! { <ProgramPanel {key} {notes} {program} {task} {restarts} /> })
     }
 }
 

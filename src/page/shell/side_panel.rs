@@ -3,6 +3,7 @@
 //! In the narrow layout, Play is a strip above the panes, an open lesson or task is docked below
 //! them, and any tab can open as a bottom sheet.
 
+use super::actions::play_actions;
 use super::model::model_summary;
 use super::run_layout::LayoutProps;
 use crate::components::{IconButton, Tabs, icons};
@@ -18,7 +19,6 @@ use crate::glossary;
 use crate::platform::throttle::{THROTTLE_MS, use_throttle};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::graph::GameCommentary;
-use crate::run::suggestions::Suggestions;
 use crate::search::PlayTab;
 use crate::state::{Document, LayoutAction, PageState, SideTab};
 use crate::texts;
@@ -101,7 +101,7 @@ fn content(page: &PageContext, state: &PageState, tab: SideTab) -> Html {
     }
 }
 
-/// The suggested next steps and the model. They may give away the answer to a question.
+/// The named actions and the model. They may give away the answer to a question.
 fn below_play(page: &PageContext, state: &PageState) -> Html {
     let is_free = state.reading_tab().is_none();
     let run = state.run_view().filter(|_| is_free);
@@ -113,8 +113,8 @@ fn below_play(page: &PageContext, state: &PageState) -> Html {
             { what_if_comparison(state) }
             if let Some(view) = game.cloned() {
                 <GameCommentary {view} game={state.game.clone()} />
-            } else if let Some(view) = run.cloned() {
-                <Suggestions {view} is_found={state.current_counterexample().is_some()} playing={state.playback.playing} />
+            } else if let Some(view) = run {
+                { play_actions(page, state, view) }
             }
             { document.map(|document| model_summary(page, document)) }
         </>

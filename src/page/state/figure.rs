@@ -90,11 +90,6 @@ impl FigureState {
 }
 
 impl PageState {
-    /// True if the page shows the simple screen instead of the workbench.
-    pub fn is_simple(&self) -> bool {
-        self.figure.is_story
-    }
-
     /// Returns the figure in the link of the open document.
     pub fn open_figure(&self) -> Figure {
         self.scenario_url().map(|link| Figure::of_link(link)).unwrap_or_default()

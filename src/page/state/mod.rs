@@ -8,6 +8,7 @@ pub mod event_log;
 mod figure;
 mod focus;
 mod game;
+pub mod ladder;
 mod layout;
 mod navigation;
 pub mod outcome;
@@ -27,7 +28,7 @@ pub use self::document::Document;
 pub use self::figure::{FigureAction, FigureState, Recording, Version};
 pub use self::game::{GameAction, GameState};
 pub use self::layout::{Dialog, LayoutAction, LayoutState, Pane, SideTab};
-pub use self::navigation::{NavigationAction, NavigationState};
+pub use self::navigation::{NavigationAction, NavigationState, RUNG_KEY, SCREEN_KEY, WORKBENCH};
 use self::overlay::OverlayState;
 pub use self::panes::tab_title;
 pub use self::playback::{PlaybackAction, PlaybackState};
@@ -381,9 +382,10 @@ impl Reducible for PageState {
         match action {
             PageAction::Layout(action) => {
                 state.selection.is_menu_open &= !action.closes_menu();
-                // The home page has neither the side panel nor other views.
-                state.navigation.is_home &=
-                    !matches!(action, LayoutAction::ShowSideTab(_) | LayoutAction::ShowPanel(_));
+                // Only the workbench has the side panel.
+                if matches!(action, LayoutAction::ShowSideTab(_)) {
+                    (state.navigation.is_home, state.navigation.is_workbench) = (false, true);
+                }
                 state.layout.apply(action);
             }
             PageAction::Selection(action) => {
@@ -449,6 +451,7 @@ impl Reducible for PageState {
             }
             PageAction::Search(start) => {
                 state.found.take_if(|_| start.is_some());
+                state.navigation.is_home &= start.is_none();
                 if start.is_none() && self.search.as_ref().is_some_and(|open| open.task.is_some()) {
                     state.layout.side_tab = SideTab::Exercises;
                 }
@@ -462,7 +465,13 @@ impl Reducible for PageState {
                 state.gallery = Some(IdentityRc::new(gallery));
                 state.navigation.catalog = Some(catalog);
             }
-            PageAction::Navigation(action) => state.navigation.apply(action),
+            PageAction::Navigation(action) => {
+                state.navigation.apply(action);
+                // The workbench opens with the run, and not with the list that it last showed.
+                if !state.navigation.is_workbench && state.reading_tab().is_none() {
+                    (state.layout.side_tab, state.layout.is_side_expanded) = (SideTab::Play, false);
+                }
+            }
             PageAction::ResetSelection => state.reset_selection(),
             PageAction::ShowToast(message) => state.show_toast(message),
             PageAction::SetToastHelp(page) => state.toast_help = page,

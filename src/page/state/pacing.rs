@@ -24,8 +24,14 @@ pub const NORMAL_SPEED_INDEX: usize = 1;
 /// several steps.
 const MAX_FOLLOWABLE_FACTOR: f64 = 10.0;
 
-/// The maximum duration of playing to a given step, in milliseconds. Longer stretches play faster.
-const MAX_PLAY_TO_MS: f64 = 20_000.0;
+/// The time within which playback reaches a given step, in milliseconds.
+pub const PLAY_TO_MS: f64 = 20_000.0;
+
+/// The time within which playback reaches the outcome of an action, in milliseconds.
+pub const OUTCOME_MS: f64 = 4_500.0;
+
+/// The time that is allowed for the rest of a playback that is overdue, in milliseconds.
+const OVERDUE_MS: f64 = 100.0;
 
 /// The playback time of one significant event at normal speed, in milliseconds.
 const EVENT_MS: f64 = 500.0;
@@ -72,17 +78,29 @@ pub struct Playback {
     shown: u32,
     /// The id of the unanswered request for more steps. There is at most one.
     pub pending_request: Option<u32>,
-    /// An extra speed factor for playing to a distant step. Values below 1 have no effect.
-    speedup: f64,
+    destination: Option<Destination>,
     last_tick: Option<f64>,
 }
 
+/// A step that playback must reach in time. It plays faster if necessary, but never slower.
+#[derive(Clone, Copy, Debug)]
+pub struct Destination {
+    pub step: u32,
+    /// The time that is left at normal speed, in milliseconds.
+    pub within_ms: f64,
+}
+
 impl Playback {
-    /// Starts playback. `distance` is the number of steps to play, if known.
-    pub fn start(&mut self, distance: Option<u32>) {
-        let distance = f64::from(distance.unwrap_or(0)) * EVENT_MS;
-        self.speedup = distance / MAX_PLAY_TO_MS;
-        self.last_tick = None;
+    pub fn start(&mut self, destination: Option<Destination>) {
+        (self.destination, self.last_tick) = (destination, None);
+    }
+
+    /// Deducts the elapsed time, and returns the factor by which playback must hurry from `step` on.
+    fn speedup(&mut self, step: u32, elapsed: f64) -> f64 {
+        let Some(destination) = &mut self.destination else { return 1.0 };
+        destination.within_ms = (destination.within_ms - elapsed).max(OVERDUE_MS);
+        let needed = f64::from(destination.step.saturating_sub(step)) * EVENT_MS;
+        (needed / destination.within_ms).max(1.0)
     }
 
     /// Returns the state that the network view needs to animate messages.
@@ -125,15 +143,16 @@ impl Playback {
         let Some(coming) = &view.coming else {
             return if is_waiting { PacingDecision::Wait } else { PacingDecision::Stop };
         };
-        let factor = factor(speed) * self.speedup.max(1.0);
+        let factor = factor(speed) * self.speedup(view.step, elapsed * factor(speed));
+        let is_followable = factor <= MAX_FOLLOWABLE_FACTOR;
         let on_clock = self.on_clock && !reduced_motion;
         let mut fraction = self.playhead.step - f64::from(view.step);
         // Only known events can be counted on the clock, which is too few for the highest speeds.
-        if !on_clock || !shows_individual_events(speed) {
+        if !on_clock || !is_followable {
             let least = if reduced_motion { MIN_REDUCED_MOTION_MS } else { 0.0 };
             fraction += elapsed / (f64::from(coming.duration()) / factor).max(least);
         }
-        if shows_individual_events(speed) {
+        if is_followable {
             fraction = fraction.min(1.0);
         }
         let mut playhead = Playhead::within(view, fraction);
@@ -219,7 +238,7 @@ mod tests {
     #[test]
     fn distant_target_plays_faster() {
         let mut playback = Playback::default();
-        playback.start(Some(400));
+        playback.start(Some(Destination { step: 400, within_ms: PLAY_TO_MS }));
         playback.tick(0.0, &view(0), NORMAL_SPEED_INDEX, false);
         assert_eq!(
             playback.tick(50.0, &view(0), NORMAL_SPEED_INDEX, false),

@@ -4,7 +4,6 @@
 //! `draw::network` defines its appearance. This module re-renders the parts that changed, animates
 //! them during playback, and turns pointer and keyboard input into actions on the run.
 
-mod gestures;
 mod hooks;
 mod motion;
 mod parts;
@@ -172,8 +171,8 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                 if props.menu { { renderer.menu(&drawn.borrow().positions) } }
             </div>
             if !is_presented && props.view.trace.is_none() && props.view.opens.0 != ViewKind::Game
-                && !browser::is_embedded() && !page.session.state().shows_home() {
-                { gestures::gesture_hints(page.language) }
+                && !page.session.state().is_simple() {
+                { super::gestures::gesture_hints(ViewKind::Network, &props.view, page.language) }
             }
         </section>
     }

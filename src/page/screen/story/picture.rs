@@ -1,4 +1,4 @@
-//! The picture of a story, with its captions.
+//! The picture of a story.
 
 use crate::figure::picture::{MIN_WIDTH, render_diagram, render_picture};
 use crate::overlay::embedded::EmbeddedRing;
@@ -20,7 +20,7 @@ pub struct StoryPictureProps {
     pub figure: Figure,
     /// The frame of a history or a large overlay; `None` for the last.
     pub frame: Option<u32>,
-    pub onseek: Callback<u32>,
+    pub captions: Vec<StepNote>,
 }
 
 /// Returns the author's view, or else one that shows the whole run at once.
@@ -34,7 +34,7 @@ fn view_of(run: &RunView, figure: &Figure) -> ViewKind {
 }
 
 /// Returns the captions of a run, or else the key steps of its counterexample, or else its faults.
-fn captions_of(run: &RunView, figure: &Figure) -> Vec<StepNote> {
+pub fn captions_of(run: &RunView, figure: &Figure) -> Vec<StepNote> {
     let key_step = |stop: &Stop| StepNote { step: stop.step, text: stop.title.clone() };
     let mut captions = match run.notes.is_empty() && run.script.is_counterexample {
         true => run.script.stops.iter().map(key_step).collect(),
@@ -49,10 +49,9 @@ fn captions_of(run: &RunView, figure: &Figure) -> Vec<StepNote> {
 
 #[component]
 pub fn StoryPicture(
-    StoryPictureProps { state, figure, frame, onseek }: &StoryPictureProps,
+    StoryPictureProps { state, figure, frame, captions }: &StoryPictureProps,
 ) -> Html {
     let whole = state.figure.whole.as_ref().or(state.run_view());
-    let captions = whole.map_or_else(|| figure.captions.clone(), |run| captions_of(run, figure));
     let view = whole.map(|run| view_of(run, figure));
     let axis = match view {
         Some(ViewKind::Diagram) => Some(DiagramAxis::Causal),
@@ -65,7 +64,7 @@ pub fn StoryPicture(
     let options = PictureOptions::new(figure, width, state.language);
     let fork = state.figure.alternative().map(|it| it.what_if.fork);
     let diagram = use_memo((whole.cloned(), state.log.clone(), width, fork), |(whole, log, ..)| {
-        let options = PictureOptions { axis: axis?, bands: &captions, fork, ..options };
+        let options = PictureOptions { axis: axis?, bands: captions, fork, ..options };
         Some(draw_run(whole.as_ref()?, log, &options))
     });
     let now = state.run_view().map(|run| run.step).or(*frame).unwrap_or(u32::MAX);
@@ -80,26 +79,5 @@ pub fn StoryPicture(
         Some(Document::History(view)) => render_diagram(&draw_history(view, &options), now),
         None => Html::default(),
     };
-    let current = captions.iter().rposition(|caption| caption.step <= now);
-    let caption = |(index, &StepNote { step, ref text }): (usize, &StepNote)| {
-        let onclick = onseek.reform(move |_: MouseEvent| step);
-        html! {
-            <li>
-                <button type="button" {onclick}
-                    aria-current={(current == Some(index)).then_some("step")}>
-                    <span class="figure-stop" aria-hidden="true">{ Stop::letter(index) }</span>{ text }
-                </button>
-            </li>
-        }
-    };
-    html! {
-        <>
-            <div ref={room} class="story-picture" inert=true>{ picture }</div>
-            if axis.is_some() {
-                <ol class="hidden">{ for captions.iter().map(|it| html! { <li>{ &it.text }</li> }) }</ol>
-            } else {
-                <ol class="plain story-captions">{ for captions.iter().enumerate().map(caption) }</ol>
-            }
-        </>
-    }
+    html! { <div ref={room} class="story-picture">{ picture }</div> }
 }

@@ -1,33 +1,31 @@
-//! The page of a shared link that tells a story: a title, one sentence, the whole picture and one
-//! play button.
+//! A shared link that tells a story: the simple screen with the author's title, picture and what-ifs.
 
 mod frames;
 mod picture;
 
 use self::frames::{Frames, last_frame, use_frames};
-use self::picture::StoryPicture;
-use crate::components::{HomeLink, icons};
+use self::picture::{StoryPicture, captions_of};
+use super::card::{self, Card};
+use super::play::action_row;
+use super::track::{Track, play_toggle, run_track};
+use crate::components::sentence::Sentence;
 use crate::context::use_page_context;
 use crate::figure::playback::use_figure_playback;
+use crate::figure::verdict_chip;
 use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
-use crate::figure::{run_verdicts, verdict_chip};
-use crate::platform::browser;
-use crate::shell::header::language_button;
+use crate::shell::header::use_tab_title;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::outcome::blocked_property;
 use crate::state::{Document, PageState};
-use crate::texts;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::what_if::Ending;
-use bivalent_wire::words::{Phrase, property_name};
-use bivalent_wire::{Command, VerdictStatus, phrase, say};
+use bivalent_wire::words::property_name;
+use bivalent_wire::{Command, StepNote, Stop, VerdictStatus, say};
 use std::rc::Rc;
 use yew::prelude::*;
 
-const OPEN: Phrase = phrase!("Open in the playground", "打开完整版");
-
 #[component]
-pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
+pub fn Story(LayoutProps { state }: &LayoutProps) -> Html {
     let page = &use_page_context();
     let (session, language) = (&page.session, page.language);
     let mut figure = state.open_figure();
@@ -49,66 +47,69 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
         }
     });
     let (title, about) = heading(state, &figure);
-    use_effect_with(format!("{title} · Bivalent"), |title| {
-        browser::document().inspect(|document| document.set_title(title));
-    });
+    use_tab_title(Some(format!("{title} · Bivalent")));
 
     let last = state.document.as_ref().map_or(0, last_frame);
     let frames = use_frames(state.scenario_url().cloned(), last);
-    let (frame, seeking, set_frames) = (frames.current, session.clone(), frames.setter());
-    let onseek = Callback::from(move |to| match step {
-        Some(_) => seeking.seek(to),
-        None => set_frames.set(Frames::at(to, last, false)),
-    });
-    let (icon, label) = match playback.is_running || frames.is_playing {
-        true => (icons::pause(), texts::PAUSE_LABEL),
-        false => (icons::play(), texts::PLAY_LABEL),
-    };
+    let (frame, set_frames) = (frames.current, frames.setter());
+    let is_running = playback.is_running || frames.is_playing;
     let has_played = use_mut_ref(|| false);
     let (playing, start) = (session.clone(), fork.or(figure.from).unwrap_or(0));
-    let play = move |_| match has_played.replace(true) || playback.is_running {
+    let play = move |()| match has_played.replace(true) || playback.is_running {
         _ if step.is_none() => frames.set(frames.toggled(start)),
         true => playback.toggle(),
         false => playing.play_from(Some(start)),
     };
+    let play = play_toggle(is_running, language, Callback::from(play));
     let (bugs, warnings) = match &state.document {
         Some(Document::Run(view)) => (&view.broken_rules[..], &view.warnings[..]),
         Some(Document::Overlay(it)) => (&it.view.broken_rules[..], &it.view.warnings[..]),
         _ => Default::default(),
     };
-    let leaving = session.clone();
-    html! {
-        <>
-            <header class="top story-top">
-                <HomeLink />
-                { language_button(session, language) }
-                <button type="button" class="button" onclick={move |_| leaving.leave_story()}>
-                    { OPEN.say(language) }{ icons::step_forward() }
-                </button>
-            </header>
-            <main class="story">
-                <div class="story-head">
-                    <h1 tabindex="-1">{ title }</h1>
-                    <p>{ about }</p>
-                    if step.is_some() || last > 0 {
-                        <button type="button" class="button primary story-play" onclick={play}>{ icon }{ label.say(language) }</button>
-                    }
-                </div>
-                { for warnings.iter().map(|warning| html! { <p class="warning">{ warning }</p> }) }
-                <div class="story-card">
-                    <StoryPicture state={state.clone()} figure={figure.clone()} {frame} {onseek} />
-                    <div class="story-foot">
-                        if let Some(view) = state.run_view().filter(|view| bugs.is_empty() && !view.lanes.is_empty()) {
-                            <p class="quiet">{ &view.algorithm }</p>
-                        }
-                        { for bugs.iter().map(|bug| html! { <p>{ &bug.title }</p> }) }
-                        { for verdicts(state, &figure).into_iter().map(verdict_chip) }
-                    </div>
-                </div>
-                <div class="story-what-ifs">{ what_if_buttons(session, state) }{ what_if_comparison(state) }</div>
-            </main>
-        </>
+    let whole = state.figure.whole.as_ref().or(state.run_view());
+    let captions = whole.map_or_else(|| figure.captions.clone(), |run| captions_of(run, &figure));
+    let can_act = state.fits_simple_screen() && state.is_free_play();
+    let picture = html! { <StoryPicture state={state.clone()} figure={figure.clone()} captions={captions.clone()} {frame} /> };
+    let mut card = Card {
+        tools: bugs.iter().map(|bug| html! { <p class="broken-rule">{ &bug.title }</p> }).collect(),
+        pictures: card::picture(picture, !can_act),
+        warnings: warnings.to_vec(),
+        ..Card::default()
+    };
+    if let Some(view) = state.run_view() {
+        let steps = figure.from.unwrap_or(0).min(view.step)..=end.min(view.steps).max(view.step);
+        card.properties = card::properties(state, view, &figure);
+        card.sentence = card::sentence(session, view, &captions, can_act);
+        card.track = html! { <>{ play }{ run_track(session, view, steps, &captions) }</> };
+    } else {
+        let stops: Vec<u32> = captions.iter().map(|caption| caption.step.min(last)).collect();
+        let onseek = move |to| set_frames.set(Frames::at(to, last, false));
+        card.properties = verdicts(state, &figure).into_iter().map(verdict_chip).collect();
+        card.sentence =
+            what_if_comparison(state).unwrap_or_else(|| frame_caption(&captions, frame));
+        card.track = html! { if last > 0 { { play }<Track steps={0..=last} step={frame.unwrap_or(last)} {stops} {onseek} /> } };
     }
+    html! {
+        <main class="screen story">
+            { super::heading(&title, "", language) }
+            <p class="screen-about">{ about }</p>
+            { card.render() }
+            <ol class="hidden">{ for captions.iter().map(|caption| html! { <li>{ &caption.text }</li> }) }</ol>
+            if let Some(view) = state.run_view().filter(|_| can_act) {
+                { action_row(page, state, view) }
+            } else {
+                <div class="screen-actions">{ what_if_buttons(session, state) }</div>
+            }
+        </main>
+    }
+}
+
+/// Renders the caption of a frame of a history or a large overlay; `None` is the last frame.
+fn frame_caption(captions: &[StepNote], frame: Option<u32>) -> Html {
+    let current = captions.iter().rposition(|it| frame.is_none_or(|frame| it.step <= frame));
+    let mark = current.map(|index| Html::from(Stop::letter(index)));
+    let text = current.map(|index| captions[index].text.clone()).unwrap_or_default();
+    html! { if !captions.is_empty() { <Sentence {mark} {text} /> } }
 }
 
 /// Returns the title and the sentence: the author's, else a violation's cause, else the scenario's.
@@ -155,9 +156,9 @@ fn heading(state: &PageState, figure: &Figure) -> (String, String) {
     (figure.title.clone().unwrap_or(title), about)
 }
 
+/// Returns the verdicts of a history or a large overlay.
 fn verdicts(state: &PageState, figure: &Figure) -> Vec<(VerdictStatus, String)> {
     match &state.document {
-        Some(Document::Run(view)) => run_verdicts(state, figure, view),
         Some(Document::History(view)) => {
             let all = Ending::of_history(view, figure).properties.into_iter();
             all.filter(|it| figure.shows(&it.name)).map(|it| (it.verdict, it.title)).collect()
@@ -166,6 +167,6 @@ fn verdicts(state: &PageState, figure: &Figure) -> Vec<(VerdictStatus, String)> 
             let shown = overlay.view.lanes.iter().filter(|it| figure.shows(&it.name));
             shown.map(|it| (it.status, it.title.clone())).collect()
         }
-        None => Vec::new(),
+        Some(Document::Run(_)) | None => Vec::new(),
     }
 }

@@ -1,0 +1,91 @@
+//! The buttons of named actions, and the outcome with its remedy.
+
+use super::icons;
+use super::sentence::{SentenceProps, Tone};
+use crate::session::SessionHandle;
+use crate::texts;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{ActionButton, Move, Outcome, OutcomeKind, RunView, phrase};
+use bivalent_wire::{Command, VerdictStatus};
+use yew::prelude::*;
+
+const REPLAY: Phrase = phrase!("Replay", "重放");
+
+/// Renders a button that acts on the session.
+pub fn session_button(
+    session: &SessionHandle,
+    class: &'static str,
+    content: Html,
+    act: impl Fn(&SessionHandle) + 'static,
+) -> Html {
+    let session = session.clone();
+    button(class, content, Callback::from(move |_| act(&session)))
+}
+
+/// Keeps the markup out of the generic function, which is compiled once per caller.
+fn button(class: &'static str, content: Html, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" {class} {onclick}>{ content }</button> }
+}
+
+/// Renders an icon beside a label.
+pub fn labelled(icon: Html, label: &str) -> Html {
+    html! { <>{ icon }<span>{ label }</span></> }
+}
+
+fn move_button(session: &SessionHandle, class: &'static str, content: Html, action: Move) -> Html {
+    session_button(session, class, content, move |session| session.perform(action.clone()))
+}
+
+fn named_button(session: &SessionHandle, class: &'static str, button: &ActionButton) -> Html {
+    let content = labelled(icons::action(button.kind), &button.label);
+    move_button(session, class, content, Move::Button(button.name.clone()))
+}
+
+/// Renders the algorithm's named actions.
+pub fn named_buttons(session: &SessionHandle, view: &RunView) -> Html {
+    view.screen.buttons.iter().map(|button| named_button(session, "button move", button)).collect()
+}
+
+/// Renders the button of an outcome: its remedy, or else the next thing to try.
+pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome) -> Html {
+    const CLASS: &str = "button primary";
+    let language = session.state().language;
+    if let Some(remedy) = &outcome.remedy {
+        return move_button(session, CLASS, remedy.label.as_str().into(), Move::Remedy);
+    }
+    if let Some(earlier) = &outcome.earlier {
+        return move_button(session, CLASS, earlier.label.as_str().into(), Move::Earlier);
+    }
+    match outcome.kind {
+        OutcomeKind::Violated => {
+            let start = view.screen.acted.first().map_or(0, |first| first.step.saturating_sub(1));
+            let end = outcome.step;
+            let replay = move |session: &SessionHandle| session.replay(start, end);
+            session_button(session, CLASS, REPLAY.say(language).into(), replay)
+        }
+        OutcomeKind::Blocked | OutcomeKind::Partial | OutcomeKind::Stalled if view.can_undo => {
+            let undo = |session: &SessionHandle| session.execute_command(Command::Undo);
+            session_button(session, CLASS, texts::UNDO_LABEL.say(language).into(), undo)
+        }
+        _ => view.screen.next.iter().map(|next| named_button(session, CLASS, next)).collect(),
+    }
+}
+
+/// Returns the sentence of an outcome, without its button.
+pub fn outcome_sentence(view: &RunView, outcome: &Outcome) -> SentenceProps {
+    let tone = match outcome.kind {
+        OutcomeKind::Violated => Tone::Broken,
+        OutcomeKind::Blocked | OutcomeKind::Partial => Tone::Stuck,
+        OutcomeKind::Stalled | OutcomeKind::TooLate => Tone::Open,
+        _ if view.lanes.iter().any(|property| property.is_stuck) => Tone::Open, // UNPROVED
+        OutcomeKind::Safe | OutcomeKind::Unchanged | OutcomeKind::Survived => Tone::Survived,
+    };
+    let is_about_time = matches!(outcome.kind, OutcomeKind::Stalled | OutcomeKind::TooLate);
+    SentenceProps {
+        tone,
+        mark: is_about_time.then(|| icons::verdict(VerdictStatus::Pending)),
+        headline: outcome.headline.clone().into(),
+        text: outcome.reason.clone().into(),
+        ..SentenceProps::default()
+    }
+}

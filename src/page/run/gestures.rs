@@ -1,0 +1,49 @@
+//! The hints that name the gestures of a picture.
+
+use crate::components::icons;
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{RunView, phrase};
+use yew::prelude::*;
+
+// Asterisks enclose the verb.
+const CRASH: Phrase = phrase!("Click a process to *crash* it", "点击进程使其*崩溃*");
+const CRASH_NODE: Phrase = phrase!("Click a node to *crash* it", "点击节点使其*崩溃*");
+const DROP: Phrase = phrase!("Click a message to *drop* it", "点击消息将其*丢弃*");
+const DRAG: Phrase = phrase!("*Drag* a process to slow it", "*拖动*进程使其变慢");
+const DRAG_NODE: Phrase = phrase!("*Drag* a node to slow it", "*拖动*节点使其变慢");
+const BRIEF: Phrase = phrase!("*Crash*, *drop* or *drag*", "*崩溃*、*丢弃*或*拖动*");
+const DELAY_ARROW: Phrase = phrase!("*Drag* an arrowhead to delay it", "*拖动*箭头以延迟消息");
+const SEND: Phrase = phrase!("Drag between lines to *send*", "在两条线之间拖动以*发送*");
+const DROP_ARROW: Phrase = phrase!("Click an arrow to *drop* it", "点击箭头将其*丢弃*");
+const BRIEF_ARROW: Phrase = phrase!("*Drag* or *drop* an arrow", "*拖动*或*丢弃*箭头");
+
+/// Renders the hints of a picture, and a few words that replace them where they do not fit.
+pub fn gesture_hints(picture: ViewKind, view: &RunView, language: Language) -> Html {
+    let (crash, drag) =
+        if view.overlay.is_some() { (CRASH_NODE, DRAG_NODE) } else { (CRASH, DRAG) };
+    let (hints, brief) = match picture {
+        ViewKind::Network => {
+            ([(icons::crash(), crash), (icons::close(), DROP), (icons::drag(), drag)], BRIEF)
+        }
+        ViewKind::Diagram if view.screen.pictures == [ViewKind::Diagram] => (
+            [(icons::drag(), DELAY_ARROW), (icons::zoom_in(), SEND), (icons::close(), DROP_ARROW)],
+            BRIEF_ARROW,
+        ),
+        _ => return Html::default(),
+    };
+    let hint = |class: &'static str, icon: Html, text: Phrase| {
+        let part = |(nth, part): (usize, &str)| match nth % 2 {
+            0 => html! { { part } },
+            _ => html! { <b>{ part }</b> },
+        };
+        let parts = text.say(language).split('*').enumerate().map(part);
+        html! { <span {class}>{ icon }<span>{ for parts }</span></span> }
+    };
+    html! {
+        <p class="gestures">
+            { for hints.map(|(icon, text)| hint("gesture", icon, text)) }
+            { hint("gestures-brief", Html::default(), brief) }
+        </p>
+    }
+}

@@ -1,0 +1,108 @@
+//! Renders any view of a run, for a pane of the workbench or for the card.
+
+use super::client_history::ClientHistory;
+use super::curve::TimeSeriesChart;
+use super::diagram::Diagram;
+use super::events::EventList;
+use super::graph::render_graph;
+use super::inspector::Inspector;
+use super::matrix::MessageMatrixPanel;
+use super::pending::PendingEventList;
+use super::process_table::ProcessTable;
+use super::program::{ProgramPanel, ProgramTask, reference};
+use super::quorums::render_quorums;
+use super::replicated_log::{GridPanel, LogPanel};
+use super::route::route_panel;
+use super::spread::spread_panel;
+use super::stage::render_network_view;
+use crate::components::data_flow::LineNotes;
+use crate::context::PageContext;
+use crate::state::{IdentityRc, PageState};
+use bivalent_draw::EventCache;
+use bivalent_wire::RunView;
+use bivalent_wire::presentation::ViewKind;
+use yew::prelude::*;
+
+pub struct PanelRenderer<'a> {
+    pub page: &'a PageContext,
+    pub state: &'a PageState,
+    /// The current view, for the drawings.
+    pub latest: &'a IdentityRc<RunView>,
+    /// The throttled view and log, for the text panels.
+    pub view: &'a IdentityRc<RunView>,
+    pub log: &'a IdentityRc<EventCache>,
+    pub is_narrow: bool,
+}
+
+impl PanelRenderer<'_> {
+    pub fn panel(&self, panel: ViewKind, is_compact: bool) -> Html {
+        let state = self.state;
+        let view = self.view.clone();
+        let log = self.log.clone();
+        let playing = state.playback.playing;
+        let hovered_step = state.selection.hovered_step;
+        let highlight = state.selection.highlight.clone();
+        match panel {
+            ViewKind::Program => self.program().unwrap_or_default(),
+            ViewKind::Reference => reference(state.language),
+            ViewKind::Curve => html! {
+                if let Some(curve) = view.curve.clone() { <TimeSeriesChart {curve} now={view.now} /> }
+            },
+            ViewKind::Game => render_graph(state, self.latest),
+            ViewKind::Network => render_network_view(state, self.latest),
+            ViewKind::Route => match &view.overlay {
+                Some(space) if space.hierarchy().is_some() => {
+                    spread_panel(&view, space, state.language)
+                }
+                Some(space) => route_panel(&view, space, self.page, self.is_narrow),
+                None => Html::default(),
+            },
+            ViewKind::Quorums => render_quorums(&view),
+            ViewKind::Diagram | ViewKind::Phases => html! {
+                <Diagram theme={state.theme} view={self.latest.clone()} log={state.log.clone()} {hovered_step} {highlight}
+                    focus={state.focus().steps} has_phases={panel == ViewKind::Phases} {is_compact} />
+            },
+            ViewKind::Log => html! { <LogPanel {view} /> },
+            ViewKind::Grid => html! { <GridPanel {view} focus={state.focus().steps} /> },
+            ViewKind::History => html! { <ClientHistory {view} /> },
+            ViewKind::Processes => html! { <ProcessTable {view} /> },
+            ViewKind::Inspector => {
+                html! { <Inspector {view} {log} selected={state.selection.selected.clone()} /> }
+            }
+            ViewKind::Events => html! { <EventList {view} {log} {hovered_step} {highlight} /> },
+            ViewKind::Pending => {
+                html! { <PendingEventList {view} refusals={state.refusals.clone()} {playing} /> }
+            }
+            ViewKind::Matrix => {
+                html! { <MessageMatrixPanel {view} matrix={state.matrix.clone()} {playing} /> }
+            }
+        }
+    }
+
+    fn program(&self) -> Option<Html> {
+        // The throttled view may still have the previous program.
+        let latest = self.latest.program.as_ref()?;
+        let throttled = self.view.program.as_ref().filter(|it| it.source == latest.source);
+        let program = throttled.unwrap_or(latest).clone();
+        let task =
+            match self.state.course.open_question.as_ref().filter(|asked| asked.allows_editing()) {
+                Some(asked) => match asked.start.as_ref().and_then(|start| start.program.clone()) {
+                    Some(original) => Some(ProgramTask { link: asked.opened.clone(), original }),
+                    // The view is still that of the previous run.
+                    None => return Some(html! { <section class="panel lesson program" /> }),
+                },
+                None => None,
+            };
+        let key = match &task {
+            Some(task) => task.link.clone(),
+            None => self.page.session.opened_count().to_string(),
+        };
+        let restarts = self.page.session.worker_restart_count();
+        let notes = self
+            .state
+            .script()
+            .map(|script| LineNotes::new(script, self.view.step, self.page.language))
+            .unwrap_or_default();
+        Some(html! { <ProgramPanel {key} {notes} {program} {task} {restarts} /> })
+    }
+}

@@ -1,0 +1,134 @@
+//! The card: gestures and properties, the pictures, the sentence and the track.
+
+use crate::components::sentence::{Sentence, SentenceProps};
+use crate::components::{Tabs, outcome_button};
+use crate::context::use_page_context;
+use crate::figure::what_ifs::what_if_comparison;
+use crate::platform::viewport::use_is_narrow_layout;
+use crate::run::gestures::gesture_hints;
+use crate::run::menu::floating::floating_menu;
+use crate::run::narration::{narrate, shown_outcome};
+use crate::run::panel::PanelRenderer;
+use crate::run::properties::{MainProperties, main_property_names};
+use crate::session::SessionHandle;
+use crate::state::{IdentityRc, PageState, tab_title};
+use bivalent_wire::figure::Figure;
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{RunView, StepNote, phrase};
+use yew::prelude::*;
+
+pub const VIEWS: Phrase = phrase!("Views", "视图");
+
+/// The parts of a card, from top to bottom. Any of them may be empty.
+#[derive(Default)]
+pub struct Card {
+    pub class: Classes,
+    /// The tabs and the hints.
+    pub tools: Html,
+    pub properties: Html,
+    /// One or two results of [`picture`].
+    pub pictures: Html,
+    pub warnings: Vec<String>,
+    pub sentence: Html,
+    pub track: Html,
+}
+
+impl Card {
+    pub fn render(self) -> Html {
+        let warning = |warning: &String| html! { <p class="warning">{ warning }</p> };
+        html! {
+            <div class={classes!("card", self.class)}>
+                <div class="card-head">
+                    <div class="card-tools">{ self.tools }</div>
+                    <div class="card-properties">{ self.properties }</div>
+                </div>
+                <div class="card-pictures">{ self.pictures }</div>
+                <div class="card-foot">
+                    <div class="card-warnings">{ for self.warnings.iter().map(warning) }</div>
+                    <div class="card-sentence">{ self.sentence }</div>
+                    <div class="card-track">{ self.track }</div>
+                </div>
+            </div>
+        }
+    }
+}
+
+/// Renders the box of one picture.
+pub fn picture(content: Html, is_inert: bool) -> Html {
+    html! { <div class="card-picture" inert={is_inert}>{ content }</div> }
+}
+
+/// Renders the properties that the figure's author chose, or else the main ones.
+pub fn properties(state: &PageState, view: &IdentityRc<RunView>, figure: &Figure) -> Html {
+    html! {
+        <MainProperties view={view.clone()} highlight={state.selection.highlight.clone()}
+            names={main_property_names(view, figure)}
+            is_inconclusive={state.figure.alternative().is_some_and(|it| it.is_inconclusive)} />
+    }
+}
+
+/// Renders the sentence of a run. With `can_act`, an outcome has its button.
+pub fn sentence(
+    session: &SessionHandle,
+    view: &RunView,
+    captions: &[StepNote],
+    can_act: bool,
+) -> Html {
+    let state = &*session.state();
+    what_if_comparison(state).unwrap_or_else(|| {
+        let outcome = shown_outcome(state, view).filter(|_| can_act);
+        let children = outcome.map(|it| outcome_button(session, view, it)).unwrap_or_default();
+        let props = SentenceProps { children, ..narrate(state, view, captions) };
+        html! { <Sentence ..props /> }
+    })
+}
+
+#[derive(PartialEq, Properties)]
+pub struct RunCardProps {
+    pub state: PageState,
+    pub view: IdentityRc<RunView>,
+    pub pictures: Vec<ViewKind>,
+    /// True if the pictures are tabs, even where two would fit.
+    #[prop_or_default]
+    pub is_tabbed: bool,
+    pub sentence: Html,
+    #[prop_or_default]
+    pub track: Html,
+}
+
+/// The card of a run, with any of the workbench's views as its pictures.
+#[component]
+pub fn RunCard(props: &RunCardProps) -> Html {
+    let RunCardProps { state, view, pictures, .. } = props;
+    let page = &use_page_context();
+    let language = page.language;
+    let is_narrow = use_is_narrow_layout();
+    let tab = use_state_eq(|| 0);
+    let set_tab = tab.setter();
+    use_effect_with((pictures.clone(), view.protocol.clone()), move |_| set_tab.set(0));
+
+    let has_tabs = (is_narrow || props.is_tabbed) && pictures.len() > 1;
+    let open = if *tab < pictures.len() { *tab } else { 0 };
+    let shown = if has_tabs { &pictures[open..=open] } else { &pictures[..] };
+    let words: Vec<AttrValue> =
+        pictures.iter().map(|picture| tab_title(*picture, view, language).into()).collect();
+    let renderer = PanelRenderer { page, state, latest: view, view, log: &state.log, is_narrow };
+    let card = Card {
+        class: classes!(view.screen.is_wide.then_some("is-wide")),
+        tools: html! {
+            <>
+                if has_tabs {
+                    <Tabs label={VIEWS.say(language)} {words} {open} onopen={move |index| tab.set(index)} />
+                }
+                { for shown.first().map(|first| gesture_hints(*first, view, language)) }
+            </>
+        },
+        properties: properties(state, view, &Figure::default()),
+        pictures: shown.iter().map(|kind| picture(renderer.panel(*kind, false), false)).collect(),
+        warnings: view.warnings.clone(),
+        sentence: props.sentence.clone(),
+        track: props.track.clone(),
+    };
+    html! { <>{ card.render() }{ floating_menu(&page.session, state) }</> }
+}

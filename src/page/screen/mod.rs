@@ -1,0 +1,43 @@
+//! The simple screen: a title, a card with pictures and one sentence, and a few actions.
+//!
+//! An algorithm's first screen, the home page and a story arrange the same parts, and an embed
+//! shows the card alone.
+
+pub mod card;
+mod header;
+mod home;
+mod menus;
+mod play;
+mod story;
+pub mod track;
+
+use crate::shell::header::{Header, Location};
+use crate::state::PageState;
+use bivalent_wire::words::Language;
+use header::ScreenHeader;
+use yew::prelude::*;
+
+/// Renders the header of the simple screen.
+pub fn header(state: &PageState) -> Html {
+    match state.shows_home() {
+        true => html! { <Header theme={state.theme} location={Location::of(state)} /> },
+        false => html! { <ScreenHeader ..header::HeaderProps::of(state) /> },
+    }
+}
+
+/// Renders the simple screen below its header.
+pub fn content(state: &PageState) -> Html {
+    let state = state.clone();
+    if state.shows_home() {
+        html! { <home::HomePage {state} /> }
+    } else if state.figure.is_story {
+        html! { <story::Story key={state.figure.opened} state={state.clone()} /> }
+    } else {
+        html! { <play::FirstScreen {state} /> }
+    }
+}
+
+/// Renders the screen's title, which ends with `accent` in the accent colour.
+fn heading(title: &str, accent: &str, language: Language) -> Html {
+    html! { <h1 class="screen-title" tabindex="-1"><span>{ title }{ language.gap() }</span><em>{ accent }</em></h1> }
+}

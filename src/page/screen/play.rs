@@ -1,0 +1,101 @@
+//! An algorithm's first screen, which also shows its scenarios and its bugs.
+
+use super::card::{RunCard, sentence};
+use super::heading;
+use super::menus::injected_bug;
+use super::track::{last_step, play_button, run_track, undo_button};
+use crate::components::{ACTIONS, IconButton, icons, labelled, named_buttons, session_button};
+use crate::context::{PageContext, use_page_context};
+use crate::figure::playback::use_figure_playback;
+use crate::figure::what_ifs::what_if_buttons;
+use crate::platform::browser;
+use crate::run::graph::game_actions;
+use crate::run::narration::stop_captions;
+use crate::search::find_counterexample;
+use crate::shell::run_layout::LayoutProps;
+use crate::state::PageState;
+use crate::texts;
+use bivalent_wire::figure::{CaptionPause, Figure};
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{RunView, phrase, say};
+use std::rc::Rc;
+use yew::prelude::*;
+
+const START_OVER: Phrase = phrase!("Start over", "从头再来");
+
+/// Returns how an unchanged run plays: an opening in a loop, and a scenario once, with time to read.
+fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
+    let view = state.run_view().filter(|view| view.outcome.is_none() && !view.script.is_changed)?;
+    let to = Some(view.script.length).filter(|length| *length > 0 && state.search.is_none())?;
+    let mut figure = Figure { to: Some(to), ..Figure::default() };
+    if view.screen.is_opening {
+        figure.looping = !browser::prefers_reduced_motion();
+        figure.pause = CaptionPause::Seconds(0);
+    }
+    Some(Rc::new(figure))
+}
+
+#[component]
+pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
+    let page = &use_page_context();
+    let (session, language) = (&page.session, page.language);
+    let playback = use_figure_playback(session, state, figure_of(state));
+    let Some(view) = state.run_view() else { return Html::default() };
+    let is_game = view.opens.0 == ViewKind::Game;
+    let captions = stop_captions(view);
+    let (restarting, opening) = (session.clone(), view.screen.opening.clone());
+    let track = html! {
+        <>
+            { play_button(&playback, language) }
+            { run_track(session, view, 0..=last_step(view), &captions) }
+            { undo_button(session, view, language) }
+            <IconButton icon={icons::skip_to_start()} label={START_OVER.say(language)} worded=true
+                onclick={move |()| restarting.navigate_to(&opening, !is_game)} />
+        </>
+    };
+    let sentence = sentence(session, view, &captions, true);
+    html! {
+        <main class="screen">
+            { title(page, state, view) }
+            <RunCard state={state.clone()} view={view.clone()} pictures={view.screen.pictures.clone()} {sentence} {track} />
+            if is_game {
+                { game_actions(page, state, view, Html::default()) }
+            } else {
+                { action_row(page, state, view) }
+            }
+        </main>
+    }
+}
+
+/// Renders the injected bug, else the scenario's title, else the algorithm's challenge.
+fn title(page: &PageContext, state: &PageState, view: &RunView) -> Html {
+    let (language, screen, algorithm) = (page.language, &view.screen, &view.algorithm);
+    if let Some(first) = view.broken_rules.first() {
+        let with_bug = say!(language, "{algorithm} with a bug:", "有缺陷的{algorithm}：");
+        let bug = injected_bug(page, state).map_or(&first.title, |bug| &bug.title);
+        return heading(&with_bug, bug, language);
+    }
+    let is_scenario = view.scenario.is_some() && !screen.is_opening && view.outcome.is_none();
+    match state.figure.alternative() {
+        Some(alternative) => heading(&alternative.what_if.question, "", language),
+        None if is_scenario || screen.promise.is_empty() => heading(&view.title, "", language),
+        None => heading(&screen.promise, &screen.challenge, language),
+    }
+}
+
+/// Renders a scenario's what-ifs, or else the algorithm's named actions, and the search.
+pub(super) fn action_row(page: &PageContext, state: &PageState, view: &RunView) -> Html {
+    let (session, language) = (&page.session, page.language);
+    let what_ifs = what_if_buttons(session, state)
+        .filter(|_| !view.screen.is_opening || state.figure.is_story);
+    let search = labelled(icons::explore(), texts::FIND_COUNTEREXAMPLE_LABEL.say(language));
+    html! {
+        <div class="screen-actions" role="group" aria-label={ACTIONS.say(language)}>
+            { what_ifs.unwrap_or_else(|| named_buttons(session, view)) }
+            if !state.figure.is_story {
+                { session_button(session, "button screen-search", search, find_counterexample) }
+            }
+        </div>
+    }
+}

@@ -1,0 +1,212 @@
+//! The card's track: a slider with lettered stops and the user's actions, between its buttons.
+
+use crate::components::{IconButton, format_tenths, icons};
+use crate::context::use_page_context;
+use crate::figure::playback::FigurePlayback;
+use crate::platform::viewport::use_element_size;
+use crate::session::SessionHandle;
+use crate::texts;
+use bivalent_wire::words::Language;
+use bivalent_wire::{ActionKind, Command, RunView, StepNote, Stop, UserAction, say};
+use std::ops::RangeInclusive;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The radius of a stop, in pixels like the other sizes.
+const RADIUS: f64 = 11.0;
+const GAP: f64 = 4.0;
+/// The width of an action's mark without its text.
+const PILL_WIDTH: f64 = 31.0;
+/// The width of a Latin character. Other characters count double.
+const CHARACTER_WIDTH: f64 = 6.8;
+/// The share of the track that the actions may cover before they are merged into one mark.
+const MAX_COVERED: f64 = 0.6;
+
+#[derive(PartialEq, Properties)]
+pub struct TrackProps {
+    pub steps: RangeInclusive<u32>,
+    pub step: u32,
+    /// The steps that get the letters a, b, c.
+    pub stops: Vec<u32>,
+    #[prop_or_default]
+    pub actions: Vec<UserAction>,
+    pub onseek: Callback<u32>,
+}
+
+/// The mark of one action, or of several.
+struct Pill {
+    kind: ActionKind,
+    text: String,
+    left: f64,
+    width: f64,
+}
+
+impl Pill {
+    fn new(kind: ActionKind, text: String, x: f64) -> Self {
+        let columns: f64 = text.chars().map(|it| if it.is_ascii() { 1.0 } else { 2.0 }).sum();
+        Self { kind, text, left: x - RADIUS, width: PILL_WIDTH + columns * CHARACTER_WIDTH }
+    }
+
+    fn covers(&self, x: f64) -> bool {
+        (self.left - RADIUS..self.left + self.width + RADIUS).contains(&x)
+    }
+
+    fn render(&self) -> Html {
+        html! {
+            <g class="track-action" transform={format!("translate({})", format_tenths(self.left))}>
+                <rect y="-11" width={format_tenths(self.width)} height="22" rx="11" />
+                <svg x="6" y="-6.5" width="13" height="13">{ icons::action(self.kind) }</svg>
+                <text x="22" y="4">{ &self.text }</text>
+            </g>
+        }
+    }
+}
+
+/// Places the actions on a track of this width, so that none overlaps another.
+fn place(
+    actions: &[UserAction],
+    x: &dyn Fn(u32) -> f64,
+    width: f64,
+    language: Language,
+) -> Vec<Pill> {
+    let pill = |action: &UserAction| {
+        let target = &action.target;
+        let text = match action.is_replayed {
+            true => say!(language, "{target}, replayed from here", "{target}，从这里重放"),
+            false => target.clone(),
+        };
+        Pill::new(action.kind, text, x(action.step))
+    };
+    let mut pills: Vec<Pill> = actions.iter().map(pill).collect();
+    let covered: f64 = pills.iter().map(|pill| pill.width + GAP).sum();
+    if let Some(last) = actions.last().filter(|_| covered > width * MAX_COVERED) {
+        let text = if actions.len() == 1 { last.target.clone() } else { actions.len().to_string() };
+        pills = vec![Pill::new(last.kind, text, x(last.step))];
+    }
+    let mut free_from = -RADIUS;
+    for pill in &mut pills {
+        pill.left = pill.left.max(free_from);
+        free_from = pill.left + pill.width + GAP;
+    }
+    let mut free_to = width + RADIUS;
+    for pill in pills.iter_mut().rev() {
+        pill.left = pill.left.min(free_to - pill.width);
+        free_to = pill.left - GAP;
+    }
+    pills
+}
+
+#[component]
+pub fn Track(TrackProps { steps, step, stops, actions, onseek }: &TrackProps) -> Html {
+    let language = use_page_context().language;
+    let room = use_node_ref();
+    let width = use_element_size(&room).width;
+    let (first, last) = (*steps.start(), *steps.end());
+    let x = |step: u32| {
+        let length = last.saturating_sub(first).max(1);
+        f64::from(step.min(last).saturating_sub(first)) * width / f64::from(length)
+    };
+    let pills = place(actions, &x, width, language);
+    let current = stops.iter().rposition(|stop| stop <= step);
+    // The current stop gets its place first.
+    let mut taken: Vec<f64> = Vec::new();
+    let stop = |index: usize| {
+        let (to, at) = (stops[index], x(stops[index]));
+        let is_crowded = taken.iter().any(|other| (other - at).abs() < 2.0 * RADIUS);
+        if is_crowded || !steps.contains(&to) || pills.iter().any(|pill| pill.covers(at)) {
+            return None;
+        }
+        taken.push(at);
+        let class = classes!(
+            "track-stop",
+            (current == Some(index)).then_some("now"),
+            (to == *step).then_some("here")
+        );
+        Some(html! {
+            <g key={index} {class} transform={format!("translate({})", format_tenths(at))} onclick={onseek.reform(move |_| to)}>
+                <circle r="11" /><text y="4">{ Stop::letter(index) }</text>
+            </g>
+        })
+    };
+    let marks: Html = current.into_iter().chain(0..stops.len()).filter_map(stop).collect();
+    let oninput = onseek.filter_reform(|event: InputEvent| {
+        event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()
+    });
+    html! {
+        <div class="track" ref={room}>
+            <input type="range" min={first.to_string()} max={last.to_string()} value={step.to_string()}
+                oninput={move |event| { oninput.emit(event); }} aria-label={texts::TIMELINE_LABEL.say(language)}
+                aria-valuetext={texts::format_step_of_total(language, *step, last)} />
+            <svg aria-hidden="true">
+                <line x2="100%" />
+                <line class="played" x2={format_tenths(x(*step))} />
+                <rect class="track-thumb" x={format_tenths(x(*step) - 3.5)} y="-9" width="7" height="18" rx="3.5" />
+                <g>{ marks }</g>
+                <g>{ for pills.iter().map(Pill::render) }</g>
+            </svg>
+        </div>
+    }
+}
+
+/// Returns the last step of a run that has no author: its outcome, or the end of its script.
+pub fn last_step(view: &RunView) -> u32 {
+    view.outcome.as_ref().map_or(view.script.length, |outcome| outcome.step).max(view.steps)
+}
+
+/// Renders the track of a run.
+pub fn run_track(
+    session: &SessionHandle,
+    view: &RunView,
+    steps: RangeInclusive<u32>,
+    captions: &[StepNote],
+) -> Html {
+    let session = session.clone();
+    let stops: Vec<u32> = captions.iter().map(|caption| caption.step).collect();
+    // Captions and key steps already tell the interventions of another's run.
+    let is_told = !captions.is_empty() && !view.script.is_changed;
+    let is_hidden = is_told
+        || session.state().script().is_none()
+        || session.state().current_counterexample().is_some();
+    let actions = if is_hidden { Vec::new() } else { view.screen.acted.clone() };
+    html! { <Track {steps} step={view.step} {stops} {actions} onseek={move |step| session.seek(step)} /> }
+}
+
+/// Renders the round button that plays and pauses.
+pub fn play_toggle(is_running: bool, language: Language, onclick: Callback<()>) -> Html {
+    let (icon, label) = match is_running {
+        true => (icons::pause(), texts::PAUSE_LABEL),
+        false => (icons::play(), texts::PLAY_LABEL),
+    };
+    html! { <IconButton class="card-play" {icon} label={label.say(language)} {onclick} /> }
+}
+
+pub fn play_button(playback: &FigurePlayback, language: Language) -> Html {
+    let toggled = playback.clone();
+    play_toggle(playback.is_running, language, Callback::from(move |()| toggled.toggle()))
+}
+
+pub fn undo_button(session: &SessionHandle, view: &RunView, language: Language) -> Html {
+    let session = session.clone();
+    html! {
+        <IconButton icon={icons::undo()} label={texts::UNDO_LABEL.say(language)} worded=true
+            disabled={!view.can_undo} onclick={move |()| session.execute_command(Command::Undo)} />
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn actions_stay_apart_and_on_the_track() {
+        let action = |step| UserAction { step, target: "p3".to_owned(), ..UserAction::default() };
+        let actions = [0, 1, 99, 100].map(action);
+        for (width, count) in [(900.0, 4), (200.0, 1)] {
+            let x = |step| f64::from(step) * width / 100.0;
+            let pills = place(&actions, &x, width, Language::English);
+            assert_eq!(pills.len(), count);
+            assert!(pills.windows(2).all(|pair| pair[0].left + pair[0].width < pair[1].left));
+            assert!(pills.iter().all(|pill| pill.left + pill.width < width + RADIUS + 1.0));
+        }
+    }
+}

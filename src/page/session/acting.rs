@@ -1,0 +1,88 @@
+//! Applies the user's actions, and plays on to their outcome.
+
+use super::SessionHandle;
+use crate::platform::browser;
+use crate::state::{PageAction, SelectionAction};
+use bivalent_wire::intervention::{Action, ProcessId, format_actions};
+use bivalent_wire::{Answer, Command, Move};
+
+/// True if an action prepares the next step, so that the user wants to see only that.
+fn is_single_step(text: &str) -> bool {
+    matches!(
+        text.parse::<Action>(),
+        Ok(Action::Deliver(_) | Action::Choose(..) | Action::Forge(..))
+    )
+}
+
+impl SessionHandle {
+    /// Applies a gesture or a button, and plays on to its outcome.
+    pub fn perform(&self, action: Move) {
+        if self.state().figure.is_story {
+            self.leave_story();
+        }
+        let was_playing = self.state().playback.playing;
+        // A step that playback requested now would follow the action, and could pass its outcome.
+        self.pause();
+        let command = Command::Perform { action, rewinds: self.state().is_simple() };
+        let session = self.clone();
+        self.send_request_quietly(command, move |answer| {
+            if let Answer::Error { message } = answer {
+                session.dispatch(PageAction::ShowToast(message.clone()));
+                return if was_playing {
+                    session.play()
+                };
+            }
+            session.dispatch(PageAction::Search(None));
+            session.dispatch(SelectionAction::SetHighlight(None));
+            session.dispatch(SelectionAction::Hint(Vec::new()));
+            session.player.borrow_mut().expect_outcome();
+        });
+    }
+
+    /// Applies user actions, given in text form, at the current step.
+    pub fn apply_action_text(&self, act: impl Into<String>) {
+        let (state, act) = (self.state(), act.into());
+        let is_overlay = state.run_view().is_some_and(|view| view.overlay.is_some());
+        let resumes = state.course.open_lesson.is_some() || (is_overlay && act.starts_with("ask."));
+        self.perform_or_edit(act, resumes);
+    }
+
+    /// Applies user actions, such as injected faults, at the current step, as one undo entry.
+    pub fn apply_actions(&self, actions: &[Action]) {
+        self.apply_action_text(format_actions(actions));
+    }
+
+    /// Makes one process send a message to another, after a drag between them.
+    pub fn send_message(&self, from: u32, to: u32) {
+        let request = Action::Input(ProcessId(from), format!("send.{to}"));
+        self.perform_or_edit(request.to_string(), true);
+    }
+
+    /// Applies user actions at the current step, and stays there.
+    pub fn edit_run(&self, act: String) {
+        self.send_request(self.edit_command(act));
+    }
+
+    fn edit_command(&self, act: String) -> Command {
+        match self.state().script() {
+            Some(_) => Command::Intervene { act },
+            None => Command::Act { act },
+        }
+    }
+
+    /// Performs actions in free play, and otherwise only applies them. With `resumes`, a run that
+    /// had finished then plays again.
+    fn perform_or_edit(&self, act: String, resumes: bool) {
+        let state = self.state();
+        if state.is_free_play() && (state.is_simple() || !is_single_step(&act)) {
+            return self.perform(Move::Gesture(act));
+        }
+        let resumes = resumes && state.run_view().is_some_and(|view| view.quiescent);
+        let session = self.clone();
+        self.send_request_then(self.edit_command(act), move |answer| {
+            if resumes && matches!(answer, Answer::View(view) if !view.quiescent) {
+                browser::next_frame(move |_| session.play_from(None));
+            }
+        });
+    }
+}

@@ -1,0 +1,51 @@
+//! Switches between the simple screen and the workbench, and opens the home page's puzzles.
+
+use super::SessionHandle;
+use crate::platform::browser;
+use crate::state::ladder::RUNGS;
+use crate::state::{LayoutAction, NavigationAction, RUNG_KEY, SCREEN_KEY, WORKBENCH};
+use bivalent_wire::figure::Figure;
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::{Command, RunView};
+
+/// True if the run's link sets something that only the workbench shows.
+pub(super) fn asks_for_workbench(view: &RunView) -> bool {
+    let figure = Figure::of_link(&view.link);
+    let sets_diagram = view.clocks.any() || !figure.hidden.is_empty() || figure.time.is_some();
+    let shows = |picture| view.screen.pictures.contains(&picture);
+    view.clocks.hidden
+        || (sets_diagram && !shows(ViewKind::Diagram))
+        || figure.view.is_some_and(|picture| !shows(picture))
+}
+
+impl SessionHandle {
+    /// Shows the open run in the workbench or on the simple screen, and remembers the choice.
+    pub fn choose_screen(&self, is_workbench: bool) {
+        match is_workbench {
+            true => browser::save_local(SCREEN_KEY, WORKBENCH),
+            false => browser::remove_local(SCREEN_KEY),
+        }
+        self.pause();
+        if self.state().figure.is_story {
+            self.leave_story();
+        }
+        self.dispatch(LayoutAction::Close);
+        self.dispatch(LayoutAction::Maximize(None));
+        self.dispatch(NavigationAction::ChooseWorkbench(is_workbench));
+        browser::focus_when_rendered(".screen-switch");
+    }
+
+    /// Opens a rung of the home page's ladder.
+    pub fn open_rung(&self, index: usize) {
+        let rung = &RUNGS[index];
+        browser::save_session(RUNG_KEY, &index.to_string());
+        self.leave_run(rung.goal.is_empty() && !browser::prefers_reduced_motion());
+        let session = self.clone();
+        self.send_request_then(Command::Open { link: rung.link.to_owned() }, move |answer| {
+            if matches!(answer, bivalent_wire::Answer::View(_)) {
+                session.dispatch(NavigationAction::Rung(index));
+            }
+            session.update_home(answer, true);
+        });
+    }
+}
