@@ -1,7 +1,7 @@
 //! The format of `catalog.toml`: an algorithm's place in the app and in the manual.
 
 use crate::exercises::Exercises;
-use crate::file::{Content, Error, LinkText, Text, check_names, read};
+use crate::file::{Content, Error, Text, check_names, read};
 use crate::rust::{option, slice};
 use serde::Deserialize;
 use std::path::Path;
@@ -18,7 +18,6 @@ pub struct Entry {
     pub aliases: Vec<String>,
     #[serde(default)]
     pub lessons: Vec<String>,
-    pub opens: Option<LinkText>,
     /// Small exhaustive searches, as parameters followed by options. Only the tests read them.
     #[serde(default)]
     pub searches: Vec<String>,
@@ -45,10 +44,9 @@ impl Content for Entry {
     fn to_rust(&self) -> String {
         let Self { group, position, aliases, lessons, .. } = self;
         let title = option(self.title.as_ref());
-        let opens = self.opens.as_ref().map(|link| &link.0);
         format!(
             "Listing {{ group: {group:?}, position: {position}, title: {title}, \
-             aliases: &{aliases:?}, lessons: &{lessons:?}, opens: {opens:?} }}"
+             aliases: &{aliases:?}, lessons: &{lessons:?} }}"
         )
     }
 }

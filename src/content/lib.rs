@@ -9,6 +9,7 @@ pub mod gallery;
 pub mod ladder;
 mod rust;
 pub mod scenarios;
+pub mod screen;
 
 pub use file::{Content, Error, Text, folders_with, parse, read};
 pub use rust::{generate, translate};

@@ -127,6 +127,18 @@ pub struct Stop {
     pub focus: Vec<u32>,
 }
 
+impl Stop {
+    pub(crate) fn to_rust(&self) -> String {
+        let Self { step, title, text, view, focus, .. } = self;
+        let [title, text] = [title, text].map(with_values);
+        let view = option(view.map(View::to_rust));
+        format!(
+            "Caption {{ step: {step}, title: {title}, text: {text}, view: {view}, \
+             focus: &{focus:?} }}"
+        )
+    }
+}
+
 /// An alternative to a scenario. It becomes a `WhatIfSpec`.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -158,7 +170,7 @@ impl WhatIf {
     }
 }
 
-/// The variants of `ViewKind` that a stop can open.
+/// The variants of `ViewKind` that a stop or a first screen can show.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum View {
@@ -173,6 +185,14 @@ pub enum View {
     Program,
     Processes,
     Events,
+    Inspector,
+    Route,
+}
+
+impl View {
+    pub(crate) fn to_rust(self) -> String {
+        format!("bivalent_wire::presentation::ViewKind::{self:?}")
+    }
 }
 
 /// A scenario's run or its control experiment. It becomes a `RunSpec`.
@@ -183,7 +203,7 @@ pub struct Run<'a> {
 }
 
 impl Run<'_> {
-    fn to_rust(&self) -> String {
+    pub(crate) fn to_rust(&self) -> String {
         let Self { settings, interventions, until } = self;
         format!(
             "RunSpec {{ settings: &{settings:?}, interventions: {interventions:?}, until: {until} }}"
@@ -247,16 +267,7 @@ impl Scenarios {
         let counterpart = counterpart.as_ref().map(|it| (&it.protocol, &it.scenario));
         let scenes =
             slice(scenario.scenes.iter().map(|Scene { step, text }| format!("({step}, {text})")));
-        let captions = slice(scenario.stops.iter().map(|stop| {
-            let Stop { step, title, text, view, focus, .. } = stop;
-            let [title, text] = [title, text].map(with_values);
-            let view =
-                option(view.map(|view| format!("bivalent_wire::presentation::ViewKind::{view:?}")));
-            format!(
-                "Caption {{ step: {step}, title: {title}, text: {text}, view: {view}, \
-                 focus: &{focus:?} }}"
-            )
-        }));
+        let captions = slice(scenario.stops.iter().map(Stop::to_rust));
         let what_ifs = slice(scenario.what_ifs.iter().map(WhatIf::to_rust));
         format!(
             "ScenarioSpec {{ name: {name:?}, title: {title}, about: {about}, idea: {idea}, \
@@ -267,7 +278,11 @@ impl Scenarios {
     }
 }
 
-fn check_steps(kind: &str, steps: impl Iterator<Item = u32>, until: u32) -> Result<(), String> {
+pub(crate) fn check_steps(
+    kind: &str,
+    steps: impl Iterator<Item = u32>,
+    until: u32,
+) -> Result<(), String> {
     let mut previous = None;
     for step in steps {
         if previous >= Some(step) {

@@ -10,14 +10,14 @@ use bivalent_modelcheck::explore::{Reductions, SearchStrategy};
 use bivalent_modelcheck::{Driver, ExhaustiveSearch, flp};
 use bivalent_protocols::diagram::trace::Trace;
 use bivalent_session::TracePart;
-use bivalent_session::{Link, LoadError, OpenRun};
+use bivalent_session::{Link, LoadError, OpenRun, PerformError};
 use bivalent_wire::ShownClocks;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{
     BranchComparison, DiagnosticView, EventBatch, EventView, ExplorationStatus, FaultBudget,
-    GraphView, MessageMatrix, OperationView, RoundResult, RunView, SearchAssumptions, SearchRound,
-    SearchTarget, SideBySideRun, StopCondition, ValenceView,
+    GraphView, MessageMatrix, Move, OperationView, RoundResult, RunView, SearchAssumptions,
+    SearchRound, SearchTarget, SideBySideRun, StopCondition, ValenceView,
 };
 use std::sync::Arc;
 
@@ -181,6 +181,23 @@ impl Session {
     pub fn intervene(&mut self, text: &str) -> Result<(), RunError> {
         self.exploration = None;
         self.run.intervene(text)
+    }
+
+    /// Acts as the page's gestures and buttons do. See [`bivalent_wire::Command::Perform`].
+    ///
+    /// # Errors
+    /// If the action is not possible, with the reason in `language`. The run is then unchanged.
+    pub fn perform(
+        &mut self,
+        action: &Move,
+        rewinds: bool,
+        language: Language,
+    ) -> Result<(), String> {
+        self.exploration = None;
+        self.run.perform(action, rewinds).map_err(|error| match error {
+            PerformError::Run(error) => self.explain(&error, language),
+            PerformError::Unavailable(reason) => reason.say(language).to_owned(),
+        })
     }
 
     /// Applies injected faults or other user actions on a new branch of the run.

@@ -187,11 +187,11 @@ impl Worker {
                 self.opened()?.act(&act, language)?;
                 self.view()
             }
-            Command::Intervene { act }
-            | Command::Perform { action: bivalent_wire::Move::Gesture(act), .. } => {
-                self.try_update(|run| run.intervene(&act))
+            Command::Intervene { act } => self.try_update(|run| run.intervene(&act)),
+            Command::Perform { action, rewinds } => {
+                self.run()?.perform(&action, rewinds, language)?;
+                self.view()
             }
-            Command::Perform { .. } => self.view(),
             Command::Set { parameter, value } => {
                 self.opened()?.set(&parameter, &value, language)?;
                 self.view()

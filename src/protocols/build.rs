@@ -2,6 +2,7 @@
 
 use bivalent_content::catalog::algorithm_to_rust;
 use bivalent_content::scenarios::Scenarios;
+use bivalent_content::screen::Screen;
 use bivalent_content::{Content, folders_with, generate, read};
 
 fn main() {
@@ -11,9 +12,14 @@ fn main() {
             let folder = root.join(&name);
             let scenarios = read::<Scenarios>(&folder.join("scenarios.toml"))?.to_rust();
             let algorithm = algorithm_to_rust(&folder, &format!("src/protocols/{name}"))?;
+            let screen = match folder.join("screen.toml") {
+                path if path.exists() => format!("Some({})", read::<Screen>(&path)?.to_rust()),
+                _ => "None".to_owned(),
+            };
             source += &format!(
                 "pub(crate) mod {name} {{\nuse super::*;\n\
                  pub static SCENARIOS: &[ScenarioSpec] = {scenarios};\n\
+                 pub static SCREEN: Option<ScreenSpec> = {screen};\n\
                  pub static CONTENT: AlgorithmContent = {algorithm};\n}}\n"
             );
         }

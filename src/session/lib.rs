@@ -12,6 +12,7 @@ mod large_link;
 mod link;
 mod lookup;
 mod overlay;
+mod perform;
 mod rounds;
 mod route;
 mod run;
@@ -25,6 +26,7 @@ mod view;
 
 pub use file::{RunFileError, export_run_json, import_run, recent_events};
 pub use link::{Link, LinkError, built_in_link, built_in_link_at};
+pub use perform::PerformError;
 pub use rounds::fair_rounds;
 pub use run::OpenRun;
 pub use salvage::open_readable_part;

@@ -8,7 +8,6 @@ use bivalent_engine::sim::ProcessId;
 use bivalent_protocols::parts::ID_SPACES;
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::words::Language;
-use std::iter::successors;
 
 const LISTS: [Parameter; 3] = [IdSpace::IDS, IdSpace::JOINS, IdSpace::KEYS];
 
@@ -51,10 +50,8 @@ impl OpenRun {
 
     /// True if the current branch descends from an empty run that new identifiers have started.
     pub(crate) fn has_new_identifiers(&self) -> bool {
-        let find = |id| self.tree.branches().iter().find(|branch| branch.id == id);
-        let mut ancestors = successors(Some(self.tree.current_branch()), |it| find(it.parent?));
         self.id_space().is_some()
-            && ancestors.any(|it| {
+            && self.tree.ancestry().any(|it| {
                 let Scenario { name, interventions, .. } = &it.scenario;
                 matches!(it.cause, BranchCause::Set { .. })
                     && name.is_none()

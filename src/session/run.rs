@@ -8,7 +8,9 @@ use super::view::matrix::count_messages;
 use super::{LoadError, TracePart, describe};
 use crate::route::ChoiceCache;
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
-use bivalent_engine::run::{Intervention, MAX_STEPS, Protocol, RunError, RunTree, Scenario};
+use bivalent_engine::run::{
+    InputError, Intervention, MAX_STEPS, Protocol, RunError, RunTree, Scenario,
+};
 use bivalent_engine::sim::{Action, Configuration, MessageId};
 use bivalent_protocols::{AnyProcess, AnyProtocol, own};
 use bivalent_wire::figure::Figure;
@@ -16,7 +18,9 @@ use bivalent_wire::fragment::pack;
 use bivalent_wire::identifiers::{ADD_NODE, IDENTIFIERS};
 use bivalent_wire::intervention::parse_continuation;
 use bivalent_wire::words::Language;
-use bivalent_wire::{EventBatch, EventView, MessageMatrix, OperationView, StepNote, StopCondition};
+use bivalent_wire::{
+    CLEAN_RUN, EventBatch, EventView, MessageMatrix, OperationView, StepNote, StopCondition,
+};
 
 /// The maximum number of events in one response.
 const MAX_EVENTS: u32 = 5000;
@@ -50,7 +54,7 @@ impl OpenRun {
         protocol: AnyProtocol,
         link: Link,
         damage: Option<LoadError>,
-    ) -> Result<Self, LoadError> {
+    ) -> Result<Self, InputError> {
         let checks: Vec<(u32, u16)> = link.checked_steps().collect();
         let target = link.scenario.at;
         let undo_steps = undoable_steps(&protocol, &link.scenario);
@@ -106,6 +110,11 @@ impl OpenRun {
     pub fn scenario(&self) -> &Scenario {
         &self.tree.current_branch().scenario
     }
+}
+
+/// Parses actions that are separated by semicolons.
+pub(crate) fn parse_actions(text: &str) -> Result<Vec<Action>, RunError> {
+    Ok(text.split(';').map(str::parse).collect::<Result<_, _>>()?)
 }
 
 /// Returns the step numbers, up to `scenario.at`, of the actions that the user added to the
@@ -175,6 +184,7 @@ impl OpenRun {
     /// Returns an error that names the parameter and its allowed values. The run is then unchanged.
     pub fn set_parameter(&mut self, parameter: &str, value: &str) -> Result<(), RunError> {
         match self.id_space() {
+            _ if parameter == CLEAN_RUN => self.start_clean_run(value),
             Some(space) if parameter == ADD_NODE => self.add_node(&space, value),
             Some(_) if parameter == IDENTIFIERS => self.set_identifiers(value),
             Some(space) => self.set_overlay_parameter(space, parameter, value),
@@ -230,8 +240,7 @@ impl OpenRun {
         if let Some((interventions, end)) = parse_continuation(text) {
             return self.tree.continue_with(interventions, end);
         }
-        let actions: Vec<Action> = text.split(';').map(str::parse).collect::<Result<_, _>>()?;
-        self.apply_actions(&actions)
+        self.apply_actions(&parse_actions(text)?)
     }
 
     /// Applies user actions, such as injected faults, one per step. A single undo reverts them all.
@@ -248,13 +257,11 @@ impl OpenRun {
     /// # Errors
     /// Returns the reason if an action is not possible. The run is then unchanged.
     pub fn intervene(&mut self, text: &str) -> Result<(), RunError> {
-        let actions: Vec<Action> = text.split(';').map(str::parse).collect::<Result<_, _>>()?;
-        self.apply(&actions, !self.tree.is_manual())
+        self.apply(&parse_actions(text)?, !self.tree.is_manual())
     }
 
-    fn apply(&mut self, actions: &[Action], keeps_script: bool) -> Result<(), RunError> {
-        self.remember_previous();
-        let at = self.tree.current_run().step();
+    /// Returns the script's interventions after the current step that `actions` do not override.
+    pub(crate) fn later_script(&self, actions: &[Action]) -> Vec<Intervention> {
         let space = self.id_space();
         let has_key =
             |it: &&Action| space.as_ref().and_then(|ids| self.requested_key(ids, it)).is_some();
@@ -270,16 +277,16 @@ impl OpenRun {
             message.is_some() && actions.iter().any(|now| now.affected_message() == message)
                 || replaced.contains(later)
         };
-        let script = &self.script;
-        let keep = |later: &Action| keeps_script && script.contains(later) && !is_overridden(later);
-        let mut later = match &script.interrupted {
-            Some((place, later)) if *place == (self.tree.current_branch().id, at) => later.clone(),
-            _ => self.scenario().interventions.iter().filter(|it| it.step > at).cloned().collect(),
-        };
-        later.retain(|it| keep(&it.action));
-        self.tree.intervene_and_keep(actions, later.clone())?;
-        self.script.interrupted =
-            Some(((self.tree.current_branch().id, self.current_step()), later));
+        let later = self.scenario().interventions.iter().filter(|it| it.step > self.current_step());
+        let scripted = later.filter(|it| self.script.contains(&it.action));
+        scripted.filter(|it| !is_overridden(&it.action)).cloned().collect()
+    }
+
+    fn apply(&mut self, actions: &[Action], keeps_script: bool) -> Result<(), RunError> {
+        self.remember_previous();
+        let at = self.current_step();
+        let later = if keeps_script { self.later_script(actions) } else { Vec::new() };
+        self.tree.intervene_and_keep(actions, later)?;
         // The remembered configuration still precedes this step, which now belongs to a new branch.
         let branch = self.tree.current_branch().id;
         self.previous = self.previous.take().filter(|earlier| earlier.step == at);

@@ -98,7 +98,9 @@ pub use view::script::{
     DataFlow, FaultKind, KeyLine, ReadVariable, ScriptView, ScriptedFault, Stop, StopKind,
     ViolationView,
 };
-pub use view::settings::{DiagnosticView, InputView, ParameterGroup, ParameterView, ProgramView};
+pub use view::settings::{
+    CLEAN_RUN, CLIENTS, DiagnosticView, InputView, ParameterGroup, ParameterView, ProgramView,
+};
 pub use view::status::{
     EventKind, FailureModel, ProcessStatus, PropertyStatus, StatusChange, VerdictStatus,
 };

@@ -7,14 +7,19 @@ use bivalent_wire::words::{Language, Phrase};
 /// The maximum number of changes listed in the description of a changed built-in scenario.
 const MAX_LISTED: usize = 3;
 
-/// Returns the title and description of a built-in scenario that the user has changed.
+/// Returns the title of a built-in scenario that the user has changed.
+pub fn changed_title(original: Phrase, language: Language) -> String {
+    let original = original.say(language);
+    say!(language, "{original}, changed", "{original}（已修改）")
+}
+
+/// Returns the title and description of a large overlay's scenario that the user has changed.
 pub fn title_with_changes(
     original: Phrase,
     changes: &[String],
     language: Language,
 ) -> (String, String) {
-    let original = original.say(language);
-    let title = say!(language, "{original}, changed", "{original}（已修改）");
+    let title = changed_title(original, language);
     let listed = changes.iter().take(MAX_LISTED).map(String::as_str).collect::<Vec<_>>();
     let listed = listed.join(say!(language, "; ", "；").as_str());
     let about = match changes.len().saturating_sub(MAX_LISTED) {

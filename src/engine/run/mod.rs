@@ -31,7 +31,7 @@ pub use bivalent_wire::intervention::{
 };
 pub use built_in::{BuiltInScenario, Caption, RunSpec, ScenarioSpec, WhatIfSpec};
 pub use cause::{Cause, KeyStep, Restarts, Trace, Transfer};
-pub use changes::{describe_changed_parameters, title_with_changes};
+pub use changes::{changed_title, describe_changed_parameters, title_with_changes};
 pub use fault_injection::random_faults;
 pub use guarantee::{Guarantee, Survivor};
 pub use identifiers::{IdSpace, KeyRef, LookupResult, NODE_COUNTS, OverlayEvent, TypedKey};

@@ -374,6 +374,44 @@ impl<P: Protocol> RunTree<P> {
         })
     }
 
+    /// Switches to a new branch with another scenario, at `step`. Undo returns to the current step.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error and changes nothing if a request is invalid or the run gets too long.
+    pub fn branch_to(
+        &mut self,
+        scenario: Scenario,
+        cause: BranchCause,
+        step: u32,
+    ) -> Result<(), RunError> {
+        if scenario.interventions.len() > MAX_INTERVENTIONS {
+            return Err(RunError::TooMuch);
+        }
+        let now = self.current_branch();
+        let shared = now.scenario.parts_from(&scenario).unwrap_or(step).saturating_sub(1);
+        let (_, checks) = truncated(&now.scenario, &now.checks, shared);
+        let mut machine = TimeMachine::new(self.protocol().clone(), &scenario)?;
+        machine.add_check_digests(checks.iter().copied());
+        machine.seek(step);
+        self.push_undo(self.here());
+        // A branch forks at a step that its parent knows.
+        self.machine.seek(shared);
+        self.save_known_steps();
+        self.branch_off(shared, cause, scenario, checks);
+        self.machine = machine;
+        Ok(())
+    }
+
+    /// Returns the current branch and its ancestors, the latest first.
+    pub fn ancestry(&self) -> impl Iterator<Item = &Branch> {
+        // A parent precedes its children, so one pass finds them all.
+        let mut older = self.branches.iter().rev();
+        std::iter::successors(Some(self.current_branch()), move |child| {
+            older.find(|branch| Some(branch.id) == child.parent)
+        })
+    }
+
     /// Runs a transaction that is one undo entry. Rolls back if it fails.
     fn undo_group(
         &mut self,

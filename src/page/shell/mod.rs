@@ -13,5 +13,6 @@ pub mod preferences;
 pub mod run_layout;
 pub mod setup;
 pub mod side_panel;
+mod system_size;
 pub mod toast;
 pub mod update;

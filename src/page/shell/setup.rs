@@ -1,5 +1,6 @@
 //! The form for a scenario's parameters.
 
+use super::system_size::SystemSize;
 use crate::components::{set_field_value, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{bug_scenario_hint, find_bug_scenario};
@@ -12,7 +13,7 @@ use bivalent_wire::overlay::OVERLAY_NAMES;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, percent};
-use bivalent_wire::{Gallery, ParameterGroup, ParameterView, ProtocolView};
+use bivalent_wire::{CLEAN_RUN, Gallery, ParameterGroup, ParameterView, ProtocolView};
 use std::ops::RangeInclusive;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -51,11 +52,17 @@ pub fn ScenarioSettingsForm(props: &ScenarioSettingsFormProps) -> Html {
     let input_error = use_state_eq(InputError::default);
     let onset = props.onset.clone();
     let setter = input_error.setter();
-    let onset = Callback::from(move |change| {
+    let size = SystemSize::of(&props.protocol, &props.parameters);
+    let onset = Callback::from(move |(name, value): (String, String)| {
         setter.set(None);
-        onset.emit(change);
+        let resized = size.and_then(|size| size.fields_after(&name, &value));
+        onset.emit(resized.map_or((name, value), |fields| (CLEAN_RUN.to_owned(), fields)));
     });
-    let props = &ScenarioSettingsFormProps { onset, ..props.clone() };
+    let mut parameters = props.parameters.clone();
+    if let Some(size) = size {
+        size.separate_clients(&mut parameters, page.language);
+    }
+    let props = &ScenarioSettingsFormProps { onset, parameters, ..props.clone() };
     let group = |group: ParameterGroup| {
         let all: Vec<_> = props.parameters.iter().filter(|one| one.group == group).collect();
         let rows = html! {

@@ -6,7 +6,9 @@ use super::library::EXAMPLE_PROGRAMS;
 use crate::Document;
 use crate::exercises::exercises;
 use bivalent_draw::sentence_case;
+use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::content::{AlgorithmContent, Exercise};
+use bivalent_session::built_in_link_at;
 use bivalent_wire::catalog::{Algorithm, Bug, Catalog, compact};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::overlay::OverlayAnswer;
@@ -45,7 +47,7 @@ pub fn catalog(
                 title: special.unwrap_or(&protocol.title).to_owned(),
                 group: group_title.say(language).to_owned(),
                 aliases: aliases.map(compact).collect(),
-                link: opening_link(listing.opens, first.unwrap_or_default()),
+                link: opening_link(name).unwrap_or_else(|| first.unwrap_or_default().to_owned()),
                 lessons: listing.lessons.iter().map(|&id| id.to_owned()).collect(),
                 bugs: links.iter().flat_map(|link| bugs(link, &scenarios, language)).collect(),
                 exercises: exercise_names(name, own, &exercises),
@@ -98,12 +100,9 @@ fn exercise_names(algorithm: &str, own: &[Exercise], exercises: &ExerciseList) -
     .collect()
 }
 
-/// Returns the link of an algorithm's page, given the catalog's `opens` and its first scenario.
-fn opening_link(opens: Option<&str>, first: &str) -> String {
-    match opens {
-        Some(step) if step.starts_with("at=") => format!("{first}&{step}"),
-        link => link.unwrap_or(first).to_owned(),
-    }
+/// Returns the link of an algorithm's opening run. The editors have none.
+fn opening_link(algorithm: &str) -> Option<String> {
+    Some(built_in_link_at(&AnyProtocol::from_name(algorithm)?.opening()?, 0))
 }
 
 /// Returns every option of those parameters of `link` with which the scenarios inject bugs.
@@ -169,7 +168,7 @@ mod tests {
                 assert!(lessons.iter().any(|it| it == id), "{file}: there is no lesson `{id}`");
             }
             if let Err(error) = Document::open(&catalog.algorithm(name).unwrap().link) {
-                panic!("{file}: `opens`: {error}");
+                panic!("{folder}: the opening run: {error}");
             }
         }
         for example in EXAMPLE_PROGRAMS {
@@ -185,6 +184,9 @@ mod tests {
         for protocol in gallery.all() {
             let algorithm = catalog.algorithm(&protocol.name).expect(&protocol.name);
             assert!(Document::open(&algorithm.link).is_ok(), "{}", algorithm.link);
+            for bug in &algorithm.bugs {
+                assert!(bug.scenario.is_some(), "{}: no run shows {}", protocol.name, bug.value);
+            }
             for (_, value) in gallery.scenarios(&protocol.name).iter().flat_map(|it| &it.broken) {
                 let bug = algorithm.bugs.iter().find(|bug| bug.value == *value);
                 assert!(bug.is_some_and(|bug| bug.scenario.is_some()), "{value}");
@@ -232,10 +234,11 @@ mod tests {
     }
 
     #[test]
-    fn raft_opens_with_a_leader_that_can_crash_and_restart() {
+    fn raft_opening_elects_a_leader_that_can_crash_and_restart() {
         let (_, catalog) = english();
         let link = crate::Link::read(&catalog.algorithm("raft").unwrap().link).unwrap();
         let mut run = crate::open_at_link_step(link).unwrap();
+        run.seek(40);
         let log = run.view(Language::English).ledger.unwrap();
         assert!(!log.rows.is_empty());
         let leader = log.holders.iter().find(|holder| holder.leads).unwrap().process;

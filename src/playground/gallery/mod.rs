@@ -28,6 +28,7 @@ use bivalent_engine::run::{BuiltInScenario, Milestone, Protocol, ProtocolInfo};
 use bivalent_history::lab;
 use bivalent_overlay::open::overlays;
 use bivalent_protocols::attempts::Attempts;
+use bivalent_protocols::shared::screen::OPENING;
 use bivalent_protocols::{AnyProtocol, own};
 use bivalent_session::{built_in_link, built_in_link_at};
 use bivalent_wire::overlay::OVERLAY_NAMES;
@@ -87,7 +88,8 @@ pub fn first_link() -> String {
 
 fn protocol_view(protocol: AnyProtocol, language: Language) -> ProtocolView {
     let ProtocolInfo { name, title, summary, paper, .. } = protocol.info();
-    let scenarios = protocol.scenarios();
+    let mut scenarios = protocol.scenarios();
+    scenarios.retain(|scenario| scenario.name != OPENING);
     ProtocolView {
         name: (*name).to_owned(),
         title: title.say(language).to_owned(),

@@ -14,6 +14,11 @@ macro_rules! define_any_protocol {
             pub fn content(self) -> &'static shared::content::AlgorithmContent {
                 match self { $(Self::$Protocol => &shared::content::$module::CONTENT,)* }
             }
+
+            /// Returns the protocol's first screen. The editors have none.
+            pub fn screen(self) -> Option<&'static shared::screen::ScreenSpec> {
+                match self { $(Self::$Protocol => linked!($module, &shared::content::$module::SCREEN).as_ref(),)* }
+            }
         }
 
         impl Protocol for AnyProtocol {
@@ -100,7 +105,9 @@ macro_rules! define_any_protocol {
             }
 
             fn scenarios(&self) -> Vec<BuiltInScenario> {
-                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).scenarios(),)* }
+                let mut all = match self { $(Self::$Protocol => linked!($module, $module::$Protocol).scenarios(),)* };
+                all.extend(self.opening());
+                all
             }
 
             fn default_scenario(&self) -> Scenario {

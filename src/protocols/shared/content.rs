@@ -2,10 +2,11 @@
 //!
 //! Each is a separate static, so that a program contains only those that it uses.
 
+use super::screen::{ButtonSpec, Moment, Promise, ScreenSpec};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Caption, RunSpec, ScenarioSpec};
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{FaultBudget, TaskRestrictions};
+use bivalent_wire::{ActionKind, FaultBudget, TaskRestrictions};
 
 include!(concat!(env!("OUT_DIR"), "/content.rs"));
 
@@ -28,8 +29,6 @@ pub struct Listing {
     pub aliases: &'static [&'static str],
     /// Lessons, most relevant first.
     pub lessons: &'static [&'static str],
-    /// The link that the algorithm's page opens instead of its first scenario.
-    pub opens: Option<&'static str>,
 }
 
 /// An exercise in both languages.

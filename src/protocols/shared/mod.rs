@@ -20,5 +20,6 @@ pub mod proposals;
 pub(crate) mod reasons;
 pub(crate) mod roles;
 pub(crate) mod rounds;
+pub mod screen;
 pub mod service;
 pub(crate) mod versions;

@@ -8,6 +8,7 @@ mod violation;
 mod what_ifs;
 
 use crate::OpenRun;
+use crate::perform::Performed;
 use bivalent_engine::run::{
     BranchCause, Caption, Intervention, Protocol, ProtocolText, Scenario, TimeMachine, WhatIfSpec,
 };
@@ -16,6 +17,8 @@ use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Focus, GridView, ScriptView, Stop, StopKind};
 use milestones::Milestones;
+use std::collections::BTreeMap;
+pub(crate) use stops::capitalize;
 use violation::Violation;
 
 /// The maximum number of steps that are replayed to find stops and causes.
@@ -37,9 +40,8 @@ pub(crate) struct Script {
     length: u32,
     /// The branch that was opened from a link, until the page is reloaded.
     opened_branch: Option<u32>,
-    /// The branch and step of the user's last intervention, and the rest of the script before it. A
-    /// restart right after a crash thus brings back the steps that the crash made impossible.
-    pub(crate) interrupted: Option<((u32, u32), Vec<Intervention>)>,
+    /// The actions of the page, by the branch that each has created.
+    pub(crate) performed: BTreeMap<u32, Performed>,
     /// The last result.
     cached: Option<(CacheKey, ScriptView)>,
     milestones: Milestones,
@@ -67,7 +69,7 @@ impl Script {
             what_ifs,
             length,
             opened_branch: branch,
-            interrupted: None,
+            performed: BTreeMap::new(),
             cached: None,
             milestones,
         }
@@ -76,9 +78,23 @@ impl Script {
     pub(crate) fn contains(&self, action: &Action) -> bool {
         self.actions.contains(action)
     }
+
+    pub(crate) fn built_in_interventions(&self) -> &[Intervention] {
+        self.built_in.as_ref().map_or(&[], |scenario| &scenario.interventions)
+    }
+
+    /// True if the built-in scenario has this action at any step.
+    pub(crate) fn is_built_in(&self, action: &Action) -> bool {
+        self.built_in_interventions().iter().any(|scripted| scripted.action == *action)
+    }
 }
 
 impl OpenRun {
+    /// Returns the latest action of the page that led to the current branch.
+    pub(crate) fn performed(&self) -> Option<&Performed> {
+        self.tree.ancestry().find_map(|branch| self.script.performed.get(&branch.id))
+    }
+
     /// Goes to a step, and makes all interventions part of the script, so that they outlast an
     /// earlier one by the user.
     pub fn rewind(&mut self, step: u32) {
@@ -129,11 +145,7 @@ impl OpenRun {
     /// Returns the step of the user's last intervention so far, or 0. Those made before the program
     /// or a parameter changed were meant for another run, and do not count.
     fn intervened_at(&self) -> u32 {
-        // A parent precedes its children, so one pass finds all ancestors.
-        let mut older = self.tree.branches().iter().rev();
-        let mut ancestors = std::iter::successors(Some(self.tree.current_branch()), |child| {
-            older.find(|branch| Some(branch.id) == child.parent)
-        });
+        let mut ancestors = self.tree.ancestry();
         let restart = ancestors.find(|branch| matches!(branch.cause, BranchCause::Set { .. }));
         let inherited = restart.map_or(&[][..], |branch| &branch.scenario.interventions);
         let all = &self.scenario().interventions;
@@ -155,6 +167,7 @@ impl OpenRun {
         let scripted = scenario.interventions.iter().rfind(|it| self.script.contains(&it.action));
         let length = match self.script.length {
             0 => 0,
+            _ if self.performed().is_some_and(|action| !action.keeps_script) => 0,
             _ if self.has_new_identifiers() => 0,
             length => length.max(scripted.map_or(0, |last| last.step)),
         };
@@ -164,19 +177,22 @@ impl OpenRun {
             allow_restarts: self.allow_restarts(),
             ..ScriptView::default()
         };
-        let end = length.max(known.map_or(0, |violation| violation.step));
-        let is_replayed = (end > 0 || known.is_some()) && end <= MAX_REPLAYED_STEPS;
-        let machine = is_replayed.then(|| TimeMachine::new(*self.protocol(), scenario));
-        let Some(Ok(mut machine)) = machine else { return view };
-        view.length = length.min(machine.seek(end));
-        view.faults.retain(|fault| !stops::is_refused(&machine, fault.step));
-
         let original = self.script.built_in.as_ref();
         let changed_from = original.map_or(Some(0), |original| original.parts_from(scenario));
         let name = scenario.name.as_deref();
         let named = |name| self.protocol().scenarios().into_iter().find(|one| one.name == name);
         let captions = name.and_then(named).map_or(&[][..], |one| one.captions);
         let is_captioned = changed_from.is_none() && !captions.is_empty();
+        let unchanged = captions.partition_point(|it| changed_from.is_none_or(|at| it.step < at));
+        let captions = &captions[..unchanged];
+
+        let captioned = captions.last().map_or(0, |last| last.step);
+        let end = length.max(captioned).max(known.map_or(0, |violation| violation.step));
+        let is_replayed = (end > 0 || known.is_some()) && end <= MAX_REPLAYED_STEPS;
+        let machine = is_replayed.then(|| TimeMachine::new(*self.protocol(), scenario));
+        let Some(Ok(mut machine)) = machine else { return view };
+        view.length = length.min(machine.seek(end));
+        view.faults.retain(|fault| !stops::is_refused(&machine, fault.step));
 
         let last_own = self.last_own_step();
         let violation = Violation::find(&machine, last_own);
@@ -196,8 +212,7 @@ impl OpenRun {
 
         let mut all = Vec::new();
         if is_captioned || !has_cause {
-            let checked = captions.iter().filter(|it| changed_from.is_none_or(|at| it.step < at));
-            all.extend(checked.map(|Caption { step, title, text, view, focus }| Stop {
+            all.extend(captions.iter().map(|Caption { step, title, text, view, focus }| Stop {
                 step: *step,
                 title: title.say(language).to_owned(),
                 caption: text.say(language).to_owned(),
@@ -209,7 +224,7 @@ impl OpenRun {
             all.extend(key_steps);
         }
         if !is_captioned && !has_cause {
-            all.extend(stops::derive(&mut machine, &view, language));
+            all.extend(stops::of_faults(scenario, &view));
         }
         for stop in all {
             stops::insert(&mut view.stops, stops::complete(stop, &machine, language));

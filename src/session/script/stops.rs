@@ -1,12 +1,10 @@
-//! Lists the faults of a run, and derives stops from its faults and verdicts.
+//! Lists the faults of a run, and derives stops from them.
 
 use crate::describe;
-use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Intervention, Protocol, Scenario, TimeMachine, describe_action};
 use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR};
 use bivalent_protocols::AnyProtocol;
-use bivalent_wire::property::is_assumption;
-use bivalent_wire::words::{Language, verbatim};
+use bivalent_wire::words::Language;
 use bivalent_wire::{FaultKind, ScriptView, ScriptedFault, Stop, StopKind, say};
 
 /// The maximum number of faults that a view lists.
@@ -14,9 +12,6 @@ const MAX_FAULTS: usize = 40;
 
 /// The maximum number of stops that are derived from faults.
 const MAX_FAULT_STOPS: usize = 6;
-
-/// The maximum number of stops that are derived from verdicts.
-const MAX_VERDICT_STOPS: usize = 4;
 
 fn fault_kind(action: &Action) -> Option<FaultKind> {
     Some(match action {
@@ -63,34 +58,17 @@ pub(super) fn is_refused(machine: &TimeMachine<AnyProtocol>, step: u32) -> bool 
     machine.log().step_record(step).is_some_and(|it| matches!(it.event, Event::Refused(_)))
 }
 
-/// Returns stops for the final verdict of each property that changes it, and for the faults.
-pub(super) fn derive(
-    machine: &mut TimeMachine<AnyProtocol>,
-    script: &ScriptView,
-    language: Language,
-) -> Vec<Stop> {
-    let changes: Vec<_> = (machine.verdict_timelines().enumerate())
-        .filter_map(|(nth, (name, timeline))| {
-            let &(step, status) = timeline.last()?;
-            let is_shown = !is_assumption(name) && status != VerdictStatus::Pending;
-            (is_shown && (1..=script.length).contains(&step)).then_some((nth, step))
-        })
-        .collect();
-    let mut stops = Vec::new();
-    for (nth, step) in changes.into_iter().take(MAX_VERDICT_STOPS) {
-        machine.seek(step);
-        let property = machine.properties(language).swap_remove(nth);
-        let name = verbatim(property.title.say(language));
-        let status = property.verdict.status.title_on(property.name).say(language);
-        let title = say!(language, "{name}: {status}", "{name}：{status}");
-        let caption = property.verdict.why;
-        stops.push(Stop { step, kind: StopKind::Event, title, caption, ..Stop::default() });
-    }
+/// Returns stops for the script's faults, except for dropped messages.
+pub(super) fn of_faults(scenario: &Scenario, script: &ScriptView) -> Vec<Stop> {
+    let is_drop = |step| {
+        let mut all = scenario.interventions.iter();
+        all.any(|done| done.step == step && matches!(done.action, Action::Drop(_)))
+    };
     // Faults in consecutive steps, such as the cuts of one partition, share the stop of the last.
     let groups = script.faults.chunk_by(|one, next| one.step + 1 == next.step);
-    let last = groups.filter_map(<[_]>::last).filter(|fault| fault.step <= script.length);
-    stops.extend(last.take(MAX_FAULT_STOPS).map(|fault| event(fault.step, fault.title.clone())));
-    stops
+    let last = groups.filter_map(|group| group.iter().rfind(|fault| !is_drop(fault.step)));
+    let shown = last.filter(|fault| fault.step <= script.length).take(MAX_FAULT_STOPS);
+    shown.map(|fault| event(fault.step, fault.title.clone())).collect()
 }
 
 pub(super) fn event(step: u32, title: String) -> Stop {
@@ -121,7 +99,7 @@ pub(super) fn complete(
 }
 
 /// Capitalizes a title, unless it starts with the name of a process.
-pub(super) fn capitalize(title: &str) -> String {
+pub(crate) fn capitalize(title: &str) -> String {
     let mut title = title.to_owned();
     let is_name = title.as_bytes().get(1).is_some_and(u8::is_ascii_digit);
     if let Some(first) = title.get_mut(..1).filter(|_| !is_name) {

@@ -9,7 +9,8 @@ mod latencies;
 pub(crate) mod matrix;
 mod names;
 mod parameters;
-mod roles;
+pub(crate) mod roles;
+pub(crate) mod screen;
 mod sentence;
 mod side_by_side;
 mod texts;
@@ -18,14 +19,14 @@ mod traffic;
 use super::run::{OpenRun, PreviousState};
 use crate::{LinkError, LoadError};
 use bivalent_engine::run::{
-    self, BranchCause, DigestMismatch, Intervention, LoggedEffect, ProcessSummary, Protocol,
-    ProtocolInfo, ProtocolText, Scenario, StateEntry, TimeMachine, describe_action,
-    describe_crashes, describe_schedule,
+    self, BranchCause, DigestMismatch, LoggedEffect, ProcessSummary, Protocol, ProtocolInfo,
+    ProtocolText, Scenario, StateEntry, TimeMachine, describe_crashes, describe_schedule,
 };
 use bivalent_engine::sim::{
     Configuration, Envelope, Event, LinkQuality, Network, Process, ProcessId, Time,
 };
 use bivalent_history::lab;
+use bivalent_protocols::shared::screen::OPENING;
 use bivalent_protocols::{AnyProcess, AnyProtocol, own};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::fragment::{self, FragmentError};
@@ -37,7 +38,7 @@ use bivalent_wire::{
     InputView, LinkQualityView, MessageView, NetworkLinkView, NextStep, OperationView, ProcessView,
     PropertyStatus, RunView, StateField, StepNote, TimerView,
 };
-use parameters::{describe_setting, parameter_views};
+use parameters::parameter_views;
 use std::collections::BTreeSet;
 
 /// The maximum number of warnings in a view.
@@ -66,6 +67,7 @@ impl OpenRun {
             protocol: self.protocol().info().name.to_owned(),
             algorithm: self.protocol().info().title.say(language).to_owned(),
             opens: self.protocol().info().presentation.opens,
+            screen: self.screen_view(language),
             has_history: self.protocol().info().presentation.has_history,
             actions: self
                 .action_hints(stage.ledger.as_ref().is_some_and(|it| !it.is_list), language),
@@ -345,7 +347,8 @@ impl OpenRun {
         let before = self.tree.branches().iter().find(|branch| Some(branch.id) == now.parent)?;
         let [before, now] = [before, now].map(|branch| branch.scenario.interventions.len());
         let is_set = matches!(self.tree.current_branch().cause, BranchCause::Set { .. });
-        match before.checked_sub(now).filter(|_| is_set)? {
+        let is_intended = self.script.performed.contains_key(&self.tree.current_branch().id);
+        match before.checked_sub(now).filter(|_| is_set && !is_intended)? {
             0 => None,
             1 => Some(say!(
                 language,
@@ -371,7 +374,8 @@ impl OpenRun {
             own::heading(scenario, language)
                 .map_or(usual, |(title, about)| (verbatim(title), verbatim(about)))
         };
-        let Some(original) = now.name.as_deref().and_then(built_in) else { return heading(now) };
+        let name = now.name.as_deref().filter(|name| *name != OPENING);
+        let Some(original) = name.and_then(built_in) else { return heading(now) };
         // A title that invites interventions still applies after them.
         let invites = original.invites;
         let is_like = |it: &Scenario| it.parts_from(now).is_none_or(|step| invites && step > 0);
@@ -388,44 +392,7 @@ impl OpenRun {
             return heading(&Scenario { name: None, ..now.clone() });
         }
         let title = if invites { title } else { original.title };
-        run::title_with_changes(title, &self.changes(&original.scenario, language), language)
-    }
-
-    /// Describes how the scenario differs from the built-in one that it started from.
-    fn changes(&self, original: &Scenario, language: Language) -> Vec<String> {
-        let now = self.scenario();
-        let before = parameter_views(original, language);
-        let pairs = before.iter().zip(parameter_views(now, language));
-        let changed = pairs.filter(|(before, now)| before.value != now.value);
-        let reset = changed.map(|(_, now)| describe_setting(&now, &now.value, language));
-        let interventions = now
-            .interventions
-            .iter()
-            .filter(|intervention| !original.interventions.contains(intervention));
-        let text = interventions.filter_map(|Intervention { step, action }| {
-            let action =
-                action.clone().try_map_input(|input| self.protocol().parse_input(&input)).ok()?;
-            let intervention = describe_action(
-                self.protocol(),
-                &action,
-                &|id| describe::message_text_from_id(id, language),
-                language,
-            );
-            Some(say!(language, "step {step}: {intervention}", "第 {step} 步：{intervention}"))
-        });
-        let undone = original
-            .interventions
-            .iter()
-            .filter(|intervention| !now.interventions.contains(intervention));
-        let undone = match undone.count() {
-            0 => None,
-            count => Some(say!(
-                language,
-                "without {count} of the original interventions",
-                "去掉了原有的 {count} 次干预"
-            )),
-        };
-        reset.chain(text).chain(undone).collect()
+        (run::changed_title(title, language), summary.say(language).to_owned())
     }
 }
 

@@ -8,7 +8,7 @@ use bivalent_wire::{ReplicatedLogView, RoleKind, RoleView, say};
 
 /// Returns the role of `p`. A crashed server loses its role and keeps its term. Of several
 /// proposers, only the one with the highest ballot leads.
-pub(super) fn role(
+pub(crate) fn role(
     protocol: &AnyProtocol,
     all: &dyn GlobalState<AnyProcess>,
     p: ProcessId,

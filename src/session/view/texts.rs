@@ -114,7 +114,7 @@ texts! {
     SummaryLineView [text] who mark;
     TimeSeriesView [title promised] points bound since series;
     ScriptView [faults stops violation] length allow_restarts is_changed is_counterexample intervened_at what_ifs;
-    ScreenView [buttons next acted] promise challenge pictures is_wide opening is_opening;
+    ScreenView [buttons next acted] promise challenge pictures is_wide is_endless opening is_opening;
     ActionButton [label] name kind;
     UserAction [target text] step kind is_replayed;
     ScriptedFault [title] step kind;

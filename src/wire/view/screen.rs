@@ -15,6 +15,8 @@ pub struct ScreenView {
     pub pictures: Vec<ViewKind>,
     /// True if the second picture needs two thirds of the width.
     pub is_wide: bool,
+    /// True if the protocol keeps running after an outcome, as Raft does.
+    pub is_endless: bool,
     /// The link of the algorithm's opening run, with the bugs that this run has.
     pub opening: String,
     /// True if this run is that opening run, whatever the user has done to it since.

@@ -120,7 +120,7 @@ pub enum StopKind {
     Caption,
     /// A note in the scenario URL.
     Note,
-    /// A fault, a change of a verdict, or another step that leads to a violation.
+    /// A fault, or a step that leads to a violation.
     Event,
     /// A step that is the cause of a violation, such as each of two votes in one term.
     Cause,

@@ -4,6 +4,13 @@ use crate::words::{Language, Phrase, percent};
 use crate::{phrase, say};
 use serde::{Deserialize, Serialize};
 
+/// A parameter of the `set` command that starts a run without interventions. Its value lists the
+/// parameters to change: `n=6&clients=2`.
+pub const CLEAN_RUN: &str = "clean-run";
+
+/// PBFT's parameter for the number of its `n` processes that are clients.
+pub const CLIENTS: &str = "clients";
+
 /// The group under which a parameter is listed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ParameterGroup"))]

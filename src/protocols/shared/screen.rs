@@ -1,0 +1,82 @@
+//! A protocol's first screen, as its `screen.toml` describes it. `docs/content.md` has the format.
+
+use crate::AnyProtocol;
+use bivalent_engine::run::{BuiltInScenario, Caption, Protocol, ProtocolInfo, RunSpec};
+use bivalent_wire::ActionKind;
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::Phrase;
+
+/// The name of every protocol's opening run among its built-in scenarios.
+pub const OPENING: &str = "opening";
+
+/// The values that parameters, or counts such as `down`, must have: (name, value).
+pub type Guard = &'static [(&'static str, &'static str)];
+
+pub struct ScreenSpec {
+    /// The first promise whose guard holds is shown.
+    pub promises: &'static [Promise],
+    pub challenge: Phrase,
+    pub pictures: &'static [ViewKind],
+    pub is_wide: bool,
+    pub opening: RunSpec,
+    /// True if the opening plays on after its captions instead of looping.
+    pub is_endless: bool,
+    pub captions: &'static [Caption],
+    /// Of adjacent buttons with one name, the first whose guard holds is shown.
+    pub buttons: &'static [ButtonSpec],
+    /// The actions to suggest after the user's, in order of preference.
+    pub follow_ups: &'static [ButtonSpec],
+}
+
+pub struct Promise {
+    pub guard: Guard,
+    pub text: Phrase,
+}
+
+/// A named action. Its label, settings and actions may contain targets, such as `{leader}`.
+pub struct ButtonSpec {
+    pub name: &'static str,
+    pub label: Phrase,
+    pub kind: ActionKind,
+    pub guard: Guard,
+    /// The parameters to change, which replays the run: (name, value).
+    pub settings: &'static [(&'static str, &'static str)],
+    pub moment: Moment,
+    /// The actions in the syntax of links.
+    pub actions: &'static str,
+}
+
+/// The condition that a button waits for, besides the existence of its targets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Moment {
+    Possible,
+    /// The run's first messages are in flight.
+    Start,
+    /// No request waits. A run that is stuck does not wait for this.
+    Idle,
+    /// The next step delivers a message of this kind.
+    Arrives(&'static str),
+}
+
+impl AnyProtocol {
+    /// Returns the run without faults that the protocol opens with.
+    pub fn opening(self) -> Option<BuiltInScenario> {
+        let screen = self.screen()?;
+        let RunSpec { settings, interventions, until } = screen.opening;
+        let ProtocolInfo { title, summary, .. } = *self.info();
+        Some(BuiltInScenario {
+            name: OPENING,
+            title,
+            about: summary,
+            idea: title,
+            invites: screen.is_endless,
+            scenario: self.scripted_scenario(settings, interventions, until),
+            expect: Vec::new(),
+            control: None,
+            counterpart: None,
+            scenes: &[],
+            captions: screen.captions,
+            what_ifs: &[],
+        })
+    }
+}

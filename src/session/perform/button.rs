@@ -1,0 +1,111 @@
+//! Presses a named button: finds its moment, and applies its actions there.
+
+use super::draft::Draft;
+use super::{PerformError, is_request};
+use crate::OpenRun;
+use bivalent_engine::run::{BranchCause, Protocol, RunError, Scenario, ScenarioError};
+use bivalent_engine::sim::Action;
+use bivalent_protocols::shared::screen::{ButtonSpec, Moment};
+use bivalent_wire::identifiers::ADD_NODE;
+use bivalent_wire::{ActionKind, CLIENTS};
+
+/// The number of steps for which a button waits for its moment, per process.
+const WAITING_STEPS: u32 = 200;
+
+impl OpenRun {
+    /// Returns the button or follow-up with this name, if it applies at the current step.
+    pub(super) fn button(&self, name: &str) -> Option<&'static ButtonSpec> {
+        let screen = self.protocol().screen()?;
+        let mut all = screen.buttons.iter().chain(screen.follow_ups);
+        all.find(|button| button.name == name && self.satisfies(button.guard))
+    }
+
+    fn is_at(&self, moment: Moment) -> bool {
+        match moment {
+            Moment::Possible | Moment::Start => true,
+            Moment::Idle => self.is_settled(),
+            Moment::Arrives(kind) => {
+                let next = self.tree.current_run().preview_next().and_then(|next| next.message);
+                self.messages_in_flight(Some(kind)).any(|message| Some(message) == next)
+            }
+        }
+    }
+
+    /// Plays on until `is_reached` holds. If it does not, stays at this step and returns false.
+    fn play_until(&mut self, is_reached: impl Fn(&Self) -> bool) -> bool {
+        let start = self.current_step();
+        for _ in 0..WAITING_STEPS * self.scenario().processes {
+            if is_reached(self) {
+                return true;
+            }
+            if !self.tree.current_run_mut().advance() {
+                break;
+            }
+        }
+        self.seek(start);
+        false
+    }
+
+    /// Returns the scenario with a button's settings. The number of servers stays the same.
+    fn with_settings_of(&self, button: &ButtonSpec) -> Result<Scenario, PerformError> {
+        let mut scenario = self.scenario().clone();
+        for (parameter, value) in button.settings {
+            let value = self.fill(value, "")?;
+            scenario.set(parameter, &value).map_err(RunError::from)?;
+            if let (CLIENTS, Ok(clients)) = (*parameter, value.parse::<usize>()) {
+                let processes = self.servers().count() + clients;
+                scenario.set("n", &processes.to_string()).map_err(RunError::from)?;
+            }
+        }
+        let given: Vec<&str> = button.settings.iter().map(|(parameter, _)| *parameter).collect();
+        let settled = self.protocol().settle(&mut scenario, &given);
+        settled.map_err(|error| RunError::from(ScenarioError::from(error)))?;
+        Ok(scenario)
+    }
+}
+
+impl Draft {
+    pub(super) fn press(&mut self, button: &ButtonSpec) -> Result<(), PerformError> {
+        if let ([(ADD_NODE, id)], Some(space)) = (button.settings, self.run.id_space()) {
+            self.run.play_until(|run| run.is_at(button.moment));
+            self.run.add_node(&space, &self.run.fill(id, "")?)?;
+            self.cause = self.run.tree.current_branch().cause.clone();
+            let join = self.run.scenario().interventions.last();
+            self.applied.extend(join.map(|join| join.action.clone()));
+            return Ok(());
+        }
+        if button.moment == Moment::Start || !button.settings.is_empty() {
+            if let Some((parameter, value)) = button.settings.first() {
+                let value = self.run.fill(value, "")?;
+                self.cause = BranchCause::Set { parameter: (*parameter).to_owned(), value };
+            }
+            *self = self.replayed(self.run.with_settings_of(button)?)?;
+        }
+        let templates: Vec<&str> = button.actions.split_terminator(';').collect();
+        let Some(first) = templates.first() else { return Ok(()) };
+        self.go_to_moment(button, first)?;
+        for (index, template) in templates.iter().enumerate() {
+            self.run.play_until(|run| run.fill(template, "").is_ok());
+            let action: Action = self.run.fill(template, "")?.parse().map_err(RunError::from)?;
+            if is_request(&action) && index + 1 < templates.len() {
+                self.try_request(action);
+            } else {
+                self.apply(&[action])?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Plays on to the button's moment, or rewinds a protocol that decides once if it has passed.
+    /// If the moment never comes, the button acts as soon as it can.
+    fn go_to_moment(&mut self, button: &ButtonSpec, action: &str) -> Result<(), RunError> {
+        let is_ready = |run: &OpenRun| run.is_at(button.moment) && run.fill(action, "").is_ok();
+        if self.is_replayed || button.kind == ActionKind::Repair || !self.run.decides_once() {
+            self.run.play_until(is_ready);
+        } else if !self.run.play_until(|run| is_ready(run) && !run.has_chosen()) {
+            *self = self.replayed(self.run.scenario().clone())?;
+            self.run.play_until(is_ready);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,159 @@
+//! Performs the page's gestures, buttons and remedies.
+//!
+//! An action may rewind the run, wait for a moment and add requests. All of that happens in a
+//! [`Draft`], which then becomes one branch, so that one undo reverts it.
+
+mod button;
+mod draft;
+mod pending;
+mod rewind;
+mod targets;
+
+use crate::OpenRun;
+use crate::run::parse_actions;
+use bivalent_engine::run::{BranchCause, Intervention, RunError};
+use bivalent_engine::sim::Action;
+use bivalent_protocols::shared::screen::OPENING;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Move, has_graph, phrase};
+use draft::Draft;
+
+const NO_BUTTON: Phrase = phrase!(
+    "This action does not apply here. Choose one of the buttons that are shown.",
+    "这个操作在此不适用，请从显示的按钮中选择。"
+);
+const NO_REMEDY: Phrase = phrase!(
+    "No repair is known for this run. Undo the last action instead.",
+    "这次运行没有已知的补救办法，请撤销上一个操作。"
+);
+const NO_EARLIER_STEP: Phrase = phrase!(
+    "No earlier step is on offer. Go back on the timeline and act there.",
+    "没有可供选择的更早时机。请在时间轴上后退，再进行操作。"
+);
+
+/// The reason why an action cannot be performed.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum PerformError {
+    #[error(transparent)]
+    Run(#[from] RunError),
+    /// The run offers no such action, or no target for it.
+    #[error("{}", .0.en)]
+    Unavailable(Phrase),
+}
+
+/// The facts about a performed action that its branch's scenario does not record.
+#[derive(Clone, Default)]
+pub(crate) struct Performed {
+    /// The requests that were added for the user, by this action and earlier ones.
+    pub(crate) added_requests: Vec<Intervention>,
+    /// The step of the action, if the run was rewound for it.
+    pub(crate) replayed_at: Option<u32>,
+    /// True if the later interventions of the user's own run were kept.
+    pub(crate) keeps_script: bool,
+}
+
+impl OpenRun {
+    /// Performs an action of the page, and stops at its step. With `rewinds`, a run that has
+    /// decided goes back to where a gesture matters. Without it, the user's own run keeps its
+    /// later interventions.
+    ///
+    /// # Errors
+    /// Returns the reason if the action is not possible. The run is then unchanged.
+    pub fn perform(&mut self, action: &Move, rewinds: bool) -> Result<(), PerformError> {
+        let mut draft = match action {
+            Move::Gesture(text) => self.draft_gesture(&parse_actions(text)?, rewinds)?,
+            Move::Button(name) => {
+                let button = self.button(name).ok_or(PerformError::Unavailable(NO_BUTTON))?;
+                let mut draft = Draft::at(self, self.after_scripted_requests())?;
+                draft.press(button)?;
+                draft
+            }
+            Move::Remedy => self.draft_remedy()?,
+            Move::Earlier => {
+                let earlier = self.outcome(Language::English).and_then(|outcome| outcome.earlier);
+                let earlier = earlier.ok_or(PerformError::Unavailable(NO_EARLIER_STEP))?;
+                Draft::earlier(self, &earlier)?
+            }
+        };
+        if !rewinds && !draft.is_replayed && !self.tree.is_manual() {
+            let mut later = self.later_script(&draft.applied);
+            later.retain(|planned| !self.script.is_built_in(&planned.action));
+            // A remedy comes after the script, which is then in the draft already.
+            later.retain(|planned| !draft.run.scenario().interventions.contains(planned));
+            draft.keep(later)?;
+        }
+        Ok(self.adopt(draft)?)
+    }
+
+    fn draft_gesture(&self, actions: &[Action], rewinds: bool) -> Result<Draft, RunError> {
+        let is_request = actions.iter().any(is_request);
+        let step = if is_request { self.current_step() } else { self.after_scripted_requests() };
+        let mut draft = Draft::at(self, step)?;
+        let is_late = rewinds && draft.run.has_chosen();
+        draft.apply(actions)?;
+        if is_late { draft.rewound() } else { Ok(draft) }
+    }
+
+    fn draft_remedy(&self) -> Result<Draft, PerformError> {
+        let remedy = self.outcome(Language::English).and_then(|outcome| outcome.remedy);
+        let remedy = remedy.ok_or(PerformError::Unavailable(NO_REMEDY))?;
+        let mut draft = Draft::at(self, remedy.step.max(self.current_step()))?;
+        draft.apply(&parse_actions(&remedy.act)?)?;
+        Ok(draft)
+    }
+
+    /// Returns the step after the built-in scenario's requests that are due now. They take no time,
+    /// and without them there might be nothing to disturb.
+    fn after_scripted_requests(&self) -> u32 {
+        let now = self.current_step();
+        let later = self.scenario().interventions.iter().filter(|planned| planned.step > now);
+        let due = later.zip(now + 1..).take_while(|(Intervention { step, action }, next)| {
+            step == next && is_request(action) && self.script.is_built_in(action)
+        });
+        now + due.count() as u32
+    }
+
+    /// Makes a draft the current branch, with the requests that its outcome needs.
+    fn adopt(&mut self, draft: Draft) -> Result<(), RunError> {
+        let Draft { run, mut performed, cause, is_replayed, applied } = draft;
+        let mut scenario = run.scenario().clone();
+        if !applied.is_empty() {
+            let requests = run.outcome_requests();
+            scenario.interventions.extend(requests.iter().cloned());
+            performed.added_requests.extend(requests);
+        }
+        performed.replayed_at = is_replayed.then(|| run.current_step());
+        self.tree.branch_to(scenario, cause, run.current_step())?;
+        self.script.performed.insert(self.tree.current_branch().id, performed);
+        Ok(())
+    }
+
+    /// Starts a run without interventions, with other parameters: `n=6&clients=2`. If nothing would
+    /// happen in it, it keeps the requests that its built-in scenario begins with.
+    pub(crate) fn start_clean_run(&mut self, fields: &str) -> Result<(), RunError> {
+        let mut scenario = self.scenario().clone();
+        let planned = std::mem::take(&mut scenario.interventions);
+        scenario.notes.clear();
+        // Other names promise a particular course of events.
+        let is_editor = self.protocol().screen().is_none();
+        scenario.name.take_if(|name| !is_editor && name != OPENING && !has_graph(Some(name)));
+        let mut draft = Draft::new(*self.protocol(), scenario)?;
+        for field in fields.split('&') {
+            let (parameter, value) = field.split_once('=').unwrap_or((field, ""));
+            draft.run.tree.set_parameter(parameter, value)?;
+            draft.cause = BranchCause::parse(field);
+        }
+        if draft.run.tree.current_run().is_over() && !is_editor && self.id_space().is_none() {
+            let actions = planned.into_iter().map(|planned| planned.action);
+            for request in actions.take_while(|it| is_request(it) && self.script.is_built_in(it)) {
+                draft.try_request(request);
+            }
+            draft.run.seek(0);
+        }
+        self.adopt(draft)
+    }
+}
+
+fn is_request(action: &Action) -> bool {
+    matches!(action, Action::Input(..))
+}

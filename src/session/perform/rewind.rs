@@ -1,0 +1,135 @@
+//! Rewinds a run that has decided, so that a late action matters.
+
+use super::draft::Draft;
+use super::is_request;
+use crate::OpenRun;
+use crate::run::parse_actions;
+use crate::view::screen::action_kind;
+use bivalent_engine::run::{Intervention, RunError, Scenario};
+use bivalent_engine::sim::{Action, GlobalState};
+use bivalent_wire::words::Language;
+use bivalent_wire::{ActionKind, OutcomeKind, ProcessStatus, Proposal};
+
+/// The maximum number of messages that a process sends to itself before the first messages leave.
+const MAX_LOCAL_MESSAGES: u32 = 4;
+
+/// The damage that an action does.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Harm {
+    None,
+    SomeWait,
+    AllWait,
+    Violation,
+}
+
+impl OpenRun {
+    /// True if the protocol decides once, and its value is chosen.
+    pub(super) fn has_chosen(&self) -> bool {
+        self.decides_once()
+            && (self.is_settled() || self.tree.current_run().state().locked_value().is_some())
+    }
+
+    /// True if a past action is a request, or still affects the processes or the network.
+    fn is_standing(&self, action: &Action) -> bool {
+        let engine = self.tree.current_run().engine();
+        let status = |p| engine.configuration().get(p).map(|process| process.status);
+        match action {
+            Action::Crash(p) | Action::CrashDuring(p, _) => {
+                status(*p).is_some_and(ProcessStatus::is_down)
+            }
+            Action::Pause(p) => status(*p) == Some(ProcessStatus::Paused),
+            Action::Lag(p, _) => engine.network().lags.contains_key(p),
+            Action::Cut(..)
+            | Action::Partition(_)
+            | Action::Mute(_)
+            | Action::Deafen(_)
+            | Action::Heal(..)
+            | Action::HealAll => !engine.network().cuts.is_empty(),
+            Action::Input(..)
+            | Action::Move(..)
+            | Action::Slow(..)
+            | Action::SetLink(..)
+            | Action::SetClock(..)
+            | Action::SetBehaviour(..)
+            | Action::SetFailures(..)
+            | Action::SetSchedule(_)
+            | Action::SetCrashSemantics(_) => true,
+            _ => false,
+        }
+    }
+
+    fn harm(&self) -> Harm {
+        match self.outcome(Language::English).map(|outcome| outcome.kind) {
+            Some(OutcomeKind::Violated) => Harm::Violation,
+            Some(OutcomeKind::Blocked) => Harm::AllWait,
+            Some(OutcomeKind::Partial | OutcomeKind::Stalled) => Harm::SomeWait,
+            _ => Harm::None,
+        }
+    }
+
+    /// Delivers the messages that processes have sent to themselves, while those come next.
+    fn deliver_local_messages(&mut self) {
+        let machine = self.tree.current_run_mut();
+        for _ in 0..MAX_LOCAL_MESSAGES * machine.engine().processes() {
+            let Some(next) = machine.preview_next() else { break };
+            if next.message.is_none_or(|message| Some(message.from) != next.process) {
+                break;
+            }
+            machine.advance();
+        }
+    }
+}
+
+impl Draft {
+    /// Repeats the last action of `run` at the step that its outcome proposes.
+    pub(super) fn earlier(run: &OpenRun, proposal: &Proposal) -> Result<Self, RunError> {
+        let mut draft = Self::at(run, proposal.step)?;
+        draft.apply(&parse_actions(&proposal.act)?)?;
+        Ok(Self { is_replayed: true, ..draft })
+    }
+
+    /// Moves the action that was just applied to the step that its outcome proposes. If it does no
+    /// harm there, or more from the first messages on, it applies from those.
+    pub(super) fn rewound(self) -> Result<Self, RunError> {
+        let is_repair = |action| action_kind(action) == Some(ActionKind::Repair);
+        if self.applied.iter().any(is_repair) || self.run.harm() > Harm::None {
+            return Ok(self);
+        }
+        let proposal = self.run.outcome(Language::English).and_then(|outcome| outcome.earlier);
+        let proposed = proposal.map(|proposal| Self::earlier(&self.run, &proposal)).transpose()?;
+        if !self.applied.iter().all(|action| self.run.is_standing(action)) {
+            return Ok(proposed.unwrap_or(self));
+        }
+        let from_start = self.replayed(self.run.scenario().clone())?;
+        let least = from_start.run.harm().max(Harm::SomeWait);
+        Ok(proposed.filter(|draft| draft.run.harm() >= least).unwrap_or(from_start))
+    }
+
+    /// Starts again with the parameters of `scenario`. The requests and the standing faults apply
+    /// from the first messages on, and interventions in single messages are forgotten.
+    pub(super) fn replayed(&self, mut scenario: Scenario) -> Result<Self, RunError> {
+        scenario.interventions.clear();
+        scenario.notes.clear();
+        let mut draft = Self::new(*self.run.protocol(), scenario)?;
+        for done @ Intervention { action, .. } in &self.run.scenario().interventions {
+            let is_added = self.performed.added_requests.contains(done);
+            if !self.run.is_standing(action) || is_added && !self.run.decides_once() {
+                continue;
+            }
+            if is_added || is_request(action) && self.run.script.is_built_in(action) {
+                draft.try_request(action.clone());
+                continue;
+            }
+            draft.run.deliver_local_messages();
+            // A process that crashed twice, for example, now crashes once.
+            if draft.run.tree.check_intervention(action).is_ok() {
+                draft.run.tree.intervene(std::slice::from_ref(action))?;
+            }
+        }
+        if self.applied.is_empty() {
+            draft.run.deliver_local_messages();
+        }
+        let (cause, applied) = (self.cause.clone(), self.applied.clone());
+        Ok(Self { cause, applied, is_replayed: true, ..draft })
+    }
+}

@@ -1,0 +1,187 @@
+//! Builds the view of an algorithm's first screen.
+
+use super::describe;
+use crate::script::capitalize;
+use crate::{OpenRun, built_in_link_at};
+use bivalent_engine::run::{Intervention, LoggedEffect, Protocol, describe_action};
+use bivalent_engine::sim::{Action, HONEST_BEHAVIOUR, ProcessId, Time};
+use bivalent_protocols::shared::screen::{ButtonSpec, OPENING};
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{
+    ActionButton, ActionKind, FLP_LINK, FLP_NAME, ScreenView, UserAction, has_graph, phrase, say,
+};
+
+/// The number of latest actions that a view lists.
+const MAX_ACTIONS: usize = 40;
+
+const FLP_PROMISE: Phrase =
+    phrase!("Delays alone can prevent a decision.", "仅靠延迟就能阻止进程做出决定。");
+const FLP_CHALLENGE: Phrase = phrase!("Try to keep them undecided.", "试试让它们一直悬而未决。");
+
+impl OpenRun {
+    pub(super) fn screen_view(&self, language: Language) -> ScreenView {
+        let acted = self.user_actions(language);
+        let name = self.scenario().name.as_deref();
+        if has_graph(name) {
+            return ScreenView {
+                promise: FLP_PROMISE.say(language).to_owned(),
+                challenge: FLP_CHALLENGE.say(language).to_owned(),
+                pictures: vec![ViewKind::Game],
+                opening: FLP_LINK.to_owned(),
+                is_opening: name == Some(FLP_NAME),
+                ..ScreenView::default()
+            };
+        }
+        let Some(screen) = self.protocol().screen() else {
+            let pictures = match self.protocol().info().presentation.opens {
+                (ViewKind::Diagram, _) => vec![ViewKind::Diagram],
+                _ => vec![ViewKind::Network, ViewKind::Diagram],
+            };
+            return ScreenView { pictures, acted, ..ScreenView::default() };
+        };
+        let first_offered = |buttons: &[ButtonSpec]| {
+            let mut offered = buttons.iter().filter(|button| self.satisfies(button.guard));
+            offered.find_map(|button| {
+                let label = self.fill(button.label.say(language), "p").ok()?;
+                Some(ActionButton { name: button.name.to_owned(), label, kind: button.kind })
+            })
+        };
+        let promise = screen.promises.iter().find(|promise| self.satisfies(promise.guard));
+        let variants = screen.buttons.chunk_by(|one, next| one.name == next.name);
+        ScreenView {
+            promise: promise.map_or("", |promise| promise.text.say(language)).to_owned(),
+            challenge: screen.challenge.say(language).to_owned(),
+            pictures: screen.pictures.to_vec(),
+            is_wide: screen.is_wide,
+            is_endless: screen.is_endless,
+            opening: self.opening_link().unwrap_or_default(),
+            is_opening: name == Some(OPENING),
+            buttons: variants.filter_map(first_offered).collect(),
+            next: if acted.is_empty() { None } else { first_offered(screen.follow_ups) },
+            acted,
+        }
+    }
+
+    /// Returns the link of the opening run, with this run's bugs and the settings that they need.
+    fn opening_link(&self) -> Option<String> {
+        let mut opening = self.protocol().opening()?;
+        for (parameter, bug) in self.scenario().settings.bug_settings() {
+            opening.scenario.set(&parameter, &bug).ok()?;
+            for (name, value) in self.protocol().implied_settings(&parameter, &bug) {
+                opening.scenario.set(name, value).ok()?;
+            }
+        }
+        Some(built_in_link_at(&opening, 0))
+    }
+
+    /// Returns the latest interventions that are neither scripted nor added for the user.
+    fn user_actions(&self, language: Language) -> Vec<UserAction> {
+        let performed = self.performed();
+        let is_added = |done: &Intervention| match performed {
+            Some(performed) => performed.added_requests.contains(done),
+            None => self.outcome_action_step().is_some_and(|step| done.step > step),
+        };
+        let describe = |Intervention { step, action }: &Intervention| {
+            let protocol = self.protocol();
+            let kind = action_kind(action)?;
+            let key = self.id_space().and_then(|ids| self.requested_key(&ids, action));
+            let typed = action.clone().try_map_input(|input| protocol.parse_input(&input)).ok()?;
+            let named = |id| describe::message_text_from_id(id, language);
+            let text = capitalize(&describe_action(protocol, &typed, &named, language));
+            Some(UserAction {
+                step: *step,
+                kind: if key.is_some() { ActionKind::Lookup } else { kind },
+                target: self.action_target(action, *step, language),
+                text: say!(language, "{text}.", "{text}。"),
+                is_replayed: performed.is_some_and(|it| it.replayed_at == Some(*step)),
+            })
+        };
+        let gestures = self.scenario().interventions.chunk_by(is_one_drag);
+        let latest = gestures.rev().take(MAX_ACTIONS).filter_map(<[_]>::last);
+        let own = latest.filter(|done| !self.script.built_in_interventions().contains(done));
+        let mut actions: Vec<_> = own.filter(|done| !is_added(done)).filter_map(describe).collect();
+        actions.reverse();
+        actions
+    }
+
+    /// Names the processes, the link or the message that an action affects.
+    fn action_target(&self, action: &Action, step: u32, language: Language) -> String {
+        if let Some(message) = action.affected_message() {
+            let log = self.tree.current_run().log();
+            let effects = if step <= log.last_step() { log.effects(step) } else { &[] };
+            let receiver = effects.iter().find_map(|effect| match effect {
+                LoggedEffect::Lost { to, .. } => Some(to),
+                _ => None,
+            });
+            let from = message.from;
+            return receiver.map_or_else(|| from.to_string(), |to| format!("{from} → {to}"));
+        }
+        match action {
+            Action::Crash(p)
+            | Action::CrashDuring(p, _)
+            | Action::Recover(p, _)
+            | Action::Pause(p)
+            | Action::Resume(p)
+            | Action::Input(p, _)
+            | Action::Move(p, _)
+            | Action::Lag(p, _)
+            | Action::SetClock(p, _)
+            | Action::SetFailures(p, _)
+            | Action::Mute(p)
+            | Action::Deafen(p)
+            | Action::Send(p, ..) => p.to_string(),
+            Action::Forge(message, ..) | Action::Replay(message, _) => message.from.to_string(),
+            Action::Partition(group) | Action::SetBehaviour(group, _) => {
+                let names: Vec<String> = group.iter().map(ProcessId::to_string).collect();
+                names.join(&say!(language, ", ", "、"))
+            }
+            Action::Cut(from, to)
+            | Action::Heal(from, to)
+            | Action::Slow(Some((from, to)), _)
+            | Action::SetLink(Some((from, to)), _) => format!("{from} → {to}"),
+            _ => say!(language, "network", "网络"),
+        }
+    }
+}
+
+/// True for the two interventions of a drag to the stage's edge, or back from it.
+fn is_one_drag(one: &Intervention, next: &Intervention) -> bool {
+    one.step + 1 == next.step
+        && matches!((&one.action, &next.action), (Action::Move(p, _), Action::Lag(q, _)) if p == q)
+}
+
+/// Classifies an action. Returns `None` for one that only chooses the next event.
+pub(crate) fn action_kind(action: &Action) -> Option<ActionKind> {
+    Some(match action {
+        Action::Deliver(_) | Action::Fire(_) | Action::Choose(..) => return None,
+        Action::Crash(_) | Action::CrashDuring(..) | Action::Pause(_) => ActionKind::Crash,
+        Action::Recover(..)
+        | Action::Resume(_)
+        | Action::Heal(..)
+        | Action::HealAll
+        | Action::Release(_)
+        | Action::Lag(_, Time(0))
+        | Action::Slow(_, Time(0)) => ActionKind::Repair,
+        Action::SetBehaviour(_, behaviour) if behaviour == HONEST_BEHAVIOUR => ActionKind::Repair,
+        Action::SetBehaviour(..) | Action::Forge(..) | Action::Replay(..) | Action::Send(..) => {
+            ActionKind::Byzantine
+        }
+        Action::Drop(_) => ActionKind::Drop,
+        Action::Delay(..)
+        | Action::Hold(_)
+        | Action::Hurry(..)
+        | Action::Duplicate(_)
+        | Action::Slow(..) => ActionKind::Delay,
+        Action::Move(..) | Action::Lag(..) => ActionKind::Move,
+        Action::Cut(..) | Action::Partition(_) | Action::Mute(_) | Action::Deafen(_) => {
+            ActionKind::Partition
+        }
+        Action::Input(..) => ActionKind::Request,
+        Action::SetClock(..)
+        | Action::SetLink(..)
+        | Action::SetSchedule(_)
+        | Action::SetCrashSemantics(_)
+        | Action::SetFailures(..) => ActionKind::Setting,
+    })
+}
