@@ -45,6 +45,7 @@ endif
 pictures:
 	@bash tools/dist.sh
 	@node tools/pictures.mjs $(screens) $(if $(AGAINST),--against $(AGAINST))
+	@$(if $(screens)$(AGAINST),,node tools/screenshots.mjs)
 
 manual:
 	@bash tools/manual.sh

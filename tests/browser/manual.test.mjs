@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { accessible } from "./axe.mjs";
 import { command } from "./command.mjs";
-import { act, closed, dialog, opened, phone } from "./story.mjs";
+import { closed, dialog, opened, phone } from "./story.mjs";
 import { chromium, dist, ready, until } from "./support.mjs";
 
 const repository = new URL("../../", import.meta.url);
@@ -70,7 +70,7 @@ test("every example link opens without a warning", async (t) => {
   for (const address of addresses) {
     const page = await open(address, { reducedMotion: "reduce" });
     await ready(page);
-    await page.locator(".places, .home, .toast").first().waitFor();
+    await page.locator(".places, .screen, .toast").first().waitFor();
     assert.deepEqual(await page.locator(".toast").allInnerTexts(), [], address);
     await page.release();
   }
@@ -113,16 +113,20 @@ test("the manual fits a phone and is accessible in both themes", async (t) => {
 test("the tutorial's steps have the results that it promises", async (t) => {
   const tutorial = read("docs/tutorial.md");
   const { open } = await chromium(t);
-  const [correct, faulty] = matches(tutorial, /Open `(#v1[^`]+)`/g);
-  for (const [link, verdict] of [[correct, "holds"], [faulty, "violated"]]) {
-    const page = await opened(open, link, { reducedMotion: "reduce" });
-    await page.locator('.stage [data-message="0-4"]').click();
-    await act(page, "Drop");
-    await page.getByRole("button", { name: "Play", exact: true }).click();
-    const verdicts = () => page.evaluate(async () => Object.fromEntries((await bivalent.view()).lanes.map((it) => [it.name, it.verdict])));
-    await until(async () => (await verdicts()).termination === "holds", "all decisions");
-    assert.equal((await verdicts()).agreement, verdict);
-  }
+  const [correct, faulty] = matches(tutorial, /Open `([^`]+)`/g);
+  const still = { simple: true, reducedMotion: "reduce" };
+  const blocked = await opened(open, correct, still);
+  await blocked.getByRole("button", { name: "Crash the coordinator" }).click();
+  await blocked.locator(".sentence.is-stuck", { hasText: /block/i }).getByRole("button", { name: "Restart p0" }).click();
+  await blocked.locator(".sentence.is-survived", { hasText: /abort/ }).waitFor();
+  const split = await opened(open, faulty, still);
+  await split.locator('.stage [data-message="0-4"]').click();
+  await split.locator(".sentence.is-broken").waitFor();
+  await split.getByRole("button", { name: "Bugs" }).click();
+  await split.locator(".screen-menu .row").last().click();
+  await split.locator(".track-stop").first().waitFor();
+  await split.getByRole("button", { name: "Start over" }).click();
+  await until(() => split.evaluate(async () => /bug=.*name=opening/.test((await bivalent.view()).link)), "the opening with the bug");
 
   const [program] = matches(tutorial, /```python\n([^`]+)/g);
   assert.ok(read("docs/zh-Hans/tutorial.md").includes(program));

@@ -1,4 +1,5 @@
 //! Tests that span several modules.
 
 mod layers;
+mod outcomes;
 mod playback;

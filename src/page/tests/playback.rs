@@ -12,7 +12,7 @@ use std::path::Path;
 use std::rc::Rc;
 
 /// Time between two frames, in milliseconds.
-const FRAME_MS: u32 = 16;
+pub const FRAME_MS: u32 = 16;
 
 /// The maximum number of steps that are played, since some runs never end.
 const MAX_STEPS: u32 = 100;
@@ -27,7 +27,7 @@ struct PlayedRun {
     last: IdentityRc<RunView>,
 }
 
-fn ask(worker: &mut Worker, command: Command) -> Answer {
+pub fn ask(worker: &mut Worker, command: Command) -> Answer {
     let mut answers = Vec::new();
     worker.handle(Request { id: 0, command, lacks: None }, &mut |response| {
         answers.push(response.answer)
@@ -35,7 +35,7 @@ fn ask(worker: &mut Worker, command: Command) -> Answer {
     answers.remove(0)
 }
 
-fn open(worker: &mut Worker, link: &str) -> RunView {
+pub fn open(worker: &mut Worker, link: &str) -> RunView {
     match ask(worker, Command::Open { link: link.to_owned() }) {
         Answer::View(view) => *view,
         other => panic!("{link}: {other:?}"),

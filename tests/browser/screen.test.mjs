@@ -1,0 +1,128 @@
+// The simple screen: first screens, the home page's ladder, and the way to the workbench.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { handle, opened } from "./story.mjs";
+import { chromium, until } from "./support.mjs";
+
+const STILL = { simple: true, reducedMotion: "reduce" };
+const LAPTOP = { width: 1280, height: 720 };
+const SHORT_PHONE = { width: 390, height: 664 };
+const MAX_CONTROLS = 22;
+
+const button = (page, name) => page.getByRole("button", { name, exact: true }).first();
+const outcome = (page) => page.locator(".sentence:not(.is-watching)");
+const link = (page) => page.evaluate(async () => (await bivalent.view()).link);
+
+async function crash(page, id) {
+  await handle(page, id).click();
+  await page.locator(`.card:has([data-process="${id}"].status-crashed) .sentence:not(.is-watching)`).waitFor();
+}
+
+test("three clicks block Paxos, its remedy works, and Undo takes back one action", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "?algorithm=paxos", STILL);
+  for (const id of [3, 4]) await crash(page, id);
+  await page.locator(".sentence.is-survived").waitFor();
+  await crash(page, 2);
+  await page.locator(".sentence.is-stuck", { hasText: /majority/ }).waitFor();
+  await page.locator(".lane-head", { hasText: "stuck" }).waitFor();
+  await accessible(page);
+  const blocked = await link(page);
+  await page.locator(".sentence").getByRole("button", { name: /^Restart p\d$/ }).click();
+  await page.locator(".sentence.is-survived").waitFor();
+  await button(page, "Undo").click();
+  await until(async () => (await link(page)) === blocked, "the blocked run");
+});
+
+test("an opening plays by itself and repeats, and a button plays on to its outcome", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "?algorithm=commit", { simple: true });
+  const letter = page.locator(".sentence-mark");
+  await letter.filter({ hasText: "d" }).waitFor();
+  await letter.filter({ hasText: /[abc]/ }).waitFor();
+  await button(page, "Crash the coordinator").click();
+  await page.locator(".sentence.is-stuck", { hasText: /voted yes/ }).waitFor();
+  await button(page, "Play").waitFor();
+});
+
+test("the workbench has the same run and undo history, and the choice is remembered", async (t) => {
+  const { open, url } = await chromium(t);
+  const page = await opened(open, "?algorithm=paxos", STILL);
+  await crash(page, 3);
+  const run = await link(page);
+  await button(page, "Workbench").click();
+  await page.locator(".places").waitFor();
+  assert.equal(await link(page), run);
+  await page.locator(".timeline").getByRole("button", { name: "Undo" }).click();
+  await page.locator(".status-crashed").waitFor({ state: "detached" });
+
+  await page.goto(`${url}?algorithm=commit`);
+  await button(page, "Simple view").click();
+  await page.locator(".card").waitFor();
+  await page.reload();
+  await page.locator(".card").waitFor();
+});
+
+test("a link opens at its step, in the workbench if only that can show it", async (t) => {
+  const { open } = await chromium(t);
+  for (const [address, screen] of [
+    ["#v1/paxos?do=3:crash.0&at=7", ".card"],
+    ["?home=1#v1/attempts?n=3&at=7", ".card"],
+    ["?tab=play#v1/paxos?at=7", ".places"],
+    ["#v1/paxos?n=10&at=7", ".places"],
+    ["#v1/paxos?event-clocks=vector&at=7", ".places"],
+  ]) {
+    const page = await open(address, { simple: true });
+    await page.locator(`#app > main ${screen}`).waitFor();
+    await button(page, "Play").waitFor();
+    assert.match(await link(page), /at=7\b/, address);
+    await page.release();
+  }
+});
+
+test("the home page's five rungs lead to Paxos", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "", STILL);
+  const climb = async (name, rung) => {
+    await button(page, name).click();
+    await page.locator(".rungs [aria-current]", { hasText: rung }).waitFor();
+    await page.locator(".sentence.is-watching").waitFor();
+  };
+  await climb("Let me try", "2");
+  await crash(page, 0);
+  assert.equal(await page.locator(".hero-actions .primary").count(), 0);
+  await climb("Try again", "2");
+  await page.locator('[data-message="0-2"]').click();
+  await page.locator(".sentence.is-broken").waitFor();
+  await accessible(page);
+  for (const [name, rung] of [["Make them wait for all", "3"], ["Let a majority decide", "4"], ["Let them run Paxos", "5"]]) {
+    await climb(name, rung);
+    await crash(page, 2);
+  }
+  await button(page, "Try harder, with five").click();
+  await handle(page, 4).waitFor();
+  await page.goBack();
+  await page.locator(".rungs [aria-current]", { hasText: "5" }).waitFor();
+});
+
+for (const [size, options] of [
+  ["a laptop", { viewport: LAPTOP }],
+  ["a short phone", { viewport: SHORT_PHONE, touch: true, language: "zh-CN", theme: "dark" }],
+]) {
+  test(`on ${size}, first screens are small, and show the outcome without scrolling`, async (t) => {
+    const { open } = await chromium(t);
+    for (const name of ["raft", "pbft", "commit", "lamport", "pastry"]) {
+      const page = await open(`?algorithm=${name}`, { ...STILL, ...options });
+      await page.locator(".screen-actions .move").first().click();
+      await outcome(page).waitFor();
+      const controls = await page.locator("#app :is(a, button, input, select):not(.card-pictures *):visible").count();
+      assert.ok(controls <= MAX_CONTROLS, `${name} has ${controls} controls`);
+      const overflows = (all) => all.some((it) => it.scrollHeight > it.clientHeight + 1 || it.scrollWidth > it.clientWidth + 1);
+      assert.equal(await page.locator(".screen, .sentence > p").evaluateAll(overflows), false, name);
+      await accessible(page);
+      await page.release();
+    }
+  });
+}
