@@ -19,7 +19,10 @@ mod scene;
 
 pub use diagram::*;
 pub use graph::*;
-pub use grid::{GridOptions, GridPicture, draw_certificates, draw_grid, draw_log_grid};
+pub use grid::{
+    GridOptions, GridPicture, draw_certificates, draw_grid, draw_log_grid, unfolded_grid_width,
+    unfolded_log_width,
+};
 pub use network::*;
 pub use ring::*;
 pub use scene::element::{SvgElement, draw_value_badge, hatch_pattern, term_class, value_class};

@@ -2,6 +2,7 @@
 
 mod annotations;
 mod drawing;
+mod gestures;
 mod labelled_diagram;
 mod network;
 mod whole_diagram;

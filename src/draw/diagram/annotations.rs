@@ -64,8 +64,8 @@ fn centred_text(Point { x, y }: Point, text: &str, size: f64, bold: bool) -> Pri
 }
 
 /// Returns the roles of a label's box and of its text.
-fn label_roles(label: &EventLabel) -> (ShapeRole, ShapeRole) {
-    match (label.tone, label.mark) {
+fn label_roles(tone: LabelTone, look: Option<u32>) -> (ShapeRole, ShapeRole) {
+    match (tone, look) {
         (LabelTone::Fault, _) => (ShapeRole::FaultBox, ShapeRole::Warning),
         (LabelTone::Start, Some(value)) => (ShapeRole::ValueOutline(value), ShapeRole::Name),
         (_, Some(value)) => (ShapeRole::Value(value), ShapeRole::Number(value)),
@@ -174,12 +174,13 @@ impl<'a> Annotations<'a> {
             words = Words::line(text, words.size, true);
         }
         let area = Rect::from_centre(at, half.width, half.height);
-        let roles = label_roles(label);
+        let look = self.layout.look(label.mark);
+        let roles = label_roles(label.tone, look);
         // Without a plan, nothing keeps a label away from the edges.
         let is_cut =
             (self.layout.plan().is_none() || camera.scale < 1.0) && !self.plot().contains(&area);
         if text.is_empty() || is_cut || !self.is_free(&area) {
-            let value = label.mark?;
+            let value = look?;
             let radius = (self.layout.detail.spacing * 0.45)
                 .min(self.layout.camera.row_height * 0.26)
                 .clamp(3.2, 7.0);
@@ -192,7 +193,7 @@ impl<'a> Annotations<'a> {
         self.taken.push(area.grown_by(1.0));
         let size = words.size;
         let (form, centre) =
-            match label.mark.filter(|_| text.chars().count() == 1 && half.width <= half.height) {
+            match look.filter(|_| text.chars().count() == 1 && half.width <= half.height) {
                 Some(value) => {
                     let down = baseline_offset(value, 10.0) - size * 0.35;
                     (value_shape(value, at, 9.5), Point::new(at.x, at.y + down))
@@ -405,7 +406,7 @@ impl<'a> Annotations<'a> {
                 self.write(&words, area.centre(), ShapeRole::Label, tone);
                 continue;
             }
-            let roles = match broadcast[0].0.mark {
+            let roles = match self.layout.look(broadcast[0].0.mark) {
                 Some(value) if is_token(text) => {
                     (ShapeRole::Value(value), ShapeRole::Number(value))
                 }

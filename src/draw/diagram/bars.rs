@@ -142,8 +142,10 @@ fn bars_of_events(layout: DiagramLayout<'_>, end: f64) -> Vec<Bar> {
         layout.run.events.range(first.saturating_sub(LOOKBACK)..=last.min(first + 24 * LOOKBACK));
     for (step, event) in events {
         let crash = event.process.filter(|_| event.turn == Some(StatusChange::Crash));
-        let changes =
-            event.labels.iter().filter_map(|it| Some((it.process, it.bar.as_ref()?, it.mark)));
+        let changes = event
+            .labels
+            .iter()
+            .filter_map(|it| Some((it.process, it.bar.as_ref()?, layout.look(it.mark))));
         for (process, change, mark) in changes.chain(crash.map(|it| (it, &BarChange::Close, None)))
         {
             let x = layout.run.event_axis_position(camera.axis, event);

@@ -5,6 +5,7 @@ use super::event_cache::{EventCache, EventChunk};
 use super::plan::{DiagramPlan, PlanArrow, PlanNode, PlanOptions};
 use crate::scene::geometry::{Point, Rect, lerp};
 use crate::scene::id_spaces::id_space_of;
+use crate::scene::labels::value_look;
 use bivalent_wire::{
     DiagramAxis, EventKind, EventLabel, EventMessage, EventView, MessageView, RoleKind, RunView,
 };
@@ -381,6 +382,11 @@ pub struct DiagramLayout<'a> {
 impl<'a> DiagramLayout<'a> {
     pub fn new(run: DiagramInput<'a>, camera: &'a Camera) -> Self {
         Self { run, camera, detail: DetailLevel::new(camera, run.extent(camera.axis)) }
+    }
+
+    /// Returns the number that selects the colour and shape of a value.
+    pub(super) fn look(&self, mark: Option<u32>) -> Option<u32> {
+        mark.map(|value| value_look(&self.run.view.values, value))
     }
 
     /// Returns the plan, unless the axis shows every step.

@@ -2,8 +2,8 @@
 //! lane on each side for the configurations in which only one value is left.
 
 use crate::scene::element::{
-    SvgElement, circle_element, draw_value_badge, group_element, path_element, rect_element,
-    text_element, tooltip_element, value_class,
+    SvgElement, circle_element, draw_value_badge, group_element, mark_class, path_element,
+    rect_element, text_element, tooltip_element,
 };
 use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::labels::value_name;
@@ -254,7 +254,10 @@ impl<'a> Layout<'a> {
                 min: Point::new(x - self.lane / 2.0, 0.0),
                 max: Point::new(x + self.lane / 2.0, bottom),
             };
-            all.push(rect_element("graph-lane", area, 12.0).with_class(&value_class(*value)));
+            all.push(
+                rect_element("graph-lane", area, 12.0)
+                    .with_class(&mark_class(self.options.values, Some(*value))),
+            );
             let title = say!(language, "{name}-valent", "{name} 价");
             let note = say!(language, "only {name} possible", "只可能是 {name}");
             all.extend(heading(x, title, note, self.lane - 4.0));
@@ -276,7 +279,7 @@ impl<'a> Layout<'a> {
             let (r, d) = (round_to_tenths(radius), round_to_tenths(2.0 * radius));
             let value = self.graph.values.get(sweep).copied().unwrap_or_default();
             path_element("graph-half", format!("M0-{r}a{r} {r} 0 0 {sweep} 0 {d}z"))
-                .with_class(&value_class(value))
+                .with_class(&mark_class(self.options.values, Some(value)))
         };
         let sign = |text| {
             [

@@ -3,8 +3,8 @@
 use super::key::CHECK_PATH;
 use super::{FONT_SIZE, GridPainter, fitted, with_role};
 use crate::scene::element::{
-    SvgElement, draw_value_badge, group_element, path_element, rect_element, term_class,
-    text_element, tooltip_element, value_class,
+    SvgElement, draw_value_badge, group_element, mark_class, path_element, rect_element,
+    term_class, text_element, tooltip_element,
 };
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::value_name;
@@ -26,7 +26,7 @@ impl GridPainter<'_> {
         };
         let is_coloured = matches!(cell.form, CellForm::Tentative | CellForm::Final);
         let colour = match (cell.term, cell.mark) {
-            (None, Some(value)) => value_class(value),
+            (None, Some(_)) => mark_class(self.options.values, cell.mark),
             (term, _) => term_class(term.unwrap_or(0)).to_owned(),
         };
         let is_focused = cell.step.is_some_and(|step| self.options.focus.contains(&step));

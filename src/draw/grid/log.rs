@@ -31,9 +31,7 @@ pub fn draw_log_grid(log: &ReplicatedLogView, width: f64, language: Language) ->
         ..GridView::default()
     };
     let room = (width - rows::header_width(&grid, width, is_compact)).max(COMMAND_WIDTH);
-    let texts = log.rows.iter().flat_map(|row| &row.cells).filter_map(|cell| cell.what.as_ref());
-    let widths = texts.filter(|_| log.is_list).map(|text| bold_width(text, 13.0) + 20.0);
-    let columns = columns(log, (room / widths.fold(COMMAND_WIDTH, f64::max)).max(1.0) as usize);
+    let columns = columns(log, (room / column_width(log)).max(1.0) as usize);
     for (row, replica) in grid.rows.iter_mut().zip(&log.holders) {
         let mut markers = vec![(GridSymbol::Bar, replica.commit_index)];
         row.about.push(format!("{} {}", log.commit_title, replica.commit_index));
@@ -48,6 +46,17 @@ pub fn draw_log_grid(log: &ReplicatedLogView, width: f64, language: Language) ->
     grid.groups = columns.iter().map(|column| entries(log, column, language)).collect();
     grid.key = key(log, is_compact || room / (columns.len() as f64) < 50.0, language);
     draw_whole(&grid, width, is_compact, language)
+}
+
+fn column_width(log: &ReplicatedLogView) -> f64 {
+    let texts = log.rows.iter().flat_map(|row| &row.cells).filter_map(|cell| cell.what.as_ref());
+    let widths = texts.filter(|_| log.is_list).map(|text| bold_width(text, 13.0) + 20.0);
+    widths.fold(COMMAND_WIDTH, f64::max)
+}
+
+/// Returns the width at which every entry of a log has a column, and the next index too.
+pub fn unfolded_log_width(log: &ReplicatedLogView) -> f64 {
+    rows::MAX_HEADER_WIDTH + column_width(log) * (log.rows.len() + 1) as f64
 }
 
 /// Draws the phases that each replica has reached for one entry, with the votes for them.

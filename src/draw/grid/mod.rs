@@ -5,7 +5,7 @@ mod key;
 mod log;
 mod rows;
 
-pub use log::{draw_certificates, draw_log_grid};
+pub use log::{draw_certificates, draw_log_grid, unfolded_log_width};
 
 use crate::scene::element::{
     SvgElement, draw_value_badge, group_element, path_element, rect_element, text_element,
@@ -35,11 +35,16 @@ const GROUP_GAP: f64 = 12.0;
 
 const LINE_HEIGHT: f64 = 20.0;
 
+/// The height of two remarks, so that a centred grid does not move when the second appears.
+const FOOTER_HEIGHT: f64 = 50.0;
+
 /// A drawing of a grid.
 pub struct GridPicture {
     /// A group whose top left corner is the origin.
     pub element: SvgElement,
     pub size: Size,
+    /// The size without the key and without the unused width.
+    pub table_size: Size,
 }
 
 /// The circumstances in which a grid is drawn.
@@ -84,6 +89,15 @@ pub fn draw_grid(grid: &GridView, options: GridOptions<'_>) -> GridPicture {
     GridPainter::new(grid, options, &shown, is_compact).draw()
 }
 
+/// Returns the width at which no group of a grid is folded.
+pub fn unfolded_grid_width(grid: &GridView) -> f64 {
+    rows::header_width(grid, f64::MAX, false) + grid.groups.iter().map(least_width).sum::<f64>()
+}
+
+fn least_width(group: &GridGroup) -> f64 {
+    column_count(group) as f64 * COLUMN_WIDTHS.0 + GROUP_GAP
+}
+
 fn column_count(group: &GridGroup) -> usize {
     group.columns.len().max(1)
 }
@@ -107,7 +121,7 @@ fn choose_groups(grid: &GridView, room: f64, focus: &[u32]) -> Vec<usize> {
         .chain(all().rev());
     let (mut shown, mut used) = (Vec::new(), 0.0);
     for index in wanted {
-        let width = column_count(&grid.groups[index]) as f64 * COLUMN_WIDTHS.0 + GROUP_GAP;
+        let width = least_width(&grid.groups[index]);
         if !shown.contains(&index) && (shown.is_empty() || used + width <= room + GROUP_GAP) {
             shown.push(index);
             used += width;
@@ -199,12 +213,18 @@ impl<'a> GridPainter<'a> {
             .with_children(self.grid.links.iter().filter_map(|link| self.link(link)))
             .with_children(quorums)
             .with_children(self.placeholder());
-        let (footer, bottom) =
-            self.footer(self.top + self.pitch.height * self.grid.rows.len() as f64);
+        let rows_end = self.top + self.pitch.height * self.grid.rows.len() as f64;
+        let (footer, bottom) = self.footer(rows_end);
+        let reserved = if bottom > rows_end { FOOTER_HEIGHT } else { 0.0 };
+        let right = self.groups.last().map(|last| last.left + self.span(last).1);
         let (key, height) = key::draw_key(self, bottom);
         GridPicture {
             element: group_element("log-grid").with_children([table, lines, footer, key]),
             size: Size::new(self.options.width, height),
+            table_size: Size::new(
+                right.unwrap_or(self.options.width),
+                bottom.max(rows_end + reserved),
+            ),
         }
     }
 

@@ -12,13 +12,15 @@ use crate::scene::shape::jagged_outline;
 use crate::scene::text::{bold_width, capitalized};
 use bivalent_wire::{GridRow, GridSymbol, GridView};
 
+pub(super) const MAX_HEADER_WIDTH: f64 = 110.0;
+
 /// Returns the width of the names, and of the roles beside them.
 pub(super) fn header_width(grid: &GridView, width: f64, is_compact: bool) -> f64 {
     let has_text = |row: &GridRow| row.role.is_some() || name_size(&row.name, 12.0).is_none();
     match grid.rows.iter().any(has_text) {
         true if width < 240.0 => 32.0,
         true if is_compact => 100.0,
-        true => 110.0,
+        true => MAX_HEADER_WIDTH,
         false => 44.0,
     }
 }

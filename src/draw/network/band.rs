@@ -1,7 +1,7 @@
 //! The band behind the processes of the latest final quorum, and the sentence about it.
 
 use super::layout::StageLayout;
-use crate::scene::element::{SvgElement, group_element, path_element, text_element, value_class};
+use crate::scene::element::{SvgElement, group_element, mark_class, path_element, text_element};
 use crate::scene::geometry::{Point, Rect, spanning_tree};
 use crate::scene::path::{line_path, round_to_tenths};
 use crate::scene::text::bold_width;
@@ -24,7 +24,7 @@ impl StageLayout {
     /// Finds room for the sentence about the band, or else for its outcome, preferably below the
     /// processes.
     pub(super) fn place_band_caption(&self) -> Option<(Rect, String)> {
-        let quorum = latest_final_quorum(&self.view)?;
+        let quorum = latest_final_quorum(&self.view).filter(|_| !self.viewport.is_simple)?;
         let lowest = self.points.iter().map(|at| at.y).fold(0.0, f64::max);
         let first = ((lowest + self.viewport.radius + MARGIN + FONT_SIZE) / SEARCH_STEP) as u32;
         let last = (self.viewport.height / SEARCH_STEP) as u32;
@@ -60,6 +60,6 @@ pub(super) fn draw_band(picture: &StageLayout) -> Option<SvgElement> {
         text_element("", Point::new(x, y + 4.5), text)
     });
     let group =
-        group_element("quorum-band").with_class(&quorum.mark.map(value_class).unwrap_or_default());
+        group_element("quorum-band").with_class(&mark_class(&picture.view.values, quorum.mark));
     Some(group.with_children([band.with_attribute("stroke-width", width)]).with_children(caption))
 }

@@ -2,8 +2,9 @@
 
 use super::layout::{ChannelLayout, MessageToken, StageLayout};
 use super::track::Track;
-use crate::scene::element::{SvgElement, group_element, path_element, value_class};
+use crate::scene::element::{SvgElement, group_element, mark_class, path_element, value_class};
 use crate::scene::geometry::Point;
+use crate::scene::labels::value_look;
 use crate::scene::path::{Tenths, line_path, round_to_tenths};
 use crate::scene::shape::{Primitive, jagged_outline};
 use crate::scene::styles::shapes::VALUE_COLOUR_COUNT;
@@ -55,7 +56,8 @@ pub fn batch_paths(picture: &StageLayout, positions: &[Point]) -> [String; PATHS
     for channel in &picture.channels {
         for token in channel.tokens.iter().filter(|token| token.count > 0) {
             let message = &picture.view.messages[token.message_index];
-            let colour = message.mark.map_or(0, |value| (value % VALUE_COLOUR_COUNT) as usize + 1);
+            let look = message.mark.map(|value| value_look(&picture.view.values, value));
+            let colour = look.map_or(0, |look| (look % VALUE_COLOUR_COUNT) as usize + 1);
             append_marker(
                 picture,
                 channel,
@@ -77,7 +79,7 @@ pub fn draw_single_marker(
     let mut form = String::new();
     append_marker(picture, channel, token, Point::ZERO, &mut form);
     let value = picture.view.messages[token.message_index].mark;
-    path_element("points", form).with_class(&value.map(value_class).unwrap_or_default())
+    path_element("points", form).with_class(&mark_class(&picture.view.values, value))
 }
 
 fn append_marker(

@@ -1,10 +1,11 @@
 //! Positions of the processes and messages in the network drawing at a point of playback. It has no
 //! browser dependencies.
 
-use super::legend::LegendEntry;
+use super::drag::ProcessDrag;
 use super::links::{link_label_areas, process_areas};
+use super::losses::LossMark;
 use super::motion::{Origin, Playhead, PreviousFrame, StageMotion, Trajectory};
-use super::pill::{Pill, PillForm};
+use super::pill::{Pill, PillForm, is_routine};
 use super::placement::Spot;
 use super::process_label::ProcessLabel;
 use super::scale::link_legend_area;
@@ -21,6 +22,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Up to this many messages are separate, focusable elements. More are merged into a few SVG paths,
 /// unless they can be bundled.
 const MAX_SEPARATE_MESSAGES: usize = 40;
+
+/// The number of routine messages that count as one towards that limit.
+const ROUTINE_PER_MESSAGE: usize = 3;
 
 /// The limits up to which more messages are bundled: (messages, links that carry them).
 const MAX_BUNDLED: (usize, usize) = (200, 24);
@@ -39,9 +43,6 @@ const MIN_STACK_SIZE: usize = 4;
 
 /// The positions at which a message in a crowd may wait, as fractions of the way to its receiver.
 const REST_POSITIONS: [f64; 6] = [0.5, 0.38, 0.26, 0.44, 0.32, 0.2];
-
-/// The process that is being dragged, with its position under the pointer: (process, x, y).
-pub type DraggedProcess = Option<(u32, i32, i32)>;
 
 /// The marker of a message in transit, or of a stack of messages.
 #[derive(Clone, Debug, PartialEq)]
@@ -97,7 +98,7 @@ pub struct StageLayout {
     pub(super) taken: Vec<Rect>,
     /// The areas that the labels of links and partitions avoid.
     pub(super) process_areas: Vec<Rect>,
-    pub(super) legend: Vec<LegendEntry>,
+    pub(super) losses: Vec<LossMark>,
     pub(super) id_layout: Option<IdLayout>,
     /// The area and the text of the sentence about a quorum's band.
     pub(super) band_caption: Option<(Rect, String)>,
@@ -114,12 +115,12 @@ impl StageLayout {
         viewport: StageViewport,
         language: Language,
         buttons: &[Rect],
-        moved: DraggedProcess,
+        moved: Option<ProcessDrag>,
         motion: Option<StageMotion>,
         before: &PreviousFrame,
     ) -> Self {
         let at = |process: &ProcessView| match moved {
-            Some((id, x, y)) if id == process.id => viewport.world_to_pixels(x, y),
+            Some(drag) if drag.id == process.id => drag.at,
             _ => viewport.process_position(process),
         };
         let links = messages_by_link(view);
@@ -127,7 +128,9 @@ impl StageLayout {
         let can_bundle = count <= MAX_BUNDLED.0
             && links.len() <= MAX_BUNDLED.1
             && !motion.is_some_and(|motion| motion.playing && motion.on_clock);
-        let is_crowded = count > MAX_SEPARATE_MESSAGES && !can_bundle;
+        let routine = view.messages.iter().filter(|message| is_routine(message)).count();
+        let load = count - routine + routine.div_ceil(ROUTINE_PER_MESSAGE);
+        let is_crowded = load > MAX_SEPARATE_MESSAGES && !can_bundle;
         let is_near = |it: &StageLayout| {
             it.viewport == viewport && it.view.step.abs_diff(view.step) <= 1 && !it.is_crowded
         };
@@ -150,7 +153,7 @@ impl StageLayout {
             labels: Vec::new(),
             taken: buttons.iter().copied().chain(link_legend_area(view, &viewport)).collect(),
             process_areas: Vec::new(),
-            legend: Vec::new(),
+            losses: Vec::new(),
             id_layout: None,
             band_caption: None,
             is_crowded,
@@ -159,23 +162,24 @@ impl StageLayout {
         };
         if let Some(space) = id_space_of(view) {
             picture.place_nodes(space, moved);
+            picture.move_slow_processes(moved);
             picture.place_overlay_labels(space);
         } else {
+            picture.move_slow_processes(moved);
             picture.place_process_labels();
         }
         picture.band_caption = picture.place_band_caption();
         picture.taken.extend(picture.band_caption.as_ref().map(|(area, _)| *area));
         picture.process_areas = process_areas(&picture);
         picture.taken.extend(link_label_areas(&picture));
+        picture.place_losses(before);
         picture.channels = picture.build_channels(&links, before);
-        picture.legend = picture.place_legend();
         picture
     }
 
     /// Returns the areas of all labels, badges and message markers while the messages are waiting.
     pub fn label_areas(&self) -> Vec<Rect> {
-        let legend = self.legend.iter().map(|entry| entry.bounds);
-        self.taken.iter().copied().chain(legend).chain(self.message_areas()).collect()
+        self.taken.iter().copied().chain(self.message_areas()).collect()
     }
 
     /// True if a process has a label that is visible without hovering.

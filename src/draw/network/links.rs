@@ -80,8 +80,8 @@ struct LinkPainter<'a> {
     labels: Vec<LinkLabel>,
 }
 
-/// Draws the bottom layer: the regions of a partition, a quorum's band, an overlay's ring, and the
-/// network links.
+/// Draws the bottom layer: the regions of a partition, a quorum's band, an overlay's ring, the
+/// network links and their losses.
 pub fn draw_links(scene: &StageScene<'_>) -> SvgElement {
     let StageScene { picture, language, highlights } = *scene;
     let view = &*picture.view;
@@ -107,7 +107,9 @@ pub fn draw_links(scene: &StageScene<'_>) -> SvgElement {
     });
     let links = group_element("links").with_children(pairs.iter().filter_map(pair));
     let ring = id_space_of(view).and_then(|space| draw_id_space(scene, space));
-    let layers = regions.into_iter().chain(draw_band(picture)).chain(ring).chain([links]);
+    let losses = picture.losses.iter().map(|mark| mark.draw(picture));
+    let layers =
+        regions.into_iter().chain(draw_band(picture)).chain(ring).chain([links]).chain(losses);
     group_element("").with_key("links").with_children(layers)
 }
 
@@ -237,8 +239,10 @@ pub fn visible_links(view: &RunView, mesh: bool, groups: &[Vec<u32>]) -> Vec<(u3
 
 fn direction(view: &RunView, cuts: &BTreeSet<(u32, u32)>, from: u32, to: u32) -> DirectedLink {
     let has_own_quality = view.links.iter().find(|link| (link.from, link.to) == (from, to));
-    let quality = has_own_quality.map_or(view.quality, |link| link.quality);
+    let mut quality = has_own_quality.map_or(view.quality, |link| link.quality);
     let has_own_quality = quality != view.quality;
+    let ends = [from, to].into_iter().filter_map(|id| view.processes.get(id as usize));
+    quality.slow += ends.map(|process| process.lag).sum::<u32>();
     let used = view.topology.is_empty() || view.topology.contains(&(from, to));
     DirectedLink { from, to, used, cut: cuts.contains(&(from, to)), quality, has_own_quality }
 }

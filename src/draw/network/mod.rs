@@ -5,9 +5,11 @@
 
 mod band;
 mod batch;
+mod drag;
+mod invitation;
 mod layout;
-mod legend;
 mod links;
+mod losses;
 mod motion;
 mod outline;
 mod pill;
@@ -24,8 +26,9 @@ mod track;
 mod viewport;
 
 pub use batch::{batch_paths, draw_message_batch};
-pub use layout::{ChannelLayout, DraggedProcess, MessageToken, StageLayout, partition_groups};
-pub use legend::draw_token_legend;
+pub use drag::{ProcessDrag, draw_edge_zone};
+pub use invitation::{draw_invitation, invited_process};
+pub use layout::{ChannelLayout, MessageToken, StageLayout, partition_groups};
 pub use links::{describe_link_quality, draw_links, visible_links};
 pub use motion::{Playhead, PreviousFrame, StageMotion, is_under_way};
 pub use outline::{placeholder_svg, visible_range};
@@ -37,7 +40,7 @@ pub use scale::{draw_latencies, draw_link_legend, draw_scale_bar};
 pub use selection::Selection;
 pub use small_overlay::{IdLayout, describe_lookup, key_name, lookup_class};
 pub use spacing::HIT_RADIUS;
-pub use tokens::{draw_bare_message, draw_message, draw_tracks};
+pub use tokens::{draw_bare_message, draw_message, draw_other_form, draw_tracks};
 pub use viewport::StageViewport;
 
 use bivalent_wire::words::Language;
@@ -52,6 +55,8 @@ pub struct StageHighlights {
     pub hovered: Option<u32>,
     /// The processes whose steps show why the highlighted property holds or is violated.
     pub witnesses: BTreeSet<u32>,
+    /// The processes and messages that a hint points to.
+    pub hinted: Vec<Selection>,
     /// While the user draws a partition line: the processes that it cuts off.
     pub cut_off: Option<Vec<u32>>,
     /// The network link that is in the keyboard's tab order.
@@ -59,6 +64,10 @@ pub struct StageHighlights {
 }
 
 impl StageHighlights {
+    fn hints_at_process(&self, id: u32) -> bool {
+        self.hinted.contains(&Selection::Process(id))
+    }
+
     /// Returns whether a process is (selected, hovered, in `witnesses`, cut off by the partition
     /// being drawn).
     fn of_process(&self, id: u32) -> (bool, bool, bool, Option<bool>) {

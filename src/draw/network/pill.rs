@@ -1,11 +1,11 @@
 //! The marker of a message or of a bundle of messages: a rounded box with a name and symbols.
 
 use crate::scene::element::{
-    SvgElement, badge_with_text, group_element, path_element, rect_element, shape_element,
-    term_class, text_element,
+    SvgElement, badge_with_text, circle_element, group_element, path_element, rect_element,
+    shape_element, term_class, text_element,
 };
 use crate::scene::geometry::{Point, Rect};
-use crate::scene::labels::{badge_text, message_kind_label};
+use crate::scene::labels::{badge_text, message_kind_label, value_look};
 use crate::scene::path::round_to_tenths;
 use crate::scene::shape::jagged_outline;
 use crate::scene::text::{bold_width, capitalized, text_width};
@@ -23,13 +23,23 @@ const MAX_DETAIL_WIDTH: f64 = 90.0;
 /// The radius of a value's badge that is drawn without a box.
 const BARE_RADIUS: f64 = 11.0;
 
+const DOT_RADIUS: f64 = 5.5;
+
+const CLOCK_PATH: &str = "M0-5.5a5.5 5.5 0 0 0 0 11a5.5 5.5 0 0 0 0-11M0-3V0L2.2 1.5";
+
+/// True if a message is drawn as a dot even where its label has room. One that a user or a
+/// Byzantine process has interfered with never is.
+pub fn is_routine(message: &MessageView) -> bool {
+    message.label.is_routine && !(message.held || message.is_delayed || message.forged)
+}
+
 /// The forms of a marker, from the largest to the smallest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PillForm {
     /// The name and the most important content.
     Detailed,
     Named,
-    /// Only a symbol, which the legend explains.
+    /// Only the value and other symbols, or else a dot.
     Token,
     /// Only the number of messages.
     Count,
@@ -40,11 +50,13 @@ enum Part {
     /// A tick for a reply that accepts, or a cross for one that rejects.
     Sign(bool),
     Forged,
+    /// A clock for a message that the user has delayed.
+    Delayed,
     /// A text and its CSS class.
     Text(String, &'static str),
     /// The term of a log entry.
     Term(u32),
-    /// A proposed value and the text on its badge.
+    /// The look of a proposed value and the text on its badge.
     Value(u32, String),
 }
 
@@ -52,7 +64,7 @@ impl Part {
     fn width(&self) -> f64 {
         match self {
             Self::Sign(_) => 10.0,
-            Self::Forged => 13.0,
+            Self::Forged | Self::Delayed => 13.0,
             Self::Text(text, "content") => text_width(text, FONT_SIZE),
             Self::Text(text, _) => bold_width(text, FONT_SIZE),
             Self::Term(term) => text_width(&term.to_string(), 11.0) + 7.0,
@@ -69,6 +81,9 @@ impl Part {
                 path_element("sign", path).translated_to(Point::new(x, 0.0))
             }
             Self::Forged => shape_element(&jagged_outline(Point::new(x, 0.0), half), "jagged"),
+            Self::Delayed => {
+                path_element("delay-mark", CLOCK_PATH).translated_to(Point::new(x, 0.0))
+            }
             // The fixed length keeps the text inside its box in any typeface.
             Self::Text(text, class) => text_element(class, Point::new(x, 4.2), text)
                 .with_attribute("textLength", round_to_tenths(self.width()))
@@ -111,14 +126,15 @@ impl Pill {
         let mut parts = Vec::new();
         parts.extend(message.forged.then_some(Part::Forged));
         parts.extend(label.accepts.map(Part::Sign));
-        if is_token && !name.is_empty() && !has_unique_symbol(view, message, count) {
-            parts.push(Part::Text(capitalized(&abbreviate_message_kind(view, message)), "kind"));
-        } else if !is_token && !name.is_empty() {
+        parts.extend(message.is_delayed.then_some(Part::Delayed));
+        if !is_token && !name.is_empty() {
             let name = message_kind_label(language, name, message.forged);
             parts.push(Part::Text(capitalized(&name), "kind"));
         }
         if form == PillForm::Detailed && count == 1 {
-            parts.extend(detail(message).map(|detail| Part::Text(detail.to_owned(), "content")));
+            parts.extend(
+                detail(view, message).map(|detail| Part::Text(detail.to_owned(), "content")),
+            );
         }
         let most = if is_token { 2 } else { 3 };
         if terms.len() > most {
@@ -133,9 +149,11 @@ impl Pill {
             None => badge_text(&view.values, value),
         };
         let value = message.mark.filter(|_| label.terms.is_empty());
-        parts.extend(value.map(|value| Part::Value(value, letters(value))));
+        parts.extend(
+            value.map(|value| Part::Value(value_look(&view.values, value), letters(value))),
+        );
         parts.extend((count > 1).then(|| Part::Text(format!("×{count}"), "count")));
-        Self { form, parts, is_held: message.held, is_reply: label.accepts.is_some() }
+        Self { parts, ..Self::dot(message, form) }
     }
 
     /// Creates the marker that tells only the number of messages.
@@ -148,17 +166,30 @@ impl Pill {
         Self { form, parts: vec![Part::Text(text, "count")], is_held, is_reply: false }
     }
 
-    /// Returns the token without its count and marks, for the legend. Returns `None` if it has only
-    /// a count.
-    pub fn symbol(&self) -> Option<Self> {
-        let is_symbol = |part: &&Part| !matches!(part, Part::Forged | Part::Text(_, "count"));
-        let parts: Vec<Part> = self.parts.iter().filter(is_symbol).cloned().collect();
-        (!parts.is_empty()).then_some(Self { parts, is_held: false, ..*self })
+    /// Creates the marker without words or symbols: a dot, which is hollow for a reply.
+    pub fn dot(message: &MessageView, form: PillForm) -> Self {
+        Self {
+            form,
+            parts: Vec::new(),
+            is_held: message.held,
+            is_reply: message.label.accepts.is_some(),
+        }
     }
 
-    /// True if the marker has letters that stand for a name.
-    pub fn has_letters(&self) -> bool {
+    /// True if the marker shows the name of its message.
+    pub fn has_name(&self) -> bool {
         self.parts.iter().any(|part| matches!(part, Part::Text(_, "kind")))
+    }
+
+    /// True if the marker is a dot or a bare value.
+    pub fn is_minimal(&self) -> bool {
+        matches!(self.parts[..], [] | [Part::Value(..)])
+    }
+
+    /// Returns the marker with only its value, or else as a dot.
+    pub fn minimal(&self) -> Self {
+        let parts = self.parts.iter().filter(|part| matches!(part, Part::Value(..)));
+        Self { parts: parts.cloned().collect(), ..*self }
     }
 
     fn content_width(&self) -> f64 {
@@ -167,6 +198,7 @@ impl Pill {
 
     fn box_bounds(&self) -> Rect {
         let (half_width, half_height) = match (&self.parts[..], self.form) {
+            ([], _) => (DOT_RADIUS + 2.0, DOT_RADIUS + 2.0),
             ([Part::Value(..)], _) => (BARE_RADIUS + 1.0, BARE_RADIUS + 1.0),
             (_, PillForm::Token | PillForm::Count) => {
                 ((self.content_width() / 2.0 + 5.0).max(10.0), 10.0)
@@ -193,6 +225,9 @@ impl Pill {
             )
         });
         let pill = group_element("said").with_class_if(self.is_reply, "reply").with_children(clasp);
+        if self.parts.is_empty() {
+            return pill.with_children([circle_element("token-dot", DOT_RADIUS)]);
+        }
         if let [Part::Value(value, letters)] = &self.parts[..] {
             return pill.with_children([badge_with_text(
                 *value,
@@ -214,73 +249,10 @@ impl Pill {
 }
 
 /// Returns the content to show after the name, unless it is long or a symbol already shows it.
-fn detail(message: &MessageView) -> Option<&str> {
+fn detail<'a>(view: &RunView, message: &'a MessageView) -> Option<&'a str> {
     let text = message.label.detail.as_ref().unwrap_or(&message.text);
-    let is_on_badge =
-        message.label.detail.is_none() && message.mark.is_some_and(|it| it.to_string() == *text);
+    let is_on_badge = message.label.detail.is_none()
+        && message.mark.is_some_and(|value| badge_text(&view.values, value) == *text);
     let fits = !text.is_empty() && text_width(text, FONT_SIZE) <= MAX_DETAIL_WIDTH;
     (fits && !is_on_badge).then_some(text)
-}
-
-/// True if the symbols of a token tell its kind from the other kinds in flight.
-fn has_unique_symbol(view: &RunView, message: &MessageView, count: usize) -> bool {
-    let symbols = |it: &MessageView| {
-        let has_terms = !it.label.terms.is_empty();
-        (it.label.accepts.is_some(), has_terms, it.mark.is_some() && !has_terms)
-    };
-    let (has_sign, has_terms, has_value) = symbols(message);
-    let is_distinct =
-        |other: &MessageView| other.kind == message.kind || symbols(other) != symbols(message);
-    (has_sign || has_value || has_terms && count == 1) && view.messages.iter().all(is_distinct)
-}
-
-/// Abbreviates a message's kind to its initials. If another kind has the same initials, uses the
-/// first letter and the first letter that differs.
-fn abbreviate_message_kind(view: &RunView, message: &MessageView) -> String {
-    let initials = |title: &str| -> String {
-        title.split(['-', ' ']).filter_map(|word| word.chars().next()).collect()
-    };
-    let sign = initials(&message.title);
-    let mut others = view.kinds.iter().filter(|(kind, _)| *kind != message.kind);
-    if !others.any(|(_, title)| initials(title) == sign) {
-        return sign;
-    }
-    let title: Vec<char> = message.title.chars().collect();
-    let others = view.kinds.iter().filter(|(kind, _)| *kind != message.kind);
-    let others = others.map(|(_, title)| title.chars().collect::<Vec<char>>());
-    let alike = others.map(|other| title.iter().zip(&other).take_while(|(a, b)| a == b).count());
-    let first = title.first().into_iter();
-    match alike.max().filter(|alike| *alike > 0) {
-        None => first.collect(),
-        Some(alike) => first.chain(title.get(alike).or(title.last())).collect(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn similar_kinds_get_distinct_glyphs() {
-        let kind = |kind: &str| (kind.to_owned(), kind.to_owned());
-        for (kinds, signs) in [
-            (["prepare", "promise", "accept", "accepted", "here"], ["pe", "po", "at", "ae", "h"]),
-            (
-                ["request", "pre-prepare", "prepare", "commit", "reply"],
-                ["rq", "pp", "p", "c", "rp"],
-            ),
-        ] {
-            let kinds = kinds.map(kind).to_vec();
-            let view = RunView { kinds: kinds.clone(), ..RunView::default() };
-            let sign = |(kind, title): &(String, String)| {
-                let kind = kind.clone();
-                let title = title.clone();
-                abbreviate_message_kind(
-                    &view,
-                    &MessageView { kind, title, ..MessageView::default() },
-                )
-            };
-            assert_eq!(kinds.iter().map(sign).collect::<Vec<_>>(), signs);
-        }
-    }
 }

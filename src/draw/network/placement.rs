@@ -6,7 +6,7 @@
 
 use super::layout::StageLayout;
 use super::motion::Origin;
-use super::pill::{Pill, PillForm};
+use super::pill::{Pill, PillForm, is_routine};
 use super::track::Track;
 use crate::scene::geometry::{Point, Rect, point_at_turn};
 use bivalent_wire::MessageView;
@@ -66,6 +66,7 @@ enum Grouping {
 /// True if one marker can stand for both messages.
 fn look_alike(a: &MessageView, b: &MessageView) -> bool {
     (&a.kind, a.held, a.forged, a.label.accepts) == (&b.kind, b.held, b.forged, b.label.accepts)
+        && (a.is_delayed, a.label.is_routine) == (b.is_delayed, b.label.is_routine)
         && (a.mark == b.mark || !a.label.terms.is_empty())
 }
 
@@ -105,8 +106,12 @@ impl StageLayout {
         attempt(Token).or_else(|_| attempt(Count)).unwrap_or_default()
     }
 
+    fn labelled_count(&self) -> usize {
+        self.view.messages.iter().filter(|message| !is_routine(message)).count()
+    }
+
     fn has_room_for_details(&self) -> bool {
-        self.view.messages.len() <= MAX_DETAILED_MESSAGES && !self.viewport.brief
+        self.labelled_count() <= MAX_DETAILED_MESSAGES && self.viewport.has_side_space
     }
 
     /// Returns the form of a marker that moves on the clock. It keeps its `previous` one.
@@ -114,7 +119,7 @@ impl StageLayout {
         let room = self.viewport.width * self.viewport.height / AREA_PER_NAME;
         match previous {
             Some(form) if form != PillForm::Count => form,
-            _ if self.view.messages.len() as f64 > room => PillForm::Token,
+            _ if self.labelled_count() as f64 > room => PillForm::Token,
             _ if self.has_room_for_details() => PillForm::Detailed,
             _ => PillForm::Named,
         }
@@ -124,7 +129,15 @@ impl StageLayout {
     pub(super) fn pill(&self, members: &[usize], form: PillForm) -> Pill {
         let first = &self.view.messages[members[0]];
         let is_uniform = members.iter().all(|index| look_alike(first, &self.view.messages[*index]));
+        let has_value = first.mark.is_some() || !first.label.terms.is_empty();
+        let is_nameless = is_routine(first) || self.viewport.is_narrow() && has_value;
+        if members.len() == 1 && (is_routine(first) || form == PillForm::Count) {
+            return Pill::dot(first, form);
+        }
         match is_uniform && form != PillForm::Count {
+            true if is_nameless => {
+                Pill::new(&self.view, first, members.len(), PillForm::Token, self.language)
+            }
             true => Pill::new(&self.view, first, members.len(), form, self.language),
             false => Pill::mixed(members.len(), first.held, form, self.language),
         }

@@ -4,8 +4,8 @@ use super::StageScene;
 use super::process_label::ProcessLabel;
 use super::small_overlay::{NodeLook, wrapped_name};
 use crate::scene::element::{
-    SvgElement, circle_element, draw_value_badge, draw_value_name, group_element, name_element,
-    path_element, rect_element, shape_element, tooltip_element, value_class,
+    SvgElement, circle_element, draw_value_badge, draw_value_name, group_element, mark_class,
+    name_element, path_element, rect_element, shape_element, tooltip_element,
 };
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::{
@@ -21,6 +21,10 @@ use bivalent_wire::{phrase, say};
 const MENU_HINT: Phrase = phrase!(
     "Enter opens the menu; the arrow keys move it; ? lists the keys.",
     "回车键打开菜单；方向键移动它；? 键列出全部按键。"
+);
+const DIRECT_HINT: Phrase = phrase!(
+    "Space crashes or restarts it; the arrow keys move it, and at the edge it is slow; Enter opens the menu.",
+    "空格键使它崩溃或重启；方向键移动它，移到边缘就会变慢；回车键打开菜单。"
 );
 
 /// Timers are drawn only if there are at most this many processes.
@@ -64,7 +68,7 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
         .with_attribute("tabindex", 0)
         .with_attribute("role", "button")
         .with_attribute("aria-haspopup", "dialog")
-        .with_attribute("aria-label", aria_label(view, process, scene.language))
+        .with_attribute("aria-label", aria_label(scene, process))
         .with_children([circle_element("halo", halo), body(process, radius)])
         .with_children(
             (process.status == ProcessStatus::Paused)
@@ -87,6 +91,8 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
         .with_class_if(role_kind(process) == RoleKind::Candidate, "candidate")
         .with_class_if(is_chosen, "chosen")
         .with_class_if(is_pointed, "pointed")
+        .with_class_if(scene.highlights.hints_at_process(id), "hinted")
+        .with_class_if(process.lag > 0, "lagging")
         .with_class_if(proves, "proves")
         .with_class_if(process.doomed.is_some(), "doomed")
         .with_class_if(process.traitor, "traitor")
@@ -123,6 +129,7 @@ pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> 
     let alike = |a: &ProcessView, b: &ProcessView| {
         (a.status, a.decided, a.doomed, a.traitor) == (b.status, b.decided, b.doomed, b.traitor)
             && a.name == b.name
+            && a.lag == b.lag
             && a.role == b.role
             && a.glance == b.glance
             && a.gathering == b.gathering
@@ -131,6 +138,8 @@ pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> 
             && a.conduct == b.conduct
     };
     a.highlights.of_process(id) == b.highlights.of_process(id)
+        && a.highlights.hints_at_process(id) == b.highlights.hints_at_process(id)
+        && a.picture.view.values == b.picture.view.values
         && frame(a) == frame(b)
         && label_of(a, id) == label_of(b, id)
         && look_of(a, id) == look_of(b, id)
@@ -197,7 +206,7 @@ pub fn decision_bounds(view: &RunView, process: &ProcessView, radius: f64) -> Op
 fn decision(view: &RunView, process: &ProcessView, radius: f64) -> Option<[SvgElement; 2]> {
     let (value, area) = process.decided.zip(decision_bounds(view, process, radius))?;
     let badge = match decision_name(view, process, radius) {
-        Some(name) => draw_value_name(value, name, area),
+        Some(name) => draw_value_name(labels::value_look(&view.values, value), name, area),
         None => draw_value_badge(
             &view.values,
             value,
@@ -206,10 +215,15 @@ fn decision(view: &RunView, process: &ProcessView, radius: f64) -> Option<[SvgEl
             true,
         ),
     };
-    Some([circle_element("decided-ring", radius + 2.0).with_class(&value_class(value)), badge])
+    Some([
+        circle_element("decided-ring", radius + 2.0)
+            .with_class(&mark_class(&view.values, Some(value))),
+        badge,
+    ])
 }
 
-fn aria_label(view: &RunView, process: &ProcessView, language: Language) -> String {
+fn aria_label(scene: &StageScene<'_>, process: &ProcessView) -> String {
+    let (view, language) = (&scene.picture.view, scene.language);
     let mut parts = vec![process.name.clone(), process.status_title.clone()];
     let role = process.role.as_ref().filter(|_| !process.status.is_down());
     parts.extend(role.map(|role| role.title.clone()));
@@ -222,11 +236,12 @@ fn aria_label(view: &RunView, process: &ProcessView, language: Language) -> Stri
             .decided
             .map(|value| decision_label(language, &labels::value_name(&view.values, value))),
     );
+    parts.extend(labels::lag_label(language, process));
     parts.extend(byzantine_label(language, process));
     parts.extend(process.doomed.map(|effects| scheduled_crash_label(language, effects)));
     parts.dedup();
     let summary = parts.join(&say!(language, ", ", "，"));
-    let hint = MENU_HINT.say(language);
+    let hint = if scene.picture.viewport.is_simple { DIRECT_HINT } else { MENU_HINT }.say(language);
     say!(language, "{summary}. {hint}", "{summary}。{hint}")
 }
 
@@ -242,7 +257,7 @@ fn quorum_ring(view: &RunView, quorum: &QuorumProgress, radius: f64) -> SvgEleme
             .with_children([tooltip_element(format!("{}: {}", quorum.title, process.name))])
     };
     group_element("ring")
-        .with_class(&quorum.mark.map(value_class).unwrap_or_default())
+        .with_class(&mark_class(&view.values, quorum.mark))
         .with_children(view.processes.iter().enumerate().map(segment))
 }
 

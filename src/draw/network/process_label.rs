@@ -10,12 +10,17 @@ use crate::scene::element::{
 };
 use crate::scene::geometry::{Point, Rect, Size, unit_direction};
 use crate::scene::id_spaces::id_space_of;
-use crate::scene::labels::{BYZANTINE_LABEL, badge_text, byzantine_label, value_name};
+use crate::scene::labels::{
+    BYZANTINE_LABEL, badge_text, byzantine_label, lag_label, value_look, value_name,
+};
 use crate::scene::text::{bold_width, capitalized, text_width};
 use bivalent_wire::{ProcessStatus, ProcessView, StateField, say};
 
 /// With more processes than this, a label appears only for the process under the pointer.
 const MAX_LABELLED: usize = 13;
+
+/// Beside a wide picture, the labels of a narrower network name only roles.
+const MIN_WIDTH_FOR_STATE: f64 = 600.0;
 
 const FONT_SIZE: f64 = 12.5;
 const LINE_HEIGHT: f64 = 17.0;
@@ -64,7 +69,7 @@ enum Line {
         value: String,
         /// The CSS class of the value.
         class: &'static str,
-        /// A proposed value and the text on its badge.
+        /// The look of a proposed value and the text on its badge.
         badge: Option<(u32, String)>,
     },
 }
@@ -170,7 +175,7 @@ impl StageLayout {
         // If the first labels leave no room for a later one, all become shorter.
         let fixed = self.taken.len();
         let is_dense = id_space_of(&view).is_some_and(|it| it.nodes.len() > MAX_LABELLED_NODES);
-        for most in usize::from(self.viewport.brief || is_dense)..DETAILS.len() {
+        for most in usize::from(!self.viewport.has_side_space || is_dense)..DETAILS.len() {
             self.taken.truncate(fixed);
             self.labels.clear();
             let mut is_complete = true;
@@ -264,6 +269,10 @@ impl StageLayout {
         if name_size(&process.name, self.viewport.radius).is_none() && !is_wrapped {
             lines.push(Line::plain(process.name.clone(), "changed"));
         }
+        let shows_only_role = self.viewport.is_simple
+            && self.view.screen.is_wide
+            && self.viewport.width < MIN_WIDTH_FOR_STATE;
+        lines.extend(lag_label(self.language, process).map(|text| Line::plain(text, "faulty")));
         let role = process.role.as_ref();
         let class = if process.is_leader() { "changed" } else { "quiet" };
         let titled = role.filter(|role| !role.title.is_empty());
@@ -274,6 +283,9 @@ impl StageLayout {
         if let Some(full) = byzantine_label(self.language, process) {
             let short = BYZANTINE_LABEL.say(self.language).to_owned();
             lines.push(Line::plain(if detail == Detail::Full { full } else { short }, "faulty"));
+        }
+        if shows_only_role && titled.is_some() {
+            return lines;
         }
         let term = role.and_then(|role| role.term.clone());
         // The log grid shows the rest of the state of a process that has a term.
@@ -331,7 +343,7 @@ impl StageLayout {
             Some(_) => String::new(),
             None => badge_text(&self.view.values, value),
         };
-        let badge = field.mark.map(|value| (value, letters(value)));
+        let badge = field.mark.map(|value| (value_look(&self.view.values, value), letters(value)));
         // A badge replaces the value with which the field begins.
         let rest = badge.as_ref().and_then(|(_, letters)| {
             let rest = field.value.strip_prefix(letters).filter(|_| !letters.is_empty())?;

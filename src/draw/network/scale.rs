@@ -2,12 +2,14 @@
 //! the legend of link styles.
 
 use super::StageScene;
-use super::layout::{DraggedProcess, StageLayout};
+use super::drag::ProcessDrag;
+use super::layout::StageLayout;
 use super::viewport::StageViewport;
 use crate::scene::element::{SvgElement, group_element, path_element, text_element};
-use crate::scene::geometry::{Point, Rect, vector_length};
+use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::format_virtual_time;
 use crate::scene::path::{line_path, round_to_tenths};
+use bivalent_wire::intervention::CanvasPosition;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ProcessView, RunView};
 use bivalent_wire::{phrase, say};
@@ -28,7 +30,7 @@ pub fn draw_scale_bar(scene: &StageScene<'_>) -> Option<SvgElement> {
     let picture = scene.picture;
     let language = scene.language;
     let (span, length) =
-        bar(picture).filter(|_| picture.viewport.has_side_space && picture.legend.is_empty())?;
+        bar(picture).filter(|_| picture.viewport.has_side_space && !picture.viewport.is_simple)?;
     let right = picture.viewport.width - MARGIN;
     let y = picture.viewport.height - MARGIN;
     let left = right - length;
@@ -61,7 +63,11 @@ fn link_styles(view: &RunView, viewport: &StageViewport) -> Vec<(&'static str, P
         qualities().any(|quality| quality.slow > 0).then_some(("link slow", SLOW)),
         (!view.cuts.is_empty()).then_some(("cut", CUT)),
     ];
-    styles.into_iter().flatten().filter(|_| viewport.has_side_space).collect()
+    styles
+        .into_iter()
+        .flatten()
+        .filter(|_| viewport.has_side_space && !viewport.is_simple)
+        .collect()
 }
 
 /// Returns the area of [`draw_link_legend`], if it draws anything.
@@ -93,14 +99,15 @@ pub fn draw_link_legend(scene: &StageScene<'_>) -> SvgElement {
 }
 
 /// Draws the minimum latencies between the dragged process and the others.
-pub fn draw_latencies(scene: &StageScene<'_>, moved: DraggedProcess) -> Option<SvgElement> {
+pub fn draw_latencies(scene: &StageScene<'_>, moved: Option<ProcessDrag>) -> Option<SvgElement> {
     let picture = scene.picture;
-    let (id, x, y) = moved.filter(|_| picture.is_sparse())?;
+    let ProcessDrag { id, position, lag, .. } = moved.filter(|_| picture.is_sparse())?;
     let from = picture.position_of_process(id)?;
     let one = |process: &ProcessView| {
         let to = picture.position_of_process(process.id).unwrap_or(from);
-        let apart = vector_length(Point::new(f64::from(process.x - x), f64::from(process.y - y)));
-        let latency = picture.view.base + (apart * picture.view.per_unit as f64) as u64;
+        let apart = position.distance(CanvasPosition { x: process.x, y: process.y });
+        let latency =
+            picture.view.base + apart * picture.view.per_unit + u64::from(lag + process.lag) * 1000;
         let middle: Point = Point::new(f64::midpoint(from.x, to.x), f64::midpoint(from.y, to.y));
         let latency = text_element("", middle, format_virtual_time(scene.language, latency))
             .with_attribute("dy", "0.36em");

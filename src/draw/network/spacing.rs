@@ -3,6 +3,7 @@
 
 use super::layout::{MessageToken, StageLayout};
 use super::motion::Playhead;
+use super::pill::is_routine;
 use super::track::Track;
 use crate::scene::geometry::{Point, Rect, Size, point_at_turn, vector_length};
 use bivalent_wire::compact::CompactSort;
@@ -58,8 +59,8 @@ impl StageLayout {
         }
     }
 
-    /// Returns, for each message, true if its label has no room at its position. Such a marker is
-    /// drawn small until it has passed the obstacle.
+    /// Returns, for each message, true if its label has no room at its position. Such a marker
+    /// shows only its value until it has passed the obstacle.
     ///
     /// Waiting messages keep their labels, so that only moving ones change.
     pub fn shrunken_messages(&self, positions: &[Point], playhead: Playhead) -> Vec<bool> {
@@ -71,6 +72,11 @@ impl StageLayout {
                 else {
                     continue;
                 };
+                // A label may cover a routine message.
+                if token.count == 1 && is_routine(&self.view.messages[token.message_index]) {
+                    shrunken[token.message_index] = true;
+                    continue;
+                }
                 let area = pill.bounds(positions[token.message_index]);
                 let mut others = areas.iter().chain(&self.taken);
                 let covers = others.any(|other| area.intersects(other))
@@ -94,6 +100,11 @@ impl StageLayout {
 
     /// Returns the index of the drawn message nearest to `at`, if `at` is within its click target.
     pub fn message_at(&self, positions: &[Point], at: Point) -> Option<usize> {
+        self.message_within(HIT_RADIUS, positions, at)
+    }
+
+    /// Returns the index of the drawn message nearest to `at`, if it is at most `reach` away.
+    pub fn message_within(&self, reach: f64, positions: &[Point], at: Point) -> Option<usize> {
         let drawn = self
             .channels
             .iter()
@@ -108,7 +119,7 @@ impl StageLayout {
             Some((it.message_index, spine.distance_to(at) + distance(at, centre) / 1000.0))
         });
         let (index, nearest) = distances.min_by(|a, b| a.1.total_cmp(&b.1))?;
-        (nearest <= HIT_RADIUS).then_some(index)
+        (nearest <= reach).then_some(index)
     }
 }
 

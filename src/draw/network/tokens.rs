@@ -3,12 +3,12 @@
 use super::StageScene;
 use super::batch::{draw_single_marker, draw_single_track};
 use super::layout::{ChannelLayout, MessageToken, StageLayout};
-use super::pill::PillForm;
+use super::pill::{Pill, PillForm, is_routine};
 use super::selection::Selection;
 use super::small_overlay::has_arrow;
 use super::spacing::HIT_RADIUS;
 use crate::scene::element::{
-    SvgElement, group_element, path_element, rect_element, tooltip_element, value_class,
+    SvgElement, group_element, mark_class, path_element, rect_element, tooltip_element,
 };
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::{describe_sender_and_receiver, message_kind_label};
@@ -21,14 +21,25 @@ const MENU_HINT: Phrase = phrase!(
     "Enter opens the menu; the arrow keys go to the other messages; ? lists the keys.",
     "回车键打开菜单；方向键选择其他消息；? 键列出全部按键。"
 );
+const DIRECT_HINT: Phrase = phrase!(
+    "Space drops it; the arrow keys go to the other messages; Enter opens the menu.",
+    "空格键丢弃它；方向键选择其他消息；回车键打开菜单。"
+);
 
 /// With more links in use than this, all arrows are drawn lightly.
 const MAX_BOLD_TRACKS: usize = 8;
 
 /// Draws the lines along which messages travel.
 pub fn draw_tracks(picture: &StageLayout) -> Vec<SvgElement> {
+    let first_labelled = |channel: &ChannelLayout| {
+        let mut messages =
+            channel.tokens.iter().map(|token| &picture.view.messages[token.message_index]);
+        messages.find(|message| !is_routine(message))
+    };
+    let labelled_tracks = picture.channels.iter().filter_map(first_labelled).count();
     let track = |channel: &ChannelLayout| {
-        let message = &picture.view.messages[channel.tokens.first()?.message_index];
+        let first = &picture.view.messages[channel.tokens.first()?.message_index];
+        let message = first_labelled(channel).unwrap_or(first);
         let key = format!("{}>{}", message.from, message.to);
         if picture.is_crowded() {
             return Some(draw_single_track(picture, channel).with_key(key));
@@ -41,12 +52,17 @@ pub fn draw_tracks(picture: &StageLayout) -> Vec<SvgElement> {
         ];
         let space = picture.view.overlay.as_ref();
         let is_seen = message.from != message.to
-            && !space.is_some_and(|space| has_arrow(space, message.from, message.to));
+            && !space.is_some_and(|space| {
+                is_routine(message) || has_arrow(space, message.from, message.to)
+            });
         let is_light = message.label.accepts.is_some()
             || message.label.name.as_deref() == Some("")
-            || picture.channels.len() > MAX_BOLD_TRACKS;
-        let track =
-            group_element("track").with_class_if(is_light, "light").aria_hidden().with_key(key);
+            || labelled_tracks > MAX_BOLD_TRACKS;
+        let track = group_element("track")
+            .with_class_if(is_light, "light")
+            .with_class_if(is_routine(message), "routine")
+            .aria_hidden()
+            .with_key(key);
         Some(track.with_children(way.into_iter().filter(|_| is_seen)))
     };
     picture.channels.iter().filter_map(track).collect()
@@ -64,10 +80,12 @@ pub fn draw_message(
     let view = &picture.view;
     let message = &view.messages[token.message_index];
     let description = describe_message(language, view, message, token.count);
-    let hint = MENU_HINT.say(language);
+    let hint = if picture.viewport.is_simple { DIRECT_HINT } else { MENU_HINT }.say(language);
     let label = say!(language, "{description}. {hint}", "{description}。{hint}");
-    let pill =
-        token.pill.clone().unwrap_or_else(|| picture.pill(&[token.message_index], PillForm::Named));
+    let pill = token
+        .pill
+        .clone()
+        .unwrap_or_else(|| Pill::new(view, message, 1, PillForm::Named, language));
     let half_width = pill.bounds(Point::ZERO).max.x.max(HIT_RADIUS);
     let reach =
         rect_element("body-of", Rect::from_centre(Point::ZERO, half_width, HIT_RADIUS), HIT_RADIUS)
@@ -81,6 +99,21 @@ pub fn draw_message(
         .aria_hidden()
         .with_children([pill.draw()]);
     token_group(scene, message, at).with_children([tooltip_element(description), reach, around])
+}
+
+/// Draws the form that a marker takes on demand: the value of a label that has no room, or the name
+/// of a small token under the pointer.
+pub fn draw_other_form(picture: &StageLayout, token: &MessageToken) -> Option<SvgElement> {
+    let pill = token.pill.as_ref()?;
+    let message = &picture.view.messages[token.message_index];
+    let (class, other) = match pill.is_minimal() {
+        true => {
+            let named = Pill::new(&picture.view, message, 1, PillForm::Named, picture.language);
+            ("full-form", Some(named).filter(Pill::has_name)?)
+        }
+        false => ("small-form", pill.minimal()),
+    };
+    Some(group_element(class).aria_hidden().with_children([other.draw()]))
 }
 
 /// Draws a message as a bare marker without symbol or label, as a separate element that can move on
@@ -108,12 +141,17 @@ fn token_group(scene: &StageScene<'_>, message: &MessageView, at: Point) -> SvgE
         .with_class_if(is_minor, "minor")
         .with_key(&message.id)
         .with_class_if(message.held, "held")
+        .with_class_if(message.is_delayed, "delayed")
+        .with_class_if(
+            scene.highlights.hinted.contains(&Selection::Message(message.id.clone())),
+            "hinted",
+        )
         .with_class_if(message.forged, "forged")
         .with_class_if(
             scene.highlights.selected == Some(Selection::Message(message.id.clone())),
             "chosen",
         )
-        .with_class(&message.mark.map(value_class).unwrap_or_default())
+        .with_class(&mark_class(&scene.picture.view.values, message.mark))
         .with_attribute("data-message", &message.id)
         .translated_to(at)
 }
@@ -126,7 +164,10 @@ fn describe_message(
 ) -> String {
     let from = view.name(message.from);
     let to = view.name(message.to);
-    let way = describe_sender_and_receiver(language, &from, &to);
+    let mut way = describe_sender_and_receiver(language, &from, &to);
+    if message.is_delayed {
+        way += &say!(language, ", delayed", "，已延迟");
+    }
     let title = message_kind_label(language, &message.title, message.forged);
     let text = &message.text;
     match count {

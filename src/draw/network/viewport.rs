@@ -1,7 +1,8 @@
 //! Conversion between the coordinates of processes and the pixels of a panel.
 
+use super::drag::slow_side;
 use super::outline::visible_range;
-use crate::scene::geometry::{Point, Size, point_at_turn, vector_length};
+use crate::scene::geometry::{Point, Rect, Size, point_at_turn, vector_length};
 use bivalent_wire::ProcessView;
 
 /// The side length of the square in which processes are positioned.
@@ -16,7 +17,7 @@ const MIN_SEPARATION: f64 = 3.6;
 const RINGS: (u32, u32) = (60, 24);
 
 /// The height of the strip at the bottom that holds the legend and the scale bar.
-pub const LEGEND_HEIGHT: f64 = 24.0;
+const LEGEND_HEIGHT: f64 = 24.0;
 
 /// The minimum size of a panel in which processes have full labels.
 const ROOMY: Size = Size::new(420.0, 320.0);
@@ -24,8 +25,14 @@ const ROOMY: Size = Size::new(420.0, 320.0);
 /// A panel shorter than this is stretched horizontally, by at most the given factor.
 const STRETCH: (f64, f64) = (420.0, 1.4);
 
-/// With more label lines than this in total, presentation mode shows only one per process.
-const MAX_LABEL_LINES: usize = 12;
+/// On the simple screen, a narrower panel has shorter labels.
+const NARROW_WIDTH: f64 = 440.0;
+
+/// On the simple screen, the drawing shrinks as a whole in a panel that is lower than this.
+const MIN_SIMPLE_HEIGHT: f64 = 240.0;
+
+/// The extra room between a slow process and the others, in process coordinates.
+const SLOW_GAP: i32 = 120;
 
 /// The mapping from process coordinates to a panel. Distance represents latency, so both axes have
 /// the same scale unless the panel is short.
@@ -43,24 +50,27 @@ pub struct StageViewport {
     pub radius: f64,
     /// True if the panel has room for full labels and the scale bar.
     pub has_side_space: bool,
-    /// True if each process shows only its most important label line, to be legible from a
-    /// distance.
-    pub brief: bool,
+    /// True on the simple screen, which has no legends and where a click acts at once.
+    pub is_simple: bool,
 }
 
 impl StageViewport {
     /// Creates a viewport that shows the processes as large as the panel allows.
     pub fn new(panel: Size, processes: &[ProcessView]) -> Self {
-        Self::with(panel, processes, false)
+        let count = processes.len() as f64;
+        let enough = Size::new(440.0 + 60.0 * count, 230.0 + 32.0 * count);
+        Self::with(panel, processes, enough.zoom_into(panel).clamp(1.0, 3.0), false)
     }
 
-    /// Creates a viewport for presentation mode, with fewer and larger labels.
-    pub fn for_presentation(panel: Size, processes: &[ProcessView]) -> Self {
-        Self::with(panel, processes, has_many_labels(processes))
+    /// Creates a viewport for the simple screen, which is magnified by at most `max_zoom`.
+    pub fn simple(panel: Size, processes: &[ProcessView], max_zoom: f64) -> Self {
+        let count = processes.len().clamp(3, 8) as f64;
+        let enough = Size::new(400.0 + 30.0 * count, 260.0 + 22.0 * count);
+        let min_zoom = (panel.height / MIN_SIMPLE_HEIGHT).clamp(0.6, 1.0);
+        Self::with(panel, processes, enough.zoom_into(panel).clamp(min_zoom, max_zoom), true)
     }
 
-    fn with(panel: Size, processes: &[ProcessView], brief: bool) -> Self {
-        let zoom = zoom(panel, processes.len(), brief);
+    fn with(panel: Size, processes: &[ProcessView], zoom: f64, is_simple: bool) -> Self {
         let width = panel.width / zoom;
         let height = panel.height / zoom;
         let has_side_space = width >= ROOMY.width && height >= ROOMY.height;
@@ -70,20 +80,25 @@ impl StageViewport {
         // The lower corners of a triangle are too close to the sides for labels beside them.
         let has_labels_below = processes.len() <= 3 && height >= 240.0 && width < height * 1.7;
         let labels = if has_side_space { 42.0 } else { 38.0 };
-        let below = most + 12.0 + LEGEND_HEIGHT + if has_labels_below { labels } else { 0.0 };
-        let (west, east) = visible_range(processes.iter().map(|process| process.x));
-        let (north, south) = visible_range(processes.iter().map(|process| process.y));
+        let legend = if is_simple { 6.0 } else { LEGEND_HEIGHT };
+        let below = most + 12.0 + legend + if has_labels_below { labels } else { 0.0 };
+        let (west, east) = visible_range(
+            processes.iter().map(|process| process.x + slow_side(process).x * SLOW_GAP),
+        );
+        let (north, south) = visible_range(
+            processes.iter().map(|process| process.y + slow_side(process).y * SLOW_GAP),
+        );
         let across = ((width - 2.0 * beside) / (east - west)).max(0.05);
         let down = height - above - below;
         let vertical = across.min(down / (south - north)).max(0.05);
-        let stretch = if height < STRETCH.0 { STRETCH.1 } else { 1.0 };
+        let is_short = height < if is_simple { ROOMY.height } else { STRETCH.0 };
+        let stretch = if is_short { STRETCH.1 } else { 1.0 };
         let scale = Point::new(across.min(vertical * stretch), vertical);
         let room = vertical * f64::from(WORLD_SIZE);
         let radius = (room * 0.8 / (processes.len().max(1) as f64 + 4.0)).clamp(9.0, most);
         let left = (width - (east - west) * scale.x) / 2.0 - west * scale.x;
         let top = above + (down - (south - north) * vertical) / 2.0 - north * vertical;
-        let brief = brief || !has_side_space;
-        Self { width, height, zoom, scale, left, top, radius, has_side_space, brief }
+        Self { width, height, zoom, scale, left, top, radius, has_side_space, is_simple }
     }
 
     /// Maps the process coordinates `world` to the pixel `at`, with a horizontal and vertical scale.
@@ -95,7 +110,16 @@ impl StageViewport {
 
     /// Returns the height above the legend.
     pub fn content_height(&self) -> f64 {
-        self.height - LEGEND_HEIGHT
+        if self.is_simple { self.height } else { self.height - LEGEND_HEIGHT }
+    }
+
+    pub(super) fn bounds(&self) -> Rect {
+        Rect::from_size(Size::new(self.width, self.height))
+    }
+
+    /// True if messages show only their values.
+    pub(super) fn is_narrow(&self) -> bool {
+        self.is_simple && self.width < NARROW_WIDTH
     }
 
     /// Converts process coordinates to pixels.
@@ -140,19 +164,6 @@ impl StageViewport {
     }
 }
 
-fn has_many_labels(processes: &[ProcessView]) -> bool {
-    let lines: usize = processes.iter().map(|process| process.glance.len()).sum();
-    lines > MAX_LABEL_LINES
-}
-
-/// Returns the magnification for a panel with this number of processes.
-fn zoom(Size { width, height }: Size, processes: usize, brief: bool) -> f64 {
-    let processes = processes as f64;
-    let high = if brief { 200.0 + 24.0 * processes } else { 230.0 + 32.0 * processes };
-    let enough = Size::new(440.0 + 60.0 * processes, high);
-    (width / enough.width).min(height / enough.height).clamp(1.0, 3.0)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -168,7 +179,7 @@ mod tests {
             top: 50.0,
             radius: 20.0,
             has_side_space: false,
-            brief: false,
+            is_simple: false,
         };
         let others = [Point::new(50.0, 50.0), Point::new(300.0, 300.0)];
         assert_eq!(frame.free_position(&others, Point::new(450.0, 300.0)), Some((800, 500)));

@@ -1,7 +1,7 @@
 //! A tree of SVG elements. The page renders it, and an exported page embeds it as data.
 
 use super::geometry::{Point, Rect};
-use super::labels::badge_text;
+use super::labels::{badge_text, value_look};
 use super::path::round_to_tenths;
 use super::shape::{Primitive, baseline_offset, value_shape};
 use super::styles::shapes::VALUE_COLOUR_COUNT;
@@ -144,6 +144,11 @@ pub fn value_class(value: u32) -> String {
     format!("value-{}", value % VALUE_COLOUR_COUNT)
 }
 
+/// Returns the CSS class for a value that may have one of `names`; empty without a value.
+pub fn mark_class(names: &[String], mark: Option<u32>) -> String {
+    mark.map(|value| value_class(value_look(names, value))).unwrap_or_default()
+}
+
 /// Returns the CSS class that gives a term, ballot or view its colour. Term 0 has none.
 pub fn term_class(term: u32) -> &'static str {
     match term.checked_sub(1) {
@@ -161,7 +166,7 @@ pub fn draw_value_badge(
     radius: f64,
     double: bool,
 ) -> SvgElement {
-    badge_with_text(value, &badge_text(names, value), at, radius, double)
+    badge_with_text(value_look(names, value), &badge_text(names, value), at, radius, double)
 }
 
 /// Draws a value's full name in a rounded rectangle.

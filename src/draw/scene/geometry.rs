@@ -37,6 +37,15 @@ impl Size {
         Self { width, height }
     }
 
+    /// Returns the largest factor at which this size fits into `room`.
+    pub fn zoom_into(self, room: Self) -> f64 {
+        (room.width / self.width).min(room.height / self.height)
+    }
+
+    pub fn scaled_by(self, factor: f64) -> Self {
+        Self::new(self.width * factor, self.height * factor)
+    }
+
     /// Exchanges the axes if time runs down.
     pub fn turned(self, time: TimeDirection) -> Self {
         if time.is_down() { Self::new(self.height, self.width) } else { self }

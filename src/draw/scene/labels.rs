@@ -7,6 +7,9 @@ use bivalent_wire::{phrase, say};
 pub const BYZANTINE_LABEL: Phrase = phrase!("Byzantine", "拜占庭");
 const FORGED: Phrase = phrase!("forged", "伪造");
 
+/// The names that always have the looks 1, 2 and 3.
+const FIXED_LOOKS: [&str; 3] = ["X", "Y", "Z"];
+
 /// Returns the label of a Byzantine process, with its current behaviour. `None` for other
 /// processes.
 pub fn byzantine_label(language: Language, process: &ProcessView) -> Option<String> {
@@ -15,6 +18,12 @@ pub fn byzantine_label(language: Language, process: &ProcessView) -> Option<Stri
         Some((_, title)) => say!(language, "{traitor}: {title}", "{traitor}：{title}"),
         None => traitor.to_owned(),
     })
+}
+
+/// Returns the label of a slow process. `None` for other processes.
+pub fn lag_label(language: Language, process: &ProcessView) -> Option<String> {
+    let lag = process.lag;
+    (lag > 0).then(|| say!(language, "slow: +{lag} ms", "慢：+{lag} 毫秒"))
 }
 
 /// Returns the label of a message kind, marked as forged if it is.
@@ -40,6 +49,20 @@ pub fn value_name(names: &[String], value: u32) -> String {
 pub fn badge_text(names: &[String], value: u32) -> String {
     let name = names.get(value as usize).filter(|name| name.parse() != Ok(value));
     name.map_or_else(|| value.to_string(), |name| name.chars().take(1).collect())
+}
+
+/// Returns the number that selects a value's colour and shape. X, Y and Z look the same in every
+/// run, whichever values they name. A value whose look they take gets one that they leave free.
+pub fn value_look(names: &[String], value: u32) -> u32 {
+    let owners = FIXED_LOOKS.map(|letter| names.iter().position(|name| name == letter));
+    if let Some(index) = owners.iter().position(|owner| *owner == Some(value as usize)) {
+        return index as u32 + 1;
+    }
+    let mut look = value as usize;
+    while let Some(owner) = look.checked_sub(1).and_then(|index| *owners.get(index)?) {
+        look = owner;
+    }
+    look as u32
 }
 
 /// Returns the label of a decision.
@@ -70,4 +93,21 @@ pub fn format_virtual_time(language: Language, microseconds: u64) -> String {
     let whole = microseconds / 1_000_000;
     let hundredths = microseconds % 1_000_000 / 10_000;
     say!(language, "{whole}.{hundredths:02} s", "{whole}.{hundredths:02} 秒")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn letters_keep_their_looks_and_no_two_values_share_one() {
+        let looks = |letters: &str| {
+            let names: Vec<String> = letters.chars().map(String::from).collect();
+            [0, 1, 2, 3].map(|value| value_look(&names, value))
+        };
+        assert_eq!(looks(""), [0, 1, 2, 3]);
+        assert_eq!(looks("0XYZ"), [0, 1, 2, 3]);
+        assert_eq!(looks("XY"), [1, 2, 0, 3]);
+        assert_eq!(looks("0Y2X"), [0, 2, 3, 1]);
+    }
 }

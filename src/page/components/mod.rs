@@ -10,6 +10,7 @@ mod divider;
 mod drawing;
 mod entry;
 mod fields;
+pub mod fitted;
 mod fold;
 mod home;
 pub mod icons;

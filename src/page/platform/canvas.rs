@@ -9,8 +9,16 @@ const FONT_FAMILY: &str = "'Bivalent Inter', system-ui, sans-serif";
 
 /// Clears the canvas and paints `shapes` back to front. `size` is in CSS pixels. Does nothing if
 /// the browser has no 2D context.
-pub fn paint(canvas: &HtmlCanvasElement, size: Size, shapes: &[Shape], theme: ColourTheme) {
-    let Some(context) = prepare_canvas(canvas, size) else { return };
+pub fn paint(
+    canvas: &HtmlCanvasElement,
+    size: Size,
+    zoom: f64,
+    shapes: &[Shape],
+    theme: ColourTheme,
+) {
+    let Some(context) = prepare_canvas(canvas, size.scaled_by(zoom)) else { return };
+    // Scaling by a finite number cannot fail.
+    let _ = context.scale(zoom, zoom);
     for group in shapes.chunk_by(|a, b| (a.role, a.tone) == (b.role, b.tone)) {
         let look = shape_style(group[0].role, group[0].tone);
         apply_style(&context, &look, theme);

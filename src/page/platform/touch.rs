@@ -7,6 +7,9 @@ use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{AddEventListenerOptions, Element};
 use yew::prelude::*;
 
+/// The duration from which a touch is a long press, in milliseconds.
+pub const LONG_PRESS_MS: i32 = 500;
+
 /// Prevents a touch within `node` from scrolling while `is_dragging` returns true. The closure of
 /// the first render is kept.
 #[hook]

@@ -1,5 +1,6 @@
 //! A chart of each process's clock over virtual time, above a chart of their skew and its bound.
 
+use crate::components::fitted::max_zoom;
 use crate::components::format_tenths;
 use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
@@ -18,6 +19,9 @@ const LINE: f64 = 14.0;
 
 /// The share of the height that the clocks take.
 const UPPER_SHARE: f64 = 0.64;
+
+/// The size from which the simple screen magnifies the charts.
+const AMPLE_SIZE: Size = Size::new(560.0, 340.0);
 
 #[derive(PartialEq, Properties)]
 pub struct TimeSeriesChartProps {
@@ -164,6 +168,7 @@ fn charts(
         { clocks(&upper, series, now, language) }
         { lower.scale(say!(language, "{title}, in ms", "{title}（毫秒）")) }
         { lower.line("bound", [(since, bound), (end, bound)]) }
+        { text("skew end", (right, lower.y(bound) - 5.0), say!(language, "Bound", "上界")) }
         { lower.line("line", skews().chain(skews().next_back())) }
         { for ticks(0.0, end, (right - LEFT) / 80.0).map(time) }
     </> }
@@ -171,9 +176,13 @@ fn charts(
 
 #[component]
 pub fn TimeSeriesChart(props: &TimeSeriesChartProps) -> Html {
-    let language = use_page_context().language;
+    let page = use_page_context();
+    let (language, state) = (page.language, page.session.state());
     let room = use_node_ref();
-    let Size { width, height } = use_element_size(&room);
+    let shown = use_element_size(&room);
+    let max_zoom = if state.is_simple() { max_zoom(&state) } else { 1.0 };
+    let Size { width, height } =
+        shown.scaled_by(1.0 / AMPLE_SIZE.zoom_into(shown).clamp(1.0, max_zoom));
     let size = Size::new(width.max(240.0), height.max(200.0));
     let TimeSeriesView { title, points, bound, promised, .. } = &props.curve;
     let last = millis(points.last().map_or(0, |(_, value)| *value), language);
@@ -185,13 +194,13 @@ pub fn TimeSeriesChart(props: &TimeSeriesChartProps) -> Html {
     );
     let label = say!(language, "{title}: {last}", "{title}：{last}");
     html! {
-        <figure class="curve">
+        <figure class={classes!("curve", state.is_simple().then_some("fitted"))}>
             <div ref={room}>
                 <svg viewBox={format!("0 0 {} {}", size.width as u32, size.height as u32)} role="img" aria-label={label}>
                     { charts(&props.curve, props.now, size, language) }
                 </svg>
             </div>
-            <figcaption title={promised.clone()}>{ caption }</figcaption>
+            if !state.is_simple() { <figcaption title={promised.clone()}>{ caption }</figcaption> }
         </figure>
     }
 }

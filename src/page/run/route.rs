@@ -1,8 +1,10 @@
 //! The hops of a small overlay's latest lookup, each with the table entry that chose it.
 
 use super::node_tables::{lookup_path, marked_name, render_table};
+use crate::components::fitted::Fitted;
 use crate::components::routing::{hop_heading, route_heading};
 use crate::context::PageContext;
+use crate::state::Selection;
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::routing::{RoutedHop, Transit};
 use bivalent_wire::words::Phrase;
@@ -19,20 +21,46 @@ const LOCATIONS: Phrase = phrase!(
 /// The number of latest hops whose tables are unfolded.
 const UNFOLDED_HOPS: usize = 3;
 
+/// Renders the hops, or the table of one node if the overlay does not route by prefixes.
 pub fn route_panel(
     view: &RunView,
     space: &IdSpaceView,
     page: &PageContext,
     is_narrow: bool,
 ) -> Html {
+    let content = match space.digit_bits {
+        Some(_) => hops(view, space, page, is_narrow),
+        None => routing_table(view, space, page).unwrap_or_default(),
+    };
+    html! { <Fitted>{ content }</Fitted> }
+}
+
+/// Renders the main table of the selected node, or else of the node that sent the latest hop.
+fn routing_table(view: &RunView, space: &IdSpaceView, page: &PageContext) -> Option<Html> {
+    let p = match (&page.session.state().selection.selected, &space.lookup) {
+        (Some(Selection::Process(p)), _) => *p,
+        (_, Some(lookup)) => lookup.hops.last().map_or(lookup.origin, |(sender, _)| *sender),
+        _ => 0,
+    };
+    let mut table = space.nodes.get(p as usize)?.tables.first()?.clone();
+    let (title, name) = (&table.title, view.name(p));
+    table.title = say!(page.language, "{title} of {name}", "{name} 的{title}");
+    Some(render_table(view, space, &table, page.language))
+}
+
+fn hops(view: &RunView, space: &IdSpaceView, page: &PageContext, is_narrow: bool) -> Html {
     let language = page.language;
     let Some(lookup) = &space.lookup else {
         return html! { <section class="panel"><p class="quiet">{ NO_LOOKUP.say(language) }</p></section> };
     };
-    let unfolded = if is_narrow { 1 } else { UNFOLDED_HOPS };
+    let is_simple = page.session.state().is_simple();
+    let unfolded = if is_narrow || is_simple { 1 } else { UNFOLDED_HOPS };
+    // The simple screen opens one hop, preferably the one at which the route had to change.
+    let failed = space.route.iter().position(|hop| is_simple && hop.transit == Transit::Lost);
     let hop = |(index, hop): (usize, &RoutedHop)| {
         let (ms, choice) = ((hop.latency + 500) / 1000, &hop.choice);
-        let is_open = index + unfolded >= space.route.len();
+        let is_open =
+            failed.map_or(index + unfolded >= space.route.len(), |failed| index == failed);
         let distance = match hop.transit {
             Transit::Delivered => say!(language, "{ms} ms", "{ms} 毫秒"),
             Transit::InFlight => say!(language, "in flight", "传输中"),
@@ -51,8 +79,8 @@ pub fn route_panel(
         <section class="panel route" tabindex="0" aria-label={say!(language, "The hops", "每一跳")}>
             { route_heading(language, space.split(lookup.key, space.matched_digits())) }
             <div>{ for space.route.iter().enumerate().map(hop) }</div>
-            { lookup_path(view, space, language) }
-            if space.route.len() > 1 && lookup.owner.is_some() && !space.nodes.iter().any(|node| node.is_moved) {
+            if !is_simple { { lookup_path(view, space, language) } }
+            if !is_simple && space.route.len() > 1 && lookup.owner.is_some() && !space.nodes.iter().any(|node| node.is_moved) {
                 <p class="quiet">{ LOCATIONS.say(language) }{ " " }{ large_overlay_link(page, &space.large_link) }</p>
             }
         </section>

@@ -2,6 +2,7 @@
 
 use super::menu::identifiers::running_nodes;
 use super::node_tables::lookup_path;
+use crate::components::fitted::Fitted;
 use bivalent_draw::{capitalized, term_class};
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::routing::{SpreadView, TrailStage, Transit};
@@ -25,6 +26,10 @@ const KEY: [(&str, Phrase); 3] = [
 ];
 
 pub fn spread_panel(view: &RunView, space: &IdSpaceView, language: Language) -> Html {
+    html! { <Fitted>{ spread_by_unit(view, space, language) }</Fitted> }
+}
+
+fn spread_by_unit(view: &RunView, space: &IdSpaceView, language: Language) -> Html {
     let (Some(spread), Some((slices, units))) = (&space.spread, space.hierarchy()) else {
         return html! { <section class="panel"><p class="quiet">{ NO_EVENT.say(language) }</p></section> };
     };
@@ -50,7 +55,7 @@ pub fn spread_panel(view: &RunView, space: &IdSpaceView, language: Language) -> 
                 <span class="quiet">{ say!(language, "{informed} of {all} nodes know", "{all} 个节点中 {informed} 个已得知") }</span>
             </div>
             { lookup_path(view, space, language) }
-            if informed == 0 && view.quiescent { <p>{ UNNOTICED.say(language) }</p> }
+            if informed == 0 && view.quiescent { <p class="spread-hint">{ UNNOTICED.say(language) }</p> }
             { for order.chunk_by(|a, b| unit_of(a) == unit_of(b)).map(row) }
             <p class="spread-key quiet">
                 { for KEY.map(|(class, text)| html! { <span><i {class} />{ text.say(language) }</span> }) }

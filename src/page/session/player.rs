@@ -60,6 +60,8 @@ pub(super) struct Player {
     /// A playback response that is deferred to the next frame.
     pub deferred: Option<(Response, PendingRequest)>,
     is_ticking: bool,
+    /// True while the user aims at a message or holds a process.
+    is_clock_held: bool,
     playhead_listener: Option<PlayheadListener>,
 }
 
@@ -254,6 +256,11 @@ impl SessionHandle {
         player.notify_playhead();
     }
 
+    /// Stops or releases the clock, without pausing playback.
+    pub fn hold_clock(&self, is_held: bool) {
+        self.player.borrow_mut().is_clock_held = is_held;
+    }
+
     fn next_tick(&self) {
         if std::mem::replace(&mut self.player.borrow_mut().is_ticking, true) {
             return;
@@ -269,6 +276,9 @@ impl SessionHandle {
     fn tick(&self, now: f64) {
         let state = self.state();
         let (true, Some(view)) = (state.playback.playing, state.run_view()) else { return };
+        if self.player.borrow().is_clock_held {
+            return self.next_tick();
+        }
         let action = {
             let playback = &mut self.player.borrow_mut().playback;
             playback.tick(now, view, state.playback.speed, browser::prefers_reduced_motion())

@@ -6,7 +6,7 @@
 use bivalent_draw::{
     Playhead, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageMotion, StageScene,
     StageViewport, SvgElement, draw_bare_message, draw_links, draw_message, draw_process,
-    draw_token_legend, draw_tracks, hatch_pattern, is_process_unchanged,
+    draw_tracks, hatch_pattern, is_process_unchanged,
 };
 use bivalent_wire::words::Language;
 use bivalent_wire::{IdentityRc, RunView};
@@ -131,9 +131,6 @@ impl StageRecorder {
         let mut now: BTreeMap<(usize, String), usize> = BTreeMap::new();
         now.insert((0, "pattern".to_owned()), self.intern(hatch_pattern()));
         now.insert((0, "links".to_owned()), self.intern(draw_links(&scene)));
-        if let Some(legend) = draw_token_legend(&scene) {
-            now.insert((0, "legend".to_owned()), self.intern(legend));
-        }
         for one in &shot.picture.view.processes {
             let name = (1, format!("p{}", one.id));
             let is_alike = self.before.as_ref().is_some_and(|before| {

@@ -495,8 +495,10 @@ impl<'a> DiagramPainter<'a> {
             add(ShapeRole::HoldBar, hold_bar(from, end, detail.head));
         }
         // In a plan, the labels at both ends show the value.
-        if let Some(mark) =
-            arrow.mark.filter(|_| detail.spacing >= 14.0 && self.layout.plan().is_none())
+        if let Some(mark) = self
+            .layout
+            .look(arrow.mark)
+            .filter(|_| detail.spacing >= 14.0 && self.layout.plan().is_none())
         {
             let time = self.camera().time;
             let mut form = value_shape(mark, lerp(from, end, 0.5).turned(time), 3.6);

@@ -4,6 +4,7 @@ use super::DiagramPicture;
 use crate::diagram::layout::DiagramInput;
 use crate::diagram::words::{Words, is_token};
 use crate::scene::geometry::{Point, Rect};
+use crate::scene::labels::value_look;
 use crate::scene::shape::{
     Primitive, Shape, TextAnchor, end_bar_shape, phase_check, rounded_box, zigzag,
 };
@@ -71,7 +72,7 @@ pub fn of_run(
     let tokens = plan.arrows.iter().filter(|it| it.text.as_deref().is_some_and(is_token));
     if let Some(value) = tokens.filter_map(|arrow| arrow.mark).max() {
         key.push((
-            Symbol::Shape(ShapeRole::Value(value)),
+            Symbol::Shape(ShapeRole::Value(value_look(&run.view.values, value))),
             say!(language, "value in a message", "消息携带的值"),
         ));
     }

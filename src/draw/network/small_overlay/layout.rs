@@ -6,8 +6,9 @@
 use super::nodes::{NodeLook, outside_name};
 use super::ring::{self, KeyRange};
 use super::{draw_fixed_parts, shows_neighbours};
-use crate::network::layout::{DraggedProcess, StageLayout};
-use crate::network::viewport::{LEGEND_HEIGHT, StageViewport};
+use crate::network::drag::ProcessDrag;
+use crate::network::layout::StageLayout;
+use crate::network::viewport::StageViewport;
 use crate::scene::element::name_size;
 use crate::scene::geometry::{Point, Rect, lerp, point_at_turn, unit_direction};
 use crate::scene::ring_parts::{ARROW_GAP, RingPainter, SLICE_GAP, distance};
@@ -129,7 +130,11 @@ impl IdLayout {
 
 impl StageLayout {
     /// Moves the processes to their identifiers, and fits the viewport to the ring or tree.
-    pub(in crate::network) fn place_nodes(&mut self, space: &IdSpaceView, dragged: DraggedProcess) {
+    pub(in crate::network) fn place_nodes(
+        &mut self,
+        space: &IdSpaceView,
+        dragged: Option<ProcessDrag>,
+    ) {
         let count = space.nodes.len();
         if count == 0 || count != self.points.len() {
             return;
@@ -163,7 +168,7 @@ impl StageLayout {
             let is_inner = fitting < radius && rank % 2 == 1;
             let process = &self.view.processes[node];
             self.points[node] = match dragged {
-                Some((id, x, y)) if id == process.id => self.viewport.world_to_pixels(x, y),
+                Some(drag) if drag.id == process.id => drag.at,
                 _ if space.nodes[node].is_moved => self.viewport.process_position(process),
                 _ => {
                     layout.is_home[node] = true;
@@ -226,8 +231,11 @@ fn fit(
 ) -> (IdLayout, f64) {
     let width = viewport.width;
     let has_slices = !space.regions.is_empty();
-    let height =
-        viewport.height - if viewport.has_side_space || has_slices { LEGEND_HEIGHT } else { 0.0 };
+    let height = if viewport.has_side_space || has_slices {
+        viewport.content_height()
+    } else {
+        viewport.height
+    };
     let count = space.nodes.len();
     let side = width.min(height);
     let node = (side * if count > 12 { 0.034 } else { 0.046 }).clamp(14.0, 26.0);

@@ -51,6 +51,7 @@ fn draw_fixed_parts(
         rim: viewport.radius + 6.0 + if shows_neighbours(space) { ARROW_GAP } else { 0.0 },
         panel: Rect { min: Point::ZERO, max: Point::new(viewport.width, viewport.height) },
         language,
+        hides_legend: viewport.is_simple,
         nodes: picture.points.clone(),
         taken: picture.taken.clone(),
         ..RingPainter::default()
@@ -60,6 +61,7 @@ fn draw_fixed_parts(
         painter.ring();
     }
     let looks = painter.node_looks();
+    painter.slow_nodes();
     painter.partition_sides();
     painter.stored_keys();
     painter.conflicts();

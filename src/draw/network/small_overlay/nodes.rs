@@ -4,6 +4,7 @@ use super::Painter;
 use crate::network::layout::partition_groups;
 use crate::scene::element::{SvgElement, circle_element, group_element, text_element, value_class};
 use crate::scene::geometry::{Point, Size};
+use crate::scene::labels::lag_label;
 use crate::scene::ring_parts::{NodeName, Symbol, towards};
 use crate::scene::text::capitalized;
 use bivalent_wire::compact::CompactSort;
@@ -76,6 +77,18 @@ impl Painter<'_> {
             look.name = name.map(|name| name.translated_to(Point::new(-at.x, -at.y)));
         }
         looks
+    }
+
+    /// Labels the slow nodes that have no label of their own.
+    pub(super) fn slow_nodes(&mut self) {
+        let picture = self.picture;
+        for (process, at) in picture.view.processes.iter().zip(&picture.points) {
+            if let Some(text) = lag_label(self.language, process)
+                && !picture.is_labelled(process.id)
+            {
+                self.pen.pill("id-lost", &text, &[], *at);
+            }
+        }
     }
 
     /// Gives the nodes of each side of a partition a colour and a letter. Regions would overlap,

@@ -39,6 +39,9 @@ impl Symbol<'_> {
 impl RingPainter {
     /// Adds an entry to the legend, if there is room.
     pub fn explain(&mut self, symbol: Symbol<'_>, text: &str) {
+        if self.hides_legend {
+            return;
+        }
         let symbol = symbol.draw();
         let indent = if symbol.is_some() { 18.0 } else { 12.0 };
         let (width, Point { x: right, y: bottom }) =

@@ -37,6 +37,7 @@ pub struct RingPainter {
     pub rim: f64,
     pub panel: Rect,
     pub language: Language,
+    pub hides_legend: bool,
     /// The nodes that labels avoid.
     pub nodes: Vec<Point>,
     /// The areas that labels avoid.

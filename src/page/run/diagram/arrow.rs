@@ -3,9 +3,11 @@
 use crate::components::{IconButton, icons, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
+use crate::session::SessionHandle;
 use crate::texts;
 use bivalent_draw::MovableDelivery;
 use bivalent_wire::Command;
+use bivalent_wire::intervention::{Action, MessageId};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
@@ -30,6 +32,21 @@ pub struct ArrowMenuProps {
     pub last: u32,
     /// Called to close the menu.
     pub onclose: Callback<()>,
+}
+
+/// Applies an action to a message at the nearest step at which it is in flight. For one that has
+/// arrived, this starts a new branch just before its arrival.
+pub fn act_in_flight(
+    session: &SessionHandle,
+    delivery: &MovableDelivery,
+    action: impl FnOnce(MessageId) -> Action,
+) {
+    let Some(action) = MessageId::parse(&delivery.message).map(action) else { return };
+    let now = session.state().run_view().map_or(0, |view| view.step);
+    let step = now.min(delivery.arrival.map_or(u32::MAX, |step| step - 1)).max(delivery.sent);
+    let handle = session.clone();
+    session.pause();
+    session.send_request_then(Command::Seek { step }, move |_| handle.apply_actions(&[action]));
 }
 
 /// Controls that drop a message or move its delivery to another step.
@@ -81,17 +98,11 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
         let onclick = arrive.reform(move |()| to);
         html! { <IconButton {icon} label={word.say(language)} {onclick} /> }
     };
-    // A message that has arrived is dropped just before, which starts a new branch there.
     let drop = {
-        let (session, close, act) =
-            (page.session.clone(), props.onclose.clone(), format!("drop.{message}"));
-        let (sent, last) = (*sent, arrival.map_or(u32::MAX, |step| step - 1));
+        let (session, close, delivery) =
+            (page.session.clone(), props.onclose.clone(), props.delivery.clone());
         move |_: MouseEvent| {
-            let now = session.state().run_view().map_or(0, |view| view.step);
-            let (handle, act) = (session.clone(), act.clone());
-            let step = now.min(last).max(sent);
-            session
-                .send_request_then(Command::Seek { step }, move |_| handle.apply_action_text(act));
+            act_in_flight(&session, &delivery, Action::Drop);
             close.emit(());
         }
     };

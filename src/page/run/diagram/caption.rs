@@ -1,5 +1,6 @@
 //! The caption below the diagram, which describes the causal relations of the hovered event.
 
+use crate::components::fitted::shows_details;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::state::IdentityRc;
@@ -77,7 +78,11 @@ pub fn Caption(props: &CaptionProps) -> Html {
             </div>
         };
     }
+    let state = page.session.state();
     let Some(cone) = &*props.cone else {
+        if state.is_simple() {
+            return html! { <div class="hidden"><p id="diagram-caption" aria-live="polite" /></div> };
+        }
         let can_send = props.view.inputs.iter().any(InputView::is_send);
         let hint = match (can_send, props.view.by_hand) {
             _ if props.has_phases => PHASES_HINT,
@@ -101,7 +106,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
         html! { <button type="button" class="chip" {onclick}>{ word.say(language) }</button> }
     };
     html! {
-        <div class="diagram-caption">
+        <div class={if shows_details(&state) { "diagram-caption" } else { "hidden" }}>
             <p id="diagram-caption" aria-live="polite">
                 { event_label(page, props, cone) }
                 <span class="past">{ past_count(language, props.counts.past) }</span>{ comma(language) }
@@ -110,10 +115,12 @@ pub fn Caption(props: &CaptionProps) -> Html {
                 { relation(page, props, cone) }
                 { for clock_comparisons(page, props, cone).into_iter().map(|description| html! { <>{ " " }{ description }</> }) }
             </p>
-            <div class="caption-buttons">
-                { action(GO, &props.go) }
-                if arrives { { action(CHANGE_ARRIVAL, &props.carry) } }
-            </div>
+            if shows_details(&state) {
+                <div class="caption-buttons">
+                    { action(GO, &props.go) }
+                    if arrives { { action(CHANGE_ARRIVAL, &props.carry) } }
+                </div>
+            }
         </div>
     }
 }

@@ -8,11 +8,14 @@ mod arrow;
 mod caption;
 pub mod filters;
 mod scene;
+mod zoom;
 
 use self::arrow::ArrowMenu;
 use self::caption::Caption;
 use self::filters::{Filters, ViewMenu};
 use self::scene::{DiagramCanvas, DiagramData};
+use self::zoom::Arrangement;
+use crate::components::fitted::{max_zoom, shows_details};
 use crate::components::{IconButton, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::theme::Theme;
@@ -28,7 +31,8 @@ use bivalent_wire::figure::{Figure, TimeDirection};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Command, DiagramAxis, RunView, ShownClocks};
+use bivalent_wire::{Command, DiagramAxis, InputView, RunView, ShownClocks};
+use std::rc::Rc;
 use yew::prelude::*;
 
 const BY_LAMPORT: Phrase = phrase!("Lamport", "Lamport");
@@ -89,6 +93,8 @@ const KEY_HELP: Phrase = phrase!(
     "Arrow keys move from event to event, Enter goes to its step, M changes when its message arrives, X places the cut after it, plus, minus and 0 zoom. In a hand-drawn diagram, D followed by two process numbers draws a message from the first to the second; the same number twice draws an internal event.",
     "方向键在事件之间移动，回车键转到该步，M 键改变其消息的到达时间，X 键让割线从它之后穿过，加号、减号和 0 缩放。在手绘时空图中，按 D 键再按两个进程的编号，就画出一条从前者到后者的消息；两次按同一编号则画出内部事件。"
 );
+const DROP_HELP: Phrase =
+    phrase!(" Space drops the message that the event receives.", "空格键丢弃该事件收到的消息。");
 
 /// The zoom factor of one button press.
 const ZOOM_STEP: f64 = 1.4;
@@ -129,6 +135,8 @@ pub struct DiagramProps {
 pub fn Diagram(props: &DiagramProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
+    let state = page.session.state();
+    let max_zoom = state.is_simple().then(|| max_zoom(&state));
     let room = use_node_ref();
     let canvas = use_node_ref();
     let menu = use_node_ref();
@@ -170,10 +178,11 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let kept = original.borrow().filter(|(width, _)| is_changed && *width == size.width);
     let time = props.time.or(figure.time_in(&props.view)).or(kept.map(|(_, time)| time));
     let choices = (figure.hidden.clone(), time, shown_axis, (*instance).clone(), *clocks, language);
-    let inputs = (props.view.clone(), events.clone(), props.focus.clone(), size, choices);
+    let inputs = (props.view.clone(), events.clone(), props.focus.clone(), size, max_zoom, choices);
     let planned = use_memo(inputs, |(view, events, focus, ..)| {
         let cache = LayoutCache::new(view, events).hiding(&figure.hidden);
-        let arrange = |time: TimeDirection| {
+        let arrange_at = |time: TimeDirection, zoom: f64| {
+            let size = size.scaled_by(1.0 / zoom);
             let mut camera =
                 Camera::directed(shown_axis, time, size, cache.rows(), RunExtent::default());
             camera.fit_names(&view.processes);
@@ -184,7 +193,14 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 ..PlanOptions::new(&camera, &timestamps, language)
             };
             let cache = cache.clone().planned(view, events, options);
-            (cache.plan.length <= options.width + 1.0, std::rc::Rc::new(cache), time)
+            let fits = cache.plan.length <= options.width + 1.0;
+            Arrangement { fits, index: Rc::new(cache), time, zoom }
+        };
+        let arrange = |time| match max_zoom {
+            Some(max_zoom) => {
+                zoom::fit(size.turned(time), cache.rows(), max_zoom, |zoom| arrange_at(time, zoom))
+            }
+            None => arrange_at(time, 1.0),
         };
         // Unless the user asks, time runs down only where there is more room for it.
         let stays_across = shown_axis.shows_all()
@@ -193,9 +209,9 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         let time = time.or(stays_across.then_some(TimeDirection::Across));
         let (time, other) = directions(time, size.width, cache.rows());
         let tried = arrange(time);
-        other.filter(|_| props.is_figure && !is_changed && !tried.0).map_or(tried, arrange)
+        other.filter(|_| props.is_figure && !is_changed && !tried.fits).map_or(tried, arrange)
     });
-    let (_, index, time) = (*planned).clone();
+    let Arrangement { fits, index, time, zoom } = (*planned).clone();
     if !is_changed {
         original.replace(Some((size.width, time)));
     }
@@ -251,7 +267,9 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let shown = DiagramData {
         language,
         shade,
-        size,
+        size: size.scaled_by(1.0 / zoom),
+        zoom,
+        is_direct: state.is_simple() && props.view.trace.is_none() && !props.view.by_hand,
         time,
         fork: props.fork,
         keeps_frame: props.keeps_frame && props.view.trace.is_none(),
@@ -273,30 +291,44 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     use_touch_drag(&room, move || touched.is_dragging_part());
     let showing = scene.clone();
     use_effect(move || showing.set_data(shown));
-    let is_narrow = use_is_narrow_layout();
-    let mut tools = (!props.has_phases).then(|| {
-        html! { <>{ clock_toggles(page, &clocks, &cut, behind) }{ zoom_buttons(language, &scene) }</> }
+    use_effect_with(page.session.clone(), |session| {
+        let session = session.clone();
+        move || session.hold_clock(false)
     });
-    let in_menu = tools.take_if(|_| is_narrow || props.is_compact);
+    let is_narrow = use_is_narrow_layout();
+    let mut toggles = (!props.has_phases).then(|| clock_toggles(page, &clocks, &cut, behind));
+    let mut zooms = (!props.has_phases).then(|| zoom_buttons(language, &scene));
+    let mut choice = Some(figures.unwrap_or_else(|| axes(language, &axis, shown_axis)));
+    let is_tight = is_narrow || props.is_compact || state.is_simple();
+    let in_menu = [
+        choice.take_if(|_| state.is_simple()),
+        toggles.take_if(|_| is_tight || !is_about_clocks(&props.view)),
+        zooms.take_if(|_| is_tight),
+    ];
+    let in_menu = in_menu
+        .iter()
+        .any(Option::is_some)
+        .then(|| in_menu.into_iter().flatten().collect::<Html>());
+    let can_scroll = !state.is_simple() || !fits || shown_axis.shows_all();
     let summary = summary(language, &props.view, events.len());
     html! {
-        <section class="panel diagram" aria-label={texts::DIAGRAM_TITLE.say(language)}>
-            <header class="panel-head">
-                <h2>{ texts::DIAGRAM_TITLE.say(language) }</h2>
-                <ViewMenu view={props.view.clone()} figure={figure.clone()} {time} tools={in_menu} onchange={set_figure.clone()} />
-                if let Some(figures) = figures { { figures } } else {
-                    { axes(language, &axis, shown_axis) }
-                }
-                { tools }
-            </header>
+        <section class={classes!("panel", "diagram", state.is_simple().then_some("fitted"), clocks.any().then_some("with-clocks"))} aria-label={texts::DIAGRAM_TITLE.say(language)}>
+            if shows_details(&state) {
+                <header class="panel-head">
+                    <h2>{ texts::DIAGRAM_TITLE.say(language) }</h2>
+                    <ViewMenu view={props.view.clone()} figure={figure.clone()} {time} tools={in_menu} onchange={set_figure.clone()} />
+                    { choice }{ toggles }{ zooms }
+                </header>
+            }
             <div ref={room} class="diagram-room" tabindex="0" role="application"
                 aria-label={texts::DIAGRAM_TITLE.say(language)} aria-describedby="diagram-how diagram-caption"
                 onkeydown={scene.on_keydown()}>
-                <p id="diagram-how" class="hidden">{ KEY_HELP.say(language) }</p>
+                <p id="diagram-how" class="hidden">{ KEY_HELP.say(language) }if state.is_simple() { { DROP_HELP.say(language) } }</p>
                 <canvas ref={canvas} class="diagram-drawing" role="img" aria-label={summary}
                     onpointerdown={scene.on_pointer(DiagramCanvas::handle_pointer_down)} onpointermove={scene.on_pointer(DiagramCanvas::handle_pointer_move)}
                     onpointerup={scene.on_pointer(DiagramCanvas::handle_pointer_up)} onpointercancel={scene.on_pointer(DiagramCanvas::handle_pointer_cancel)}
-                    onpointerleave={scene.on_pointer(DiagramCanvas::handle_pointer_leave)} onwheel={scene.on_wheel()} />
+                    onpointerleave={scene.on_pointer(DiagramCanvas::handle_pointer_leave)} onwheel={can_scroll.then(|| scene.on_wheel())}
+                    oncontextmenu={scene.on_context_menu()} />
                 if let Some(delivery) = delivery {
                     <ArrowMenu node={menu} {delivery} last={props.view.steps}
                         onclose={scene.on_close_menu()} />
@@ -304,11 +336,16 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             </div>
             <Caption view={props.view.clone()} events={events.clone()} {cone} {counts} {timestamps} {meanings} has_phases={props.has_phases} cut={told} {bend} go={scene.on_seek()}
                 carry={scene.on_select_delivery()} />
-            if props.view.trace.is_some() && !props.is_figure {
+            if props.view.trace.is_some() && !props.is_figure && !state.is_simple() {
                 <div class="trace-filters"><Filters view={props.view.clone()} {figure} onchange={set_figure} /></div>
             }
         </section>
     }
+}
+
+/// True on the pages whose subject is timestamps or cuts.
+fn is_about_clocks(view: &RunView) -> bool {
+    view.curve.is_some() || view.inputs.iter().any(InputView::is_send)
 }
 
 /// Returns the figure in the run's link, and a callback that replaces it.

@@ -2,6 +2,7 @@
 
 use super::{ContextMenu, close_menu};
 use crate::platform::browser;
+use crate::run::shortcuts::direct_action;
 use crate::session::SessionHandle;
 use crate::state::{PageState, Selection, SelectionAction};
 use bivalent_draw::{Point, Size};
@@ -21,6 +22,17 @@ pub fn open_menu_at(session: &SessionHandle, thing: Selection, event: &MouseEven
         true => SelectionAction::Select(thing),
         false => SelectionAction::SelectAt(thing, at),
     });
+}
+
+/// Handles a click on the name of a process in a picture. It acts at once on the simple screen,
+/// and opens the menu in the workbench.
+pub fn click_process(session: &SessionHandle, id: u32, event: &MouseEvent) {
+    let (state, thing) = (session.state(), Selection::Process(id));
+    let view = state.run_view().filter(|view| state.is_simple() && view.trace.is_none());
+    match view.and_then(|view| direct_action(view, &thing)) {
+        Some(action) => session.apply_actions(&[action]),
+        None => open_menu_at(session, thing, event),
+    }
 }
 
 /// Renders the menu that [`open_menu_at`] has opened, above the whole page.

@@ -1,15 +1,26 @@
-//! A grid, drawn to the width of its container.
+//! A grid, drawn to the width of its container, or scaled into it on the simple screen.
 
+use crate::components::fitted::{max_zoom, shows_details};
 use crate::components::{format_tenths, render_svg_element};
-use crate::context::use_page_context;
+use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_element_size;
-use crate::run::menu::floating::open_menu_at;
-use crate::state::Selection;
-use bivalent_draw::{GridOptions, Size, draw_certificates, draw_grid, draw_log_grid};
+use crate::run::menu::floating::{click_process, open_menu_at};
+use crate::state::{PageState, Selection};
+use bivalent_draw::{
+    GridOptions, GridPicture, Size, draw_certificates, draw_grid, draw_log_grid,
+    unfolded_grid_width, unfolded_log_width,
+};
 use bivalent_wire::{GridView, LogRowView, ReplicatedLogView};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
+
+/// The widths from which the simple screen magnifies a protocol's own grid, and a log.
+const OWN_WIDTH: f64 = 372.0;
+const LOG_WIDTH: f64 = 430.0;
+
+/// The scale below which even a lesson folds a grid, because it would be illegible.
+const MIN_ZOOM: f64 = 0.5;
 
 /// The data of a grid.
 #[derive(PartialEq)]
@@ -24,7 +35,7 @@ pub enum GridContent {
 #[derive(PartialEq, Properties)]
 pub struct GridProps {
     pub content: GridContent,
-    /// True if a click on a process's name opens its menu.
+    /// True if a click on a process's name acts on it, or opens its menu.
     #[prop_or_default]
     pub has_menus: bool,
 }
@@ -34,30 +45,72 @@ fn clicked_replica(event: &MouseEvent) -> Option<u32> {
     replica.get_attribute("data-replica")?.parse().ok()
 }
 
+impl GridContent {
+    fn draw(&self, width: f64, page: &PageContext) -> GridPicture {
+        let language = page.language;
+        match self {
+            Self::Own(grid, focus) => {
+                draw_grid(grid, GridOptions { width, values: &page.values, focus, language })
+            }
+            Self::Log(log) => draw_log_grid(log, width, language),
+            Self::Certificates(log, entry) => draw_certificates(log, entry, width, language),
+        }
+    }
+
+    /// Returns the width at which the grid is laid out, before it is scaled into `room`.
+    fn layout_width(&self, room: Size, state: &PageState) -> f64 {
+        let (usual, unfolded) = match self {
+            Self::Own(grid, _) => (OWN_WIDTH, unfolded_grid_width(grid)),
+            Self::Log(log) => (LOG_WIDTH, unfolded_log_width(log)),
+            Self::Certificates(..) => (LOG_WIDTH, 0.0),
+        };
+        let width = usual.min(room.width).max(room.width / max_zoom(state));
+        match state.course.open_lesson {
+            Some(_) => width.max(unfolded.min(room.width / MIN_ZOOM)),
+            None => width,
+        }
+    }
+}
+
 #[component]
 pub fn Grid(props: &GridProps) -> Html {
     let page = use_page_context();
-    let language = page.language;
+    let state = page.session.state();
     let room = use_node_ref();
-    let Size { width, .. } = use_element_size(&room);
-    let grid = (width > 0.0).then(|| match &props.content {
-        GridContent::Own(grid, focus) => {
-            draw_grid(grid, GridOptions { width, values: &page.values, focus, language })
-        }
-        GridContent::Log(log) => draw_log_grid(log, width, language),
-        GridContent::Certificates(log, entry) => draw_certificates(log, entry, width, language),
-    });
+    let size = use_element_size(&room);
     let session = page.session.clone();
     let onclick = props.has_menus.then_some(move |event: MouseEvent| {
         if let Some(id) = clicked_replica(&event) {
+            click_process(&session, id, &event);
+        }
+    });
+    let session = page.session.clone();
+    let oncontextmenu = props.has_menus.then_some(move |event: MouseEvent| {
+        if let Some(id) = clicked_replica(&event) {
+            event.prevent_default();
             open_menu_at(&session, Selection::Process(id), &event);
         }
     });
-    html! {
-        <div class="log-grid-room" ref={room}>
-            if let Some(grid) = grid {
-                <svg width="100%" height={format_tenths(grid.size.height)} {onclick}>{ render_svg_element(&grid.element) }</svg>
-            }
-        </div>
-    }
+    let picture = if size.width == 0.0 {
+        Html::default()
+    } else if state.is_simple() {
+        let width = props.content.layout_width(size, &state);
+        let GridPicture { element, table_size, .. } = props.content.draw(width, &page);
+        let shown = table_size.scaled_by(table_size.zoom_into(size).min(size.width / width));
+        let view_box = format!("0 0 {:.1} {:.1}", table_size.width, table_size.height);
+        html! {
+            <svg width={format_tenths(shown.width)} height={format_tenths(shown.height)} viewBox={view_box} {onclick} {oncontextmenu}>
+                { render_svg_element(&element) }
+            </svg>
+        }
+    } else {
+        let grid = props.content.draw(size.width, &page);
+        html! { <svg width="100%" height={format_tenths(grid.size.height)} {onclick}>{ render_svg_element(&grid.element) }</svg> }
+    };
+    let class = classes!(
+        "log-grid-room",
+        state.is_simple().then_some("fitted"),
+        (!shows_details(&state)).then_some("without-details")
+    );
+    html! { <div {class} ref={room}>{ picture }</div> }
 }

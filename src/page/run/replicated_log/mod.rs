@@ -8,6 +8,7 @@ pub use self::account::render_process_button;
 pub use self::grid::{Grid, GridContent};
 
 use self::account::{LogPanelProps, render_activity_summary};
+use crate::components::fitted::shows_details;
 use crate::components::icons;
 use crate::context::{PageContext, use_page_context};
 use bivalent_wire::phrase;
@@ -39,8 +40,9 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
         let chosen = chosen.setter();
         Callback::from(move |place| chosen.set(place))
     };
+    let has_details = shows_details(&page.session.state());
     // With only two phases, the grid already shows them.
-    let row = row.filter(|_| ledger.stages.len() > 2);
+    let row = row.filter(|_| has_details && ledger.stages.len() > 2);
     html! {
         <section class="panel ledger" tabindex="0" aria-label={ledger.title.clone()}>
             <Grid content={GridContent::Log(ledger.clone())} has_menus=true />
@@ -49,10 +51,10 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
                 <Grid content={GridContent::Certificates(ledger.clone(), row.clone())} has_menus=true />
                 { for ledger.holders.iter().zip(&row.cells).filter_map(|(replica, cell)| note(page, props, replica, cell)) }
             }
-            if let Some(CounterpartRun { title, link, .. }) = &view.beside {
+            if let Some(CounterpartRun { title, link, .. }) = view.beside.as_ref().filter(|_| has_details) {
                 <p class="quiet">{ OTHER_PROTOCOL.say(language) }<a href={link.clone()}>{ title }</a></p>
             }
-            if let Some(account) = &view.account { { render_activity_summary(page, props, account) } }
+            if let Some(account) = view.account.as_ref().filter(|_| has_details) { { render_activity_summary(page, props, account) } }
         </section>
     }
 }
@@ -62,10 +64,11 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
 pub fn GridPanel(props: &LogPanelProps) -> Html {
     let page = &use_page_context();
     let Some(grid) = &props.view.grid else { return html! {} };
+    let account = props.view.account.as_ref().filter(|_| shows_details(&page.session.state()));
     html! {
         <section class="panel ledger" tabindex="0" aria-label={grid.title.clone()}>
             <Grid content={GridContent::Own(grid.clone(), props.focus.clone())} has_menus=true />
-            if let Some(account) = &props.view.account { { render_activity_summary(page, props, account) } }
+            if let Some(account) = account { { render_activity_summary(page, props, account) } }
         </section>
     }
 }

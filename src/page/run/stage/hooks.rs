@@ -75,6 +75,23 @@ pub fn use_message_animation(
     });
 }
 
+/// Returns the message at which the pointer aims. Releases the clock when that message or the
+/// network view disappears.
+#[hook]
+pub fn use_aimed_message(view: &IdentityRc<RunView>) -> UseStateHandle<Option<String>> {
+    let session = use_page_context().session;
+    let aimed = use_state_eq(|| None::<String>);
+    let is_gone = aimed.as_ref().is_some_and(|id| view.message(id).is_none());
+    let clear = aimed.setter();
+    use_effect_with(is_gone, move |is_gone| {
+        if *is_gone {
+            clear.set(None);
+        }
+        move || session.hold_clock(false)
+    });
+    aimed
+}
+
 /// Keeps the keyboard focus in the network view while messages come and go.
 ///
 /// Returns a flag that makes the next `roving` message (the one that the Tab key reaches) take the

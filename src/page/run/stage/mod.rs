@@ -5,15 +5,19 @@
 //! them during playback, and turns pointer and keyboard input into actions on the run.
 
 mod hooks;
+mod keys;
 mod motion;
 mod parts;
 mod pointer;
 
-use self::hooks::{use_focus_retention, use_message_animation, use_network_layout};
+use self::hooks::{
+    use_aimed_message, use_focus_retention, use_message_animation, use_network_layout,
+};
 use self::parts::{InFlightMessages, ProcessNode};
 use self::pointer::{DragPreview, PointerController, RovingFocus, split_processes_by_line};
 use super::menu::ContextMenu;
 use super::menu::network::summarize_network_settings;
+use crate::components::fitted::max_zoom;
 use crate::components::{Drawing, icons, render_svg_element};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
@@ -26,20 +30,23 @@ use crate::state::{
 use crate::texts;
 use bivalent_draw::{
     EventCache, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageScene,
-    StageViewport, draw_latencies, draw_link_legend, draw_links, draw_message_batch,
-    draw_scale_bar, draw_token_legend, extend_line, hatch_pattern, line_path, partition_groups,
-    round_to_tenths,
+    StageViewport, draw_edge_zone, draw_invitation, draw_latencies, draw_link_legend, draw_links,
+    draw_message_batch, draw_scale_bar, extend_line, hatch_pattern, invited_process, line_path,
+    partition_groups, round_to_tenths,
 };
 use bivalent_wire::RunView;
+use bivalent_wire::intervention::{Action, ProcessId};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Phrase, list};
 use bivalent_wire::{phrase, say};
+use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use yew::prelude::*;
 
 const NETWORK: Phrase = phrase!("Link settings", "链路设置");
-const DRAW: Phrase = phrase!("Partition", "网络分区");
+const CLICK_TO_CRASH: Phrase = phrase!("Click to crash", "点击使其崩溃");
+const TAP_TO_CRASH: Phrase = phrase!("Tap to crash", "轻点使其崩溃");
 const DRAW_HINT: Phrase = phrase!(
     "Draw a line between the processes that you want to separate.",
     "在要隔开的进程之间画一条线。"
@@ -49,9 +56,16 @@ const ONE_SIDE: Phrase =
 
 /// Renders the drawing of the processes and messages in flight.
 pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Html {
+    let is_first_screen = state.is_simple()
+        && state.course.open_lesson.is_none()
+        && !state.shows_home()
+        && !state.figure.is_story
+        && !browser::is_embedded();
+    let invites = is_first_screen && view.screen.is_opening && view.screen.acted.is_empty();
     html! {
         <NetworkView view={view.clone()} armed={state.layout.is_drawing_partition} log={state.log.clone()}
             selected={state.selection.selected.clone()} menu={state.selection.is_menu_in_network()} refusals={state.refusals.clone()}
+            max_zoom={state.is_simple().then(|| max_zoom(state))} {invites} hinted={state.selection.hinted.clone()}
             playing={state.playback.playing} hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
     }
 }
@@ -62,6 +76,11 @@ pub struct NetworkViewProps {
     /// True if the next drag draws a partition line, wherever it starts.
     pub armed: bool,
     pub log: IdentityRc<EventCache>,
+    /// The largest magnification on the simple screen; `None` in the workbench.
+    pub max_zoom: Option<f64>,
+    /// True if one process invites a click.
+    pub invites: bool,
+    pub hinted: Vec<Selection>,
     pub selected: Option<Selection>,
     /// True if the menu of the selected item is open.
     pub menu: bool,
@@ -90,9 +109,12 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let drawn = use_mut_ref(PreviousFrame::default);
     let roving = use_state_eq(|| None);
     let roving_link = use_state_eq(|| None);
-    let is_presented = page.session.state().layout.is_presenting();
-    let frame = if is_presented { StageViewport::for_presentation } else { StageViewport::new };
-    let frame = frame(size, &props.view.processes);
+    let aimed = use_aimed_message(&props.view);
+    let presses = use_memo((), |()| Cell::new(0));
+    let frame = match props.max_zoom {
+        Some(max_zoom) => StageViewport::simple(size, &props.view.processes, max_zoom),
+        None => StageViewport::new(size, &props.view.processes),
+    };
     let picture = use_network_layout(&props.view, &panel, frame, *pull, &drawn);
     let count = props.view.processes.len();
     let groups = use_memo((props.view.cuts.clone(), count), |_| partition_groups(&props.view));
@@ -118,6 +140,8 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         drawing: drawing_ref.clone(),
         drag,
         preview: pull.setter(),
+        aimed: aimed.clone(),
+        presses,
         roving: RovingFocus { message: roving.setter(), takes_focus, link: roving_link.setter() },
     };
     let up = {
@@ -133,12 +157,15 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let scene = StageScene { picture: &picture, language: page.language, highlights: &marks };
     let view_box =
         format!("0 0 {} {}", round_to_tenths(frame.width), round_to_tenths(frame.height));
-    let around =
-        [draw_scale_bar(&scene), draw_token_legend(&scene), Some(draw_link_legend(&scene))];
-    let class =
-        classes!("stage-drawing", armed.then_some("armed"), picture.glides().then_some("glides"));
+    let around = [draw_scale_bar(&scene), Some(draw_link_legend(&scene))];
+    let class = classes!(
+        "stage-drawing",
+        aimed.is_some().then_some("aiming"),
+        armed.then_some("armed"),
+        picture.glides().then_some("glides")
+    );
     html! {
-        <section class="panel stage" aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)}>
+        <section class={classes!("panel", "stage", frame.is_simple.then_some("fitted"))} aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)}>
             <div class="stage-room" ref={panel}>
                 if size.width > 0.0 {
                     if picture.is_crowded() {
@@ -150,6 +177,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                         aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)} viewBox={view_box}
                         onpointerdown={controller.on_pointer_down()} onpointermove={controller.on_pointer_move()}
                         onpointerup={up} onpointercancel={controller.on_pointer_cancel()}
+                        onpointerleave={controller.on_pointer_leave()} oncontextmenu={frame.is_simple.then(|| controller.on_context_menu())}
                         onclick={controller.on_click()} onkeydown={controller.on_keydown()} {onfocusin}>
                         <Drawing element={hatch_pattern()} />
                         <Drawing element={draw_links(&scene)} />
@@ -161,16 +189,17 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                                     marks={marks.clone()} />
                             }) }
                         </g>
-                        <InFlightMessages picture={picture.clone()} marks={marks.clone()} roving={(*roving).clone()} />
+                        <g>{ renderer.invitation() }</g>
+                        <InFlightMessages picture={picture.clone()} marks={marks.clone()} roving={(*roving).clone()} aimed={(*aimed).clone()} />
                         // A changing number of siblings would replace the process under the finger.
                         { draw_latencies(&scene, pull.dragged_process()).as_ref().map(render_svg_element).unwrap_or_default() }
                     </svg>
                 }
                 { renderer.drag_status(armed) }
-                { tools(page, props) }
+                if !frame.is_simple { { tools(page, props) } }
                 if props.menu { { renderer.menu(&drawn.borrow().positions) } }
             </div>
-            if !is_presented && props.view.trace.is_none() && props.view.opens.0 != ViewKind::Game
+            if !frame.is_simple && props.view.trace.is_none() && props.view.opens.0 != ViewKind::Game
                 && !page.session.state().is_simple() {
                 { super::gestures::gesture_hints(ViewKind::Network, &props.view, page.language) }
             }
@@ -178,14 +207,10 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     }
 }
 
-/// The buttons for the network menu and for drawing a partition.
+/// The buttons for the network menu and for an overlay's identifiers.
 fn tools(page: &PageContext, props: &NetworkViewProps) -> Html {
     let session = page.session.clone();
     let open = Callback::from(move |_: MouseEvent| session.select_and_pause(Selection::Network));
-    let session = page.session.clone();
-    let now = props.armed;
-    let arm =
-        Callback::from(move |_: MouseEvent| session.dispatch(LayoutAction::DrawPartition(!now)));
     let session = page.session.clone();
     let enter = move |_: MouseEvent| session.dispatch(LayoutAction::OpenDialog(Dialog::Setup));
     let summary = summarize_network_settings(&props.view, page.language);
@@ -198,16 +223,9 @@ fn tools(page: &PageContext, props: &NetworkViewProps) -> Html {
                     if !summary.is_empty() { <span class="network-summary">{ summary }</span> }
                 </button>
             </span>
-            if props.view.overlay.is_some() && !browser::is_embedded() {
+            if props.view.overlay.is_some() {
                 <button type="button" class="chip own-network" aria-haspopup="dialog" onclick={enter}>
                     { texts::OWN_NETWORK_LABEL.say(page.language) }
-                </button>
-            }
-            // The full page has this in its row of actions.
-            if browser::is_embedded() {
-                <button type="button" class="chip" aria-pressed={now.to_string()} onclick={arm}
-                    title={DRAW_HINT.say(page.language)}>
-                    { icons::cut_link() }<span>{ DRAW.say(page.language) }</span>
                 </button>
             }
         </div>
@@ -230,6 +248,7 @@ impl StageRenderer<'_> {
             witnesses: self.witness_processes(),
             cut_off: self.sides().map(|(off, _)| off),
             focused_link,
+            hinted: self.props.hinted.clone(),
         }
     }
 
@@ -253,8 +272,28 @@ impl StageRenderer<'_> {
         }
     }
 
-    /// The preview of the partition line or message being drawn.
+    /// The callout at one process. A click on it crashes the process too.
+    fn invitation(&self) -> Option<Html> {
+        let is_shown = self.props.invites && self.pull == DragPreview::Nothing;
+        let id = invited_process(self.picture).filter(|_| is_shown)?;
+        let text = if browser::has_coarse_pointer() { TAP_TO_CRASH } else { CLICK_TO_CRASH };
+        let callout = draw_invitation(self.picture, id, text.say(self.page.language))?;
+        let session = self.page.session.clone();
+        let onclick = move |event: MouseEvent| {
+            event.stop_propagation();
+            session.apply_actions(&[Action::Crash(ProcessId(id))]);
+        };
+        Some(html! { <g {onclick}>{ render_svg_element(&callout) }</g> })
+    }
+
+    /// The edge zone of a dragged process, or the partition line or message being drawn.
     fn drag_preview(&self) -> Html {
+        if let DragPreview::Process(drag) = self.pull {
+            return draw_edge_zone(self.picture, drag)
+                .as_ref()
+                .map(render_svg_element)
+                .unwrap_or_default();
+        }
         if let DragPreview::Message(from, to) = self.pull {
             let Some(way) = self.picture.track_between(from, to) else { return html! {} };
             return html! {
@@ -281,6 +320,21 @@ impl StageRenderer<'_> {
         let words = match self.sides() {
             _ if let DragPreview::Message(from, to) = self.pull => {
                 texts::describe_message_send(language, &view.name(from), &view.name(to))
+            }
+            _ if let Some(drag) = self.pull.dragged_process().filter(|_| view.edge_lag > 0) => {
+                let name = view.name(drag.id);
+                match drag.lag {
+                    0 => say!(
+                        language,
+                        "At the edge, {name} is very slow",
+                        "拖到边缘，{name} 会变得很慢"
+                    ),
+                    lag => say!(
+                        language,
+                        "{name}'s messages take {lag} ms longer",
+                        "{name} 收发的消息多用 {lag} 毫秒"
+                    ),
+                }
             }
             Some((off, rest)) if !off.is_empty() && !rest.is_empty() => {
                 let who = |ids: &[u32]| list(language, ids.iter().map(|id| view.name(*id)));

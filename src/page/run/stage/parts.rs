@@ -3,8 +3,8 @@
 use crate::components::render_svg_element;
 use crate::context::use_page_context;
 use bivalent_draw::{
-    MessageToken, StageHighlights, StageLayout, StageScene, draw_message, draw_process,
-    draw_tracks, is_process_unchanged,
+    MessageToken, StageHighlights, StageLayout, StageScene, draw_message, draw_other_form,
+    draw_process, draw_tracks, is_process_unchanged,
 };
 use bivalent_wire::words::Language;
 use std::rc::Rc;
@@ -47,6 +47,8 @@ pub struct InFlightMessagesProps {
     pub marks: Rc<StageHighlights>,
     /// The id of the one message that the Tab key reaches.
     pub roving: Option<String>,
+    /// The id of the message that a click would drop.
+    pub aimed: Option<String>,
 }
 
 /// Draws the messages in flight. If there are too many to draw individually, draws only the one
@@ -54,7 +56,7 @@ pub struct InFlightMessagesProps {
 #[component]
 pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
     let language = use_page_context().language;
-    let InFlightMessagesProps { picture, marks: highlights, roving } = props;
+    let InFlightMessagesProps { picture, marks: highlights, roving, aimed } = props;
     let scene = StageScene { picture, language, highlights };
     let messages = &picture.view.messages;
     let all = || picture.channels.iter().flat_map(|lane| &lane.tokens);
@@ -69,7 +71,10 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
     let draw = |one: &MessageToken| {
         let is_entry = entry.is_some_and(|entry| entry.message_index == one.message_index);
         let at = places.get(one.message_index).copied().unwrap_or_default();
-        render_svg_element(&draw_message(&scene, one, at, is_entry))
+        let token = draw_message(&scene, one, at, is_entry)
+            .with_class_if(aimed.as_ref() == Some(&messages[one.message_index].id), "aimed")
+            .with_children(draw_other_form(picture, one));
+        render_svg_element(&token)
     };
     if picture.is_crowded() {
         return html! { <g class="messages">{ for entry.map(draw) }</g> };

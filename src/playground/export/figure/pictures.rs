@@ -168,7 +168,7 @@ pub fn draw_step(
                     _ => network.grid.as_ref().map(|grid| draw_grid(grid, options)),
                 };
                 let mut picture = group(None).translated_to(Point::new(margin, 4.0));
-                if let Some(GridPicture { element, size }) = grid {
+                if let Some(GridPicture { element, size, .. }) = grid {
                     canvas.size.1 = canvas.size.1.max(size.height as u32 + 12);
                     picture.children.push(element);
                 }

@@ -1,6 +1,7 @@
 //! Keyboard input for the diagram.
 
 use super::DiagramCanvas;
+use crate::run::shortcuts::is_direct_key;
 use crate::state::{Selection, SelectionAction};
 use bivalent_draw::{NavigationDirection, Point, find_neighbour_event};
 use yew::prelude::*;
@@ -55,6 +56,7 @@ impl DiagramCanvas {
             "ArrowRight" => self.move_selection(NavigationDirection::Forward),
             "ArrowUp" => self.move_selection(NavigationDirection::Up),
             "ArrowDown" => self.move_selection(NavigationDirection::Down),
+            _ if is_direct_key(key) && self.is_direct() => return self.drop_selected(),
             "Enter" => return self.seek_to_selected(),
             "m" | "M" => return self.select_delivered_message(),
             "x" | "X" => return self.cut_after_selected(),

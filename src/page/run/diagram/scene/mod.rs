@@ -5,6 +5,7 @@
 
 mod keys;
 mod pointer;
+mod simple;
 
 use self::pointer::PointerMode;
 use crate::platform::{browser, canvas};
@@ -34,7 +35,11 @@ const DEFAULT_VISIBLE_STEPS: u32 = 32;
 pub struct DiagramData {
     pub language: Language,
     pub shade: ColourTheme,
+    /// The size before magnification.
     pub size: Size,
+    pub zoom: f64,
+    /// True if a click on an arrow drops its message at once.
+    pub is_direct: bool,
     pub axis: DiagramAxis,
     pub time: TimeDirection,
     /// The last step that the run shares with its original.
@@ -84,6 +89,8 @@ struct CanvasState {
     typed: Option<Option<u32>>,
     pointers: Vec<(i32, Point)>,
     gesture: PointerMode,
+    /// The time of the latest press, in milliseconds.
+    pressed_at: f64,
     ghost: Option<DragPreview>,
     is_frame_requested: bool,
     /// The start time of the reordering animation, in milliseconds.
@@ -122,6 +129,7 @@ impl DiagramCanvas {
             typed: None,
             pointers: Vec::new(),
             gesture: PointerMode::None,
+            pressed_at: 0.0,
             ghost: None,
             is_frame_requested: false,
             slides_since: None,
@@ -363,7 +371,7 @@ impl CanvasState {
             show_current_step: true,
         };
         let shapes = draw_diagram(data.run(), camera, &marks);
-        canvas::paint(&canvas, camera.size.turned(camera.time), &shapes, data.shade);
+        canvas::paint(&canvas, camera.size.turned(camera.time), data.zoom, &shapes, data.shade);
         self.place_menu();
         self.write_data_attributes(&canvas);
         self.session.request_events(EventConsumer::Diagram, vec![self.visible_steps()]);
@@ -391,17 +399,19 @@ impl CanvasState {
         let nodes = DiagramLayout::new(data.run(), camera).visible_nodes();
         let nodes: Vec<String> = nodes
             .map(|(it, at)| (it, at.turned(camera.time)))
-            .map(|(it, Point { x, y })| format!("{}:{x:.0}:{y:.0}", it.step))
+            .map(|(it, Point { x, y })| {
+                format!("{}:{:.0}:{:.0}", it.step, x * data.zoom, y * data.zoom)
+            })
             .collect();
         let facts = [
             ("data-nodes", nodes.join(" ")),
             ("data-time", camera.time.name().to_owned()),
             ("data-lit", lit.join(" ")),
             ("data-steps", format!("{first}-{last}")),
-            ("data-origin", format!("{:.2}", camera.axis_to_x(0.0))),
-            ("data-unit", format!("{:.6}", camera.scale)),
-            ("data-top", format!("{:.2}", camera.row_to_y(0))),
-            ("data-row", format!("{:.2}", camera.row_height)),
+            ("data-origin", format!("{:.2}", camera.axis_to_x(0.0) * data.zoom)),
+            ("data-unit", format!("{:.6}", camera.scale * data.zoom)),
+            ("data-top", format!("{:.2}", camera.row_to_y(0) * data.zoom)),
+            ("data-row", format!("{:.2}", camera.row_height * data.zoom)),
         ];
         for (name, fact) in facts {
             // These attribute names are valid, so this cannot fail.
@@ -425,12 +435,13 @@ impl CanvasState {
         let unit = delivery.arrival.and_then(|step| run.step_axis_position(camera.axis, step));
         let x = camera.axis_to_x(unit.unwrap_or_else(|| run.current_position(camera.axis)));
         let y = run.row(delivery.to).map_or(0.0, |row| camera.row_to_y(row));
-        let Point { x, y } = Point::new(x, y).turned(camera.time);
+        let Point { x, y } = Point::new(x * data.zoom, y * data.zoom).turned(camera.time);
+        let room = data.size.scaled_by(data.zoom);
         let width = f64::from(menu.offset_width());
         let height = f64::from(menu.offset_height());
-        let left = (x + 18.0).min(data.size.width - width - 8.0).max(camera.margins.names);
+        let left = (x + 18.0).min(room.width - width - 8.0).max(camera.margins.names);
         // Keep the menu off the process's line.
-        let is_low = y + 16.0 + height > data.size.height;
+        let is_low = y + 16.0 + height > room.height;
         let top = if is_low { y - 16.0 - height } else { y + 16.0 };
         browser::set_style(&menu, "left", &format!("{left:.0}px"));
         browser::set_style(&menu, "top", &format!("{top:.0}px"));

@@ -2,7 +2,7 @@
 
 use super::{CanvasState, DiagramCanvas};
 use crate::platform::browser;
-use crate::run::menu::floating::open_menu_at;
+use crate::run::menu::floating::click_process;
 use crate::state::{Selection, SelectionAction};
 use crate::texts;
 use bivalent_draw::{
@@ -18,7 +18,7 @@ use yew::prelude::*;
 const DRAG_THRESHOLD: (f64, f64) = (4.0, 9.0);
 
 /// The hit-test tolerance in pixels: (mouse, touch).
-const HIT_RADIUS: (f64, f64) = (12.0, 22.0);
+pub(super) const HIT_RADIUS: (f64, f64) = (12.0, 22.0);
 
 /// The zoom change per pixel of wheel movement.
 const WHEEL_ZOOM_RATE: f64 = 0.002;
@@ -130,9 +130,12 @@ impl DiagramCanvas {
     pub fn handle_pointer_up(&self, event: &PointerEvent) {
         let gesture = self.0.borrow_mut().release(event.pointer_id());
         match gesture {
+            PointerMode::Press { is_touch: true, .. } if self.is_long_press() => {
+                self.open_menu(event)
+            }
             PointerMode::Press { start, .. } if let Some(id) = self.named_process(start) => {
                 let session = self.0.borrow().session.clone();
-                open_menu_at(&session, Selection::Process(id), event);
+                click_process(&session, id, event);
             }
             PointerMode::Press { start, hit: None, is_touch } => {
                 self.click_background(start, is_touch)
@@ -155,6 +158,7 @@ impl DiagramCanvas {
 
     pub fn handle_pointer_leave(&self, event: &PointerEvent) {
         let state = self.0.borrow();
+        state.hold_clock(false);
         if matches!(state.gesture, PointerMode::None) && event.pointer_type() == "mouse" {
             let session = state.session.clone();
             let selected = state.selected;
@@ -164,7 +168,7 @@ impl DiagramCanvas {
     }
 
     /// Returns the process whose name is at a point.
-    fn named_process(&self, at: Point) -> Option<u32> {
+    pub(super) fn named_process(&self, at: Point) -> Option<u32> {
         let state = self.0.borrow();
         let camera = state.camera.as_ref().filter(|camera| at.x < camera.margins.names)?;
         state.run()?.process_at(camera.row_at(at.y))
@@ -177,6 +181,7 @@ impl DiagramCanvas {
         let state = self.0.borrow();
         let found = state.hit(state.point(event), HIT_RADIUS.0);
         state.set_cursor(&found, self.named_process(state.point(event)).is_some());
+        state.hold_clock(matches!(found, Some(DiagramHit::Tip(_) | DiagramHit::Arrow(_))));
         let step = match found {
             Some(DiagramHit::Event(step)) => Some(step),
             _ => state.selected,
@@ -225,6 +230,9 @@ impl DiagramCanvas {
                 session.dispatch(SelectionAction::Inspect(Selection::Event(step)));
                 session.seek(step);
             }
+            DiagramHit::Tip(message) | DiagramHit::Arrow(message) if self.is_direct() => {
+                self.drop_message(&message);
+            }
             DiagramHit::Tip(message) | DiagramHit::Arrow(message) => self.select_message(message),
         }
     }
@@ -254,6 +262,9 @@ impl DiagramCanvas {
             let Some(step) = state.target(&delivery) else { return };
             (state.session.clone(), step)
         };
+        if self.shift_arrival(&delivery, step) {
+            return;
+        }
         let scene = self.clone();
         session.reschedule_delivery(delivery.message, step, move |why| {
             if let Some(ghost) = &mut scene.0.borrow_mut().ghost {
@@ -269,18 +280,19 @@ impl DiagramCanvas {
 
 impl CanvasState {
     /// Returns the pointer's position along time and across the lines.
-    fn point(&self, event: &MouseEvent) -> Point {
+    pub(super) fn point(&self, event: &MouseEvent) -> Point {
         self.canvas.cast::<Element>().map_or(Point::ZERO, |canvas| {
+            let zoom = self.data.as_ref().map_or(1.0, |data| data.zoom);
             let rect = canvas.get_bounding_client_rect();
             Point::new(
-                f64::from(event.client_x()) - rect.left(),
-                f64::from(event.client_y()) - rect.top(),
+                (f64::from(event.client_x()) - rect.left()) / zoom,
+                (f64::from(event.client_y()) - rect.top()) / zoom,
             )
             .turned(self.time())
         })
     }
 
-    fn hit(&self, at: Point, reach: f64) -> Option<DiagramHit> {
+    pub(super) fn hit(&self, at: Point, reach: f64) -> Option<DiagramHit> {
         hit_test(self.run()?, self.camera.as_ref()?, at, reach)
     }
 
@@ -321,6 +333,8 @@ impl CanvasState {
             let _ = canvas.set_pointer_capture(event.pointer_id());
         }
         self.ghost = None;
+        self.pressed_at = browser::now_ms();
+        self.hold_clock(true);
         self.pointers.push((event.pointer_id(), at));
         self.gesture = match self.pointers[..] {
             [(_, a), (_, b)] => PointerMode::Pinch(distance(a, b), midpoint(a, b)),
@@ -491,8 +505,8 @@ impl CanvasState {
         });
     }
 
-    /// Returns the delivery that dragging `hit` moves. Touch drags only an already selected arrow,
-    /// because it usually means panning.
+    /// Returns the delivery that dragging `hit` moves. In the workbench, touch drags only an
+    /// already selected arrow, because it usually means panning.
     fn dragged_delivery(&self, hit: &DiagramHit, is_touch: bool) -> Option<MovableDelivery> {
         let message = match hit {
             DiagramHit::Tip(message) => message.clone(),
@@ -500,7 +514,7 @@ impl CanvasState {
             DiagramHit::Arrow(_) => return None,
         };
         let data = self.data.as_ref()?;
-        let may = !is_touch || data.selected_message.as_ref() == Some(&message);
+        let may = !is_touch || data.is_direct || data.selected_message.as_ref() == Some(&message);
         // A phase figure has no time along which an arrival could move.
         let may = may && data.axis != DiagramAxis::Phase;
         let delivery = MovableDelivery::from_message_id(data.run(), &message).filter(|_| may)?;
@@ -544,6 +558,7 @@ impl CanvasState {
 
     /// Ends a pointer's interaction and returns it.
     fn release(&mut self, pointer: i32) -> PointerMode {
+        self.hold_clock(false);
         self.pointers.retain(|(finger, _)| *finger != pointer);
         let next = match self.pointers[..] {
             [(_, at)] => PointerMode::Pan(at),

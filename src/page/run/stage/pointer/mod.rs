@@ -1,22 +1,19 @@
-//! Pointer and keyboard input in the network view.
+//! Pointer input in the network view.
+
+mod simple;
 
 use crate::platform::browser;
-use crate::run::shortcuts::{actions_for_shortcut, partition_action};
+use crate::run::shortcuts::partition_action;
 use crate::session::SessionHandle;
 use crate::state::{Selection, SelectionAction};
-use bivalent_draw::{
-    DraggedProcess, Point, PreviousFrame, StageLayout, id_space_of, side_of_line, visible_links,
-};
+use bivalent_draw::{HIT_RADIUS, Point, PreviousFrame, ProcessDrag, StageLayout, side_of_line};
 use bivalent_wire::InputView;
-use bivalent_wire::intervention::{Action, CanvasPosition, ProcessId, TimerId};
+use bivalent_wire::intervention::{Action, TimerId};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
-
-/// The distance that an arrow key moves a process, in layout units.
-const KEY_STEP: i32 = 25;
 
 /// The distance that a pressed pointer must move to start a drag, in drawing coordinates.
 const DRAG_THRESHOLD: f64 = 5.0;
@@ -30,8 +27,7 @@ const DROP_RADIUS: f64 = 1.3;
 pub enum DragPreview {
     #[default]
     Nothing,
-    /// A process moved to (x, y).
-    Process(u32, i32, i32),
+    Process(ProcessDrag),
     /// A partition line between two points.
     Line(Point, Point),
     /// A message from one process to another.
@@ -40,9 +36,9 @@ pub enum DragPreview {
 
 impl DragPreview {
     /// Returns the dragged process and its position, if any.
-    pub fn dragged_process(self) -> DraggedProcess {
+    pub fn dragged_process(self) -> Option<ProcessDrag> {
         match self {
-            Self::Process(id, x, y) => Some((id, x, y)),
+            Self::Process(drag) => Some(drag),
             _ => None,
         }
     }
@@ -52,6 +48,8 @@ impl DragPreview {
 #[derive(Clone, Copy, Debug)]
 enum DragSource {
     Process(u32),
+    /// A message, which cannot be dragged.
+    Message,
     Background,
 }
 
@@ -118,6 +116,10 @@ pub struct PointerController {
     pub drag: SharedDragState,
     pub preview: UseStateSetter<DragPreview>,
     pub roving: RovingFocus,
+    /// The message near the pointer, for which the clock stands still.
+    pub aimed: UseStateHandle<Option<String>>,
+    /// The number of presses so far, by which a long press recognizes its own.
+    pub presses: Rc<Cell<u32>>,
 }
 
 /// The item in the network view that a DOM event targets.
@@ -132,6 +134,9 @@ impl PointerController {
         let controller = self.clone();
         Callback::from(move |event: PointerEvent| {
             let start = controller.point_of(&event);
+            if controller.is_simple() {
+                return controller.press_simple(&event, start);
+            }
             let source = match controller.target(&event, start) {
                 _ if controller.is_cut_mode => DragSource::Background,
                 Some(StageTarget::Thing(Selection::Process(id))) => DragSource::Process(id),
@@ -168,10 +173,12 @@ impl PointerController {
         Callback::from(move |event: PointerEvent| {
             let at = controller.point_of(&event);
             let Some((source, start)) = controller.dragged(at) else {
+                controller.aim(&event, at);
                 return controller.hover_message(at);
             };
             let preview = match source {
                 DragSource::Process(id) => controller.process_preview(id, at),
+                DragSource::Message => return,
                 DragSource::Background => DragPreview::Line(start, at),
             };
             if latest.replace(Some(preview)).is_none() {
@@ -192,18 +199,15 @@ impl PointerController {
     /// message if the protocol allows that. Otherwise it moves to a free position.
     fn process_preview(&self, id: u32, at: Point) -> DragPreview {
         let StageLayout { viewport, points, view, .. } = &*self.picture;
-        let others = (0..).zip(points).filter(|(other, _)| *other != id);
+        let mut others = (0..).zip(points).filter(|(other, _)| *other != id);
         let on = |(_, other): &(u32, &Point)| {
             (at.x - other.x).hypot(at.y - other.y) < viewport.radius * DROP_RADIUS
         };
-        let met = others.clone().find(on).filter(|_| view.inputs.iter().any(InputView::is_send));
+        let met = others.find(on).filter(|_| view.inputs.iter().any(InputView::is_send));
         if let Some((to, _)) = met {
             return DragPreview::Message(id, to);
         }
-        let others: Vec<Point> = others.map(|(_, other)| *other).collect();
-        viewport
-            .free_position(&others, at)
-            .map_or(DragPreview::Nothing, |(x, y)| DragPreview::Process(id, x, y))
+        self.picture.drag_to(id, at).map_or(DragPreview::Nothing, DragPreview::Process)
     }
 
     /// Returns the drag's source and start point once the pointer has moved past the threshold.
@@ -211,12 +215,19 @@ impl PointerController {
         let mut drag = self.drag.borrow_mut();
         let drag = drag.as_mut().filter(|drag| drag.phase != DragPhase::Released)?;
         let is_new = drag.phase == DragPhase::Pressed;
-        if is_new && (at.x - drag.start.x).hypot(at.y - drag.start.y) < DRAG_THRESHOLD {
+        let threshold = match drag.source {
+            DragSource::Message => return None,
+            DragSource::Background if self.is_simple() => simple::LINE_THRESHOLD,
+            _ => DRAG_THRESHOLD,
+        };
+        if is_new && (at.x - drag.start.x).hypot(at.y - drag.start.y) < threshold {
             return None;
         }
         if is_new {
             drag.phase = DragPhase::Dragging;
-            self.session.pause();
+            if !self.is_simple() {
+                self.session.pause();
+            }
             // If the capture fails, the drag merely ends at the edge.
             let _ = self.drawing.cast::<Element>()?.set_pointer_capture(drag.pointer);
         }
@@ -234,14 +245,14 @@ impl PointerController {
     /// Returns the message at a point, but only if there are too many messages to give each a DOM
     /// element.
     fn crowded_message_at(&self, at: Point) -> Option<String> {
-        self.picture.is_crowded().then(|| self.message_at(at)).flatten()
+        self.picture.is_crowded().then(|| self.message_within(HIT_RADIUS, at)).flatten()
     }
 
-    /// Returns the message nearest to a point, if the point is within its click target.
-    fn message_at(&self, at: Point) -> Option<String> {
+    /// Returns the message nearest to a point, if it is at most `reach` away.
+    fn message_within(&self, reach: f64, at: Point) -> Option<String> {
         let drawn = self.drawn.borrow();
         let picture = drawn.layout.as_ref()?;
-        let index = picture.message_at(&drawn.positions, at)?;
+        let index = picture.message_within(reach, &drawn.positions, at)?;
         Some(picture.view.messages[index].id.clone())
     }
 
@@ -251,6 +262,7 @@ impl PointerController {
         let controller = self.clone();
         Callback::from(move |event: PointerEvent| {
             let at = controller.point_of(&event);
+            controller.set_aim(None);
             let Some(mut drag) = controller.drag.take() else { return };
             if !drag.is_dragging() {
                 controller
@@ -267,9 +279,9 @@ impl PointerController {
                     let preview = controller.process_preview(id, at);
                     controller.preview.set(preview);
                     match preview {
-                        DragPreview::Process(_, x, y) => controller
+                        DragPreview::Process(drag) => controller
                             .session
-                            .apply_actions(&[Action::Move(ProcessId(id), CanvasPosition { x, y })]),
+                            .apply_actions(&drag.actions(&controller.picture.view)),
                         DragPreview::Message(from, to) => {
                             controller.preview.set(DragPreview::Nothing);
                             controller.session.send_message(from, to);
@@ -277,6 +289,7 @@ impl PointerController {
                         DragPreview::Nothing | DragPreview::Line(..) => {}
                     }
                 }
+                DragSource::Message => {}
                 DragSource::Background => {
                     controller.preview.set(DragPreview::Nothing);
                     let (off, rest) = split_processes_by_line(&controller.picture, start, at);
@@ -296,11 +309,11 @@ impl PointerController {
     /// Returns the `pointercancel` handler, which runs when the browser takes over, for example to
     /// scroll.
     pub fn on_pointer_cancel(&self) -> Callback<PointerEvent> {
-        let drag = self.drag.clone();
-        let preview = self.preview.clone();
+        let controller = self.clone();
         Callback::from(move |_| {
-            drag.take();
-            preview.set(DragPreview::Nothing);
+            controller.drag.take();
+            controller.set_aim(None);
+            controller.preview.set(DragPreview::Nothing);
         })
     }
 
@@ -316,6 +329,9 @@ impl PointerController {
                 return;
             }
             let at = controller.point_of(&event);
+            if controller.is_simple() {
+                return controller.click_simple(&event, at);
+            }
             match controller.target(&event, at) {
                 Some(StageTarget::Thing(thing)) if controller.inspects_first(&thing) => {
                     controller.session.dispatch(SelectionAction::Inspect(thing));
@@ -342,74 +358,6 @@ impl PointerController {
             && browser::is_narrow_layout()
     }
 
-    /// Returns the `keydown` handler for the focused item.
-    pub fn on_keydown(&self) -> Callback<KeyboardEvent> {
-        let controller = self.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            let Some(StageTarget::Thing(thing)) = target_of(&event) else { return };
-            if event.ctrl_key() || event.alt_key() || event.meta_key() {
-                return;
-            }
-            let key = event.key();
-            if matches!(key.as_str(), "Enter" | " ") {
-                controller.session.select_and_pause(thing);
-            } else if let Some(step) = direction(&key).filter(|_| !event.shift_key()) {
-                controller.arrow(thing, step);
-            } else if !controller.session.state().shortcuts {
-                return;
-            } else {
-                let acts = actions_for_shortcut(&controller.picture.view, &thing, &key);
-                if acts.is_empty() {
-                    return;
-                }
-                controller.session.pause();
-                controller.session.apply_actions(&acts);
-            }
-            event.prevent_default();
-        })
-    }
-
-    fn arrow(&self, thing: Selection, (dx, dy): (i32, i32)) {
-        match thing {
-            Selection::Process(id) => self.nudge(id, (dx, dy)),
-            Selection::Message(id) => {
-                let Some(next) = adjacent_message(&self.picture, &id, dx + dy) else { return };
-                // On a crowded stage, the message becomes an element only with the next render.
-                self.roving.takes_focus.set(self.picture.is_crowded());
-                browser::focus(&Selection::Message(next.clone()).focus_selector());
-                self.roving.message.set(Some(next));
-            }
-            Selection::Link(a, b) => {
-                let next = self.next_link((a, b), dx + dy);
-                self.roving.link.set(Some(next));
-                browser::focus(&Selection::Link(next.0, next.1).focus_selector());
-            }
-            Selection::Key(key) => {
-                let Some(space) = id_space_of(&self.picture.view) else { return };
-                let next = key.wrapping_add_signed(dx - dy) & space.format.last();
-                self.session.dispatch(SelectionAction::Inspect(Selection::Key(next)));
-            }
-            Selection::Network | Selection::Event(_) => {}
-        }
-    }
-
-    /// Moves a process by one step, avoiding other processes.
-    fn nudge(&self, id: u32, (dx, dy): (i32, i32)) {
-        let StageLayout { viewport, points, view, .. } = &*self.picture;
-        let Some(process) = view.process(id) else { return };
-        let others = (0..).zip(points).filter(|(other, _)| *other != id);
-        let others: Vec<Point> = others.map(|(_, other)| *other).collect();
-        let at = viewport.world_to_pixels(process.x + dx * KEY_STEP, process.y + dy * KEY_STEP);
-        if let Some((x, y)) = viewport.free_position(&others, at) {
-            self.session.apply_actions(&[Action::Move(ProcessId(id), CanvasPosition { x, y })]);
-        }
-    }
-
-    fn next_link(&self, link: (u32, u32), by: i32) -> (u32, u32) {
-        let all = visible_links(&self.picture.view, self.picture.shows_all_links(), &self.groups);
-        cyclic_neighbour(&all, |other| *other == link, by).copied().unwrap_or(link)
-    }
-
     /// Returns the item that an event targets, even if it has no DOM element. Where processes or
     /// messages overlap, returns the nearest.
     fn target(&self, event: &Event, at: Point) -> Option<StageTarget> {
@@ -419,9 +367,9 @@ impl PointerController {
                 let id = nearest.map_or(id, |(place, _)| place as u32);
                 Some(StageTarget::Thing(Selection::Process(id)))
             }
-            Some(StageTarget::Thing(Selection::Message(id))) => {
-                Some(StageTarget::Thing(Selection::Message(self.message_at(at).unwrap_or(id))))
-            }
+            Some(StageTarget::Thing(Selection::Message(id))) => Some(StageTarget::Thing(
+                Selection::Message(self.message_within(HIT_RADIUS, at).unwrap_or(id)),
+            )),
             Some(StageTarget::Thing(Selection::Key(_))) => {
                 Some(StageTarget::Thing(Selection::Key(self.picture.id_layout()?.key_at(at))))
             }
@@ -459,32 +407,6 @@ pub fn split_processes_by_line(
         all.partition(|(_, at)| side_of_line(from, to, **at) > 0.0);
     let ids = |half: Vec<(u32, &Point)>| half.into_iter().map(|(id, _)| id).collect();
     if left.len() < right.len() { (ids(left), ids(right)) } else { (ids(right), ids(left)) }
-}
-
-fn direction(key: &str) -> Option<(i32, i32)> {
-    match key {
-        "ArrowLeft" => Some((-1, 0)),
-        "ArrowRight" => Some((1, 0)),
-        "ArrowUp" => Some((0, -1)),
-        "ArrowDown" => Some((0, 1)),
-        _ => None,
-    }
-}
-
-/// Returns the next or previous message in drawing order.
-fn adjacent_message(picture: &StageLayout, id: &str, by: i32) -> Option<String> {
-    let tokens = picture.channels.iter().flat_map(|lane| &lane.tokens);
-    let drawn = tokens.filter(|token| token.count > 0 || picture.is_crowded());
-    let all: Vec<&String> =
-        drawn.map(|token| &picture.view.messages[token.message_index].id).collect();
-    cyclic_neighbour(&all, |other| *other == id, by).map(|id| (*id).clone())
-}
-
-/// Returns the element after (`by > 0`) or before the one that matches, wrapping around.
-fn cyclic_neighbour<T>(all: &[T], is: impl Fn(&T) -> bool, by: i32) -> Option<&T> {
-    let place = all.iter().position(is)?;
-    let next = if by > 0 { place + 1 } else { place + all.len() - 1 } % all.len();
-    all.get(next)
 }
 
 /// Returns the process, message or network link that a DOM event targets.

@@ -1,0 +1,166 @@
+//! The crosses at which messages were dropped or lost: one per link, with a count.
+
+use super::layout::StageLayout;
+use super::motion::PreviousFrame;
+use super::track::Track;
+use crate::scene::element::{
+    SvgElement, circle_element, draw_value_badge, group_element, path_element, text_element,
+    tooltip_element,
+};
+use crate::scene::geometry::{Point, Rect, point_at_turn};
+use crate::scene::labels::describe_sender_and_receiver;
+use crate::scene::path::line_path;
+use crate::scene::text::{bold_width, capitalized};
+use bivalent_wire::words::Language;
+use bivalent_wire::{LossView, say};
+
+const FONT_SIZE: f64 = 12.0;
+const CROSS_PATH: &str = "M-5.5-5.5l11 11m0-11l-11 11";
+
+/// Half the side of the square that a cross or a faded value occupies.
+const MARK_RADIUS: f64 = 9.0;
+
+/// The distance from a cross back to the faded value of its message.
+const VALUE_DISTANCE: f64 = 22.0;
+
+/// The length of the dotted line that leads to a cross.
+const TRAIL_LENGTH: f64 = 48.0;
+
+/// The fraction of the way at which a message ends if it was not seen on its way.
+const DEFAULT_PART: f64 = 0.42;
+
+/// The maximum number of crosses with a label. The others have only a tooltip.
+const MAX_LABELS: usize = 6;
+
+/// Higher counts are not exact, because a view counts only recent losses.
+const MAX_COUNT: u32 = 99;
+
+/// The widest name of a message that a label repeats.
+const MAX_NAME_WIDTH: f64 = 56.0;
+
+/// The directions from a cross to its label in order of preference, in turns from the top.
+const LABEL_TURNS: [f64; 8] = [0.25, 0.75, 0.0, 0.5, 0.125, 0.875, 0.375, 0.625];
+
+/// The cross of one link.
+#[derive(Clone, PartialEq)]
+pub(super) struct LossMark {
+    loss: LossView,
+    track: Track,
+    /// The fraction of the track at which the cross stands.
+    part: f64,
+    /// The value that is drawn faded before the cross.
+    value: Option<u32>,
+    label: Option<Rect>,
+}
+
+impl LossMark {
+    /// Returns the point that lies `distance` before the cross, but not before the track's start.
+    fn point_before(&self, distance: f64) -> Point {
+        self.track.point_at((self.part - distance / self.track.length().max(1.0)).max(0.0))
+    }
+
+    fn cross(&self) -> Point {
+        self.track.point_at(self.part)
+    }
+
+    /// Returns the areas of the cross, and of the value or the trail before it.
+    fn areas(&self) -> [Rect; 2] {
+        [self.cross(), self.point_before(VALUE_DISTANCE)]
+            .map(|at| Rect::from_centre(at, MARK_RADIUS, MARK_RADIUS))
+    }
+
+    fn text(&self, language: Language) -> String {
+        let LossView { count, is_dropped, ref title, .. } = self.loss;
+        let verb = match is_dropped {
+            true => say!(language, "dropped", "已丢弃"),
+            false => say!(language, "lost", "丢失"),
+        };
+        if count > 1 {
+            let count = if count > MAX_COUNT { format!("{MAX_COUNT}+") } else { count.to_string() };
+            say!(language, "{count} {verb}", "{verb} {count} 条")
+        } else if self.value.is_none() && bold_width(title, FONT_SIZE) <= MAX_NAME_WIDTH {
+            let name = capitalized(title);
+            say!(language, "{name} {verb}", "“{name}”{verb}")
+        } else {
+            verb
+        }
+    }
+
+    pub(super) fn draw(&self, picture: &StageLayout) -> SvgElement {
+        let StageLayout { view, language, .. } = picture;
+        let LossView { from, to, title, .. } = &self.loss;
+        let text = self.text(*language);
+        let way = describe_sender_and_receiver(*language, &view.name(*from), &view.name(*to));
+        let about =
+            say!(*language, "{text} {way} (latest: {title})", "{way}：{text}（最近一条：{title}）");
+        let trail = line_path(self.point_before(TRAIL_LENGTH), self.point_before(MARK_RADIUS));
+        let value = self.value.map(|value| {
+            draw_value_badge(
+                &view.values,
+                value,
+                self.point_before(VALUE_DISTANCE),
+                MARK_RADIUS,
+                false,
+            )
+        });
+        let label = self.label.map(|area| {
+            text_element("loss-label", Point::new(area.centre().x, area.centre().y + 4.2), text)
+        });
+        group_element("loss")
+            .with_attribute("role", "img")
+            .with_attribute("aria-label", &about)
+            .with_children([
+                tooltip_element(about),
+                path_element("loss-trail", trail),
+                circle_element("loss-reach", MARK_RADIUS).translated_to(self.cross()),
+                path_element("loss-cross", CROSS_PATH).translated_to(self.cross()),
+            ])
+            .with_children(value)
+            .with_children(label)
+    }
+}
+
+/// Returns the fraction of its way at which the previous frame showed a message or its cross.
+fn last_seen(loss: &LossView, before: &PreviousFrame) -> Option<f64> {
+    let layout = before.layout.as_ref()?;
+    if let Some(mark) = layout.losses.iter().find(|mark| mark.loss.id == loss.id) {
+        return Some(mark.part);
+    }
+    let mut tokens = layout.channels.iter().flat_map(|channel| &channel.tokens);
+    let token = tokens.find(|token| layout.view.messages[token.message_index].id == loss.id)?;
+    Some(token.trajectory.at(before.playhead))
+}
+
+impl StageLayout {
+    /// Puts a cross where the latest lost message of each link ended, and labels those with room.
+    pub(super) fn place_losses(&mut self, before: &PreviousFrame) {
+        let mark = |loss: &LossView| {
+            let track = self.track_between(loss.from, loss.to)?.shortened(self.radius);
+            let part = match loss.is_at_receiver {
+                true => (1.0 - MARK_RADIUS / track.length().max(1.0)).max(0.5),
+                false => last_seen(loss, before).unwrap_or(DEFAULT_PART),
+            };
+            // With a replicated log, the numbers of values mean nothing.
+            let shows_value = loss.count == 1
+                && self.view.ledger.is_none()
+                && part * track.length() >= VALUE_DISTANCE;
+            let value = loss.mark.filter(|_| shows_value);
+            Some(LossMark { loss: loss.clone(), track, part, value, label: None })
+        };
+        let mut marks: Vec<LossMark> = self.view.losses.iter().filter_map(mark).collect();
+        let crosses: Vec<Rect> = marks.iter().flat_map(LossMark::areas).collect();
+        for mark in marks.iter_mut().take(MAX_LABELS) {
+            let half_width = bold_width(&mark.text(self.language), FONT_SIZE) / 2.0;
+            let beside = |turn: f64| {
+                let (cross, direction) = (mark.cross(), point_at_turn(turn));
+                let x = cross.x + direction.x * (half_width + MARK_RADIUS + 3.0);
+                let y = cross.y + direction.y.round() * 2.0 * MARK_RADIUS;
+                Rect::from_centre(Point::new(x, y), half_width, FONT_SIZE / 2.0 + 1.0)
+            };
+            mark.label =
+                LABEL_TURNS.map(beside).into_iter().find(|area| self.is_free(area, &crosses));
+            self.taken.extend(mark.label);
+        }
+        self.losses = marks;
+    }
+}

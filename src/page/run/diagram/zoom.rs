@@ -1,0 +1,43 @@
+//! Chooses the magnification of the diagram on the simple screen.
+
+use bivalent_draw::{LayoutCache, Size};
+use bivalent_wire::figure::TimeDirection;
+use std::rc::Rc;
+
+/// The length along time from which a diagram is magnified.
+const AMPLE_LENGTH: f64 = 520.0;
+
+/// The room that the headings need across the lines, and that each line needs.
+const MARGINS: f64 = 70.0;
+const LINE_SPACING: f64 = 48.0;
+
+/// The smallest legible scale. A run that is too long for it follows the current step.
+const MIN_ZOOM: f64 = 0.8;
+
+/// A diagram that is laid out in one direction and at one scale.
+#[derive(Clone)]
+pub struct Arrangement {
+    /// True if the whole run is visible.
+    pub fits: bool,
+    pub index: Rc<LayoutCache>,
+    pub time: TimeDirection,
+    pub zoom: f64,
+}
+
+/// Returns the largest arrangement that shows the whole run, or else one of at most natural size.
+/// The width of `room` lies along time.
+pub fn fit(
+    room: Size,
+    lines: usize,
+    max_zoom: f64,
+    arrange: impl Fn(f64) -> Arrangement,
+) -> Arrangement {
+    let across = room.height / (MARGINS + LINE_SPACING * lines as f64);
+    let largest = (room.width / AMPLE_LENGTH).max(1.0).min(across).clamp(MIN_ZOOM, max_zoom);
+    let mut best = arrange(largest);
+    if !best.fits && largest > 1.0 {
+        best = arrange(1.0);
+    }
+    let smallest = (!best.fits && largest > MIN_ZOOM).then(|| arrange(MIN_ZOOM));
+    smallest.filter(|arrangement| arrangement.fits).unwrap_or(best)
+}

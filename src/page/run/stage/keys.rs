@@ -1,0 +1,117 @@
+//! Keyboard input in the network view.
+
+use super::pointer::{PointerController, selection_from_event};
+use crate::platform::browser;
+use crate::run::shortcuts::{actions_for_shortcut, direct_action, is_direct_key};
+use crate::state::{Selection, SelectionAction};
+use bivalent_draw::{StageLayout, id_space_of, visible_links};
+use bivalent_wire::intervention::CanvasPosition;
+use yew::prelude::*;
+
+/// The distance that an arrow key moves a process, in layout units.
+const KEY_STEP: i32 = 25;
+
+/// The same on the simple screen, where one or two presses reach the edge.
+const SIMPLE_KEY_STEP: i32 = 125;
+
+impl PointerController {
+    /// Returns the `keydown` handler for the focused item.
+    pub fn on_keydown(&self) -> Callback<KeyboardEvent> {
+        let controller = self.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            let Some(thing) = selection_from_event(&event) else { return };
+            if event.ctrl_key() || event.alt_key() || event.meta_key() {
+                return;
+            }
+            let key = event.key();
+            if controller.is_simple()
+                && is_direct_key(&key)
+                && let Some(action) = direct_action(&controller.picture.view, &thing)
+            {
+                if !event.repeat() {
+                    controller.session.apply_actions(&[action]);
+                }
+            } else if matches!(key.as_str(), "Enter" | " ") {
+                controller.session.select_and_pause(thing);
+            } else if let Some(step) = direction(&key).filter(|_| !event.shift_key()) {
+                controller.arrow(thing, step);
+            } else if !controller.session.state().shortcuts {
+                return;
+            } else {
+                let acts = actions_for_shortcut(&controller.picture.view, &thing, &key);
+                if acts.is_empty() {
+                    return;
+                }
+                if !controller.is_simple() {
+                    controller.session.pause();
+                }
+                controller.session.apply_actions(&acts);
+            }
+            event.prevent_default();
+        })
+    }
+
+    fn arrow(&self, thing: Selection, (dx, dy): (i32, i32)) {
+        match thing {
+            Selection::Process(id) => self.nudge(id, (dx, dy)),
+            Selection::Message(id) => {
+                let Some(next) = adjacent_message(&self.picture, &id, dx + dy) else { return };
+                // On a crowded stage, the message becomes an element only with the next render.
+                self.roving.takes_focus.set(self.picture.is_crowded());
+                browser::focus(&Selection::Message(next.clone()).focus_selector());
+                self.roving.message.set(Some(next));
+            }
+            Selection::Link(a, b) => {
+                let next = self.next_link((a, b), dx + dy);
+                self.roving.link.set(Some(next));
+                browser::focus(&Selection::Link(next.0, next.1).focus_selector());
+            }
+            Selection::Key(key) => {
+                let Some(space) = id_space_of(&self.picture.view) else { return };
+                let next = key.wrapping_add_signed(dx - dy) & space.format.last();
+                self.session.dispatch(SelectionAction::Inspect(Selection::Key(next)));
+            }
+            Selection::Network | Selection::Event(_) => {}
+        }
+    }
+
+    /// Moves a process by one step, avoiding other processes.
+    fn nudge(&self, id: u32, (dx, dy): (i32, i32)) {
+        let step = if self.is_simple() { SIMPLE_KEY_STEP } else { KEY_STEP };
+        if let Some(drag) = self.picture.drag_by(id, CanvasPosition { x: dx * step, y: dy * step })
+        {
+            self.session.apply_actions(&drag.actions(&self.picture.view));
+        }
+    }
+
+    fn next_link(&self, link: (u32, u32), by: i32) -> (u32, u32) {
+        let all = visible_links(&self.picture.view, self.picture.shows_all_links(), &self.groups);
+        cyclic_neighbour(&all, |other| *other == link, by).copied().unwrap_or(link)
+    }
+}
+
+fn direction(key: &str) -> Option<(i32, i32)> {
+    match key {
+        "ArrowLeft" => Some((-1, 0)),
+        "ArrowRight" => Some((1, 0)),
+        "ArrowUp" => Some((0, -1)),
+        "ArrowDown" => Some((0, 1)),
+        _ => None,
+    }
+}
+
+/// Returns the next or previous message in drawing order.
+fn adjacent_message(picture: &StageLayout, id: &str, by: i32) -> Option<String> {
+    let tokens = picture.channels.iter().flat_map(|lane| &lane.tokens);
+    let drawn = tokens.filter(|token| token.count > 0 || picture.is_crowded());
+    let all: Vec<&String> =
+        drawn.map(|token| &picture.view.messages[token.message_index].id).collect();
+    cyclic_neighbour(&all, |other| *other == id, by).map(|id| (*id).clone())
+}
+
+/// Returns the element after (`by > 0`) or before the one that matches, wrapping around.
+fn cyclic_neighbour<T>(all: &[T], is: impl Fn(&T) -> bool, by: i32) -> Option<&T> {
+    let place = all.iter().position(is)?;
+    let next = if by > 0 { place + 1 } else { place + all.len() - 1 } % all.len();
+    all.get(next)
+}

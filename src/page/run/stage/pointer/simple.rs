@@ -1,0 +1,122 @@
+//! The gestures of the simple screen. A click acts at once, a right click or a long press opens a
+//! menu, and the clock stands still while the user aims.
+
+use super::{DragPhase, DragSource, DragState, PointerController, StageTarget};
+use crate::platform::browser;
+use crate::platform::touch::LONG_PRESS_MS;
+use crate::run::shortcuts::direct_action;
+use crate::state::{Selection, SelectionAction};
+use bivalent_draw::Point;
+use yew::prelude::*;
+
+/// The distance within which the pointer aims at a message.
+const AIM_RADIUS: f64 = 24.0;
+
+/// The length from which a drag on the background draws a partition. A shorter one is a missed click.
+pub(super) const LINE_THRESHOLD: f64 = 48.0;
+
+impl PointerController {
+    pub fn is_simple(&self) -> bool {
+        self.picture.viewport.is_simple
+    }
+
+    /// Returns the process under the pointer, or else a message near it, or else what lies below.
+    fn aimed_item(&self, event: &Event, at: Point) -> Selection {
+        // Messages leave and arrive across the outline of a process.
+        let nearest = super::nearest(&self.picture.points, at);
+        if let Some((id, _)) = nearest.filter(|(_, apart)| *apart <= self.picture.viewport.radius) {
+            return Selection::Process(id as u32);
+        }
+        let below = match self.target(event, at) {
+            Some(StageTarget::Thing(process @ Selection::Process(_))) => return process,
+            Some(StageTarget::Timer(timer)) => return Selection::Process(timer.process.0),
+            Some(StageTarget::Thing(thing)) => thing,
+            None => Selection::Network,
+        };
+        self.message_within(AIM_RADIUS, at).map_or(below, Selection::Message)
+    }
+
+    /// Stops the clock if the pointer has moved near a message. A resting pointer does not catch
+    /// the messages that pass it, or the run would seem to hang.
+    pub(super) fn aim(&self, event: &PointerEvent, at: Point) {
+        if self.is_simple() && event.buttons() == 0 {
+            self.set_aim(match self.aimed_item(event, at) {
+                Selection::Message(id) => Some(id),
+                _ => None,
+            });
+        }
+    }
+
+    pub(super) fn set_aim(&self, message: Option<String>) {
+        self.session.hold_clock(message.is_some());
+        self.aimed.set(message);
+    }
+
+    pub fn on_pointer_leave(&self) -> Callback<PointerEvent> {
+        let controller = self.clone();
+        Callback::from(move |_| {
+            controller.drag.borrow_mut().take_if(|drag| drag.phase == DragPhase::Pressed);
+            controller.set_aim(None);
+        })
+    }
+
+    pub(super) fn press_simple(&self, event: &PointerEvent, start: Point) {
+        if event.button() != 0 {
+            return;
+        }
+        let item = self.aimed_item(event, start);
+        let source = match item {
+            _ if self.is_cut_mode => DragSource::Background,
+            Selection::Process(id) => DragSource::Process(id),
+            Selection::Message(_) => DragSource::Message,
+            _ => DragSource::Background,
+        };
+        let pointer = event.pointer_id();
+        self.drag.replace(Some(DragState { source, pointer, start, phase: DragPhase::Pressed }));
+        self.session.hold_clock(true);
+        let press = self.presses.get() + 1;
+        self.presses.set(press);
+        // Safari on phones sends no `contextmenu` event.
+        if event.pointer_type() != "mouse" {
+            let controller = self.clone();
+            browser::set_timeout(LONG_PRESS_MS, move || {
+                let phase = controller.drag.borrow().as_ref().map(|drag| drag.phase);
+                if controller.presses.get() == press && phase == Some(DragPhase::Pressed) {
+                    controller.open_menu(item);
+                }
+            });
+        }
+    }
+
+    pub(super) fn click_simple(&self, event: &MouseEvent, at: Point) {
+        let state = self.session.state();
+        let item = self.aimed_item(event, at);
+        match direct_action(&self.picture.view, &item) {
+            _ if state.selection.is_menu_open => self.session.dispatch(SelectionAction::Deselect),
+            Some(action) => self.session.apply_actions(&[action]),
+            None if matches!(item, Selection::Key(_)) => self.session.select_and_pause(item),
+            None => self.session.dispatch(SelectionAction::Deselect),
+        }
+    }
+
+    pub fn on_context_menu(&self) -> Callback<MouseEvent> {
+        let controller = self.clone();
+        Callback::from(move |event: MouseEvent| {
+            event.prevent_default();
+            let phase = controller.drag.borrow().as_ref().map(|drag| drag.phase);
+            let is_handled = phase == Some(DragPhase::Released)
+                && controller.session.state().selection.is_menu_open;
+            if !is_handled && phase != Some(DragPhase::Dragging) {
+                controller.open_menu(controller.aimed_item(&event, controller.point_of(&event)));
+            }
+        })
+    }
+
+    fn open_menu(&self, item: Selection) {
+        if let Some(drag) = self.drag.borrow_mut().as_mut() {
+            drag.phase = DragPhase::Released;
+        }
+        self.set_aim(None);
+        self.session.select_and_pause(item);
+    }
+}

@@ -1,0 +1,125 @@
+//! Tests what gestures in the network do to a run, and the marks that they leave.
+
+use bivalent::draw::{
+    Point, PreviousFrame, Size, StageHighlights, StageLayout, StageScene, StageViewport,
+    SvgElement, draw_links, draw_message,
+};
+use bivalent::session::{Session, open};
+use bivalent::wire::intervention::{CanvasPosition, format_actions};
+use bivalent::wire::{IdentityRc, RunView};
+use bivalent::words::Language::English;
+
+const DESK: Size = Size::new(700.0, 400.0);
+const PHONE: Size = Size::new(370.0, 380.0);
+
+fn run_at(link: &str, step: u32) -> Session {
+    let mut run = open(link).expect("a valid link");
+    run.seek(step);
+    run
+}
+
+fn lay_out(run: &mut Session, panel: Size) -> StageLayout {
+    let view = IdentityRc::new(run.view(English));
+    let viewport = StageViewport::simple(panel, &view.processes, 1.5);
+    StageLayout::new(&view, viewport, English, &[], None, None, &PreviousFrame::default())
+}
+
+fn drag(run: &mut Session, panel: Size, id: u32, pointer: Point) {
+    let picture = lay_out(run, panel);
+    let drag = picture.drag_to(id, pointer).expect("there is room");
+    run.act(&format_actions(&drag.actions(&picture.view))).expect("a process can move");
+}
+
+fn texts(element: &SvgElement) -> Vec<String> {
+    let own = (element.name == "text").then(|| element.text.clone());
+    own.into_iter().chain(element.children.iter().flat_map(texts)).collect()
+}
+
+fn losses(view: &RunView) -> Vec<(u32, u32, u32)> {
+    let mut all: Vec<_> = view.losses.iter().map(|loss| (loss.from, loss.to, loss.count)).collect();
+    all.sort_unstable();
+    all
+}
+
+#[test]
+fn leader_at_the_edge_is_replaced_and_comes_back() {
+    for (link, panel) in
+        [("#v1/raft", DESK), ("#v1/raft?timeout=900", PHONE), ("#v1/raft?n=3", PHONE)]
+    {
+        let mut run = run_at(link, 60);
+        let before = lay_out(&mut run, panel);
+        let old = before.view.leader().expect("a leader").id;
+        let home = before.points[old as usize];
+        drag(&mut run, panel, old, Point::new(2.0, home.y));
+        run.step(300);
+        let view = run.view(English);
+        assert!(view.leader().is_some_and(|leader| leader.id != old), "{link}");
+        assert!(!view.processes[old as usize].is_leader(), "{link}");
+
+        drag(&mut run, panel, old, home);
+        run.step(300);
+        let view = run.view(English);
+        let logs = view.ledger.expect("Raft has a log").holders;
+        assert_eq!(view.processes[old as usize].lag, 0);
+        assert!(logs.iter().all(|log| log.commit_index == logs[0].commit_index), "{link}");
+    }
+}
+
+#[test]
+fn only_the_edge_makes_a_process_slow() {
+    let picture = lay_out(&mut run_at("#v1/paxos", 3), PHONE);
+    for (id, at) in (0..).zip(&picture.points) {
+        let small = picture.drag_to(id, Point::new(at.x + 8.0, at.y + 8.0)).expect("there is room");
+        assert_eq!(small.actions(&picture.view).len(), 1, "p{id}");
+    }
+    let lag_after = |y| picture.drag_by(0, CanvasPosition { x: 0, y }).expect("there is room").lag;
+    assert_eq!([-25, -125].map(lag_after), [0, 600]);
+}
+
+#[test]
+fn lag_shifts_messages_in_flight_until_it_is_removed() {
+    let mut run = run_at("#v1/attempts?n=3&rule=all", 3);
+    let before = run.view(English).messages;
+    run.act("lag.2.600").expect("p2 exists");
+    for (old, new) in before.iter().zip(run.view(English).messages) {
+        let is_slow = (old.from == 2) != (old.to == 2);
+        assert_eq!(new.due - old.due, if is_slow { 600_000 } else { 0 }, "{}", old.id);
+    }
+    run.act("lag.2.0").expect("p2 exists");
+    assert_eq!(run.view(English).messages, before);
+}
+
+#[test]
+fn losses_merge_by_link_until_a_restart_or_a_rewind() {
+    let mut run = run_at("#v1/paxos?proposers=1&do=3:crash.3;crash.4", 22);
+    assert_eq!(losses(&run.view(English)), [(0, 3, 3), (0, 4, 3)]);
+    run.act("recover.3").expect("p3 is down");
+    assert_eq!(losses(&run.view(English)), [(0, 4, 3)]);
+    run.seek(2);
+    assert_eq!(losses(&run.view(English)), []);
+}
+
+#[test]
+fn dropped_message_leaves_its_value_and_a_label() {
+    let link = "#v1/attempts?n=3&values=odd-one-out&rule=all-but-one&do=4:drop.0-2";
+    let picture = &lay_out(&mut run_at(link, 9), DESK);
+    let scene = StageScene { picture, language: English, highlights: &StageHighlights::default() };
+    assert_eq!(texts(&draw_links(&scene)), ["X", "dropped"]);
+}
+
+#[test]
+fn heartbeat_has_no_words_unless_it_is_delayed() {
+    let words = |run: &mut Session| -> Vec<String> {
+        let picture = &lay_out(run, DESK);
+        let scene =
+            StageScene { picture, language: English, highlights: &StageHighlights::default() };
+        let tokens = picture.channels.iter().flat_map(|channel| &channel.tokens);
+        tokens.flat_map(|token| texts(&draw_message(&scene, token, Point::ZERO, false))).collect()
+    };
+    let mut run = run_at("#v1/raft", 200);
+    assert_eq!(words(&mut run), [""; 0]);
+    let id = run.view(English).messages[0].id.clone();
+    run.act(&format!("delay.{id}.100")).expect("it is in flight");
+    assert!(run.view(English).message(&id).is_some_and(|message| message.is_delayed));
+    assert!(!words(&mut run).is_empty());
+}
