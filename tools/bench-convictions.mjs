@@ -37,7 +37,7 @@ const page = await browser.newPage({ locale: "en", reducedMotion: "reduce", serv
 const times = [];
 for (const [protocol, bug] of variants) {
   if (process.argv.length > 3 && !process.argv.includes(bug)) continue;
-  await page.goto(`${server.url}?${times.length}#v1/${protocol}`);
+  await page.goto(`${server.url}?${times.length}&tab=play#v1/${protocol}`);
   await page.getByRole("button", { name: "Settings", exact: true }).click();
   await page.locator("#parameter-bug").selectOption(bug);
   await page.locator(".broken-rule").waitFor();

@@ -48,7 +48,8 @@ async function measure(request, head, link, steps, seeks, rounds) {
 
 const ends = [];
 const { open } = await chromium({ after: (end) => ends.push(end) });
-const page = await open("");
+// With reduced motion, the home page does not play beside the measurement.
+const page = await open("", { reducedMotion: "reduce" });
 await ready(page);
 console.log("in the page (Chromium)      events/s, log on    seek, median");
 for (const [name, link] of Object.entries(LINKS)) {

@@ -23,7 +23,8 @@ const RULES = [
 
 const ends = [];
 const { open } = await chromium({ after: (end) => ends.push(end) });
-const page = await open("");
+// With reduced motion, the home page does not play beside the measurement.
+const page = await open("", { reducedMotion: "reduce" });
 await ready(page);
 
 const here = (link, faults) => {

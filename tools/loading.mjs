@@ -95,7 +95,8 @@ async function use(page, link) {
   // Some protocols open with the diagram or the logs. There, the visitor takes a step.
   await process.or(page.locator(".diagram-room, .embed .ledger svg, .place-first .ledger svg")).first().waitFor();
   if (!(await page.locator(".stage").count())) return page.evaluate(() => globalThis.bivalent.step(1));
-  await process.locator(".halo").first().click({ force: true });
+  // Unlike a click, Enter opens the menu on every screen.
+  await process.locator(".body-of").press("Enter");
   // Not every protocol's processes can crash.
   if (!Object.values(KINDS).includes(link)) return page.locator(".menu").waitFor();
   await crash.click();

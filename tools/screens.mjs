@@ -3,6 +3,7 @@
 //
 // A screen is a link and the steps that lead on from there, the same at every size and in every language.
 // `before` is done to the page before it loads; `height` gives room to what would have to be scrolled.
+// Runs open in the workbench, unless `simple` is set.
 
 const press = (key) => (page) => page.keyboard.press(key);
 const click = (selector) => (page) => page.locator(selector).first().click();
@@ -71,7 +72,7 @@ export const SCREENS = [
   { name: "attempts", link: "#v1/attempts?at=8" },
   { name: "pbft", link: PBFT },
   { name: "raft", link: "#v1/raft?at=40" },
-  { name: "side-by-side", link: "#v1/raft?name=figure-8", steps: [expand, click(".prompt >> nth=0"), see(".telling >> nth=1")] },
+  { name: "side-by-side", link: "#v1/raft?name=figure-8", steps: [expand, click(".named-actions .text-link"), see(".telling >> nth=1")] },
   { name: "multi-paxos", link: "#v1/multi-paxos?at=40" },
   { name: "mutex", link: "#v1/mutex?n=3&at=30" },
   { name: "physical-clocks", link: "#v1/physical-clocks?at=30" },
@@ -198,6 +199,14 @@ export const SCREENS = [
   { name: "engine-stopped", link: RUN, before: engine('onmessage = () => postMessage("panicked at src/run.rs:1");') },
   { name: "no-connection", link: RUN, before: withoutPrograms, steps: [see("#failure")] },
   { name: "new-version", link: RUN, steps: [(page) => page.evaluate(() => dispatchEvent(new Event("bivalent-update")))] },
+
+  // The simple screen
+  { name: "simple-paxos", link: "?algorithm=paxos", simple: true, steps: [see(".screen-actions")] },
+  { name: "simple-reason", link: RUN, simple: true, steps: [click(".lane-head"), see(".explanation")] },
+  { name: "simple-blocked", link: "?algorithm=commit", simple: true, steps: [click(".screen-actions .move"), see(".sentence.is-stuck")] },
+  { name: "simple-menu", link: "?algorithm=raft", simple: true, steps: [click(".screen-top .popover-anchor > button"), see(".screen-menu button")] },
+  { name: "simple-puzzle", link: "", simple: true,
+    steps: [click(".hero-actions .primary"), see(".rungs .past"), click('[data-message="0-2"] .body-of'), see(".sentence.is-broken")] },
 ];
 
 /** Waits until what the link leads to is there, and opens the screen from it. */

@@ -19,7 +19,7 @@ for (const [nth, screen] of SCREENS.entries()) {
     // Seven is prime to eight: neighbours in the list, which are alike, are seen in different ways.
     const way = WAYS[(nth * 7) % WAYS.length];
     const page = await open(screen.link, {
-      ...way, before: screen.before, touch: !!way.viewport, reducedMotion: "reduce", panels: "",
+      ...way, before: screen.before, simple: screen.simple, touch: !!way.viewport, reducedMotion: "reduce", panels: "",
     });
     await reach(page, screen);
     await largeEnough(page);

@@ -50,7 +50,9 @@ test("an event says what led to it, lights up everywhere, and leads to its step"
 test("clocks tell what happened before what, or that they cannot tell", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, crashed, 43);
+  await page.locator(".view-menu").click();
   for (const name of ["Lamport clock", "Vector clock"]) await page.getByRole("button", { name }).click();
+  await page.keyboard.press("Escape");
   await until(() => page.evaluate(() => location.hash.includes("lamport.vector")), "both clocks in the link");
   // With its timestamps the run takes more room than there is.
   await until(async () => !(await isInView(page, 27)), "room for the timestamps");

@@ -69,9 +69,9 @@ for (const [width, height, touch] of [[1440, 900, false], [390, 844, true]]) {
     const { inside, outside, fits } = frame(page, 1);
     await until(fits, "the frame to fit");
     const before = await outside();
-    await inside.locator(".embed-verdicts").click();
+    await inside.locator(".card-properties .lane-head").first().click();
     const reason = await inside.locator(".lane-why").boundingBox();
-    const picture = await inside.locator(".embed-hands").boundingBox();
+    const picture = await inside.locator(".card-picture").boundingBox();
     assert.ok(reason.y >= picture.y + picture.height, "the reason covers no process");
     assert.equal(await outside(), before, "what is read below it stays where it is");
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth), false, "nothing is cut off");
@@ -125,7 +125,7 @@ test("a frame may run its scripts and open itself in full, and may not touch the
   const full = await opening;
   await full.locator('[data-process="0"]').waitFor();
   assert.equal(await full.locator("main.embed").count(), 0, "it is the whole page");
-  await full.locator(".where", { hasText: "4" }).first().waitFor();
+  assert.equal((await full.evaluate(() => bivalent.view())).step, 4);
 });
 
 test("an embed speaks the language around it and has the system's colours unless it is told others", async (t) => {
@@ -179,6 +179,7 @@ test("where a reader can only watch, time can be moved and nothing else, but by 
   await frame.getByRole("button", { name: "Step", exact: true }).click();
   const run = (call) => page.evaluate(call);
   await until(async () => (await run(() => document.querySelector("bivalent-run").view().then(({ step }) => step))) === 1, "one step");
+  assert.doesNotMatch(await run(() => document.querySelector("bivalent-run").link()), /crash/);
   const { view } = await run(() => document.querySelector("bivalent-run").command({ act: { act: "crash.1" } }));
   assert.equal(view.processes[1].status, "crashed");
 });
@@ -195,9 +196,9 @@ test("attributes and properties say what an embed is like", async (t) => {
   const [first, second] = [0, 1].map((nth) => page.frameLocator(`bivalent-run >> nth=${nth} >> iframe`));
   assert.equal(await first.locator("html").getAttribute("data-theme"), "dark");
   assert.equal(await first.locator("html").getAttribute("lang"), "zh-Hans");
-  assert.equal(await first.locator("button.primary").count(), 0);
+  assert.equal(await first.locator(".card-play").count(), 0);
   assert.equal(await first.locator(".stage-drawing").evaluate((it) => it.closest("[inert]") !== null), true);
-  assert.equal(await second.locator("button.primary").count(), 1);
+  assert.equal(await second.locator(".card-play").count(), 1);
   assert.equal(await second.locator(".speed select").count(), 1);
   assert.equal(await second.locator("html").getAttribute("lang"), "en");
 
@@ -211,7 +212,7 @@ test("attributes and properties say what an embed is like", async (t) => {
     await run.seek(7);
     Object.assign(run, { controls: "min", theme: "light", readonly: false, lang: "en" });
   });
-  await first.locator('html[data-theme="light"][lang="en"] button.primary').waitFor();
+  await first.locator('html[data-theme="light"][lang="en"] .card-play').waitFor();
   assert.equal(await first.locator(".stage-drawing").evaluate((it) => it.closest("[inert]")), null);
   const { step } = await page.evaluate(() => document.querySelector("bivalent-run").view());
   assert.equal(step, 7, "the run goes on where it was");
@@ -282,7 +283,7 @@ test("a link that cannot be opened leaves the author's picture and tells the pag
   await load(page, home);
   const [, second, third] = [0, 1, 2].map((nth) => frame(page, nth).inside);
   await second.getByText("there is no protocol `paxoz`").waitFor();
-  await third.locator(".embed > .warning", { hasText: "This link is incomplete" }).waitFor();
+  await third.locator(".card-warnings .warning", { hasText: "This link is incomplete" }).waitFor();
   await until(() => page.locator("bivalent-run img").isVisible(), "the picture");
   assert.deepEqual(await frames(page), [1, 2]);
   assert.equal(await second.locator("[data-process]").count(), 0);
@@ -330,7 +331,7 @@ test("a thumb on the timeline leaves the run where it is, and readers do not see
   await load(page, home);
   await shown(page);
   const { inside } = frame(page, 0);
-  const { x, y, width, height } = await inside.locator(".embed-timeline input").boundingBox();
+  const { x, y, width, height } = await inside.locator(".track input").boundingBox();
   await page.touchscreen.tap(x + width / 4, y + height / 2);
   const refused = await page.evaluate(() =>
     document.querySelector("bivalent-run").command({ act: { act: "crsh.0" } }).catch((error) => error.message),
@@ -370,14 +371,17 @@ for (const [name, options] of [["Chromium", {}], ["Firefox", inFirefox]]) {
         await inside.evaluate(() => {
           const process = document.querySelector('[data-process="1"] [tabindex="0"]');
           process.focus();
-          process.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true }));
+          process.dispatchEvent(new KeyboardEvent("keydown", { key: "c", bubbles: true }));
         });
       };
+      // A second click would restart the process, so only one that has not reached the frame is repeated.
+      await inside.evaluate(() => {
+        for (const type of ["click", "keydown"]) addEventListener(type, () => (globalThis.isReached = true), true);
+      });
       await until(async () => {
-        if (await inside.evaluate(centre, ".menu")) return true;
         await click('[data-process="1"] .body-of');
-      }, "the menu");
-      await inside.evaluate(() => [...document.querySelectorAll(".menu button")].find((it) => it.innerText.startsWith("Crash")).click());
+        return inside.evaluate(() => globalThis.isReached);
+      }, "the click");
       const status = () => document.querySelector("bivalent-run").view().then((view) => view.processes[1].status);
       await until(async () => (await page.evaluate(status)) === "crashed", "the crash");
     });

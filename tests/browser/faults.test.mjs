@@ -3,16 +3,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openMore } from "./frame.mjs";
+import { runView } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 test("a flipped bit is a fault, an error and a failure, one after the other", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/memory?n=3&jitter=0", { panels: "", reducedMotion: "reduce" });
-  await page.getByRole("button", { name: "Flip a bit in p1's memory" }).click();
-  await page.getByText("It became an error.").waitFor();
-  await page.getByRole("button", { name: "Play", exact: true }).click();
-  await page.getByText("It became a failure.").waitFor();
-  await page.getByText(/p1 sent p2 74 instead of 10/).first().waitFor();
+  await page.getByRole("button", { name: "Flip a bit", exact: true }).click();
+  await page.locator(".play-head", { hasText: /p1 sent p2 \d+ instead of 10/ }).waitFor();
+  const { lanes } = await runView(page);
+  const [fault, error, failure] = ["no-fault", "no-error", "no-failure"].map(
+    (name) => lanes.find((property) => property.name === name).strip.find(([, verdict]) => verdict === "violated")[0],
+  );
+  assert.ok(fault <= error && error < failure, `steps ${fault}, ${error} and ${failure}`);
 });
 
 test("beside a violation it is told from which step on it could hardly be avoided", async (t) => {

@@ -80,11 +80,11 @@ for (const where of ["another site", "a local file"]) {
     assert.deepEqual(asked, ["embed.js"]);
 
     await player(page).getByRole("button", { name: "Try it yourself" }).click();
-    await engine(page).locator(".embed-turn button").first().waitFor();
+    await engine(page).locator(".sentence .what-if").first().waitFor();
     assert.equal((await view(page)).step, 5);
     assert.equal(await page.locator("bivalent-run").evaluate((run) => run.clientHeight), height);
 
-    await engine(page).locator('[data-process="1"] .body-of').click();
+    await engine(page).locator('[data-process="1"] .body-of').click({ button: "right" });
     const menu = await engine(page).locator(".menu").boundingBox();
     await until(async () => {
       const { x, width } = await engine(page).locator('[data-process="1"] .body-of').boundingBox();

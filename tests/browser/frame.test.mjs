@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { showView } from "./frame.mjs";
-import { handle, menu, opened, rewritten } from "./story.mjs";
+import { handle, menu, opened, rewritten, runView } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 const FIRST_VISIT = { panels: "", reducedMotion: "reduce" };
@@ -41,15 +41,21 @@ test("one click sends a request to the leader or crashes it; without a leader, a
   const page = await opened(open, "#v1/raft?at=30", FIRST_VISIT);
   await action(page, "Client request").click();
   await rewritten(page, /31:ask\.3\.command\.\d/);
-  await action(page, "Crash leader").click();
+  await action(page, "Crash").click();
+  assert.equal(await menu(page).locator(".menu-about").innerText(), "Choose the process to crash.");
+  await page.keyboard.press("Escape");
+  await page.locator(".named-actions").getByRole("button", { name: "Crash the leader" }).click();
   await page.locator('[data-process="3"].status-crashed').waitFor();
 
-  await action(page, "Crash leader").press("Enter");
+  // At the outcome, there is a new leader.
+  const crash = (await runView(page)).screen.acted.find(({ kind }) => kind === "crash");
+  await page.evaluate((step) => bivalent.seek(step), crash.step);
+  await action(page, "Crash").press("Enter");
   await menu(page).getByText("There is no leader now.").waitFor();
   await accessible(page);
   await page.keyboard.press("Enter");
   await page.locator('[data-process="0"].status-crashed').waitFor();
-  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Crash leader");
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Crash");
 
   await action(page, "Partition").click();
   await menu(page).getByLabel("p1").check();

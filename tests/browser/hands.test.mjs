@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { openMore } from "./frame.mjs";
-import { PAXOS } from "./story.mjs";
+import { PAXOS, inPlace } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce" };
@@ -50,7 +50,7 @@ async function run(page, selector, most = 60) {
 /** Opens the menu of a process, by pointer, and does something. */
 async function toProcess(page, id, name) {
   await handle(page, id).click();
-  await deed(page, name).click();
+  await inPlace(page, () => deed(page, name).click());
   await menu(page).waitFor({ state: "detached" });
 }
 
@@ -97,7 +97,7 @@ test("an acceptor that forgets breaks agreement: by hand", async (t) => {
   await toProcess(page, 0, "Isolate from all others");
   await page.locator('[data-link="1-2"] [role=button]').focus();
   await page.keyboard.press("Enter");
-  await deed(page, "Heal both ways").click();
+  await inPlace(page, () => deed(page, "Heal both ways").click(), 2);
   await until(async () => (await page.locator(".region").count()) === 2, "two groups");
   await written(page, /heal\.2-1/);
 
@@ -249,7 +249,7 @@ test("every verb on a message, by menu", async (t) => {
   const name = await message(page, /from p0 to p1/);
   const on = async (act) => {
     await page.locator(`[data-message="${name}"] [role=button]`).click();
-    await act();
+    await inPlace(page, act);
     await menu(page).waitFor({ state: "detached" });
   };
   await on(() => deed(page, "Duplicate").click());
@@ -281,7 +281,7 @@ test("every verb on a message, by menu", async (t) => {
   const copy = `${name}.1`;
   await page.locator(`[data-message="${copy}"] [role=button]`).focus();
   await page.keyboard.press("Enter");
-  await deed(page, "Drop").click();
+  await inPlace(page, () => deed(page, "Drop").click());
   await written(page, new RegExp(`drop\\.${name}\\.1`));
   await on(async () => {
     await openMore(page);
@@ -295,9 +295,9 @@ test("every verb on a message, a process and a link, by key", async (t) => {
   const page = await opened(open, "#v1/paxos?n=3&proposers=1");
   await page.keyboard.press("ArrowRight");
   const name = await message(page, /from p0 to p1/);
-  const press = async (selector, key, wanted) => {
+  const press = async (selector, key, wanted, count) => {
     await page.locator(`${selector} [role=button]`).first().focus();
-    await page.keyboard.press(key);
+    await inPlace(page, () => page.keyboard.press(key), count);
     await written(page, wanted);
   };
   const token = `[data-message="${name}"]`;
@@ -307,14 +307,13 @@ test("every verb on a message, a process and a link, by key", async (t) => {
   await press(token, "h", new RegExp(`release\\.${name}`));
   await press(token, "+", new RegExp(`delay\\.${name}\\.10`));
   await press(token, "-", new RegExp(`hurry\\.${name}\\.10`));
-  await press(token, "d", new RegExp(`drop\\.${name}(;|&)`));
+  await press(`[data-message="${name}.1"]`, "d", new RegExp(`drop\\.${name}\\.1`));
+  await until(() => page.evaluate(() => !!document.activeElement?.closest(".stage-drawing")), "the focus to stay in the network");
+  await press(token, "n", new RegExp(`next\\.${name}(;|&)`));
   await until(
     () => page.evaluate(() => !!document.activeElement?.closest("[data-message]")),
     "the focus to go on to another message",
   );
-  const next = await page.evaluate(() => document.activeElement.closest("[data-message]").dataset.message);
-  await page.keyboard.press("n");
-  await written(page, new RegExp(`next\\.${next.replaceAll(".", "\\.")}`));
 
   const p1 = '[data-process="1"]';
   await press(p1, "t", /fire\.1-/);
@@ -328,8 +327,8 @@ test("every verb on a message, a process and a link, by key", async (t) => {
   await press(p1, "c", /crash\.1.*crash\.1/);
   await press(p1, "f", /recover\.1\.nothing/);
   await press(p1, "i", /split\.1/);
-  await press('[data-link="0-1"]', "x", /heal\.0-1.*heal\.1-0/);
-  await press('[data-link="0-1"]', "x", /cut\.0-1.*cut\.1-0/);
+  await press('[data-link="0-1"]', "x", /heal\.0-1.*heal\.1-0/, 2);
+  await press('[data-link="0-1"]', "x", /cut\.0-1.*cut\.1-0/, 2);
 
   // What is not possible says why.
   await page.locator(`${p1} [role=button]`).first().focus();
@@ -363,12 +362,12 @@ test("every verb on a process, by menu; what is impossible says why", async (t) 
   await openMore(page);
   await reason(/^Recover with its disk/, /p1 is not down/);
   await reason(/^Resume/, /p1 is not paused/);
-  await deed(page, "Pause").click();
+  await inPlace(page, () => deed(page, "Pause").click());
   await page.locator('[data-process="1"].status-paused').waitFor();
   await handle(page, 1).click();
   await openMore(page);
   await reason(/^Crash/, /p1 is paused/);
-  await deed(page, "Resume").click();
+  await inPlace(page, () => deed(page, "Resume").click());
   await written(page, /resume\.1/);
 
   await handle(page, 1).click();
@@ -380,16 +379,16 @@ test("every verb on a process, by menu; what is impossible says why", async (t) 
   await openMore(page);
   await group(page, "Set its clock");
   await menu(page).getByLabel("ahead by (ms)").fill("-15");
-  await menu(page).getByLabel("ahead by (ms)").press("Enter");
+  await inPlace(page, () => menu(page).getByLabel("ahead by (ms)").press("Enter"));
   await written(page, /clock\.1\.-15\.0/);
   await handle(page, 1).click();
-  await deed(page, "start a ballot").click();
+  await inPlace(page, () => deed(page, "start a ballot").click());
   await written(page, /ask\.1\.ballot/);
   await handle(page, 1).click();
   await openMore(page);
   await group(page, "Crash in the middle");
   await menu(page).getByLabel("after this many actions").fill("0");
-  await menu(page).locator("details details[open]").getByRole("button", { name: "Crash" }).click();
+  await inPlace(page, () => menu(page).locator("details details[open]").getByRole("button", { name: "Crash" }).click());
   await page.locator('[data-process="1"].doomed').waitFor();
   await handle(page, 1).click();
   await openMore(page);
@@ -453,7 +452,7 @@ test("a phone: sheets with words, targets for a thumb, and a line by finger", as
     assert.ok((await button.boundingBox()).height >= 44, await button.innerText());
   }
   await accessible(page);
-  await deed(page, "Crash").tap();
+  await inPlace(page, () => deed(page, "Crash").tap());
   await page.locator('[data-process="3"].status-crashed').waitFor();
   await page.locator(".token .body-of").first().tap();
   await deed(page, "Hold").tap();

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { useTool } from "./frame.mjs";
 import { openList } from "./navigation.mjs";
 import { crashed, handle, opened, phone } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
@@ -37,16 +38,17 @@ test("the way back leads from a lesson to the run that was open, with all that w
 
 test("the way back leads from a lesson to the first page, and closes a menu before it leads anywhere", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, "", { panels: "", viewport: phone, touch: true });
+  const page = await opened(open, "", { panels: "", viewport: phone, touch: true, reducedMotion: "reduce" });
   const start = page.url();
-  await handle(page, 0).tap();
+  await handle(page, 0).press("Enter");
   await page.locator(".menu").waitFor();
   await back(page);
   await page.locator(".menu").waitFor({ state: "detached" });
   assert.equal(page.url(), start);
 
   const puzzle = await link(page);
-  await page.getByRole("button", { name: "Start the consensus lesson" }).tap();
+  await useTool(page, "Lessons");
+  await page.locator(".lesson-list .scenario", { hasText: /^Lamport clocks/ }).tap();
   await beat(page).waitFor();
   await back(page);
   await page.locator(".home").waitFor();
@@ -59,9 +61,10 @@ test("the name of the page leads home, where two clicks violate agreement", asyn
   const page = await opened(open, "#v1/pbft?at=3");
   await page.getByRole("link", { name: "Bivalent" }).click();
   await page.getByRole("heading", { name: "Try to stop them." }).waitFor();
-  await page.getByRole("button", { name: /^Delay p\d's message to p\d$/ }).click();
-  await page.getByRole("button", { name: "Now play" }).click();
-  await page.getByRole("heading", { name: "You violated agreement. One slow message was enough." }).waitFor();
+  await page.getByRole("button", { name: "Let me try" }).click();
+  await page.getByRole("heading", { name: "Your turn." }).waitFor();
+  await page.locator('[data-message="0-2"] .body-of').click();
+  await page.getByRole("heading", { name: "You split them." }).waitFor();
   await back(page);
   await page.locator('[data-process="3"]').waitFor();
   assert.match(page.url(), /#v1\/pbft/);
@@ -69,7 +72,7 @@ test("the name of the page leads home, where two clicks violate agreement", asyn
 
 test("a link opens its own run after a history was dropped into the same tab", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, "#v1/paxos?n=3");
+  const page = await opened(open, "#v1/paxos?n=3", { reducedMotion: "reduce" });
   await crashed(page, 1);
   const before = await link(page);
   await page.evaluate(() => {

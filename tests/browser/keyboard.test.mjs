@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openScenario } from "./navigation.mjs";
-import { PAXOS, dialog, fragment, handle, menu, opened, rewritten, step, stepIs, steppedTo } from "./story.mjs";
+import { PAXOS, dialog, fragment, handle, inPlace, menu, opened, rewritten, step, stepIs, steppedTo } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 /** Presses Tab until what has the focus fits a selector. */
@@ -48,7 +48,7 @@ test("a story by keyboard alone", async (t) => {
   await page.keyboard.press("Enter");
   await menu(page).waitFor();
   await tabTo(page, ".menu .buttons .button");
-  await page.keyboard.press("Enter");
+  await inPlace(page, () => page.keyboard.press("Enter"));
   await page.locator('[data-process="1"].status-crashed').waitFor();
   await rewritten(page, /11:crash\.1/);
 
@@ -121,7 +121,7 @@ test("a story by keyboard alone", async (t) => {
 
   // Whoever opens it stands where the note was written.
   const second = await open(new URL(link).hash);
-  await second.getByRole("button", { name: "Open in the playground" }).press("Enter");
+  await second.getByRole("button", { name: "Workbench" }).press("Enter");
   await stepIs(second, 11);
   await second.locator('[data-process="1"].status-crashed').waitFor();
 });
@@ -185,7 +185,7 @@ test("the keys that a menu prints work while it is open, and not in its fields",
   await page.keyboard.press("c");
   assert.equal(await menu(page).count(), 1);
   await menu(page).locator("button.button").first().focus();
-  await page.keyboard.press("c");
+  await inPlace(page, () => page.keyboard.press("c"));
   await page.locator('[data-process="1"].status-crashed').waitFor();
   assert.equal(await menu(page).count(), 0);
   await page.locator(".token [role=button]").first().press("Enter");

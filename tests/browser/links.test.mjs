@@ -35,7 +35,7 @@ test("a note is written at any step, and the link opens paused where it was shar
   assert.match(link, /at=9\b/);
 
   const other = await open(link);
-  await other.getByRole("button", { name: "Open in the playground" }).click();
+  await other.getByRole("button", { name: "Workbench" }).click();
   await there(other);
   await until(async () => (await where(other)) === 9, "step 9");
   await other.evaluate(() => new Promise((done) => setTimeout(done, 500)));
@@ -78,6 +78,7 @@ test("of a damaged link is shown what can be read, in both languages, with a wor
     await page.release();
   }
   const page = await open("#v1/pacsos?n=3", {
+    reducedMotion: "reduce",
     before: (page) => page.addInitScript(() => {
       globalThis.written = [];
       const write = history.replaceState.bind(history);
@@ -89,11 +90,12 @@ test("of a damaged link is shown what can be read, in both languages, with a wor
   });
   await page.locator(".toast", { hasText: "there is no protocol `pacsos`" }).waitFor();
   await there(page);
-  // What could not be opened stays in the address until something is done.
+  // What could not be opened stays in the address until another run is opened.
   await page.keyboard.press("ArrowRight");
-  await until(() => page.evaluate(() => location.hash.includes("at=4")), "the address of the run that is shown");
+  await page.locator('[data-algorithm="raft"]').click();
+  await until(() => page.url().includes("#v1/raft"), "the address of the run that is shown");
   const written = await page.evaluate(() => globalThis.written);
-  assert.deepEqual(written.filter((address) => !/pacsos|at=4/.test(address)), []);
+  assert.deepEqual(written.filter((address) => !/pacsos|raft/.test(address)), []);
 });
 
 test("Firefox opens a link where it was shared, and says what is wrong with a damaged one", async (t) => {

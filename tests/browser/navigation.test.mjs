@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { openScenario } from "./navigation.mjs";
+import { handle, runView } from "./story.mjs";
 import { chromium, ready, slowly, until } from "./support.mjs";
 
 const back = (page) => page.evaluate(() => history.back());
@@ -12,7 +13,7 @@ const at = (page, pattern) => until(() => pattern.test(page.url()), `the address
 
 test("the home page shows every tile without scrolling, and Raft is one click away", async (t) => {
   const { open, url } = await chromium(t);
-  const page = await open("", { viewport: { width: 1280, height: 720 } });
+  const page = await open("", { viewport: { width: 1280, height: 720 }, simple: true });
   await ready(page);
   for (const viewport of [{ width: 1440, height: 900 }, { width: 1280, height: 720 }]) {
     await page.setViewportSize(viewport);
@@ -20,24 +21,26 @@ test("the home page shows every tile without scrolling, and Raft is one click aw
     assert.ok(y + height <= viewport.height, `the tiles end at ${y + height}`);
   }
   await page.getByRole("link", { name: /^Raft/ }).click();
+  await page.getByRole("heading", { name: "Five servers keep one log." }).waitFor();
   await page.getByRole("button", { name: "Pause" }).waitFor();
-  await page.getByRole("button", { name: "Crash leader" }).click();
+  await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.locator("[data-process].status-crashed").waitFor();
   await back(page);
   await page.getByRole("heading", { name: "Try to stop them." }).waitFor();
   assert.equal(page.url(), url);
 });
 
-test("a changed puzzle survives a reload, and can be inspected like any run", async (t) => {
+test("the open puzzle survives a reload, and can be inspected like any run", async (t) => {
   const { open } = await chromium(t);
-  const page = await open();
-  await page.getByRole("button", { name: "Crash p0" }).click();
-  await at(page, /\?home=1#v1\/attempts.*crash/);
+  const page = await open("", { reducedMotion: "reduce" });
+  await page.getByRole("button", { name: "Let me try" }).click();
   await page.reload();
+  await page.getByRole("heading", { name: "Your turn." }).waitFor();
+  await handle(page, 0).click();
   await page.locator('.home [data-process="0"].status-crashed').waitFor();
   await page.getByRole("button", { name: "Inspect this run" }).click();
   await selected(page, "Play");
-  await at(page, /\/#v1\/attempts/);
+  await at(page, /\/#v1\/attempts.*crash\.0/);
   await back(page);
   await page.locator(".home").waitFor();
 });
@@ -118,7 +121,7 @@ test("the search works by keyboard, also with a term of the other language", asy
 
 test("an underlined term is explained by click and by keyboard", async (t) => {
   const { open } = await chromium(t);
-  const page = await open();
+  const page = await open("", { reducedMotion: "reduce" });
   const term = page.locator(".lead .glossary-term", { hasText: "consensus" });
   const definition = page.locator(".definition", { hasText: "deciding on one of the proposed values" });
   await term.click();
@@ -128,7 +131,8 @@ test("an underlined term is explained by click and by keyboard", async (t) => {
   await definition.waitFor({ state: "detached" });
   await term.press("Space");
   await definition.waitFor();
-  await page.getByText("Step 3").waitFor();
+  assert.equal(await page.locator(".card-play").getAttribute("aria-label"), "Play");
+  assert.equal((await runView(page)).step, 0, "the space bar did not start the run");
 });
 
 test("a catalog that did not load can be requested again", async (t) => {

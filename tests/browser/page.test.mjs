@@ -6,12 +6,12 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { openMore, showView } from "./frame.mjs";
 import { openResult } from "./navigation.mjs";
-import { act, fragment, handle, menu, opened, phone, rewritten, step, stepIs } from "./story.mjs";
+import { act, fragment, handle, inPlace, menu, opened, phone, rewritten, step, stepIs } from "./story.mjs";
 import { chromium, slowly, until } from "./support.mjs";
 
 /** Opens a run, plays it to a step and stops it there. */
 async function stoppedAt(open, least) {
-  const page = await opened(open);
+  const page = await opened(open, undefined, { reducedMotion: "reduce" });
   await page.locator(".tool.primary").click();
   await until(async () => (await step(page)) >= least, `step ${least}`);
   await page.locator(".tool.primary").click();
@@ -33,7 +33,7 @@ async function digest(page) {
 const title = (page) => page.locator("h1").innerText();
 
 for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, true]]) {
-  test(`a stranger breaks agreement with the first two buttons, and is told how (${viewport.width} px)`, async (t) => {
+  test(`a stranger breaks agreement with two clicks, and is told how (${viewport.width} px)`, async (t) => {
     const { open } = await chromium(t);
     const page = await opened(open, "", { panels: "", viewport, touch });
     assert.match(await title(page), /^Three computers must agree/);
@@ -44,12 +44,13 @@ for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, 
       assert.ok(y >= 0 && y + height <= viewport.height, `${words} is in sight`);
       await prompt.click();
     };
-    await press(/^Delay p\d's message to p\d$/);
-    await page.locator(".hero-actions .primary", { hasText: /play/i }).click();
-    await until(async () => (await title(page)).startsWith("You violated agreement."), "the end of the story");
-    assert.match(await page.locator(".about").innerText(), /p\d decided \d.*p\d decided \d/s);
-    await page.locator(".about", { hasText: /p\d has not received .* you are holding it back/ }).waitFor();
-    await page.locator('.tool.primary[aria-label="Play"]').waitFor();
+    const isTitled = (start) => until(async () => (await title(page)).startsWith(start), start);
+    await press("Let me try");
+    await isTitled("Your turn.");
+    await page.locator('[data-message="0-2"] .body-of')[touch ? "tap" : "click"]();
+    await isTitled("You split them.");
+    assert.match(await page.locator(".sentence.is-broken").innerText(), /decided [XY].*decided [XY]/s);
+    await page.locator('.card-play[aria-label="Play"]').waitFor();
     const inSight = (processes) =>
       processes.filter((process) => {
         const { left, right, top, bottom } = process.querySelector(".body").getBoundingClientRect();
@@ -57,11 +58,11 @@ for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, 
       }).length;
     await until(async () => (await page.locator(".process").evaluateAll(inSight)) === 3, "all processes in sight");
     await page.keyboard.press("Control+z");
-    await until(async () => (await title(page)).startsWith("Three computers must agree"), "one undo to take it back");
+    await isTitled("Your turn.");
     await page.keyboard.press("Control+y");
-    await until(async () => (await title(page)).startsWith("You violated agreement."), "the violation again");
-    await page.locator(".hero-actions .primary").click();
-    await page.locator(".crumb.algorithm", { hasText: "Paxos" }).waitFor();
+    await isTitled("You split them.");
+    await press("Make them wait for all");
+    await isTitled("Now they wait for all.");
   });
 }
 
@@ -134,7 +135,7 @@ test("a process is dragged, a message dropped, a process crashed; the link says 
   await page.mouse.down();
   await page.mouse.move(x + 30, y - 20);
   await page.mouse.move(x + 60, y - 40);
-  await page.mouse.up();
+  await inPlace(page, () => page.mouse.up());
   await rewritten(page, /move\.2\.\d+\.\d+/);
   assert.equal(await menu(page).count(), 0, "a drag is not a click");
   const after = await handle(page, 2).boundingBox();
@@ -143,11 +144,11 @@ test("a process is dragged, a message dropped, a process crashed; the link says 
   // The last one is drawn above the others.
   const name = await page.locator(".token").last().getAttribute("data-message");
   await page.locator(`[data-message="${name}"] [role=button]`).click();
-  await act(page, "Drop");
+  await inPlace(page, () => act(page, "Drop"));
   await rewritten(page, new RegExp(`drop\\.${name}`));
 
   await handle(page, 1).click();
-  await act(page, "Crash");
+  await inPlace(page, () => act(page, "Crash"));
   await page.locator('[data-process="1"].status-crashed').waitFor();
   await rewritten(page, /crash\.1/);
 
@@ -188,13 +189,13 @@ test("everything by keyboard", async (t) => {
   await until(async () => (await step(page)) === 11, "the end of what is known");
 
   await handle(page, 3).focus();
-  await page.keyboard.press("ArrowUp");
+  await inPlace(page, () => page.keyboard.press("ArrowUp"));
   await rewritten(page, /move\.3\./);
   await handle(page, 3).focus();
   await page.keyboard.press("Enter");
   await menu(page).waitFor();
   await menu(page).getByRole("button", { name: /^Crash/ }).first().focus();
-  await page.keyboard.press("Enter");
+  await inPlace(page, () => page.keyboard.press("Enter"));
   await page.locator('[data-process="3"].status-crashed').waitFor();
   assert.equal(
     await page.evaluate(() => document.activeElement?.closest("[data-process]")?.dataset.process),
@@ -215,7 +216,7 @@ test("everything by keyboard", async (t) => {
   const second = await chosen();
   await page.keyboard.press("Enter");
   await menu(page).getByRole("button", { name: /^Drop/ }).focus();
-  await page.keyboard.press("Enter");
+  await inPlace(page, () => page.keyboard.press("Enter"));
   await rewritten(page, new RegExp(`drop\\.${second}`));
 
   await page.keyboard.press("?");

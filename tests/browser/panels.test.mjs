@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { showView, useTool } from "./frame.mjs";
 import {
-  PAXOS, act, closed, crashed, dialog, fragment, handle, menu, opened, phone, rewritten, step, stepIs,
+  PAXOS, act, closed, crashed, dialog, fragment, handle, inPlace, menu, opened, phone, rewritten, step, stepIs,
   steppedTo,
 } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
@@ -187,7 +187,7 @@ test("what cannot be next says why", async (t) => {
   const page = await steppedTo(open, 20);
   await tab(page, "Next").click();
   await handle(page, 1).click();
-  await act(page, "Pause");
+  await inPlace(page, () => act(page, "Pause"));
   await page.locator('[data-process="1"].status-paused').waitFor();
   await says(page.locator(".chance .chip.not").first(), /p1/);
 });

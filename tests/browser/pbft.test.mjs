@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { explain, showView } from "./frame.mjs";
-import { fragment, handle, menu, opened, phone, process, rewritten, stepIs } from "./story.mjs";
+import { fragment, handle, inPlace, menu, opened, phone, process, rewritten, stepIs } from "./story.mjs";
 import { chromium, slowly, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce" };
@@ -73,7 +73,7 @@ test("a primary is turned and tells one backup something else; the others agree 
 test("the row of actions makes a replica Byzantine and explains each behaviour", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/pbft?n=5&clients=1", still);
-  await page.getByRole("button", { name: "Make Byzantine" }).click();
+  await page.getByRole("button", { name: "Byzantine faults" }).click();
   await menu(page).getByText("Sends nothing, so it looks crashed.").waitFor();
   await menu(page).getByText("4 replicas tolerate 1 Byzantine.").waitFor();
   await accessible(page);
@@ -115,7 +115,7 @@ test("one traitor more than is tolerated: the page says so before it is made, an
   await warning.waitFor();
   assert.match(await warning.innerText(), /2 Byzantine processes, but f = 1/);
   await alone.focus();
-  await page.keyboard.press("Enter");
+  await inPlace(page, () => page.keyboard.press("Enter"));
   await rewritten(page, /turn\.0-1\.collude/);
   await page.locator(".premises.warning", { hasText: "Safety is not guaranteed" }).waitFor();
   assert.match(await lane(page, "agreement").innerText(), /holds/);

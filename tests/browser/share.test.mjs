@@ -133,7 +133,7 @@ test("a link with captions opens as a story at its step, and the workbench is on
   const page = await open("#v1/commit?n=3&name=all-yes&at=4&notes=2:%3Cb%3EVotes;6:Done", { reducedMotion: "reduce" });
   const story = page.locator(".story", { hasText: "<b>Votes" });
   await story.waitFor();
-  await page.getByRole("button", { name: "Open in the playground" }).click();
+  await page.getByRole("button", { name: "Workbench" }).click();
   await stepIs(page, 4);
   await page.goBack();
   await story.waitFor();
@@ -141,7 +141,7 @@ test("a link with captions opens as a story at its step, and the workbench is on
   await page.locator(".endings", { hasText: "neither commit nor abort" }).waitFor();
   await page.reload();
   await story.waitFor();
-  await page.getByRole("button", { name: "Open in the playground" }).click();
+  await page.getByRole("button", { name: "Workbench" }).click();
   await page.reload();
   await stepIs(page, 4);
 });
@@ -149,25 +149,25 @@ test("a link with captions opens as a story at its step, and the workbench is on
 test("the link of a counterexample opens as a story about its violation", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/register?n=3&operations=1&bug=own-copy&do=fire.0-1;next.0-1;next.1-1;next.0-3;next.1-2;fire.2-1&at=6");
-  await page.locator(".story .figure-verdict.is-violated").waitFor();
+  await page.locator(".story .lane-head", { hasText: "violated" }).waitFor();
   const { script } = await page.evaluate(() => bivalent.view());
-  assert.equal(await page.locator(".story-head p").innerText(), script.violation.explanation);
+  assert.equal(await page.locator(".screen-about").innerText(), script.violation.explanation);
 });
 
 test("a run that blocks opens as a story about its cause", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/paxos?n=3&crashes=stop&do=crash.0;crash.2&at=2");
   await page.locator(".story h1", { hasText: "termination is impossible" }).waitFor();
-  await page.locator(".story-head p", { hasText: "p0 and p2 crashed" }).waitFor();
+  await page.locator(".screen-about", { hasText: "p0 and p2 crashed" }).waitFor();
 });
 
 test("the story of a history plays its operations", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/history?ops=0.w1.0-4;1.r0.6-9&notes=1:Written;2:Missed");
-  const current = (hasText) => page.locator(".story-captions [aria-current]", { hasText }).waitFor();
-  await page.getByRole("button", { name: "Written" }).click();
+  const current = (hasText) => page.locator(".story .sentence", { hasText }).waitFor();
+  await page.locator(".track-stop", { hasText: "a" }).click();
   await current("Written");
-  await page.locator(".story-play").click();
+  await page.locator(".card-play").click();
   await current("Missed");
 });
 

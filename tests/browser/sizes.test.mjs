@@ -43,7 +43,7 @@ test("no link downloads more than its limit", async (t) => {
   }
 });
 
-/** The elements that show that a tile has opened, where its address does not. */
+/** The elements that show that a tile has opened, where its link does not. */
 const READY = { own: ".cm-editor", diagram: ".cm-editor", history: ".lab", flp: ".graph-room svg" };
 
 test("no tile of the home page downloads more than its limit", async (t) => {
@@ -54,8 +54,8 @@ test("no tile of the home page downloads more than its limit", async (t) => {
     await t.test(name, async (t) => {
       const next = async (page) => {
         await page.locator(`.tiles [data-algorithm="${name}"]`).click();
-        // The page writes a digest into the address once the engine has opened the run.
-        await until(() => name in READY || page.url().match(`#v1/${name}.*[?&]d=`), name);
+        await page.locator(".home").waitFor({ state: "detached" });
+        await until(async () => name in READY || (await page.evaluate(() => bivalent.link())).includes(`#v1/${name}`), name);
         await page.locator(READY[name] ?? ".stage, .diagram-room").first().waitFor();
         await page.locator(".engine-loading").waitFor({ state: "detached" });
       };

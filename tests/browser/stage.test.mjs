@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { PAXOS, phone } from "./story.mjs";
+import { PAXOS, inPlace, phone } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce" };
@@ -69,7 +69,7 @@ test("messages on one way lie beside each other, and many are one with their num
   const focus = () => page.locator(`[data-message^="${name}"] [role=button]`).first().focus();
   const count = await tokens(page).count();
   await focus();
-  await page.keyboard.press("u");
+  await inPlace(page, () => page.keyboard.press("u"));
   await until(async () => (await tokens(page).count()) === count + 1, "a copy");
   const all = await middles(page);
   for (const [nth, one] of all.entries()) {
@@ -77,7 +77,7 @@ test("messages on one way lie beside each other, and many are one with their num
   }
   for (const copies of [2, 3, 4]) {
     await focus();
-    await page.keyboard.press("u");
+    await inPlace(page, () => page.keyboard.press("u"));
     await until(async () => {
       const link = await page.evaluate(() => decodeURIComponent(location.hash));
       return link.split(`dup.${name}`).length - 1 >= copies || /v1z/.test(link);
@@ -172,7 +172,7 @@ test("distance is time: a scale, and latencies while a process is dragged", asyn
   await page.mouse.move(box.x + 80, box.y + 60, { steps: 4 });
   await until(async () => (await page.locator(".latencies text").count()) === 2, "two latencies");
   assert.match(await page.locator(".latencies text").first().textContent(), /^\d+\.\d ms$/);
-  await page.mouse.up();
+  await inPlace(page, () => page.mouse.up());
   await until(async () => (await page.locator(".latencies").count()) === 0, "the drag to end");
   await page.locator(".happened", { hasText: /p0 moves and is now \d+ ms from p1 and \d+ ms from p2/ }).waitFor();
 });
@@ -182,7 +182,7 @@ test("the three properties of consensus and the gestures are named, also on a ph
   for (const options of [still, { ...still, viewport: phone, touch: true }]) {
     const page = await at(open, "#v1/paxos?n=3", 1, options);
     assert.deepEqual(await page.locator(".lane-title:visible").allTextContents(), ["agreement", "validity", "termination"]);
-    assert.match(await page.locator(".gestures").innerText(), /Drag.*drop.*crash/s);
+    assert.match(await page.locator(".gestures").innerText(), /crash.*drop.*drag/is);
     await page.release();
   }
 });
@@ -261,7 +261,7 @@ test("fifty processes and hundreds of messages: one of them is still found and d
   await page.keyboard.press("ArrowRight");
   await until(async () => (await chosen()) && (await chosen()) !== first, "the next message");
   const second = await chosen();
-  await page.keyboard.press("d");
+  await inPlace(page, () => page.keyboard.press("d"));
   await until(
     async () => (await page.evaluate(() => decodeURIComponent(location.hash))).includes(`drop.${second}`),
     "the drop",

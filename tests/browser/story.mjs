@@ -47,9 +47,24 @@ export async function closed(page) {
   await dialog(page).waitFor({ state: "detached" });
 }
 
-/** Crashes a process from its menu. */
+/** Returns the run's view, once the engine has answered all earlier requests. */
+export const runView = (page) => page.evaluate(() => bivalent.view());
+
+/**
+ * Calls `perform`, which makes `count` interventions in a paused run, and rewinds from their outcome
+ * to the last of them.
+ */
+export async function inPlace(page, perform, count = 1) {
+  const before = await runView(page);
+  await perform();
+  await until(async () => (await runView(page)).link !== before.link, "the action");
+  await page.evaluate((target) => bivalent.seek(target), before.step + count);
+  await stepIs(page, before.step + count);
+}
+
+/** Crashes a process from its menu, and stays at that step. */
 export async function crashed(page, id) {
   await handle(page, id).click();
-  await act(page, "Crash");
+  await inPlace(page, () => act(page, "Crash"));
   await page.locator(`[data-process="${id}"].status-crashed`).waitFor();
 }

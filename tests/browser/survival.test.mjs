@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { openScenario } from "./navigation.mjs";
+import { inPlace, rewritten } from "./story.mjs";
 import { chromium, slowly, until } from "./support.mjs";
 
 const step = (page) =>
@@ -21,8 +22,9 @@ async function branched(open, options) {
   for (let back = 1; back <= 5; back++) await page.keyboard.press("ArrowLeft");
   await until(async () => (await step(page)) === 5, "five steps back");
   await handle(page, 1).click();
-  await page.locator(".menu").getByRole("button", { name: "Crash", exact: true }).click();
+  await inPlace(page, () => page.locator(".menu").getByRole("button", { name: "Crash", exact: true }).click());
   await page.locator('[data-process="1"].status-crashed').waitFor();
+  await rewritten(page, /at=6\b/);
   await until(() => kept(page, "crash.1"), "the run to be kept");
   return page;
 }

@@ -34,20 +34,24 @@ test("playback pauses at each stop and at the end of the script, and then contin
   await page.locator(".where", { hasText: /step \d{3}/ }).waitFor();
 });
 
-test("an intervention keeps the scripted faults and withdraws the later captions", async (t) => {
+test("an action discards the later faults and captions of a built-in scenario, but not the user's own faults", async (t) => {
   const { open } = await chromium(t);
-  const page = await open(`${LEADER_CRASH}&at=10`);
-  await page.getByRole("button", { name: "Client request" }).click();
-  await page.locator(".stops").getByRole("button", { name: /p3 crashes/ }).waitFor();
-  assert.equal(await page.locator(".rail-marks .fault").count(), 2);
-  assert.equal(await page.locator(".stops").getByText("p0 wins term 2").count(), 0);
+  for (const [link, faults] of [[LEADER_CRASH, 0], ["#v1/raft?do=24:crash.3;71:recover.3", 2]]) {
+    const page = await open(`${link}&at=10`, { reducedMotion: "reduce" });
+    await page.getByRole("button", { name: "Client request" }).click();
+    await page.waitForURL(/11:ask\.3\.command/);
+    assert.equal(page.url().match(/crash\.3|recover\.3/g)?.length ?? 0, faults, link);
+    assert.equal(await page.locator(".rail-marks .fault").count(), faults, link);
+    await page.locator(".stops").getByText("p0 wins term 2").waitFor({ state: "detached" });
+    await page.release();
+  }
 });
 
 test("a shared violation does not blame its reader, and plays from the start", async (t) => {
   const { open } = await chromium(t);
   const page = await open(LOST_DISK);
   await page.getByRole("heading", { name: "p1 forgot its vote for X" }).waitFor();
-  await page.getByText("This run violates agreement.").waitFor();
+  await page.locator(".violation", { hasText: /^Agreement is violated/ }).waitFor();
   await page.getByRole("button", { name: "Play from the start" }).click();
   await page.locator(".where", { hasText: /step \d of/i }).waitFor();
 });

@@ -43,7 +43,7 @@ test("the page starts in WebKit, has its colours, and computes the native digest
   t.after(server.close);
   const send = await webkit(t);
   const evaluate = (run, ...args) => send("execute/sync", { script: `return (${run})(...arguments)`, args });
-  await send("url", { url: `${server.url}#v1/paxos?n=3` });
+  await send("url", { url: `${server.url}?tab=play#v1/paxos?n=3` });
   await until(() => evaluate(() => document.querySelector('[data-process="2"] .body-of') !== null), "the run");
 
   const style = await evaluate(() => ({
