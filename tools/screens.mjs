@@ -51,9 +51,9 @@ const settings = async (page) => {
   if (await more.isVisible()) await more.click();
   await page.locator(".top-tools").getByRole("button", { name: /^(Settings|设置)$/ }).click();
 };
-/** Opens the side panel, which on a phone is a strip. */
+/** Opens the side panel, which on a phone is a sheet. */
 const expand = async (page) => {
-  if (await page.locator(".side-toggle").isVisible()) await page.locator(".side-toggle").click();
+  if (await page.locator(".side-sheet").isHidden()) await page.locator(".side .tab").first().click();
 };
 const action = (nth) => click(`.actions .action >> nth=${nth}`);
 /** A part of the share sheet. */
@@ -149,6 +149,8 @@ export const SCREENS = [
   { name: "lesson-question", link: "?lesson=paxos&beat=2" },
   { name: "lesson-answer", link: "?lesson=paxos&beat=2", steps: [click(".answer"), see(".reveal")] },
   { name: "lesson-task", link: "?lesson=paxos&beat=11" },
+  { name: "lesson-proof", link: "?lesson=adversary&beat=9", steps: [click(".answer"), see(".reveal")] },
+  { name: "lesson-presented", link: "?lesson=paxos&beat=8", steps: [see(".prediction"), press("f"), see(".lecture")] },
   { name: "lesson-keys", link: "?lesson=keys&beat=1" },
   { name: "lesson-last", link: "?lesson=clocks&beat=13" },
 

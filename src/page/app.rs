@@ -1,10 +1,7 @@
 //! The root component of the page: creates the state and the session, and shows the open document.
 
-use crate::components::bug_buttons;
 use crate::context::PageContext;
 use crate::glossary::TermDefinition;
-use crate::history::HistoryEditor;
-use crate::overlay::{OverlayPage, has_variants};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::platform::{browser, focus};
 use crate::run::announcer::Narrator;
@@ -13,15 +10,15 @@ use crate::screen;
 use crate::session::{SessionHandle, import};
 use crate::share::recording_bar;
 use crate::shell::dialogs::ActiveDialog;
+use crate::shell::document::document;
 use crate::shell::engine_error::EngineFailureAlert;
 use crate::shell::header::{Header, Location};
 use crate::shell::keyboard;
 use crate::shell::preferences::{apply_preferences, preferred_language, preferred_theme};
-use crate::shell::run_layout::{RunLayout, lesson_section_key};
 use crate::shell::side_panel::SidePanel;
 use crate::shell::toast::render_error_toast;
 use crate::shell::update::UpdateBanner;
-use crate::state::{Document, LayoutAction, LayoutState, PageState, SideTab};
+use crate::state::{LayoutAction, LayoutState, PageState, SideTab};
 use wasm_bindgen::{JsCast, closure::Closure};
 use yew::prelude::*;
 
@@ -81,7 +78,8 @@ pub fn App() -> Html {
             if is_simple {
                 { screen::header(&state) }
             } else {
-                <Header theme={state.theme} location={Location::of(&state)} has_simple_view={state.fits_simple_screen()} />
+                <Header theme={state.theme} location={Location::of(&state)}
+                    has_simple_view={state.fits_simple_screen() || state.course.suspended_lesson.is_some()} />
             }
             { recording }
             <UpdateBanner />
@@ -89,7 +87,7 @@ pub fn App() -> Html {
             if is_simple {
                 { content }
             } else {
-                <main class={classes!("frame", state.layout.is_presenting().then_some("presenting"))}>
+                <main class="frame">
                     <>{ side(&state) }</>
                     <>{ content }</>
                 </main>
@@ -115,24 +113,6 @@ fn side(state: &PageState) -> Html {
     match state.run_view().filter(|view| is_free && view.trace.is_some()).cloned() {
         Some(view) => html! { <TraceEditor {view} hovered_step={state.selection.hovered_step} /> },
         None => html! { <SidePanel state={state.clone()} /> },
-    }
-}
-
-/// Renders the open document: a simulation run, an overlay network or a history of operations.
-fn document(page: &PageContext, state: &PageState) -> Html {
-    let course = &state.course;
-    match &state.document {
-        Some(Document::Overlay(overlay)) => html! {
-            <OverlayPage key={lesson_section_key(state)} theme={state.theme} overlay={overlay.clone()}
-                reading={course.open_lesson.clone()} layout={state.layout.clone()}
-                bugs={bug_buttons(page, state, &overlay.view.broken_rules, has_variants(&overlay.view))} />
-        },
-        Some(Document::History(view)) => html! {
-            <div class="places lab-places">
-                <HistoryEditor view={view.clone()} waits={course.has_unanswered_question() || course.awaits_prediction()} />
-            </div>
-        },
-        Some(Document::Run(_)) | None => html! { <RunLayout state={state.clone()} /> },
     }
 }
 

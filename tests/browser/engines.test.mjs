@@ -149,7 +149,7 @@ test("a first visitor goes to Raft, Chord, an exercise and through the PBFT less
 
   await openList(page, "All lessons");
   await page.locator("dialog").getByText("PBFT").first().click();
-  const title = page.locator(".lesson-beat h2");
+  const title = page.locator(".lesson-beat h1");
   const parts = readFileSync(new URL("../../www/lessons/liars/en.md", import.meta.url), "utf8").match(/(?<=^## ).*(?= \{#)/gm);
   for (const [index, part] of parts.entries()) {
     await title.filter({ hasText: part }).waitFor();

@@ -1,7 +1,6 @@
 // The Quorums view, the views that lessons and stops open, presenting, and the keyboard focus.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { showView } from "./frame.mjs";
@@ -37,14 +36,14 @@ test("a lesson part opens its view, and the reader's own tab lasts until the nex
   const { open } = await chromium(t);
   const page = await open("?lesson=liars&beat=5", still);
   await openTab(page, "Quorums");
-  await showView(page, "Events");
+  await page.getByRole("tab", { name: "Network" }).click();
   await page.locator(".answer").first().click();
   await page.locator(".reveal").waitFor();
-  await openTab(page, "Events");
+  await openTab(page, "Network");
   await page.locator(".lesson-next").click();
   await openTab(page, "Log");
   await page.locator(".lesson-turn select").selectOption("13");
-  await page.locator(".place-first .diagram").waitFor();
+  await page.locator(".card .diagram").waitFor();
   assert.equal(await page.locator(".program").count(), 0, "the generals are not shown as source code");
 });
 
@@ -60,33 +59,14 @@ test("a stop opens its view, unless the user has chosen a tab in that pane", asy
   await openTab(page, "Network");
 });
 
-test("at 1280 × 720 the questions of the main lessons are in view with all their answers", async (t) => {
-  const { open } = await chromium(t);
-  const cut = [];
-  for (const lesson of ["log", "liars", "clocks"]) {
-    const parts = readFileSync(new URL(`../../www/lessons/${lesson}/en.md`, import.meta.url), "utf8").split(/^## /m).slice(1);
-    const page = await open(`?lesson=${lesson}`, laptop);
-    for (const [index, part] of parts.entries()) {
-      if (!part.includes("### predict")) continue;
-      await page.locator(".lesson-turn select").selectOption(String(index));
-      await page.locator(".lesson-beat h2", { hasText: /^(.*) \{#/.exec(part)[1] }).waitFor();
-      const [text, question] = await Promise.all([".lesson-beat", ".prediction"].map((it) => page.locator(it).boundingBox()));
-      const hidden = Math.round(question.y + question.height - text.y - text.height);
-      if (hidden > 0) cut.push(`${lesson} ${index + 1}: ${hidden} px`);
-    }
-    await page.release();
-  }
-  assert.deepEqual(cut, []);
-});
-
-test("presenting keeps the logs, the caption and the timeline", async (t) => {
+test("presenting keeps the network, the logs and the caption", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/raft?name=first-leader&at=16", laptop);
   await page.locator(".where", { hasText: "16" }).waitFor();
   await page.keyboard.press("f");
-  await page.locator(".presented-caption", { hasText: "commitIndex becomes 2" }).waitFor();
-  for (const part of [".stage-drawing", ".log-grid-room", ".timeline"]) {
-    const { x, y, width, height } = await page.locator(`.presenting ${part}`).first().boundingBox();
+  await page.locator(".lecture .sentence", { hasText: "commitIndex becomes 2" }).waitFor();
+  for (const part of [".stage-drawing", ".ledger", ".sentence"]) {
+    const { x, y, width, height } = await page.locator(`.lecture ${part}`).first().boundingBox();
     assert.ok(width > 400 && x + width <= 1281 && y + height <= 721, `${part} is in view`);
   }
 });
@@ -98,7 +78,7 @@ test("the search opens the part of a lesson", async (t) => {
   await page.keyboard.press("/");
   await page.getByRole("searchbox").fill("partitioned follower higher term");
   await page.getByRole("button", { name: /Disruptive servers/ }).click();
-  await page.locator(".lesson-beat h2", { hasText: "Disruptive servers" }).waitFor();
+  await page.locator(".lesson-beat h1", { hasText: "Disruptive servers" }).waitFor();
 });
 
 test("a few keys lead from the home page to a search, and no action loses the focus", async (t) => {

@@ -1,11 +1,17 @@
 // Ways to the views, tools and properties of the frame, on a desktop and on a phone.
 
+/** The views that are listed under "More views". */
+const FOLDED = ["Processes", "Next", "Messages", "进程", "待处理", "消息"];
+
 /** Opens the tab of a pane, such as "Inspector". A phone shows the tabs on demand. */
 export async function showView(page, name) {
   await page.locator(".place").first().waitFor();
   const toggle = page.locator('.views-toggle[aria-expanded="false"]');
   if (await toggle.isVisible()) await toggle.click();
-  await page.locator(".place").getByRole("tab", { name, exact: true }).click();
+  const tab = page.locator(".place").getByRole("tab", { name, exact: true });
+  if (!FOLDED.includes(name) || (await tab.count())) return tab.click();
+  await page.locator(".more-views").click();
+  await page.locator(".popover").getByRole("button", { name, exact: true }).click();
 }
 
 /** Clicks a tool of the header, such as "Settings". A phone has most of them in a menu. */

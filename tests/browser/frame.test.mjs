@@ -95,3 +95,23 @@ test("menus, reasons and other tabs neither move nor cover the network", async (
   await page.getByRole("tab", { name: "Scenarios" }).click();
   assert.deepEqual(await stage(), before);
 });
+
+test("at 1280 × 720 the tabs fit on one line, and the verdicts stand apart", async (t) => {
+  const { open } = await chromium(t);
+  for (const link of [
+    "paxos?do=split.0-4;31:crash.3;recover.3.nothing;split.1-2;join;split.1-2&at=52",
+    "pbft?n=5&clients=2&f=1&quorum=live&do=turn.0.equivocate&at=20",
+    "pbft?n=6&clients=2&do=turn.0-1.collude&at=70",
+    "raft?at=30",
+  ]) {
+    const page = await open(`?tab=play#v1/${link}`, { ...FIRST_VISIT, viewport: { width: 1280, height: 720 } });
+    await showView(page, "Messages");
+    const cramped = await page.locator(".tab-row, .status-line, .status-line .named, .status-line .named .lane-head").evaluateAll((all) =>
+      all
+        .filter((box) => box.scrollWidth > box.clientWidth + 1 || (!box.matches(".status-line") && box.clientHeight > 44))
+        .map((box) => box.textContent),
+    );
+    assert.deepEqual(cramped, [], link);
+    await page.release();
+  }
+});

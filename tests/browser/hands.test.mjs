@@ -325,7 +325,7 @@ test("every verb on a message, a process and a link, by key", async (t) => {
   await press(p1, "r", /recover\.1(;|&)/);
   await page.locator(`${p1}.status-up`).waitFor();
   await press(p1, "c", /crash\.1.*crash\.1/);
-  await press(p1, "f", /recover\.1\.nothing/);
+  await press(p1, "a", /recover\.1\.nothing/);
   await press(p1, "i", /split\.1/);
   await press('[data-link="0-1"]', "x", /heal\.0-1.*heal\.1-0/, 2);
   await press('[data-link="0-1"]', "x", /cut\.0-1.*cut\.1-0/, 2);

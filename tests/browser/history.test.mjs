@@ -11,7 +11,7 @@ const link = (page) => page.evaluate(() => globalThis.bivalent.link());
 const isDown = (page) => page.locator('[data-process="1"].status-crashed');
 /** Goes back as the browser's button does, also where the page has written its address a moment ago. */
 const back = (page) => page.evaluate(() => history.back());
-const beat = (page) => page.locator(".lesson-beat h2");
+const beat = (page) => page.locator(".lesson-beat h1");
 
 test("the way back leads from a lesson to the run that was open, with all that was done in it", async (t) => {
   const { open } = await chromium(t);

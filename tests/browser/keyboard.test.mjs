@@ -131,9 +131,9 @@ test("a view is made alone, and a division moved, by keyboard", async (t) => {
   const page = await opened(open, PAXOS, { reducedMotion: "reduce" });
   await tabTo(page, ".place-first .alone-button");
   await page.keyboard.press("Enter");
-  await page.locator('.presenting').waitFor();
+  await page.locator('.lecture').waitFor();
   await page.keyboard.press("Escape");
-  await until(async () => (await page.locator(".presenting, .places[data-alone]").count()) === 0, "all views");
+  await until(async () => (await page.locator(".lecture, .places[data-alone]").count()) === 0, "all views");
   await tabTo(page, ".divider");
   const value = () => page.evaluate(() => Number(document.activeElement.ariaValueNow));
   const before = await value();
@@ -198,7 +198,7 @@ test("while a run is presented, a remote makes the screen black and back", async
   const { open } = await chromium(t);
   const page = await opened(open, PAXOS, { reducedMotion: "reduce" });
   await page.keyboard.press("f");
-  await page.locator('.presenting').waitFor();
+  await page.locator('.lecture').waitFor();
   for (const key of ["b", "."]) {
     await page.keyboard.press(key);
     await page.locator(".black").waitFor();
@@ -206,6 +206,34 @@ test("while a run is presented, a remote makes the screen black and back", async
     await page.locator(".black").waitFor({ state: "detached" });
   }
   await page.keyboard.press("PageDown");
-  await stepIs(page, 1);
+  await until(() => page.evaluate(async () => (await globalThis.bivalent.view()).step > 0), "the first stop");
   assert.equal(await page.locator("dialog").count(), 0);
 });
+
+for (const simple of [true, false]) {
+  test(`the keys that Help lists work ${simple ? "on the simple screen" : "in the workbench"}`, async (t) => {
+    const { open } = await chromium(t);
+    const page = await opened(open, "#v1/raft?at=30", { reducedMotion: "reduce", panels: "", simple });
+    const isAt = (expected) =>
+      until(async () => (await page.evaluate(() => globalThis.bivalent.view())).step === expected, `step ${expected}`);
+    for (const [key, expected] of [["ArrowLeft", 29], ["Home", 0], ["Shift+ArrowRight", 10], ["End", 30]]) {
+      await page.keyboard.press(key);
+      await isAt(expected);
+    }
+    for (const key of ["u", "b", "n", "/", "s", "?"]) {
+      await page.keyboard.press(key);
+      await dialog(page).waitFor();
+      await page.keyboard.press("Escape");
+      await dialog(page).waitFor({ state: "detached" });
+    }
+    await page.locator('[data-process="0"] .body-of').press("f");
+    await page.locator(".lecture").waitFor();
+    await page.keyboard.press("f");
+    await page.locator(simple ? ".screen:not(.lecture)" : ".frame").waitFor();
+    for (const [key, name] of [["x", "Next"], ["m", "Messages"], ["l", "Log"], ["v", "Events"]]) {
+      await page.locator(".top .brand").press(key);
+      await page.getByRole("tab", { name, exact: true, selected: true }).waitFor();
+    }
+    await isAt(30);
+  });
+}

@@ -1,33 +1,13 @@
 // Lessons as a reader meets them: guessing, seeing, doing, and coming back another day.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
 import { accessible } from "./axe.mjs";
-import { showView } from "./frame.mjs";
+import { beat, beats, idle, openTab, playPart, step, stepIs, switchScreen } from "./lesson.mjs";
 import { openList } from "./navigation.mjs";
 import { chromium, firefox, patience, until } from "./support.mjs";
 
-const folder = join(dirname(fileURLToPath(import.meta.url)), "..", "..", "www", "lessons");
-
-/** The beats of a lesson as they are written: their titles, and the run that each opens. */
-function beats(lesson, language) {
-  const parts = readFileSync(join(folder, lesson, `${language}.md`), "utf8").split(/^## /m).slice(1);
-  let run;
-  return parts.map((part) => {
-    run = /^run: (.*)$/m.exec(part)?.[1] ?? run;
-    return { title: /^(.*) \{#/.exec(part)[1], run };
-  });
-}
-
-const beat = (page, title) =>
-  page.locator(".lesson-beat h2", { hasText: title }).waitFor();
-/** Waits until an overlay has finished its work. With 100,000 nodes that takes long on a busy machine. */
-const idle = (page) => page.locator(".overlay-work").waitFor({ state: "detached", timeout: 4 * patience });
-const step = (page) =>
-  page.evaluate(() => Number(/\d+/.exec(document.querySelector(".where")?.textContent ?? "")?.[0]));
+const completed = (page) => page.locator(".lesson-turn option", { hasText: "✓" });
 
 test("a prediction is asked before the run reveals, and the engine says when a task is met", async (t) => {
   const { open } = await chromium(t);
@@ -37,10 +17,7 @@ test("a prediction is asked before the run reveals, and the engine says when a t
   await page.getByRole("button", { name: "No.", exact: true }).click();
   await page.locator(".reveal", { hasText: "it is gone" }).waitFor();
   await until(async () => (await step(page)) === 6, "the run to show what the text says");
-  await until(
-    () => page.evaluate(() => document.querySelector(".lesson-step")?.classList.contains("done")),
-    "the first step is ticked off",
-  );
+  assert.equal(await completed(page).count(), 1);
   await page.getByRole("button", { name: "Next", exact: true }).click();
   await beat(page, "Majority quorums");
   assert.match(page.url(), /lesson=paxos&beat=2$/, "each beat has its own address");
@@ -61,8 +38,7 @@ test("an answer is judged at once, is still there on the way back, and is not in
   const page = await open("?lesson=liars&beat=2");
   await beat(page, beats("liars", "en")[1].title);
   const header = page.locator("header.top");
-  await header.locator(".crumb.algorithm", { hasText: "Lessons" }).waitFor();
-  assert.equal(await header.locator("h1").innerText(), "PBFT");
+  await header.locator(".crumb.algorithm", { hasText: "Lesson: PBFT" }).waitFor();
   assert.equal(await page.locator(".lesson-turn select").inputValue(), "1");
   await page.locator(".lesson-turn select").selectOption("4");
   await beat(page, beats("liars", "en")[4].title);
@@ -86,7 +62,7 @@ test("progress is kept, and the lesson goes on in the other language", async (t)
   await beat(page, "沿着链条");
   await page.reload();
   await beat(page, "沿着链条");
-  await page.getByRole("button", { name: "离开课程，自由操作" }).click();
+  await switchScreen(page);
   await page.locator(".lesson").waitFor({ state: "detached" });
   await until(() => !page.url().includes("lesson="), "the address is the run's again");
   await page.getByRole("tab", { name: "课程" }).click();
@@ -128,7 +104,7 @@ test("a lesson can be read by everybody, at every size, in both themes and langu
     await accessible(beside);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
     assert.ok(wide <= viewport.width, `the page is ${wide} px wide`);
-    const foot = await page.locator(".lesson-foot").boundingBox();
+    const foot = await page.locator(".lesson-turn").boundingBox();
     assert.ok(foot && foot.y + foot.height <= viewport.height, "its controls are in view");
     await page.release();
     await beside.release();
@@ -138,10 +114,7 @@ test("a lesson can be read by everybody, at every size, in both themes and langu
 /** Where everything stands that is pressed again and again. */
 const places = (page) =>
   page.evaluate(() => {
-    const lesson = [".lesson-head button", ".lesson-steps", ".lesson-turn button:first-child", ".lesson-next"];
-    const overlay = document.querySelector(".overlay-bar");
-    const others = overlay ? [".overlay-bar", ".overlay-bar button"] : [".timeline button.primary", ".scrubber"];
-    return [...lesson, ...others].map((name) => {
+    return [".lesson-turn button:first-child", ".lesson-next"].map((name) => {
       const { x, y, width, height } = document.querySelector(name).getBoundingClientRect();
       return `${name} ${[x, y, width, height].map(Math.round)}`;
     });
@@ -165,18 +138,8 @@ for (const [viewport, touch, lesson, language] of [
       assert.match(page.url(), new RegExp(`lesson=${lesson}&beat=${place + 1}$`), "each beat has its own address");
       first ??= await places(page);
       assert.deepEqual(await places(page), first, `${title}: as it begins`);
-      const begin = page.locator(".answer, .go").first();
-      await idle(page);
-      if (await begin.count()) {
-        await begin.click();
-        await idle(page);
-        const skip = page.locator(".go");
-        for (const deadline = Date.now() + patience; (await skip.count()) && Date.now() < deadline; ) {
-          assert.deepEqual(await places(page), first, `${title}: as it goes on`);
-          await skip.click({ timeout: 1000 }).catch(() => {});
-        }
-        assert.deepEqual(await places(page), first, `${title}: at its end`);
-      }
+      await playPart(page);
+      assert.deepEqual(await places(page), first, `${title}: at its end`);
       if (place + 1 < written.length) await page.locator(".lesson-next").click();
     }
 
@@ -186,7 +149,7 @@ for (const [viewport, touch, lesson, language] of [
     const settings = (link) => link.slice(link.indexOf("#")).split("&")[0];
     const opened = async () => settings(await page.evaluate(() => globalThis.bivalent.link()));
     await until(async () => (await opened()) === settings(some.run), "the run of the beat");
-    await page.locator(".ways-out button").last().click();
+    await switchScreen(page);
     await page.locator(".lesson").waitFor({ state: "detached" });
     await until(() => page.url().includes("#v1"), "the address of the free run");
     assert.equal(await opened(), settings(some.run), some.title);
@@ -206,7 +169,7 @@ test("what is revealed comes into view, also on a phone", async (t) => {
       return Math.max(text.top - reveal.top, reveal.bottom - text.bottom);
     });
   await until(async () => (await hidden()) <= 0, "the reveal to be in view");
-  const { height } = await page.locator(".place .diagram-drawing").boundingBox();
+  const { height } = await page.locator(".card .diagram-drawing").boundingBox();
   assert.ok(height > 150, "the diagram that the lesson speaks of is there too");
 });
 
@@ -218,18 +181,17 @@ test("what is done by hand meets a task, and something else does not", async (t)
   await until(async () => (await met.count()) === 1, "that at most one is down holds before anything is done");
   const process = page.locator('[data-process="2"]');
   await process.locator("[role=button]").first().click();
-  await page.getByRole("button", { name: "Crash", exact: true }).click();
   await page.locator(".met", { hasText: "Done!" }).waitFor();
   assert.equal(await met.count(), 2);
 
   await page.getByRole("button", { name: "Restart this part" }).click();
   await until(async () => (await page.locator(".met", { hasText: "Done!" }).count()) === 0, "a new beginning");
-  const step = await page.evaluate(async () => {
+  const last = await page.evaluate(async () => {
     await globalThis.bivalent.seek(12);
     await globalThis.bivalent.command({ act: { act: "crash.2" } });
     return (await globalThis.bivalent.view()).step;
   });
-  await page.locator(".where", { hasText: `step ${step}` }).waitFor();
+  await page.locator(".lesson-step", { hasText: `step ${last}` }).waitFor();
   await until(async () => (await met.count()) === 1, "a crash comes too late when all have decided");
   assert.equal(await page.locator(".met", { hasText: "Done!" }).count(), 0);
 });
@@ -238,10 +200,9 @@ test("the length of a lesson is seen, and what was finished is still finished an
   const { open } = await chromium(t);
   const page = await open("?lesson=clocks&beat=1", { reducedMotion: "reduce" });
   await beat(page, "Two events");
-  await page.locator(".lesson-head", { hasText: "12 minutes" }).waitFor();
-  await page.locator(".lesson-turn", { hasText: "1 / 13" }).waitFor();
+  await page.locator(".lesson-turn", { hasText: "1 of 13" }).waitFor();
   await page.locator(".answer").first().click();
-  const done = page.locator(".lesson-step.done");
+  const done = completed(page);
   await until(async () => (await done.count()) === 1, "the first step is ticked off");
   await page.reload();
   await beat(page, "Two events");
@@ -280,28 +241,24 @@ test("a lookup is sent on by hand, hop by hop, and each choice is told beside Pa
   assert.match(told[2], /as Pastry does/);
 });
 
-test("on a phone the witness that a lesson speaks of is in sight, and the text can have more room", async (t) => {
+test("on a phone the witness that a lesson speaks of is in sight", async (t) => {
   const { open } = await chromium(t);
   const opened = async (language) => {
     const page = await open("?lesson=keys&beat=6", {
       reducedMotion: "reduce", viewport: { width: 390, height: 844 }, touch: true, language,
     });
     await page.locator(".lesson-beat fieldset button").first().tap();
-    await page.locator(".lane-witness button").waitFor();
+    await page.locator(".status-line .chip").waitFor();
     await idle(page);
-    const [panes, witness] = await Promise.all([".panes", ".lane-witness button"].map((it) => page.locator(it).boundingBox()));
+    const [panes, witness] = await Promise.all([".card", ".status-line .chip"].map((it) => page.locator(it).boundingBox()));
     assert.ok(witness.y >= panes.y && witness.y + witness.height <= panes.y + panes.height, `it is in sight in ${language}`);
     return page;
   };
   await opened("en");
   const page = await opened("zh-CN");
   await page.getByRole("button", { name: "显示证据" }).tap();
-  const height = async () => (await page.locator(".lesson-beat").boundingBox()).height;
-  const before = await height();
-  await page.getByRole("button", { name: "展开面板" }).tap();
-  await until(async () => (await height()) > before + 100, "the text to have more room");
-  await page.getByRole("button", { name: "收起面板" }).tap();
-  await until(async () => (await height()) === before, "what it was before");
+  await openTab(page, "路由");
+  await page.locator(".route .warning").waitFor();
 });
 
 test("an overlay is broken by hand as a task asks, and one node fewer does not do", async (t) => {
@@ -369,28 +326,90 @@ test("a lookup in hand can be sent on with a thumb, beside the lesson", async (t
   const options = { viewport: { width: 390, height: 844 }, touch: true, reducedMotion: "reduce" };
   const page = await open("?lesson=keys&beat=1", options);
   await beat(page, "In your hands");
-  await showView(page, "Route");
   for (const node of [846, 823, 824]) await page.locator(`.hand .entry[data-node="${node}"]`).first().tap();
   await page.locator(".hand-told", { hasText: "Pastry takes 3" }).waitFor();
   await accessible(page);
   await met(page).waitFor();
 });
 
-test("beside a lesson the lists take turns with the quorums, and the text stays", async (t) => {
+test("the card holds any view, and the text stays", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=liars&beat=1", { reducedMotion: "reduce" });
   await beat(page, "Four replicas");
-  await page.locator(".place-second .quorums").waitFor();
-  await showView(page, "Log");
-  await page.locator(".place-second .ledger").waitFor();
-  await page.locator(".lesson-beat").focus();
+  assert.deepEqual(await page.getByRole("tab").allTextContents(), ["Phases", "Network", "Messages"]);
+  await page.getByRole("button", { name: "More views" }).click();
+  await page.getByRole("button", { name: "Quorums", exact: true }).click();
+  await page.locator(".card .quorums").waitFor();
   await page.keyboard.press("m");
-  await page.locator(".place-second .matrix").waitFor();
+  await page.locator(".card .matrix").waitFor();
   await beat(page, "Four replicas");
   await accessible(page);
-  await showView(page, "Quorums");
-  await page.locator(".place-second .quorums").waitFor();
-  await page.locator(".place-first .diagram").waitFor();
+});
+
+test("the workbench keeps the lesson's run, and leads back with its changes", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lesson=failures&beat=2", { reducedMotion: "reduce", simple: true });
+  await page.locator('[data-process="0"] .body-of').click();
+  await stepIs(page, 1);
+  await switchScreen(page);
+  await page.locator('.frame [data-process="0"].status-stopped').waitFor();
+  await page.locator('[data-process="1"] .body-of').press("c");
+  await page.locator('[data-process="1"].status-stopped').waitFor();
+  await page.getByRole("button", { name: "Back to the lesson" }).click();
+  await met(page).waitFor();
+  assert.match(page.url(), /lesson=failures&beat=2$/);
+});
+
+test("tab=lesson opens the algorithm's lesson, but keeps a particular run", async (t) => {
+  const { open } = await chromium(t);
+  for (const address of ["?tab=lesson#v1/raft", "?algorithm=raft&tab=lesson"]) {
+    const page = await open(address);
+    await beat(page, beats("log")[0].title);
+    assert.match(page.url(), /\?lesson=log&beat=1$/);
+    await page.release();
+  }
+  const page = await open("?tab=lesson#v1/raft?at=7");
+  await page.locator(".side .lesson-list").waitFor();
+  await stepIs(page, 7);
+});
+
+test("each figure of the FLP proof shows its conclusion only with the answer", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lesson=adversary", { reducedMotion: "reduce" });
+  for (const [index, conclusion] of [[5, "cannot tell"], [7, "The same configuration"], [8, "Already decided"]]) {
+    await page.locator(".lesson-turn select").selectOption(String(index));
+    await beat(page, beats("adversary")[index].title);
+    assert.ok(!(await page.locator(".proof-figure").textContent()).includes(conclusion));
+    await playPart(page);
+    await page.locator(".proof-figure", { hasText: conclusion }).waitFor();
+  }
+  await accessible(page);
+});
+
+test("a presented lesson keeps its question, and a clicker moves by stops and parts", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lesson=paxos&beat=6", { reducedMotion: "reduce", viewport: { width: 1280, height: 720 } });
+  await beat(page, "Phase 2: accept");
+  // The lecturer has rehearsed.
+  await playPart(page);
+  await page.reload();
+  await page.getByRole("button", { name: "Present" }).click();
+  const asks = (name) => page.locator(".lecture").getByRole("heading", { name }).waitFor();
+  await asks("When is X chosen?");
+  assert.equal(await page.locator(".answer:enabled").count(), 3);
+  await accessible(page);
+  const last = Number(/^until: (\d+)/m.exec(beats("paxos")[5].source)[1]);
+  for (const [key, stop] of [["PageDown", 9], ["PageUp", 5], ["PageDown", 9], ["PageDown", 11], ["PageDown", last]]) {
+    await page.keyboard.press(key);
+    await stepIs(page, stop);
+    assert.equal(await page.locator(".answer-mark.verdict-holds").count(), stop === 5 ? 0 : 1);
+  }
+  await page.keyboard.press("PageDown");
+  await asks("Which value will p1 ask the others to accept?");
+  await page.keyboard.press("PageUp");
+  await asks("When is X chosen?");
+  await page.keyboard.press("Escape");
+  await beat(page, "Phase 2: accept");
 });
 
 test("after the last step the other lessons are offered", async (t) => {

@@ -84,15 +84,17 @@ test("a run fills the screen to present it, and is led by the keys of a clicker"
   const { open } = await chromium(t);
   const page = await opened(open, undefined, { viewport: { width: 1280, height: 720 } });
   await page.keyboard.press("f");
-  await page.locator('.presenting').waitFor();
-  const { width, height } = await page.locator(".panes").boundingBox();
+  await page.locator('.lecture').waitFor();
+  const { width, height } = await page.locator(".card").boundingBox();
   assert.ok(width >= 1200 && height >= 430, `${width} × ${height} px`);
+  const view = () => page.evaluate(() => globalThis.bivalent.view());
+  const stop = (await view()).script.stops.find((first) => first.step > 0).step;
   await page.keyboard.press("PageDown");
-  await stepIs(page, 1);
+  await until(async () => (await view()).step === stop, "the first stop");
   await page.keyboard.press("PageUp");
-  await stepIs(page, 0);
+  await until(async () => (await view()).step === 0, "the start");
   await page.keyboard.press("Escape");
-  await until(async () => (await page.locator(".presenting, .places[data-alone]").count()) === 0, "all views");
+  await until(async () => (await page.locator(".lecture, .places[data-alone]").count()) === 0, "all views");
 });
 
 test("a run of Paxos plays to its end, and its promises are judged", async (t) => {

@@ -43,7 +43,7 @@ test("the inspector tells what a step changed, and what was there before", async
 test("a message leads to its cause and to its effect", async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 20);
-  await tab(page, "Next").click();
+  await showView(page, "Next");
   await page.locator(".chance .text-link").first().click();
   await showView(page, "Inspector");
   await page.locator("h1").focus();
@@ -168,7 +168,7 @@ test("ten thousand events are listed, and only those in view are in the document
 test("what may be next is chosen, dropped and held from a list", async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 20);
-  await tab(page, "Next").click();
+  await showView(page, "Next");
   const rows = page.locator(".chance");
   const last = rows.filter({ has: page.getByRole("button", { name: "Make it next" }) }).last();
   await last.getByRole("button", { name: "Make it next" }).click();
@@ -185,7 +185,7 @@ test("what may be next is chosen, dropped and held from a list", async (t) => {
 test("what cannot be next says why", async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 20);
-  await tab(page, "Next").click();
+  await showView(page, "Next");
   await handle(page, 1).click();
   await inPlace(page, () => act(page, "Pause"));
   await page.locator('[data-process="1"].status-paused').waitFor();
@@ -195,7 +195,7 @@ test("what cannot be next says why", async (t) => {
 test("the matrix counts what was sent to whom, and agrees with the events", async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 20);
-  await tab(page, "Messages").click();
+  await showView(page, "Messages");
   const total = page.locator(".counts tfoot td").last();
   await total.waitFor();
   const sent = Number(/\d+/.exec(await text(total))[0]);

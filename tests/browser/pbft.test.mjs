@@ -173,7 +173,7 @@ test("the log fills vote by vote, and tells how a view came about", async (t) =>
   assert.match(story, /1: p4#1 prepared in view 0; signed by p0 \(PRE-PREPARE\)/);
   assert.match(story, /with a certificate for view 0 from/);
   await accessible(page);
-  await page.getByRole("tab", { name: "Messages" }).click();
+  await showView(page, "Messages");
   await page.locator(".matrix .price", { hasText: "2n² − n + 1 = 29" }).waitFor();
 });
 
@@ -215,15 +215,4 @@ test("what committed before the view changed is not told as if too few votes had
   const note = page.locator(".ledger-note", { hasText: "committed in an earlier view" });
   await note.first().waitFor();
   assert.match(await note.first().innerText(), /votes are counted again in view 1/);
-});
-
-test("the reader breaks three replicas by hand, and the lesson says that it is done", async (t) => {
-  const { open } = await chromium(t);
-  const page = await open("?lesson=liars&beat=2", still);
-  await page.locator(".lesson-beat h2", { hasText: "Three replicas, one Byzantine" }).waitFor();
-  await process(page, 0).waitFor();
-  await turned(page, 0, "equivocates");
-  await page.evaluate(() => document.activeElement.blur());
-  await page.keyboard.press("Shift+ArrowRight");
-  await page.locator(".met", { hasText: "Done!" }).waitFor();
 });

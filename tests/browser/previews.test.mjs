@@ -63,7 +63,7 @@ test("such a page opens the playground, and the share sheet leads to it", async 
   await page.locator('[data-process="0"]').waitFor();
   assert.match(page.url(), /name=duel/);
   await page.goto(`${url}previews/lesson-clocks.en.html`);
-  await page.locator(".lesson-beat h2").waitFor();
+  await page.locator(".lesson-beat h1").waitFor();
   const sharing = await open("?lang=en#v1/paxos?n=3&name=duel");
   await sharing.locator('[data-process="0"]').waitFor();
   await sharing.keyboard.press("s");

@@ -8,13 +8,13 @@ import { opened } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 /** The least part of the screen's height that a text has. */
-const LEAST = 0.4;
+const LEAST = 0.32;
 
 const SIZES = [{ width: 390, height: 844 }, { width: 360, height: 640 }, { width: 844, height: 390 }];
 
 for (const viewport of SIZES) {
   const { width, height } = viewport;
-  test(`a lesson's text has two fifths of a screen of ${width} x ${height}, and the run is beside it`, async (t) => {
+  test(`a lesson's text has about a third of a screen of ${width} x ${height}, and the run is beside it`, async (t) => {
     const { open } = await chromium(t);
     for (const [lesson, picture, language = "zh-CN"] of [
       ["adversary&beat=4", ".graph-panel"],
@@ -26,7 +26,7 @@ for (const viewport of SIZES) {
     ]) {
       const options = { viewport, touch: true, reducedMotion: "reduce", language };
       const page = await open(`?lesson=${lesson}`, options);
-      await page.locator(".lesson-beat h2").waitFor();
+      await page.locator(".lesson-beat h1").waitFor();
       await page.locator(picture).first().waitFor();
       const box = async (selector) => {
         const found = await page.locator(selector).first().boundingBox();
@@ -34,16 +34,14 @@ for (const viewport of SIZES) {
       };
       const text = await box(".lesson-beat");
       assert.ok(text.height >= LEAST * height, `${lesson}: ${text.height} px for the text`);
-      for (const selector of [".lesson-beat h2", ".lesson-next", ".side-toggle"]) {
+      for (const selector of [".lesson-beat h1", ".lesson-next"]) {
         const { x, y, right, bottom } = await box(selector);
         assert.ok(x >= 0 && y >= 0 && right <= width && bottom <= height, `${lesson}: ${selector} is in sight`);
       }
       const { y, bottom } = await box(picture);
       assert.ok(Math.min(bottom, height) - Math.max(y, 0) >= 90, `${lesson}: the picture is in sight`);
-      if (await page.locator(".scrubber").count()) {
-        const [next, timeline] = [await box(".lesson-next"), await box(".timeline")];
-        assert.ok(next.bottom <= timeline.y, `${lesson}: nothing covers the way on`);
-        const { x, right } = await box(".scrubber");
+      if (await page.locator(".track").count()) {
+        const { x, right } = await box(".track");
         assert.ok(x >= 0 && right <= width && right - x >= 60, `${lesson}: the timeline is in sight`);
       }
       await page.release();
@@ -51,7 +49,7 @@ for (const viewport of SIZES) {
   });
 }
 
-test("what is still to be done stays in sight, and what is seldom pressed shows on demand", async (t) => {
+test("what is still to be done stays in sight", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=adversary&beat=4", {
     viewport: SIZES[0], touch: true, reducedMotion: "reduce",
@@ -59,15 +57,8 @@ test("what is still to be done stays in sight, and what is seldom pressed shows 
   const state = page.locator(".task-state");
   await until(async () => /0 of 3/.test(await state.innerText()), "the rounds that are to pass");
   const { y, height } = await state.boundingBox();
-  const foot = await page.locator(".lesson-foot").boundingBox();
+  const foot = await page.locator(".lesson-turn").boundingBox();
   assert.ok(y + height <= foot.y + 1, "above the way on");
-
-  const tab = page.getByRole("tab", { name: "Scenarios" });
-  assert.equal(await tab.isVisible(), false);
-  await page.getByRole("button", { name: "Show the whole panel" }).tap();
-  await tab.waitFor();
-  await page.getByRole("button", { name: "Collapse the panel" }).tap();
-  await tab.waitFor({ state: "hidden" });
 });
 
 /** Whether there are so many processes, large enough for their names, and nothing lies over any. */

@@ -26,9 +26,9 @@ test("a move into a lane leaves one value, and an earlier configuration leads ba
 test("the proof keeps them from deciding", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?algorithm=flp", still);
-  await page.getByRole("button", { name: "Let the proof play" }).click();
+  await page.getByRole("button", { name: "Let the adversary play" }).click();
   await page.locator(".game-rounds", { hasText: /^[2-9]$/ }).waitFor();
-  await page.getByRole("button", { name: "Stop the proof" }).click();
+  await page.getByRole("button", { name: "Stop the adversary" }).click();
   const { processes } = await page.evaluate(() => globalThis.bivalent.view());
   assert.deepEqual(processes.map((it) => it.decided), [null, null, null]);
 });

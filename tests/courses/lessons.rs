@@ -87,7 +87,6 @@ fn lessons_have_no_exclamation_marks() {
 #[test]
 fn counts_in_lessons_match_the_protocols() {
     for (lesson, link, parameter, count, english, chinese) in [
-        ("paxos", "#v1/paxos", "bug", 1 + 9, "nine bugs", "九个缺陷"),
         ("liars", "#v1/pbft", "bug", 1 + 15, "fifteen bugs", "十五个缺陷"),
         ("log", "#v1/raft", "bug", 1 + 27, "twenty-seven bugs", "二十七个缺陷"),
         ("mutex", "#v1/mutex", "bug", 1 + 5, "five bugs", "五个缺陷"),

@@ -16,7 +16,7 @@ const VIEWS: Phrase = phrase!("Views", "切换视图");
 const DIVIDER: Phrase = phrase!("Divider between the two panes", "两个窗格之间的分隔线");
 const SIDE_BY_SIDE: Phrase = phrase!("Show both pictures side by side", "并排显示两幅图");
 const RESTORE: Phrase = phrase!("Restore all views", "还原所有视图");
-const PRESENT: Phrase = phrase!("Present: stage and explanation only", "演示：只显示舞台和解说");
+const PRESENT: Phrase = phrase!("Present: pictures and one sentence", "演示：只显示图和一句解说");
 
 /// A pane: its tabs and the content of the open one.
 pub struct PaneView {
@@ -25,6 +25,8 @@ pub struct PaneView {
     /// The index of the open tab.
     pub open: usize,
     pub onopen: Callback<usize>,
+    /// The menu of the views that have no tab.
+    pub more: Option<Html>,
     /// True if the pane has the button that shows two pictures side by side.
     pub can_split: bool,
     /// True if the pane's button starts presentation mode instead of maximizing it.
@@ -33,6 +35,23 @@ pub struct PaneView {
 }
 
 impl PaneView {
+    /// Appends the tabs of `other`. `onswitch` is told whether a selected tab is one of those.
+    pub fn merge(self, other: Self, shows_other: bool, onswitch: Callback<bool>) -> Self {
+        let count = self.titles.len();
+        let onopen = Callback::from(move |index: usize| {
+            onswitch.emit(index >= count);
+            match index.checked_sub(count) {
+                Some(index) => other.onopen.emit(index),
+                None => self.onopen.emit(index),
+            }
+        });
+        let (open, content) = match shows_other {
+            true => (count + other.open, other.content),
+            false => (self.open, self.content),
+        };
+        Self { titles: [self.titles, other.titles].concat(), open, onopen, content, ..self }
+    }
+
     pub fn render(self, page: &PageContext, layout: &LayoutState) -> Html {
         let language = page.language;
         let words: Vec<AttrValue> = self.titles.iter().map(|it| it.clone().into()).collect();
@@ -46,6 +65,7 @@ impl PaneView {
             <div class={classes!("place", format!("place-{}", self.pane.name()))}>
                 <div class="place-head">
                     <Tabs label={label.say(language)} {words} open={self.open} onopen={self.onopen} />
+                    { self.more }
                     if self.can_split {
                         <button type="button" class="tool split-button" aria-pressed={is_split.to_string()}
                             title={SIDE_BY_SIDE.say(language)} aria-label={SIDE_BY_SIDE.say(language)}
@@ -60,7 +80,7 @@ impl PaneView {
 
     fn maximize_button(&self, page: &PageContext, layout: &LayoutState, title: &str) -> Html {
         let language = page.language;
-        let is_alone = layout.is_presenting() || layout.maximized == Some(self.pane);
+        let is_alone = layout.maximized == Some(self.pane);
         let (icon, label, key_hint) = match (is_alone, self.can_present) {
             (true, _) => (icons::restore(), RESTORE.say(language).to_owned(), Some("Esc")),
             (_, true) => (icons::maximize(), PRESENT.say(language).to_owned(), Some("F")),

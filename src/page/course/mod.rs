@@ -6,5 +6,6 @@ pub mod authoring;
 pub mod exercises;
 pub mod lesson;
 mod print;
+pub mod proof_figure;
 pub mod question;
 mod worksheet;

@@ -28,7 +28,7 @@ pub struct AlgorithmLessonsProps {
     pub protocol: AttrValue,
 }
 
-/// The Lesson tab while no lesson is open.
+/// The Lesson tab.
 #[component]
 pub fn AlgorithmLessons(props: &AlgorithmLessonsProps) -> Html {
     let page = &use_page_context();

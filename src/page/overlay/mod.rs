@@ -91,6 +91,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
     let narrow = use_is_narrow_layout();
     let shade = use_resolved_theme(props.theme);
     let kind = use_state_eq(|| PictureKind::Ring);
+    let shows_panel = use_state_eq(|| None::<bool>);
     let moment = use_state_eq(|| None::<u64>);
     let hops = use_visible_hops(view.route.as_ref(), view.hand.is_some());
     let announcement = use_verdict_announcement(language, view);
@@ -114,7 +115,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
         }
     };
     // Only Pastry chooses its routes by positions in the plane.
-    let can_split = !narrow && view.name == "pastry";
+    let can_split = !narrow && props.reading.is_none() && view.name == "pastry";
     let shows_both = props.layout.is_side_by_side && can_split;
     let kinds = [PictureKind::Ring, PictureKind::Plane];
     let first = PaneView {
@@ -122,6 +123,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
         titles: titles(if shows_both { &[BOTH] } else { &[RING, PLANE] }, page.language),
         open: usize::from(!shows_both && *kind == PictureKind::Plane),
         onopen: set(&kind).reform(move |index: usize| kinds[index]),
+        more: None,
         can_split,
         can_present: false,
         content: html! {
@@ -148,6 +150,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
         titles: titles(&TAB_TITLES, page.language),
         open: **tab,
         onopen: set(tab),
+        more: None,
         can_split: false,
         can_present: false,
         content: html! {
@@ -172,13 +175,24 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
                 }
             </p>
             if narrow { { embedded::verdict_line(language, view, &Figure::default()) } }
+            if narrow && props.reading.is_some() {
+                { view.lanes.iter().find_map(|property| witness_button(page, property, tab)) }
+            }
         </div>
     };
     let layout = &props.layout;
+    // Beside a lesson's text, a phone has room for one pane.
+    let (first, second) = match narrow && props.reading.is_some() {
+        true => {
+            let shows_second = shows_panel.unwrap_or(view.hand.is_some());
+            (first.merge(second, shows_second, set(&shows_panel).reform(Some)), None)
+        }
+        false => (first, Some(second)),
+    };
     html! {
         <>
             { action_row(language, html! { <>{ actions(page, overlay, &selection) }{ props.bugs.clone() }</> }) }
-            <Panes class="overlay-places" first={first.render(page, layout)} second={Some(second.render(page, layout))}
+            <Panes class="overlay-places" first={first.render(page, layout)} second={second.map(|pane| pane.render(page, layout))}
                 {status} usual={if shows_both { 66 } else { 57 }} alone={layout.maximized} />
             { status_bar(session, language, view) }
         </>
@@ -413,13 +427,13 @@ fn caption(
     }
 }
 
-fn property_row(
+/// Renders the button that shows a lookup which violates the property, if there is one.
+fn witness_button(
     page: &PageContext,
     property: &OverlayPropertyStatus,
     tab: &UseStateHandle<usize>,
-) -> Html {
-    let language = page.language;
-    let witness = property.witness.clone().map(|act| {
+) -> Option<Html> {
+    property.witness.clone().map(|act| {
         let session = page.session.clone();
         let tab = tab.setter();
         let onclick = Callback::from(move |_: MouseEvent| {
@@ -428,8 +442,17 @@ fn property_row(
             tab.set(ROUTE_TAB);
             session.apply_action_text(act.clone());
         });
-        html! { <button type="button" class="chip" {onclick}>{ SHOW.say(language) }</button> }
-    });
+        html! { <button type="button" class="chip" {onclick}>{ SHOW.say(page.language) }</button> }
+    })
+}
+
+fn property_row(
+    page: &PageContext,
+    property: &OverlayPropertyStatus,
+    tab: &UseStateHandle<usize>,
+) -> Html {
+    let language = page.language;
+    let witness = witness_button(page, property, tab);
     html! {
         <li class="lane" key={property.name.clone()}>
             <div class="lane-head">

@@ -168,12 +168,6 @@ pub fn use_is_narrow_layout() -> bool {
     use_media(browser::NARROW_LAYOUT_MEDIA_QUERY)
 }
 
-/// Returns true while the panes are side by side, and tall enough for two pictures each.
-#[hook]
-pub fn use_has_tall_panes() -> bool {
-    use_media("(min-width: 68.75em) and (min-height: 50em)")
-}
-
 /// Resolves a theme to light or dark, following the system setting for `Theme::System`.
 #[hook]
 pub fn use_resolved_theme(theme: Theme) -> ColourTheme {

@@ -11,7 +11,10 @@ use bivalent_wire::{ProcessStatus, RunView};
 pub const NETWORK_VIEW_SHORTCUTS: &[(Phrase, Phrase)] = &[
     (phrase!("C", "C"), phrase!("crash the process", "使进程崩溃")),
     (phrase!("R", "R"), phrase!("recover it with its disk", "重启进程（磁盘数据保留）")),
-    (phrase!("F", "F"), phrase!("recover it with an empty disk", "重启进程（磁盘数据丢失）")),
+    (
+        phrase!("A", "A"),
+        phrase!("recover it with an empty disk (amnesia)", "重启进程（磁盘数据丢失）"),
+    ),
     (phrase!("P", "P"), phrase!("pause or resume it", "暂停或继续进程")),
     (phrase!("I", "I"), phrase!("isolate it from all others", "将进程与其他进程隔离")),
     (phrase!("T", "T"), phrase!("fire its next timer", "触发它的下一个定时器")),
@@ -69,7 +72,7 @@ fn process_intervention(view: &RunView, id: u32, key: &str) -> Option<Action> {
     Some(match key {
         "c" => Action::Crash(id),
         "r" => Action::Recover(id, None),
-        "f" => Action::Recover(id, Some(RecoveredState::Nothing)),
+        "a" => Action::Recover(id, Some(RecoveredState::Nothing)),
         "p" if process.status == ProcessStatus::Paused => Action::Resume(id),
         "p" => Action::Pause(id),
         "i" => Action::Partition(vec![id]),

@@ -6,6 +6,7 @@ use crate::context::use_page_context;
 use crate::figure::what_ifs::what_if_comparison;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::gestures::gesture_hints;
+use crate::run::graph::game_sentence;
 use crate::run::menu::floating::floating_menu;
 use crate::run::narration::{narrate, shown_outcome};
 use crate::run::panel::PanelRenderer;
@@ -76,6 +77,9 @@ pub fn sentence(
     can_act: bool,
 ) -> Html {
     let state = &*session.state();
+    if view.opens.0 == ViewKind::Game && view.notes.is_empty() && state.script().is_some() {
+        return game_sentence(view, &state.game, state.language);
+    }
     what_if_comparison(state).unwrap_or_else(|| {
         let outcome = shown_outcome(state, view).filter(|_| can_act);
         let children = outcome.map(|it| outcome_button(session, view, it)).unwrap_or_default();

@@ -69,7 +69,7 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
 }
 
 /// Renders the injected bug, else the scenario's title, else the algorithm's challenge.
-fn title(page: &PageContext, state: &PageState, view: &RunView) -> Html {
+pub(super) fn title(page: &PageContext, state: &PageState, view: &RunView) -> Html {
     let (language, screen, algorithm) = (page.language, &view.screen, &view.algorithm);
     if let Some(first) = view.broken_rules.first() {
         let with_bug = say!(language, "{algorithm} with a bug:", "有缺陷的{algorithm}：");

@@ -272,15 +272,6 @@ impl SessionHandle {
         self.remember_fragment();
     }
 
-    /// Replaces the lesson's URL in the address bar with the run's scenario URL, after the lesson
-    /// is closed.
-    pub fn write_run_url(&self) {
-        let link = self.state().scenario_url().cloned().unwrap_or_default();
-        let address = browser::url_with_changes(&NO_LESSON, &link);
-        browser::replace_url(&address, self.address.entry.get());
-        self.remember_fragment();
-    }
-
     /// Replaces the name of an algorithm in the address bar with the link of its page.
     pub(super) fn replace_algorithm_address(&self, link: &str) {
         let address = browser::url_with_changes(&[(ALGORITHM, None)], link);

@@ -140,6 +140,19 @@ impl SessionHandle {
         })
     }
 
+    /// Opens an algorithm's lesson or, if it has none, whatever the address names.
+    pub(super) fn open_lesson_of(&self, algorithm: String) {
+        self.with_catalog(Box::new(move |session, catalog| {
+            let Some(found) = catalog.and_then(|catalog| catalog.lesson(&algorithm)) else {
+                session.open_fragment(browser::url_fragment());
+                return session.show_addressed_screen();
+            };
+            session.set_query_parameter("lesson", &found.id);
+            let beat = lesson::LessonProgress::load(&found.id).last_beat;
+            lesson::open_lesson(session, &found.id, beat.unwrap_or(0));
+        }));
+    }
+
     /// Handles a lesson whose file could not be loaded: `name` may be an algorithm's.
     pub(super) fn open_lesson_by_alias(&self, name: &str, beat: usize) {
         let name = name.to_owned();

@@ -14,7 +14,8 @@ pub fn close_topmost_view(session: &SessionHandle) -> bool {
     has_dialog || handle_escape(session, &state)
 }
 
-/// Closes the menu, the bottom sheet or the maximized view, in that order. Returns false if none is open.
+/// Closes the menu, the bottom sheet, a property's reason or the maximized view, in that order.
+/// Returns false if none is open.
 pub fn handle_escape(session: &SessionHandle, state: &PageState) -> bool {
     if state.selection.is_menu_open {
         session.dispatch(SelectionAction::CloseMenu);
@@ -22,6 +23,8 @@ pub fn handle_escape(session: &SessionHandle, state: &PageState) -> bool {
         session.dispatch(LayoutAction::DrawPartition(false));
     } else if state.layout.is_side_expanded && browser::is_narrow_layout() {
         session.dispatch(LayoutAction::Close);
+    } else if state.selection.highlight.as_ref().is_some_and(|highlight| highlight.is_expanded) {
+        session.dispatch(SelectionAction::SetHighlight(None));
     } else if state.layout.is_presenting() {
         set_presentation_mode(session, false);
     } else if state.layout.maximized.is_some() {
@@ -32,8 +35,12 @@ pub fn handle_escape(session: &SessionHandle, state: &PageState) -> bool {
     true
 }
 
-/// Enters or leaves presentation mode, in which the network view fills the screen.
+/// Enters or leaves presentation mode, in which the card fills the screen.
 pub fn set_presentation_mode(session: &SessionHandle, is_on: bool) {
     session.dispatch(if is_on { LayoutAction::Present } else { LayoutAction::Maximize(None) });
     browser::set_fullscreen(is_on);
+    if is_on {
+        session.pause();
+        browser::focus_when_rendered(".lecture .screen-title");
+    }
 }

@@ -1,15 +1,20 @@
 //! Loads lessons, navigates between their sections and saves the user's progress.
 
 use super::SessionHandle;
-use super::catalog::fetch_data;
+use super::catalog::{ALGORITHM, bare_name, fetch_data};
 use crate::platform::browser;
 use crate::state::worksheet::import_legacy_progress;
-use crate::state::{CourseAction, IdentityRc, LayoutAction, OpenLesson, progress};
+use crate::state::{
+    CourseAction, IdentityRc, LayoutAction, OpenLesson, Selection, SelectionAction, progress,
+};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ExerciseList, ExerciseView, Lesson, Worksheet};
+use bivalent_wire::{ExerciseList, ExerciseView, Lesson, LessonSection, Worksheet};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// The lesson that continues the home page.
+const FIRST_LESSON: &str = "consensus";
 
 const NO_EXERCISE: Phrase = phrase!(
     "This exercise does not exist or could not be loaded. All exercises are listed under Search, All exercises.",
@@ -94,6 +99,17 @@ pub fn open_lesson(session: &SessionHandle, id: &str, beat: usize) {
     session.write_lesson_url(id, beat);
     session.dispatch(CourseAction::SetLesson(Some(OpenLesson::new(id.to_owned(), beat))));
     fetch(session, session.state().language, id, Some(beat));
+}
+
+/// Returns the algorithm whose lesson the address asks for with `tab=lesson`. A link to a
+/// particular run keeps that run, and so does reloading the workbench's Lesson tab.
+pub(super) fn algorithm_of_lesson_tab() -> Option<String> {
+    browser::query_parameter("tab").filter(|tab| tab == "lesson" && !browser::is_reload())?;
+    let fragment = browser::url_fragment();
+    if fragment.len() <= 1 {
+        return browser::query_parameter(ALGORITHM).or_else(|| Some(FIRST_LESSON.to_owned()));
+    }
+    bare_name(&fragment, "#v1/").or(bare_name(&fragment, "#")).map(str::to_owned)
 }
 
 /// Reloads the open lesson in another language without restarting the run.
@@ -191,30 +207,67 @@ pub fn open_exercises(session: &SessionHandle, names: &str, then: fn(&SessionHan
 
 /// Goes to the section with index `beat` of the open lesson, and opens its run.
 pub fn go_to_section(session: &SessionHandle, lesson: &IdentityRc<Lesson>, beat: usize) {
+    session.pause();
     session.dispatch(CourseAction::GoToBeat(beat));
     open_section_run(session, lesson, beat);
 }
 
 /// Opens the run of lesson section `beat`, at the step at which the section begins.
-pub fn open_section_run(session: &SessionHandle, lesson: &Lesson, beat: usize) {
+fn open_section_run(session: &SessionHandle, lesson: &Lesson, beat: usize) {
     let beat = beat.min(lesson.beats.len().saturating_sub(1));
     let runs = lesson.beats.iter().take(beat + 1).rev();
     if let Some(run) = runs.filter_map(|beat| beat.run.as_ref()).next() {
         session.open_scenario_url(run, false);
+    }
+    if let Some(process) = lesson.beats[beat].look {
+        session.when_answered(move |session| {
+            session.dispatch(SelectionAction::Inspect(Selection::Process(process)))
+        });
     }
     let progress = LessonProgress { last_beat: Some(beat), ..LessonProgress::load(&lesson.id) };
     progress.save(&lesson.id);
     session.write_lesson_url(&lesson.id, beat);
 }
 
-/// Closes the lesson, if one is open. The run stays open, and the address bar shows its scenario
-/// URL.
-pub fn close_lesson(session: &SessionHandle) {
-    if session.state().course.open_lesson.is_none() {
-        return;
+/// Forgets the answer to the current section's question, and opens its run again.
+pub fn restart_section(session: &SessionHandle) {
+    let reading = session.state().course.open_lesson.clone();
+    if let Some(OpenLesson { lesson: Some(lesson), beat, .. }) = reading {
+        record_answer(session, &lesson, beat, None);
+        go_to_section(session, &lesson, beat);
     }
+}
+
+/// Plays a section's run to its last step, or applies its scripted actions.
+pub fn play_section(session: &SessionHandle, section: &LessonSection) {
+    let LessonSection { until, does, .. } = section.clone();
+    session.when_answered(move |session| {
+        session.dispatch(CourseAction::Progress(|progress| progress.has_started = true));
+        if let Some(until) = until {
+            session.play_to(until);
+        }
+        if let Some(does) = does {
+            session.apply_action_text(does);
+        }
+    });
+}
+
+/// Closes the open lesson, if any, and keeps its run open in a new history entry.
+pub fn suspend_lesson(session: &SessionHandle) {
+    let Some(reading) = session.state().course.open_lesson.clone() else { return };
+    session.push_opened(&session.current_scenario_url());
     session.dispatch(CourseAction::SetLesson(None));
-    session.write_run_url();
+    session.dispatch(CourseAction::SetSuspended(Some(reading)));
+}
+
+/// Reopens the suspended lesson, if any, with the run as it is now.
+pub fn return_to_lesson(session: &SessionHandle) {
+    let Some(reading) = session.state().course.suspended_lesson.clone() else { return };
+    session.write_lesson_url(&reading.id, reading.beat);
+    // The user may have switched the language in the workbench.
+    reload_in_language(session, session.state().language, &reading.id);
+    session.dispatch(CourseAction::SetSuspended(None));
+    session.dispatch(CourseAction::SetLesson(Some(reading)));
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ mod acting;
 mod address;
 mod api;
 pub mod catalog;
+pub mod clicker;
 mod editing;
 pub mod import;
 pub mod layout;
@@ -158,6 +159,15 @@ impl SessionHandle {
     /// page's state changes.
     pub fn send_request_then(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
         self.send(command, Some(Box::new(then)));
+    }
+
+    /// Calls `then` once the state reflects the answers to all earlier requests.
+    pub fn when_answered(&self, then: impl FnOnce(&Self) + 'static) {
+        if self.is_idle() {
+            return then(self);
+        }
+        let session = self.clone();
+        self.send_request_then(Command::Look, move |_| then(&session));
     }
 
     /// Like [`Self::send_request_then`], but an error is left to `then` instead of being shown.

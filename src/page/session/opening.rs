@@ -37,6 +37,9 @@ impl SessionHandle {
         });
         match &self.state().course.open_lesson {
             Some(reading) => lesson::open_lesson(self, &reading.id, reading.beat),
+            None if let Some(name) = lesson::algorithm_of_lesson_tab() => {
+                return self.open_lesson_of(name);
+            }
             None => self.open_fragment(browser::url_fragment()),
         }
         self.show_addressed_screen();
@@ -301,6 +304,7 @@ impl SessionHandle {
         self.player.borrow_mut().prepare_for_open(autoplay);
         self.cancel_run_until();
         self.dispatch(FigureAction::Leave);
+        self.dispatch(CourseAction::SetSuspended(None));
         self.dispatch(CourseAction::SetQuestion(None));
         self.dispatch(PageAction::ResetSelection);
     }

@@ -1,6 +1,6 @@
 //! Switches between the simple screen and the workbench, and opens the home page's puzzles.
 
-use super::SessionHandle;
+use super::{SessionHandle, lesson};
 use crate::platform::browser;
 use crate::state::ladder::RUNGS;
 use crate::state::{LayoutAction, NavigationAction, RUNG_KEY, SCREEN_KEY, WORKBENCH};
@@ -32,6 +32,10 @@ impl SessionHandle {
         self.dispatch(LayoutAction::Close);
         self.dispatch(LayoutAction::Maximize(None));
         self.dispatch(NavigationAction::ChooseWorkbench(is_workbench));
+        match is_workbench {
+            true => lesson::suspend_lesson(self),
+            false => lesson::return_to_lesson(self),
+        }
         browser::focus_when_rendered(".screen-switch");
     }
 

@@ -20,6 +20,7 @@ const SKIP_TO_ALGORITHMS: Phrase = phrase!("Skip to the algorithms", "跳到算�
 const SKIP_TO_ACTIONS: Phrase = phrase!("Skip to the actions", "跳到操作栏");
 const WORKBENCH: Phrase = phrase!("Workbench", "工作台");
 const SIMPLE_VIEW: Phrase = phrase!("Simple view", "简洁视图");
+const BACK_TO_LESSON: Phrase = phrase!("Back to the lesson", "回到课程");
 pub const MORE: Phrase = phrase!("More", "更多");
 const COUNTEREXAMPLE: Phrase = phrase!("Counterexample", "反例");
 const HISTORIES: Phrase = phrase!("Linearizability", "线性一致性");
@@ -30,7 +31,6 @@ pub struct Location {
     pub algorithm: String,
     /// The title of the scenario, lesson or question. Empty if it would repeat the algorithm.
     detail: String,
-    is_lesson: bool,
     is_home: bool,
 }
 
@@ -48,7 +48,7 @@ impl Location {
             let title = reading.lesson.as_ref().map(|lesson| lesson.title.clone());
             let algorithm = texts::LESSONS_LABEL.say(language).to_owned();
             let detail = title.unwrap_or_default();
-            return Self { algorithm, detail, is_lesson: true, is_home: false };
+            return Self { algorithm, detail, is_home: false };
         }
         let algorithm = match document {
             Document::Run(view) => &view.algorithm,
@@ -94,14 +94,9 @@ pub fn Header(props: &HeaderProps) -> Html {
     let is_narrow = use_is_narrow_layout();
     let is_menu_open = use_state_eq(|| false);
     use_tab_title(Some(props.location.tab_title()));
-    let Location { algorithm, detail, is_lesson, is_home } = &props.location;
-    let (first_crumb, last_crumb) = match is_lesson {
-        true => (
-            crumb(page, "algorithm", algorithm, || LayoutAction::OpenDialog(Dialog::Lessons)),
-            crumb(page, "subject", detail, || LayoutAction::ShowSideTab(SideTab::Lesson)),
-        ),
-        false => (algorithm_crumb(page, algorithm), scenario_crumb(page, detail)),
-    };
+    let Location { algorithm, detail, is_home } = &props.location;
+    let (first_crumb, last_crumb) =
+        (algorithm_crumb(page, algorithm), scenario_crumb(page, detail));
     let settings = dialog_button(page, icons::setup(), texts::SETTINGS_LABEL, Dialog::Setup);
     let share = dialog_button(page, icons::share(), texts::SHARE_LABEL, Dialog::Share);
     let search = search_button(page);
@@ -169,7 +164,9 @@ pub fn use_tab_title(title: Option<String>) {
 
 /// The button that leads to the workbench, or back to the simple screen.
 pub fn screen_switch(page: &PageContext, to_workbench: bool) -> Html {
-    let label = if to_workbench { WORKBENCH } else { SIMPLE_VIEW }.say(page.language);
+    let has_lesson = page.session.state().course.suspended_lesson.is_some();
+    let back = if has_lesson { BACK_TO_LESSON } else { SIMPLE_VIEW };
+    let label = if to_workbench { WORKBENCH } else { back }.say(page.language);
     let content = html! { <>{ label }{ icons::step_forward() }</> };
     let choose = move |session: &SessionHandle| session.choose_screen(to_workbench);
     session_button(&page.session, "button screen-switch", content, choose)
@@ -214,7 +211,7 @@ fn search_button(page: &PageContext) -> Html {
     dialog_button(page, icons::search(), SEARCH, Dialog::Gallery)
 }
 
-fn crumb(
+pub fn crumb(
     page: &PageContext,
     class: &'static str,
     title: &str,

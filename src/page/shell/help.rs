@@ -110,11 +110,17 @@ const OVERLAY_KEYS: [(Phrase, Phrase); 7] = [
 const LICENSES: Phrase = phrase!("Licences of everything in this page", "此页面所含内容的许可证");
 
 /// The gesture table: each action, and how to do it by mouse, touch and keyboard.
-const GESTURE_ROWS: [(Phrase, Phrase, Phrase, Phrase); 11] = [
+const GESTURE_ROWS: [(Phrase, Phrase, Phrase, Phrase); 12] = [
     (
-        phrase!("act on a process or a message", "干预进程或消息"),
-        phrase!("click it", "点击"),
-        phrase!("tap it", "轻触"),
+        phrase!("crash a process or drop a message", "使进程崩溃或丢弃消息"),
+        phrase!("click it; in the workbench, use its menu", "点击；在工作台中用它的菜单"),
+        phrase!("tap it; in the workbench, use its menu", "轻触；在工作台中用它的菜单"),
+        phrase!("Tab to it, C or D", "Tab 到它，按 C 或 D"),
+    ),
+    (
+        phrase!("open the menu of a process or a message", "打开进程或消息的菜单"),
+        phrase!("right-click it; in the workbench, click it", "右键点击；在工作台中直接点击"),
+        phrase!("press and hold it; in the workbench, tap it", "长按；在工作台中轻触"),
         phrase!("Tab to it, Enter", "Tab 到它，回车"),
     ),
     (

@@ -3,9 +3,9 @@
 use crate::platform::browser;
 use crate::platform::keys::{BUTTON_SELECTOR, is_handled_by_target, is_target_within};
 use crate::search::find_counterexample;
-use crate::session::SessionHandle;
 use crate::session::layout::{handle_escape, set_presentation_mode};
-use crate::state::{Dialog, LayoutAction, PageState};
+use crate::session::{SessionHandle, clicker};
+use crate::state::{Dialog, LayoutAction, PageState, SideTab};
 use bivalent_wire::Command;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::ViewKind;
@@ -13,7 +13,7 @@ use bivalent_wire::words::Phrase;
 use web_sys::KeyboardEvent;
 
 /// The shortcuts and their descriptions, for the help dialog.
-pub const GLOBAL_SHORTCUTS: [(Phrase, Phrase); 17] = [
+pub const GLOBAL_SHORTCUTS: [(Phrase, Phrase); 18] = [
     (phrase!("Space", "空格"), phrase!("play or pause", "播放或暂停")),
     (phrase!("← →", "← →"), phrase!("one step back or forward", "后退或前进一步")),
     (phrase!("Shift + ← →", "Shift + ← →"), phrase!("ten steps", "十步")),
@@ -29,11 +29,12 @@ pub const GLOBAL_SHORTCUTS: [(Phrase, Phrase); 17] = [
         phrase!("what may happen next, the message matrix", "待处理的事件，消息矩阵"),
     ),
     (phrase!("L", "L"), phrase!("the log, if the run has one", "日志（如果有）")),
+    (phrase!("F", "F"), phrase!("present: the pictures fill the screen", "演示：图占满屏幕")),
     (
-        phrase!("F", "F"),
+        phrase!("Page Down, Page Up", "Page Down、Page Up"),
         phrase!(
-            "present: the stage fills the screen, and a presenter's remote steps through the run",
-            "演示：舞台占满屏幕，可用翻页笔前进后退"
+            "while presenting: play to the next stop, go back",
+            "演示时：播放到下一个停靠点，后退"
         ),
     ),
     (
@@ -87,27 +88,27 @@ fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> bool {
     if state.layout.dialog.is_some() || event.alt_key() || is_handled_by_target(event) {
         return false;
     }
-    // The keys scroll a story.
-    if state.figure.is_story {
-        return false;
-    }
     if event.ctrl_key() || event.meta_key() {
         return handle_undo_redo(session, event);
     }
-    state.shortcuts
-        && match state.has_no_timeline() {
-            true => handle_global_dialog_key(session, event.key().as_str()),
-            false => handle_plain_key(session, &state, event),
-        }
+    let key = event.key();
+    let is_presenting = state.layout.is_presenting();
+    match key.as_str() {
+        // Presentation remotes send these keys.
+        "PageDown" if is_presenting => session.when_answered(clicker::forward),
+        "PageUp" if is_presenting => session.when_answered(clicker::backward),
+        _ if !state.shortcuts => return false,
+        "b" | "B" | "." if is_presenting => session.dispatch(LayoutAction::Blackout(true)),
+        "f" | "F" => set_presentation_mode(session, !is_presenting),
+        _ if state.has_no_timeline() => return handle_global_dialog_key(session, &key),
+        _ => return handle_run_key(session, &state, event),
+    }
+    true
 }
 
-/// Handles a key pressed without Ctrl, Alt or Meta.
-fn handle_plain_key(session: &SessionHandle, state: &PageState, event: &KeyboardEvent) -> bool {
-    let is_presented = state.layout.is_presenting();
+/// Handles a key that needs a run, pressed without Ctrl, Alt or Meta.
+fn handle_run_key(session: &SessionHandle, state: &PageState, event: &KeyboardEvent) -> bool {
     match event.key().as_str() {
-        // Presentation remotes send these keys to blank the screen.
-        "b" | "B" | "." if is_presented => session.dispatch(LayoutAction::Blackout(true)),
-        "f" | "F" => set_presentation_mode(session, !is_presented),
         "e" | "E" => find_counterexample(session),
         "v" | "V" => show_panel(session, ViewKind::Events, ".event-search"),
         "x" | "X" => show_panel(session, ViewKind::Pending, ".pending button"),
@@ -126,15 +127,11 @@ fn handle_plain_key(session: &SessionHandle, state: &PageState, event: &Keyboard
 
 /// Handles the keys that play, step and seek.
 fn handle_playback_key(session: &SessionHandle, state: &PageState, event: &KeyboardEvent) -> bool {
-    let is_presented = state.layout.is_presenting();
     match event.key().as_str() {
         " " if is_target_within(event, BUTTON_SELECTOR) => return false,
         " " => session.toggle_playback(),
         "ArrowRight" => session.execute_command(Command::Step { steps: stride(event) }),
         "ArrowLeft" => session.execute_command(Command::Back { steps: stride(event) }),
-        // Presentation remotes send the page keys.
-        "PageDown" if is_presented => session.execute_command(Command::Step { steps: 1 }),
-        "PageUp" if is_presented => session.execute_command(Command::Back { steps: 1 }),
         "Home" => session.execute_command(Command::Seek { step: 0 }),
         "End" => {
             let end = state.run_view().map_or(0, |view| view.steps);
@@ -173,9 +170,15 @@ fn open(session: &SessionHandle, dialog: Dialog) -> bool {
     true
 }
 
-/// Shows a panel in the current layout and focuses the element that matches `focus`.
+/// Shows a panel in the open lesson or else in the workbench, and focuses the element that matches `focus`.
 fn show_panel(session: &SessionHandle, panel: ViewKind, focus: &'static str) {
-    session.dispatch(LayoutAction::Maximize(None));
+    set_presentation_mode(session, false);
+    if session.state().figure.is_story {
+        session.leave_story();
+    }
+    if session.state().is_simple() && session.state().course.open_lesson.is_none() {
+        session.dispatch(LayoutAction::ShowSideTab(SideTab::Play));
+    }
     session.dispatch(LayoutAction::ShowPanel(panel));
     // Focus immediately if the panel is already rendered, so that the next key goes there.
     if browser::has_element(focus) {

@@ -1,7 +1,8 @@
 //! The frame around the open document: header, side panel, actions, help, settings, keyboard shortcuts and notices.
 
-mod actions;
+pub mod actions;
 pub mod dialogs;
+pub mod document;
 pub mod engine_error;
 pub mod header;
 pub mod help;

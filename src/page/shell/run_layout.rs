@@ -2,20 +2,19 @@
 
 use super::actions::RunActions;
 use crate::components::data_flow::read_variables;
-use crate::components::{PaneView, Panes, bug_buttons};
+use crate::components::{MoreViews, PaneView, Panes, bug_buttons};
 use crate::context::use_page_context;
 use crate::platform::throttle::{THROTTLE_MS, use_throttle};
-use crate::platform::viewport::{use_has_tall_panes, use_is_narrow_layout};
+use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::graph::game_actions;
 use crate::run::menu::floating::floating_menu;
 use crate::run::panel::PanelRenderer;
 use crate::run::status::{StatusLine, notices};
 use crate::run::timeline::Timeline;
 use crate::run::trace::trace_actions;
-use crate::state::panes::{Arrangement, PaneTabs, arrange, companion};
+use crate::state::panes::PaneTabs;
 use crate::state::{LayoutAction, OpenQuestion, PageState, Pane, SideTab, tab_title};
 use crate::texts;
-use bivalent_wire::RunView;
 use bivalent_wire::presentation::ViewKind;
 use yew::prelude::*;
 
@@ -36,7 +35,6 @@ const MAX_PHONE_ROWS: usize = 5;
 pub fn RunLayout(props: &LayoutProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
-    let has_tall_panes = use_has_tall_panes();
     // The drawings update on every frame. Text is throttled to a readable rate.
     let state = &props.state;
     let latest = (state.run_view().cloned(), state.log.clone());
@@ -50,39 +48,14 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
     let renderer =
         PanelRenderer { page, state, latest: view, view: text, log: &calm[1].1, is_narrow };
     let layout = &state.layout;
-    let arrangement = match is_narrow {
-        false if state.course.open_lesson.is_some() => {
-            Arrangement::in_lesson(view, state.lesson_view())
-        }
-        false if layout.is_side_by_side => Arrangement::SideBySide,
-        _ => Arrangement::Tabbed,
-    };
-    // A tab that the user chose overrides the view of a stop or a lesson section.
-    let suggested = state.suggested_views();
-    let chosen = [&suggested[..], &layout.chosen].concat();
-    let (first, second) = arrange(view, arrangement, &chosen);
+    let (first, second) = state.panes(view, is_narrow);
     let is_network_second =
         second.as_ref().is_some_and(|it| it.panels.contains(&ViewKind::Network));
-    let alone = match layout.is_presenting() {
-        true => presented_pane(first.as_ref(), second.as_ref()),
-        false => layout.maximized,
-    };
-    // A phone has room for one pane beside a lesson: the one that the section is about.
-    let is_second_leading = state
-        .lesson_view()
-        .zip(second.as_ref())
-        .is_some_and(|(it, pane)| pane.panels.contains(&it));
-    let has_two_pictures = is_network_second || arrangement != Arrangement::Tabbed;
-    let can_split = !is_narrow && state.course.open_lesson.is_none();
-    let shown = first.as_ref().zip(second.as_ref()).filter(|_| has_tall_panes && alone.is_none());
-    let below = shown.map_or([None; 2], |(a, b)| {
-        [companion(view, a.active, b.active), companion(view, b.active, a.active)]
-    });
+    let has_two_pictures = is_network_second || (layout.is_side_by_side && !is_narrow);
     let has_small_grid =
         view.opens == (ViewKind::Network, ViewKind::Grid) && view.processes.len() <= MAX_PHONE_ROWS;
     let class = classes!(
         is_network_second.then_some("network-second"),
-        is_second_leading.then_some("second-leads"),
         (view.opens.0 == ViewKind::Diagram).then_some("diagram-first"),
         has_small_grid.then_some("grid-second"),
         view.overlay.as_ref().map(|_| "with-ids"),
@@ -99,47 +72,24 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
                     can_search={!state.course.open_question.as_ref().is_some_and(OpenQuestion::forbids_search)} />
             }
             <Panes {class}
-                first={first.map(|tabs| renderer.pane(Pane::First, tabs, below[0], can_split)).unwrap_or_default()}
-                second={second.map(|tabs| renderer.pane(Pane::Second, tabs, below[1], false))}
+                first={first.map(|tabs| renderer.pane(Pane::First, tabs, !is_narrow)).unwrap_or_default()}
+                second={second.map(|tabs| renderer.pane(Pane::Second, tabs, false))}
                 status={html! { <StatusLine view={status.clone()} highlight={state.selection.highlight.clone()} playing={state.playback.playing}
                     shows_outcome={is_narrow || layout.side_tab != SideTab::Play} /> }}
-                usual={if has_two_pictures { 50 } else { 57 }} {alone} />
+                usual={if has_two_pictures { 50 } else { 57 }} alone={layout.maximized} />
             { notices(status, state.language) }
             { floating_menu(&page.session, state) }
-            <>if layout.is_presenting() { { presented_caption(state, view) } }</>
             <Timeline view={time.clone()} shows_script={state.script().is_some()} playing={state.playback.playing} speed={state.playback.speed}
                 searching={state.playback.running_until.as_ref().map(|(_, from)| *from)} />
         </>
     }
 }
 
-/// Returns the pane that presentation mode shows alone, or `None` if both show pictures.
-fn presented_pane(first: Option<&PaneTabs>, second: Option<&PaneTabs>) -> Option<Pane> {
-    use ViewKind::{Diagram, Grid, History, Log, Network, Program, Quorums};
-    match (first.map(|it| it.active), second.map(|it| it.active)) {
-        (Some(Program), Some(Network | Diagram)) => Some(Pane::Second),
-        (_, Some(Network | Diagram | Grid | Log | Quorums | History)) => None,
-        _ => Some(Pane::First),
-    }
-}
-
-/// Renders the current stop for presentation mode, which hides the side panel.
-fn presented_caption(state: &PageState, view: &RunView) -> Html {
-    let script = state.script().filter(|script| !script.stops.is_empty());
-    let Some(script) = script else { return Html::default() };
-    let (title, text) = match script.current_stop(view.step) {
-        Some(index) => (&script.stops[index].title, &script.stops[index].caption),
-        None => (&view.title, &view.about),
-    };
-    html! { <p class="presented-caption"><b>{ title }</b>{ " " }{ text }</p> }
-}
-
 impl PanelRenderer<'_> {
     fn pane(
         &self,
         pane: Pane,
-        PaneTabs { panels, active }: PaneTabs,
-        below: Option<ViewKind>,
+        PaneTabs { panels, active, folded }: PaneTabs,
         can_split: bool,
     ) -> Html {
         let session = self.page.session.clone();
@@ -162,17 +112,12 @@ impl PanelRenderer<'_> {
                     session.dispatch(LayoutAction::ShowPanel(*panel));
                 }
             }),
+            more: (!folded.is_empty())
+                .then(|| html! { <MoreViews view={self.view.clone()} kinds={folded} /> }),
             can_split,
             can_present: matches!(active, ViewKind::Network | ViewKind::Phases),
-            content: html! { <>{ self.panel(active, false) }{ below.map(|it| self.panel(it, true)).unwrap_or_default() }{ variables }</> },
+            content: html! { <>{ self.panel(active, false) }{ variables }</> },
         };
         view.render(self.page, &self.state.layout)
     }
-}
-
-/// Returns a Yew key for the current lesson section, so that components are reset when the section
-/// changes.
-pub fn lesson_section_key(state: &PageState) -> String {
-    let reading = state.course.open_lesson.as_ref();
-    reading.map(|reading| format!("{}/{}", reading.id, reading.beat)).unwrap_or_default()
 }

@@ -1,7 +1,6 @@
 //! The side panel with the tabs Play, Lesson, Scenarios, Bugs and Exercises.
 //!
-//! In the narrow layout, Play is a strip above the panes, an open lesson or task is docked below
-//! them, and any tab can open as a bottom sheet.
+//! In the narrow layout, every tab opens as a bottom sheet, and an open task stands below the panes.
 
 use super::actions::play_actions;
 use super::model::model_summary;
@@ -9,7 +8,6 @@ use super::run_layout::LayoutProps;
 use crate::components::{IconButton, Tabs, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::course::exercises::AlgorithmExercises;
-use crate::course::lesson::{LessonPanel, LessonSubject};
 use crate::course::question::render_question_panel;
 use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
 use crate::gallery::bugs::{BugList, injected_bugs};
@@ -60,10 +58,13 @@ pub fn SidePanel(props: &LayoutProps) -> Html {
             session.dispatch(if expands { LayoutAction::ExpandSide } else { LayoutAction::Close });
         })
     };
-    let onopen = show.reform(move |index: usize| (TABS[index].0, TABS[index].0 != resting));
+    let onopen = show.reform(move |index: usize| {
+        let (tab, _) = TABS[index];
+        (tab, tab != resting || (is_narrow && !is_expanded))
+    });
     let onclick =
         show.reform(move |()| if is_expanded { (resting, false) } else { (active, true) });
-    // Play and an open lesson or task keep their state, such as a running search, while hidden.
+    // Play and an open task keep their state, such as a running search, while hidden.
     let body = |(tab, title): (SideTab, Phrase)| {
         let is_mounted = tab == active || tab == SideTab::Play || Some(tab) == reading;
         html! {
@@ -124,7 +125,7 @@ fn below_play(page: &PageContext, state: &PageState) -> Html {
 /// The title and description of the open document, or the result of a run.
 fn play_tab(page: &PageContext, state: &PageState) -> Html {
     // The title may give away the answer.
-    let is_concealed = state.course.has_unanswered_question() || state.course.awaits_prediction();
+    let is_concealed = state.course.has_unanswered_question();
     let (title, about) = match &state.document {
         Some(Document::Run(view)) => {
             return html! { <PlayTab state={state.clone()} view={view.clone()} {is_concealed} /> };
@@ -137,17 +138,8 @@ fn play_tab(page: &PageContext, state: &PageState) -> Html {
 }
 
 fn lesson_tab(state: &PageState) -> Html {
-    let Some(reading) = state.course.open_lesson.clone() else {
-        let protocol = state.document.as_ref().map_or("", Document::page_name).to_owned();
-        return html! { <AlgorithmLessons {protocol} /> };
-    };
-    let beside = match &state.document {
-        Some(Document::Run(view)) => LessonSubject::from_run(view),
-        Some(Document::Overlay(overlay)) => LessonSubject::from_overlay(&overlay.view),
-        Some(Document::History(view)) => LessonSubject::from_history(view),
-        None => return Html::default(),
-    };
-    html! { <LessonPanel {reading} {beside} /> }
+    let protocol = state.document.as_ref().map_or("", Document::page_name).to_owned();
+    html! { <AlgorithmLessons {protocol} /> }
 }
 
 fn protocol(state: &PageState) -> String {

@@ -2,7 +2,7 @@
 
 use super::progress;
 use super::question::{OpenQuestion, QuestionStart};
-use super::reading::{self, OpenLesson};
+use super::reading::{self, OpenLesson, SectionProgress};
 use super::worksheet::OpenWorksheet;
 use bivalent_wire::{IdentityRc, Lesson};
 use std::collections::BTreeMap;
@@ -11,6 +11,8 @@ use std::collections::BTreeMap;
 #[derive(Clone, PartialEq)]
 pub struct CourseState {
     pub open_lesson: Option<OpenLesson>,
+    /// The lesson whose run the workbench shows, and to which the user can return.
+    pub suspended_lesson: Option<OpenLesson>,
     /// The question or task contained in the opened URL.
     pub open_question: Option<OpenQuestion>,
     /// The worksheet that contains the open question.
@@ -21,6 +23,10 @@ pub struct CourseState {
 pub enum CourseAction {
     /// Opens a lesson. `None` closes it.
     SetLesson(Option<OpenLesson>),
+    /// Sets or forgets the lesson to which the workbench can return.
+    SetSuspended(Option<OpenLesson>),
+    /// Changes the progress within the current lesson section.
+    Progress(fn(&mut SectionProgress)),
     /// Stores the loaded lesson and its saved answers, by section index.
     LessonLoaded(IdentityRc<Lesson>, BTreeMap<usize, usize>),
     /// Goes to the lesson section with this index.
@@ -44,7 +50,12 @@ pub enum CourseAction {
 impl CourseState {
     /// Creates the initial state, with the lesson that the URL names.
     pub(super) fn from_url() -> Self {
-        Self { open_lesson: reading::lesson_from_url(), open_question: None, open_worksheet: None }
+        Self {
+            open_lesson: reading::lesson_from_url(),
+            suspended_lesson: None,
+            open_question: None,
+            open_worksheet: None,
+        }
     }
 
     /// Returns true if a question is open and the user has not answered it yet.
@@ -55,23 +66,28 @@ impl CourseState {
     /// Returns true if the current lesson section asks the user for a prediction that has not been
     /// made, or the lesson is still loading.
     pub fn awaits_prediction(&self) -> bool {
-        self.open_lesson.as_ref().is_some_and(|reading| {
-            reading.section().is_none_or(|beat| beat.prediction.is_some())
-                && reading.current_answer().is_none()
-        })
+        self.open_lesson.as_ref().is_some_and(OpenLesson::awaits_prediction)
     }
 
     pub(super) fn apply(&mut self, action: CourseAction) {
         match action {
             CourseAction::SetLesson(reading) => self.open_lesson = reading,
+            CourseAction::SetSuspended(reading) => self.suspended_lesson = reading,
+            CourseAction::Progress(change) => {
+                self.open_lesson.iter_mut().for_each(|reading| change(&mut reading.progress))
+            }
             CourseAction::LessonLoaded(lesson, answers) => {
                 if let Some(reading) = &mut self.open_lesson {
+                    reading.beat = reading.beat.min(lesson.beats.len().saturating_sub(1));
                     reading.lesson = Some(lesson);
                     reading.answers = answers;
                 }
             }
             CourseAction::GoToBeat(beat) => {
-                self.open_lesson.iter_mut().for_each(|open| open.beat = beat)
+                if let Some(reading) = &mut self.open_lesson {
+                    reading.beat = beat;
+                    reading.progress = SectionProgress::default();
+                }
             }
             CourseAction::AnswerBeat(answer) => self.answer_beat(answer),
             CourseAction::SetQuestion(asked) => {

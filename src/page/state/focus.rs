@@ -2,7 +2,7 @@
 
 use super::PageState;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::{Focus, LessonSection, RunView, StopKind};
+use bivalent_wire::{Focus, LessonSection, ProofFigure, RunView, StopKind};
 
 /// Returns the view that shows an injected bug better than the algorithm's usual ones, if any.
 fn view_of_bug(view: &RunView) -> Option<ViewKind> {
@@ -21,25 +21,18 @@ impl PageState {
         self.course.open_lesson.as_ref()?.section()
     }
 
-    /// Returns the view that the lesson section opens. A task is done in the network, unless the
-    /// section names another view.
-    pub fn lesson_view(&self) -> Option<ViewKind> {
-        let (section, (first, second)) = (self.lesson_section()?, self.run_view()?.opens);
-        let hides_network = matches!(first, ViewKind::Diagram | ViewKind::Phases | ViewKind::Grid)
-            && second != ViewKind::Network;
-        section
-            .focus
-            .view
-            .or((section.task.is_some() && hides_network).then_some(ViewKind::Network))
+    /// Returns the static figure of the lesson's section, unless the reader has opened another tab.
+    pub fn lesson_figure(&self) -> Option<ProofFigure> {
+        self.lesson_section()?.figure.filter(|_| self.layout.chosen.is_empty())
     }
 
-    /// Returns the views that the lesson section or the stops so far have opened, the latest last.
+    /// Returns the views that the stops so far have opened, the latest last.
     pub fn suggested_views(&self) -> Vec<ViewKind> {
         let step = self.run_view().map_or(0, |view| view.step);
         let stops = self.script().into_iter().flat_map(|script| &script.stops);
         let reached = stops.filter(|stop| stop.step <= step);
         let first = self.script().and(self.run_view()).and_then(|it| view_of_bug(it)).into_iter();
-        first.chain(reached.filter_map(|stop| stop.focus.view)).chain(self.lesson_view()).collect()
+        first.chain(reached.filter_map(|stop| stop.focus.view)).collect()
     }
 
     /// Returns what the pictures are about: the evidence for the selected verdict, else the key

@@ -88,6 +88,8 @@ pub enum LayoutAction {
     ExpandSide,
     /// Selects a panel's tab, in whichever pane has it.
     ShowPanel(ViewKind),
+    /// Forgets the tabs that the user has selected.
+    ResetPanels,
     /// Shows two pictures side by side (true), or as tabs of one pane (false).
     SideBySide(bool),
     /// Maximizes a pane. `None` restores both. Either ends presentation mode.
@@ -133,7 +135,7 @@ impl LayoutState {
         browser::save_local(PANELS_KEY, if is_side_by_side { SIDE_BY_SIDE } else { "" });
     }
 
-    /// Returns true in presentation mode, in which the pane with the network fills the screen.
+    /// Returns true in presentation mode, in which the card fills the screen.
     pub fn is_presenting(&self) -> bool {
         self.is_presenting
     }
@@ -155,6 +157,7 @@ impl LayoutState {
             }
             LayoutAction::ExpandSide => self.is_side_expanded = true,
             LayoutAction::ShowPanel(panel) => self.show_panel(panel),
+            LayoutAction::ResetPanels => self.chosen.clear(),
             LayoutAction::SideBySide(is_on) => {
                 self.is_side_by_side = is_on;
                 self.chosen.clear();

@@ -299,7 +299,7 @@ impl PageState {
         }
     }
 
-    /// Returns the tab of the side panel that holds the open lesson, question or task, if any.
+    /// Returns the tab of the side panel that leads to the open lesson, question or task, if any.
     pub fn reading_tab(&self) -> Option<SideTab> {
         let lesson = self.course.open_lesson.as_ref().map(|_| SideTab::Lesson);
         lesson.or(self.course.open_question.as_ref().map(|_| SideTab::Exercises))
@@ -316,7 +316,8 @@ impl PageState {
         }
         self.course.apply(action);
         if opens || before != self.reading_tab() {
-            self.layout.return_to(self.reading_tab().unwrap_or(SideTab::Play));
+            let question = self.course.open_question.as_ref().map(|_| SideTab::Exercises);
+            self.layout.return_to(question.unwrap_or(SideTab::Play));
         }
     }
 
@@ -394,7 +395,9 @@ impl Reducible for PageState {
                     SelectionAction::Select(Selection::Process(_))
                         | SelectionAction::Inspect(Selection::Process(_))
                 );
-                if selects_node && self.run_view().is_some_and(|view| ViewKind::Route.has_tab(view))
+                if selects_node
+                    && !self.is_simple()
+                    && self.run_view().is_some_and(|view| ViewKind::Route.has_tab(view))
                 {
                     state.layout.show_panel(ViewKind::Inspector);
                 }

@@ -81,7 +81,13 @@ fn is_drawn(view: &RunView) -> bool {
 impl PageState {
     /// True if the page shows the simple screen or its card instead of the workbench.
     pub fn is_simple(&self) -> bool {
+        self.layout.is_presenting() || self.is_simple_at_desk()
+    }
+
+    /// True if the page shows the simple screen when it is not presenting.
+    pub fn is_simple_at_desk(&self) -> bool {
         self.navigation.is_embedded
+            || self.course.open_lesson.is_some()
             || self.figure.is_story
             || self.shows_home()
             || (!self.navigation.is_workbench && self.fits_simple_screen())

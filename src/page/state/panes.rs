@@ -1,9 +1,10 @@
 //! The views of a run, and their assignment to the two panes.
 
+use super::PageState;
 use bivalent_draw::id_space_of;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
-use bivalent_wire::{RunView, say};
+use bivalent_wire::{LessonSection, RunView, say};
 
 /// The views that can be tabs, in their order. The reference has a tab only after the user has
 /// opened it.
@@ -26,6 +27,9 @@ const TABS: [ViewKind; 17] = [
     ViewKind::Matrix,
     ViewKind::Reference,
 ];
+
+/// The views that are listed in a menu, and have a tab only while they are open.
+const FOLDED: [ViewKind; 3] = [ViewKind::Processes, ViewKind::Pending, ViewKind::Matrix];
 
 pub fn tab_title(tab: ViewKind, view: &RunView, language: Language) -> String {
     match (tab, id_space_of(view), &view.grid) {
@@ -51,32 +55,32 @@ pub fn route_subject(view: &RunView) -> Option<(u32, u32)> {
 pub struct PaneTabs {
     pub panels: Vec<ViewKind>,
     pub active: ViewKind,
+    /// The views in the menu beside the tabs.
+    pub folded: Vec<ViewKind>,
 }
 
 /// The places of the network and the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Arrangement {
+enum Arrangement {
     /// The two are tabs of the first pane.
     Tabbed,
     SideBySide,
 }
 
-impl Arrangement {
-    /// Returns the arrangement for a lesson section that opens `opened`: the algorithm's own two
-    /// panes, except that the diagram replaces text beside the network.
-    pub fn in_lesson(view: &RunView, opened: Option<ViewKind>) -> Self {
-        use ViewKind::{Events, Inspector, Network, Processes, Program};
-        match (view.opens, opened) {
-            ((Network, Processes | Events | Inspector) | (Program, _), _)
-            | ((_, Processes | Events | Inspector), Some(Network)) => Self::SideBySide,
-            _ => Self::Tabbed,
-        }
+impl PageState {
+    /// Returns the workbench's panes. A tab that the user chose overrides the view of a stop.
+    pub fn panes(&self, view: &RunView, is_narrow: bool) -> (Option<PaneTabs>, Option<PaneTabs>) {
+        let arrangement = match self.layout.is_side_by_side && !is_narrow {
+            true => Arrangement::SideBySide,
+            false => Arrangement::Tabbed,
+        };
+        arrange(view, arrangement, &[&self.suggested_views()[..], &self.layout.chosen].concat())
     }
 }
 
 /// Distributes a run's views over the two panes. `chosen` lists the tabs that the user opened,
 /// the latest last. The second pane is `None` if the first needs the whole width.
-pub fn arrange(
+fn arrange(
     view: &RunView,
     arrangement: Arrangement,
     chosen: &[ViewKind],
@@ -106,36 +110,49 @@ pub fn arrange(
                 && (*panel != ViewKind::Reference || chosen.contains(panel))
         };
         let active = chosen.iter().rev().chain([&usual]).chain(&TABS).copied().find(belongs)?;
-        Some(PaneTabs { panels: TABS.into_iter().filter(belongs).collect(), active })
+        let has_tab = |panel: &ViewKind| *panel == active || !FOLDED.contains(panel);
+        let (panels, folded) = TABS.into_iter().filter(belongs).partition(has_tab);
+        Some(PaneTabs { panels, active, folded })
     };
     let main = if is_tabbed || second == ViewKind::Network { first } else { ViewKind::Network };
     (pane(true, main), pane(false, beside))
 }
 
-/// With more processes than this, a grid needs its whole pane.
-const MAX_ROWS_WITH_COMPANION: usize = 4;
+/// True if the view is drawn, and not a list or a table.
+pub fn is_picture(kind: ViewKind) -> bool {
+    use ViewKind::{Events, Inspector, Matrix, Pending, Processes, Reference};
+    !matches!(kind, Events | Inspector | Matrix | Pending | Processes | Reference)
+}
 
-/// Returns the picture that fills the room below `active`, while the other pane shows `other`.
-pub fn companion(view: &RunView, active: ViewKind, other: ViewKind) -> Option<ViewKind> {
-    use ViewKind::{Diagram, Game, Grid, Log, Network};
-    let found = match (active, other) {
-        _ if view.processes.len() > MAX_ROWS_WITH_COMPANION || view.overlay.is_some() => None,
-        (Network, Game) => Some(Grid),
-        (Network, ViewKind::Program) => Some(Log),
-        _ if view.opens == (Network, Log) || view.account.is_some() || !view.phases.is_empty() => {
-            None
+/// Returns the tabs of a lesson's section: its picture, the network, and the views that it names.
+/// A task is done in the network, unless the section names another view.
+pub fn lesson_tabs(view: &RunView, section: &LessonSection, chosen: &[ViewKind]) -> PaneTabs {
+    use ViewKind::{Game, Network, Program};
+    let (first, second) = view.opens;
+    let acts_in_network = section.is_hands_on() && !matches!(first, Game | Program);
+    let is_only_task = acts_in_network && section.prediction.is_none();
+    let named = section.focus.view.filter(|kind| kind.has_tab(view));
+    let main = named.unwrap_or(if is_only_task { Network } else { first });
+    let own = [first, second].into_iter().find(|kind| *kind != Network && is_picture(*kind));
+    let active = chosen.iter().copied().rfind(|kind| kind.has_tab(view)).unwrap_or(main);
+    let wanted = [main, Network].into_iter().chain(own.filter(|_| main == Network));
+    let mut panels = Vec::new();
+    for kind in wanted.chain(section.tabs.iter().copied()).chain([active]) {
+        if kind.has_tab(view) && !panels.contains(&kind) {
+            panels.push(kind);
         }
-        (Grid, Network) => Some(Diagram),
-        (Grid | Log, _) if other != Network => Some(Network),
-        _ => None,
-    };
-    found.filter(|it| it.has_tab(view))
+    }
+    let folded =
+        TABS.into_iter().filter(|kind| kind.has_tab(view) && !panels.contains(kind)).collect();
+    PaneTabs { panels, active, folded }
 }
 
 #[cfg(test)]
 mod tests {
     use super::Arrangement::{SideBySide, Tabbed};
-    use super::ViewKind::{Diagram, Events, Log, Network, Processes, Program};
+    use super::ViewKind::{
+        Diagram, Events, Inspector, Log, Matrix, Network, Pending, Processes, Program,
+    };
     use super::*;
 
     fn active(view: &RunView, how: Arrangement, chosen: &[ViewKind]) -> [Option<ViewKind>; 2] {
@@ -154,20 +171,28 @@ mod tests {
         view.ledger = Some(Default::default());
         assert_eq!(active(&view, Tabbed, &[]), [Some(Network), Some(Log)]);
         assert_eq!(active(&view, Tabbed, &[Log, Events, Diagram]), [Some(Diagram), Some(Events)]);
-        assert_eq!(
-            active(&view, Arrangement::in_lesson(&view, None), &[]),
-            [Some(Network), Some(Log)]
-        );
         assert_eq!(active(&view, SideBySide, &[]), [Some(Network), Some(Diagram)]);
     }
 
     #[test]
-    fn companion_is_a_picture_that_neither_pane_shows() {
-        let grid = ViewKind::Grid;
-        assert_eq!(companion(&opening(Diagram, grid), grid, Diagram), Some(Network));
-        assert_eq!(companion(&opening(Diagram, grid), grid, Network), Some(Diagram));
-        assert_eq!(companion(&opening(grid, Network), grid, Network), Some(Diagram));
-        assert_eq!(companion(&opening(Network, Log), Log, Diagram), None);
+    fn folded_view_has_a_tab_only_while_it_is_open() {
+        let view = RunView { ledger: Some(Default::default()), ..opening(Network, Log) };
+        let second = |chosen: &[ViewKind]| arrange(&view, Tabbed, chosen).1.expect("a pane");
+        assert_eq!(second(&[]).panels, [Log, Inspector, Events]);
+        assert_eq!(second(&[]).folded, [Pending, Matrix]);
+        assert_eq!(second(&[Matrix]).panels, [Log, Inspector, Events, Matrix]);
+        assert_eq!(second(&[Matrix, Log]), second(&[]));
+    }
+
+    #[test]
+    fn lesson_opens_its_picture_and_a_task_opens_the_network() {
+        let view = opening(Diagram, Events);
+        let mut section = LessonSection { tabs: vec![Matrix], ..LessonSection::default() };
+        assert_eq!(lesson_tabs(&view, &section, &[]).panels, [Diagram, Network, Matrix]);
+        section.task = Some(Default::default());
+        assert_eq!(lesson_tabs(&view, &section, &[]).active, Network);
+        let tabs = lesson_tabs(&view, &section, &[Events]);
+        assert_eq!((tabs.panels, tabs.active), (vec![Network, Diagram, Matrix, Events], Events));
     }
 
     #[test]
@@ -175,7 +200,6 @@ mod tests {
         let view = RunView { by_hand: true, ..opening(ViewKind::Diagram, ViewKind::Events) };
         assert_eq!(active(&view, Tabbed, &[]), [Some(Diagram), None]);
         assert_eq!(active(&view, Tabbed, &[Events]), [Some(Events), None]);
-        assert_eq!(active(&view, Arrangement::in_lesson(&view, None), &[]), [Some(Diagram), None]);
     }
 
     #[test]
@@ -183,9 +207,5 @@ mod tests {
         let program = Some(Default::default());
         let view = RunView { program, ..opening(ViewKind::Program, ViewKind::Network) };
         assert_eq!(active(&view, Tabbed, &[Diagram]), [Some(Program), Some(Diagram)]);
-        assert_eq!(
-            active(&view, Arrangement::in_lesson(&view, None), &[]),
-            [Some(Program), Some(Network)]
-        );
     }
 }

@@ -2,6 +2,7 @@
 //! are HTML, rendered from Markdown in which raw HTML is rejected.
 
 use crate::Focus;
+use crate::presentation::ViewKind;
 use serde::{Deserialize, Serialize};
 
 /// The list of all lessons.
@@ -56,6 +57,15 @@ pub struct LessonSection {
     /// The view that the section opens, and the steps that are highlighted once its run has played.
     #[serde(default)]
     pub focus: Focus,
+    /// The other views that the text refers to.
+    #[serde(default)]
+    pub tabs: Vec<ViewKind>,
+    /// The figure that takes the picture's place.
+    #[serde(default)]
+    pub figure: Option<ProofFigure>,
+    /// The properties that the section's conditions name.
+    #[serde(default)]
+    pub properties: Vec<String>,
     /// The introductory text.
     pub text: String,
     /// A question to be answered before the run plays.
@@ -66,6 +76,40 @@ pub struct LessonSection {
     pub task: Option<LessonTask>,
     /// The text that invites the reader to take over the controls.
     pub yours: Option<String>,
+}
+
+impl LessonSection {
+    /// Returns the steps that the section's texts link to, in ascending order.
+    pub fn linked_steps(&self) -> Vec<u32> {
+        let texts = [Some(&self.text), self.then.as_ref(), self.yours.as_ref()];
+        let links = texts.into_iter().flatten().flat_map(|text| text.split("data-to=\"").skip(1));
+        let mut steps: Vec<u32> =
+            links.filter_map(|rest| rest.split('"').next()?.parse().ok()).collect();
+        steps.sort_unstable();
+        steps
+    }
+
+    /// True if the section plays its run or applies scripted actions.
+    pub fn plays(&self) -> bool {
+        self.until.is_some() || self.does.is_some()
+    }
+
+    /// True if the section asks the reader to change the run.
+    pub fn is_hands_on(&self) -> bool {
+        self.task.is_some() || self.yours.is_some()
+    }
+}
+
+/// A static figure of the FLP proof.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ProofFigure {
+    /// The chain of initial configurations, one of which is bivalent.
+    InitialConfigurations,
+    /// The diamond of two steps of different processes.
+    CommutingSteps,
+    /// The contradiction that follows if a message cannot arrive without settling the value.
+    CriticalStep,
 }
 
 /// A multiple-choice question about what the run will do.

@@ -7,13 +7,24 @@ use crate::state::{GameAction, IdentityRc, PageState};
 use bivalent_wire::{RunView, Valency, say};
 use yew::prelude::*;
 
-/// Renders the actions. `bugs` has the buttons that remove injected bugs.
+/// Renders the actions, and keeps the graph up to date. `bugs` has the buttons that remove injected bugs.
 pub fn game_actions(
     page: &PageContext,
     state: &PageState,
     view: &IdentityRc<RunView>,
     bugs: Html,
 ) -> Html {
+    let bugs = if view.broken_rules.is_empty() { Html::default() } else { bugs };
+    html! {
+        <>
+            <GraphSearch view={view.clone()} game={state.game.clone()} />
+            { game_buttons(page, state, bugs) }
+        </>
+    }
+}
+
+/// Renders the actions alone.
+pub fn game_buttons(page: &PageContext, state: &PageState, bugs: Html) -> Html {
     let (language, game) = (page.language, &state.game);
     let (hides, plays) = (game.hides_valencies, game.is_proof_playing);
     let valency = game.graph.as_ref().map(|graph| graph.valency());
@@ -38,8 +49,8 @@ pub fn game_actions(
         false => say!(language, "Hide valencies", "隐藏价态"),
     };
     let (icon, label) = match plays {
-        true => (icons::pause(), say!(language, "Stop the proof", "停止演示")),
-        false => (icons::play(), say!(language, "Let the proof play", "按证明演示")),
+        true => (icons::pause(), say!(language, "Stop the adversary", "让对手停下")),
+        false => (icons::play(), say!(language, "Let the adversary play", "让对手来走")),
     };
     let buttons = html! {
         <>
@@ -47,17 +58,14 @@ pub fn game_actions(
                 { icons::help() }<span>{ say!(language, "Hint", "提示") }</span>
             </button>
             { action_button(icons::theme(), visibility, hide) }
-            { action_button(icons::skip_to_start(), say!(language, "Restart", "重新开始"), restart) }
-            if !view.broken_rules.is_empty() { { bugs } }
+            if !state.is_simple() {
+                { action_button(icons::skip_to_start(), say!(language, "Restart", "重新开始"), restart) }
+            }
+            { bugs }
             <button type="button" class="button action primary" disabled={!can_help && !plays} onclick={play}>
                 { icon }<span>{ label }</span>
             </button>
         </>
     };
-    html! {
-        <>
-            <GraphSearch view={view.clone()} game={game.clone()} />
-            { action_row(language, buttons) }
-        </>
-    }
+    action_row(language, buttons)
 }

@@ -1,6 +1,7 @@
 //! The game's texts: its rules, a comment on the current configuration, and the score.
 
 use super::GameProps;
+use crate::components::sentence::{Sentence, Tone};
 use crate::components::{LinkField, icons};
 use crate::context::use_page_context;
 use crate::glossary;
@@ -80,6 +81,19 @@ pub fn GameCommentary(GameProps { view, game }: &GameProps) -> Html {
                 </details>
             }
         </section>
+    }
+}
+
+/// Renders the comment on the current configuration as a card's sentence, with the score.
+pub fn game_sentence(view: &RunView, game: &GameState, language: Language) -> Html {
+    let Some(graph) = &game.graph else { return html! { <Sentence /> } };
+    let (title, text) = comment(view, game, graph, language);
+    let is_lost = matches!(graph.valency(), Valency::Univalent(_));
+    let rounds = graph.rounds;
+    html! {
+        <Sentence tone={if is_lost { Tone::Open } else { Tone::Watching }} headline={title} {text} is_stacked=true>
+            <span class="quiet" title={ROUND.say(language)}>{ say!(language, "Fair rounds: {rounds}", "公平轮次：{rounds}") }</span>
+        </Sentence>
     }
 }
 

@@ -3,8 +3,8 @@
 mod actions;
 mod commentary;
 
-pub use actions::game_actions;
-pub use commentary::{GameCommentary, game_status};
+pub use actions::{game_actions, game_buttons};
+pub use commentary::{GameCommentary, game_sentence, game_status};
 
 use crate::components::{format_tenths, render_svg_element};
 use crate::context::use_page_context;

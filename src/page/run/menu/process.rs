@@ -54,7 +54,7 @@ fn menu_items(process: &ProcessView) -> (Vec<MenuItem>, Vec<MenuItem>) {
     let crash = MenuItem::new(CRASH, Action::Crash(id), "C");
     let recover = MenuItem::new(RECOVER, Action::Recover(id, None), "R");
     let forget =
-        MenuItem::new(RECOVER_NOTHING, Action::Recover(id, Some(RecoveredState::Nothing)), "F");
+        MenuItem::new(RECOVER_NOTHING, Action::Recover(id, Some(RecoveredState::Nothing)), "A");
     let pause = MenuItem::new(PAUSE, Action::Pause(id), "P");
     let resume = MenuItem::new(RESUME, Action::Resume(id), "P");
     let isolate = MenuItem::new(ISOLATE, Action::Partition(vec![id]), "I");

@@ -149,6 +149,14 @@ impl Relation {
 }
 
 impl Condition {
+    /// Returns the names of the properties whose verdicts the condition tests.
+    pub fn properties(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().filter_map(|clause| match &clause.fact {
+            Fact::Property(name, _) => Some(name.as_str()),
+            _ => None,
+        })
+    }
+
     pub fn holds(&self, facts: &ConditionFacts) -> bool {
         self.0.iter().all(|clause| facts.holds(&clause.fact) != clause.negated)
     }

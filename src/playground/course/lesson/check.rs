@@ -5,8 +5,9 @@ use crate::{Condition, ConditionFacts, Link, open};
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{OverlayKind, OverlaySession};
 use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Focus, LessonSection};
+use bivalent_wire::{Focus, LessonSection, ProofFigure};
 
 /// Returns one message for each problem in the two language versions of a lesson.
 pub fn check(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<String> {
@@ -32,6 +33,8 @@ struct SectionStructure<'a> {
     does: Option<&'a str>,
     look: Option<u32>,
     focus: &'a Focus,
+    tabs: &'a [ViewKind],
+    figure: Option<ProofFigure>,
     right: Vec<bool>,
     conditions: Vec<&'a str>,
     solution: &'a str,
@@ -49,6 +52,8 @@ fn structure(beat: &LessonSection) -> SectionStructure<'_> {
         does: beat.does.as_deref(),
         look: beat.look,
         focus: &beat.focus,
+        tabs: &beat.tabs,
+        figure: beat.figure,
         right: options.map(|option| option.right).collect(),
         conditions: goals.map(|goal| goal.condition.as_str()).collect(),
         solution: beat.task.as_ref().map_or("", |task| &task.solution),
@@ -76,22 +81,12 @@ fn compare_languages(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<Stri
     };
     problems.extend(differ.map(say));
     let steps =
-        left.beats.iter().zip(&right.beats).filter(|(a, b)| linked_steps(a) != linked_steps(b));
+        left.beats.iter().zip(&right.beats).filter(|(a, b)| a.linked_steps() != b.linked_steps());
     problems.extend(steps.map(|(a, _)| format!("{}: the languages link to different steps", a.id)));
     if english.shows != chinese.shows || english.order != chinese.order {
         problems.push("the languages differ in `shows` or `order`".to_owned());
     }
     problems
-}
-
-/// Returns the steps that a section's texts link to.
-fn linked_steps(beat: &LessonSection) -> Vec<u32> {
-    let texts = [Some(&beat.text), beat.then.as_ref(), beat.yours.as_ref()];
-    let links = texts.into_iter().flatten().flat_map(|text| text.split("data-to=\"").skip(1));
-    let mut steps: Vec<u32> =
-        links.filter_map(|rest| rest.split('"').next()?.parse().ok()).collect();
-    steps.sort_unstable();
-    steps
 }
 
 /// Opens a scenario URL and returns a snapshot: of a run at `step`, of an overlay network after the
@@ -171,7 +166,7 @@ fn check_section(beat: &LessonSection, run: &str, shows: Option<&str>) -> Vec<St
         Err(error) => note(Err(error)),
     }
     note(check_focus(beat, run));
-    for step in linked_steps(beat) {
+    for step in beat.linked_steps() {
         note(facts(run, Some(step), None).map(|_| ()));
     }
     if beat.prediction.is_some() && beat.then.is_none() {
@@ -187,14 +182,17 @@ fn check_section(beat: &LessonSection, run: &str, shows: Option<&str>) -> Vec<St
     problems
 }
 
-/// Checks that the run has the section's view, and has taken the steps in focus when it has played.
+/// Checks that the run has the section's views, and has taken the steps in focus when it has played.
 fn check_focus(beat: &LessonSection, run: &str) -> Result<(), String> {
-    if beat.focus == Focus::default() {
+    if beat.focus == Focus::default() && beat.tabs.is_empty() && beat.figure.is_none() {
         return Ok(());
     }
-    let mut session = open(run).map_err(|_| "only a run has `view` and `focus`".to_owned())?;
+    let mut session =
+        open(run).map_err(|_| "only a run has `view`, `tabs`, `figure` and `focus`".to_owned())?;
     let view = session.view(Language::English);
-    if let Some(missing) = beat.focus.view.filter(|it| !it.has_tab(&view)) {
+    if let Some(missing) =
+        beat.focus.view.iter().chain(&beat.tabs).find(|kind| !kind.has_tab(&view))
+    {
         return Err(format!("the run has no view `{missing:?}`").to_lowercase());
     }
     let end = beat.until.unwrap_or(view.target);

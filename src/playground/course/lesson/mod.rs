@@ -47,7 +47,8 @@
 //!   link to open, at the link's own step (default: continue the previous section's run). `until`
 //!   is the step to which the run plays when the reader continues. `shows` is a condition that must
 //!   hold there, so that the text's claims about the run are checked. `view` names the view
-//!   that opens, and `focus` the steps that are highlighted there (`focus: 2, 5-9`).
+//!   that opens, and `focus` the steps that are highlighted there (`focus: 2, 5-9`). `tabs` lists
+//!   further views, and `figure` names a static figure that is shown first.
 //! * The link may open an overlay, which has no steps. Instead of `until` it takes `does`, the
 //!   interventions applied when the reader continues (`does: kill.30.4;lookups.2000`), and `look`
 //!   may name the node to select at the start. A history of operations takes neither, since it is

@@ -2,8 +2,9 @@
 
 use super::error::LessonError;
 use super::markdown::{inline_html, markdown_to_html};
-use bivalent_wire::presentation::ViewKind;
+use crate::Condition;
 use bivalent_wire::{AnswerOption, Lesson, LessonSection, LessonTask, Prediction, TaskGoal};
+use serde::de::DeserializeOwned;
 
 /// The maximum line width of a lesson file, in columns (a Chinese character takes two). Lines with
 /// a scenario URL are exempt.
@@ -71,7 +72,8 @@ fn number(line: usize, text: &str) -> Result<u32, LessonError> {
     text.parse().map_err(|_| LessonError::at(line, format!("`{text}` is not a number")))
 }
 
-fn view(line: usize, name: &str) -> Result<ViewKind, LessonError> {
+/// Parses the name of a view or a figure.
+fn variant<T: DeserializeOwned>(line: usize, name: &str) -> Result<T, LessonError> {
     serde_json::from_value(name.into()).map_err(|error| LessonError::at(line, format!("{error}")))
 }
 
@@ -150,10 +152,15 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
             "does" => beat.does = Some(value.to_owned()),
             "look" => beat.look = Some(number(line, value)?),
             "shows" => shows = Some(value.to_owned()),
-            "view" => beat.focus.view = Some(view(line, value)?),
+            "view" => beat.focus.view = Some(variant(line, value)?),
+            "tabs" => {
+                let tabs = value.split([',', '，']).map(|tab| variant(line, tab.trim()));
+                beat.tabs = tabs.collect::<Result<_, _>>()?;
+            }
+            "figure" => beat.figure = Some(variant(line, value)?),
             "focus" => beat.focus.steps = steps(line, value)?,
             _ => {
-                let what = "expected run, until, does, look, shows, view or focus";
+                let what = "expected run, until, does, look, shows, view, tabs, figure or focus";
                 return Err(LessonError::at(line, what));
             }
         }
@@ -175,6 +182,12 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
     }
     if beat.text.is_empty() {
         return Err(LessonError::at(line, "a section begins with text"));
+    }
+    let goals = beat.task.iter().flat_map(|task| &task.goals).map(|goal| &goal.condition);
+    // `check` reports the conditions that do not parse.
+    let conditions = shows.iter().chain(goals).filter_map(|text| text.parse::<Condition>().ok());
+    for condition in conditions {
+        beat.properties.extend(condition.properties().map(str::to_owned));
     }
     Ok((beat, shows))
 }

@@ -1,0 +1,40 @@
+//! The menu of the views that have no tab.
+
+use super::{Popover, icons};
+use crate::context::use_page_context;
+use crate::state::{IdentityRc, LayoutAction, tab_title};
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{RunView, phrase};
+use yew::prelude::*;
+
+const MORE_VIEWS: Phrase = phrase!("More views", "更多视图");
+
+#[derive(PartialEq, Properties)]
+pub struct MoreViewsProps {
+    pub view: IdentityRc<RunView>,
+    pub kinds: Vec<ViewKind>,
+}
+
+#[component]
+pub fn MoreViews(MoreViewsProps { view, kinds }: &MoreViewsProps) -> Html {
+    let page = use_page_context();
+    let menu = use_state_eq(|| false);
+    let is_open = *menu;
+    let ontoggle = Callback::from(move |opens| menu.set(opens));
+    let item = |&kind: &ViewKind| {
+        let session = page.session.clone();
+        let ontoggle = ontoggle.clone();
+        let onclick = move |_: MouseEvent| {
+            ontoggle.emit(false);
+            session.dispatch(LayoutAction::ShowPanel(kind));
+        };
+        html! { <button type="button" class="tool worded" {onclick}>{ tab_title(kind, view, page.language) }</button> }
+    };
+    let items: Html = kinds.iter().map(item).collect();
+    html! {
+        <Popover class="tool more-views" icon={icons::more()} label={MORE_VIEWS.say(page.language)} {is_open} {ontoggle}>
+            <div class="more-tools">{ items }</div>
+        </Popover>
+    }
+}

@@ -1,0 +1,237 @@
+//! The text of a lesson. Each section ("beat") may have a prediction question, an explanation and a
+//! task.
+
+mod footer;
+mod task;
+
+pub use footer::section_count;
+pub use task::SectionTask;
+
+use self::footer::footer;
+use crate::components::AnswerChoices;
+use crate::context::{PageContext, use_page_context};
+use crate::platform::browser;
+use crate::session::lesson::{self, LessonProgress};
+use crate::state::{CourseAction, Document, IdentityRc, OpenLesson, PageState, SelectionAction};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{AnswerOption, Lesson, LessonSection, phrase};
+use web_sys::Element;
+use yew::prelude::*;
+
+const LESSON: Phrase = phrase!("Lesson", "课程");
+const LOADING: Phrase = phrase!("Loading the lesson", "正在加载课程");
+const AGAIN: Phrase = phrase!("Restart this part", "重新开始这一节");
+const PREDICT: Phrase = phrase!("What do you predict?", "预测一下");
+const RIGHT: Phrase = phrase!("Correct. ", "正确。");
+const WRONG: Phrase = phrase!("Not quite. ", "不对。");
+const RUN: Phrase = phrase!("Play the run", "播放运行");
+const IN_CONTROL: Phrase = phrase!("Try it yourself", "自己试试");
+const TO_END: Phrase = phrase!("Skip to the end of the run", "直接看运行的结尾");
+
+/// The CSS selectors of the lesson's scrolling container and of the chosen answer in it.
+const BEAT_SELECTOR: &str = ".lesson-text > .lesson-beat";
+const CHOSEN_SELECTOR: &str = ".answer[aria-pressed=true]";
+
+/// Renders the current section of the open lesson, and the way to the others. `tools` follows the
+/// section's task.
+pub fn lesson_text(state: &PageState, reading: &OpenLesson, tools: Html) -> Html {
+    let document = state.document.as_ref();
+    html! {
+        <section class="lesson lesson-text" aria-label={LESSON.say(state.language)}>
+            if let (Some(lesson), Some(section)) = (&reading.lesson, reading.section()) {
+                <SectionText key={format!("{}/{}", lesson.id, reading.beat)} lesson={lesson.clone()} reading={reading.clone()}
+                    is_at_end={document.is_some_and(|document| is_at_end(document, section))}
+                    is_playing={state.playback.playing} link={judged_link(state, reading)} {tools} />
+            } else {
+                <p role="status">{ LOADING.say(state.language) }</p>
+            }
+        </section>
+    }
+}
+
+/// True if the run has reached the section's last step, or its scripted actions have completed.
+fn is_at_end(document: &Document, section: &LessonSection) -> bool {
+    match (document, section.until, &section.does) {
+        (Document::Run(view), Some(until), _) => view.step >= until || view.quiescent,
+        (Document::Overlay(overlay), _, Some(does)) => {
+            overlay.view.work.is_none() && overlay.view.link.ends_with(does.as_str())
+        }
+        _ => false,
+    }
+}
+
+/// Returns the link of the open document, if a task's goals are to be evaluated on it now.
+pub fn judged_link(state: &PageState, reading: &OpenLesson) -> Option<AttrValue> {
+    let is_idle = state.overlay_network().is_none_or(|overlay| overlay.view.work.is_none());
+    state.scenario_url().filter(|_| is_idle && reading.is_readers_turn()).cloned().map(Into::into)
+}
+
+#[derive(PartialEq, Properties)]
+struct SectionProps {
+    lesson: IdentityRc<Lesson>,
+    reading: OpenLesson,
+    is_at_end: bool,
+    is_playing: bool,
+    link: Option<AttrValue>,
+    tools: Html,
+}
+
+/// One section, revealed part by part as the reader progresses.
+#[component]
+fn SectionText(props: &SectionProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let SectionProps { lesson, reading, .. } = props;
+    let section = &lesson.beats[reading.beat];
+    let progress = reading.progress;
+    let answer = reading.current_answer();
+    let mut done = LessonProgress::load(&lesson.id).done;
+    let explains = match section.prediction {
+        Some(_) => answer.is_some(),
+        None => reading.has_played() || done.contains(&section.id),
+    };
+    let is_completed = explains && (section.task.is_none() || progress.is_solved);
+    done.extend(is_completed.then(|| section.id.clone()));
+    use_effect_with(is_completed.then(|| (lesson.id.clone(), section.id.clone())), |completed| {
+        if let Some((lesson, section)) = completed {
+            LessonProgress::mark_section_completed(lesson, section);
+        }
+    });
+    use_playback_progress(props);
+    let explanation = use_scroll_to_explanation(explains && progress.has_started);
+    let session = page.session.clone();
+    let onclick = move |event: MouseEvent| {
+        if let Some(step) = event.target_dyn_into::<Element>().and_then(|at| linked_step(&at)) {
+            session.seek(step);
+            session.dispatch(SelectionAction::HoverStep(Some(step)));
+        }
+    };
+    let session = page.session.clone();
+    let restart = move |_: MouseEvent| lesson::restart_section(&session);
+    let chosen = section.prediction.as_ref().and_then(|asked| asked.options.get(answer?));
+    let is_turn = reading.is_readers_turn();
+    html! {
+        <>
+            <article class="lesson-beat" tabindex="0" {onclick}>
+                <h1 tabindex="-1">{ &section.title }</h1>
+                { prose(&section.text) }
+                if let Some(prediction) = &section.prediction {
+                    <fieldset class="prediction">
+                        <legend class="hidden">{ PREDICT.say(language) }</legend>
+                        { prose(&prediction.question) }
+                        { answers(page, reading, answer) }
+                    </fieldset>
+                }
+                <div ref={explanation} role="status">
+                    if let Some(option) = chosen { { feedback(option, language) } }
+                    if let (true, Some(then)) = (explains, &section.then) { { prose(then) } }
+                </div>
+                if !reading.has_played() && !reading.awaits_prediction() {
+                    { run_button(page, section, progress.has_started) }
+                }
+                if let (true, Some(task)) = (is_turn, &section.task) {
+                    <SectionTask task={task.clone()} {progress} link={props.link.clone()} />
+                }
+                if let (true, Some(yours)) = (is_turn, &section.yours) {
+                    <h2>{ IN_CONTROL.say(language) }</h2>
+                    { prose(yours) }
+                }
+                <div>{ props.tools.clone() }</div>
+                if explains {
+                    <p class="ways-out">
+                        <button type="button" class="text-link" onclick={restart}>{ AGAIN.say(language) }</button>
+                    </p>
+                }
+            </article>
+            { footer(page, lesson, reading, &done, explains) }
+        </>
+    }
+}
+
+/// Starts the section when the track's button plays the run, and records when it has played.
+#[hook]
+fn use_playback_progress(props: &SectionProps) {
+    let session = use_page_context().session;
+    let reading = &props.reading;
+    let has_started = reading.progress.has_started;
+    let starts = props.is_playing && !has_started && !reading.awaits_prediction();
+    let started = reading.section().filter(|section| starts && section.plays()).cloned();
+    use_effect_with((session.clone(), started), |(session, started)| {
+        if let Some(section) = started {
+            lesson::play_section(session, section);
+        }
+    });
+    use_effect_with(has_started && props.is_at_end, move |arrives| {
+        if *arrives {
+            session.dispatch(CourseAction::Progress(|progress| progress.has_arrived = true));
+        }
+    });
+}
+
+/// Returns the reference for the explanation, which scrolls into view with the chosen answer.
+#[hook]
+fn use_scroll_to_explanation(is_shown: bool) -> NodeRef {
+    let explanation = use_node_ref();
+    use_effect_with((is_shown, explanation.clone()), |(is_shown, explanation)| {
+        if let Some(explanation) = explanation.cast::<Element>().filter(|_| *is_shown) {
+            let section = explanation.parent_element();
+            let answer =
+                section.and_then(|section| section.query_selector(CHOSEN_SELECTOR).ok()?);
+            let first = answer.as_ref().unwrap_or(&explanation);
+            browser::scroll_into_view(first, &explanation, BEAT_SELECTOR);
+        }
+    });
+    explanation
+}
+
+/// Renders HTML that the build generated from Markdown, with its glossary terms marked.
+fn prose(html: &str) -> Html {
+    html! { <crate::glossary::Prose html={html.to_owned()} /> }
+}
+
+/// Renders HTML that the build generated from Markdown.
+pub fn markup(html: &str) -> Html {
+    Html::from_html_unchecked(AttrValue::from(html.to_owned()))
+}
+
+/// Returns the step that a clicked element links to.
+fn linked_step(pressed: &Element) -> Option<u32> {
+    let link = pressed.closest("[data-to]").ok().flatten()?;
+    link.get_attribute("data-to")?.parse().ok()
+}
+
+/// Renders the answers to the current section's question. Choosing one plays the run.
+pub fn answers(page: &PageContext, reading: &OpenLesson, chosen: Option<usize>) -> Html {
+    let Some(lesson) = reading.lesson.clone() else { return Html::default() };
+    let beat = reading.beat;
+    let options = lesson.beats[beat].prediction.iter().flat_map(|prediction| &prediction.options);
+    let answers: Vec<_> = options.map(|option| (markup(&option.text), option.right)).collect();
+    let session = page.session.clone();
+    let onchoose = Callback::from(move |option| {
+        session.pause();
+        lesson::record_answer(&session, &lesson, beat, Some(option));
+        lesson::play_section(&session, &lesson.beats[beat]);
+    });
+    html! { <AnswerChoices {answers} {chosen} {onchoose} /> }
+}
+
+fn feedback(option: &AnswerOption, language: Language) -> Html {
+    let verdict = if option.right { RIGHT } else { WRONG }.say(language);
+    let text = option.reveal.replacen("<p>", &format!("<p><b>{verdict}</b>"), 1);
+    html! { <div class={classes!("reveal", option.right.then_some("right"))}>{ prose(&text) }</div> }
+}
+
+/// Renders the button that starts the section's run or, once it has started, skips to its end.
+fn run_button(page: &PageContext, section: &LessonSection, has_started: bool) -> Html {
+    let session = page.session.clone();
+    let section = section.clone();
+    let (label, onclick) = match (has_started, section.until) {
+        (false, _) => {
+            (RUN, Callback::from(move |_: MouseEvent| lesson::play_section(&session, &section)))
+        }
+        (true, Some(until)) => (TO_END, Callback::from(move |_| session.seek(until))),
+        (true, None) => return Html::default(),
+    };
+    let class = classes!("button", "go", (!has_started).then_some("primary"));
+    html! { <button type="button" {class} {onclick}>{ label.say(page.language) }</button> }
+}

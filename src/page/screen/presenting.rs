@@ -1,0 +1,123 @@
+//! Presentation mode: a title, the card and a question's answers, legible from the last row.
+
+use super::card::{RunCard, sentence};
+use super::lesson_card::{document_card, lesson_card, marked_answer};
+use super::{heading, play};
+use crate::components::{IconButton, icons};
+use crate::context::{PageContext, use_page_context};
+use crate::course::lesson::{SectionTask, answers, judged_link, markup, section_count};
+use crate::course::question::render_question_panel;
+use crate::platform::viewport::use_is_narrow_layout;
+use crate::run::graph::GraphSearch;
+use crate::run::narration::stop_captions;
+use crate::session::layout::set_presentation_mode;
+use crate::shell::run_layout::LayoutProps;
+use crate::state::panes::is_picture;
+use crate::state::{Document, OpenLesson, PageState};
+use crate::texts;
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{RunView, phrase, say};
+use yew::prelude::*;
+
+const STOP: Phrase = phrase!("Stop presenting", "结束演示");
+
+/// The parts of the screen, from top to bottom.
+#[derive(Default)]
+struct Slide {
+    title: Html,
+    /// The position in a lesson.
+    place: String,
+    body: Html,
+    /// The answers or the task.
+    foot: Html,
+}
+
+#[component]
+pub fn Presentation(LayoutProps { state }: &LayoutProps) -> Html {
+    let page = &use_page_context();
+    let is_narrow = use_is_narrow_layout();
+    let reading = state.course.open_lesson.as_ref();
+    let slide = match reading {
+        Some(reading) => lesson_slide(page, state, reading, is_narrow).unwrap_or_default(),
+        None => document_slide(page, state, is_narrow),
+    };
+    let is_turn = reading.is_none_or(OpenLesson::is_readers_turn);
+    let session = page.session.clone();
+    html! {
+        <main class={classes!("screen", "lecture", reading.map(|_| "lesson-screen"), is_turn.then_some("hands-on"))}>
+            <div class="lecture-head">
+                { slide.title }
+                <p>{ slide.place }</p>
+                <IconButton icon={icons::restore()} label={STOP.say(page.language)} key_hint="Esc"
+                    onclick={move |()| set_presentation_mode(&session, false)} />
+            </div>
+            <div class="lecture-body">{ slide.body }</div>
+            <div class="lecture-foot">{ slide.foot }</div>
+        </main>
+    }
+}
+
+fn lesson_slide(
+    page: &PageContext,
+    state: &PageState,
+    reading: &OpenLesson,
+    is_narrow: bool,
+) -> Option<Slide> {
+    let language = page.language;
+    let (lesson, section) = (reading.lesson.as_ref()?, reading.section()?);
+    let (name, count) = (&lesson.title, section_count(lesson, reading.beat, language));
+    let title = match &section.prediction {
+        Some(prediction) => markup(&prediction.question),
+        None => section.title.as_str().into(),
+    };
+    let foot = match (&section.prediction, &section.task) {
+        (None, Some(task)) => html! {
+            <SectionTask key={reading.beat} task={task.clone()} progress={reading.progress} link={judged_link(state, reading)} />
+        },
+        _ => answers(page, reading, marked_answer(state, reading)),
+    };
+    Some(Slide {
+        // A question may have several paragraphs, which `h1` cannot contain.
+        title: html! { <div class="screen-title" role="heading" aria-level="1" tabindex="-1">{ title }</div> },
+        place: say!(language, "{name}, {count}", "{name}，{count}"),
+        body: lesson_card(page, state, reading, is_narrow),
+        foot,
+    })
+}
+
+fn document_slide(page: &PageContext, state: &PageState, is_narrow: bool) -> Slide {
+    let language = page.language;
+    let has_question = state.course.open_question.is_some();
+    let title = match state.run_view() {
+        _ if has_question => heading(texts::QUESTION_TITLE.say(language), "", language),
+        _ if let Some(title) = state.open_figure().title => heading(&title, "", language),
+        Some(view) => play::title(page, state, view),
+        None => heading(state.document.as_ref().map_or("", Document::title), "", language),
+    };
+    let body = html! {
+        <>
+            if has_question { <div class="screen-prose">{ render_question_panel(state) }</div> }
+            if let Some(view) = state.run_view() {
+                <RunCard state={state.clone()} view={view.clone()} pictures={current_pictures(state, view, is_narrow)}
+                    sentence={sentence(&page.session, view, &state.script().map(|_| stop_captions(view)).unwrap_or_default(), true)} />
+                if view.opens.0 == ViewKind::Game { <GraphSearch view={view.clone()} game={state.game.clone()} /> }
+            } else {
+                { document_card(page, state) }
+            }
+        </>
+    };
+    Slide { title, body, ..Slide::default() }
+}
+
+/// Returns the pictures of the screen from which the presentation was started.
+fn current_pictures(state: &PageState, view: &RunView, is_narrow: bool) -> Vec<ViewKind> {
+    if state.is_simple_at_desk() {
+        let authors =
+            state.open_figure().view.filter(|kind| state.figure.is_story && kind.has_tab(view));
+        return authors.map_or_else(|| view.screen.pictures.clone(), |kind| vec![kind]);
+    }
+    let (first, second) = state.panes(view, is_narrow);
+    let second = second.filter(|pane| is_picture(pane.active));
+    first.into_iter().chain(second).map(|pane| pane.active).collect()
+}

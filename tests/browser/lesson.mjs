@@ -1,0 +1,48 @@
+// Reads the lessons' sources, and moves through a lesson in the page.
+
+import { readFileSync, readdirSync } from "node:fs";
+import { patience, until } from "./support.mjs";
+
+const folder = new URL("../../www/lessons/", import.meta.url);
+
+export const LESSONS = readdirSync(folder);
+
+/** Returns the parts of a lesson: title, run and Markdown source. */
+export function beats(lesson, language = "en") {
+  const sources = readFileSync(new URL(`${lesson}/${language}.md`, folder), "utf8").split(/^## /m).slice(1);
+  let run;
+  return sources.map((source) => {
+    run = /^run: (.*)$/m.exec(source)?.[1] ?? run;
+    return { title: /^(.*) \{#/.exec(source)[1], run, source };
+  });
+}
+
+/** Waits until the part with this title is shown with its run. */
+export async function beat(page, title) {
+  await page.locator(".lesson-beat h1", { hasText: title }).waitFor();
+  await idle(page);
+}
+
+/** Waits until the worker has answered, and an overlay has finished its work. */
+export async function idle(page) {
+  await page.evaluate(() => globalThis.bivalent.command("look").then(() => {}));
+  await page.locator(".overlay-work").waitFor({ state: "detached", timeout: 4 * patience });
+}
+
+/** Answers the part's question or plays its run. The page must prefer reduced motion. */
+export async function playPart(page) {
+  const start = page.locator(".answer:enabled, .go").first();
+  if (await start.count()) await start.click();
+  await idle(page);
+  await page.locator(".go").waitFor({ state: "detached" });
+}
+
+export const step = (page) => page.evaluate(async () => (await globalThis.bivalent.view()).step);
+export const stepIs = (page, expected) => until(async () => (await step(page)) === expected, `step ${expected}`);
+export const openTab = (page, name) => page.locator(".card").getByRole("tab", { name, exact: true }).click();
+
+/** Leaves the lesson for the workbench, or returns. A phone has the button in a menu. */
+export async function switchScreen(page) {
+  if (!(await page.locator(".screen-switch").isVisible())) await page.locator(".top-tools .popover-anchor > button").click();
+  await page.locator(".screen-switch").click();
+}
