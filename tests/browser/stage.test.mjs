@@ -274,3 +274,39 @@ test("fifty processes and hundreds of messages: one of them is still found and d
   assert.match(await menu(page).locator("h2").innerText(), /prepare|promise|accept/);
   await accessible(page);
 });
+
+const simple = { ...still, simple: true };
+const linked = (page, pattern) =>
+  until(async () => pattern.test(await page.evaluate(async () => (await bivalent.view()).link)), String(pattern));
+const centre = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 });
+
+test("on the simple screen a click or a key acts at once, and a right click opens the menu", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/attempts?n=3&values=odd-one-out&rule=all&at=3", simple);
+  await handle(page, 1).click({ button: "right" });
+  await menu(page).waitFor();
+  await page.keyboard.press("Escape");
+  const message = page.locator('[data-message="0-2"] .body-of');
+  const clicked = centre(await message.boundingBox());
+  await message.click();
+  assert.ok(apart(clicked, centre(await page.locator(".loss-cross").boundingBox())) < 12);
+  await handle(page, 2).press("Delete");
+  await page.locator('[data-process="2"].status-crashed').waitFor();
+  await handle(page, 2).press("Space");
+  await linked(page, /recover\.2/);
+  assert.equal(await menu(page).count(), 0);
+});
+
+test("on the simple screen a process is slow at the edge, until it is moved back", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/raft?n=3&at=30", simple);
+  await handle(page, 2).hover();
+  const stage = await page.locator(".stage-drawing").boundingBox();
+  await page.mouse.down();
+  await page.mouse.move(stage.x + 5, centre(stage).y, { steps: 3 });
+  await page.locator(".edge-zone.reached").waitFor();
+  await page.mouse.up();
+  await process(page, 2).getByText("slow: +600 ms").waitFor();
+  await handle(page, 2).press("ArrowRight");
+  await linked(page, /lag\.2\.0/);
+});

@@ -37,7 +37,9 @@ fn has_running_lookup(view: &RunView) -> bool {
 fn keeps_running(view: &RunView) -> bool {
     let has_survived =
         |outcome: &Outcome| matches!(outcome.kind, OutcomeKind::Survived | OutcomeKind::Unchanged);
-    view.screen.is_endless && view.script.is_changed && reached_outcome(view).is_some_and(has_survived)
+    view.screen.is_endless
+        && view.script.is_changed
+        && reached_outcome(view).is_some_and(has_survived)
 }
 
 /// The state of playback and seeking.

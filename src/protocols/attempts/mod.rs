@@ -320,9 +320,10 @@ impl ProtocolText for Attempts {
         }
     }
 
-    /// Gives the initial proposals letters. The votes of two-phase commit stay 0 and 1.
+    /// Gives the initial proposals letters. The votes of two-phase commit stay numbers, and so
+    /// do values that an author's texts call by their numbers.
     fn placeholder_names(&self, scenario: &Scenario) -> Option<Vec<String>> {
-        let Scenario { settings, processes, notes, .. } = scenario;
+        let Scenario { settings, processes, notes, figure, .. } = scenario;
         if settings.selected_option(&RULE, &RULES).is_two_phase_commit() {
             return None;
         }
@@ -330,7 +331,8 @@ impl ProtocolText for Attempts {
         let highest = proposers.map(settings.selected_option(&VALUES, &PROPOSALS)).max()?;
         let letters = VALUE_LETTERS.chars().take(highest as usize);
         let names: Vec<String> = std::iter::once('0').chain(letters).map(String::from).collect();
-        (!refers_to_numbers(notes.values(), &names)).then_some(names)
+        let texts = notes.values().chain(&figure.title).chain(&figure.about);
+        (!refers_to_numbers(texts, &names)).then_some(names)
     }
 
     fn message_label(&self, message: &Message, _: Language) -> MessageLabel {

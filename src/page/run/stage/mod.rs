@@ -61,7 +61,10 @@ pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Htm
         && !state.shows_home()
         && !state.figure.is_story
         && !browser::is_embedded();
-    let invites = is_first_screen && view.screen.is_opening && view.screen.acted.is_empty();
+    let invites = is_first_screen
+        && view.screen.is_opening
+        && view.screen.acted.is_empty()
+        && !view.script.is_changed;
     html! {
         <NetworkView view={view.clone()} armed={state.layout.is_drawing_partition} log={state.log.clone()}
             selected={state.selection.selected.clone()} menu={state.selection.is_menu_in_network()} refusals={state.refusals.clone()}
