@@ -185,7 +185,7 @@ fn run_one(link: Link, steps: u32, language: Language) -> Result<SweepTotals, Op
 fn replay(link: &Link, violation: &Violation, language: Language) -> Result<RunView, OpenError> {
     let mut session = open_at_start(link_with_seed(link, violation.seed))?;
     session.seek(violation.step);
-    Ok(session.view(language))
+    Ok(session.view_without_outcome(language))
 }
 
 fn property<'a>(view: &'a RunView, name: &str) -> Option<&'a PropertyStatus> {

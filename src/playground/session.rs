@@ -301,6 +301,26 @@ impl Session {
         self.run.view(language)
     }
 
+    /// Returns [`Session::view`] without the outcome, which takes a look ahead.
+    pub fn view_without_outcome(&mut self, language: Language) -> RunView {
+        self.run.view_without_outcome(language)
+    }
+
+    /// Returns the outcome of the last intervention. Views of large runs omit it until this is called.
+    pub fn outcome(&self, language: Language) -> Option<bivalent_wire::Outcome> {
+        self.run.outcome(language)
+    }
+
+    /// Says what the run has achieved by the current step, or why it is blocked.
+    pub(crate) fn ending(&self, language: Language) -> Option<String> {
+        self.run.ending(language)
+    }
+
+    /// Returns the step at which the run shows what comes of its interventions.
+    pub(crate) fn ending_step(&self) -> u32 {
+        self.run.ending_step()
+    }
+
     /// Returns only the part of [`Session::view`] that is needed to draw the network.
     pub(crate) fn network_view(&mut self, language: Language) -> RunView {
         self.run.network_view(language)

@@ -6,6 +6,7 @@ use super::saved::SavedTree;
 use super::script::Script;
 use super::view::matrix::count_messages;
 use super::{LoadError, TracePart, describe};
+use crate::outcome::OutcomeCache;
 use crate::route::ChoiceCache;
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
 use bivalent_engine::run::{
@@ -45,6 +46,7 @@ pub struct OpenRun {
     pub(crate) damage: Option<LoadError>,
     pub(crate) script: Script,
     pub(crate) choices: ChoiceCache,
+    pub(crate) outcomes: OutcomeCache,
     /// The diagrams or executions of the imported file, if it has several.
     pub(crate) parts: Vec<TracePart>,
 }
@@ -61,8 +63,9 @@ impl OpenRun {
         let tree = RunTree::with_undo_history(protocol, link.scenario, checks, &undo_steps)?;
         let opened = tree.current_branch();
         let script = Script::new(&protocol, &opened.scenario, Some(opened.id));
-        let (choices, parts) = Default::default();
-        Ok(Self { tree, target, previous: None, damage, script, choices, parts }.with_whole_trace())
+        let (choices, outcomes, parts) = Default::default();
+        Ok(Self { tree, target, previous: None, damage, script, choices, outcomes, parts }
+            .with_whole_trace())
     }
 
     pub(super) fn restored(protocol: AnyProtocol, kept: SavedTree) -> Result<Self, LoadError> {
@@ -80,6 +83,7 @@ impl OpenRun {
             damage: None,
             script,
             choices: ChoiceCache::default(),
+            outcomes: OutcomeCache::default(),
             parts: Vec::new(),
         })
     }

@@ -37,4 +37,4 @@ pub use value::Value;
 pub use verdict::{
     GoalKind, Monitor, PropertyVerdict, SearchTraits, VerdictClaim, verdict_with_lost_disks,
 };
-pub use waits::{MessageWait, can_hear_from, describe_pending, with_blocking_faults};
+pub use waits::{MessageWait, can_hear_from, describe_pending, link_works, with_blocking_faults};

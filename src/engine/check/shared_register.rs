@@ -322,6 +322,10 @@ impl<P: SharedRegister> Monitor<P> for RegisterTermination {
         Some(u128::from(P::has_operations_left(state)))
     }
 
+    fn waiting_processes(&self) -> ProcessSet {
+        self.busy.union(self.due)
+    }
+
     fn is_goal_reached(&self) -> Option<bool> {
         Some(self.busy.union(self.due).is_empty())
     }

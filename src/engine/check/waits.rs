@@ -152,7 +152,7 @@ pub fn describe_pending<P: Process>(
 }
 
 /// True if a link currently delivers messages.
-fn link_works<P: Process>(engine: &dyn GlobalState<P>, from: ProcessId, to: ProcessId) -> bool {
+pub fn link_works<P: Process>(engine: &dyn GlobalState<P>, from: ProcessId, to: ProcessId) -> bool {
     let network = engine.network();
     !network.is_cut(from, to) && network.quality(from, to).loss < PARTS_PER_THOUSAND
 }

@@ -2,6 +2,7 @@
 //! events.
 
 use super::cause::{Cause, Trace};
+use super::goal::Goal;
 use super::identifiers::{IdSpace, KeyRef, OverlayEvent};
 use super::parameter::ProtocolSettings;
 use super::protocol::Protocol;
@@ -408,6 +409,27 @@ pub trait ProtocolText: Protocol {
     /// rejects it.
     fn is_accepted_by_default(&self, _message: &<Self::Process as Process>::Message) -> bool {
         false
+    }
+
+    /// Returns what the protocol's users wait for. The state is that of any step of the scenario.
+    fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::default()
+    }
+
+    /// Says in a sentence why no process of `waiting` can be served unless the user acts. `None`
+    /// if one may be, or if the protocol has no words of its own for the reason.
+    fn explain_blocking(
+        &self,
+        _: &dyn GlobalState<Self::Process>,
+        _waiting: ProcessSet,
+        _: Language,
+    ) -> Option<String> {
+        None
+    }
+
+    /// Says in a sentence why the processes decided as they did, if a fault explains it.
+    fn explain_decision(&self, _: &dyn GlobalState<Self::Process>, _: Language) -> Option<String> {
+        None
     }
 
     /// Looks for the cause of a violation. `trace` collects the run up to it.

@@ -313,6 +313,18 @@ macro_rules! define_any_protocol {
                 match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).is_accepted_by_default(it),)* }
             }
 
+            fn goal(&self, scenario: &Scenario, all: &dyn GlobalState<AnyProcess>) -> bivalent_engine::run::Goal {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).goal(scenario, &TypedState(all)),)* }
+            }
+
+            fn explain_blocking(&self, all: &dyn GlobalState<AnyProcess>, waiting: ProcessSet, language: Language) -> Option<String> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explain_blocking(&TypedState(all), waiting, language),)* }
+            }
+
+            fn explain_decision(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<String> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explain_decision(&TypedState(all), language),)* }
+            }
+
             fn find_cause<'a>(&self, trace: impl FnOnce() -> Trace<'a, AnyProcess>, language: Language) -> Option<Cause> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).find_cause(|| downcast_trace(trace()), language),)* }
             }

@@ -44,6 +44,7 @@
 //! to the algorithm's idea. The solution is [`paxos`](super::paxos).
 
 pub mod messages;
+mod outcome;
 mod picture;
 pub mod process;
 mod termination;
@@ -56,10 +57,11 @@ use crate::shared::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Pr
 use crate::shared::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
+    self, BuiltInScenario, EnumOption, Goal, Guarantee, InputError, InputSpec, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario,
+    StateEntry, option_names,
 };
-use bivalent_engine::sim::ProcessId;
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::MessageLabel;
 use bivalent_wire::presentation::Presentation;
 use bivalent_wire::property::TERMINATION;
@@ -377,6 +379,27 @@ impl ProtocolText for Attempts {
     }
 
     consensus_output_text!();
+
+    fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::new(Purpose::Decision).with_request("repeat")
+    }
+
+    fn explain_blocking(
+        &self,
+        all: &dyn GlobalState<Self::Process>,
+        waiting: ProcessSet,
+        language: Language,
+    ) -> Option<String> {
+        outcome::explain_blocking(all, waiting, language)
+    }
+
+    fn explain_decision(
+        &self,
+        all: &dyn GlobalState<Self::Process>,
+        language: Language,
+    ) -> Option<String> {
+        outcome::explain_decision(all, language)
+    }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {

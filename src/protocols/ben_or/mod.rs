@@ -34,13 +34,14 @@ use crate::shared::labels;
 use crate::shared::picture::picture_hooks;
 use crate::shared::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::shared::reasons;
-use bivalent_engine::check::{Monitor, Value, consensus_monitors};
+use bivalent_engine::check::{Consensus, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Guarantee, Milestone, Parameter, ProcessSummary, Protocol,
-    ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
+    self, BuiltInScenario, EnumOption, Goal, Guarantee, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry,
+    option_names,
 };
 use bivalent_engine::run::{Epoch, Standing};
-use bivalent_engine::sim::ProcessId;
+use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, or_dash};
@@ -260,6 +261,10 @@ impl ProtocolText for BenOr {
     }
 
     consensus_output_text!();
+
+    fn goal(&self, _: &Scenario, all: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::new(Purpose::Decision).with_quorum(Consensus::quorum_size(all), all.processes())
+    }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {

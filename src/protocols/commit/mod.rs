@@ -21,6 +21,7 @@
 
 mod causes;
 pub mod messages;
+mod outcome;
 mod picture;
 pub mod process;
 mod properties;
@@ -31,14 +32,14 @@ mod tests;
 use crate::shared::picture::picture_hooks;
 use crate::shared::roles;
 use bivalent_engine::check::{Monitor, Termination, Value};
-use bivalent_engine::run::Standing;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
     ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
     Survivor, option_names,
 };
 use bivalent_engine::run::{Cause, Trace};
-use bivalent_engine::sim::{ProcessId, ProcessSet};
+use bivalent_engine::run::{Goal, Purpose, Standing};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::MessageLabel;
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
@@ -368,6 +369,27 @@ impl ProtocolText for TwoPhaseCommit {
             CommitOutput::Decided(record) => (logged_outcome(record).map(Outcome::to_value), None),
             _ => (None, None),
         }
+    }
+
+    fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::new(Purpose::Transaction)
+    }
+
+    fn explain_blocking(
+        &self,
+        all: &dyn GlobalState<Self::Process>,
+        waiting: ProcessSet,
+        language: Language,
+    ) -> Option<String> {
+        outcome::explain_blocking(all, waiting, language)
+    }
+
+    fn explain_decision(
+        &self,
+        all: &dyn GlobalState<Self::Process>,
+        language: Language,
+    ) -> Option<String> {
+        outcome::explain_decision(all, language)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -33,13 +33,16 @@ use crate::shared::proposals::{
 };
 use crate::shared::reasons;
 use crate::shared::roles;
-use bivalent_engine::check::{Ballot, ConsensusEvent, Monitor, Value, consensus_monitors};
+use bivalent_engine::check::{
+    Ballot, Consensus, ConsensusEvent, Monitor, Value, consensus_monitors,
+};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Guarantee, Milestone, Parameter, ProcessSummary, Protocol,
-    ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
+    self, BuiltInScenario, EnumOption, Goal, Guarantee, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry,
+    option_names,
 };
 use bivalent_engine::run::{Epoch, Standing};
-use bivalent_engine::sim::{ProcessId, Time};
+use bivalent_engine::sim::{GlobalState, ProcessId, Time};
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
@@ -283,6 +286,10 @@ impl ProtocolText for Dls {
 
     fn values(&self, notice: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
         notice.values()
+    }
+
+    fn goal(&self, _: &Scenario, all: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::new(Purpose::Decision).with_quorum(Consensus::quorum_size(all), all.processes())
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

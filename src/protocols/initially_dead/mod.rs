@@ -30,10 +30,11 @@ use crate::shared::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS,
 use crate::shared::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Guarantee, Milestone, Parameter, ProcessSummary, Protocol,
-    ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
+    self, BuiltInScenario, EnumOption, Goal, Guarantee, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry,
+    option_names,
 };
-use bivalent_engine::sim::{ProcessId, ProcessSet};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::presentation::Presentation;
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
@@ -219,6 +220,10 @@ impl ProtocolText for InitiallyDead {
     }
 
     consensus_output_text!();
+
+    fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::new(Purpose::Decision).with_majority(scenario.processes)
+    }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {

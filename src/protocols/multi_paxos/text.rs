@@ -13,7 +13,9 @@ use crate::shared::logs::{self, LogCell};
 use crate::shared::picture::picture_hooks;
 use crate::shared::service;
 use bivalent_engine::check::Value;
-use bivalent_engine::run::{self, ProcessSummary, ProtocolSettings, ProtocolText, StateEntry};
+use bivalent_engine::run::{
+    self, Goal, ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry,
+};
 use bivalent_engine::run::{Cause, Trace};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, Phrase, concat_spaced, list, or_dash};
@@ -421,6 +423,10 @@ impl ProtocolText for MultiPaxos {
             n,
             language,
         ))
+    }
+
+    fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::new(Purpose::Log).with_request("command").with_majority(scenario.processes)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -41,11 +41,11 @@ use bivalent_engine::check::{
     mutual_exclusion_violators,
 };
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, MessageComplexity, MessageCount,
-    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario,
-    StateEntry, option_names, quorum_progress,
+    BuiltInScenario, EnumOption, Goal, Guarantee, InputError, InputSpec, MessageComplexity,
+    MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings,
+    ProtocolText, Purpose, Scenario, StateEntry, option_names, quorum_progress,
 };
-use bivalent_engine::sim::{GlobalState, ProcessId, Time};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Time};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::property::PROGRESS;
@@ -333,6 +333,19 @@ impl ProtocolText for MutualExclusion {
 
     fn starts_request(&self, notice: &MutexOutput) -> bool {
         matches!(notice, MutexOutput::Requests(_))
+    }
+
+    fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::new(Purpose::Lock).with_request("request")
+    }
+
+    fn explain_blocking(
+        &self,
+        all: &dyn GlobalState<Self::Process>,
+        waiting: ProcessSet,
+        language: Language,
+    ) -> Option<String> {
+        process::explain_blocking(all, waiting, language)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

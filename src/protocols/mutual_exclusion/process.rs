@@ -340,6 +340,16 @@ impl FifoProcess for MutexProcess {
     }
 }
 
+/// Says whom a silent run lacks. A central scheduler does not need every process.
+pub fn explain_blocking(
+    all: &dyn GlobalState<MutexProcess>,
+    waiting: ProcessSet,
+    language: Language,
+) -> Option<String> {
+    let is_central = all.state_of(ProcessId(0)).process.config.bug == Bug::CentralScheduler;
+    crate::shared::ordering::explain_blocking(all, waiting, language).filter(|_| !is_central)
+}
+
 /// True if a process is running, has not lost its state, and is not waiting for the resource.
 pub fn has_no_waiting_request(it: LocalState<'_, MutexProcess>) -> bool {
     !it.status.is_down() && !it.process.peer.has_restarted && it.process.waiting_request().is_none()

@@ -7,7 +7,9 @@ use bivalent_engine::check::{
     Consensus, ConsensusEvent, Monitor, PropertyVerdict, Termination, Value, VerdictStatus,
     consensus_monitors,
 };
-use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessStatus, digest_of};
+use bivalent_engine::sim::{
+    GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, digest_of,
+};
 use bivalent_language::{Count, Problem, Program};
 use bivalent_wire::property::{AGREEMENT, TERMINATION, VALIDITY};
 use bivalent_wire::words::{Language, Phrase, list};
@@ -289,6 +291,10 @@ impl Monitor<ScriptProcess> for Decisions {
 
     fn is_violated(&self) -> Option<bool> {
         (self.name() != TERMINATION).then(|| self.violation.is_some())
+    }
+
+    fn waiting_processes(&self) -> ProcessSet {
+        self.undecided().filter(|_| self.name() == TERMINATION).collect()
     }
 
     fn is_goal_reached(&self) -> Option<bool> {

@@ -36,9 +36,9 @@ use bivalent_engine::check::{
     ClockCondition, Monitor, ReadWriteEvent, Value, consistency_monitors,
 };
 use bivalent_engine::run::{
-    self, Appearance, BuiltInScenario, Cause, Guarantee, InputError, InputSpec, Parameter,
-    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, SettingError,
-    StateEntry, TextSyntax, Trace,
+    self, Appearance, BuiltInScenario, Cause, Goal, Guarantee, InputError, InputSpec, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario,
+    SettingError, StateEntry, TextSyntax, Trace,
 };
 use bivalent_engine::sim::{GlobalState, Process, ProcessId};
 use bivalent_language::{self as language, Quorum, Storage};
@@ -487,6 +487,12 @@ impl ProtocolText for Own {
                 .crashes
                 .is_some_and(|it| it.max == 0),
         })
+    }
+
+    fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        let loaded = load_program(scenario.settings.text_value(&CODE));
+        let decides = loaded.program.as_ref().is_ok_and(|program| program.decides);
+        Goal::new(if decides { Purpose::Decision } else { Purpose::Properties })
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -54,8 +54,7 @@ mod values;
 
 use crate::shared::chosen::one_value_chosen;
 use crate::shared::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
-use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
-use bivalent_engine::run::Step;
+use bivalent_engine::check::{Consensus, ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
     ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, Survivor,
@@ -63,6 +62,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::run::{Cause, Scenario, Trace};
 use bivalent_engine::run::{Epoch, Role, Standing};
+use bivalent_engine::run::{Goal, Purpose, Step};
 use bivalent_engine::sim::ProcessId;
 use bivalent_engine::sim::{GlobalState, ProcessSet};
 use bivalent_wire::presentation::{Presentation, ViewKind};
@@ -473,6 +473,21 @@ impl ProtocolText for Paxos {
 
     fn values(&self, event: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
         event.values()
+    }
+
+    fn goal(&self, _: &Scenario, all: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::new(Purpose::Choice)
+            .with_request("propose.Y")
+            .with_quorum(Consensus::quorum_size(all), all.processes())
+    }
+
+    fn explain_blocking(
+        &self,
+        all: &dyn GlobalState<Self::Process>,
+        waiting: ProcessSet,
+        language: Language,
+    ) -> Option<String> {
+        termination::explain_blocking(all, waiting, language)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -5,11 +5,11 @@ use super::messages::{Message, Timer};
 use super::process::{PaxosProcess, ProposerState, majority};
 use bivalent_engine::check::{
     Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
-    ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, senders_in_transit,
+    ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, link_works, senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus};
-use bivalent_wire::phrase;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 
 /// The replies that a proposer has received, or can still receive, in its current phase.
 struct PossibleReplies {
@@ -267,4 +267,39 @@ impl Consensus for PaxosProcess {
     ) -> ProgressObstacle {
         explain_too_few_survivors(configuration, majority(configuration.processes()), language)
     }
+}
+
+/// Says that no ballot can have a value, if only that keeps a quorum from deciding.
+pub(super) fn explain_blocking(
+    all: &dyn GlobalState<PaxosProcess>,
+    waiting: ProcessSet,
+    language: Language,
+) -> Option<String> {
+    let is_informed = |q: &ProcessId| {
+        let state = all.state_of(*q);
+        has_value(state) || state.stable.outcome.is_some()
+    };
+    let informed: ProcessSet = all.ids().filter(is_informed).collect();
+    let uninformed = waiting.without(informed);
+    let is_heard = |q: ProcessId| {
+        all.state_of(q).status == ProcessStatus::Up
+            && uninformed.iter().any(|p| link_works(all, q, p))
+    };
+    let is_coming = all.messages().any(|(_, envelope)| {
+        uninformed.contains(envelope.to) && informed.contains(envelope.id.from)
+    });
+    let quorum = PaxosProcess::quorum_size(all);
+    let can_propose = informed.len() >= quorum;
+    if uninformed.len() < quorum || can_propose || is_coming || informed.iter().any(is_heard) {
+        return None;
+    }
+    let who = list(language, informed.iter());
+    Some(match informed.len() {
+        0 => say!(language, "No process proposes a value.", "没有进程提出值。"),
+        _ => say!(
+            language,
+            "No value is proposed: only {who} had one, and no other process has accepted it.",
+            "没有值可以提议：只有 {who} 有值，而其他进程都还没有接受它。"
+        ),
+    })
 }

@@ -13,9 +13,9 @@ use super::replica::Replica;
 use super::state::{LogEntry as Logged, ReplicaState};
 use super::views::{self, PHASE_LABELS};
 use bivalent_engine::check::{KEY_COUNT, KeyValueOperation, Value};
-use bivalent_engine::run::Step;
 use bivalent_engine::run::{self, MessageComplexity, ProcessSummary, ProtocolText, StateEntry};
 use bivalent_engine::run::{Cause, Trace};
+use bivalent_engine::run::{Goal, Purpose, Scenario, Step};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
 use bivalent_wire::{ArrowLabel, EventLabel};
@@ -525,6 +525,13 @@ impl ProtocolText for Pbft {
             "read" | "tentative" => &[phrase!("no", "否"), phrase!("yes", "是")],
             _ => &[],
         }
+    }
+
+    fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        let config = super::Config::new(scenario.processes, &scenario.settings);
+        Goal::new(Purpose::Replies)
+            .with_request("put-a")
+            .with_quorum(config.quorum, config.replicas)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

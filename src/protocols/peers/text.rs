@@ -5,8 +5,8 @@ use super::{
     Reason, Timer, World, key_list, key_ref, name, storage, to_id,
 };
 use bivalent_engine::run::{
-    Cause, IdSpace, KeyRef, LookupResult, OverlayEvent, ProcessSummary, ProtocolSettings,
-    ProtocolText, StateEntry, Step, Trace,
+    Cause, Goal, IdSpace, KeyRef, LookupResult, OverlayEvent, ProcessSummary, ProtocolSettings,
+    ProtocolText, Purpose, Scenario, StateEntry, Step, Trace,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_overlay::peer::LookupTrace;
@@ -278,6 +278,10 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
         language: Language,
     ) -> Option<Cause> {
         P::find_cause(trace, language)
+    }
+
+    fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::new(Purpose::Lookup).with_request(super::LOOKUP.name)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

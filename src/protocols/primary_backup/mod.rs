@@ -32,12 +32,12 @@ use crate::shared::picture::picture_hooks;
 use crate::shared::reasons;
 use crate::shared::roles;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
-use bivalent_engine::run::Standing;
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Guarantee, InputError, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
 };
-use bivalent_engine::sim::ProcessId;
+use bivalent_engine::run::{Goal, Purpose, Standing};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::property::TERMINATION;
@@ -228,6 +228,19 @@ impl ProtocolText for PrimaryBackup {
 
     fn final_value(&self, output: &Output) -> Option<Value> {
         output.value_read()
+    }
+
+    fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::new(Purpose::Register).with_request("write-a")
+    }
+
+    fn explain_blocking(
+        &self,
+        all: &dyn GlobalState<Self::Process>,
+        waiting: ProcessSet,
+        language: Language,
+    ) -> Option<String> {
+        termination::explain_blocking(all, waiting, language)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -2,7 +2,9 @@
 
 use super::messages::{Message, Timer};
 use super::process::{Bug, PRIMARY, PrimaryBackupProcess};
-use bivalent_engine::check::{MessageWait, ProgressObstacle, SharedRegister, senders_in_transit};
+use bivalent_engine::check::{
+    MessageWait, ProgressObstacle, SharedRegister, can_hear_from, senders_in_transit,
+};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
@@ -129,4 +131,39 @@ fn can_complete_pending(
     let is_gone = |q: &ProcessId| configuration.state_of(*q).status == ProcessStatus::Stopped;
     let mut gone = configuration.ids().filter(is_gone);
     gone.all(|q| primary.process.acked_versions[q.0 as usize] >= number || has_acked(q))
+}
+
+/// Names the primary or the backups without which the waiting operations cannot return.
+pub(super) fn explain_blocking(
+    all: &dyn GlobalState<PrimaryBackupProcess>,
+    waiting: ProcessSet,
+    language: Language,
+) -> Option<String> {
+    if waiting.iter().any(|p| all.state_of(p).process.pending.is_none()) {
+        return None;
+    }
+    if all.state_of(PRIMARY).status.is_down() {
+        return Some(say!(
+            language,
+            "The primary {PRIMARY} is down, and no backup takes over.",
+            "主节点 {PRIMARY} 已崩溃，也没有备份接替它。"
+        ));
+    }
+    let mut missing = ProcessSet::default();
+    for p in waiting.iter().filter(|p| can_hear_from(all, *p, PRIMARY, false)) {
+        let acks = PrimaryBackupProcess::wait_chain(all, p)
+            .into_iter()
+            .find(|wait| wait.who == PRIMARY)?;
+        missing.insert(
+            acks.from.iter().find(|q| !can_hear_from(all, PRIMARY, *q, acks.sent.contains(*q)))?,
+        );
+    }
+    let who = list(language, missing.iter());
+    (!missing.is_empty()).then(|| {
+        say!(
+            language,
+            "A write waits for every backup, including {who}.",
+            "写入要等所有备份确认，包括 {who}。"
+        )
+    })
 }

@@ -19,7 +19,9 @@ use crate::shared::logs::{self, LogCell, LogRow};
 use crate::shared::picture::picture_hooks;
 use crate::shared::service;
 use bivalent_engine::check::Value;
-use bivalent_engine::run::{self, ProcessSummary, ProtocolSettings, ProtocolText, StateEntry};
+use bivalent_engine::run::{
+    self, Goal, ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry,
+};
 use bivalent_engine::run::{Cause, Trace};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
@@ -509,6 +511,16 @@ impl ProtocolText for Raft {
 
     fn is_accepted_by_default(&self, message: &Message) -> bool {
         matches!(message, Message::AppendEntries { .. })
+    }
+
+    fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        let goal = Goal::new(Purpose::Log).with_request("command");
+        let members = super::settings::server_config(&scenario.settings).initial_members;
+        // A change of membership changes the quorums.
+        match scenario.count_requests(&["add", "remove", "replace"]) {
+            0 => goal.with_majority(members.min(scenario.processes)),
+            _ => goal,
+        }
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

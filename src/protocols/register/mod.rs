@@ -42,11 +42,11 @@ use crate::shared::picture::picture_hooks;
 use crate::shared::reasons;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
-    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
-    option_names,
+    self, BuiltInScenario, EnumOption, Goal, Guarantee, InputError, InputSpec, Milestone,
+    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
+    Scenario, StateEntry, option_names,
 };
-use bivalent_engine::sim::ProcessId;
+use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::property::TERMINATION;
@@ -293,6 +293,11 @@ impl ProtocolText for Register {
 
     fn final_value(&self, output: &Output) -> Option<Value> {
         output.value_read()
+    }
+
+    fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        let replicas = scenario.settings.get(&REPLICAS).clamp(1, scenario.processes);
+        Goal::new(Purpose::Register).with_request("write").with_majority(replicas)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

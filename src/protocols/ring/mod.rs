@@ -30,12 +30,12 @@ use bivalent_engine::check::{
     Liveness, Monitor, Value, always_monitor, eventually_monitor, mutual_exclusion_violators,
 };
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
-    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
-    option_names,
+    BuiltInScenario, EnumOption, Goal, Guarantee, InputError, InputSpec, Milestone, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario,
+    StateEntry, option_names,
 };
 use bivalent_engine::run::{Role, Standing};
-use bivalent_engine::sim::ProcessId;
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::presentation::Presentation;
 use bivalent_wire::property::TERMINATION;
@@ -254,6 +254,19 @@ impl ProtocolText for Ring {
     fn values(&self, notice: &RingOutput) -> (Option<Value>, Option<Value>) {
         let (RingOutput::Elected(leader) | RingOutput::Follows(leader)) = notice;
         (Some(Value(*leader)), None)
+    }
+
+    fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::new(Purpose::Election).with_request("begin")
+    }
+
+    fn explain_blocking(
+        &self,
+        all: &dyn GlobalState<Self::Process>,
+        waiting: ProcessSet,
+        language: Language,
+    ) -> Option<String> {
+        process::explain_blocking(all, waiting, language)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

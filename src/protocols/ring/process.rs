@@ -181,6 +181,40 @@ pub fn describe_missing_message(
     }
 }
 
+/// Says where the ring is broken, once no message is left.
+pub fn explain_blocking(
+    all: &dyn GlobalState<RingProcess>,
+    _: ProcessSet,
+    language: Language,
+) -> Option<String> {
+    if !all.is_quiescent() {
+        return None;
+    }
+    let next = |p| successor(p, all.processes());
+    if let Some(p) = all.ids().find(|p| all.state_of(*p).status != ProcessStatus::Up) {
+        return Some(say!(
+            language,
+            "The ring is broken at {p}, so no message gets round.",
+            "环在 {p} 处断开，消息无法绕环一周。"
+        ));
+    }
+    if let Some(p) = all.ids().find(|p| all.network().is_cut(*p, next(*p))) {
+        let q = next(p);
+        return Some(say!(
+            language,
+            "The ring is broken between {p} and {q}.",
+            "环在 {p} 和 {q} 之间断开了。"
+        ));
+    }
+    all.messages().next().is_none().then(|| {
+        say!(
+            language,
+            "No message is left on the ring, and no process tries again.",
+            "环上已经没有消息，也没有进程会重试。"
+        )
+    })
+}
+
 /// True if a message to `first`, or the announcement that it leads to, informs `p` of the leader.
 fn informs(
     all: &dyn GlobalState<RingProcess>,

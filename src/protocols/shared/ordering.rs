@@ -5,7 +5,7 @@
 //! and is buffered if it arrives early. Lost messages are not retransmitted, so a loss blocks the
 //! receiver forever but never violates safety.
 
-use bivalent_engine::check::with_blocking_faults;
+use bivalent_engine::check::{can_hear_from, with_blocking_faults};
 use bivalent_engine::sim::{Effects, GlobalState, Process, ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -285,4 +285,30 @@ pub fn describe_unheard(p: ProcessId, unheard: ProcessSet, language: Language) -
         "{p} waits for a later timestamp from {who}",
         "{p} 在等待 {who} 发来更晚的时间戳"
     )
+}
+
+/// Says whom the waiting processes of a silent run lack.
+pub fn explain_blocking<P: FifoProcess>(
+    all: &dyn GlobalState<P>,
+    waiting: ProcessSet,
+    language: Language,
+) -> Option<String> {
+    let first = waiting.iter().next().filter(|_| all.is_quiescent())?;
+    if let Some(p) = waiting.iter().find(|p| all.state_of(*p).process.peer().has_restarted) {
+        return Some(say!(
+            language,
+            "{p} lost its queue in the crash, and the algorithm cannot take it back.",
+            "{p} 崩溃时丢失了队列，算法无法让它重新加入。"
+        ));
+    }
+    let absent: ProcessSet = all.ids().filter(|q| !can_hear_from(all, first, *q, false)).collect();
+    let (who, whom) =
+        (list(language, waiting.without(absent).iter()), list(language, absent.iter()));
+    (!absent.is_empty()).then(|| {
+        say!(
+            language,
+            "{who} must hear from every process, including {whom}.",
+            "{who} 必须收到所有进程的消息，包括 {whom}。"
+        )
+    })
 }

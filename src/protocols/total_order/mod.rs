@@ -32,11 +32,11 @@ use bivalent_engine::check::{
     Liveness, Monitor, Value, always_eventually_monitor, consistency_monitors, invariant_monitor,
 };
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, MessageComplexity, MessageCount,
-    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario,
-    StateEntry, option_names, quorum_progress,
+    BuiltInScenario, EnumOption, Goal, Guarantee, InputError, InputSpec, MessageComplexity,
+    MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings,
+    ProtocolText, Purpose, Scenario, StateEntry, option_names, quorum_progress,
 };
-use bivalent_engine::sim::{GlobalState, ProcessId};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::property::PROGRESS;
 use bivalent_wire::words::{Language, Phrase};
@@ -352,6 +352,19 @@ impl ProtocolText for TotalOrder {
 
     fn starts_request(&self, notice: &ReplicaOutput) -> bool {
         matches!(notice, ReplicaOutput::Issued { .. })
+    }
+
+    fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::new(Purpose::Commands).with_request("write")
+    }
+
+    fn explain_blocking(
+        &self,
+        all: &dyn GlobalState<Self::Process>,
+        waiting: ProcessSet,
+        language: Language,
+    ) -> Option<String> {
+        crate::shared::ordering::explain_blocking(all, waiting, language)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

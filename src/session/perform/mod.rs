@@ -5,7 +5,6 @@
 
 mod button;
 mod draft;
-mod pending;
 mod rewind;
 mod targets;
 

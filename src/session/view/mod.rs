@@ -53,6 +53,13 @@ const MAX_OPERATIONS: usize = 16;
 impl OpenRun {
     /// Returns the view of the run at its current step.
     pub fn view(&mut self, language: Language) -> RunView {
+        let mut view = self.view_without_outcome(language);
+        self.add_outcome(&mut view, language);
+        view
+    }
+
+    /// Returns [`Self::view`] without looking ahead for the outcome.
+    pub fn view_without_outcome(&mut self, language: Language) -> RunView {
         let stage = self.unnamed_network_view(language);
         let script = self.script_view(stage.grid.as_ref(), language);
         let (title, about) = self.title(language);
@@ -127,6 +134,7 @@ impl OpenRun {
             script,
             ..stage
         };
+        self.add_progress(&mut view, language);
         if has_graph(view.scenario.as_deref()) {
             view.algorithm = FLP_TITLE.say(language).to_owned();
             view.opens = (ViewKind::Game, ViewKind::Network);
@@ -497,6 +505,7 @@ pub(super) fn property_statuses(
     let show = |property: bivalent_engine::run::MonitoredProperty<'_>| PropertyStatus {
         progress: None,
         is_stuck: false,
+        is_unproved: false,
         name: property.name.to_owned(),
         title: property.title.say(language).to_owned(),
         verdict: property.verdict.status,

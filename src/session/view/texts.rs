@@ -91,9 +91,9 @@ texts! {
         edge_lag clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule
         schedule_title crashes crashes_title kinds values conducts tolerated has_history quorum_attack operations phases;
     InjectedBug [title] parameter restored;
-    Outcome [headline reason remedy earlier] kind step;
+    Outcome [headline reason remedy earlier] kind step assumed link is_unproved;
     Proposal [label] act step;
-    PropertyStatus [why progress] name title verdict verdict_title witness strip history is_stuck;
+    PropertyStatus [why progress] name title verdict verdict_title witness strip history is_stuck is_unproved;
     ProcessView [name glance state stable timers choices seen]
         id status status_title role x y clock clock_offset clock_drift gathering decided doomed
         fails traitor conduct lag;

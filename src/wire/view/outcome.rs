@@ -1,5 +1,6 @@
 //! The outcome of a user's last action: what comes of it, and what repairs it.
 
+use crate::words::Language;
 use serde::{Deserialize, Serialize};
 
 /// The kind of an [`Outcome`]. The first that applies wins.
@@ -41,6 +42,28 @@ pub struct Outcome {
     pub remedy: Option<Proposal>,
     /// For an action that came too late: the same action at the step where it matters most.
     pub earlier: Option<Proposal>,
+    /// The requests that the sentence assumes and the run lacks, as in a link. `step` is then the
+    /// last step before them.
+    #[serde(default)]
+    pub assumed: Option<String>,
+    /// The link that shows the outcome, with those requests.
+    #[serde(default)]
+    pub link: String,
+    /// True if the outcome must not get a tick, because the program behaves differently in Python.
+    #[serde(default)]
+    pub is_unproved: bool,
+}
+
+impl Outcome {
+    /// Returns the headline and the reason as one text.
+    pub fn text(&self, language: Language) -> String {
+        [self.headline.as_str(), language.gap(), &self.reason].concat().trim_end().to_owned()
+    }
+
+    /// True if the run itself shows the outcome by this step.
+    pub fn is_shown_at(&self, step: u32) -> bool {
+        self.step <= step && self.assumed.is_none()
+    }
 }
 
 /// Actions that an [`Outcome`] offers as a button.

@@ -261,4 +261,22 @@ pub struct PropertyStatus {
     /// True if the property cannot come to hold without a repair.
     #[serde(default)]
     pub is_stuck: bool,
+    /// True if the verdict `holds` must not get a tick, because the program behaves differently in
+    /// Python.
+    #[serde(default)]
+    pub is_unproved: bool,
+}
+
+impl PropertyStatus {
+    /// Returns the verdict that selects the property's icon and colour.
+    pub fn shown_verdict(&self) -> VerdictStatus {
+        self.verdict.shown(self.is_unproved)
+    }
+}
+
+impl VerdictStatus {
+    /// Returns `Unknown` in place of a verdict `Holds` that is unproved.
+    pub fn shown(self, is_unproved: bool) -> Self {
+        if is_unproved && self == Self::Holds { Self::Unknown } else { self }
+    }
 }

@@ -345,6 +345,10 @@ impl<P: Consensus> Monitor<P> for Termination {
         self.is_required
     }
 
+    fn waiting_processes(&self) -> ProcessSet {
+        self.undecided
+    }
+
     fn is_goal_reached(&self) -> Option<bool> {
         Some(self.undecided.is_empty())
     }

@@ -209,6 +209,14 @@ impl<P: Protocol> TimeMachine<P> {
         engine
     }
 
+    /// Returns the latest state up to `step` that needs no replay.
+    pub fn nearest_state(&self, step: u32) -> &RunState<P> {
+        match self.snapshots.range(..=step).next_back() {
+            Some((&at, snapshot)) if !(at..=step).contains(&self.step()) => snapshot,
+            _ => &self.now,
+        }
+    }
+
     /// The state of the run at the current step.
     pub fn state(&self) -> &RunState<P> {
         &self.now

@@ -73,6 +73,23 @@ impl<P: Process> Observer<P> for MonitorObserver<'_, P> {
     }
 }
 
+/// An observer that also shows each effect to a function.
+pub(super) struct ForwardingObserver<'a, P: Process> {
+    pub(super) listener: MonitorObserver<'a, P>,
+    pub(super) watch: &'a mut dyn FnMut(&ObservedEffect<'_, P>),
+}
+
+impl<P: Process> Observer<P> for ForwardingObserver<'_, P> {
+    fn event(&mut self, time: Time, event: &Event<P>) {
+        self.listener.event(time, event);
+    }
+
+    fn effect(&mut self, what: ObservedEffect<'_, P>) -> u32 {
+        (self.watch)(&what);
+        self.listener.effect(what)
+    }
+}
+
 /// An observer for [`TimeMachine::preview_next`] that records a preview of the next step.
 pub(super) struct PreviewObserver<'a, P: Process> {
     pub(super) listener: MonitorObserver<'a, P>,

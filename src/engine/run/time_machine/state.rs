@@ -1,10 +1,10 @@
 //! The state of a run at one step: the engine and its monitors.
 
 use super::ActionOf;
-use super::observers::MonitorObserver;
+use super::observers::{ForwardingObserver, MonitorObserver};
 use crate::check::{Monitor, Value, VerdictClaim, VerdictStatus};
 use crate::run::protocol::Protocol;
-use crate::sim::{Engine, ProcessSet};
+use crate::sim::{Engine, ObservedEffect, Observer, ProcessSet};
 use bivalent_wire::property::AGREEMENT;
 
 type Monitors<P> = Vec<Box<dyn Monitor<<P as Protocol>::Process>>>;
@@ -82,6 +82,19 @@ impl<P: Protocol> RunState<P> {
         let mut listener = MonitorObserver { monitors: &mut self.monitors, step, next_number: 0 };
         self.engine.intervene(action, &mut listener);
         self.finish_step();
+    }
+
+    /// Lets `take` take one step of the engine, and shows its effects to `watch`.
+    pub fn step_with<T>(
+        &mut self,
+        take: impl FnOnce(&mut Engine<P::Process>, &mut dyn Observer<P::Process>) -> T,
+        watch: &mut dyn FnMut(&ObservedEffect<'_, P::Process>),
+    ) -> T {
+        let step = self.engine.step_count() + 1;
+        let listener = MonitorObserver { monitors: &mut self.monitors, step, next_number: 0 };
+        let result = take(&mut self.engine, &mut ForwardingObserver { listener, watch });
+        self.finish_step();
+        result
     }
 
     /// Passes the state after a step to the monitors. Returns the processes that it affected.

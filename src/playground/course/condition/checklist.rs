@@ -53,7 +53,7 @@ impl Vocabulary {
         let mut add = |name: &str, title: &str| properties.push((name.into(), title.into()));
         match opened {
             Document::Run(run) => {
-                view = run.view(language);
+                view = run.view_without_outcome(language);
                 view.lanes.iter().for_each(|property| add(&property.name, &property.title));
             }
             Document::Overlay(overlay) => {

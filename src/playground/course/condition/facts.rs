@@ -32,7 +32,7 @@ impl ConditionFacts {
     pub fn of(session: &mut Session) -> Self {
         let language = Language::English;
         session.without_names(|session| {
-            let view = session.view(language);
+            let view = session.view_without_outcome(language);
             let events = recent_events(session, u32::MAX, language);
             Self(Subject::Run(Box::new(RunFacts { view, events })))
         })

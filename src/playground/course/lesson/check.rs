@@ -113,7 +113,7 @@ fn run_facts(link: &str, step: Option<u32>) -> Result<ConditionFacts, String> {
     let mut session = open(link).map_err(|error| format!("{link}: {error}"))?;
     let step = step.unwrap_or(at);
     session.seek(step);
-    let view = session.view(Language::English);
+    let view = session.view_without_outcome(Language::English);
     if let Some(warning) = view.warnings.first() {
         return Err(format!("{link}: {warning}"));
     }

@@ -1,0 +1,80 @@
+//! What a protocol's users wait for, from which the outcome of an action is derived.
+
+use crate::sim::ProcessSet;
+
+/// The result that a protocol exists to produce.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Purpose {
+    /// Its liveness properties, if it has any.
+    #[default]
+    Properties,
+    /// Every process decides a value.
+    Decision,
+    /// A value is chosen, and every process learns it.
+    Choice,
+    /// Every process commits (value 1) or aborts (value 0).
+    Transaction,
+    /// Every process learns the leader.
+    Election,
+    /// A leader commits commands to a replicated log.
+    Log,
+    /// Replicas answer separate clients.
+    Replies,
+    /// Reads and writes return.
+    Register,
+    /// The commands of every process execute.
+    Commands,
+    /// A process that requests the resource gets it.
+    Lock,
+    /// A lookup reaches the owner of its key.
+    Lookup,
+}
+
+impl Purpose {
+    /// True if a run is over once every process has its result.
+    pub fn decides_once(self) -> bool {
+        matches!(self, Self::Decision | Self::Choice | Self::Transaction | Self::Election)
+    }
+
+    /// True if the protocol answers one request after another.
+    pub fn is_service(self) -> bool {
+        !self.decides_once() && self != Self::Properties
+    }
+}
+
+/// The number of servers that must cooperate for any progress.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Quorum {
+    pub servers: ProcessSet,
+    pub size: u32,
+}
+
+/// A protocol's purpose, and what it takes to achieve it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Goal {
+    pub purpose: Purpose,
+    /// The request that tests a service, or that makes another protocol try again. A missing
+    /// argument is filled in.
+    pub request: Option<&'static str>,
+    pub quorum: Option<Quorum>,
+}
+
+impl Goal {
+    pub fn new(purpose: Purpose) -> Self {
+        Self { purpose, ..Self::default() }
+    }
+
+    pub fn with_request(self, request: &'static str) -> Self {
+        Self { request: Some(request), ..self }
+    }
+
+    /// Requires `size` of the first `servers` processes.
+    pub fn with_quorum(self, size: u32, servers: u32) -> Self {
+        Self { quorum: Some(Quorum { servers: ProcessSet::from_count(servers), size }), ..self }
+    }
+
+    /// Requires a majority of the first `servers` processes.
+    pub fn with_majority(self, servers: u32) -> Self {
+        self.with_quorum(servers / 2 + 1, servers)
+    }
+}

@@ -1,0 +1,354 @@
+//! An outcome as data: its kind, the step that shows it, and the trials behind it.
+
+use super::cursor::{Cursor, Tenure};
+use super::obstacle::{Obstacle, awaits_old_message};
+use super::request::{Request, RequestStatus, is_usual};
+use super::trial::{MAX_REQUESTS, Trial, budget};
+use super::{earlier, remedy};
+use crate::OpenRun;
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{Intervention, Protocol, Purpose};
+use bivalent_engine::sim::{Action, MessageId, Time};
+use bivalent_wire::OutcomeKind;
+use bivalent_wire::identifiers::LookupStatus;
+use bivalent_wire::property::main_properties;
+
+/// The steps per process for which a run without progress is shown: about one round of timeouts.
+const SHOWN_STEPS_PER_PROCESS: u32 = 4;
+
+/// The steps after a violation in which a more important property may fail too.
+const STEPS_AFTER_VIOLATION: u32 = 100;
+
+/// The difference of times that counts as none.
+const TOLERANCE: Time = Time::millis(1);
+
+pub(super) struct Analysis {
+    pub kind: OutcomeKind,
+    /// The interventions of the user's last gesture. Empty if it was not possible, or there is none.
+    pub actions: Vec<Action>,
+    /// The leader before the action.
+    pub old_leader: Option<Tenure>,
+    /// The run right after the action.
+    pub start: Cursor,
+    /// The run at the step that shows the outcome.
+    pub shown: Cursor,
+    pub trial: Trial,
+    /// The run without the action, at the step where it has served all.
+    pub baseline: Option<Trial>,
+    /// The index of the violated property.
+    pub violated: Option<usize>,
+    /// True if that property was violated before the action.
+    pub was_violated: bool,
+    pub obstacle: Option<Obstacle>,
+    pub remedy: Option<Vec<Action>>,
+    /// The step after which an action that came too late matters most.
+    pub earlier: Option<u32>,
+    /// The requests of the trial that the run lacks.
+    pub assumed: Vec<Intervention>,
+}
+
+/// A gesture, and the trial that follows it.
+struct Attempt {
+    actions: Vec<Action>,
+    before: Cursor,
+    after: Cursor,
+    request: Request,
+    trial: Trial,
+}
+
+impl Attempt {
+    /// Tries the last gesture among these interventions of a run.
+    fn new(run: &OpenRun, interventions: &[Intervention]) -> Option<Self> {
+        let gesture = match interventions {
+            // A drag to the edge of the stage both moves a process and slows it.
+            [
+                ..,
+                Intervention { step, action: Action::Move(p, _) },
+                Intervention { step: next, action: Action::Lag(q, _) },
+            ] if p == q && step + 1 == *next => &interventions[interventions.len() - 2..],
+            [.., last] => std::slice::from_ref(last),
+            [] => return None,
+        };
+        let (first, last) = (gesture.first()?, gesture.last()?);
+        let before = Cursor::at(run, first.step.checked_sub(1)?);
+        if before.step() + 1 < first.step {
+            return None;
+        }
+        let actions: Vec<Action> = gesture.iter().map(|part| part.action.clone()).collect();
+        let (request, after, actions) = match before.after(&actions) {
+            Some(after) => (Request::testing(&last.action, &before, &after), after, actions),
+            None => {
+                let after = Cursor::at(run, last.step);
+                (Request::passive(&after), after, Vec::new())
+            }
+        };
+        let trial = Trial::run(&after, request, budget(after.scenario.processes));
+        Some(Self { actions, before, after, request, trial })
+    }
+
+    /// Tries the user's last gesture. Final requests that its trial makes too are not the user's.
+    fn last_of(run: &OpenRun) -> Option<Self> {
+        let all = &run.scenario().interventions;
+        let goal = run.goal();
+        let requests =
+            all.iter().rev().take(MAX_REQUESTS).take_while(|last| is_usual(&last.action, goal));
+        (1..=requests.count())
+            .rev()
+            .filter_map(|count| Self::new(run, &all[..all.len() - count]))
+            .find(|attempt| attempt.trial.cursor.scenario.interventions == *all)
+            .or_else(|| Self::new(run, all))
+    }
+}
+
+impl Analysis {
+    /// Analyzes the last action of a run.
+    pub fn of_last_action(run: &OpenRun) -> Option<Self> {
+        let Attempt { actions, before, after, request, trial } = Attempt::last_of(run)?;
+        let own = run.scenario().interventions.len();
+        let assumed = trial.cursor.scenario.interventions.get(own..)?.to_vec();
+        let mut analysis =
+            Self { assumed, ..Self::judge(actions, &before, after, trial.watched()) };
+        if analysis.is_too_late(&before) {
+            let previous = before.scenario.interventions.last().map_or(0, |last| last.step);
+            analysis.kind = OutcomeKind::TooLate;
+            analysis.shown = analysis.start.clone();
+            analysis.earlier = earlier::find(Cursor::at(run, previous), &analysis.actions);
+        }
+        match analysis.kind {
+            OutcomeKind::Survived => analysis.compare(&before, request),
+            OutcomeKind::Stalled | OutcomeKind::Partial | OutcomeKind::Blocked => {
+                analysis.find_remedy()
+            }
+            _ => {}
+        }
+        Some(analysis)
+    }
+
+    /// Analyzes how a run goes on by itself.
+    pub fn of_continuation(now: Cursor) -> Self {
+        let trial = Trial::run(&now, Request::passive(&now), budget(now.scenario.processes));
+        Self::judge(Vec::new(), &now, now.clone(), trial.watched())
+    }
+
+    pub fn action(&self) -> Option<&Action> {
+        self.actions.last()
+    }
+
+    /// Returns the last step up to the outcome that the open run shares with the trial.
+    pub fn step(&self) -> u32 {
+        self.assumed.first().map_or(self.shown.step(), |request| request.step - 1)
+    }
+
+    /// Returns the leader that has replaced the one before the action.
+    pub fn new_leader(&self) -> Option<Tenure> {
+        let old = self
+            .old_leader
+            .filter(|_| matches!(self.start.goal.purpose, Purpose::Log | Purpose::Replies))?;
+        self.shown.leader().filter(|new| new.process != old.process && new.epoch > old.epoch)
+    }
+
+    /// Returns the microseconds by which the action delays the first decision or the answer.
+    pub fn delay_of_answer(&self) -> Option<i64> {
+        difference(self.trial.answer?.time, self.baseline.as_ref()?.answer?.time)
+    }
+
+    /// Returns the microseconds by which the action delays the last process.
+    pub fn delay_of_last(&self) -> Option<i64> {
+        difference(self.shown.now(), self.baseline.as_ref()?.cursor.now())
+    }
+
+    /// Returns the message that the action has sent or rescheduled.
+    pub fn message(&self) -> Option<MessageId> {
+        let Action::Input(p, _) = self.action()? else { return self.action()?.affected_message() };
+        let engine = self.start.engine();
+        let new = engine
+            .configuration()
+            .buffer
+            .iter()
+            .filter(|(key, _)| engine.delivery_state(*key).sent == engine.now());
+        new.map(|(_, envelope)| envelope.id).filter(|id| id.from == *p).max()
+    }
+
+    fn judge(actions: Vec<Action>, before: &Cursor, start: Cursor, trial: Trial) -> Self {
+        let mut analysis = Self {
+            kind: OutcomeKind::Survived,
+            actions,
+            old_leader: before.leader(),
+            shown: start.following(&trial.cursor),
+            start,
+            trial,
+            baseline: None,
+            violated: None,
+            was_violated: false,
+            obstacle: None,
+            remedy: None,
+            earlier: None,
+            assumed: Vec::new(),
+        };
+        let (trial, end) = (&analysis.trial, &analysis.trial.cursor);
+        let has_goal = end.goal.purpose != Purpose::Properties
+            || end.goal_monitors().any(|goal| goal.status(end.engine()) != VerdictStatus::Unknown);
+        if trial.is_violated || trial.lookup_status() == Some(LookupStatus::Misdelivered) {
+            analysis.show_violation(before.violated());
+        } else if !has_goal {
+            analysis.show_safety();
+        } else if let Some(step) = trial.served_at {
+            analysis.shown.seek(step);
+        } else {
+            analysis.show_waiting();
+        }
+        analysis
+    }
+
+    /// Shows the first new violation of a main property, or else the first violation.
+    fn show_violation(&mut self, mut known: Vec<usize>) {
+        let mut now = self.trial.cursor.clone();
+        self.kind = OutcomeKind::Violated;
+        self.shown = now.clone();
+        self.violated = now.violated().first().copied();
+        if self.trial.lookup_status() == Some(LookupStatus::Misdelivered) {
+            self.violated = None;
+            return;
+        }
+        let names: Vec<&str> = now.state.monitors().iter().map(|monitor| monitor.name()).collect();
+        let main = main_properties(&names, now.protocol().info().presentation.main_properties);
+        self.was_violated = true;
+        for _ in 0..STEPS_AFTER_VIOLATION {
+            for index in now.violated() {
+                let is_main = main.iter().any(|name| name == names[index]);
+                if known.contains(&index) || !is_main && !self.was_violated {
+                    continue;
+                }
+                known.push(index);
+                (self.violated, self.was_violated, self.shown) = (Some(index), false, now.clone());
+                // Without a goal, the last is the worst: a fault becomes an error, then a failure.
+                if is_main && now.goal.purpose != Purpose::Properties {
+                    return;
+                }
+            }
+            if !now.advance() {
+                return;
+            }
+        }
+    }
+
+    /// Shows the arrival of the action's message, or else a few steps.
+    fn show_safety(&mut self) {
+        self.kind = OutcomeKind::Safe;
+        let (message, end) = (self.message(), self.trial.cursor.step());
+        let is_coming = |now: &Cursor| {
+            let key = message.and_then(|id| now.engine().configuration().buffer.find(id));
+            key.is_some_and(|key| !now.engine().delivery_state(key).held)
+        };
+        if is_coming(&self.shown) && !is_coming(&self.trial.cursor) {
+            while is_coming(&self.shown) && self.shown.advance() {}
+        } else {
+            self.shown.seek(end.min(self.start.step() + self.shown_steps()));
+        }
+    }
+
+    /// Shows a run in which processes keep waiting, from the step on at which its obstacle applies.
+    fn show_waiting(&mut self) {
+        let (end, waiting) = (&self.trial.cursor, self.trial.waiting());
+        if self.trial.lookup_status() == Some(LookupStatus::Failed) {
+            (self.kind, self.obstacle) = (OutcomeKind::Blocked, Some(Obstacle::LostLookup));
+            self.shown = end.clone();
+            return;
+        }
+        self.shown.seek(self.trial.last_progress);
+        let is_conclusive = !awaits_old_message(end, self.shown.now());
+        self.obstacle = Obstacle::find(end, waiting).filter(|_| is_conclusive);
+        let stride = self.shown_steps();
+        loop {
+            self.shown.seek(end.step().min(self.shown.step() + stride));
+            let now = &self.shown;
+            let is_like_end = now.running() == end.running()
+                && waiting.intersection(end.waiting()).without(now.waiting()).is_empty();
+            if now.step() >= end.step()
+                || is_like_end
+                    && (self.obstacle.is_none() || Obstacle::find(now, waiting) == self.obstacle)
+            {
+                break;
+            }
+        }
+        let are_others_served = match end.goal.purpose {
+            Purpose::Log => {
+                self.trial.request.status == RequestStatus::Answered
+                    && !matches!(self.obstacle, Some(Obstacle::TooFew(_) | Obstacle::Fragmented))
+            }
+            purpose if purpose.decides_once() => end.decided_value().is_some(),
+            // Where every process is needed, those who were served cannot be served again.
+            Purpose::Properties | Purpose::Lock | Purpose::Commands => false,
+            _ => !waiting.is_empty() && !self.trial.served.without(end.waiting()).is_empty(),
+        };
+        self.kind = match self.obstacle {
+            None => OutcomeKind::Stalled,
+            Some(_) if are_others_served => OutcomeKind::Partial,
+            Some(_) => OutcomeKind::Blocked,
+        };
+    }
+
+    fn shown_steps(&self) -> u32 {
+        SHOWN_STEPS_PER_PROCESS * self.start.scenario.processes
+    }
+
+    fn is_too_late(&self, before: &Cursor) -> bool {
+        let running = before.running();
+        before.goal.purpose.decides_once()
+            && self.kind != OutcomeKind::Violated
+            && self
+                .action()
+                .is_some_and(|action| !remedy::is_repair(action) && !is_scheduling(action))
+            && self.trial.last_progress == self.start.step()
+            && self.trial.waiting().is_empty()
+            && !running.is_empty()
+            && running.iter().all(|p| before.decision(p).is_some())
+    }
+
+    /// Compares a run that serves all with the same run without the action.
+    fn compare(&mut self, before: &Cursor, request: Request) {
+        let Some(action) = self.action().cloned() else { return };
+        let is_request = matches!(action, Action::Input(..)) && !before.goal.purpose.decides_once();
+        if is_request || remedy::is_repair(&action) || is_scheduling(&action) {
+            return;
+        }
+        let baseline = Trial::run(before, request, budget(before.scenario.processes));
+        let route = |trial: &Trial| trial.lookup.as_ref().map(|lookup| lookup.trace.clone());
+        let has_same_result = baseline.cursor.decided_value() == self.shown.decided_value()
+            && route(&baseline) == route(&self.trial)
+            && self.new_leader().is_none();
+        self.baseline = baseline.served_at.is_some().then_some(baseline);
+        let is_on_time = match action {
+            // A process that has moved hears the result at another time, which delays no other.
+            Action::Move(..) if self.trial.answer.is_some() => self.delay_of_answer().is_none(),
+            Action::Move(..) => self.delay_of_last().is_none(),
+            _ => {
+                action.affected_message().is_some()
+                    && self.delay_of_answer().or(self.delay_of_last()).is_none()
+            }
+        };
+        if self.baseline.is_some() && has_same_result && is_on_time {
+            self.kind = OutcomeKind::Unchanged;
+        }
+    }
+
+    fn find_remedy(&mut self) {
+        self.remedy = remedy::find(&self.shown, &self.trial).filter(|parts| {
+            self.assumed.is_empty() || {
+                let mut open = self.start.clone();
+                open.seek(self.step());
+                remedy::works(&open, parts, self.trial.waiting())
+            }
+        });
+    }
+}
+
+/// True if the action only picks the next of the events that could happen anyway.
+pub(super) fn is_scheduling(action: &Action) -> bool {
+    matches!(action, Action::Deliver(_) | Action::Fire(_) | Action::Choose(..))
+}
+
+/// Returns `ours - theirs` in microseconds, unless that is negligible.
+fn difference(ours: Time, theirs: Time) -> Option<i64> {
+    (ours.0.abs_diff(theirs.0) >= TOLERANCE.0).then(|| ours.0.wrapping_sub(theirs.0) as i64)
+}

@@ -1,0 +1,183 @@
+//! The outcome of a run's last action: what comes of it, why, and what repairs it.
+//!
+//! It is a pure function of the scenario. A `trial` plays a copy of the run on, with a `request` if
+//! the protocol is a service. The `analysis` compares it with a trial without the action. If
+//! processes keep waiting, it looks for an `obstacle` and a `remedy`. If the action came too late,
+//! it looks for an `earlier` step. `wording` turns the result into a sentence.
+
+mod analysis;
+mod cursor;
+mod earlier;
+mod obstacle;
+mod progress;
+mod remedy;
+mod request;
+mod trial;
+mod wording;
+
+pub use remedy::{network_repairs, process_repairs};
+pub use request::request_targets;
+
+use crate::{Link, OpenRun, open_at_start};
+use analysis::Analysis;
+use bivalent_engine::run::{Goal, Intervention, Protocol, ProtocolText, Scenario};
+use bivalent_engine::sim::ProcessSet;
+use bivalent_wire::words::{Language, join_chinese};
+use bivalent_wire::{Outcome, OutcomeKind, RunView};
+use cursor::Cursor;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use wording::Wording;
+
+/// The number of processes up to which a view has an outcome without being asked for one.
+const MAX_EAGER_PROCESSES: u32 = 16;
+
+/// The number of steps that a view simulates to reach the last intervention.
+const MAX_EAGER_STEPS: u32 = 1000;
+
+/// The outcome of the scenario that was last asked about.
+#[derive(Default)]
+pub(crate) struct OutcomeCache {
+    entry: RefCell<Option<CacheEntry>>,
+    /// True once an outcome was asked for, so that views of a large run have one too.
+    is_wanted: Cell<bool>,
+}
+
+struct CacheEntry {
+    scenario: Scenario,
+    analysis: Option<Rc<Analysis>>,
+    worded: Option<(Language, Outcome)>,
+}
+
+/// The predictions of an outcome, for tests to check.
+#[derive(Clone, Copy, Debug)]
+pub struct OutcomeClaims {
+    /// The processes that are not served.
+    pub waiting: ProcessSet,
+    /// The last step that was looked at.
+    pub horizon: u32,
+}
+
+/// Says why a run is blocked after its last intervention, if it is.
+pub fn blocked_reason(scenario: &Scenario, language: Language) -> Option<String> {
+    let run = open_at_start(Link { scenario: scenario.clone(), checks: Vec::new() }).ok()?;
+    let analysis = Analysis::of_continuation(Cursor::at(&run, run.last_intervention_step()));
+    let reason = Wording::new(&run, &analysis, language).obstacle()?;
+    Some(run.with_names(join_chinese(&reason)))
+}
+
+impl OpenRun {
+    /// Returns the outcome of the last intervention, unless that belongs to a built-in scenario.
+    pub fn outcome(&self, language: Language) -> Option<Outcome> {
+        let analysis = self.analysis()?;
+        let mut entry = self.outcomes.entry.borrow_mut();
+        let worded = &mut entry.as_mut()?.worded;
+        worded.take_if(|(known, _)| *known != language);
+        let (_, outcome) = worded.get_or_insert_with(|| {
+            let mut outcome = Wording::new(self, &analysis, language).outcome();
+            self.names().apply(&mut outcome);
+            (language, outcome)
+        });
+        Some(outcome.clone())
+    }
+
+    /// Returns the requests that the outcome assumes and the run lacks.
+    pub fn outcome_requests(&self) -> Vec<Intervention> {
+        self.outcomes.is_wanted.set(true);
+        self.analysis().map(|analysis| analysis.assumed.clone()).unwrap_or_default()
+    }
+
+    /// Returns the step of the action that the outcome is about. Only its requests come later.
+    pub fn outcome_action_step(&self) -> Option<u32> {
+        Some(self.analysis()?.start.step())
+    }
+
+    pub fn outcome_claims(&self) -> Option<OutcomeClaims> {
+        let trial = &self.analysis()?.trial;
+        Some(OutcomeClaims { waiting: trial.waiting(), horizon: trial.cursor.step() })
+    }
+
+    /// True if the protocol reaches one decision, instead of serving requests.
+    pub fn decides_once(&self) -> bool {
+        self.goal().purpose.decides_once()
+    }
+
+    /// True if no running process waits for a decision or an answer at the current step.
+    pub fn is_settled(&self) -> bool {
+        let is_looking_up = request::Lookup::of_run(self).is_some_and(|lookup| lookup.is_running());
+        !is_looking_up && Cursor::at(self, self.current_step()).waiting().is_empty()
+    }
+
+    /// Says what the run has achieved by the current step, or why it is blocked there.
+    pub fn ending(&self, language: Language) -> Option<String> {
+        let now = self.trace().is_none().then(|| Cursor::at(self, self.current_step()))?;
+        let text = Wording::new(self, &Analysis::of_continuation(now), language).ending()?;
+        Some(self.with_names(join_chinese(&text)))
+    }
+
+    /// Returns the step at which the run, without further requests, shows its outcome.
+    pub fn ending_step(&self) -> u32 {
+        match self.trace() {
+            Some(_) => self.tree.current_run().log().last_step(),
+            None => Analysis::of_continuation(Cursor::at(self, self.last_intervention_step()))
+                .shown
+                .step(),
+        }
+    }
+
+    /// Adds the outcome to a view, unless that would slow down the opening of a large run.
+    pub(crate) fn add_outcome(&self, view: &mut RunView, language: Language) {
+        let is_small = self.scenario().processes <= MAX_EAGER_PROCESSES;
+        let is_near = self.last_intervention_step() <= view.steps + MAX_EAGER_STEPS;
+        if !(is_small && is_near || self.outcomes.is_wanted.get() || self.has_cached_outcome()) {
+            return;
+        }
+        view.outcome = self.outcome(language);
+        let reached = view.outcome.as_ref().filter(|outcome| outcome.is_shown_at(view.step));
+        if reached.is_some_and(|outcome| {
+            matches!(outcome.kind, OutcomeKind::Blocked | OutcomeKind::Partial)
+        }) {
+            self.mark_stuck(view, language);
+        }
+    }
+
+    fn goal(&self) -> Goal {
+        self.protocol().goal(self.scenario(), self.tree.current_run().engine())
+    }
+
+    fn last_intervention_step(&self) -> u32 {
+        self.scenario().interventions.last().map_or(0, |last| last.step)
+    }
+
+    fn has_cached_outcome(&self) -> bool {
+        self.outcomes
+            .entry
+            .borrow()
+            .as_ref()
+            .is_some_and(|entry| entry.scenario == *self.scenario())
+    }
+
+    fn analysis(&self) -> Option<Rc<Analysis>> {
+        if !self.has_cached_outcome() {
+            let analysis = self.has_own_action().then(|| Analysis::of_last_action(self)).flatten();
+            let scenario = self.scenario().clone();
+            let entry = CacheEntry { scenario, analysis: analysis.map(Rc::new), worded: None };
+            self.outcomes.entry.replace(Some(entry));
+        }
+        self.outcomes.entry.borrow().as_ref()?.analysis.clone()
+    }
+
+    /// True if the run has properties, and an intervention that its built-in scenario lacks.
+    fn has_own_action(&self) -> bool {
+        let Scenario { name, interventions, .. } = self.scenario();
+        if interventions.is_empty() || self.tree.current_run().state().monitors().is_empty() {
+            return false;
+        }
+        let find =
+            |name: &str| self.protocol().scenarios().into_iter().find(|one| one.name == name);
+        let built_in = name.as_deref().and_then(find);
+        self.trace().is_none()
+            && built_in
+                .is_none_or(|built_in| !built_in.scenario.interventions.starts_with(interventions))
+    }
+}

@@ -1,0 +1,80 @@
+//! The words beside a property's name: `3 of 5 decided`, `waits for p3` or `stuck`.
+
+use super::cursor::is_goal;
+use crate::OpenRun;
+use bivalent_engine::check::{Monitor, VerdictStatus};
+use bivalent_engine::run::Purpose;
+use bivalent_protocols::{AnyProcess, AnyProtocol, own};
+use bivalent_wire::words::{Language, list};
+use bivalent_wire::{RunView, say};
+
+/// The maximum number of waiting processes that are named.
+const MAX_NAMED: u32 = 2;
+
+impl OpenRun {
+    /// True if the run is of a program that Python would run differently.
+    pub(super) fn is_unproved(&self) -> bool {
+        bivalent_protocols::parts::own.is_linked()
+            && *self.protocol() == AnyProtocol::Own
+            && own::differs_from_python(self.scenario().settings.text_value(&own::CODE))
+    }
+
+    /// Adds the progress of the pending goals to a view, and marks the unproved properties.
+    pub(crate) fn add_progress(&self, view: &mut RunView, language: Language) {
+        let (purpose, is_unproved) = (self.goal().purpose, self.is_unproved());
+        let decided = view.processes.iter().filter(|process| process.decided.is_some()).count();
+        let n = view.processes.len();
+        for (property, monitor) in
+            view.lanes.iter_mut().zip(self.tree.current_run().state().monitors())
+        {
+            property.is_unproved = is_unproved;
+            if property.verdict == VerdictStatus::Pending && is_goal(monitor.as_ref(), purpose) {
+                property.progress = match purpose {
+                    Purpose::Election => Some(say!(
+                        language,
+                        "{decided} of {n} know the leader",
+                        "{decided}/{n} 已知道领导者"
+                    )),
+                    _ if purpose.decides_once() => {
+                        Some(say!(language, "{decided} of {n} decided", "{decided}/{n} 已决定"))
+                    }
+                    Purpose::Replies | Purpose::Register => self.answered_operations(language),
+                    _ => awaited_processes(monitor.as_ref(), language),
+                };
+            }
+        }
+    }
+
+    /// Marks the goals that do not hold as stuck.
+    pub(super) fn mark_stuck(&self, view: &mut RunView, language: Language) {
+        let purpose = self.goal().purpose;
+        for (property, monitor) in
+            view.lanes.iter_mut().zip(self.tree.current_run().state().monitors())
+        {
+            let is_open =
+                matches!(property.verdict, VerdictStatus::Pending | VerdictStatus::Impossible);
+            if is_open && is_goal(monitor.as_ref(), purpose) {
+                property.is_stuck = true;
+                property.progress = Some(say!(language, "stuck", "受阻"));
+            }
+        }
+    }
+
+    fn answered_operations(&self, language: Language) -> Option<String> {
+        let history = self.history();
+        let (answered, all) =
+            (history.iter().filter(|operation| operation.end.is_some()).count(), history.len());
+        (answered < all)
+            .then(|| say!(language, "{answered} of {all} answered", "{answered}/{all} 已应答"))
+    }
+}
+
+fn awaited_processes(goal: &dyn Monitor<AnyProcess>, language: Language) -> Option<String> {
+    let waiting = goal.waiting_processes();
+    let who = list(language, waiting.iter());
+    match waiting.len() {
+        0 => None,
+        1..=MAX_NAMED => Some(say!(language, "waits for {who}", "还差 {who}")),
+        count => Some(say!(language, "{count} waiting", "{count} 个在等待")),
+    }
+}

@@ -1,0 +1,126 @@
+//! Repairs of standing faults, and the search for those that let a stuck run go on.
+
+use super::cursor::Cursor;
+use super::request::Request;
+use super::trial::{Trial, budget};
+use bivalent_engine::run::Purpose;
+use bivalent_engine::sim::{
+    Action, Engine, HONEST_BEHAVIOUR, LinkQuality, ProcessSet, ProcessStatus, RecoveredState,
+    Schedule, Time,
+};
+use bivalent_protocols::AnyProcess;
+
+/// The maximum number of parts of a remedy. Each costs a trial.
+const MAX_PARTS: usize = 16;
+
+/// Returns the actions that make all links reliable and fast, and release all messages.
+pub fn network_repairs(engine: &Engine<AnyProcess>) -> Vec<Action> {
+    let (network, reliable) = (engine.network(), LinkQuality::default());
+    let qualities = network.links.iter().map(|(link, quality)| (Some(*link), *quality));
+    let lossy =
+        qualities.chain([(None, network.quality)]).filter(|(_, quality)| *quality != reliable);
+    let delays = network.link_extra_latency.iter().map(|(link, delay)| (Some(*link), *delay));
+    let slow = delays.chain([(None, network.extra_latency)]).filter(|(_, delay)| delay.0 > 0);
+    let held =
+        engine.configuration().buffer.iter().filter(|(key, _)| engine.delivery_state(*key).held);
+    (lossy.map(|(link, _)| Action::SetLink(link, reliable)))
+        .chain(slow.map(|(link, _)| Action::Slow(link, Time(0))))
+        .chain(network.lags.keys().map(|p| Action::Lag(*p, Time(0))))
+        .chain(held.map(|(_, envelope)| Action::Release(envelope.id)))
+        .collect()
+}
+
+/// Returns the actions that end partitions and pauses, and restart processes with `disk`.
+pub fn process_repairs(engine: &Engine<AnyProcess>, disk: Option<RecoveredState>) -> Vec<Action> {
+    let all = engine.configuration();
+    let heal = (!engine.network().cuts.is_empty()).then_some(Action::HealAll);
+    let revive = all.process_ids().filter_map(|p| match all.state_of(p).status {
+        ProcessStatus::Paused => Some(Action::Resume(p)),
+        ProcessStatus::Crashed => Some(Action::Recover(p, disk)),
+        _ => None,
+    });
+    heal.into_iter().chain(revive).collect()
+}
+
+/// True if the action ends a fault.
+pub(super) fn is_repair(action: &Action) -> bool {
+    match action {
+        Action::Recover(..)
+        | Action::Resume(_)
+        | Action::Heal(..)
+        | Action::HealAll
+        | Action::Release(_)
+        | Action::SetSchedule(Schedule::Timed) => true,
+        Action::Lag(_, delay) | Action::Slow(_, delay) => delay.0 == 0,
+        Action::SetLink(_, quality) => *quality == LinkQuality::default(),
+        Action::SetBehaviour(_, behaviour) => behaviour == HONEST_BEHAVIOUR,
+        _ => false,
+    }
+}
+
+/// Returns actions that serve all who wait in `stuck` if applied `now`, and of which none is needless.
+pub(super) fn find(now: &Cursor, stuck: &Trial) -> Option<Vec<Action>> {
+    let (engine, waiting) = (now.engine(), stuck.waiting());
+    let byzantine = now.processes(|state| state.behaviour().is_some());
+    let mut repairs = network_repairs(engine);
+    repairs.extend((!engine.is_timed()).then_some(Action::SetSchedule(Schedule::Timed)));
+    repairs.extend(process_repairs(engine, None));
+    repairs.extend(
+        byzantine.iter().map(|p| Action::SetBehaviour(vec![p], HONEST_BEHAVIOUR.to_owned())),
+    );
+
+    let first: ProcessSet = waiting.iter().take(1).collect();
+    let asked = match now.goal.purpose {
+        Purpose::Lookup | Purpose::Choice => vec![first],
+        purpose if purpose.decides_once() => vec![first, now.running()],
+        _ => Vec::new(),
+    };
+    let mut candidates = vec![repairs.clone()];
+    for group in asked {
+        let requests = group.iter().filter_map(|p| stuck.request.action(now, p));
+        candidates.push(repairs.iter().cloned().chain(requests).collect());
+    }
+    candidates.dedup();
+    let helps = |parts: &[Action]| try_out(now, parts).is_some_and(|trial| serves(&trial, waiting));
+    let mut parts =
+        candidates.into_iter().find(|parts| parts.len() <= MAX_PARTS && helps(parts))?;
+    let without = |parts: &[Action], index: usize| [&parts[..index], &parts[index + 1..]].concat();
+    loop {
+        let count = parts.len();
+        for index in (0..count).rev() {
+            let fewer = without(&parts, index);
+            if helps(&fewer) {
+                parts = fewer;
+            }
+        }
+        if parts.len() == count {
+            return works(now, &parts, waiting).then_some(parts);
+        }
+    }
+}
+
+/// True if the actions serve all of `waiting`, and no property fails afterwards.
+pub(super) fn works(now: &Cursor, parts: &[Action], waiting: ProcessSet) -> bool {
+    try_out(now, parts).is_some_and(|trial| serves(&trial.watched(), waiting))
+}
+
+fn try_out(now: &Cursor, parts: &[Action]) -> Option<Trial> {
+    let (last, earlier) = parts.split_last()?;
+    let before = now.after(earlier)?;
+    let after = before.after(std::slice::from_ref(last))?;
+    Some(Trial::run(
+        &after,
+        Request::testing(last, &before, &after),
+        budget(now.scenario.processes),
+    ))
+}
+
+fn serves(trial: &Trial, waiting: ProcessSet) -> bool {
+    let end = &trial.cursor;
+    // A restarted process may stay undecided, since it was not among those who waited.
+    let have_decided = end.goal.purpose.decides_once()
+        && !waiting.is_empty()
+        && waiting.iter().all(|p| end.decision(p).is_some());
+    let are_running = waiting.without(end.running()).is_empty();
+    !trial.is_violated && are_running && (trial.served_at.is_some() || have_decided)
+}

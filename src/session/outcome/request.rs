@@ -1,0 +1,268 @@
+//! The request that tests a service after an action.
+
+use super::cursor::{Cursor, Tenure};
+use super::remedy::network_repairs;
+use crate::OpenRun;
+use bivalent_engine::run::{Goal, IdSpace, InputSpec, Protocol, ProtocolText, Purpose, RunState};
+use bivalent_engine::sim::{Action, Process, ProcessId, ProcessSet, ProcessStatus};
+use bivalent_protocols::AnyProtocol;
+use bivalent_protocols::parts::ID_SPACES;
+use bivalent_wire::RoleKind;
+use bivalent_wire::identifiers::{LookupStatus, LookupTrace};
+use bivalent_wire::words::Language;
+
+/// The argument of the first request, chosen to differ from those of the workloads.
+const FIRST_ARGUMENT: u32 = 7;
+
+/// The maximum number of steps for which a lookup waits until a join or a repair has finished.
+const MAX_SETTLING_STEPS: u32 = 300;
+
+/// Returns the processes that take requests: the clients, or else the leaders, or else all that are up.
+pub fn request_targets(state: &RunState<AnyProtocol>) -> ProcessSet {
+    let all = state.engine().configuration();
+    let up = || all.process_ids().filter(|p| all.state_of(*p).status == ProcessStatus::Up);
+    let leads = |p: &ProcessId| {
+        let standing =
+            state.protocol().standing(&all.state_of(*p).process, *p, all.process_count());
+        standing.role.is_some_and(|role| role.kind == RoleKind::Leader)
+    };
+    let clients = all.process_ids().filter(|p| all.state_of(*p).process.is_client());
+    let groups: [ProcessSet; 3] = [clients.collect(), up().filter(leads).collect(), up().collect()];
+    groups.into_iter().find(|group| !group.is_empty()).unwrap_or_default()
+}
+
+/// Returns the processes at which an action is aimed.
+pub(super) fn affected(action: &Action) -> ProcessSet {
+    match action {
+        Action::Crash(p)
+        | Action::CrashDuring(p, _)
+        | Action::Recover(p, _)
+        | Action::Pause(p)
+        | Action::Resume(p)
+        | Action::Move(p, _)
+        | Action::Lag(p, _)
+        | Action::Mute(p)
+        | Action::Deafen(p)
+        | Action::Cut(_, p)
+        | Action::Input(p, _) => ProcessSet::from_iter([*p]),
+        Action::Partition(group) | Action::SetBehaviour(group, _) => {
+            group.iter().copied().collect()
+        }
+        _ => ProcessSet::default(),
+    }
+}
+
+/// The latest lookup of an overlay.
+#[derive(Clone)]
+pub(super) struct Lookup {
+    pub trace: LookupTrace,
+    /// The nodes to which it was sent, but which it has not reached.
+    pub missed: ProcessSet,
+}
+
+impl Lookup {
+    pub fn of_run(run: &OpenRun) -> Option<Self> {
+        let space = run.id_space()?;
+        let request = run.latest_key_request(&space)?;
+        let (protocol, machine) = (run.protocol(), run.tree.current_run());
+        let nodes = protocol.overlay(&space, machine.engine(), None, Language::English).nodes;
+        let trace = run.trace_lookup(&space, request, &nodes)?;
+        let steps = (request.step..=machine.step()).flat_map(|step| machine.log().reactions(step));
+        let sought = Some(space.key_ref(request.key));
+        let hops = steps
+            .flat_map(|step| step.sent)
+            .filter(|(_, message)| protocol.lookup_key(message) == sought);
+        let asked: ProcessSet = hops.map(|(to, _)| to).collect();
+        let missed = asked.without(trace.hops.iter().map(|(_, to)| ProcessId(*to)).collect());
+        Some(Self { trace, missed })
+    }
+
+    pub fn at(cursor: &Cursor) -> Option<Self> {
+        id_space(cursor)?;
+        Self::of_run(&*cursor.replay()?)
+    }
+
+    pub fn is_running(&self) -> bool {
+        self.trace.status == LookupStatus::Running
+    }
+
+    pub fn origin(&self) -> ProcessId {
+        ProcessId(self.trace.origin)
+    }
+
+    fn involves(&self, p: ProcessId) -> bool {
+        let LookupTrace { hops, owner, origin, .. } = &self.trace;
+        self.missed.contains(p)
+            || *origin == p.0
+            || *owner == Some(p.0)
+            || hops.iter().any(|(_, to)| *to == p.0)
+    }
+}
+
+/// Inlined so that engines without overlays omit the code that uses the result.
+#[inline(always)]
+pub(super) fn id_space(cursor: &Cursor) -> Option<IdSpace> {
+    if !ID_SPACES.is_linked() {
+        return None;
+    }
+    cursor.protocol().id_space(cursor.scenario.processes, &cursor.scenario.settings)
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum RequestStatus {
+    /// Only those who wait already have to be served.
+    #[default]
+    Needless,
+    /// It is made as soon as a process can take it.
+    Due,
+    Made(Tenure),
+    Answered,
+}
+
+/// The request that a trial makes or follows.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Request {
+    pub status: RequestStatus,
+    /// True if the run must not change. A log then only has to commit what its leader has.
+    pub is_passive: bool,
+    /// The key of a lookup.
+    pub key: u32,
+    /// The number of the process that is asked first.
+    first_asked: u32,
+    /// The processes that are asked last.
+    avoided: ProcessSet,
+    /// The step up to which a lookup waits for the network to be empty.
+    settles_until: u32,
+}
+
+impl Request {
+    /// Follows what is pending, and adds nothing.
+    pub fn passive(now: &Cursor) -> Self {
+        let request = match Lookup::at(now) {
+            Some(lookup) => Self::made(now, lookup.origin(), lookup.trace.key),
+            None if now.goal.purpose == Purpose::Log => Self::due(),
+            None => Self::default(),
+        };
+        Self { is_passive: true, ..request }
+    }
+
+    /// Chooses the request that shows what `action` does, given the run `before` and `after` it.
+    pub fn testing(action: &Action, before: &Cursor, after: &Cursor) -> Self {
+        let purpose = after.goal.purpose;
+        if !purpose.is_service() {
+            return Self::default();
+        }
+        if let Some(space) = id_space(after) {
+            return Self::lookup(action, before, after, &space);
+        }
+        let due = Self { avoided: affected(action), ..Self::due() };
+        match action {
+            _ if after.step() < after.last_planned_step() => due,
+            Action::Input(p, _)
+                if after.effects.ignored.is_none()
+                    && (purpose != Purpose::Log || is_usual(action, after.goal)) =>
+            {
+                Self::made(after, *p, 0)
+            }
+            _ if purpose == Purpose::Log || after.waiting().is_empty() || has_fault(after) => due,
+            _ => Self::default(),
+        }
+    }
+
+    fn due() -> Self {
+        Self { status: RequestStatus::Due, ..Self::default() }
+    }
+
+    fn made(now: &Cursor, p: ProcessId, key: u32) -> Self {
+        Self { status: RequestStatus::Made(now.tenure(p)), key, ..Self::default() }
+    }
+
+    /// Follows the lookup in progress, or repeats the last one if the action concerns it, or else
+    /// looks up the affected node from across the ring.
+    fn lookup(action: &Action, before: &Cursor, after: &Cursor, space: &IdSpace) -> Self {
+        let inputs = after.protocol().inputs(&after.scenario.settings);
+        if let Action::Input(p, text) = action
+            && let Ok(Some((_, typed))) = InputSpec::parse_key(inputs, text)
+            && let Some(key) = space.key(typed).filter(|_| after.effects.ignored.is_none())
+        {
+            return Self::made(after, *p, key);
+        }
+        let avoided = affected(action);
+        let node = avoided.iter().next();
+        let starts_work = matches!(action, Action::Input(..) | Action::Recover(..));
+        let settles_until = if starts_work { after.step() + MAX_SETTLING_STEPS } else { 0 };
+        let due = Self { avoided, settles_until, ..Self::due() };
+        match Lookup::at(before) {
+            Some(last) if last.is_running() && after.running().contains(last.origin()) => {
+                Self::made(after, last.origin(), last.trace.key)
+            }
+            Some(last) if node.is_none_or(|p| last.involves(p)) => {
+                let avoided = ProcessSet::default();
+                Self { key: last.trace.key, first_asked: last.trace.origin, avoided, ..due }
+            }
+            _ => {
+                let node = node.unwrap_or(ProcessId(0));
+                Self { key: space.id(node), first_asked: node.0 + space.members / 2, ..due }
+            }
+        }
+    }
+
+    /// True if a lookup should wait for the messages of a join or a repair.
+    pub fn is_early(&self, now: &Cursor) -> bool {
+        let engine = now.engine();
+        now.step() < self.settles_until
+            && !engine.configuration().buffer.is_empty()
+            && !engine.is_quiescent()
+    }
+
+    /// Makes the request at a process that accepts it. Returns that process and the run after it.
+    pub fn make(&self, now: &Cursor) -> Option<(ProcessId, Cursor)> {
+        let targets = match now.goal.purpose {
+            Purpose::Log => ProcessSet::from_iter([now.leader()?.process]),
+            Purpose::Lookup => now.running(),
+            _ => request_targets(&now.state).intersection(now.running()).without(now.waiting()),
+        };
+        let n = now.scenario.processes;
+        let in_order = |group: ProcessSet| {
+            (0..n)
+                .map(move |offset| ProcessId((self.first_asked + offset) % n))
+                .filter(move |p| group.contains(*p))
+        };
+        let mut candidates = in_order(targets.without(self.avoided))
+            .chain(in_order(targets.intersection(self.avoided)));
+        candidates.find_map(|p| {
+            let next = now.after(&[self.action(now, p)?])?;
+            next.effects.ignored.is_none().then_some((p, next))
+        })
+    }
+
+    /// Returns the protocol's usual request to `p`.
+    pub fn action(&self, now: &Cursor, p: ProcessId) -> Option<Action> {
+        let verb = now.goal.request?;
+        let inputs = now.protocol().inputs(&now.scenario.settings);
+        let numbered = inputs.iter().find(|spec| spec.name == verb && spec.number.is_some());
+        let text = match (id_space(now), numbered) {
+            (Some(space), _) => format!("{verb}.{}", space.format.write(self.key)),
+            (None, Some(spec)) => {
+                let fresh = FIRST_ARGUMENT + now.scenario.count_requests(&[verb]);
+                format!("{verb}.{}", fresh.min(spec.high))
+            }
+            (None, None) => verb.to_owned(),
+        };
+        Some(Action::Input(p, text))
+    }
+}
+
+/// True if the action is the kind of request that tests this service.
+pub(super) fn is_usual(action: &Action, goal: Goal) -> bool {
+    goal.purpose.is_service()
+        && matches!(action, Action::Input(_, text) if text.split('.').next() == goal.request)
+}
+
+fn has_fault(now: &Cursor) -> bool {
+    let engine = now.engine();
+    now.running().len() < now.scenario.processes
+        || !engine.network().cuts.is_empty()
+        || now.scenario.ids().any(|p| engine.planned_crash(p).is_some())
+        || !network_repairs(engine).is_empty()
+}

@@ -1,0 +1,243 @@
+//! Plays a copy of a run on until every running process is served, a property fails, or the budget ends.
+
+use super::cursor::{Cursor, Tenure};
+use super::request::{Lookup, Request, RequestStatus, id_space};
+use bivalent_engine::check::Value;
+use bivalent_engine::run::{IdSpace, ProtocolText, Purpose};
+use bivalent_engine::sim::{ProcessId, ProcessSet, Time};
+use bivalent_wire::identifiers::LookupStatus;
+
+/// The limits of a trial's steps, and their number per pair of processes.
+const MIN_STEPS: u32 = 1000;
+const MAX_STEPS: u32 = 20_000;
+const STEPS_PER_PAIR: u32 = 40;
+
+/// The maximum number of requests in a trial: one for each leader.
+pub(super) const MAX_REQUESTS: usize = 4;
+
+/// Returns the number of steps for which a trial with `n` processes waits.
+pub(super) fn budget(n: u32) -> u32 {
+    (STEPS_PER_PAIR * n * n).clamp(MIN_STEPS, MAX_STEPS)
+}
+
+/// The first decision of a run, or the answer to the request.
+#[derive(Clone, Copy)]
+pub(super) struct Answer {
+    pub at: Tenure,
+    pub time: Time,
+    /// The value that was decided or read.
+    pub value: Option<Value>,
+    /// The processes with which the answering one still had earlier messages in flight.
+    pub unawaited: ProcessSet,
+}
+
+#[derive(Clone)]
+pub(super) struct Trial {
+    pub cursor: Cursor,
+    pub request: Request,
+    pub answer: Option<Answer>,
+    /// The lookup, once it has ended.
+    pub lookup: Option<Lookup>,
+    /// The step by which all were served.
+    pub served_at: Option<u32>,
+    /// The last step with an intervention, or in which a process was served.
+    pub last_progress: u32,
+    /// The processes that were served since the last request or action.
+    pub served: ProcessSet,
+    /// True if a property has failed.
+    pub is_violated: bool,
+    /// The processes that have waited without interruption.
+    unserved: ProcessSet,
+    requests_left: usize,
+    is_undecided: bool,
+    /// The identifiers of an overlay, until its lookup has ended.
+    space: Option<IdSpace>,
+}
+
+impl Trial {
+    /// Plays the remaining random faults, and then up to `steps` steps until all are served.
+    pub fn run(start: &Cursor, request: Request, steps: u32) -> Self {
+        let mut trial = Self {
+            cursor: start.clone(),
+            request,
+            answer: None,
+            lookup: None,
+            served_at: None,
+            last_progress: 0,
+            served: ProcessSet::default(),
+            is_violated: !start.violated().is_empty(),
+            unserved: ProcessSet::default(),
+            requests_left: MAX_REQUESTS,
+            is_undecided: false,
+            space: id_space(start),
+        };
+        while trial.cursor.step() < start.last_planned_step() && trial.advance() {}
+        let now = &trial.cursor;
+        trial.is_undecided = now.goal.purpose.decides_once()
+            && now.scenario.ids().all(|p| now.decision(p).is_none());
+        trial.last_progress = now.step();
+        trial.served_at = trial.serve(steps);
+        trial
+    }
+
+    /// Goes on after all were served, in case a property fails or a process gets stuck later.
+    pub fn watched(mut self) -> Self {
+        let Some(served_at) = self.served_at else { return self };
+        while self.cursor.step() < served_at + MIN_STEPS && self.advance() {}
+        if self.serve(budget(self.cursor.scenario.processes)).is_none() {
+            self.served_at = None;
+        }
+        self
+    }
+
+    /// Returns the processes that are not served.
+    pub fn waiting(&self) -> ProcessSet {
+        let Cursor { goal, .. } = self.cursor;
+        let running = self.cursor.running();
+        match self.request.status {
+            RequestStatus::Due | RequestStatus::Made(_) if goal.purpose == Purpose::Log => {
+                goal.quorum.map_or(running, |quorum| quorum.servers.intersection(running))
+            }
+            RequestStatus::Made(at) if goal.purpose == Purpose::Lookup => {
+                ProcessSet::from_iter([at.process])
+            }
+            _ if self.cursor.engine().is_quiescent() => self.cursor.waiting(),
+            RequestStatus::Made(at) => self.unserved.union(ProcessSet::from_iter([at.process])),
+            _ => self.unserved,
+        }
+    }
+
+    pub fn lookup_status(&self) -> Option<LookupStatus> {
+        self.lookup.as_ref().map(|lookup| lookup.trace.status)
+    }
+
+    fn advance(&mut self) -> bool {
+        let has_moved = !self.is_violated && self.cursor.advance();
+        self.is_violated |= has_moved && !self.cursor.violated().is_empty();
+        has_moved
+    }
+
+    /// Returns the step by which all who wait now are served, and the request is answered.
+    fn serve(&mut self, steps: u32) -> Option<u32> {
+        let limit = self.cursor.step() + steps;
+        self.unserved = self.cursor.waiting();
+        loop {
+            self.observe();
+            if self.is_violated || self.cursor.running().is_empty() {
+                return None;
+            }
+            match self.request.status {
+                RequestStatus::Needless | RequestStatus::Answered if self.unserved.is_empty() => {
+                    return Some(self.cursor.step());
+                }
+                RequestStatus::Made(_)
+                    if self.space.is_none() && self.cursor.goal.purpose == Purpose::Lookup =>
+                {
+                    return None;
+                }
+                RequestStatus::Due if self.make_request() => continue,
+                _ => {}
+            }
+            if self.cursor.step() >= limit || !self.advance() {
+                return None;
+            }
+        }
+    }
+
+    /// Notes who was served in the last step.
+    fn observe(&mut self) {
+        let (waiting, running) = (self.cursor.waiting(), self.cursor.running());
+        let served = self.unserved.without(waiting).intersection(running);
+        self.unserved = self.unserved.intersection(waiting);
+        if let Some(p) = served.iter().next() {
+            self.served = self.served.union(served);
+            self.last_progress = self.cursor.step();
+            if std::mem::take(&mut self.is_undecided) {
+                self.note_answer(p);
+            }
+        }
+        let RequestStatus::Made(at) = self.request.status else { return };
+        let is_answered = match self.cursor.goal.purpose {
+            Purpose::Lookup => self.follow_lookup(),
+            purpose
+                if !running.contains(at.process)
+                    || purpose == Purpose::Log && self.cursor.leader() != Some(at) =>
+            {
+                self.request.status = RequestStatus::Due;
+                false
+            }
+            _ => !waiting.contains(at.process),
+        };
+        if is_answered {
+            self.request.status = RequestStatus::Answered;
+            self.served.insert(at.process);
+            self.last_progress = self.cursor.step();
+            self.unserved = waiting;
+            self.note_answer(at.process);
+        }
+    }
+
+    /// Records the lookup if it has ended. Returns true if it has found the right node.
+    fn follow_lookup(&mut self) -> bool {
+        let (Some(space), now) = (&self.space, &self.cursor) else { return false };
+        if !now.effects.ends_lookup
+            && now.step() > self.last_progress
+            && now.protocol().is_lookup_active(space, now.engine(), self.request.key)
+        {
+            return false;
+        }
+        let lookup = Lookup::at(now);
+        if !lookup.as_ref().is_some_and(Lookup::is_running) {
+            (self.lookup, self.space) = (lookup, None);
+        }
+        self.lookup_status() == Some(LookupStatus::Correct)
+    }
+
+    fn note_answer(&mut self, p: ProcessId) {
+        let (engine, time) = (self.cursor.engine(), self.cursor.now());
+        let earlier = engine
+            .configuration()
+            .buffer
+            .iter()
+            .filter(|(key, _)| engine.delivery_state(*key).sent < time);
+        let links = earlier.map(|(_, envelope)| [envelope.id.from, envelope.to]);
+        let unawaited =
+            links.filter(|ends| ends.contains(&p)).flatten().filter(|q| *q != p).collect();
+        self.answer = Some(Answer {
+            at: self.cursor.tenure(p),
+            time,
+            value: self.cursor.effects.value,
+            unawaited,
+        });
+    }
+
+    /// Makes the request if its time has come. Returns true if it was made.
+    fn make_request(&mut self) -> bool {
+        let purpose = self.cursor.goal.purpose;
+        if self.request.is_passive {
+            let leader = self
+                .cursor
+                .leader()
+                .filter(|leader| self.cursor.running().contains(leader.process));
+            self.request.status = leader.map_or(RequestStatus::Due, RequestStatus::Made);
+            return leader.is_some();
+        }
+        let is_busy = purpose != Purpose::Log && !self.unserved.is_empty();
+        if self.requests_left == 0 || is_busy || self.request.is_early(&self.cursor) {
+            return false;
+        }
+        let Some((p, next)) = self.request.make(&self.cursor) else {
+            // An overlay without members gets none by waiting.
+            if purpose == Purpose::Lookup {
+                self.requests_left = 0;
+            }
+            return false;
+        };
+        self.requests_left -= 1;
+        self.request.status = RequestStatus::Made(next.tenure(p));
+        self.is_violated = !next.violated().is_empty();
+        (self.served, self.last_progress) = (ProcessSet::default(), next.step());
+        self.cursor = next;
+        true
+    }
+}
