@@ -4,8 +4,8 @@ use super::stepless::report_overlay_or_history;
 use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::{Document, Link, LinkError, MAX_STEPS, open_at_start};
 use bivalent_wire::fragment::LinkFragment;
-use bivalent_wire::say;
 use bivalent_wire::words::Language;
+use bivalent_wire::{Outcome, Proposal, say};
 use bivalent_wire::{
     ProcessView, PropertyStatus, RunView, StateField, SummaryLineView, SummarySectionView,
 };
@@ -43,7 +43,8 @@ pub fn replay_run(arguments: &Arguments, language: Language) -> CommandResult {
     let asked = named.is_some();
     let mut session = open_at_start(link)?;
     session.seek(to);
-    let view = session.view(language);
+    let outcome = session.outcome(language);
+    let view = RunView { outcome, ..session.view(language) };
     let notices: Vec<String> = step_notice(&view, to, asked, language).into_iter().collect();
     report_run(&view, notices, &arguments.format, language)
 }
@@ -63,13 +64,43 @@ pub fn report_run(
     language: Language,
 ) -> CommandResult {
     Ok(match format.json {
-        true => Report { text: text::format_json(view)?, notices, code: 0 },
+        true => Report { text: format_json(view, language)?, notices, code: 0 },
         false => {
             let notices = notices.iter().map(|remark| format!("\n{remark}\n"));
             let text = notices.fold(summary(view, language), |text, remark| text + &remark);
             Report { text, ..Report::default() }
         }
     })
+}
+
+/// Formats a view, in which the outcome has its whole text and its proposals are plain actions.
+fn format_json(view: &RunView, language: Language) -> serde_json::Result<String> {
+    let Some(outcome) = &view.outcome else { return text::format_json(view) };
+    let mut flat = serde_json::to_value(outcome)?;
+    flat["text"] = outcome.text(language).into();
+    flat["remedy"] = outcome.remedy.as_ref().map(|remedy| remedy.act.clone()).into();
+    flat["earlier"] = outcome.earlier.as_ref().map(with_step).into();
+    // Converting the whole view to a `Value` would reorder its keys.
+    let field = |json: &str| format!("\n\"outcome\": {}", json.trim_end()).replace('\n', "\n  ");
+    let rest = text::format_json(&RunView { outcome: None, ..view.clone() })?;
+    Ok(rest.replacen(&field("null"), &field(&text::format_json(&flat)?), 1))
+}
+
+/// Writes proposed actions as in a link: `4:crash.0`.
+fn with_step(proposal: &Proposal) -> String {
+    format!("{}:{}", proposal.step + 1, proposal.act)
+}
+
+fn format_outcome(outcome: &Outcome, language: Language) -> String {
+    let mut text = format!("\n{}\n", outcome.text(language));
+    if outcome.assumed.is_some() {
+        text += &format!("{}\n", outcome.link);
+    }
+    for proposal in outcome.remedy.iter().chain(&outcome.earlier) {
+        let (label, act) = (&proposal.label, with_step(proposal));
+        text += &say!(language, "Try: {label} ({act})\n", "试一试：{label}（{act}）\n");
+    }
+    text
 }
 
 /// Returns a notice if the run has ended, has reached the step limit, or was stopped at the default
@@ -112,6 +143,7 @@ fn summary(view: &RunView, language: Language) -> String {
         "{title} ({protocol})\n{rules}{link}\n\nstep {step}, {now}, digest {digest}\n{happened}\n",
         "{title}（{protocol}）\n{rules}{link}\n\n第 {step} 步，{now}，摘要 {digest}\n{happened}\n",
     );
+    text.extend(view.outcome.iter().map(|outcome| format_outcome(outcome, language)));
     let properties: Vec<Vec<String>> =
         view.lanes.iter().map(|it| property_row(it, language)).collect();
     text += &format!("\n{}", text::align_columns(0, &properties));
@@ -142,7 +174,7 @@ fn format_chapter(SummarySectionView { title, answer, lines }: &SummarySectionVi
 }
 
 fn property_row(property: &PropertyStatus, language: Language) -> Vec<String> {
-    let PropertyStatus { title, verdict_title, why, witness, .. } = property;
+    let PropertyStatus { title, why, witness, .. } = property;
     let mut why = why.clone();
     if !witness.is_empty() {
         let shown: Vec<String> =
@@ -153,7 +185,7 @@ fn property_row(property: &PropertyStatus, language: Language) -> Vec<String> {
         let steps = shown.join(&between) + &more;
         why += &say!(language, " (steps {steps})", "（第 {steps} 步）");
     }
-    vec![title.clone(), verdict_title.clone(), why]
+    vec![title.clone(), property.shown_verdict_title(language), why]
 }
 
 fn process_row(process: &ProcessView, view: &RunView, language: Language) -> Vec<String> {

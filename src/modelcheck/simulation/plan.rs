@@ -4,11 +4,8 @@ use super::Simulation;
 use super::run::Run;
 use crate::explore::{ShrinkableMove, shrink_list, system_model};
 use bivalent_engine::run::Protocol;
-use bivalent_engine::sim::{
-    Action, KeyedRng, LinkQuality, Process, ProcessId, ProcessSet, ProcessStatus, Recovery,
-    Schedule, Timing,
-};
-use bivalent_wire::RoleKind;
+use bivalent_engine::sim::{Action, KeyedRng, LinkQuality, ProcessId, Recovery, Schedule, Timing};
+use bivalent_session::outcome::request_targets;
 
 /// The maximum number of phases of a plan. Each has one fault.
 const MAX_PHASES: u32 = 6;
@@ -154,14 +151,7 @@ impl Simulation<'_> {
     pub(super) fn request(&self, run: &mut Run, seed: u32) {
         let Some((verb, _)) = self.guarantee.requests else { return };
         let (protocol, all) = (self.open.protocol(), run.engine().configuration());
-        let up = run.processes(|it| it.status == ProcessStatus::Up);
-        let leads = |p: &ProcessId| {
-            let standing = protocol.standing(&all.state_of(*p).process, *p, all.process_count());
-            standing.role.is_some_and(|role| role.kind == RoleKind::Leader)
-        };
-        let groups: [ProcessSet; 3] =
-            [run.processes(|it| it.process.is_client()), up.iter().filter(leads).collect(), up];
-        let group = groups.into_iter().find(|it| !it.is_empty()).unwrap_or_default();
+        let group = request_targets(&run.state);
         let rng = &mut KeyedRng::new(seed.into(), 0);
         let Some(p) = group.iter().nth(rng.below(group.len().max(1)) as usize) else { return };
         let spec = protocol.info().inputs.iter().find(|it| it.name == verb && it.number.is_some());

@@ -3,10 +3,11 @@
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{Intervention, Protocol, RunState};
 use bivalent_engine::sim::{
-    Action, Engine, FailureModel, LinkQuality, MessageId, Process, ProcessId, ProcessSet,
-    ProcessState, RecoveredState, Recovery, Schedule, Time,
+    Action, Engine, FailureModel, MessageId, Process, ProcessId, ProcessSet, ProcessState,
+    RecoveredState, Recovery, Schedule,
 };
 use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_session::outcome::{network_repairs, process_repairs};
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -120,30 +121,18 @@ impl Run {
 
     /// Ends partitions and pauses, and restarts the processes that can recover.
     pub fn reconnect(&mut self) {
-        if !self.engine().network().cuts.is_empty() {
-            self.act(Action::HealAll);
-        }
-        for p in self.engine().configuration().process_ids() {
-            self.act(Action::Resume(p));
-            self.act(Action::Recover(p, Some(RecoveredState::Stable)));
+        for repair in process_repairs(self.engine(), Some(RecoveredState::Stable)) {
+            self.act(repair);
         }
     }
 
     /// Ends every fault that can end. Clocks keep drifting.
     pub fn stabilize(&mut self) {
-        let (engine, network) = (self.engine(), self.engine().network());
-        let reliable = LinkQuality::default();
-        let qualities = network.links.iter().map(|(link, it)| (Some(*link), *it));
-        let lossy = qualities.chain([(None, network.quality)]).filter(|(_, it)| *it != reliable);
-        let delays = network.link_extra_latency.iter().map(|(link, it)| (Some(*link), *it));
-        let slow = delays.chain([(None, network.extra_latency)]).filter(|(_, it)| it.0 > 0);
-        let in_transit = engine.configuration().buffer.iter();
-        let held = in_transit.filter(|(key, _)| engine.delivery_state(*key).held);
+        let engine = self.engine();
         let doomed =
             engine.configuration().process_ids().filter(|p| engine.planned_crash(*p).is_some());
-        let actions: Vec<_> = (lossy.map(|(link, _)| Action::SetLink(link, reliable)))
-            .chain(slow.map(|(link, _)| Action::Slow(link, Time(0))))
-            .chain(held.map(|(_, it)| Action::Release(it.id)))
+        let actions: Vec<_> = network_repairs(engine)
+            .into_iter()
             .chain(doomed.flat_map(|p| [Action::Resume(p), Action::Crash(p)]))
             .chain((!engine.is_timed()).then_some(Action::SetSchedule(Schedule::Timed)))
             .collect();

@@ -1,11 +1,11 @@
 //! Chooses the step at which a reader takes over a run, and the interventions to offer.
 
-use super::{EXTRA_STEPS, list, open, wording};
+use super::{ending_of_run, list, open, wording};
 use crate::{Link, Session};
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, MessageId, ProcessId};
 use bivalent_wire::figure::Figure;
-use bivalent_wire::what_if::{Alternative, Ending, Invitation, Offer};
+use bivalent_wire::what_if::{Alternative, Invitation, Offer};
 use bivalent_wire::words::Language;
 
 const MAX_OFFERS: usize = 2;
@@ -22,8 +22,8 @@ pub(crate) fn invite(link: &str, end: u32, language: Language) -> Result<Invitat
     let mut document = open(link, language)?;
     let run = document.run(language)?;
     run.seek(end);
-    let whole = run.view(language);
-    let original = Ending::of_run(&whole, &figure, language);
+    let whole = run.view_without_outcome(language);
+    let original = ending_of_run(run, &figure, language);
     // A trace takes no faults. Its reader moves arrivals in the whole picture.
     if whole.trace.is_some() {
         return Ok(Invitation {
@@ -37,7 +37,6 @@ pub(crate) fn invite(link: &str, end: u32, language: Language) -> Result<Invitat
     let forks = alternatives.iter().map(|it| it.what_if.fork).filter(|it| shown.contains(it));
     let mut faults = whole.script.faults.iter().map(|fault| fault.step.saturating_sub(1));
     let step = forks.min().or_else(|| faults.find(|it| shown.contains(it))).unwrap_or(shown.start);
-    let until = alternatives.iter().map(|it| it.end).fold(whole.step + EXTRA_STEPS, u32::max);
 
     let mut offers = Vec::new();
     for alternative in &alternatives {
@@ -45,9 +44,9 @@ pub(crate) fn invite(link: &str, end: u32, language: Language) -> Result<Invitat
     }
     if offers.is_empty() {
         let candidates = candidates(run, step, whole.step, language);
-        let is_short = until <= MAX_TRIED_STEPS;
+        let is_short = whole.step <= MAX_TRIED_STEPS;
         let effects: Vec<_> = (candidates.iter())
-            .map(|it| is_short.then(|| effect(run, it, until, &figure, language)).flatten())
+            .map(|it| is_short.then(|| effect(run, it, whole.step, &figure, language)).flatten())
             .collect();
         for wanted in [Some(Effect::Verdict), Some(Effect::Summary), None] {
             for (offer, _) in candidates.iter().zip(&effects).filter(|(_, it)| **it == wanted) {
@@ -56,6 +55,8 @@ pub(crate) fn invite(link: &str, end: u32, language: Language) -> Result<Invitat
         }
     }
     offers.truncate(MAX_OFFERS);
+    let ends = offers.iter().filter_map(|offer| with_offer(run, offer, |run| run.ending_step()));
+    let until = ends.chain(alternatives.iter().map(|it| it.end)).fold(whole.step, u32::max);
     Ok(Invitation { step, until, offers, original })
 }
 
@@ -110,6 +111,19 @@ enum Effect {
     Summary,
 }
 
+/// Inspects the run with an offer accepted, and then takes it back.
+fn with_offer<T>(
+    run: &mut Session,
+    offer: &Offer,
+    inspect: impl FnOnce(&mut Session) -> T,
+) -> Option<T> {
+    run.rewind(offer.step);
+    run.intervene(&offer.act).ok()?;
+    let result = inspect(run);
+    run.undo();
+    Some(result)
+}
+
 fn effect(
     run: &mut Session,
     offer: &Offer,
@@ -118,13 +132,10 @@ fn effect(
     language: Language,
 ) -> Option<Effect> {
     let ending = |run: &mut Session| {
-        run.seek(until);
-        Ending::of_run(&run.view(language), figure, language)
+        run.seek(until.max(run.ending_step()));
+        ending_of_run(run, figure, language)
     };
-    run.rewind(offer.step);
-    run.intervene(&offer.act).ok()?;
-    let changed = ending(run);
-    run.undo();
+    let changed = with_offer(run, offer, ending)?;
     let unchanged = ending(run);
     let [before, after] = unchanged.compare(&changed);
     match before.verdict == after.verdict {

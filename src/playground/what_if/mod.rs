@@ -9,7 +9,7 @@ mod wording;
 pub(crate) use invite::invite;
 pub(crate) use record::record;
 
-use crate::Document;
+use crate::{Document, Session};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
 use bivalent_wire::what_if::{Alternative, Alternatives, Ending, WhatIf};
@@ -20,9 +20,6 @@ const NO_STEPS: Phrase = phrase!(
     "a large overlay network has no what-ifs: use a small one, such as #v1/pastry?n=12",
     "大规模覆盖网络不支持假设情形：请改用小规模网络，例如 #v1/pastry?n=12"
 );
-
-/// The number of steps by which a changed run may outlast the original, to get over a timeout.
-const EXTRA_STEPS: u32 = 30;
 
 fn open(link: &str, language: Language) -> Result<Document, String> {
     if read(link, language)?.is_large_overlay() {
@@ -36,11 +33,19 @@ fn read(link: &str, language: Language) -> Result<LinkFragment, String> {
 }
 
 fn ending(document: &mut Document, figure: &Figure, language: Language) -> Ending {
+    if let Ok(run) = document.run(language) {
+        return ending_of_run(run, figure, language);
+    }
     match document.look(language) {
-        Answer::View(run) => Ending::of_run(&run, figure, language),
         Answer::Lab(history) => Ending::of_history(&history, figure),
         _ => Ending::default(),
     }
+}
+
+/// Returns the ending at the current step. It compares nothing, since it stands beside another.
+fn ending_of_run(run: &mut Session, figure: &Figure, language: Language) -> Ending {
+    let ending = Ending::of_run(&run.view_without_outcome(language), figure, language);
+    Ending { summary: run.ending(language).or(ending.summary), ..ending }
 }
 
 /// Plays the what-ifs of a link, whose run ends at step `end`.
@@ -53,6 +58,9 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
     let what_ifs = offered(&document.look(language), &figure);
     let original = document.link(LinkEncoding::Readable);
     let fields = read(&original, language)?;
+    if what_ifs.is_empty() {
+        return Ok(Alternatives { original, all: Vec::new() });
+    }
     let before = ending(&mut document, &figure, language);
     let conclusion = figure.captions.last().filter(|caption| caption.step >= end);
     let mut all = Vec::new();
@@ -64,7 +72,7 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
         let mut endings = before.compare(&ending(&mut changed, &figure, language));
         let (mut end, mut warnings, mut is_inconclusive) = (0, Vec::new(), false);
         if let Ok(session) = changed.run(language) {
-            let run = session.view(language);
+            let run = session.view_without_outcome(language);
             let is_fix = run.program.is_some() && what_if.changes_settings();
             is_inconclusive = is_fix || !run.warnings.is_empty();
             endings[1].limit_to_run(is_inconclusive, language);

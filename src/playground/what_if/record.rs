@@ -1,6 +1,6 @@
 //! Describes an author's changes to a run or history as a what-if.
 
-use super::{EXTRA_STEPS, open, read, wording};
+use super::{open, read, wording};
 use crate::{Document, Session};
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::what_if::WhatIf;
@@ -49,7 +49,7 @@ fn of_runs(
     let is_scripted = has_same_settings
         && theirs.interventions.last().map(|it| &it.action)
             == ours.interventions.iter().rfind(|it| it.step == ours.at).map(|it| &it.action);
-    changed.seek(if has_played || is_scripted { least } else { least + EXTRA_STEPS });
+    changed.seek(if has_played || is_scripted { least } else { least.max(changed.ending_step()) });
     let end = changed.at();
 
     let [before, after] =

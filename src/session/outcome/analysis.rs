@@ -104,8 +104,7 @@ impl Analysis {
     /// Analyzes the last action of a run.
     pub fn of_last_action(run: &OpenRun) -> Option<Self> {
         let Attempt { actions, before, after, request, trial } = Attempt::last_of(run)?;
-        let own = run.scenario().interventions.len();
-        let assumed = trial.cursor.scenario.interventions.get(own..)?.to_vec();
+        let assumed = added_requests(run, &trial);
         let mut analysis =
             Self { assumed, ..Self::judge(actions, &before, after, trial.watched()) };
         if analysis.is_too_late(&before) {
@@ -122,6 +121,11 @@ impl Analysis {
             _ => {}
         }
         Some(analysis)
+    }
+
+    /// Returns the requests that the analysis of the last action would assume.
+    pub fn missing_requests(run: &OpenRun) -> Vec<Intervention> {
+        Attempt::last_of(run).map(|attempt| added_requests(run, &attempt.trial)).unwrap_or_default()
     }
 
     /// Analyzes how a run goes on by itself.
@@ -341,6 +345,11 @@ impl Analysis {
             }
         });
     }
+}
+
+fn added_requests(run: &OpenRun, trial: &Trial) -> Vec<Intervention> {
+    let all = trial.cursor.scenario.interventions.iter();
+    all.skip(run.scenario().interventions.len()).cloned().collect()
 }
 
 /// True if the action only picks the next of the events that could happen anyway.

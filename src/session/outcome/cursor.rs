@@ -15,7 +15,7 @@ use bivalent_wire::RoleKind;
 use bivalent_wire::property::{PROGRESS, TERMINATION, is_assumption};
 use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
-use std::rc::Rc;
+use std::sync::Arc;
 
 /// The effects of a step that an outcome depends on.
 #[derive(Clone, Default)]
@@ -40,10 +40,10 @@ pub(super) struct Tenure {
 #[derive(Clone)]
 pub(super) struct Cursor {
     pub state: RunState<AnyProtocol>,
-    pub scenario: Rc<Scenario>,
+    pub scenario: Arc<Scenario>,
     pub goal: Goal,
     pub effects: Effects,
-    random_faults: Rc<BTreeMap<u32, Action>>,
+    random_faults: Arc<BTreeMap<u32, Action>>,
 }
 
 /// True if the monitor checks that a protocol achieves its purpose.
@@ -67,14 +67,14 @@ impl Cursor {
         let faults = random_faults(seed, processes, storm, crashes.recovery).into_iter();
         let mut cursor = Self {
             state: run.tree.current_run().nearest_state(step).clone(),
-            scenario: Rc::new(scenario.clone()),
+            scenario: Arc::new(scenario.clone()),
             goal: run.goal(),
             effects: Effects::default(),
-            random_faults: Rc::new(faults.map(|fault| (fault.step, fault.action)).collect()),
+            random_faults: Arc::new(faults.map(|fault| (fault.step, fault.action)).collect()),
         };
         cursor.seek(step);
         scenario.interventions.retain(|intervention| intervention.step <= step);
-        Self { scenario: Rc::new(scenario), ..cursor }
+        Self { scenario: Arc::new(scenario), ..cursor }
     }
 
     /// Returns a copy that will take the same steps as `later` did.
@@ -147,7 +147,7 @@ impl Cursor {
         let mut next = self.clone();
         for action in actions {
             let step = next.step() + 1;
-            let interventions = &mut Rc::make_mut(&mut next.scenario).interventions;
+            let interventions = &mut Arc::make_mut(&mut next.scenario).interventions;
             interventions.retain(|intervention| intervention.step < step);
             interventions.push(Intervention { step, action: action.clone() });
             if interventions.len() > MAX_INTERVENTIONS || !next.advance() || next.effects.is_refused

@@ -22,11 +22,12 @@ use crate::{Link, OpenRun, open_at_start};
 use analysis::Analysis;
 use bivalent_engine::run::{Goal, Intervention, Protocol, ProtocolText, Scenario};
 use bivalent_engine::sim::ProcessSet;
+use bivalent_protocols::shared::screen::OPENING;
 use bivalent_wire::words::{Language, join_chinese};
-use bivalent_wire::{Outcome, OutcomeKind, RunView};
+use bivalent_wire::{Outcome, OutcomeKind, RunView, ShownClocks};
 use cursor::Cursor;
-use std::cell::{Cell, RefCell};
-use std::rc::Rc;
+use std::cell::RefCell;
+use std::sync::Arc;
 use wording::Wording;
 
 /// The number of processes up to which a view has an outcome without being asked for one.
@@ -39,13 +40,11 @@ const MAX_EAGER_STEPS: u32 = 1000;
 #[derive(Default)]
 pub(crate) struct OutcomeCache {
     entry: RefCell<Option<CacheEntry>>,
-    /// True once an outcome was asked for, so that views of a large run have one too.
-    is_wanted: Cell<bool>,
 }
 
 struct CacheEntry {
     scenario: Scenario,
-    analysis: Option<Rc<Analysis>>,
+    analysis: Option<Arc<Analysis>>,
     worded: Option<(Language, Outcome)>,
 }
 
@@ -83,13 +82,17 @@ impl OpenRun {
 
     /// Returns the requests that the outcome assumes and the run lacks.
     pub fn outcome_requests(&self) -> Vec<Intervention> {
-        self.outcomes.is_wanted.set(true);
-        self.analysis().map(|analysis| analysis.assumed.clone()).unwrap_or_default()
+        let is_tested = self.goal().purpose.is_service() && self.has_own_action();
+        if is_tested { Analysis::missing_requests(self) } else { Vec::new() }
     }
 
     /// Returns the step of the action that the outcome is about. Only its requests come later.
     pub fn outcome_action_step(&self) -> Option<u32> {
-        Some(self.analysis()?.start.step())
+        let last = self.scenario().interventions.last()?;
+        match request::is_usual(&last.action, self.goal()) && self.views_have_outcome() {
+            true => Some(self.analysis()?.start.step()),
+            false => Some(last.step),
+        }
     }
 
     pub fn outcome_claims(&self) -> Option<OutcomeClaims> {
@@ -127,9 +130,7 @@ impl OpenRun {
 
     /// Adds the outcome to a view, unless that would slow down the opening of a large run.
     pub(crate) fn add_outcome(&self, view: &mut RunView, language: Language) {
-        let is_small = self.scenario().processes <= MAX_EAGER_PROCESSES;
-        let is_near = self.last_intervention_step() <= view.steps + MAX_EAGER_STEPS;
-        if !(is_small && is_near || self.outcomes.is_wanted.get() || self.has_cached_outcome()) {
+        if !self.views_have_outcome() {
             return;
         }
         view.outcome = self.outcome(language);
@@ -139,6 +140,14 @@ impl OpenRun {
         }) {
             self.mark_stuck(view, language);
         }
+    }
+
+    fn views_have_outcome(&self) -> bool {
+        let is_small = self.scenario().processes <= MAX_EAGER_PROCESSES;
+        let known_steps = self.tree.current_run().log().last_step();
+        let is_near = self.last_intervention_step() <= known_steps + MAX_EAGER_STEPS;
+        let is_performed = self.script.performed.contains_key(&self.tree.current_branch().id);
+        is_small && is_near || is_performed || self.has_cached_outcome()
     }
 
     fn goal(&self) -> Goal {
@@ -157,11 +166,16 @@ impl OpenRun {
             .is_some_and(|entry| entry.scenario == *self.scenario())
     }
 
-    fn analysis(&self) -> Option<Rc<Analysis>> {
+    fn analysis(&self) -> Option<Arc<Analysis>> {
         if !self.has_cached_outcome() {
-            let analysis = self.has_own_action().then(|| Analysis::of_last_action(self)).flatten();
+            let analysis = match self.has_own_action() {
+                true => Analysis::of_last_action(self),
+                false => self.is_opening_with_other_settings().then(|| {
+                    Analysis::of_continuation(Cursor::at(self, self.last_intervention_step()))
+                }),
+            };
             let scenario = self.scenario().clone();
-            let entry = CacheEntry { scenario, analysis: analysis.map(Rc::new), worded: None };
+            let entry = CacheEntry { scenario, analysis: analysis.map(Arc::new), worded: None };
             self.outcomes.entry.replace(Some(entry));
         }
         self.outcomes.entry.borrow().as_ref()?.analysis.clone()
@@ -169,15 +183,27 @@ impl OpenRun {
 
     /// True if the run has properties, and an intervention that its built-in scenario lacks.
     fn has_own_action(&self) -> bool {
-        let Scenario { name, interventions, .. } = self.scenario();
-        if interventions.is_empty() || self.tree.current_run().state().monitors().is_empty() {
+        let has_properties = !self.tree.current_run().state().monitors().is_empty();
+        has_properties
+            && !self.script.built_in_interventions().starts_with(&self.scenario().interventions)
+    }
+
+    /// True if a parameter of a first screen has changed, other than by injecting a bug.
+    fn is_opening_with_other_settings(&self) -> bool {
+        let now = self.scenario();
+        if now.name.as_deref() != Some(OPENING) {
             return false;
         }
-        let find =
-            |name: &str| self.protocol().scenarios().into_iter().find(|one| one.name == name);
-        let built_in = name.as_deref().and_then(find);
-        self.trace().is_none()
-            && built_in
-                .is_none_or(|built_in| !built_in.scenario.interventions.starts_with(interventions))
+        let bugs = now.settings.bug_settings();
+        let parameters = |scenario: &Scenario| {
+            let mut changed = scenario.changed();
+            changed.retain(|(name, _)| {
+                *name != ShownClocks::FIELD && bugs.iter().all(|(bug, _)| bug != name)
+            });
+            changed
+        };
+        let opening =
+            self.protocol().scenarios().into_iter().find(|built_in| built_in.name == OPENING);
+        opening.is_some_and(|opening| parameters(&opening.scenario) != parameters(now))
     }
 }

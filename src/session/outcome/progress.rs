@@ -14,7 +14,7 @@ const MAX_NAMED: u32 = 2;
 impl OpenRun {
     /// True if the run is of a program that Python would run differently.
     pub(super) fn is_unproved(&self) -> bool {
-        bivalent_protocols::parts::own.is_linked()
+        bivalent_protocols::parts::own::PART.is_linked()
             && *self.protocol() == AnyProtocol::Own
             && own::differs_from_python(self.scenario().settings.text_value(&own::CODE))
     }

@@ -126,7 +126,8 @@ impl Trial {
             if self.is_violated || self.cursor.running().is_empty() {
                 return None;
             }
-            match self.request.status {
+            let status = self.request.status;
+            match status {
                 RequestStatus::Needless | RequestStatus::Answered if self.unserved.is_empty() => {
                     return Some(self.cursor.step());
                 }

@@ -84,13 +84,15 @@ fn random_intervention<P: Protocol>(
             2 => Action::Partition(vec![p]),
             _ => Action::HealAll,
         },
-        25 => match number % 3 {
+        25 => match number % 5 {
             0 => {
                 let chance = number as u16;
                 let quality = LinkQuality { loss: chance, duplicate: chance, reorder: chance };
                 Action::SetLink(Some((p, q)), quality)
             }
             1 => Action::Slow(Some((p, q)), delay),
+            2 => Action::Lag(p, Time(delay.0 * 5)),
+            3 => Action::Move(p, engine.position(q)),
             _ => Action::SetLink(None, LinkQuality::default()),
         },
         26 => match number % 5 {

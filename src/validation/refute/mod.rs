@@ -5,6 +5,7 @@
 //! many possible futures where a property is reported as impossible, guaranteed or not yet
 //! satisfied. `reasons` tests the claims from which verdicts argue, `statements` checks what an
 //! explanation says about the processes it names, and `sentences` checks the generated text.
+//! `outcomes` checks what is said to come of the last action.
 //!
 //! Protocols come from the registry, so a new one is fuzzed without changes here. A failing run is
 //! shrunk and reported as an ordinary scenario.
@@ -12,6 +13,7 @@
 mod budget;
 mod interventions;
 mod liveness;
+mod outcomes;
 mod reasons;
 mod safety;
 mod sentences;
@@ -247,7 +249,8 @@ fn check_run<P: Protocol + ProtocolText>(
                         budget,
                     )?;
                 }
-                Ok(sentences::check_page_texts(scenario)?)
+                sentences::check_page_texts(scenario)?;
+                outcomes::check_outcome(scenario, budget)
             };
             return end().map_err(|halt| (step, halt));
         }

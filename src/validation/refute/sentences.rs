@@ -52,10 +52,11 @@ pub fn check_page_texts(scenario: &Scenario) -> Result<(), FalseClaim> {
     let Ok(mut session) = open_at_link_step(link) else { return Ok(()) };
     let last = session.at();
     // An overlay can have a node named `1`, which `1 crashes` then refers to.
-    let is_one_a_name = session.view(Language::English).processes.iter().any(|it| it.name == "1");
+    let is_one_a_name =
+        session.view_without_outcome(Language::English).processes.iter().any(|it| it.name == "1");
     let flaw = |text: &str| gap(text).or_else(|| agreement_error(text).filter(|_| !is_one_a_name));
     let mut texts = [Language::English, Language::Chinese].map(|language| {
-        let view = session.view(language);
+        let view = session.view_without_outcome(language);
         let processes = view.processes.into_iter().flat_map(|process| {
             let fields = process.glance.into_iter().chain(process.state).chain(process.stable);
             fields.map(|field| field.value)
@@ -81,7 +82,7 @@ pub fn check_page_texts(scenario: &Scenario) -> Result<(), FalseClaim> {
 }
 
 /// Describes a missing word in a generated sentence, if there is one.
-fn gap(text: &str) -> Option<String> {
+pub fn gap(text: &str) -> Option<String> {
     // This is how a program writes an empty set.
     let text = &text.replace("set()", "{}");
     if let Some(gap) = GAPS.iter().find(|gap| text.contains(**gap)) {

@@ -528,12 +528,13 @@ impl Figure {
         language: Language,
     ) -> Vec<(VerdictStatus, String)> {
         let named = |property: &PropertyStatus| {
-            let PropertyStatus { title, verdict, verdict_title, .. } = property;
+            let (title, verdict) = (&property.title, property.shown_verdict());
+            let verdict_title = property.shown_verdict_title(language);
             let text = match verdict {
                 VerdictStatus::Holds | VerdictStatus::Pending => title.clone(),
                 _ => say!(language, "{title}: {verdict_title}", "{title}：{verdict_title}"),
             };
-            (*verdict, text)
+            (verdict, text)
         };
         if self.properties.is_some() {
             return properties.iter().filter(|it| self.shows(&it.name)).map(named).collect();

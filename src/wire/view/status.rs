@@ -2,7 +2,7 @@
 
 use crate::phrase;
 use crate::property::is_assumption;
-use crate::words::Phrase;
+use crate::words::{Language, Phrase};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -270,13 +270,17 @@ pub struct PropertyStatus {
 impl PropertyStatus {
     /// Returns the verdict that selects the property's icon and colour.
     pub fn shown_verdict(&self) -> VerdictStatus {
-        self.verdict.shown(self.is_unproved)
+        match self.verdict {
+            VerdictStatus::Holds if self.is_unproved => VerdictStatus::Unknown,
+            verdict => verdict,
+        }
     }
-}
 
-impl VerdictStatus {
-    /// Returns `Unknown` in place of a verdict `Holds` that is unproved.
-    pub fn shown(self, is_unproved: bool) -> Self {
-        if is_unproved && self == Self::Holds { Self::Unknown } else { self }
+    /// Returns the words for [`Self::shown_verdict`].
+    pub fn shown_verdict_title(&self, language: Language) -> String {
+        match self.shown_verdict() == self.verdict {
+            true => self.verdict_title.clone(),
+            false => phrase!("not confirmed", "未能确认").say(language).to_owned(),
+        }
     }
 }

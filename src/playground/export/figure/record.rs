@@ -75,7 +75,7 @@ pub fn record_stage(
     session: &mut Session,
     first: u32,
     language: Language,
-    on_step: &mut dyn FnMut(&Verdicts),
+    on_step: &mut dyn FnMut(&[PropertyStatus]),
 ) -> Film {
     let whole = session.view(language);
     let processes = whole.processes.len() as u32;
@@ -168,7 +168,7 @@ pub fn last_step(session: &mut Session, figure: &Figure, language: Language) -> 
         return scenario.at.max(noted);
     }
     let scripted = scenario.interventions.last().map_or(0, |last| last.step);
-    let end = match session.view(language).script.length {
+    let end = match session.view_without_outcome(language).script.length {
         length if length > from => length,
         _ => from.max(scripted) + DEFAULT_STEPS,
     };
@@ -193,7 +193,13 @@ fn record_run(
     let options = PictureOptions { fork, ..PictureOptions::new(figure, 0.0, language) };
     let canvases = pictures::run_canvases(session, &whole, view, first, options);
     let replay = Replay { figure, view, first, language };
-    Ok(replay.record(session, whole, canvases.into(), &mut |_| {}))
+    let outcome = whole.outcome.clone().filter(|outcome| outcome.is_shown_at(whole.step));
+    let mut recording = replay.record(session, whole, canvases.into(), &mut |_| {});
+    // The last frame is the poster, and an author's caption takes precedence over its text.
+    if let (Some(outcome), Some(last)) = (outcome, recording.moments.last_mut()) {
+        last.text = single_line(&outcome.text(language));
+    }
+    Ok(recording)
 }
 
 /// The steps of a run to record, and how to show them.
@@ -211,7 +217,7 @@ impl Replay<'_> {
         session: &mut Session,
         whole: RunView,
         mut canvases: Vec<Canvas>,
-        on_step: &mut dyn FnMut(&Verdicts),
+        on_step: &mut dyn FnMut(&[PropertyStatus]),
     ) -> Recording {
         let Self { figure, view, first, language } = self;
         let mut moments = Vec::new();
@@ -227,17 +233,13 @@ impl Replay<'_> {
             let mut network = session.network_view(language);
             pictures::prefer_variables(&mut network, &variables);
             let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
-            let verdicts = session.verdicts(language);
+            let verdicts = titled(&session.verdicts(language), &whole.lanes, language);
             on_step(&verdicts);
             moments.push(Moment {
                 time: network.now,
                 duration: network.coming.as_ref().map_or(0, NextStep::duration),
                 text: single_line(&event.text),
-                verdicts: figure.verdicts(
-                    &titled(&verdicts, &whole.lanes, language),
-                    &whole.main_properties,
-                    language,
-                ),
+                verdicts: figure.verdicts(&verdicts, &whole.main_properties, language),
             });
             pictures::draw_step(&mut canvases, view, session, &network, event.process, language);
         }
@@ -262,7 +264,11 @@ fn titled(
 ) -> Vec<PropertyStatus> {
     let titled = |(name, verdict): &(&str, PropertyVerdict)| {
         let known = known.iter().find(|property| property.name == *name)?;
-        Some(property(name, &known.title, verdict.status, language))
+        Some(PropertyStatus {
+            why: verdict.why.clone(),
+            is_unproved: known.is_unproved,
+            ..property(name, &known.title, verdict.status, language)
+        })
     };
     verdicts.iter().filter_map(titled).collect()
 }

@@ -7,7 +7,6 @@ use super::style::{SCENE_STYLES, colours};
 use super::{Moment, record};
 use crate::Session;
 use bivalent_draw::escape_markup as escape;
-use bivalent_engine::check::PropertyVerdict;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{FigureOptions, PropertyStatus, VerdictStatus, phrase, say, title_with_bugs};
 use serde::Serialize;
@@ -26,7 +25,7 @@ const LABELS: [Phrase; 4] = [
 ];
 
 /// A new verdict: the property's index, the status, its title and the reason.
-type VerdictChange = (usize, VerdictStatus, &'static str, String);
+type VerdictChange = (usize, VerdictStatus, String, String);
 
 /// The data that `report.js` reads.
 #[derive(Serialize)]
@@ -54,7 +53,8 @@ pub fn render_report(session: &mut Session, figure: FigureOptions, language: Lan
         phrase!("Events", "事件"),
     ]
     .map(|title| title.say(language));
-    let verdicts: String = view.lanes.iter().map(verdict_html).collect();
+    let verdicts: String =
+        view.lanes.iter().map(|property| verdict_html(property, language)).collect();
     let list: String = film.moments.iter().zip(first..).map(event_html).collect();
     let made = say!(
         language,
@@ -79,10 +79,10 @@ pub fn render_report(session: &mut Session, figure: FigureOptions, language: Lan
     page.render(&film)
 }
 
-fn verdict_html(property: &PropertyStatus) -> String {
-    let name = &property.verdict;
+fn verdict_html(property: &PropertyStatus, language: Language) -> String {
+    let name = property.shown_verdict();
     let title = escape(&property.title);
-    let verdict = escape(&property.verdict_title);
+    let verdict = escape(&property.shown_verdict_title(language));
     let why = escape(&property.why);
     format!(
         "<li data-verdict=\"{name}\"><b>{title}</b> <span class=\"verdict\">{verdict}</span> \
@@ -100,16 +100,21 @@ fn event_html((moment, step): (&Moment, u32)) -> String {
 
 /// Returns the verdicts whose status or reason differs from `known`, and updates `known`.
 fn changed_verdicts(
-    verdicts: &[(&'static str, PropertyVerdict)],
+    verdicts: &[PropertyStatus],
     known: &mut Vec<(VerdictStatus, String)>,
     language: Language,
 ) -> Vec<VerdictChange> {
-    let now = verdicts.iter().map(|(_, verdict)| (verdict.status, verdict.why.clone())).collect();
+    let now = verdicts.iter().map(|property| (property.verdict, property.why.clone())).collect();
     let before = std::mem::replace(known, now);
     let changed = (0..verdicts.len()).filter(|nth| before.get(*nth) != known.get(*nth));
     let change = |nth: usize| {
-        let (name, PropertyVerdict { status, why, .. }) = &verdicts[nth];
-        (nth, *status, status.title_on(name).say(language), why.clone())
+        let property = &verdicts[nth];
+        (
+            nth,
+            property.shown_verdict(),
+            property.shown_verdict_title(language),
+            property.why.clone(),
+        )
     };
     changed.map(change).collect()
 }

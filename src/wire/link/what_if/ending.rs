@@ -1,14 +1,11 @@
-//! Summarizes how a run or history ends, and compares two endings.
+//! Compares the endings of two runs or histories.
 
 use crate::figure::Figure;
-use crate::identifiers::LookupStatus;
 use crate::property::{AGREEMENT, is_assumption};
-use crate::words::{Language, join_chinese, list};
+use crate::words::{Language, join_chinese};
 use crate::{HistoryView, PropertyStatus, RunView, StopKind, VerdictStatus, say};
 use serde::{Deserialize, Serialize};
 
-/// The maximum number of processes that a summary names for one value.
-const MAX_NAMED: usize = 3;
 /// The length above which the reason for a verdict is shortened.
 const MAX_REASON_BYTES: usize = 120;
 
@@ -16,7 +13,7 @@ const MAX_REASON_BYTES: usize = 120;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Ending {
-    /// The decisions, the route of a lookup or the committed entries, if there are any.
+    /// What the run has achieved, or why it is blocked.
     pub summary: Option<String>,
     /// The title of the last caption of an unchanged built-in scenario, which replaces the summary.
     pub headline: Option<String>,
@@ -57,9 +54,9 @@ impl Ending {
             .filter(|it| !is_assumption(&it.name) && figure.shows(&it.name))
             .cloned();
         let shown = figure.properties.as_ref().unwrap_or(&run.main_properties);
-        let summary = route(run, language)
-            .or_else(|| log(run, language))
-            .or_else(|| decisions(run, language))
+        let outcome = run.outcome.as_ref().filter(|outcome| outcome.is_shown_at(run.step));
+        let summary = outcome
+            .map(|outcome| outcome.text(language))
             .or_else(|| shown.is_empty().then(|| run.happened.clone()))
             .map(|text| join_chinese(&text));
         let last = run.script.stops.iter().rfind(|stop| stop.kind == StopKind::Caption);
@@ -100,7 +97,7 @@ impl Ending {
                 ending.summary.as_deref().map(|it| ending.headline.as_deref().unwrap_or(it));
             ComparedEnding {
                 text: brief.filter(|_| !needs_why).or(why).unwrap_or_default().to_owned(),
-                verdict: property.map(|it| (it.verdict, it.title.clone())),
+                verdict: property.map(|it| (it.shown_verdict(), it.title.clone())),
             }
         })
     }
@@ -116,52 +113,4 @@ fn shown_first(all: Vec<PropertyStatus>, shown: &[String]) -> Vec<PropertyStatus
     let (mut first, rest): (Vec<_>, _) = all.into_iter().partition(|it| shown.contains(&it.name));
     first.extend(rest);
     first
-}
-
-fn decisions(run: &RunView, language: Language) -> Option<String> {
-    let mut values = Vec::new();
-    for value in run.processes.iter().filter_map(|process| process.decided) {
-        values.extend((!values.contains(&value)).then_some(value));
-    }
-    let sentence = |value: &u32| {
-        let deciders = run.processes.iter().filter(|it| it.decided == Some(*value));
-        let count = deciders.clone().count();
-        let names = list(language, deciders.map(|process| &process.name));
-        let value = run.values.get(*value as usize).cloned().unwrap_or_else(|| value.to_string());
-        match count {
-            1 => say!(language, "{names} decides {value}.", "{names} 决定了 {value}。"),
-            2..=MAX_NAMED => {
-                say!(language, "{names} decide {value}.", "{names} 都决定了 {value}。")
-            }
-            _ => say!(
-                language,
-                "{count} processes decide {value}.",
-                "{count} 个进程决定了 {value}。"
-            ),
-        }
-    };
-    let sentences: Vec<String> = values.iter().map(sentence).collect();
-    (!sentences.is_empty()).then(|| sentences.join(language.gap()))
-}
-
-fn route(run: &RunView, language: Language) -> Option<String> {
-    let lookup = run.overlay.as_ref()?.lookup.as_ref()?;
-    let owner = run.name(lookup.owner.filter(|_| lookup.status == LookupStatus::Correct)?);
-    let asked = list(language, lookup.hops.iter().map(|(_, to)| run.name(*to)));
-    (!lookup.hops.is_empty()).then(|| {
-        say!(
-            language,
-            "The lookup visits {asked}, and finds {owner}.",
-            "查找经过 {asked}，找到了 {owner}。"
-        )
-    })
-}
-
-fn log(run: &RunView, language: Language) -> Option<String> {
-    let count = run.ledger.as_ref()?.holders.iter().map(|it| it.commit_index).max()?;
-    let committed = say!(language, "Committed entries: {count}.", "已提交 {count} 个条目。");
-    Some(match run.leader().map(|leader| &leader.name) {
-        Some(name) => say!(language, "{name} leads. {committed}", "{name} 是领导者。{committed}"),
-        None => committed,
-    })
 }
