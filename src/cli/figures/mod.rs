@@ -1,7 +1,6 @@
 //! `figures`: reproduces figures from the papers and prints measured and published values side by
 //! side.
 
-mod json_names;
 mod plot;
 
 use super::overlay::run_with_progress;
@@ -106,10 +105,11 @@ fn format_cell(cell: &ResultCell) -> String {
 }
 
 fn as_text(figure: &PaperFigure, table: &ResultTable, language: Language) -> String {
-    let head = std::iter::once(figure.x_axis.label()).chain(table.columns.iter().copied());
+    let head = std::iter::once(figure.x_axis.label())
+        .chain(table.columns.iter().map(|column| column.title));
     let mut rows = vec![head.map(|name| name.say(language).to_owned()).collect::<Vec<_>>()];
     let at = |row: &ResultRow| match figure.x_axis.category(row.at) {
-        Some(name) => name.say(language).to_owned(),
+        Some(category) => category.title.say(language).to_owned(),
         None => row.at.to_string(),
     };
     for row in &table.rows {
@@ -140,14 +140,14 @@ fn as_json(figure: &PaperFigure, table: &ResultTable) -> Value {
     let row = |row: &ResultRow| {
         json!({
             "at": row.at,
-            "name": figure.x_axis.category(row.at).map(json_names::json_name),
+            "name": figure.x_axis.category(row.at).map(|category| category.json_name),
             "cells": row.cells.iter().map(cell).collect::<Vec<_>>(),
         })
     };
     json!({
         "figure": figure.name,
         "source": figure.source,
-        "columns": table.columns.iter().copied().map(json_names::json_name).collect::<Vec<_>>(),
+        "columns": table.columns.iter().map(|column| column.json_name).collect::<Vec<_>>(),
         "rows": table.rows.iter().map(row).collect::<Vec<_>>(),
     })
 }

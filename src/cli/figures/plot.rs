@@ -58,7 +58,7 @@ pub fn render_svg(figure: &PaperFigure, table: &ResultTable, language: Language)
     for ((class, line), y) in heads.into_iter().zip([28.0, 48.0, 66.0]) {
         text(&mut out, class, "start", (SIDE_MARGIN, y), line);
     }
-    for (nth, name) in table.columns.iter().enumerate() {
+    for (nth, column) in table.columns.iter().enumerate() {
         let corner = (
             wide * (nth % PANELS_PER_ROW) as f64,
             HEADER_HEIGHT + PANEL.1 * (nth / PANELS_PER_ROW) as f64,
@@ -69,7 +69,7 @@ pub fn render_svg(figure: &PaperFigure, table: &ResultTable, language: Language)
             "column",
             "start",
             (corner.0 + SIDE_MARGIN, corner.1 + 16.0),
-            name.say(language),
+            column.title.say(language),
         );
         match figure.x_axis {
             XAxis::Categorical(..) => panel.bars(&mut out, language),
@@ -173,7 +173,8 @@ impl<'a> Panel<'a> {
         let scale = (right - left) / self.y.1.max(1e-9);
         for (nth, row) in self.rows.iter().enumerate() {
             let top = self.corner.1 + 28.0 + each * nth as f64;
-            let name = self.over.category(row.at).map_or("", |name| name.say(language));
+            let name =
+                self.over.category(row.at).map_or("", |category| category.title.say(language));
             text(out, "small", "start", (left, top + 11.0), name);
             let Some(cell) = row.cells.get(self.column) else { continue };
             let middle = top + 15.0 + (each - 20.0).clamp(4.0, 14.0) / 2.0;
@@ -303,7 +304,7 @@ mod tests {
         let figure = all_figures().next().expect("there are figures");
         let cell = |paper| ResultCell { measured: Some(20_000), paper, tolerance: None };
         let row = |at, paper| ResultRow { at, cells: vec![cell(paper), cell(None)] };
-        let columns = vec![figure.x_axis.label(), figure.x_axis.label()];
+        let columns = vec![bivalent_validation::papers::Heading::new(figure.x_axis.label()); 2];
         let rows = vec![row(10, Some(30_000)), row(1000, None)];
         let table = ResultTable { columns, rows, notes: Vec::new() };
         let drawn = render_svg(figure, &table, Language::English);

@@ -4,7 +4,7 @@ use super::series::{
     Measurement, MeasurementSeries, compared_cell, from_integer, from_thousandths, measured_cell,
     optionally_compared_cell,
 };
-use super::{ExperimentSize, PaperFigure, ResultCell, ResultRow, XAxis};
+use super::{ExperimentSize, Heading, PaperFigure, ResultCell, ResultRow, XAxis};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use bivalent_overlay::Progress;
 use bivalent_overlay::chord::node::Config;
@@ -15,7 +15,6 @@ use bivalent_overlay::measure::{Histogram, ratio};
 use bivalent_overlay::plane::Position;
 use bivalent_overlay::population::{NodeSet, Population};
 use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
 
 const SOURCE: &str = "Stoica et al., Chord, SIGCOMM 2001";
 
@@ -108,18 +107,19 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     },
 ];
 
-const SPREAD: &[Phrase] = &[
-    phrase!("mean", "均值"),
-    phrase!("1st percentile", "第 1 百分位"),
-    phrase!("99th percentile", "第 99 百分位"),
+const SPREAD: &[Heading] = &[
+    Heading::new(phrase!("mean", "均值")),
+    Heading::new(phrase!("1st percentile", "第 1 百分位")),
+    Heading::new(phrase!("99th percentile", "第 99 百分位")),
 ];
-const MAX_LOAD: &[Phrase] = &[
-    phrase!("99th percentile", "第 99 百分位"),
-    phrase!("maximum", "最大值"),
-    phrase!("share of nodes without keys", "无键节点的比例"),
+const MAX_LOAD: &[Heading] = &[
+    Heading::new(phrase!("99th percentile", "第 99 百分位")),
+    Heading::new(phrase!("maximum", "最大值")),
+    Heading::new(phrase!("share of nodes without keys", "无键节点的比例"))
+        .with_json_name("nodes without keys, of 1"),
 ];
-const DISTRIBUTION: &[Phrase] = &[phrase!("share of lookups", "查找的比例")];
-const FAILED: &[Phrase] = &[phrase!("share of lookups failed", "失败查找的比例")];
+const DISTRIBUTION: &[Heading] = &[Heading::new(phrase!("share of lookups", "查找的比例"))];
+const FAILED: &[Heading] = &[Heading::new(phrase!("share of lookups failed", "失败查找的比例"))];
 
 fn figure_rng(seed: u64, figure: u32, nth: u64) -> KeyedRng {
     KeyedRng::keyed(seed, RngStream::Workload, figure, nth)

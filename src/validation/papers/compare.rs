@@ -2,13 +2,12 @@
 //! churn and failures. These figures are not from a paper.
 
 use super::series::{Measurement, MeasurementSeries, from_thousandths, measured_cell};
-use super::{ExperimentSize, PaperFigure, ResultCell, ResultRow, XAxis};
+use super::{ExperimentSize, Heading, PaperFigure, ResultCell, ResultRow, XAxis};
 use bivalent_engine::sim::Time;
 use bivalent_overlay::compare::{ChurnPlan, Comparison, Plan, Summary};
 use bivalent_overlay::measure::ratio;
 use bivalent_overlay::{Progress, Work};
 use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
 
 const SOURCE: &str = "Bivalent: no paper has this figure";
 
@@ -51,31 +50,38 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     },
 ];
 
-const OVERLAYS: &[Phrase] = &[
-    phrase!("Pastry", "Pastry"),
-    phrase!("One-Hop", "One-Hop"),
-    phrase!("Chord", "Chord"),
-    phrase!("Kademlia", "Kademlia"),
+const OVERLAYS: &[Heading] = &[
+    Heading::new(phrase!("Pastry", "Pastry")),
+    Heading::new(phrase!("One-Hop", "One-Hop")),
+    Heading::new(phrase!("Chord", "Chord")),
+    Heading::new(phrase!("Kademlia", "Kademlia")),
 ];
-const MEASURES: [Phrase; 8] = [
-    phrase!("hops", "跳数"),
-    phrase!("stretch", "路程与直线之比"),
-    phrase!("routing entries per node", "每个节点的路由表项"),
-    phrase!("messages per lookup", "每次查找的消息数"),
-    phrase!("share that hit a failed node", "遇到失效节点的比例"),
-    phrase!("share of lookups failed", "失败查找的比例"),
-    phrase!("maintenance, B/s per node", "维护（每节点每秒字节数）"),
-    phrase!("lookups, B/s per node", "查找（每节点每秒字节数）"),
+const MEASURES: [Heading; 8] = [
+    Heading::new(phrase!("hops", "跳数")),
+    Heading::new(phrase!("stretch", "路程与直线之比")).with_json_name("way over the direct one"),
+    Heading::new(phrase!("routing entries per node", "每个节点的路由表项"))
+        .with_json_name("nodes that a node knows"),
+    Heading::new(phrase!("messages per lookup", "每次查找的消息数"))
+        .with_json_name("messages a lookup"),
+    Heading::new(phrase!("share that hit a failed node", "遇到失效节点的比例"))
+        .with_json_name("share that met a dead node"),
+    Heading::new(phrase!("share of lookups failed", "失败查找的比例")),
+    Heading::new(phrase!("maintenance, B/s per node", "维护（每节点每秒字节数）"))
+        .with_json_name("upkeep, bytes a second and node"),
+    Heading::new(phrase!("lookups, B/s per node", "查找（每节点每秒字节数）"))
+        .with_json_name("lookups, bytes a second and node"),
 ];
-const CHURN: &[Phrase] = &[
-    phrase!("Pastry, failed", "Pastry，失败"),
-    phrase!("One-Hop, failed", "One-Hop，失败"),
-    phrase!("Chord, failed", "Chord，失败"),
-    phrase!("Kademlia, failed", "Kademlia，失败"),
-    phrase!("Pastry, maintenance", "Pastry，维护"),
-    phrase!("One-Hop, maintenance", "One-Hop，维护"),
-    phrase!("Chord, maintenance", "Chord，维护"),
-    phrase!("Kademlia, maintenance", "Kademlia，维护"),
+const CHURN: &[Heading] = &[
+    Heading::new(phrase!("Pastry, failed", "Pastry，失败")),
+    Heading::new(phrase!("One-Hop, failed", "One-Hop，失败")),
+    Heading::new(phrase!("Chord, failed", "Chord，失败")),
+    Heading::new(phrase!("Kademlia, failed", "Kademlia，失败")),
+    Heading::new(phrase!("Pastry, maintenance", "Pastry，维护")).with_json_name("Pastry, upkeep"),
+    Heading::new(phrase!("One-Hop, maintenance", "One-Hop，维护"))
+        .with_json_name("One-Hop, upkeep"),
+    Heading::new(phrase!("Chord, maintenance", "Chord，维护")).with_json_name("Chord, upkeep"),
+    Heading::new(phrase!("Kademlia, maintenance", "Kademlia，维护"))
+        .with_json_name("Kademlia, upkeep"),
 ];
 
 /// One comparison of the overlay networks, and the function that turns its results into table rows.

@@ -5,7 +5,7 @@ use super::geometries::{Geometry, GeometryNetwork};
 use super::series::{
     Measurement, MeasurementSeries, compared_cell, from_integer, from_thousandths, measured_cell,
 };
-use super::{ExperimentSize, PaperFigure, ResultCell, ResultRow, XAxis};
+use super::{ExperimentSize, Heading, PaperFigure, ResultCell, ResultRow, XAxis};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use bivalent_overlay::Progress;
 use bivalent_overlay::dht::Workload;
@@ -15,7 +15,6 @@ use bivalent_overlay::kademlia::{Counts, Kademlia};
 use bivalent_overlay::measure::{Histogram, ratio};
 use bivalent_overlay::population::Population;
 use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
 
 const SOURCE: &str = "Maymounkov, Mazières, Kademlia, IPTPS 2002";
 const GEOMETRIES: &str =
@@ -85,32 +84,34 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     },
 ];
 
-const DEPTH: &[Phrase] = &[
-    phrase!("mean depth", "平均深度"),
-    phrase!("99th percentile", "第 99 百分位"),
-    phrase!("bound", "上界"),
-    phrase!("mean queries", "平均询问数"),
+const DEPTH: &[Heading] = &[
+    Heading::new(phrase!("mean depth", "平均深度")),
+    Heading::new(phrase!("99th percentile", "第 99 百分位")),
+    Heading::new(phrase!("bound", "上界")),
+    Heading::new(phrase!("mean queries", "平均询问数")).with_json_name("mean questions"),
 ];
-const CHURN: &[Phrase] = &[
-    phrase!("share of lookups failed", "失败查找的比例"),
-    phrase!("mean depth", "平均深度"),
-    phrase!("mean queries", "平均询问数"),
+const CHURN: &[Heading] = &[
+    Heading::new(phrase!("share of lookups failed", "失败查找的比例")),
+    Heading::new(phrase!("mean depth", "平均深度")),
+    Heading::new(phrase!("mean queries", "平均询问数")).with_json_name("mean questions"),
 ];
-const VALUES: &[Phrase] = &[
-    phrase!("share found, with republishing", "找到的比例（重新发布）"),
-    phrase!("share found, without republishing", "找到的比例（不再发布）"),
+const VALUES: &[Heading] = &[
+    Heading::new(phrase!("share found, with republishing", "找到的比例（重新发布）"))
+        .with_json_name("share found, published again"),
+    Heading::new(phrase!("share found, without republishing", "找到的比例（不再发布）"))
+        .with_json_name("share found, never again"),
 ];
-const HOP_COLUMNS: &[Phrase] = &[
-    phrase!("mean", "均值"),
-    phrase!("median", "中位数"),
-    phrase!("90th percentile", "第 90 百分位"),
+const HOP_COLUMNS: &[Heading] = &[
+    Heading::new(phrase!("mean", "均值")),
+    Heading::new(phrase!("median", "中位数")),
+    Heading::new(phrase!("90th percentile", "第 90 百分位")),
 ];
-const GEOMETRY_NAMES: &[Phrase] = &[
-    phrase!("XOR", "异或"),
-    phrase!("ring", "环"),
-    phrase!("tree", "树"),
-    phrase!("hypercube", "超立方体"),
-    phrase!("hybrid", "混合"),
+const GEOMETRY_NAMES: &[Heading] = &[
+    Heading::new(phrase!("XOR", "异或")),
+    Heading::new(phrase!("ring", "环")),
+    Heading::new(phrase!("tree", "树")),
+    Heading::new(phrase!("hypercube", "超立方体")),
+    Heading::new(phrase!("hybrid", "混合")),
 ];
 
 /// Measures lookup depth in a static network.

@@ -40,6 +40,25 @@ pub struct PaperFigure {
     pub start: fn(ExperimentSize, u64) -> Box<dyn Experiment>,
 }
 
+/// The heading of a column or category.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Heading {
+    pub title: Phrase,
+    /// The name in JSON output, which must stay the same when the title is reworded.
+    pub json_name: &'static str,
+}
+
+impl Heading {
+    /// Creates a heading that is named after its English title.
+    pub const fn new(title: Phrase) -> Self {
+        Self { title, json_name: title.en }
+    }
+
+    pub const fn with_json_name(self, json_name: &'static str) -> Self {
+        Self { json_name, ..self }
+    }
+}
+
 /// The independent variable of a figure, with its label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum XAxis {
@@ -48,7 +67,7 @@ pub enum XAxis {
     /// A number on a logarithmic scale: `nodes`.
     Logarithmic(Phrase),
     /// Named categories. A row's x value is an index into the list.
-    Categorical(Phrase, &'static [Phrase]),
+    Categorical(Phrase, &'static [Heading]),
 }
 
 impl XAxis {
@@ -60,7 +79,7 @@ impl XAxis {
     }
 
     /// Returns the name of the category with index `at`, or `None` on a numeric axis.
-    pub fn category(self, at: u64) -> Option<Phrase> {
+    pub fn category(self, at: u64) -> Option<Heading> {
         match self {
             Self::Categorical(_, names) => names.get(at as usize).copied(),
             _ => None,
@@ -78,7 +97,7 @@ pub trait Experiment: Work {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ResultTable {
     /// The column labels, without that of the x axis.
-    pub columns: Vec<Phrase>,
+    pub columns: Vec<Heading>,
     /// One row per x value.
     pub rows: Vec<ResultRow>,
     /// Notes on which published values were not reproduced, and on how the paper had to be read to

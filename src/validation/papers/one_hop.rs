@@ -5,13 +5,12 @@
 use super::series::{
     Measurement, MeasurementSeries, compared_cell, from_integer, from_thousandths, measured_cell,
 };
-use super::{ExperimentSize, PaperFigure, ResultRow, XAxis};
+use super::{ExperimentSize, Heading, PaperFigure, ResultRow, XAxis};
 use bivalent_engine::sim::Time;
 use bivalent_overlay::Progress;
 use bivalent_overlay::measure::ratio;
 use bivalent_overlay::one_hop::{OneHop, Role, Settings, formula};
 use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
 
 const SOURCE: &str = "Gupta, Liskov, Rodrigues, One Hop Lookups, HotOS 2003; NSDI 2004";
 
@@ -62,29 +61,37 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     },
 ];
 
-const EVENTS: &[Phrase] = &[
-    phrase!("events per second", "每秒事件数"),
-    phrase!("mean dissemination time, s", "平均传播时间（秒）"),
-    phrase!("bytes per node", "每节点字节数"),
-    phrase!("simulator steps per node and hour", "模拟器步数（每节点每小时）"),
+const EVENTS: &[Heading] = &[
+    Heading::new(phrase!("events per second", "每秒事件数")).with_json_name("events a second"),
+    Heading::new(phrase!("mean dissemination time, s", "平均传播时间（秒）"))
+        .with_json_name("mean time to hear, s"),
+    Heading::new(phrase!("bytes per node", "每节点字节数")).with_json_name("bytes a node"),
+    Heading::new(phrase!("simulator steps per node and hour", "模拟器步数（每节点每小时）"))
+        .with_json_name("steps of the simulator, a node and hour"),
 ];
-const FAILURES: &[Phrase] = &[
-    phrase!("mean dissemination time, s", "平均传播时间（秒）"),
-    phrase!("first attempt failed, %", "首次失败百分比"),
-    phrase!("r t / N, percent", "r t / N（百分比）"),
+const FAILURES: &[Heading] = &[
+    Heading::new(phrase!("mean dissemination time, s", "平均传播时间（秒）"))
+        .with_json_name("mean time to hear, s"),
+    Heading::new(phrase!("first attempt failed, %", "首次失败百分比"))
+        .with_json_name("percent failed at first"),
+    Heading::new(phrase!("r t / N, percent", "r t / N（百分比）")),
 ];
-const ROLES: &[Phrase] = &[
-    phrase!("ordinary node", "普通节点"),
-    phrase!("unit leader", "单元领导者"),
-    phrase!("slice leader", "切片领导者"),
+const ROLES: &[Heading] = &[
+    Heading::new(phrase!("ordinary node", "普通节点")),
+    Heading::new(phrase!("unit leader", "单元领导者")),
+    Heading::new(phrase!("slice leader", "切片领导者")),
 ];
-const BANDWIDTH: &[Phrase] =
-    &[phrase!("sent", "发送"), phrase!("formula", "公式"), phrase!("received", "接收")];
-const TWO_HOPS: &[Phrase] = &[
-    phrase!("entries per node", "每节点表项数"),
-    phrase!("bytes sent by an ordinary node", "普通节点每秒发送字节数"),
-    phrase!("first attempt failed, %", "首次失败百分比"),
-    phrase!("hops", "跳数"),
+const BANDWIDTH: &[Heading] = &[
+    Heading::new(phrase!("sent", "发送")),
+    Heading::new(phrase!("formula", "公式")),
+    Heading::new(phrase!("received", "接收")),
+];
+const TWO_HOPS: &[Heading] = &[
+    Heading::new(phrase!("entries per node", "每节点表项数")).with_json_name("entries a node"),
+    Heading::new(phrase!("bytes sent by an ordinary node", "普通节点每秒发送字节数")),
+    Heading::new(phrase!("first attempt failed, %", "首次失败百分比"))
+        .with_json_name("percent failed at first"),
+    Heading::new(phrase!("hops", "跳数")),
 ];
 
 /// A One-Hop simulation that is measured after a warm-up.

@@ -2,7 +2,7 @@
 //! without a leader (figure 16).
 
 use super::series::{Measurement, MeasurementSeries, compared_cell, from_integer};
-use super::{ExperimentSize, PaperFigure, ResultCell, ResultRow, XAxis};
+use super::{ExperimentSize, Heading, PaperFigure, ResultCell, ResultRow, XAxis};
 use bivalent_engine::run::{Protocol, Scenario};
 use bivalent_engine::sim::{
     Engine, EngineSettings, Event, KeyedRng, Network, ObservedEffect, Observer, ProcessId,
@@ -12,7 +12,6 @@ use bivalent_overlay::Progress;
 use bivalent_protocols::raft::messages::{AppendResult, Message, ServerOutput};
 use bivalent_protocols::{AnyMessage, AnyOutput, AnyProcess, AnyProtocol};
 use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
 
 const SOURCE: &str = "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, extended version, 2014";
 
@@ -55,21 +54,24 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     },
 ];
 
-const SERVERS: &[Phrase] = &[
-    phrase!("leader", "领导者"),
-    phrase!("a", "a"),
-    phrase!("b", "b"),
-    phrase!("c", "c"),
-    phrase!("d", "d"),
-    phrase!("e", "e"),
-    phrase!("f", "f"),
+const SERVERS: &[Heading] = &[
+    Heading::new(phrase!("leader", "领导者")),
+    Heading::new(phrase!("a", "a")),
+    Heading::new(phrase!("b", "b")),
+    Heading::new(phrase!("c", "c")),
+    Heading::new(phrase!("d", "d")),
+    Heading::new(phrase!("e", "e")),
+    Heading::new(phrase!("f", "f")),
 ];
-const ELECTED: &[Phrase] =
-    &[phrase!("votes, of 7", "得票（共 7 票）"), phrase!("rejections", "拒绝次数")];
-const MESSAGES: &[Phrase] = &[phrase!("election", "选举"), phrase!("command", "命令")];
-const LEADERLESS: &[Phrase] = &[
-    phrase!("median, ms", "中位数（毫秒）"),
-    phrase!("90th percentile, ms", "第 90 百分位（毫秒）"),
+const ELECTED: &[Heading] = &[
+    Heading::new(phrase!("votes, of 7", "得票（共 7 票）")),
+    Heading::new(phrase!("rejections", "拒绝次数")).with_json_name("refusals"),
+];
+const MESSAGES: &[Heading] =
+    &[Heading::new(phrase!("election", "选举")), Heading::new(phrase!("command", "命令"))];
+const LEADERLESS: &[Heading] = &[
+    Heading::new(phrase!("median, ms", "中位数（毫秒）")),
+    Heading::new(phrase!("90th percentile, ms", "第 90 百分位（毫秒）")),
 ];
 
 /// The message counts, votes, rejections and leader observed during a Raft run.
@@ -208,16 +210,16 @@ impl Measurement for MessageCounts {
     }
 }
 
-const TIMEOUTS: &[Phrase] = &[
-    phrase!("150-151", "150-151"),
-    phrase!("150-155", "150-155"),
-    phrase!("150-175", "150-175"),
-    phrase!("150-200", "150-200"),
-    phrase!("150-300", "150-300"),
-    phrase!("100-200", "100-200"),
-    phrase!("50-100", "50-100"),
-    phrase!("25-50", "25-50"),
-    phrase!("12-24", "12-24"),
+const TIMEOUTS: &[Heading] = &[
+    Heading::new(phrase!("150-151", "150-151")),
+    Heading::new(phrase!("150-155", "150-155")),
+    Heading::new(phrase!("150-175", "150-175")),
+    Heading::new(phrase!("150-200", "150-200")),
+    Heading::new(phrase!("150-300", "150-300")),
+    Heading::new(phrase!("100-200", "100-200")),
+    Heading::new(phrase!("50-100", "50-100")),
+    Heading::new(phrase!("25-50", "25-50")),
+    Heading::new(phrase!("12-24", "12-24")),
 ];
 
 /// For each of `TIMEOUTS`: the minimum timeout, its random spread, and the published median and

@@ -1,8 +1,7 @@
 //! Experiments whose rows are measured one after another.
 
-use super::{Experiment, ResultCell, ResultRow, ResultTable};
+use super::{Experiment, Heading, ResultCell, ResultRow, ResultTable};
 use bivalent_overlay::{Progress, Work};
-use bivalent_wire::words::Phrase;
 
 /// One measurement that contributes rows to a figure.
 pub(super) trait Measurement {
@@ -25,7 +24,7 @@ const PROGRESS_UNITS: u64 = 1000;
 
 impl MeasurementSeries {
     pub(super) fn start(
-        columns: &[Phrase],
+        columns: &[Heading],
         runs: Vec<Box<dyn Measurement>>,
     ) -> Box<dyn Experiment> {
         let table = ResultTable { columns: columns.to_vec(), ..ResultTable::default() };

@@ -5,11 +5,12 @@ use super::script::{
     start_network_task,
 };
 use super::{PAPER, default_settings};
-use crate::papers::{Experiment, ExperimentSize, PaperFigure, ResultRow, ResultTable, XAxis};
+use crate::papers::{
+    Experiment, ExperimentSize, Heading, PaperFigure, ResultRow, ResultTable, XAxis,
+};
 use bivalent_overlay::measure::ratio;
 use bivalent_overlay::pastry::Keys;
 use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
 
 pub(super) const FIGURES: &[PaperFigure] = &[PaperFigure {
     name: "pastry-cost",
@@ -81,10 +82,12 @@ fn log2(count: u32) -> u64 {
     log * 1000 / 1024
 }
 
-const COSTS: [Phrase; 5] = [
-    phrase!("bytes per node", "每节点字节数"),
-    phrase!("routing table entries per node", "每节点路由表项数"),
-    phrase!("rows per node", "每节点行数"),
-    phrase!("hops per lookup", "每次查找的跳数"),
-    phrase!("bytes per node / log2 N", "每节点字节数除以 log2 N"),
+const COSTS: [Heading; 5] = [
+    Heading::new(phrase!("bytes per node", "每节点字节数")).with_json_name("bytes a node"),
+    Heading::new(phrase!("routing table entries per node", "每节点路由表项数"))
+        .with_json_name("routing table entries a node"),
+    Heading::new(phrase!("rows per node", "每节点行数")).with_json_name("rows a node"),
+    Heading::new(phrase!("hops per lookup", "每次查找的跳数")).with_json_name("hops of a lookup"),
+    Heading::new(phrase!("bytes per node / log2 N", "每节点字节数除以 log2 N"))
+        .with_json_name("bytes a node over log2 N"),
 ];

@@ -5,11 +5,12 @@ use super::script::{
     scripted_experiment, start_network_task,
 };
 use super::{CONTACT, PAPER, default_settings};
-use crate::papers::{Experiment, ExperimentSize, PaperFigure, ResultRow, ResultTable, XAxis};
+use crate::papers::{
+    Experiment, ExperimentSize, Heading, PaperFigure, ResultRow, ResultTable, XAxis,
+};
 use bivalent_overlay::measure::ratio;
 use bivalent_overlay::pastry::{Aim, Fallback, Heuristic, Keys, Quality, Repairs, Settings};
 use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
 
 pub(super) const FIGURES: &[PaperFigure] = &[
     PaperFigure {
@@ -131,10 +132,10 @@ fn figure_9(results: &[TaskResult]) -> ResultTable {
     };
     ResultTable {
         columns: vec![
-            phrase!("optimal before", "失效前最优"),
-            phrase!("sub-optimal before", "失效前次优"),
-            phrase!("optimal after the failures", "失效后最优"),
-            phrase!("optimal after the repair", "修复后最优"),
+            Heading::new(phrase!("optimal before", "失效前最优")),
+            Heading::new(phrase!("sub-optimal before", "失效前次优")),
+            Heading::new(phrase!("optimal after the failures", "失效后最优")),
+            Heading::new(phrase!("optimal after the repair", "修复后最优")),
         ],
         rows: (0..3).map(row).collect(),
         notes: vec![phrase!(
@@ -148,10 +149,10 @@ fn figure_9(results: &[TaskResult]) -> ResultTable {
 /// Figure 10's printed values, in ten-thousandths.
 const FIGURE_10: [i64; 3] = [27_300, 29_600, 27_400];
 
-const STAGES: &[Phrase] = &[
-    phrase!("no failure", "无失效"),
-    phrase!("failures, no repair", "失效未修复"),
-    phrase!("with repair", "有修复"),
+const STAGES: &[Heading] = &[
+    Heading::new(phrase!("no failure", "无失效")),
+    Heading::new(phrase!("failures, no repair", "失效未修复")),
+    Heading::new(phrase!("with repair", "有修复")),
 ];
 
 fn figure_10(results: &[TaskResult]) -> ResultTable {
@@ -160,7 +161,7 @@ fn figure_10(results: &[TaskResult]) -> ResultTable {
         ResultRow { at: stage as u64, cells: vec![result_cell(measured, Some(*paper), Some(500))] }
     };
     ResultTable {
-        columns: vec![phrase!("average hops", "平均跳数")],
+        columns: vec![Heading::new(phrase!("average hops", "平均跳数"))],
         rows: FIGURE_10.iter().enumerate().map(row).collect(),
         notes: vec![phrase!(
             "Routed to the closest node instead of the first of the five closest, the same network takes 3.0 and 3.3 hops; with the numerically closest in the rare case, 2.62 and 2.74. The paper's numbers need both interpretations. A timeout is not a hop.",
@@ -171,14 +172,19 @@ fn figure_10(results: &[TaskResult]) -> ResultTable {
 }
 
 /// Possible ways to count repair requests. The last comes closest to the paper's number.
-const COUNTED: &[Phrase] = &[
-    phrase!("leaf sets", "叶集"),
-    phrase!("routing tables", "路由表"),
-    phrase!("neighbourhoods", "邻居集"),
-    phrase!("all of these", "以上全部"),
-    phrase!("all except liveness probes", "除存活探测以外的全部"),
-    phrase!("leaf sets and entries, up to the first reply", "叶集与路由表项，至首个答复"),
-    phrase!("the same, once all entries were used", "同上，表项全部用过之后"),
+const COUNTED: &[Heading] = &[
+    Heading::new(phrase!("leaf sets", "叶集")),
+    Heading::new(phrase!("routing tables", "路由表")),
+    Heading::new(phrase!("neighbourhoods", "邻居集")),
+    Heading::new(phrase!("all of these", "以上全部")),
+    Heading::new(phrase!("all except liveness probes", "除存活探测以外的全部"))
+        .with_json_name("all but checks of who is there"),
+    Heading::new(phrase!(
+        "leaf sets and entries, up to the first reply",
+        "叶集与路由表项，至首个答复"
+    ))
+    .with_json_name("leaf sets and entries, to the first answer"),
+    Heading::new(phrase!("the same, once all entries were used", "同上，表项全部用过之后")),
 ];
 
 fn repair(results: &[TaskResult]) -> ResultTable {
@@ -207,7 +213,10 @@ fn repair(results: &[TaskResult]) -> ResultTable {
         ResultRow { at: kind as u64, cells: vec![result_cell(each, paper, tolerance)] }
     };
     ResultTable {
-        columns: vec![phrase!("requests per failed node", "每个失效节点的请求数")],
+        columns: vec![
+            Heading::new(phrase!("requests per failed node", "每个失效节点的请求数"))
+                .with_json_name("requests for each failed node"),
+        ],
         rows: (0..COUNTED.len()).map(row).collect(),
         notes: vec![phrase!(
             "The paper reports 57 on average but does not say what it counts. A full repair sends far more requests: a node keeps asking until it finds a replacement or has no node left to ask (often no replacement exists), and probes each candidate. The closest match counts leaf set and entry requests up to the first reply, once all entries have been used: a failed node appears in 16 leaf sets and about 42 routing tables, 58 in total.",

@@ -5,7 +5,9 @@ use super::script::{
     start_network_task,
 };
 use super::{CONTACT, PAPER, default_settings};
-use crate::papers::{Experiment, ExperimentSize, PaperFigure, ResultRow, ResultTable, XAxis};
+use crate::papers::{
+    Experiment, ExperimentSize, Heading, PaperFigure, ResultRow, ResultTable, XAxis,
+};
 use bivalent_overlay::measure::ratio;
 use bivalent_overlay::pastry::{Aim, Heuristic, JoinMode, Keys, Settings, Uptake};
 use bivalent_wire::phrase;
@@ -95,15 +97,15 @@ fn figure_7(_: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
         };
         ResultTable {
             columns: vec![
-                phrase!("SL optimal", "SL 最优"),
-                phrase!("SL sub-optimal", "SL 次优"),
-                phrase!("SL empty", "SL 空"),
-                phrase!("WT optimal", "WT 最优"),
-                phrase!("WT sub-optimal", "WT 次优"),
-                phrase!("WT empty", "WT 空"),
-                phrase!("WTF optimal", "WTF 最优"),
-                phrase!("WTF sub-optimal", "WTF 次优"),
-                phrase!("WTF empty", "WTF 空"),
+                Heading::new(phrase!("SL optimal", "SL 最优")),
+                Heading::new(phrase!("SL sub-optimal", "SL 次优")),
+                Heading::new(phrase!("SL empty", "SL 空")),
+                Heading::new(phrase!("WT optimal", "WT 最优")),
+                Heading::new(phrase!("WT sub-optimal", "WT 次优")),
+                Heading::new(phrase!("WT empty", "WT 空")),
+                Heading::new(phrase!("WTF optimal", "WTF 最优")),
+                Heading::new(phrase!("WTF sub-optimal", "WTF 次优")),
+                Heading::new(phrase!("WTF empty", "WTF 空")),
             ],
             rows: (0..4).map(row).collect(),
             notes: vec![phrase!(
@@ -152,15 +154,15 @@ fn figure_8(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
         };
         ResultTable {
             columns: vec![
-                phrase!("SL standard", "SL 标准"),
-                phrase!("SL estimation", "SL 估计"),
-                phrase!("SL perfect", "SL 完美"),
-                phrase!("WT standard", "WT 标准"),
-                phrase!("WT estimation", "WT 估计"),
-                phrase!("WT perfect", "WT 完美"),
-                phrase!("WTF standard", "WTF 标准"),
-                phrase!("WTF estimation", "WTF 估计"),
-                phrase!("WTF perfect", "WTF 完美"),
+                Heading::new(phrase!("SL standard", "SL 标准")),
+                Heading::new(phrase!("SL estimation", "SL 估计")),
+                Heading::new(phrase!("SL perfect", "SL 完美")),
+                Heading::new(phrase!("WT standard", "WT 标准")),
+                Heading::new(phrase!("WT estimation", "WT 估计")),
+                Heading::new(phrase!("WT perfect", "WT 完美")),
+                Heading::new(phrase!("WTF standard", "WTF 标准")),
+                Heading::new(phrase!("WTF estimation", "WTF 估计")),
+                Heading::new(phrase!("WTF perfect", "WTF 完美")),
             ],
             rows: (0..5).map(row).collect(),
             notes: vec![phrase!(

@@ -4,7 +4,9 @@ use super::script::{
     ScriptTask, lookup_results, mean_hops, result_cell, scripted_experiment, start_network_task,
 };
 use super::{PAPER, default_settings};
-use crate::papers::{Experiment, ExperimentSize, PaperFigure, ResultRow, ResultTable, XAxis};
+use crate::papers::{
+    Experiment, ExperimentSize, Heading, PaperFigure, ResultRow, ResultTable, XAxis,
+};
 use bivalent_overlay::measure::ratio;
 use bivalent_overlay::pastry::{Keys, Outcome};
 use bivalent_wire::phrase;
@@ -124,7 +126,7 @@ fn sizes(
             }
         };
         ResultTable {
-            columns: vec![phrase!("measured", "实测")],
+            columns: vec![Heading::new(phrase!("measured", "实测"))],
             rows: rows.iter().enumerate().map(row).collect(),
             notes: Vec::new(),
         }
@@ -150,7 +152,7 @@ fn figure_5(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
             }
         };
         ResultTable {
-            columns: vec![phrase!("share", "比例")],
+            columns: vec![Heading::new(phrase!("share", "比例"))],
             rows: SHARES.iter().enumerate().map(row).collect(),
             notes: Vec::new(),
         }
