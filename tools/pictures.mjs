@@ -62,6 +62,7 @@ async function photograph(browser, url, screen) {
         serviceWorkers: "block",
       });
       const page = await context.newPage();
+      if (!screen.simple) await page.addInitScript(() => localStorage.setItem("bivalent.screen", "workbench"));
       await screen.before?.(page);
       await page.goto(url + screen.link);
       await reach(page, screen);

@@ -72,12 +72,12 @@ pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome
 }
 
 /// Returns the sentence of an outcome, without its button.
-pub fn outcome_sentence(view: &RunView, outcome: &Outcome) -> SentenceProps {
+pub fn outcome_sentence(outcome: &Outcome) -> SentenceProps {
     let tone = match outcome.kind {
         OutcomeKind::Violated => Tone::Broken,
         OutcomeKind::Blocked | OutcomeKind::Partial => Tone::Stuck,
         OutcomeKind::Stalled | OutcomeKind::TooLate => Tone::Open,
-        _ if view.lanes.iter().any(|property| property.is_stuck) => Tone::Open, // UNPROVED
+        _ if outcome.is_unproved => Tone::Open,
         OutcomeKind::Safe | OutcomeKind::Unchanged | OutcomeKind::Survived => Tone::Survived,
     };
     let is_about_time = matches!(outcome.kind, OutcomeKind::Stalled | OutcomeKind::TooLate);

@@ -45,8 +45,7 @@ impl Announcer {
         if let Some(outcome) =
             view.outcome.as_ref().filter(|it| it.step == view.step && view.script.is_changed)
         {
-            let sentence = [&*outcome.headline, &outcome.reason].join(language.gap());
-            (self.pending, self.is_verdict) = (sentence, true);
+            (self.pending, self.is_verdict) = (outcome.text(language), true);
         } else if let Some(property) = changed {
             (self.pending, self.is_verdict) = (verdict(property, language), true);
         } else if is_followed && !self.is_verdict {

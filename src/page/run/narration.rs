@@ -26,7 +26,7 @@ pub fn shown_outcome<'a>(state: &PageState, view: &'a RunView) -> Option<&'a Out
 /// Returns the sentence at the current step. `captions` are the lettered stops of the track.
 pub fn narrate(state: &PageState, view: &RunView, captions: &[StepNote]) -> SentenceProps {
     if let Some(outcome) = shown_outcome(state, view) {
-        return outcome_sentence(view, outcome);
+        return outcome_sentence(outcome);
     }
     let is_free = state.script().is_some();
     let latest = latest_remark(view, captions, is_free);

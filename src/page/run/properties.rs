@@ -62,7 +62,7 @@ pub fn MainProperties(props: &MainPropertiesProps) -> Html {
     let reason = expanded.and_then(|it| Some(explanation(page, list, find(&it.property)?, it)));
     let row = |property: &PropertyStatus| {
         let mut property = property.clone();
-        property.is_stuck |= props.is_inconclusive; // UNPROVED
+        property.is_unproved |= props.is_inconclusive;
         entry(page, list, &property, None, Html::default())
     };
     let (session, is_open) = (page.session.clone(), reason.is_some());
@@ -87,8 +87,7 @@ fn close_explanation(session: &SessionHandle) {
 
 /// Returns the verdict whose icon a property gets.
 fn shown_verdict(property: &PropertyStatus) -> VerdictStatus {
-    match property.verdict {
-        VerdictStatus::Holds if property.is_stuck => VerdictStatus::Unknown, // UNPROVED
+    match property.shown_verdict() {
         VerdictStatus::Pending if property.is_stuck => VerdictStatus::Impossible,
         verdict => verdict,
     }
@@ -225,7 +224,7 @@ fn entry(
             <button type="button" class="lane-head" aria-expanded={highlight.is_some_and(|highlight| highlight.is_expanded).to_string()} {onclick}>
                 { icons::verdict(shown_verdict(property)) }
                 <span class="lane-title">{ &property.title }</span>
-                <span class={word}>{ property.progress.as_ref().unwrap_or(&property.verdict_title) }</span>
+                <span class={word}>{ property.progress.clone().unwrap_or_else(|| property.shown_verdict_title(page.language)) }</span>
             </button>
             { details }
         </li>

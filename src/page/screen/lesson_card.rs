@@ -143,7 +143,7 @@ fn narrate(
 ) -> SentenceProps {
     let can_judge = view.can_undo && !reading.awaits_prediction() && view.opens.0 != ViewKind::Game;
     if let Some(outcome) = reached_outcome(view).filter(|_| can_judge) {
-        return outcome_sentence(view, outcome);
+        return outcome_sentence(outcome);
     }
     let actions = view.screen.acted.iter().map(|action| action.step);
     let latest = stops.iter().copied().chain(actions).filter(|step| *step <= view.step).max();

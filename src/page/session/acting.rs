@@ -6,12 +6,17 @@ use crate::state::{PageAction, SelectionAction};
 use bivalent_wire::intervention::{Action, ProcessId, format_actions};
 use bivalent_wire::{Answer, Command, Move};
 
-/// True if an action prepares the next step, so that the user wants to see only that.
+/// The Byzantine behaviour in which the user forges each message.
+const FORGED_BY_HAND: &str = "hand";
+
+/// True if an action schedules one event or prepares another action, so that the run must wait.
 fn is_single_step(text: &str) -> bool {
-    matches!(
-        text.parse::<Action>(),
-        Ok(Action::Deliver(_) | Action::Choose(..) | Action::Forge(..))
-    )
+    text.parse::<Action>().is_ok_and(|action| match action {
+        Action::Deliver(_) | Action::Fire(_) | Action::Choose(..) | Action::Forge(..) => true,
+        Action::SetFailures(..) | Action::SetCrashSemantics(_) => true,
+        Action::SetBehaviour(_, behaviour) => behaviour == FORGED_BY_HAND,
+        _ => false,
+    })
 }
 
 impl SessionHandle {

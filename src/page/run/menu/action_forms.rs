@@ -8,7 +8,7 @@ use crate::state::{ActionRejectionReasons, IdentityRc, LayoutAction};
 use bivalent_wire::intervention::{Action, ProcessId};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{ProcessView, RunView, phrase, say};
+use bivalent_wire::{ProcessView, RunView, phrase};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -94,11 +94,9 @@ pub fn crash_form(page: &PageContext, view: &RunView, ondone: &Callback<()>) -> 
     };
     let running = || view.processes.iter().filter(|process| !process.status.is_down());
     let about = if running().next().is_some() { WHICH_CRASHES } else { ALL_DOWN };
-    let role = view.actions.leader.as_ref();
-    let no_leader = role.map(|role| say!(language, "There is no {role} now. ", "现在没有{role}。"));
     html! {
         <>
-            <p class="menu-about">{ no_leader }{ about.say(language) }</p>
+            <p class="menu-about">{ about.say(language) }</p>
             <div class="chips">{ for running().map(button) }</div>
         </>
     }
