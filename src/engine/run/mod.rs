@@ -44,7 +44,7 @@ pub use parameter::{
     SettingError, TextError, TextSyntax, localize_options, option_names, seed_parameter_view,
 };
 pub use presentation::{
-    Appearance, MessageComplexity, MessageCount, ProcessSummary, ProtocolText, StateEntry,
+    Appearance, MessageComplexity, MessageCount, ProcessSummary, ProtocolText, StateEntry, Voice,
     quorum_progress,
 };
 pub use protocol::{InputError, InputSpec, Milestone, Protocol, ProtocolInfo};

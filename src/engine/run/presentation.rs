@@ -106,6 +106,19 @@ pub struct MessageComplexity {
     pub formula: &'static str,
 }
 
+/// The place of a process in the clause about its event, which decides how the sentence goes on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Voice {
+    /// `p0 receives a command`.
+    Active,
+    /// `p0 is asked to read`.
+    Passive,
+    /// `p0's timer fires`.
+    Possessive,
+    /// `An operator tells p0 to commit`.
+    Object,
+}
+
 /// The display texts for a protocol's processes, messages, timers, inputs, outputs and reasons.
 pub trait ProtocolText: Protocol {
     /// Summarizes one of `n` processes and its stable storage.
@@ -227,6 +240,16 @@ pub trait ProtocolText: Protocol {
         _: Language,
     ) -> String {
         String::new()
+    }
+
+    /// Returns the voice of [`Self::describe_input`].
+    fn input_voice(&self, _: &<Self::Process as Process>::Input) -> Voice {
+        Voice::Passive
+    }
+
+    /// Returns the voice of [`Self::describe_choice`].
+    fn choice_voice(&self) -> Voice {
+        Voice::Active
     }
 
     /// Describes the outcome of a random choice of `p`.

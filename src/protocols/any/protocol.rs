@@ -197,6 +197,14 @@ macro_rules! define_any_protocol {
                 match input { $(AnyInput::$Protocol(it) => linked!($module, $module::$Protocol).describe_input(p, it, language),)* }
             }
 
+            fn input_voice(&self, input: &AnyInput) -> bivalent_engine::run::Voice {
+                match input { $(AnyInput::$Protocol(it) => linked!($module, $module::$Protocol).input_voice(it),)* }
+            }
+
+            fn choice_voice(&self) -> bivalent_engine::run::Voice {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).choice_voice(),)* }
+            }
+
             fn describe_choice(&self, p: ProcessId, option: u32, language: Language) -> String {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).describe_choice(p, option, language),)* }
             }

@@ -37,7 +37,7 @@ use crate::shared::reasons;
 use bivalent_engine::check::{Consensus, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Goal, Guarantee, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, Voice,
     option_names,
 };
 use bivalent_engine::run::{Epoch, Standing};
@@ -254,6 +254,10 @@ impl ProtocolText for BenOr {
 
     fn timer_title(&self, _: RetryTimer) -> Phrase {
         labels::RETRY_TIMER
+    }
+
+    fn choice_voice(&self) -> Voice {
+        Voice::Possessive
     }
 
     fn describe_choice(&self, p: ProcessId, side: u32, language: Language) -> String {

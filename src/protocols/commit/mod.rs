@@ -35,7 +35,7 @@ use bivalent_engine::check::{Monitor, Termination, Value};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
     ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
-    Survivor, option_names,
+    Survivor, Voice, option_names,
 };
 use bivalent_engine::run::{Cause, Trace};
 use bivalent_engine::run::{Goal, Purpose, Standing};
@@ -303,6 +303,10 @@ impl ProtocolText for TwoPhaseCommit {
 
     fn timer_title(&self, _: Timeout) -> Phrase {
         phrase!("timeout", "超时")
+    }
+
+    fn input_voice(&self, _: &OperatorDecision) -> Voice {
+        Voice::Object
     }
 
     fn describe_input(

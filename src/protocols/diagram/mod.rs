@@ -28,7 +28,7 @@ use crate::shared::events::{self, INPUTS};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
     BuiltInScenario, InputError, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings,
-    ProtocolText,
+    ProtocolText, Voice,
 };
 use bivalent_engine::run::{
     Intervention, Parameter, RunSpec, Scenario, ScenarioSpec, SettingError, Step, TextSyntax,
@@ -173,6 +173,10 @@ impl ProtocolText for Diagram {
 
     fn timer_title(&self, (): ()) -> Phrase {
         phrase!("", "")
+    }
+
+    fn input_voice(&self, _: &Input) -> Voice {
+        Voice::Active
     }
 
     fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {

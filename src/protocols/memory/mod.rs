@@ -31,7 +31,7 @@ use bivalent_engine::check::{Monitor, Value};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
     ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
-    option_names,
+    Voice, option_names,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
@@ -240,6 +240,10 @@ impl ProtocolText for BitFlips {
 
     fn timer_title(&self, _: ReportTimer) -> Phrase {
         phrase!("next report", "下一次报告")
+    }
+
+    fn input_voice(&self, _: &Input) -> Voice {
+        Voice::Object
     }
 
     fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {

@@ -15,6 +15,7 @@ use crate::shared::service;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{
     self, Goal, ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry,
+    Voice,
 };
 use bivalent_engine::run::{Cause, Trace};
 use bivalent_engine::sim::{GlobalState, ProcessId};
@@ -347,6 +348,10 @@ impl ProtocolText for MultiPaxos {
             Timer::NextOperation => labels::NEXT_OPERATION_TIMER,
             Timer::ClientRetry => labels::RETRY_TIMER,
         }
+    }
+
+    fn input_voice(&self, input: &Input) -> Voice {
+        if matches!(input, Input::Command(_)) { Voice::Active } else { Voice::Passive }
     }
 
     fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {

@@ -6,7 +6,7 @@ use super::{
 };
 use bivalent_engine::run::{
     Cause, Goal, IdSpace, KeyRef, LookupResult, OverlayEvent, ProcessSummary, ProtocolSettings,
-    ProtocolText, Purpose, Scenario, StateEntry, Step, Trace,
+    ProtocolText, Purpose, Scenario, StateEntry, Step, Trace, Voice,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_overlay::peer::LookupTrace;
@@ -106,6 +106,10 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
             Timer::Task(task) => task_title::<P>(task),
             Timer::Join => phrase!("join", "加入"),
         }
+    }
+
+    fn input_voice(&self, input: &Input<P::Task>) -> Voice {
+        if matches!(input, Input::Lookup(_)) { Voice::Active } else { Voice::Passive }
     }
 
     fn describe_input(&self, p: ProcessId, input: &Input<P::Task>, language: Language) -> String {

@@ -34,7 +34,7 @@ use bivalent_engine::check::{
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Goal, Guarantee, InputError, InputSpec, MessageComplexity,
     MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings,
-    ProtocolText, Purpose, Scenario, StateEntry, option_names, quorum_progress,
+    ProtocolText, Purpose, Scenario, StateEntry, Voice, option_names, quorum_progress,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::presentation::{Presentation, ViewKind};
@@ -250,6 +250,10 @@ impl ProtocolText for TotalOrder {
 
     fn timer_title(&self, _: NextOperationTimer) -> Phrase {
         labels::NEXT_OPERATION_TIMER
+    }
+
+    fn input_voice(&self, input: &ClientInput) -> Voice {
+        if input.call.is_some() { Voice::Active } else { Voice::Passive }
     }
 
     fn describe_input(&self, p: ProcessId, request: &ClientInput, language: Language) -> String {

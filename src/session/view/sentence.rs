@@ -1,7 +1,7 @@
 //! Joins the event of a step and its effects into one sentence.
 
-use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText};
-use bivalent_engine::sim::ProcessId;
+use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText, Voice};
+use bivalent_engine::sim::{Action, Event, ProcessId};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, Phrase, list};
@@ -14,7 +14,11 @@ enum Clause {
     /// A verb phrase that gives the reason why the process ignores or rejects the event.
     Refusal(String),
     /// A verb phrase about messages that the step's process sends.
-    Send(String),
+    Send {
+        words: String,
+        /// True if it lists several receivers.
+        has_list: bool,
+    },
     /// A clause with its own subject.
     Other(String),
 }
@@ -32,31 +36,51 @@ pub(super) fn event_line(
     let is_plain = view.turn.is_none() && view.ignored.is_none();
     let mut own = log.reactions(view.step).filter(|_| is_plain && view.process.is_some());
     let whole = own.next().and_then(|step| log.protocol().describe_step(&step, language));
-    let line = whole.unwrap_or_else(|| join(opening, view.process, &clauses, language));
+    let line =
+        whole.unwrap_or_else(|| join(opening, voice(log, view), view.process, &clauses, language));
     say!(language, "{line}.", "{line}。")
 }
 
-fn join(opening: &str, process: Option<u32>, clauses: &[Clause], language: Language) -> String {
+fn voice(log: LogReader<'_, AnyProtocol>, view: &EventView) -> Voice {
+    match log.step_record(view.step).map(|record| &record.event) {
+        _ if view.kind == EventKind::Lost => Voice::Object,
+        Some(Event::Fire { .. }) => Voice::Possessive,
+        Some(Event::Choose { .. }) => log.protocol().choice_voice(),
+        Some(Event::Intervention(action)) => match &**action {
+            Action::Input(_, input) => log.protocol().input_voice(input),
+            Action::Pause(_) => Voice::Passive,
+            Action::SetClock(..) => Voice::Possessive,
+            _ => Voice::Active,
+        },
+        _ => Voice::Active,
+    }
+}
+
+fn join(
+    opening: &str,
+    voice: Voice,
+    process: Option<u32>,
+    clauses: &[Clause],
+    language: Language,
+) -> String {
     let Some(first) = clauses.first() else { return opening.to_owned() };
     let Some(p) = process.map(ProcessId) else {
         let rest = enumerate(None, clauses, language);
         return say!(language, "{opening}: {rest}", "{opening}：{rest}");
     };
-    let after_subject = opening.strip_prefix(&format!("{p} "));
-    let is_active = after_subject.is_some_and(|it| !it.starts_with("is ") && !it.starts_with('的'));
-    let subject = match (language, after_subject) {
-        _ if is_active || matches!(first, Clause::Other(_)) => String::new(),
-        (Language::English, Some(_)) => "it ".to_owned(),
-        (Language::English, None) => format!("{p} "),
-        (Language::Chinese, Some(_)) => String::new(),
-        (Language::Chinese, None) => "它".to_owned(),
+    let subject = match voice {
+        _ if matches!(first, Clause::Other(_)) => String::new(),
+        Voice::Active => String::new(),
+        Voice::Passive => say!(language, "it ", "它"),
+        Voice::Possessive => say!(language, "{p} ", ""),
+        Voice::Object => say!(language, "{p} ", "它"),
     };
     let rest = enumerate(None, clauses, language);
     match first {
         Clause::Refusal(_) => {
             say!(language, "{opening}, but {subject}{rest}", "{opening}，但{subject}{rest}")
         }
-        _ if is_active => enumerate(Some(opening), clauses, language),
+        _ if voice == Voice::Active => enumerate(Some(opening), clauses, language),
         _ => say!(language, "{opening}, so {subject}{rest}", "{opening}，于是{subject}{rest}"),
     }
 }
@@ -64,18 +88,25 @@ fn join(opening: &str, process: Option<u32>, clauses: &[Clause], language: Langu
 /// Lists `clauses` after an optional first one, with a conjunction before the last.
 fn enumerate(first: Option<&str>, clauses: &[Clause], language: Language) -> String {
     let mut text = first.unwrap_or_default().to_owned();
-    let is_simple = clauses.iter().all(|it| matches!(it, Clause::Action(_) | Clause::Send(_)));
+    let is_simple = clauses.iter().all(|it| matches!(it, Clause::Action(_) | Clause::Send { .. }));
+    let follows_list = clauses
+        .iter()
+        .rev()
+        .skip(1)
+        .any(|clause| matches!(clause, Clause::Send { has_list: true, .. }));
     for (nth, clause) in clauses.iter().enumerate() {
         let (Clause::Action(words)
         | Clause::Refusal(words)
-        | Clause::Send(words)
+        | Clause::Send { words, .. }
         | Clause::Other(words)) = clause;
         text += match language {
             _ if text.is_empty() => "",
             Language::English if nth + 1 < clauses.len() => ", ",
-            Language::English if is_simple && !text.contains(" and ") => " and ",
+            Language::English if is_simple && !follows_list => " and ",
             Language::English => ", and ",
-            Language::Chinese if nth + 1 == clauses.len() && matches!(clause, Clause::Send(_)) => {
+            Language::Chinese
+                if nth + 1 == clauses.len() && matches!(clause, Clause::Send { .. }) =>
+            {
                 "，并"
             }
             Language::Chinese => "，",
@@ -176,15 +207,17 @@ fn sends(log: LogReader<'_, AnyProtocol>, view: &EventView, language: Language) 
             return Clause::Other(say!(language, "{who} {verb} {what}", "{who} 发送“{what}”"));
         };
         let left_out = log.process_count().saturating_sub(count);
-        Clause::Send(match processes[..] {
+        let is_broadcast = left_out == 0 || left_out == 1 && !processes.contains(&me);
+        let words = match processes[..] {
             [to] if Some(to) == asker => say!(language, "replies with {what}", "回复“{what}”"),
             [to] if to == me => say!(language, "sends {what} to itself", "向自己发送“{what}”"),
             _ if left_out == 0 => say!(language, "sends {what} to all", "向所有进程发送“{what}”"),
-            [_, _, ..] if left_out == 1 && !processes.contains(&me) => {
+            [_, _, ..] if is_broadcast => {
                 say!(language, "sends {what} to all others", "向其他所有进程发送“{what}”")
             }
             _ => say!(language, "sends {what} to {who}", "向 {who} 发送“{what}”"),
-        })
+        };
+        Clause::Send { words, has_list: count > 1 && !is_broadcast }
     };
     kinds.into_iter().map(clause).collect()
 }

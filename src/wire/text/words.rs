@@ -216,11 +216,11 @@ pub fn quoted(name: &str) -> String {
 }
 
 /// Returns a property's name for use inside a sentence. A Chinese name is quoted, because it may be
-/// a clause, unless it ends in the noun suffix 性.
+/// a clause.
 pub fn property_name(language: Language, name: &str) -> String {
     match language {
-        Language::Chinese if !name.ends_with('性') => quoted(name),
-        _ => name.to_owned(),
+        Language::Chinese => quoted(name),
+        Language::English => name.to_owned(),
     }
 }
 
@@ -234,13 +234,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn chinese_property_names_are_quoted_once_unless_they_have_the_noun_suffix() {
+    fn chinese_property_names_are_quoted_once() {
         let titles = [
             phrase!("agreement", "一致性"),
             phrase!("bounded skew", "时钟偏差有界"),
             phrase!("“safe”", "“safe”"),
         ];
-        assert_eq!(property_names(Language::Chinese, titles), "一致性、“时钟偏差有界”和“safe”");
+        assert_eq!(property_names(Language::Chinese, titles), "“一致性”、“时钟偏差有界”和“safe”");
         assert_eq!(property_names(Language::English, titles), "agreement, bounded skew and “safe”");
     }
 
