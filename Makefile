@@ -60,6 +60,7 @@ bench:
 	@bash tools/dist.sh
 	@node tools/loading.mjs
 	@node tools/bench-page.mjs
+	@node tools/bench-outcome.mjs
 	@node tools/bench-smooth.mjs
 	@node tools/bench-overlay.mjs
 	@node tools/bench-search.mjs

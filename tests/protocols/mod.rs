@@ -3,6 +3,7 @@
 mod chosen;
 mod clocks;
 mod event_lines;
+mod outcomes;
 mod paxos;
 mod pbft;
 mod raft;

@@ -56,7 +56,11 @@ pub struct Goal {
     /// The request that tests a service, or that makes another protocol try again. A missing
     /// argument is filled in.
     pub request: Option<&'static str>,
+    /// The request that shows whether a replica has missed a message.
+    pub read: Option<&'static str>,
     pub quorum: Option<Quorum>,
+    /// True if no timeout ever makes a process give up on the senders that it waits for.
+    pub never_gives_up: bool,
 }
 
 impl Goal {
@@ -66,6 +70,14 @@ impl Goal {
 
     pub fn with_request(self, request: &'static str) -> Self {
         Self { request: Some(request), ..self }
+    }
+
+    pub fn with_read(self, read: &'static str) -> Self {
+        Self { read: Some(read), ..self }
+    }
+
+    pub fn never_giving_up(self) -> Self {
+        Self { never_gives_up: true, ..self }
     }
 
     /// Requires `size` of the first `servers` processes.

@@ -36,7 +36,9 @@ pub(super) fn explain_decision(
     language: Language,
 ) -> Option<String> {
     let coordinator = all.state_of(COORDINATOR);
-    if coordinator.status.is_down() || coordinator.stable.is_heuristic {
+    let has_commit =
+        all.ids().any(|p| logged_outcome(all.state_of(p).stable) == Some(Outcome::Commit));
+    if has_commit || coordinator.status.is_down() || coordinator.stable.is_heuristic {
         return None;
     }
     let lacks_vote = |p: &ProcessId| *p != COORDINATOR && !coordinator.process.votes.contains(*p);
@@ -46,7 +48,7 @@ pub(super) fn explain_decision(
     (has_aborted && !missing.is_empty()).then(|| {
         say!(
             language,
-            "A commit needs every vote, and {COORDINATOR} had no yes from {who}.",
+            "A commit needs every vote, and {COORDINATOR} has no yes from {who}.",
             "提交需要全票赞成，而 {COORDINATOR} 没有拿到 {who} 的赞成票。"
         )
     })

@@ -222,7 +222,7 @@ impl ProtocolText for InitiallyDead {
     consensus_output_text!();
 
     fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Decision).with_majority(scenario.processes)
+        Goal::new(Purpose::Decision).with_majority(scenario.processes).never_giving_up()
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -231,7 +231,7 @@ impl ProtocolText for PrimaryBackup {
     }
 
     fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Register).with_request("write-a")
+        Goal::new(Purpose::Register).with_request("write-a").with_read("read-a").never_giving_up()
     }
 
     fn explain_blocking(

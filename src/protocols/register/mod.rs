@@ -297,7 +297,11 @@ impl ProtocolText for Register {
 
     fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
         let replicas = scenario.settings.get(&REPLICAS).clamp(1, scenario.processes);
-        Goal::new(Purpose::Register).with_request("write").with_majority(replicas)
+        Goal::new(Purpose::Register)
+            .with_request("write")
+            .with_read("read")
+            .never_giving_up()
+            .with_majority(replicas)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -12,9 +12,13 @@ use bivalent_engine::sim::{Action, MessageId, Time};
 use bivalent_wire::OutcomeKind;
 use bivalent_wire::identifiers::LookupStatus;
 use bivalent_wire::property::main_properties;
+use bivalent_wire::words::Language;
 
 /// The steps per process for which a run without progress is shown: about one round of timeouts.
 const SHOWN_STEPS_PER_PROCESS: u32 = 4;
+
+/// The number of such rounds in which clocks drift visibly.
+const SHOWN_ROUNDS_OF_DRIFT: u32 = 10;
 
 /// The steps after a violation in which a more important property may fail too.
 const STEPS_AFTER_VIOLATION: u32 = 100;
@@ -247,7 +251,11 @@ impl Analysis {
         if is_coming(&self.shown) && !is_coming(&self.trial.cursor) {
             while is_coming(&self.shown) && self.shown.advance() {}
         } else {
-            self.shown.seek(end.min(self.start.step() + self.shown_steps()));
+            let mut monitors = self.start.state.monitors().iter();
+            let is_measured =
+                monitors.any(|monitor| monitor.time_series(Language::English).is_some());
+            let rounds = if is_measured { SHOWN_ROUNDS_OF_DRIFT } else { 1 };
+            self.shown.seek(end.min(self.start.step() + rounds * self.shown_steps()));
         }
     }
 

@@ -12,7 +12,7 @@ use bivalent_engine::sim::{
 };
 use bivalent_protocols::{AnyProcess, AnyProtocol, AnyReason};
 use bivalent_wire::RoleKind;
-use bivalent_wire::property::{PROGRESS, TERMINATION, is_assumption};
+use bivalent_wire::property::{NO_FAULT, PROGRESS, TERMINATION, is_assumption};
 use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -26,6 +26,7 @@ pub(super) struct Effects {
     pub ignored: Option<AnyReason>,
     /// The value that was decided or read.
     pub value: Option<Value>,
+    pub proposed: Option<Value>,
     pub ends_lookup: bool,
 }
 
@@ -84,7 +85,7 @@ impl Cursor {
 
     /// Replays the run up to this step with a log.
     pub fn replay(&self) -> Option<Box<OpenRun>> {
-        let scenario = Scenario { name: None, ..self.scenario_here() };
+        let scenario = self.scenario_here();
         open_at_link_step(Link { scenario, checks: Vec::new() }).ok()
     }
 
@@ -128,6 +129,7 @@ impl Cursor {
             }
             ObservedEffect::Output(_, output) => {
                 effects.value = protocol.final_value(output).or(effects.value);
+                effects.proposed = protocol.values(output).1.or(effects.proposed);
                 effects.ends_lookup |=
                     matches!(protocol.overlay_event(output), Some(OverlayEvent::Finished(_)));
             }
@@ -213,7 +215,7 @@ impl Cursor {
             // The status of a built-in liveness property is costly, and never a violation.
             let can_fail = match monitor.name() {
                 TERMINATION | PROGRESS => monitor.is_violated().is_some(),
-                name => !is_assumption(name),
+                name => !is_assumption(name) && name != NO_FAULT,
             };
             can_fail && monitor.status(self.engine()) == VerdictStatus::Violated
         };

@@ -142,9 +142,7 @@ fn may_be_told(now: &Cursor, waiting: ProcessSet) -> bool {
 /// Returns the senders that the waiting processes cannot do without, if each lacks one.
 fn unreachable_senders(now: &Cursor, waiting: ProcessSet) -> Option<ProcessSet> {
     let engine = now.engine();
-    // Other protocols give up on a sender after a timeout.
-    let never_gives_up = now.goal.purpose == Purpose::Register;
-    if !never_gives_up && !engine.is_quiescent() {
+    if !now.goal.never_gives_up && !engine.is_quiescent() {
         return None;
     }
     let (mut starved, mut senders) = (ProcessSet::default(), ProcessSet::default());

@@ -127,6 +127,8 @@ pub(super) struct Request {
     pub is_passive: bool,
     /// The key of a lookup.
     pub key: u32,
+    /// The replica that is asked to read, in place of the usual request.
+    reader: Option<ProcessId>,
     /// The number of the process that is asked first.
     first_asked: u32,
     /// The processes that are asked last.
@@ -155,7 +157,18 @@ impl Request {
         if let Some(space) = id_space(after) {
             return Self::lookup(action, before, after, &space);
         }
-        let due = Self { avoided: affected(action), ..Self::due() };
+        let buffer = &before.engine().configuration().buffer;
+        let message = action.affected_message().and_then(|id| buffer.get(buffer.find(id)?));
+        let reader = message.map(|envelope| envelope.to).filter(|p| {
+            after.goal.read.is_some()
+                && after.running().contains(*p)
+                && after.leader().is_none_or(|leader| leader.process != *p)
+        });
+        let due = Self { avoided: affected(action), reader, ..Self::due() };
+        // At the start, the clients' own requests still have all their way to go.
+        let is_at_start = purpose == Purpose::Replies
+            && after.step() as usize == after.scenario.interventions.len()
+            && after.now().0 == 0;
         match action {
             _ if after.step() < after.last_planned_step() => due,
             Action::Input(p, _)
@@ -164,7 +177,12 @@ impl Request {
             {
                 Self::made(after, *p, 0)
             }
-            _ if purpose == Purpose::Log || after.waiting().is_empty() || has_fault(after) => due,
+            _ if purpose == Purpose::Log
+                || after.waiting().is_empty()
+                || has_fault(after) && !is_at_start =>
+            {
+                due
+            }
             _ => Self::default(),
         }
     }
@@ -220,12 +238,14 @@ impl Request {
         let targets = match now.goal.purpose {
             Purpose::Log => ProcessSet::from_iter([now.leader()?.process]),
             Purpose::Lookup => now.running(),
+            _ if self.reader.is_some() => now.running().without(now.waiting()),
             _ => request_targets(&now.state).intersection(now.running()).without(now.waiting()),
         };
         let n = now.scenario.processes;
+        let first = self.reader.map_or(self.first_asked, |p| p.0);
         let in_order = |group: ProcessSet| {
             (0..n)
-                .map(move |offset| ProcessId((self.first_asked + offset) % n))
+                .map(move |offset| ProcessId((first + offset) % n))
                 .filter(move |p| group.contains(*p))
         };
         let mut candidates = in_order(targets.without(self.avoided))
@@ -238,7 +258,7 @@ impl Request {
 
     /// Returns the protocol's usual request to `p`.
     pub fn action(&self, now: &Cursor, p: ProcessId) -> Option<Action> {
-        let verb = now.goal.request?;
+        let verb = self.reader.and(now.goal.read).or(now.goal.request)?;
         let inputs = now.protocol().inputs(&now.scenario.settings);
         let numbered = inputs.iter().find(|spec| spec.name == verb && spec.number.is_some());
         let text = match (id_space(now), numbered) {
@@ -256,7 +276,7 @@ impl Request {
 /// True if the action is the kind of request that tests this service.
 pub(super) fn is_usual(action: &Action, goal: Goal) -> bool {
     goal.purpose.is_service()
-        && matches!(action, Action::Input(_, text) if text.split('.').next() == goal.request)
+        && matches!(action, Action::Input(_, text) if [goal.request, goal.read].contains(&text.split('.').next()))
 }
 
 fn has_fault(now: &Cursor) -> bool {

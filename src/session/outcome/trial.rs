@@ -12,6 +12,9 @@ const MIN_STEPS: u32 = 1000;
 const MAX_STEPS: u32 = 20_000;
 const STEPS_PER_PAIR: u32 = 40;
 
+/// The steps within which a goal that stops holding counts as disturbed by the action.
+const DISTURBANCE_STEPS: u32 = 100;
+
 /// The maximum number of requests in a trial: one for each leader.
 pub(super) const MAX_REQUESTS: usize = 4;
 
@@ -76,8 +79,26 @@ impl Trial {
         trial.is_undecided = now.goal.purpose.decides_once()
             && now.scenario.ids().all(|p| now.decision(p).is_none());
         trial.last_progress = now.step();
+        if let Some(disturbed) = trial.at_disturbed_goal() {
+            trial = disturbed;
+        }
         trial.served_at = trial.serve(steps);
         trial
+    }
+
+    /// Returns the trial at the step where a program's goal, which holds now, stops holding soon.
+    fn at_disturbed_goal(&self) -> Option<Self> {
+        let now = &self.cursor;
+        if now.goal.purpose != Purpose::Properties || now.goal_monitors().next().is_none() {
+            return None;
+        }
+        let mut later = self.clone();
+        while later.cursor.waiting().is_empty() {
+            if later.cursor.step() >= now.step() + DISTURBANCE_STEPS || !later.advance() {
+                return None;
+            }
+        }
+        Some(later)
     }
 
     /// Goes on after all were served, in case a property fails or a process gets stuck later.

@@ -9,7 +9,7 @@ use bivalent_protocols::AnyProtocol;
 use bivalent_session::outcome::OutcomeClaims;
 use bivalent_session::{Link, OpenRun, open_at_link_step};
 use bivalent_wire::identifiers::LookupStatus;
-use bivalent_wire::property::{PROGRESS, TERMINATION, is_assumption};
+use bivalent_wire::property::{NO_FAULT, PROGRESS, TERMINATION, is_assumption};
 use bivalent_wire::words::Language::{Chinese, English};
 use bivalent_wire::{Outcome, OutcomeKind, ProcessView, RunView, StopCondition, VerdictStatus};
 
@@ -107,7 +107,10 @@ impl Replay {
         let require = |is_true, truth| self.require(is_true, "an outcome's kind", truth);
         let lookup =
             view.overlay.as_ref().and_then(|overlay| Some(overlay.lookup.as_ref()?.status));
-        let mut guarantees = view.lanes.iter().filter(|property| !is_assumption(&property.name));
+        let mut guarantees = view
+            .lanes
+            .iter()
+            .filter(|property| !is_assumption(&property.name) && property.name != NO_FAULT);
         let is_violated = guarantees.any(|property| property.verdict == VerdictStatus::Violated);
         if kind == OutcomeKind::Violated {
             return require(
@@ -137,7 +140,10 @@ impl Replay {
                 let has_fault =
                     self.running().count() < view.processes.len() || !view.cuts.is_empty();
                 let is_tested = since_action.any(|done| matches!(done.action, Action::Input(..)));
-                require(is_tested || !has_fault, "no request follows the fault")
+                let log = self.run.tree().current_run().log();
+                let is_at_start =
+                    log.step_record(self.action_step).is_some_and(|record| record.time.0 == 0);
+                require(is_tested || is_at_start || !has_fault, "no request follows the fault")
             }
             _ => Ok(()),
         }

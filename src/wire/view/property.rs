@@ -20,6 +20,9 @@ pub const PROGRESS: &str = "progress";
 /// The run stays within the failure and timing assumptions of the algorithm.
 pub const ASSUMPTIONS: &str = "assumptions";
 
+/// No bit of memory has flipped. An injected flip violates it, whatever the protection.
+pub const NO_FAULT: &str = "no-fault";
+
 /// One-Hop's assumption that no join overlaps with another membership event.
 pub const SEPARATE_JOINS: &str = "separate-joins";
 

@@ -37,11 +37,8 @@ impl Wording<'_> {
             }
             (Purpose::Register, Some(p)) => match answer.and_then(|answer| answer.value) {
                 Some(value) => say!(language, "{p} reads {value}", "{p} 读到了 {value}"),
-                None if self.last_request_is_write() => {
-                    say!(language, "{p}'s write completes{anyway}", "{p} 的写操作{anyway}完成了")
-                }
                 None => {
-                    say!(language, "{p}'s operations complete{anyway}", "{p} 的操作{anyway}完成了")
+                    say!(language, "{p}'s write completes{anyway}", "{p} 的写操作{anyway}完成了")
                 }
             },
             (Purpose::Commands, Some(p)) => {
@@ -75,19 +72,17 @@ impl Wording<'_> {
         }
     }
 
-    fn last_request_is_write(&self) -> bool {
-        let last = self.now.scenario.interventions.last();
-        last.is_some_and(|last| crate::outcome::request::is_usual(&last.action, self.now.goal))
-    }
-
     fn decision(&self, anyway: &str) -> String {
         let (language, now) = (self.language, self.now);
         let Some(value) = now.decided_value() else {
             return say!(language, "A decision was made", "决定已经做出");
         };
         let name = self.value(value);
+        let the_value = if name == value.0.to_string() { "The value " } else { "" };
         match self.purpose {
-            Purpose::Choice => say!(language, "{name} is chosen{anyway}", "{anyway}选定了 {name}"),
+            Purpose::Choice => {
+                say!(language, "{the_value}{name} is chosen{anyway}", "{anyway}选定了 {name}")
+            }
             Purpose::Transaction if value == ABORT => {
                 say!(language, "The transaction aborts", "事务中止了")
             }
@@ -98,7 +93,7 @@ impl Wording<'_> {
                 Some(p) => say!(language, "{p} is elected{anyway}", "{p} {anyway}当选"),
                 None => say!(language, "ID {name} is elected", "编号 {name} 当选"),
             },
-            _ => say!(language, "{name} is decided{anyway}", "{anyway}决定了 {name}"),
+            _ => say!(language, "{the_value}{name} is decided{anyway}", "{anyway}决定了 {name}"),
         }
     }
 

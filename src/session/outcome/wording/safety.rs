@@ -1,11 +1,12 @@
 //! The sentences for violations, and for runs without a goal.
 
 use super::{Sentence, Wording, capitalized};
+use crate::outcome::request::Lookup;
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{Protocol, ProtocolText};
-use bivalent_engine::sim::{Event, ProcessId};
+use bivalent_engine::sim::{Engine, Event, ProcessId};
 use bivalent_protocols::AnyProcess;
-use bivalent_wire::property::{AGREEMENT, as_noun};
+use bivalent_wire::property::{AGREEMENT, NO_FAULT, as_noun};
 use bivalent_wire::say;
 use bivalent_wire::words::verbatim;
 
@@ -25,34 +26,49 @@ impl Wording<'_> {
             monitor.name() == AGREEMENT && self.purpose.decides_once() && self.deciders().len() > 1;
         let explained =
             || now.protocol().explain_decision(now.engine(), language).or_else(|| self.decisions());
-        let reason = is_disagreement.then(explained).flatten();
-        Sentence {
-            headline,
-            reason: reason.unwrap_or_else(|| monitor.verdict(now.engine(), language).why),
-        }
+        let reason = match (is_disagreement.then(explained).flatten(), self.cause()) {
+            (None, None) => monitor.verdict(now.engine(), language).why,
+            (decisions, cause) => self.join([decisions, cause]),
+        };
+        Sentence { headline, reason }
+    }
+
+    /// Returns the cause that a built-in protocol recognizes in a new violation.
+    fn cause(&self) -> Option<String> {
+        let violation = self.now.replay()?.script_view(None, self.language).violation?;
+        let is_new = violation.step >= self.analysis.start.step();
+        violation
+            .cause
+            .filter(|_| is_new && violation.data_flow.is_none())
+            .map(|cause| self.full_stop(&cause))
     }
 
     fn misdelivered(&self) -> Sentence {
-        let nodes = self
-            .analysis
-            .trial
-            .lookup
-            .as_ref()
-            .and_then(|lookup| lookup.trace.owner.zip(lookup.trace.true_owner));
-        let reason = nodes.map(|(found, owner)| {
-            let (found, owner) = (ProcessId(found), ProcessId(owner));
-            say!(
-                self.language,
-                "It returns {found}, but the key belongs to {owner}.",
-                "它返回了 {found}，而这个键属于 {owner}。"
-            )
+        let language = self.language;
+        let reason = self.analysis.trial.lookup.as_ref().and_then(|Lookup { trace, missed }| {
+            let (found, owner) = (ProcessId(trace.owner?), ProcessId(trace.true_owner?));
+            Some(match missed.contains(owner) {
+                true => say!(
+                    language,
+                    "{owner} owns the key but did not answer in time, so it returns {found}.",
+                    "这个键属于 {owner}，但它没有及时应答，于是查找返回了 {found}。"
+                ),
+                false => say!(
+                    language,
+                    "It returns {found}, but the key belongs to {owner}.",
+                    "它返回了 {found}，而这个键属于 {owner}。"
+                ),
+            })
         });
-        let headline = say!(self.language, "The lookup finds the wrong node.", "查找找错了节点。");
+        let headline = say!(language, "The lookup finds the wrong node.", "查找找错了节点。");
         Sentence { headline, reason: reason.unwrap_or_default() }
     }
 
     pub(super) fn safe(&self) -> Sentence {
         let (language, now, end) = (self.language, self.now, &self.analysis.trial.cursor);
+        if let Some(sentence) = self.masked_fault().or_else(|| self.skew()) {
+            return sentence;
+        }
         let monitors = now.state.monitors();
         let open =
             monitors.iter().find(|monitor| monitor.status(now.engine()) != VerdictStatus::Holds);
@@ -71,7 +87,7 @@ impl Wording<'_> {
                 let property = self.subject(monitor.as_ref());
                 say!(language, "{property} cannot be checked here.", "此时无法检查{property}。")
             });
-        let reason = self.timestamp().or_else(|| self.skew()).or(unchecked).unwrap_or_else(|| {
+        let reason = self.timestamp().or(unchecked).unwrap_or_else(|| {
             match end.engine().is_quiescent() || end.running().is_empty() {
                 true => say!(
                     language,
@@ -96,7 +112,7 @@ impl Wording<'_> {
     /// Works out the Lamport time at which the action's message arrives.
     fn timestamp(&self) -> Option<String> {
         let (message, step) = (self.analysis.message()?, self.now.step());
-        let clock = |all: &bivalent_engine::sim::Engine<AnyProcess>, p| {
+        let clock = |all: &Engine<AnyProcess>, p| {
             self.now.protocol().logical_clock(&all.configuration().state_of(p).process)
         };
         clock(self.now.engine(), message.from)?;
@@ -115,20 +131,47 @@ impl Wording<'_> {
             "{from} 在时刻 {sent} 发出消息。{to} 的时钟已到 {own}，所以接收时刻是 max({own}, {sent}) + 1 = {received}。"))
     }
 
+    /// Says that a flipped bit has done no harm.
+    fn masked_fault(&self) -> Option<Sentence> {
+        let monitor =
+            self.now.state.monitors().iter().find(|monitor| monitor.name() == NO_FAULT)?;
+        let verdict = monitor.verdict(self.now.engine(), self.language);
+        let headline = say!(self.language, "The fault causes no error.", "这个故障没有造成错误。");
+        (verdict.status == VerdictStatus::Violated)
+            .then_some(Sentence { headline, reason: verdict.why })
+    }
+
     /// Compares the skew of physical clocks with its bound.
-    fn skew(&self) -> Option<String> {
-        let curve = self
-            .now
-            .state
-            .monitors()
-            .iter()
-            .find_map(|monitor| monitor.time_series(self.language))?;
-        let (_, skew) = curve.points.last()?;
-        let [skew, bound] = [*skew, curve.bound].map(|microseconds| microseconds.div_ceil(1000));
-        Some(say!(
-            self.language,
-            "The clocks are within {skew} ms of each other; the bound is {bound} ms.",
-            "各时钟相差不超过 {skew} 毫秒，而上界是 {bound} 毫秒。"
-        ))
+    fn skew(&self) -> Option<Sentence> {
+        let (language, mut monitors) = (self.language, self.now.state.monitors().iter());
+        let (monitor, curve) =
+            monitors.find_map(|monitor| Some((monitor, monitor.time_series(language)?)))?;
+        let [skew, bound] =
+            [curve.points.last()?.1, curve.bound].map(|microseconds| microseconds.div_ceil(1000));
+        let headline = match skew <= bound {
+            true => say!(
+                language,
+                "The clocks stay within {skew} ms.",
+                "各时钟相差不超过 {skew} 毫秒。"
+            ),
+            false => say!(
+                language,
+                "The clocks drift {skew} ms apart.",
+                "各时钟的偏差达到了 {skew} 毫秒。"
+            ),
+        };
+        let reason = match monitor.status(self.now.engine()) {
+            VerdictStatus::Holds => say!(
+                language,
+                "The algorithm guarantees {bound} ms.",
+                "算法保证偏差不超过 {bound} 毫秒。"
+            ),
+            _ => say!(
+                language,
+                "The bound of {bound} ms is guaranteed only after a time without faults or excessive drift.",
+                "只有持续一段时间没有故障、漂移也不过大，才保证不超过 {bound} 毫秒。"
+            ),
+        };
+        Some(Sentence { headline, reason })
     }
 }

@@ -82,6 +82,7 @@ impl Wording<'_> {
         let cost = self.cost().filter(|_| other_value.is_none() && explained.is_none());
         let cause = (self.ignored())
             .or_else(|| self.route())
+            .or_else(|| self.rival_proposal())
             .or(explained)
             .or_else(|| self.repaired())
             .or_else(|| self.other_round())
@@ -103,12 +104,12 @@ impl Wording<'_> {
         Some(say!(self.language, "{p} is the new {leader}.", "{p} 成为新的{leader}。"))
     }
 
-    fn slow_processes(&self) -> ProcessSet {
+    pub(super) fn slow_processes(&self) -> ProcessSet {
         let slow: ProcessSet = self.now.engine().network().lags.keys().copied().collect();
         slow.intersection(self.now.running())
     }
 
-    fn mistaken_for_crashed(&self) -> Option<String> {
+    pub(super) fn mistaken_for_crashed(&self) -> Option<String> {
         let p = self.analysis.old_leader?.process;
         let is_only_slow =
             self.slow_processes().contains(p) && self.now.engine().network().cuts.is_empty();
@@ -248,6 +249,34 @@ impl Wording<'_> {
         ))
     }
 
+    /// Says what became of the value that the user has proposed.
+    fn rival_proposal(&self) -> Option<String> {
+        let Action::Input(p, _) = self.analysis.action()? else { return None };
+        let start = &self.analysis.start;
+        let wanted = start.effects.proposed.filter(|_| self.purpose == Purpose::Choice)?;
+        let (language, chosen) = (self.language, self.now.decided_value()?);
+        let (theirs, winner) = (self.value(wanted), self.value(chosen));
+        match (wanted == chosen, start.state.locked_value()) {
+            (false, Some(_)) => Some(say!(
+                language,
+                "{p} wanted {theirs}, but a majority had already voted for {winner}.",
+                "{p} 想要 {theirs}，但多数派已经投给了 {winner}。"
+            )),
+            (false, None) => Some(say!(
+                language,
+                "{p} wanted {theirs}, but only one value can be chosen.",
+                "{p} 想要 {theirs}，但只能选定一个值。"
+            )),
+            (true, _) => self.other_value().map(|_| {
+                say!(
+                    language,
+                    "No value was chosen yet, so {p} could still win with {theirs}.",
+                    "当时还没有值被选定，所以 {p} 的 {theirs} 还能胜出。"
+                )
+            }),
+        }
+    }
+
     fn route(&self) -> Option<String> {
         let Lookup { trace, missed } = self.analysis.trial.lookup.as_ref()?;
         let (language, origin) = (self.language, ProcessId(trace.origin));
@@ -373,8 +402,8 @@ impl Wording<'_> {
             }
             None => say!(
                 language,
-                "{who} {is} {faulty}, but no process is left waiting.",
-                "{who} {faulty}，但没有进程因此一直等待。"
+                "That works although {who} {is} {faulty}.",
+                "尽管 {who} {faulty}，也没有妨碍这个结果。"
             ),
         })
     }

@@ -21,30 +21,25 @@ impl Wording<'_> {
     }
 
     pub(super) fn partial(&self) -> Sentence {
-        let (achievement, waiting) = (self.achievement(false), self.analysis.trial.waiting());
-        let (who, is) = (self.names(waiting), agreeing(waiting.len(), "is", "are"));
-        let headline = match (self.takeover(), &self.analysis.obstacle) {
-            (Some(takeover), _) => takeover,
-            (
-                None,
-                Some(
-                    Obstacle::CutOff
-                    | Obstacle::OfProtocol
-                    | Obstacle::Unreachable(_)
-                    | Obstacle::Silence,
-                ),
-            ) if self.purpose.decides_once() => {
-                say!(
-                    self.language,
-                    "{achievement}, but not everywhere.",
-                    "{achievement}，但有进程不知道。"
-                )
-            }
-            _ => say!(
-                self.language,
-                "{achievement}, but {who} {is} stuck.",
-                "{achievement}，但 {who} 卡住了。"
+        let (language, achievement) = (self.language, self.achievement(false));
+        if let Some(headline) = self.takeover() {
+            return Sentence {
+                headline,
+                reason: self.join([Some(self.full_stop(&achievement)), self.obstacle()]),
+            };
+        }
+        let headline = match self.purpose {
+            purpose if purpose.decides_once() => say!(
+                language,
+                "{achievement}, but not all know it.",
+                "{achievement}，但还有进程不知道。"
             ),
+            Purpose::Log => say!(
+                language,
+                "{achievement}, but not all can follow.",
+                "{achievement}，但有进程跟不上。"
+            ),
+            _ => say!(language, "Only some get an answer.", "只有部分进程得到应答。"),
         };
         Sentence { headline, reason: self.obstacle().unwrap_or_default() }
     }
@@ -55,6 +50,11 @@ impl Wording<'_> {
             true => self.now.decided_value().is_some(),
             false => trial.answer.is_some(),
         };
+        if let Some((headline, reason)) =
+            self.takeover().zip(self.mistaken_for_crashed()).filter(|_| is_partly_served)
+        {
+            return Sentence { headline, reason };
+        }
         let headline = match self.purpose {
             _ if is_partly_served => self.full_stop(&self.achievement(false)),
             purpose if purpose.decides_once() => {
@@ -75,6 +75,23 @@ impl Wording<'_> {
                 "{goals} still {does} not hold after {horizon}.",
                 "{horizon}之后，{goals}仍不成立。"
             ),
+            _ if is_partly_served
+                && !waiting.is_empty()
+                && waiting.without(self.slow_processes()).is_empty() =>
+            {
+                say!(
+                    language,
+                    "The others do not wait for {who}, which {is} slow and still behind after {horizon}.",
+                    "其他进程不等 {who}；{who} 太慢，{horizon}之后仍没有跟上。"
+                )
+            }
+            _ if self.purpose.decides_once() && waiting.len() == self.now.scenario.processes => {
+                say!(
+                    language,
+                    "They keep trying, and still have none after {horizon}.",
+                    "各进程一直在尝试，{horizon}之后仍没有结果。"
+                )
+            }
             _ if waiting.is_empty() || self.purpose == Purpose::Log && !is_partly_served => {
                 say!(
                     language,

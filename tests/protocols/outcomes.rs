@@ -1,0 +1,151 @@
+//! Tests of the sentence that says what comes of an action, and of the words beside a property.
+
+use bivalent::export::Film;
+use bivalent::session::{self, Session};
+use bivalent::wire::OutcomeKind::{
+    self, Blocked, Partial, Safe, Stalled, Survived, Unchanged, Violated,
+};
+use bivalent::wire::fragment::pack;
+use bivalent::wire::{FileContent, PropertyStatus, VerdictStatus};
+use bivalent::words::Language::{Chinese, English};
+
+fn open(link: &str) -> Session {
+    session::open(&format!("#v1/{link}")).expect(link)
+}
+
+fn termination(run: &mut Session, step: u32) -> PropertyStatus {
+    run.seek(step);
+    run.view(English)
+        .lanes
+        .into_iter()
+        .find(|property| property.name == "termination")
+        .expect("it has one")
+}
+
+fn player(link: &str) -> String {
+    match Film::record(&format!("#v1/{link}"), English).expect(link).player_file().content {
+        FileContent::Text(page) => page,
+        _ => panic!("a player is text"),
+    }
+}
+
+/// A run, the kind of its outcome, and a part of the sentence.
+const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
+    ("commit?n=3&do=3:crash.0", Blocked, "p1 and p2 voted yes and cannot decide without p0"),
+    ("commit?n=3&do=3:crash.0&fig-names=Ann,Bo,Cy", Blocked, "Bo and Cy voted yes"),
+    ("commit?n=3&do=3:drop.1-1", Survived, "p0 has no yes from p1"),
+    ("paxos?proposers=1&do=3:crash.0", Blocked, "No value is proposed"),
+    ("paxos?proposers=1&do=3:crash.3;crash.4", Survived, "three of five are still a majority"),
+    ("paxos?proposers=1&do=3:crash.3;crash.4;crash.2;19:recover.2", Survived, "With p2 back"),
+    ("paxos?proposers=1&do=4:split.3-4", Partial, "p3 and p4 are cut off from the majority"),
+    ("paxos?proposers=1&do=move.2.1000.1000", Unchanged, "The majority did not wait for p2"),
+    ("paxos?proposers=1&do=3:ask.2.propose.Y", Survived, "Y is chosen instead of X"),
+    ("paxos?proposers=1&do=14:ask.2.propose.Y", Survived, "p2 wanted Y, but"),
+    ("paxos?proposers=1&do=lag.0.1500", Stalled, "No decision yet"),
+    ("paxos?loss=900&do=crash.3;crash.4", Stalled, "may only be slow"),
+    ("raft?do=60:lag.3.600", Survived, "p3 was only slow, but the others took it for crashed"),
+    ("pbft?n=6&clients=2&do=turn.0.equivocate", Survived, "p0 told p1 and p2 one thing"),
+    ("pbft?n=6&clients=2&do=turn.0-1.collude", Violated, "The primary p0 equivocated"),
+    ("initially-dead?do=crash.1", Blocked, "without hearing from p1"),
+    ("primary-backup?operations=0&do=crash.0", Blocked, "no backup takes over"),
+    ("primary-backup?n=3&operations=0&bug=own-copy&do=ask.0.write-a;drop.0-1", Violated, "p1"),
+    ("mutex?n=3&do=10:crash.1", Blocked, "must hear from every process, including p1"),
+    ("lamport?n=3&do=3:delay.0-1.70", Safe, "max(4, 1) + 1 = 5"),
+    ("memory?protection=ecc&do=ask.1.flip.3", Safe, "The fault causes no error"),
+    ("chord?n=8&do=lag.3.900", Violated, "N25 owns the key but did not answer in time"),
+];
+
+#[test]
+fn sentences_use_the_terms_of_their_protocol() {
+    let mut wrong = Vec::new();
+    for (link, kind, part) in SENTENCES {
+        let run = open(link);
+        let [english, chinese] =
+            [English, Chinese].map(|language| run.outcome(language).expect(link));
+        if english.kind != *kind
+            || !english.text(English).contains(part)
+            || !chinese.reason.ends_with('。')
+        {
+            wrong.push(format!("{link}: {english:?} {}", chinese.text(Chinese)));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn termination_counts_decisions_and_is_stuck_only_from_the_outcome_on() {
+    let mut run = open("paxos?proposers=1&do=4:split.3-4");
+    let step = run.outcome(English).expect("an outcome").step;
+    let [before, after] = [step - 1, step].map(|step| termination(&mut run, step));
+    assert_eq!((before.progress.as_deref(), before.is_stuck), (Some("3 of 5 decided"), false));
+    assert_eq!((after.progress.as_deref(), after.is_stuck), (Some("stuck"), true));
+    assert_eq!(after.verdict, VerdictStatus::Pending);
+}
+
+#[test]
+fn an_outcome_admits_the_request_that_its_run_lacks() {
+    let outcome = open("raft?do=60:crash.3").outcome(English).expect("an outcome");
+    assert!(outcome.assumed.is_some() && outcome.reason.ends_with("assumes a new request."));
+    let complete =
+        session::open(&outcome.link).expect("its link").outcome(English).expect("an outcome");
+    assert_eq!((complete.assumed, complete.headline), (None, outcome.headline));
+    assert!(outcome.reason.starts_with(&complete.reason) && complete.step > outcome.step);
+}
+
+#[test]
+fn an_outcome_neither_changes_the_run_nor_depends_on_its_step() {
+    let [mut early, mut late] = [(); 2].map(|()| open("paxos?storm=3&do=40:crash.1"));
+    let outcome = early.view(English).outcome;
+    early.seek(200);
+    late.seek(200);
+    assert!(outcome.is_some());
+    assert_eq!(late.view(English).outcome, outcome);
+    assert_eq!(early.view(English).digest, late.view(English).digest);
+}
+
+#[test]
+fn a_late_crash_is_offered_at_a_step_where_it_blocks() {
+    let earlier = open("commit?n=3&do=9:crash.0")
+        .outcome(English)
+        .and_then(|outcome| outcome.earlier)
+        .expect("an offer");
+    let moved = open(&format!("commit?n=3&do={}:{}", earlier.step + 1, earlier.act));
+    assert_eq!(moved.outcome(English).map(|outcome| outcome.kind), Some(Blocked));
+}
+
+#[test]
+fn untouched_and_large_runs_open_without_an_outcome() {
+    assert_eq!(open("paxos").outcome(English), None);
+    let mut large = open("commit?n=30&do=crash.1");
+    assert_eq!(large.view(English).outcome, None);
+    assert!(large.outcome(English).is_some());
+}
+
+#[test]
+fn a_figure_ends_with_the_outcome_only_if_it_shows_it() {
+    let sentence = "cannot decide without p0";
+    assert!(player("commit?n=3&do=3:crash.0&at=20").contains(sentence));
+    assert!(!player("commit?n=3&do=3:crash.0&at=3").contains(sentence));
+}
+
+#[test]
+fn a_program_that_differs_from_python_gets_no_tick() {
+    let source = "seen = [0]\n\ndef mark(items):\n    items[0] = 1\n\ndef on_start():\n    mark(seen)\n\n\
+                  def always_unmarked(ps):\n    return all(p.seen[0] == 0 for p in ps)\n";
+    let link = format!("own?n=2&code={}&do=pause.1&at=1", pack(source));
+    let view = open(&link).view(English);
+    assert!(
+        view.lanes
+            .iter()
+            .all(|property| property.verdict == VerdictStatus::Holds && property.is_unproved),
+        "{:?}",
+        view.lanes
+    );
+    assert!(
+        view.outcome
+            .is_some_and(|outcome| outcome.is_unproved && !outcome.headline.contains("holds"))
+    );
+    let page = player(&link);
+    let (_, frames) = page.rsplit_once("\"moments\":").expect("a track");
+    assert!(frames.contains("[\"unknown\",") && !frames.contains("[\"holds\","));
+}
