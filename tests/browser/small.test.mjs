@@ -85,7 +85,7 @@ for (const viewport of SIZES.slice(0, 2)) {
     await page.keyboard.press("Enter");
     await page.locator("dialog .sheet-head button").tap();
     await until(() => areInSight(page, 5), "five processes in sight");
-    assert.match(await page.locator(".caption .warning").innerText(), /no longer appl(y|ies)/);
+    assert.equal(await page.locator(".caption .warning").count(), 0, "the run is a clean one");
   });
 
   test(`a long reason covers no process (${viewport.width} px)`, async (t) => {

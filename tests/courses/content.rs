@@ -20,7 +20,7 @@ pub fn files() -> Vec<(PathBuf, String)> {
 }
 
 /// Reads the file of this name from every protocol's folder that has one.
-fn protocol_files<T: Content>(file: &str) -> Vec<(PathBuf, AnyProtocol, T)> {
+pub fn protocol_files<T: Content>(file: &str) -> Vec<(PathBuf, AnyProtocol, T)> {
     let root = Path::new("src/protocols");
     let folders = folders_with(root, file).expect("the protocols can be read");
     let read_in = |folder: &String| {

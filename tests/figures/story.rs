@@ -1,11 +1,13 @@
 //! Tests the scripts of runs: captions, derived stops, kept faults and the causes of violations.
 
-use crate::courses::content::{ScenarioFile, scenario_files};
+use crate::courses::content::{ScenarioFile, protocol_files, scenario_files};
+use crate::simulator::actions::opening;
 use crate::support::variants::run_link;
 use bivalent::run::Protocol;
 use bivalent::session::{Condition, ConditionFacts, Session, gallery, open};
 use bivalent::wire::{RunView, ScenarioView, StopKind, VerdictStatus};
 use bivalent::words::Language::{Chinese, English};
+use bivalent_content::screen::Screen;
 use std::error::Error;
 
 /// Returns the built-in scenarios with their names, such as `raft/figure-8`.
@@ -107,7 +109,34 @@ fn every_caption_is_true_of_its_run() {
 }
 
 #[test]
-fn dragging_keeps_scripted_faults_and_withdraws_later_captions() {
+fn every_caption_of_an_opening_is_true_and_its_run_has_no_fault() {
+    let mut wrong = Vec::new();
+    for (path, protocol, screen) in protocol_files::<Screen>("screen.toml") {
+        let (path, mut session) = (path.display(), opening(protocol.info().name));
+        let script = session.view(English).script;
+        assert!(script.faults.is_empty() && script.violation.is_none(), "{path}");
+        assert_eq!(script.length, if screen.opening.endless { 0 } else { screen.opening.until });
+        assert_eq!(script.stops.len(), screen.opening.stops.len(), "{path}");
+        for stop in screen.opening.stops {
+            session.seek(stop.step);
+            for clause in stop.check.0.split(" and ") {
+                if !holds(clause, &mut session).expect(clause) {
+                    wrong.push(format!("{path}: stop {}: `{clause}` is false", stop.step));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn dropped_messages_and_verdicts_are_no_stops() {
+    let mut session = open("#v1/paxos?proposers=1&do=drop.0-2;6:crash.3&at=40").expect("it opens");
+    assert_eq!(stops(&session.view(English)), [(6, "p3 crashes")]);
+}
+
+#[test]
+fn intervene_keeps_scripted_faults_and_withdraws_later_captions() {
     let mut session = built_in("raft/leader-crashes");
     session.seek(10);
     session.intervene("move.0.480.120").expect("a process can be moved");

@@ -233,16 +233,13 @@ fn starter_scenarios_exist() {
 }
 
 #[test]
-fn modified_scenario_describes_its_changes() {
+fn modified_scenario_is_marked_and_loses_its_description() {
     let mut session = open("#v1/pbft?name=one-request&loss=25&do=13:crash.0").expect("it opens");
     let view = session.view(English);
     assert_eq!(view.title, "One request, changed");
-    assert_eq!(view.about, "lost messages: 2.5%; step 13: p0 crashes");
+    assert_eq!(view.about, AnyProtocol::Pbft.info().summary.en);
     let view = session.view(Chinese);
     assert_eq!(view.title, "一个请求（已修改）");
-    assert_eq!(view.about, "丢失的消息：2.5%；第 13 步：p0 崩溃");
-    session.set("loss", "0").expect("a good value");
-    assert_eq!(session.view(English).about, "step 13: p0 crashes");
 
     // An intervention that replaces the scenario's own later ones.
     let mut session =
@@ -250,8 +247,7 @@ fn modified_scenario_describes_its_changes() {
     assert_eq!(session.view(English).title, "The primary crashes");
     session.seek(20);
     session.act("pause.1").expect("it is possible");
-    let about = session.view(English).about;
-    assert_eq!(about, "step 21: p1 is paused; without 1 of the original interventions");
+    assert_eq!(session.view(English).title, "The primary crashes, changed");
     session.undo();
     assert_eq!(session.view(English).title, "The primary crashes");
 

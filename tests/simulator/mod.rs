@@ -1,5 +1,6 @@
 //! Tests of the simulator and the sessions around it.
 
+pub mod actions;
 mod determinism;
 mod failure_models;
 mod memory_budget;

@@ -3,7 +3,7 @@
 use super::Performed;
 use crate::{Link, OpenRun};
 use bivalent_engine::run::{BranchCause, Intervention, RunError, Scenario};
-use bivalent_engine::sim::{Action, ProcessId};
+use bivalent_engine::sim::Action;
 use bivalent_protocols::AnyProtocol;
 
 pub(super) struct Draft {
@@ -42,9 +42,6 @@ impl Draft {
 
     /// Applies the user's actions at the current step.
     pub(super) fn apply(&mut self, actions: &[Action]) -> Result<(), RunError> {
-        if let [Action::Crash(node) | Action::Pause(node) | Action::Move(node, _), ..] = actions {
-            self.repeat_lookup_through(*node);
-        }
         self.run.tree.intervene(actions)?;
         self.cause = self.run.tree.current_branch().cause.clone();
         self.applied.extend_from_slice(actions);
@@ -63,15 +60,5 @@ impl Draft {
     pub(super) fn keep(&mut self, later: Vec<Intervention>) -> Result<(), RunError> {
         self.performed.keeps_script = !later.is_empty();
         self.run.tree.intervene_and_keep(&[], later)
-    }
-
-    /// Repeats an overlay's last lookup if it went through `node`, so that the routes can be compared.
-    fn repeat_lookup_through(&mut self, node: ProcessId) {
-        let Some(space) = self.run.id_space() else { return };
-        let Some(lookup) = self.run.finished_lookup() else { return };
-        if lookup.origin != node.0 && lookup.hops.iter().any(|(_, to)| *to == node.0) {
-            let request = format!("lookup.{}", space.format.write(lookup.key));
-            self.try_request(Action::Input(ProcessId(lookup.origin), request));
-        }
     }
 }

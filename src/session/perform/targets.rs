@@ -196,7 +196,7 @@ impl OpenRun {
     }
 
     /// Returns an overlay's latest lookup, if it has ended.
-    pub(super) fn finished_lookup(&self) -> Option<LookupTrace> {
+    fn finished_lookup(&self) -> Option<LookupTrace> {
         let space = self.id_space()?;
         let request = self.latest_key_request(&space)?;
         let engine = self.tree.current_run().engine();

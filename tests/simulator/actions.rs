@@ -1,0 +1,230 @@
+//! Tests what the page's gestures, buttons and remedies do to a run.
+
+use crate::figures::story::built_in;
+use bivalent::protocols::AnyProtocol;
+use bivalent::run::Protocol;
+use bivalent::session::{Session, gallery, open, plain_link};
+use bivalent::wire::{CLEAN_RUN, Move, OutcomeKind, ProcessStatus, RunView};
+use bivalent::words::Language::English;
+use bivalent_wire::Outcome;
+
+/// Opens the run that a protocol's first screen begins with.
+pub fn opening(protocol: &str) -> Box<Session> {
+    let mut plain = open(&plain_link(protocol)).expect(protocol);
+    open(&plain.view(English).screen.opening).expect(protocol)
+}
+
+fn gesture(text: &str) -> Move {
+    Move::Gesture(text.to_owned())
+}
+
+fn button(name: &str) -> Move {
+    Move::Button(name.to_owned())
+}
+
+/// Acts as the simple screen does, and plays on to the outcome.
+fn play(session: &mut Session, action: &Move) -> Outcome {
+    let place = format!("{action:?} in {}", session.link().write());
+    session.perform(action, true, English).expect(&place);
+    let outcome = session.view(English).outcome.expect(&place);
+    assert!(outcome.step >= session.at(), "{place}");
+    session.seek(outcome.step);
+    assert_eq!(session.at(), outcome.step, "{place}");
+    outcome
+}
+
+fn interventions(session: &Session) -> Vec<String> {
+    session.link().scenario.interventions.iter().map(ToString::to_string).collect()
+}
+
+/// Returns one gesture of each kind. The run's digest seeds the choice of their targets.
+fn gestures(view: &RunView, seed: u64) -> Vec<Move> {
+    let pick = |count: usize| (seed % count.max(1) as u64) as usize;
+    let with = |status| view.processes.iter().filter(move |process| process.status == status);
+    let running: Vec<u32> = with(ProcessStatus::Up).map(|process| process.id).collect();
+    let p = running[pick(running.len())];
+    let mut all = vec![
+        format!("crash.{p}"),
+        format!("split.{p}"),
+        format!("move.{p}.450.550"),
+        format!("move.{p}.0.0;lag.{p}.{}", view.edge_lag),
+    ];
+    all.extend(with(ProcessStatus::Crashed).map(|process| format!("recover.{}", process.id)));
+    if let Some(message) = view.messages.get(pick(view.messages.len())) {
+        all.extend([format!("drop.{}", message.id), format!("delay.{}.100", message.id)]);
+    }
+    all.into_iter().map(Move::Gesture).collect()
+}
+
+/// Tries every button and gesture at the start, midway and at rest, and undoes it.
+fn try_everything(session: &mut Session, until: u32, crashes_each: bool) {
+    session.seek(until);
+    let rest = session.at();
+    for step in [0, rest / 2, rest] {
+        session.seek(step);
+        let (view, before) = (session.view(English), session.link());
+        let mut all = gestures(&view, session.digest());
+        all.extend(view.screen.buttons.iter().map(|offered| button(&offered.name)));
+        if crashes_each {
+            all.extend(view.processes.iter().map(|it| gesture(&format!("crash.{}", it.id))));
+        }
+        for action in all {
+            let outcome = play(session, &action);
+            assert!(!outcome.headline.is_empty(), "{action:?} in {}", view.link);
+            assert_eq!(outcome.assumed, None, "{action:?} in {}", view.link);
+            session.undo();
+            assert_eq!(session.link(), before, "{action:?} is undone at once");
+        }
+    }
+}
+
+#[test]
+fn every_action_on_a_first_screen_reaches_an_outcome() {
+    let openings: Vec<_> = AnyProtocol::ALL.iter().filter_map(|it| it.opening()).collect();
+    assert!(openings.len() >= 22, "all but the two editors");
+    for scenario in openings.into_iter().map(|opening| opening.scenario) {
+        try_everything(&mut opening(scenario.protocol), scenario.at, true);
+    }
+}
+
+#[test]
+fn every_action_in_a_first_scenario_reaches_an_outcome() {
+    for protocol in gallery(English).protocols.iter().filter(|it| it.name != "diagram") {
+        let first = &protocol.scenarios[0];
+        try_everything(&mut open(&first.link).expect("it opens"), first.until, false);
+    }
+}
+
+#[test]
+fn suggested_follow_ups_and_remedies_can_be_performed() {
+    for protocol in AnyProtocol::ALL.iter().filter(|protocol| protocol.screen().is_some()) {
+        let name = protocol.info().name;
+        for offered in opening(name).view(English).screen.buttons {
+            let mut session = opening(name);
+            let outcome = play(&mut session, &button(&offered.name));
+            if outcome.remedy.is_some() {
+                let after = play(&mut session, &Move::Remedy);
+                assert_ne!(after.kind, OutcomeKind::Blocked, "{name}: {}", offered.name);
+            } else if let Some(next) = session.view(English).screen.next {
+                play(&mut session, &button(&next.name));
+            }
+        }
+    }
+}
+
+#[test]
+fn third_late_crash_blocks_paxos_and_the_remedy_does_not_rewind() {
+    let mut session = opening("paxos");
+    session.seek(24);
+    for crash in ["crash.3", "crash.4"] {
+        assert_eq!(play(&mut session, &gesture(crash)).kind, OutcomeKind::Survived);
+    }
+    assert_eq!(interventions(&session), ["3:crash.3", "4:crash.4"]);
+    let next = session.view(English).screen.next.expect("a follow-up");
+    assert_eq!(next.label, "Crash a third");
+    let blocked = play(&mut session, &button(&next.name));
+    assert_eq!(blocked.kind, OutcomeKind::Blocked);
+    let acted = session.view(English).screen.acted;
+    let marks: Vec<_> = acted.iter().map(|it| (it.target.as_str(), it.is_replayed)).collect();
+    assert_eq!(marks, [("p3", false), ("p4", false), ("p2", true)]);
+    assert_eq!(play(&mut session, &Move::Remedy).kind, OutcomeKind::Survived);
+    assert_eq!(session.view(English).screen.acted[3].step, blocked.step + 1);
+}
+
+#[test]
+fn paxos_without_its_only_proposer_waits_for_another_value() {
+    let mut session = opening("paxos");
+    session.seek(24);
+    let outcome = play(&mut session, &button("crash-proposer"));
+    assert_eq!(interventions(&session), ["3:crash.0"]);
+    assert_eq!(outcome.kind, OutcomeKind::Blocked);
+    assert!(outcome.reason.contains("propos"), "{}", outcome.reason);
+    assert_eq!(play(&mut session, &button("propose")).kind, OutcomeKind::Survived);
+}
+
+#[test]
+fn coordinator_crashes_after_the_votes_whenever_the_button_is_pressed() {
+    for step in [0, 2, 6] {
+        let mut session = opening("commit");
+        session.seek(step);
+        assert_eq!(play(&mut session, &button("crash-coordinator")).kind, OutcomeKind::Blocked);
+        assert_eq!(interventions(&session), ["3:crash.0"]);
+        let before = session.link();
+        let error = session.perform(&button("crash-coordinator"), true, English).unwrap_err();
+        assert!(error.contains("undo"), "{error}");
+        assert_eq!(session.link(), before);
+    }
+}
+
+#[test]
+fn pbft_survives_one_liar_but_not_two() {
+    let mut session = opening("pbft");
+    session.seek(29);
+    assert_eq!(play(&mut session, &button("byzantine")).kind, OutcomeKind::Survived);
+    assert!(session.view(English).screen.promise.starts_with("Four replicas"));
+    assert_eq!(play(&mut session, &button("second-liar")).kind, OutcomeKind::Violated);
+}
+
+#[test]
+fn workbench_offers_the_earlier_step_instead_of_rewinding() {
+    let mut session = opening("commit");
+    session.seek(6);
+    session.perform(&gesture("crash.0"), false, English).expect("it is possible");
+    assert_eq!(interventions(&session), ["7:crash.0"]);
+    assert_eq!(play(&mut session, &Move::Earlier).kind, OutcomeKind::Blocked);
+    assert_eq!(interventions(&session).len(), 1);
+}
+
+#[test]
+fn first_action_discards_the_future_of_a_built_in_scenario() {
+    let mut session = built_in("paxos/three-ballots");
+    session.seek(15);
+    session.perform(&gesture("move.2.500.500"), false, English).expect("it is possible");
+    assert_eq!(interventions(&session).last().expect("the move"), "16:move.2.500.500");
+    let script = session.view(English).script;
+    assert_eq!((script.length, script.next_pause(15)), (0, None));
+    session.undo();
+    assert_eq!(session.view(English).script.next_pause(15), Some(17));
+}
+
+#[test]
+fn only_the_workbench_keeps_later_interventions_of_an_own_run() {
+    for (rewinds, expected) in [(false, &["1:crash.4", "6:crash.3"][..]), (true, &["1:crash.4"])] {
+        let mut session = open("#v1/paxos?do=6:crash.3").expect("it opens");
+        session.perform(&gesture("crash.4"), rewinds, English).expect("it is possible");
+        assert_eq!(interventions(&session), expected);
+    }
+}
+
+#[test]
+fn added_request_is_replaced_by_the_next_action_and_is_not_the_users() {
+    let mut session = opening("register");
+    session.seek(9);
+    for crash in ["crash.2", "crash.1"] {
+        session.perform(&gesture(crash), false, English).expect("it is possible");
+    }
+    assert_eq!(interventions(&session)[1..], ["10:crash.2", "11:crash.1", "12:ask.0.write"]);
+    let acted = session.view(English).screen.acted;
+    assert_eq!(acted.iter().map(|it| &it.text).collect::<Vec<_>>(), ["p2 crashes.", "p1 crashes."]);
+    assert_eq!(open(&session.link().write()).expect("it opens").view(English).screen.acted, acted);
+}
+
+#[test]
+fn another_number_of_processes_starts_a_clean_run() {
+    let mut session = built_in("paxos/three-ballots");
+    session.seek(20);
+    session.set(CLEAN_RUN, "n=3").expect("a good value");
+    assert_eq!(interventions(&session), ["1:ask.0.propose.1"]);
+    let view = session.view(English);
+    assert_eq!((view.step, view.script.length, view.warnings.len()), (0, 0, 0));
+    assert_eq!(view.screen.promise, "The processes must choose one value.");
+    session.undo();
+    assert_eq!((session.at(), session.link().scenario.processes), (20, 5));
+}
+
+#[test]
+fn opening_keeps_the_bug_of_the_open_run() {
+    let link = built_in("raft/count-old-terms").view(English).screen.opening;
+    let view = open(&link).expect("it opens").view(English);
+    assert!(view.screen.is_opening && view.broken_rules.len() == 1 && link.contains("no-op=off"));
+}
