@@ -19,6 +19,12 @@ const LONGER: u32 = 50;
 /// The number of other seeds with which it is continued, each for a tenth of those steps.
 const OTHER_SEEDS: u64 = 5;
 
+/// The work of a step is the number of messages in flight, plus this much per effect.
+const WORK_PER_EFFECT: usize = 20;
+
+/// The mean work per step at which a continuation is cut short, because messages flood it.
+const MAX_MEAN_WORK: usize = 200;
+
 /// The steps that computing an outcome is charged.
 const OUTCOME_STEPS: u32 = 5000;
 
@@ -314,10 +320,18 @@ impl Replay {
         let reseeded =
             (1..=OTHER_SEEDS).map(|seed| (state.with_negligible_latency(seed), steps / 10));
         for (mut later, steps) in [(state.clone(), steps)].into_iter().chain(reseeded) {
-            budget.spend(steps)?;
-            let mut is_served = false;
+            let (mut is_served, mut work) = (false, 0);
             for _ in 0..steps {
-                if is_served || !later.step() {
+                budget.spend(1)?;
+                work += later.engine().configuration().buffer.len();
+                let is_flooded = work > MAX_MEAN_WORK * steps as usize
+                    || later.engine().memory_overrun().is_some();
+                if is_served
+                    || is_flooded
+                    || !later.step_with(|engine, observer| engine.step(observer), &mut |_| {
+                        work += WORK_PER_EFFECT
+                    })
+                {
                     break;
                 }
                 is_served = !is_blocked_log
