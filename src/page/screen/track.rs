@@ -107,7 +107,8 @@ pub fn Track(TrackProps { steps, step, stops, actions, onseek }: &TrackProps) ->
         f64::from(step.min(last).saturating_sub(first)) * width / f64::from(length)
     };
     let pills = place(actions, &x, width, language);
-    let current = stops.iter().rposition(|stop| stop <= step);
+    let acted = actions.iter().rfind(|action| action.step <= *step).map_or(0, |last| last.step);
+    let current = stops.iter().rposition(|stop| (acted..=*step).contains(stop));
     // The current stop gets its place first.
     let mut taken: Vec<f64> = Vec::new();
     let stop = |index: usize| {
