@@ -139,7 +139,19 @@ fn paxos_without_its_only_proposer_waits_for_another_value() {
     assert_eq!(interventions(&session), ["3:crash.0"]);
     assert_eq!(outcome.kind, OutcomeKind::Blocked);
     assert!(outcome.reason.contains("propos"), "{}", outcome.reason);
-    assert_eq!(play(&mut session, &button("propose")).kind, OutcomeKind::Survived);
+    let outcome = play(&mut session, &button("propose"));
+    assert!(outcome.headline.starts_with("Y is chosen"), "{}", outcome.headline);
+}
+
+#[test]
+fn lookup_finds_an_added_node() {
+    for overlay in ["chord", "pastry", "kademlia"] {
+        let mut session = opening(overlay);
+        let new = session.link().scenario.processes;
+        assert_eq!(play(&mut session, &button("add-node")).kind, OutcomeKind::Survived);
+        let lookup = session.view(English).overlay.and_then(|view| view.lookup).expect(overlay);
+        assert_eq!(lookup.owner, Some(new), "{overlay}");
+    }
 }
 
 #[test]

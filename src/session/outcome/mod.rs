@@ -150,7 +150,7 @@ impl OpenRun {
         is_small && is_near || is_performed || self.has_cached_outcome()
     }
 
-    fn goal(&self) -> Goal {
+    pub(crate) fn goal(&self) -> Goal {
         self.protocol().goal(self.scenario(), self.tree.current_run().engine())
     }
 

@@ -3,7 +3,7 @@
 use super::draft::Draft;
 use super::{PerformError, is_request};
 use crate::OpenRun;
-use bivalent_engine::run::{BranchCause, Protocol, RunError, Scenario, ScenarioError};
+use bivalent_engine::run::{BranchCause, IdSpace, Protocol, RunError, Scenario, ScenarioError};
 use bivalent_engine::sim::Action;
 use bivalent_protocols::shared::screen::{ButtonSpec, Moment};
 use bivalent_wire::identifiers::ADD_NODE;
@@ -26,7 +26,7 @@ impl OpenRun {
             Moment::Idle => self.is_settled(),
             Moment::Arrives(kind) => {
                 let next = self.tree.current_run().preview_next().and_then(|next| next.message);
-                self.messages_in_flight(Some(kind)).any(|message| Some(message) == next)
+                self.messages_in_flight(Some(kind)).any(|(message, _)| Some(message) == next)
             }
         }
     }
@@ -67,12 +67,7 @@ impl OpenRun {
 impl Draft {
     pub(super) fn press(&mut self, button: &ButtonSpec) -> Result<(), PerformError> {
         if let ([(ADD_NODE, id)], Some(space)) = (button.settings, self.run.id_space()) {
-            self.run.play_until(|run| run.is_at(button.moment));
-            self.run.add_node(&space, &self.run.fill(id, "")?)?;
-            self.cause = self.run.tree.current_branch().cause.clone();
-            let join = self.run.scenario().interventions.last();
-            self.applied.extend(join.map(|join| join.action.clone()));
-            return Ok(());
+            return self.add_node(button, &space, id);
         }
         if button.moment == Moment::Start || !button.settings.is_empty() {
             if let Some((parameter, value)) = button.settings.first() {
@@ -93,6 +88,28 @@ impl Draft {
                 self.apply(&[action])?;
             }
         }
+        Ok(())
+    }
+
+    /// Lets a new node join. Each of the button's requests follows when the network is empty.
+    fn add_node(
+        &mut self,
+        button: &ButtonSpec,
+        space: &IdSpace,
+        id: &str,
+    ) -> Result<(), PerformError> {
+        self.run.play_until(|run| run.is_at(button.moment));
+        self.run.add_node(space, &self.run.fill(id, "")?)?;
+        self.cause = self.run.tree.current_branch().cause.clone();
+        let join = self.run.scenario().interventions.last();
+        self.applied.extend(join.map(|join| join.action.clone()));
+        let joined = self.run.current_step();
+        for template in button.actions.split_terminator(';') {
+            self.run.play_until(|run| run.messages_in_flight(None).next().is_none());
+            let request: Action = self.run.fill(template, "")?.parse().map_err(RunError::from)?;
+            self.try_request(request);
+        }
+        self.run.seek(joined);
         Ok(())
     }
 

@@ -59,6 +59,11 @@ impl Draft {
     /// Plans those of the `later` interventions that remain possible.
     pub(super) fn keep(&mut self, later: Vec<Intervention>) -> Result<(), RunError> {
         self.performed.keeps_script = !later.is_empty();
-        self.run.tree.intervene_and_keep(&[], later)
+        let now = self.run.current_step();
+        let last = self.run.scenario().interventions.last().map_or(0, |last| last.step);
+        self.run.seek(now.max(last));
+        self.run.tree.intervene_and_keep(&[], later)?;
+        self.run.seek(now);
+        Ok(())
     }
 }

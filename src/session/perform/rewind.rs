@@ -105,19 +105,22 @@ impl Draft {
         Ok(proposed.filter(|draft| draft.run.harm() >= least).unwrap_or(from_start))
     }
 
-    /// Starts again with the parameters of `scenario`. The requests and the standing faults apply
-    /// from the first messages on, and interventions in single messages are forgotten.
+    /// Starts again with the parameters of `scenario`. The standing faults apply from the first
+    /// messages on. Interventions in single messages and a service's later requests are forgotten.
     pub(super) fn replayed(&self, mut scenario: Scenario) -> Result<Self, RunError> {
         scenario.interventions.clear();
         scenario.notes.clear();
         let mut draft = Self::new(*self.run.protocol(), scenario)?;
-        for done @ Intervention { action, .. } in &self.run.scenario().interventions {
-            let is_added = self.performed.added_requests.contains(done);
-            if !self.run.is_standing(action) || is_added && !self.run.decides_once() {
-                continue;
-            }
-            if is_added || is_request(action) && self.run.script.is_built_in(action) {
-                draft.try_request(action.clone());
+        let is_service = self.run.goal().purpose.is_service();
+        let mut past = self.run.scenario().interventions.iter().peekable();
+        let script = self.run.script.built_in_interventions();
+        while let Some(done) =
+            past.next_if(|done| is_request(&done.action) && script.contains(done))
+        {
+            draft.try_request(done.action.clone());
+        }
+        for Intervention { action, .. } in past {
+            if !self.run.is_standing(action) || is_service && is_request(action) {
                 continue;
             }
             draft.run.deliver_local_messages();

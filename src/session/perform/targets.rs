@@ -4,12 +4,13 @@ use super::{PerformError, is_request};
 use crate::OpenRun;
 use crate::view::roles::role;
 use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText};
-use bivalent_engine::sim::{Action, GlobalState, LocalState, MessageId, ProcessId};
+use bivalent_engine::sim::{Action, GlobalState, LocalState, MessageId, ProcessId, Time};
 use bivalent_protocols::AnyProcess;
 use bivalent_protocols::shared::screen::Guard;
 use bivalent_wire::identifiers::{LookupStatus, LookupTrace};
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, VALUE_LETTERS};
 use bivalent_wire::{ProcessStatus, RoleKind, phrase};
+use std::cmp::Reverse;
 
 const NO_PROCESS: Phrase = phrase!(
     "No suitable process is running. Restart one, or undo an action.",
@@ -69,6 +70,7 @@ impl OpenRun {
                 "servers" => self.servers().count(),
                 "down" => self.servers().filter(|p| self.local(*p).status.is_down()).count(),
                 "byzantine" => self.byzantine_servers().count(),
+                "requests" => self.request_count(),
                 "partitioned" => usize::from(!network.cuts.is_empty()),
                 _ => {
                     let mut all = self.scenario().settings.all_values();
@@ -83,12 +85,24 @@ impl OpenRun {
     fn resolve(&self, target: &str) -> Result<String, Phrase> {
         if let Some(kind) = target.strip_prefix("message") {
             let kind = kind.strip_prefix(':');
-            return Ok(self.messages_in_flight(kind).min().ok_or(NO_MESSAGE)?.to_string());
+            let latest =
+                self.messages_in_flight(kind).min_by_key(|(id, sent)| (Reverse(*sent), *id));
+            return latest.map(|(id, _)| id.to_string()).ok_or(NO_MESSAGE);
         }
         let scenario = self.scenario();
-        let requests = scenario.interventions.iter().filter(|it| is_request(&it.action)).count();
+        let requests = self.request_count();
         Ok(match target {
             "value" => self.unused_value().to_string(),
+            "letter" => {
+                let named = self.value_names(Language::English).len() as u32;
+                let value = self.unused_value().max(named);
+                let letter = VALUE_LETTERS.chars().nth(value as usize - 1);
+                letter.map_or_else(|| value.to_string(), String::from)
+            }
+            "newest-id" => {
+                let space = self.id_space().ok_or(NO_PROCESS)?;
+                space.format.write(space.id(self.resolve_process("newest")?))
+            }
             "bit" => BITS[requests % BITS.len()].to_string(),
             "seed" => scenario.seed.wrapping_add(1).to_string(),
             "key" => {
@@ -133,6 +147,15 @@ impl OpenRun {
                 Some(Action::Recover(p, _)) => Ok(*p),
                 _ => Err(NO_PROCESS),
             },
+            "newest" => self.scenario().ids().last().ok_or(NO_PROCESS),
+            "before-newest" => {
+                let space = self.id_space().ok_or(NO_PROCESS)?;
+                let newest = self.resolve_process("newest")?;
+                let others = self.scenario().ids().filter(|p| *p != newest && self.is_up(*p));
+                let distance =
+                    |p: &ProcessId| space.format.distance(space.id(*p), space.id(newest));
+                others.min_by_key(distance).ok_or(NO_PROCESS)
+            }
             "hop" => {
                 let LookupTrace { hops, origin, owner, .. } =
                     self.finished_lookup().ok_or(NO_ROUTE)?;
@@ -142,6 +165,10 @@ impl OpenRun {
             }
             _ => Err(NO_PROCESS),
         }
+    }
+
+    fn request_count(&self) -> usize {
+        self.scenario().interventions.iter().filter(|done| is_request(&done.action)).count()
     }
 
     fn local(&self, p: ProcessId) -> LocalState<'_, AnyProcess> {
@@ -183,16 +210,19 @@ impl OpenRun {
             .max_by_key(|p| self.protocol().standing(self.local(*p).process, *p, n).epoch)
     }
 
-    /// Returns the messages on their way to another running process, optionally of one kind.
-    pub(super) fn messages_in_flight(&self, kind: Option<&str>) -> impl Iterator<Item = MessageId> {
-        let buffer = &self.tree.current_run().engine().configuration().buffer;
-        let envelopes = buffer.iter().map(|(_, envelope)| envelope);
-        envelopes
-            .filter(|envelope| envelope.to != envelope.id.from && self.is_up(envelope.to))
-            .filter(move |envelope| {
-                kind.is_none_or(|kind| self.protocol().kind(&envelope.message).0 == kind)
-            })
-            .map(|envelope| envelope.id)
+    /// Returns the messages on their way to another running process, optionally of one kind, with
+    /// the times at which they were sent.
+    pub(super) fn messages_in_flight(
+        &self,
+        kind: Option<&str>,
+    ) -> impl Iterator<Item = (MessageId, Time)> {
+        let engine = self.tree.current_run().engine();
+        engine.configuration().buffer.iter().filter_map(move |(key, envelope)| {
+            let has_kind =
+                kind.is_none_or(|kind| self.protocol().kind(&envelope.message).0 == kind);
+            let is_awaited = envelope.to != envelope.id.from && self.is_up(envelope.to);
+            (has_kind && is_awaited).then(|| (envelope.id, engine.delivery_state(key).sent))
+        })
     }
 
     /// Returns an overlay's latest lookup, if it has ended.

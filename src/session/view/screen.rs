@@ -54,7 +54,8 @@ impl OpenRun {
             challenge: screen.challenge.say(language).to_owned(),
             pictures: screen.pictures.to_vec(),
             is_wide: screen.is_wide,
-            is_endless: screen.is_endless,
+            // News of a fault spreads through an overlay after the lookup that revealed it.
+            is_endless: screen.is_endless || self.id_space().is_some(),
             opening: self.opening_link().unwrap_or_default(),
             is_opening: name == Some(OPENING),
             buttons: variants.filter_map(first_offered).collect(),
