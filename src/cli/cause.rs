@@ -6,7 +6,15 @@ use bivalent_wire::{KeyLine, ViolationView, say};
 
 /// Returns a paragraph that starts with an empty line, or nothing unless a program was explained.
 pub fn format(violation: Option<&ViolationView>, language: Language) -> String {
-    let Some(ViolationView { cause: Some(cause), data_flow: Some(flow), .. }) = violation else {
+    let Some(ViolationView { cause: Some(cause), data_flow: Some(_), .. }) = violation else {
+        return String::new();
+    };
+    format!("\n{}\n{}", text::replace_controls(cause), format_key_lines(violation, language))
+}
+
+/// Returns one row for each key line.
+pub fn format_key_lines(violation: Option<&ViolationView>, language: Language) -> String {
+    let Some(ViolationView { data_flow: Some(flow), .. }) = violation else {
         return String::new();
     };
     let row = |KeyLine { step, line, code, text }: &KeyLine| {
@@ -18,5 +26,5 @@ pub fn format(violation: Option<&ViolationView>, language: Language) -> String {
         ]
     };
     let rows: Vec<_> = flow.lines.iter().map(row).collect();
-    format!("\n{}\n{}", text::replace_controls(cause), text::align_columns(2, &rows))
+    text::align_columns(2, &rows)
 }

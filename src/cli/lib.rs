@@ -35,7 +35,6 @@ mod portfolio;
 mod previews;
 mod program;
 mod refute;
-mod result_table;
 mod run;
 mod seeds;
 mod start;

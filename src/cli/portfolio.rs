@@ -6,10 +6,11 @@ use super::print_notice;
 use super::seeds::interrupt_flag;
 use super::start::SearchStart;
 use bivalent_playground::Session;
-use bivalent_wire::SearchTarget;
 use bivalent_wire::search::schedule::SearchPortfolio;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, group_digits};
+use bivalent_wire::{SearchTarget, say};
 use std::error::Error;
+use std::io::IsTerminal;
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
 use std::thread;
@@ -64,9 +65,10 @@ pub fn run_portfolio_search(
         if is_over || search.is_over() || now >= end || interrupted.load(Ordering::Relaxed) {
             return Ok(search.clone());
         }
-        if now >= next_line {
+        if now >= next_line && std::io::stderr().is_terminal() {
             next_line = now + PROGRESS_INTERVAL;
-            print_notice(&search.describe(language));
+            let states = group_digits(search.visited_state_count());
+            print_notice(&say!(language, "{states} states so far…", "已检查 {states} 个状态……"));
         }
     }
 }

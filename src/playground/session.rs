@@ -3,7 +3,7 @@
 use crate::error::OpenError;
 use bivalent_draw::Timestamps;
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
-use bivalent_engine::run::{InputError, RunError};
+use bivalent_engine::run::{InputError, RunError, Scenario};
 use bivalent_engine::sim::Action;
 #[cfg(feature = "cli")]
 use bivalent_modelcheck::explore::{Reductions, SearchStrategy};
@@ -13,11 +13,13 @@ use bivalent_session::TracePart;
 use bivalent_session::{Link, LoadError, OpenRun, PerformError};
 use bivalent_wire::ShownClocks;
 use bivalent_wire::figure::Figure;
+use bivalent_wire::search::series::{SearchPlan, ShownFinding};
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{
-    BranchComparison, DiagnosticView, EventBatch, EventView, ExplorationStatus, FaultBudget,
-    GraphView, MessageMatrix, Move, OperationView, RoundResult, RunView, SearchAssumptions,
-    SearchRound, SearchTarget, SideBySideRun, StopCondition, ValenceView,
+    BranchComparison, Counterexample, DiagnosticView, EventBatch, EventView, ExplorationStatus,
+    FaultBudget, GraphView, MessageMatrix, Move, OperationView, RoundResult, RunView,
+    SearchAssumptions, SearchRound, SearchScope, SearchTarget, SideBySideRun, StopCondition,
+    ValenceView,
 };
 use std::sync::Arc;
 
@@ -266,6 +268,12 @@ impl Session {
         self.run.switch_to_branch(id)
     }
 
+    /// Opens another scenario of the same protocol as a new branch.
+    pub(crate) fn fork(&mut self, scenario: Scenario) -> Result<(), RunError> {
+        self.exploration = None;
+        self.run.fork(scenario)
+    }
+
     /// Sets the figure. Its captions replace the notes.
     pub(crate) fn set_figure(&mut self, figure: Figure) {
         self.run.set_figure(figure);
@@ -462,6 +470,26 @@ impl Session {
         language: Language,
     ) -> Result<RoundResult, Phrase> {
         self.driver().run_search_round(sought, round, language)
+    }
+
+    /// Returns the runs and properties that a search covers, besides its fault budget.
+    pub fn search_scope(&self, language: Language) -> SearchScope {
+        self.driver().scope(language)
+    }
+
+    /// Returns the faults with which to verify the protocol early, if it is small and likely correct.
+    pub fn early_proof(&self) -> Option<FaultBudget> {
+        self.driver().early_proof()
+    }
+
+    /// Returns the systems in which the app looks for a counterexample.
+    pub fn plan_search(&self, language: Language) -> SearchPlan {
+        self.driver().plan(language)
+    }
+
+    /// Continues a counterexample until a main property fails, if one does, and finds its cause.
+    pub fn refine(&self, finding: Counterexample, language: Language) -> ShownFinding {
+        self.driver().refine(finding, language)
     }
 
     /// Describes the properties that are already violated, which a search ignores.

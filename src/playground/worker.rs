@@ -128,6 +128,12 @@ impl Worker {
             Command::Graph { more } => {
                 self.query(|run| Answer::Graph(Box::new(run.graph(more, language))))
             }
+            Command::PlanSearch => {
+                self.query(|run| Answer::Planned(Box::new(run.plan_search(language))))
+            }
+            Command::Refine { finding } => {
+                self.query(|run| Answer::Refined(Box::new(run.refine(*finding, language))))
+            }
             Command::Search { sought, round } => {
                 let searched = self.run()?.search(sought, round, language);
                 let searched = searched.map(|searched| Answer::Searched(Box::new(searched)));
@@ -215,6 +221,7 @@ impl Worker {
             Command::Send { from, to, sent, arrival } => {
                 self.try_update(|run| run.send((from, to), sent, arrival))
             }
+            Command::Fork { link } => self.fork(&link),
             Command::Branch { branch } => self.try_update(|run| run.branch(branch)),
 
             Command::Until { until, steps } => self.query(|run| {
@@ -263,12 +270,28 @@ impl Worker {
             | Command::Explore { .. }
             | Command::Graph { .. }
             | Command::Search { .. }
+            | Command::PlanSearch
+            | Command::Refine { .. }
             | Command::Draw { .. }
             | Command::Export { .. }
             | Command::Figure { .. }
             | Command::WhatIf(WhatIfCommand::Record { .. })
             | Command::At { .. } => Err(NOT_LINKED.to_owned()),
         }
+    }
+
+    fn fork(&mut self, link: &str) -> Result<Answer, String> {
+        let language = self.language;
+        let Link { scenario, .. } =
+            Link::read(link).map_err(|error| OpenError::from(error).explain(language))?;
+        if scenario.protocol != self.run()?.link().scenario.protocol {
+            return Err(say!(
+                language,
+                "`fork` needs a link to the open protocol: use `open` for another one",
+                "`fork` 的链接必须属于当前协议：其他协议请用 `open`"
+            ));
+        }
+        self.try_update(|run| run.fork(scenario))
     }
 
     fn edit_trace(&mut self, text: &str) -> Result<Answer, String> {

@@ -307,6 +307,14 @@ impl OpenRun {
         self.tree.redo();
     }
 
+    /// Opens another scenario of the same protocol as a new branch, at its step.
+    ///
+    /// # Errors
+    /// Returns an error if the scenario contains an invalid request.
+    pub fn fork(&mut self, scenario: Scenario) -> Result<(), RunError> {
+        self.tree.fork(scenario)
+    }
+
     /// Switches to another branch.
     ///
     /// # Errors

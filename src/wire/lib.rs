@@ -55,6 +55,7 @@ pub use search::result_table::{
     Coverage, FaultRow, LossBound, PropertyResult, PropertyRow, ResultTable,
 };
 pub use search::simulation::{FindingKind, SimulatedRuns};
+pub use search::summary::{Conclusion, SearchSummary};
 pub use search::valence::{AdversaryResult, ContinuationView, ValenceView};
 pub use support::compact;
 pub use support::identity_rc::IdentityRc;

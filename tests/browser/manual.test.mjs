@@ -132,7 +132,7 @@ test("the tutorial's steps have the results that it promises", async (t) => {
   assert.ok(read("docs/zh-Hans/tutorial.md").includes(program));
   const waiting = program.replace("n - 1", "n");
   const page = await open("?algorithm=own", { reducedMotion: "reduce" });
-  for (const [source, result] of [[program, /agreement violated in/i], [waiting, /No run violates/], [waiting.replace("= 0", "= 1"), /termination does not hold/]]) {
+  for (const [source, result] of [[program, /Counterexample: .* decides/], [waiting, /No run within the bounds breaks/], [waiting.replace("= 0", "= 1"), /termination does not hold/]]) {
     await page.locator(".cm-content").click();
     await page.keyboard.press("ControlOrMeta+a");
     await page.keyboard.insertText(source);

@@ -46,6 +46,7 @@ const verdict = (page, lane) => page.locator(".verdicts .lane", { hasText: lane 
 
 const find = (page) => page.getByRole("button", { name: "Find a counterexample" }).click();
 const result = (page) => page.getByRole("region", { name: "Find a counterexample" });
+const headline = (page, hasText) => result(page).locator(".sentence b", { hasText });
 
 async function type(page, program) {
   const editor = page.locator(".cm-content");
@@ -144,7 +145,7 @@ test("the search judges the typed program from its start, and its result ends wi
   const { open } = await chromium(t);
   const page = await open("#v1/own?n=3&at=60");
   const ticks = result(page).locator(".verdict-holds");
-  const violation = page.getByText(/never two waiting.* violated in \d+ steps/);
+  const violation = headline(page, /never two waiting.* is violated/);
   await type(page, ONE_AFTER_THE_OTHER);
   await find(page);
   await violation.waitFor();
@@ -152,11 +153,12 @@ test("the search judges the typed program from its start, and its result ends wi
   await type(page, `crashes: assume = 0\n${ONE_AFTER_THE_OTHER.replace("> 1", "> 2")}`);
   await violation.waitFor({ state: "detached" });
   await find(page);
-  await result(page).getByText("No counterexample from step 0").waitFor();
-  assert.equal(await ticks.count(), 2);
+  await headline(page, "No run within the bounds").waitFor();
+  assert.equal(await ticks.count(), 1);
   await page.evaluate(() => bivalent.seek(1));
+  await result(page).getByRole("button", { name: "Details" }).click();
   await result(page).getByRole("button", { name: "Search from here" }).click();
-  await result(page).getByText("No counterexample from step 1").waitFor();
+  await headline(page, "No counterexample found after step 1").waitFor();
   assert.equal(await ticks.count(), 0);
 
   await type(page, "def (");
@@ -227,7 +229,8 @@ test("a counterexample shows its loop, or offers the declaration that rules it o
 
   const page = await search(IN_ORDER);
   await page.getByRole("button", { name: "Add this line" }).click();
-  await page.getByText("No counterexample from step 0 within the bounds.").waitFor();
+  await headline(page, "No run within the bounds").waitFor();
+  await result(page).getByRole("button", { name: "Details" }).click();
   await page.getByText("Assumed: FIFO links; no message loss").first().waitFor();
 });
 
@@ -237,9 +240,9 @@ test("a search that is stopped gets no tick, and a property that returns nothing
   await type(page, "x = 0\n\ndef on_add():\n    x += 1\n\ndef never_negative(processes):\n    any(p.x < 0 for p in processes)\n");
   await page.locator("#program-mistakes", { hasText: "never_negative returns nothing" }).waitFor();
   await find(page);
-  await result(page).getByText("made no request").first().waitFor();
+  await result(page).getByText(/[1-9][\d,]* states so far/).waitFor();
   await result(page).getByRole("button", { name: "Stop" }).click();
-  await result(page).getByText(/^Stopped.*not a proof/).waitFor();
+  await headline(page, "no proof").waitFor();
   assert.equal(await result(page).locator(".verdict-holds").count(), 0);
 });
 

@@ -539,28 +539,35 @@ fn explore_prints_a_counterexample_or_its_coverage() {
 
     let stale = "#v1/paxos?n=3&learn=off&bug=stale-replies";
     let shortest = out(&bivalent(&["explore", stale, "--timeouts", "1", "--shortest"]));
-    let description = "Counterexample: one value chosen is violated in 13 steps. Within these bounds, no shorter run exists.";
-    assert!(shortest.starts_with(description), "{shortest}");
+    let description = "Counterexample: two values are chosen in 13 steps. Within these bounds, no shorter run exists.";
+    assert!(shortest.contains(description), "{shortest}");
 
     let nothing = bivalent(&["explore", "#v1/paxos?n=3&learn=off", "--crashes", "0"]);
     assert_eq!(nothing.status.code(), Some(0), "{}", err(&nothing));
-    assert!(out(&nothing).contains(". No run violates agreement"), "{}", out(&nothing));
+    assert!(
+        out(&nothing).starts_with("No counterexample found, but no proof."),
+        "{}",
+        out(&nothing)
+    );
+    let verified = out(&bivalent(&["explore", "#v1/commit?n=2", "--crashes", "1"]));
+    assert!(
+        verified.starts_with("✓ No run within the bounds") && verified.lines().count() == 2,
+        "{verified}"
+    );
 
     let by_itself = bivalent(&["explore", "#v1/paxos?bug=wrong-pick", "--seconds", "600"]);
     assert_eq!(by_itself.status.code(), Some(1), "{}", err(&by_itself));
     let description = out(&by_itself);
-    assert!(
-        description.starts_with("Counterexample: one value chosen is violated in"),
-        "{description}"
-    );
-    assert!(description.contains("adopts the oldest accepted value"), "{description}");
+    assert!(description.starts_with("Counterexample: "), "{description}");
+    assert!(description.contains("adopted X instead of Y"), "{description}");
     let blocked =
         json(&["explore", "#v1/attempts?n=3&rule=two-phase", "--seconds", "600", "--json"], 1);
     assert_eq!([&blocked["stuck"], &blocked["proved"]], [true, true], "{blocked}");
     assert_rejected(&["explore", "#v1/diagram"], &["no property"]);
 
     let commit = ["explore", "#v1/attempts?n=5&rule=two-phase&proposers=5", "--reduce"];
-    let reduced = out(&bivalent(&[&commit[..], &["symmetry,order", "--depth-first"]].concat()));
+    let reduced =
+        out(&bivalent(&[&commit[..], &["symmetry,order", "--depth-first", "--details"]].concat()));
     for description in ["permutation of processes", "in one order only", "Every fair run"] {
         assert!(reduced.contains(description), "{reduced}");
     }

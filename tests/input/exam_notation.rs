@@ -119,12 +119,14 @@ fn forbidden_entry_is_named_with_a_bug_that_allows_it() {
             "in ballot 8",
             "promise-amnesia",
         ),
+        ("S1: p1 a1X / S2: p1 p2 a1X / S3: p2", "`a1X` at S2", "in ballot 2", "ignore-promise"),
         (
-            "S1: p1 a1X / S2: p1 p2 a1X / S3: p2",
-            "`a1X` at S2",
-            "after a restart",
-            "promise-amnesia",
+            "S1: p1 a1X / S2: p1 p2 a2Y / S3: p1 a1X p2 a2Y",
+            "`a2Y` at S2",
+            "must propose X",
+            "ignore-votes",
         ),
+        ("A1: a1X / A2: a1X / A3: a2Y", "`a2Y` at A3", "lists every vote", "ignore-votes"),
         (
             "S1: p1 a1X / S2: p1 a1X reboot p2 a2Y / S3: p2 a2Y",
             "`a2Y` at S3",
@@ -139,6 +141,18 @@ fn forbidden_entry_is_named_with_a_bug_that_allows_it() {
         let (why, line) = (error(table), format!("bug: {bug}"));
         assert!([entry, rule, &line].iter().all(|part| why.contains(part)), "{table}\n{why}");
         assert_eq!(run(&format!("{table} / {line}")).view(English).broken_rules.len(), 1);
+    }
+}
+
+#[test]
+fn promises_are_inferred_if_a_table_lists_none() {
+    for (table, answer) in [
+        ("A1: a1X / A2: a2Y / A3:", "X or Y"),
+        ("A1: (1, X) / A2：（2，Y） / A3: -", "X or Y"),
+        ("A1: a4X / A2: a1X a4X / A3: a2Y crash", "Only X"),
+        ("A1: a1X / A2: a1X✗ a2Y / A3: a2Y", "Only Y"),
+    ] {
+        assert_eq!(still_possible(&mut run(table)), answer, "{table}");
     }
 }
 

@@ -3,7 +3,7 @@
 use super::verdicts::{assert_verdict, verdicts};
 use bivalent::check::VerdictStatus::{Holds, Violated};
 use bivalent::session::open;
-use bivalent::wire::{FaultBudget, SearchTarget};
+use bivalent::wire::{FaultBudget, SearchRound, SearchTarget};
 use bivalent::words::Language::English;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -122,4 +122,51 @@ fn outlook_asks_who_knows_exactly_when_a_value_is_chosen() {
             assert_eq!(asks, !chosen.witness.is_empty(), "{link}&at={step}");
         }
     }
+}
+
+#[test]
+fn event_lines_say_what_is_wanted_adopted_and_chosen() {
+    let link = format!(
+        "{BY_HAND}&{ONE_VOTE};next.0-6;ask.2.propose.2;next.2-2;next.2-3;next.1-3;next.2-4"
+    );
+    let mut run = open(&link).expect("it opens");
+    run.seek(12);
+    let events = run.events(0, 13, English).events;
+    for (words, step) in [
+        ("is now chosen", 7),
+        ("wants 2", 8),
+        ("adopts 1 from ballot 1 instead of its own 2", 12),
+        ("proposes", 5),
+    ] {
+        let steps =
+            events.iter().filter(|event| event.text.contains(words)).map(|event| event.step);
+        assert_eq!(steps.collect::<Vec<_>>(), [step], "{words}");
+    }
+}
+
+#[test]
+fn paxos_is_safe_exactly_if_the_quorums_of_its_phases_intersect() {
+    for (q1, q2) in [(1, 1), (1, 2), (2, 1), (1, 3), (3, 1), (9, 1)] {
+        let link = format!("#v1/paxos?n=3&learn=off&q1={q1}&q2={q2}");
+        let run = open(&link).expect("it opens");
+        let round = SearchRound::Exhaustive { faults: FaultBudget::default(), most: 100_000 };
+        let result = run.search(SearchTarget::Violation, round, English).expect("it is searched");
+        assert_eq!(result.excluded.is_some(), q1 + q2 > 3, "{link}");
+        let cause = result.finding.map(|found| run.refine(found, English).finding.cause);
+        assert_eq!(
+            cause.is_some_and(|cause| cause.contains("do not intersect")),
+            q1 + q2 <= 3,
+            "{link}"
+        );
+    }
+}
+
+#[test]
+fn new_multi_paxos_leader_says_what_it_adopts() {
+    let mut run = open("#v1/multi-paxos?name=given-logs").expect("it opens");
+    run.seek(10);
+    let events = run.events(0, 11, English).events;
+    let lines: Vec<_> = events.iter().filter(|event| event.text.contains("adopts")).collect();
+    assert_eq!(lines.len(), 1, "{events:?}");
+    assert!(lines[0].text.contains("in slot 1, fills slot 2 with a no-op"), "{}", lines[0].text);
 }

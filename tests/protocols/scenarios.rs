@@ -63,6 +63,9 @@ fn correct_protocol_survives_every_bug_scenario() {
             continue; // These have no correct variant, are about the faults, or are meant to be edited.
         }
         link.scenario.set("bug", "none").expect("every variant can be switched off");
+        if link.scenario.protocol == "paxos" {
+            link.scenario.set("q1", "0").expect("a majority is a quorum");
+        }
         let mut session = open_at_start(link).expect("it opens without the bug");
         session.seek(scenario.until + 400);
         // No algorithm can observe causality outside the system, such as a telephone call.

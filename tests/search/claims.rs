@@ -169,7 +169,7 @@ fn run_is_stuck_if_any_liveness_property_stays_false() {
 fn explore_warns_about_vacuous_properties_and_options() {
     let source = GAP.replace("return processes[1].got == [2]", "any(p.got for p in processes)")
         + "def on_lost(sender):\n    pass\n";
-    let (code, out, err) = explore(&link(&source, ""), &["--lies", "1"]);
+    let (code, out, err) = explore(&link(&source, ""), &["--lies", "1", "--details"]);
     assert_eq!(code, Some(0), "{err}");
     assert!(err.contains("line 8: `never_a_gap` returns nothing"), "{err}");
     assert!(err.contains("no process can be Byzantine"), "{err}");
@@ -284,13 +284,13 @@ fn table_gives_a_tick_only_to_what_was_proved() {
 
 #[test]
 fn result_states_every_bound_and_omission() {
-    let (_, out, _) = explore("#v1/raft?n=3&do=cut.0-1&at=1", &["--timeouts", "1"]);
+    let (_, out, _) = explore("#v1/raft?n=3&do=cut.0-1&at=1", &["--timeouts", "1", "--details"]);
     let words = out.split_whitespace().collect::<Vec<_>>().join(" ");
     for part in ["crashes with recovery 0 timeouts ≤ 1", "stay cut", "Not searched: healing"] {
         assert!(words.contains(part), "{part}: {out}");
     }
     let (_, out, _) = explore("#v1/raft?n=3&at=0", &["--timeouts", "0"]);
-    assert!(out.starts_with("No fault was injected"), "{out}");
+    assert!(out.contains("no proof") && out.contains("but no crashes or timeouts"), "{out}");
     let (code, _, err) = explore("#v1/register?n=2&operations=1&at=0", &["--other-than", "5"]);
     assert!(code == Some(2) && err.contains("decides no value"), "{err}");
 }
@@ -319,7 +319,9 @@ fn random_search_reports_a_table_and_proves_nothing() {
                 if row["name"] == "no-errors" { "not_proved" } else { result }
             );
         }
-        assert!(explore(&link(&source, ""), &["--random", "2"]).1.contains("not proved"));
+        assert!(
+            explore(&link(&source, ""), &["--random", "2", "--details"]).1.contains("not proved")
+        );
     }
 }
 

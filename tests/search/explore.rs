@@ -121,12 +121,12 @@ fn search_continues_until_it_has_a_lower_bound_on_the_counterexample() {
         }
         assert_eq!(
             description[0],
-            format!("Counterexample: one value chosen is violated in {first} steps."),
+            format!("Counterexample: two values are chosen in {first} steps."),
             "{bug}"
         );
         let end = &description[description.len() - 1];
         assert!(
-            end.starts_with(&format!("Counterexample: one value chosen is violated in {last}")),
+            end.starts_with(&format!("Counterexample: two values are chosen in {last}")),
             "{bug}: {end}"
         );
     }
@@ -222,11 +222,9 @@ fn random_search_finds_a_byzantine_stale_read_in_pbft() {
     run.seek(2);
     let faults = FaultBudget { lies: 1, ..FaultBudget::default() };
     let found = first_random_finding(&run, faults, 200).expect("it is found");
-    assert!(
-        found.told.is_some_and(
-            |description| description.starts_with("Counterexample: replies is violated")
-        )
-    );
+    assert!(found.told.is_some_and(|description| {
+        description.starts_with("Counterexample: a client accepts a wrong result")
+    }));
 }
 
 #[test]

@@ -2,9 +2,11 @@
 //! safety properties of clocks and memories.
 
 use bivalent::session::{Link, Session, open_at_link_step};
+use bivalent::wire::fragment::pack;
 use bivalent::wire::search::schedule::tuning::DEFAULT_FAULT_BUDGET;
 use bivalent::wire::{
-    Counterexample, FaultBudget, FindingKind, RoundResult, SearchRound, SearchTarget, VerdictStatus,
+    Counterexample, FaultBudget, FindingKind, RoundResult, SearchAssumptions, SearchRound,
+    SearchTarget, VerdictStatus,
 };
 use bivalent::words::Language;
 
@@ -245,4 +247,71 @@ fn pbft_replica_that_missed_everything_catches_up_at_the_next_request() {
         status(&open(&format!("{link};ask.4.put-a.2&at=500")), "totality"),
         VerdictStatus::Holds
     );
+}
+
+#[test]
+fn run_that_never_terminates_names_its_own_reason() {
+    for (link, reason, cites_flp) in [
+        ("commit?n=3", "may have logged either outcome", false),
+        ("paxos?n=3&proposers=0", "no value", false),
+        ("paxos?n=1", "attempt", false),
+        ("paxos?n=3", "receives accept", true),
+        (
+            "pbft?reads=on&do=cut.0-3;cut.2-4;30:fails.2.stop;crash.2;70:join&at=200",
+            "read-only",
+            false,
+        ),
+    ] {
+        let found = nontermination(link, 1).expect(link);
+        assert!(found.cause.to_lowercase().contains(reason), "{link}: {}", found.cause);
+        assert_eq!(found.background.contains("FLP"), cites_flp, "{link}");
+    }
+}
+
+#[test]
+fn pbft_livelocks_while_each_primary_is_delayed() {
+    let found = nontermination("pbft", 0).expect("the views keep changing");
+    assert_eq!(found.kind, FindingKind::ReplayedLoop);
+    assert_eq!(status_after("pbft", &found, 0), VerdictStatus::Pending);
+    assert_eq!(status_after("pbft", &found, 3_000), VerdictStatus::Holds);
+}
+
+#[test]
+fn simulated_runs_take_their_requests_and_faults_from_the_property_and_the_link() {
+    for (link, property) in [
+        ("pbft?n=6&clients=2&reads=on&bug=cheap-reads", "linearizable"),
+        ("pbft", "totality"),
+        ("lamport?n=3&crashes=amnesia", "clock-condition"),
+    ] {
+        let mut run = open(link);
+        let index = run.verdicts(Language::English).iter().position(|(name, _)| *name == property);
+        run.assume(SearchAssumptions {
+            property: index.map(|index| index as u32),
+            ..SearchAssumptions::default()
+        });
+        let found = (0..10)
+            .find_map(|nth| round(&run, nth, DEFAULT_FAULT_BUDGET, false).finding)
+            .expect(link);
+        assert_ne!(status_after(link, &found, 100), VerdictStatus::Holds, "{link}");
+    }
+}
+
+#[test]
+fn gossip_is_refuted_only_if_no_choice_of_peers_converges() {
+    for (peers, converges) in [("others", true), ("[0, 1]", false)] {
+        let source = format!(
+            "import random\nlinks: assume = 'reliable'\ncrashes: assume = 0\nknown = {{me}}\n\
+             def on_start():\n    set_timer('gossip', 50, 100)\n\
+             def on_gossip():\n    send(random.choice({peers}), 'news', known)\n    set_timer('gossip', 50, 100)\n\
+             def on_news(sender, theirs):\n    known.update(theirs)\n\
+             def eventually_complete(processes):\n    return all(len(p.known) == n for p in processes)\n"
+        );
+        let run = open(&format!("own?n=4&code={}", pack(&source)));
+        let found = round(&run, 0, DEFAULT_FAULT_BUDGET, false).finding;
+        assert_eq!(
+            found.map(|found| found.kind),
+            (!converges).then_some(FindingKind::Loop),
+            "{peers}"
+        );
+    }
 }

@@ -9,4 +9,5 @@ mod liveness;
 mod parallel;
 mod portfolio;
 mod program_results;
+mod series;
 mod valency;

@@ -111,7 +111,7 @@ fn negative_result_mentions_further_requests_only_where_possible() {
         |link| run_portfolio(&open(link).expect("it opens"), 100_000).describe(Language::English);
     let unasked = "as long as no further request is made";
     let (store, consensus) = (describe("#v1/pbft?requests=0"), describe("#v1/initially-dead?n=2"));
-    assert!(store.starts_with("No run") && store.contains(unasked), "{store}");
+    assert!(store.contains("prove no property") && store.contains(unasked), "{store}");
     assert!(consensus.starts_with("No run") && !consensus.contains(unasked), "{consensus}");
 }
 

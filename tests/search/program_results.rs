@@ -233,3 +233,19 @@ fn interventions_count_as_the_users_until_the_program_changes() {
     scripted.seek(30);
     assert_eq!(scripted.view(English).script.intervened_at, 0);
 }
+
+#[test]
+fn overtaken_delivery_that_changes_a_variable_is_a_key_step() {
+    let source = "latest = 0\ncount = 0\nis_stale = False\n\
+        def on_start():\n    if me == 0:\n        send(2, 'put', 1)\n        send(1, 'go')\n\
+        def on_go(sender):\n    send(2, 'put', 2)\n\
+        def on_put(sender, value):\n    latest = value\n    if count == 1 and latest == 1:\n        is_stale = True\n    count = 1\n\
+        def never_stale(processes):\n    return processes[2].is_stale\n";
+    let lines = explain(source, "next.0-2;next.1-1;next.0-1");
+    assert!(
+        lines
+            .iter()
+            .any(|line| line.starts_with("11: ") && line.ends_with("late, and changes latest")),
+        "{lines:#?}"
+    );
+}

@@ -24,6 +24,8 @@ pub struct Guarantee {
     pub survivor: Option<Survivor>,
     /// An assumption that the scenario itself breaks, as a clause.
     pub unmet: Option<Phrase>,
+    /// A known flaw by which one faulty server can stall the protocol, as a sentence.
+    pub flaw: Option<Phrase>,
     /// The verb of the request that a search makes, and its maximum number in a run.
     pub requests: Option<(&'static str, u32)>,
     /// Other liveness properties, which are checked in the same way if the user names them.
@@ -38,6 +40,8 @@ pub struct Survivor {
     pub failure: Phrase,
     /// The assumption, as a clause: `the coordinator recovers`.
     pub assumption: Phrase,
+    /// The reason why the others cannot go on, as a sentence.
+    pub consequence: Phrase,
 }
 
 impl Guarantee {
@@ -52,6 +56,7 @@ impl Guarantee {
             tolerates_loss: false,
             survivor: None,
             unmet: None,
+            flaw: None,
             requests: None,
             related: &[],
         }

@@ -687,6 +687,21 @@ impl<P: Protocol> RunTree<P> {
         }
     }
 
+    /// Starts a branch with another scenario of the same protocol, and goes to its step.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error, and changes nothing, if the scenario contains an invalid request.
+    pub fn fork(&mut self, scenario: Scenario) -> Result<(), RunError> {
+        let mut machine = TimeMachine::new(self.protocol().clone(), &scenario)?;
+        machine.seek(scenario.at);
+        self.push_undo(self.here());
+        self.save_known_steps();
+        self.branch_off(0, BranchCause::None, scenario, Vec::new());
+        self.machine = machine;
+        Ok(())
+    }
+
     /// Switches to another branch, at its last known step.
     ///
     /// # Errors

@@ -1,18 +1,20 @@
 //! Selects the lines that created, chose, discarded and stored the values of a violation.
 
 use super::provenance::Part;
-use super::{FlowGraph, NodeId, Role, Source, Witness};
+use super::{FlowGraph, Node, NodeId, Role, Source, Witness};
 use crate::diagnostic::SourceLocation;
 use crate::parse::Storage;
 use crate::process::Message;
 use crate::value::Value;
-use std::collections::BTreeSet;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Messages are added to an explanation until it has this many events.
 const WANTED_EVENTS: usize = 6;
 /// The number of messages by which a store is followed back.
 const MAX_HOPS: usize = 3;
-/// The maximum number of restarts, of duplicates, and of the replies behind one store.
+/// The maximum number of restarts, of duplicates, of late messages, and of the replies behind one
+/// store.
 const MAX_OF_A_KIND: usize = 3;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,6 +39,8 @@ pub enum FlowEvent {
     Forges(Message),
     /// A duplicate of a message arrives.
     ReceivesAgain(Message),
+    /// A message arrives after one that was sent later, and changes the named variable.
+    ReceivesLate(Message, String),
     /// The process restarts, and loses the named variables.
     Restarts(Vec<String>),
 }
@@ -100,6 +104,9 @@ impl FlowGraph {
                 .collect();
             all = distinct([all, added].concat());
         }
+        let mut late = self.late_deliveries();
+        late.retain(|new| all.iter().all(|known| (known.step, known.line) != (new.step, new.line)));
+        all.extend(late);
         all.sort_by_key(|it| (it.step, it.process));
         all
     }
@@ -160,6 +167,39 @@ impl FlowGraph {
             })
         };
         repeated.filter_map(event).take(MAX_OF_A_KIND).collect()
+    }
+
+    /// Returns deliveries that were overtaken and then changed a variable. Those that overwrite the
+    /// effect of the overtaking message come first, and those that only add to a collection last.
+    fn late_deliveries(&self) -> Vec<KeyEvent> {
+        let sent = |step: u32| Some(self.nodes[self.received.get(&step)?.0].step);
+        let (mut newest, mut overtaken) = (BTreeMap::new(), BTreeSet::new());
+        for (&step, &(message, process, _)) in &self.received {
+            let newest = newest.entry(process).or_insert(None);
+            overtaken.extend((sent(step) < *newest).then_some(step));
+            // A process's message to itself overtakes others all the time.
+            if self.nodes[message].process != process {
+                *newest = sent(step).max(*newest);
+            }
+        }
+        let change = |(id, node): (NodeId, &Node)| {
+            let Role::Store(variable, old) = node.role else { return None };
+            let &(message, ..) = self.received.get(&node.step)?;
+            let old = Some(&self.nodes[old]).filter(|old| old.value != node.value)?;
+            let is_addition =
+                old.value.length().is_some() && node.value.length() > old.value.length();
+            let overwrites = !is_addition && sent(old.step) > sent(node.step);
+            if !overwrites && !overtaken.contains(&node.step) {
+                return None;
+            }
+            let event = FlowEvent::ReceivesLate(self.message(message)?, self.name(variable));
+            Some(((!overwrites, is_addition, Reverse(node.step)), self.event(id, event)))
+        };
+        let mut changes: Vec<_> = self.nodes.iter().enumerate().filter_map(change).collect();
+        changes.sort_by_key(|(rank, _)| *rank);
+        let mut steps = BTreeSet::new();
+        let events = changes.into_iter().map(|(_, event)| event);
+        events.filter(|event| steps.insert(event.step)).take(MAX_OF_A_KIND).collect()
     }
 
     fn trail<'a>(&'a self, witness: &'a Witness) -> Option<Trail<'a>> {

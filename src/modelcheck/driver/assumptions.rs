@@ -2,9 +2,11 @@
 
 use super::Driver;
 use crate::explore::{FaultCounts, max_faults, system_model};
-use bivalent_engine::run::ProtocolText;
+use bivalent_engine::run::{Protocol, ProtocolText};
 use bivalent_engine::sim::{CrashModel, Recovery, SystemModel, Timing};
-use bivalent_wire::search::schedule::tuning::{MAX_INVENTED_MESSAGES, RANDOM_ROUNDS_FACTOR};
+use bivalent_wire::search::schedule::tuning::{
+    EARLY_PROOF_PROCESSES, MAX_INVENTED_MESSAGES, RANDOM_ROUNDS_FACTOR,
+};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{FaultBudget, phrase, say};
 
@@ -52,6 +54,45 @@ impl Driver<'_> {
             let FaultCounts { crashes, timeouts, duplicates, byzantine } = max_faults(self.start());
             FaultBudget { crashes, timeouts, duplicates, lies: byzantine }
         })
+    }
+
+    /// Returns the faults that the protocol exists to tolerate. A program's are those that it declares.
+    pub(super) fn tolerated_faults(&self) -> FaultBudget {
+        let (model, is_program) = (self.system_model(), self.program().is_some());
+        if let Some(max) = self.max_faults() {
+            let declared =
+                |count: u8| if is_program && count < u8::MAX { count } else { count.min(1) };
+            return FaultBudget {
+                crashes: model.crashes.map_or(0, |_| declared(max.crashes)),
+                timeouts: u8::from(model.timing == Timing::OnTime && model.loss == Some(true)),
+                duplicates: u8::from(model.duplication == Some(true)),
+                lies: declared(max.lies),
+            };
+        }
+        if is_program {
+            return FaultBudget::default();
+        }
+        // Settings that cost liveness, such as Paxos's `learn=off`, do not change the purpose.
+        let protocol = self.run.protocol();
+        let guarantees = protocol.guarantees(&protocol.default_scenario());
+        let is_byzantine = guarantees.iter().any(|one| !one.behaviours.is_empty());
+        let survives_crashes =
+            guarantees.iter().any(|one| one.max_faulty > 0 || one.tolerates_loss);
+        // Without a message in flight, nothing happens before a timeout.
+        let is_idle = self.start().engine().configuration().buffer.is_empty();
+        FaultBudget {
+            crashes: u8::from(survives_crashes && !is_byzantine),
+            timeouts: u8::from(survives_crashes && is_idle),
+            duplicates: 0,
+            lies: u8::from(is_byzantine),
+        }
+    }
+
+    /// Returns the faults with which to verify the protocol early, if it is small and likely correct.
+    pub fn early_proof(&self) -> Option<FaultBudget> {
+        let is_suspect = self.program().is_some() || self.run.scenario().settings.has_bug();
+        (!is_suspect && self.run.scenario().processes <= EARLY_PROOF_PROCESSES)
+            .then(|| self.tolerated_faults())
     }
 
     /// Lists the declared assumptions in a sentence; empty if there are none.

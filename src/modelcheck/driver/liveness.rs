@@ -6,13 +6,17 @@ use crate::explore::{
     CounterexampleKind, CounterexampleTrace, FairRuns, ModelChecker, Reductions, SearchStatus,
 };
 use bivalent_wire::search::schedule::tuning::{
-    LIVENESS_CALLS_PER_STATE, MAX_EXHAUSTIVE_BUTTON_PRESSES, liveness_bytes,
+    DEFAULT_FAULT_BUDGET, LIVENESS_CALLS_PER_STATE, MAX_EXHAUSTIVE_BUTTON_PRESSES,
+    MAX_LIVENESS_BYTES, liveness_bytes,
 };
 use bivalent_wire::words::Language;
-use bivalent_wire::{ExplorationStatus, SearchTarget};
+use bivalent_wire::{Counterexample, ExplorationStatus, FaultBudget, SearchTarget};
 
 /// The random steps that look for progress before an exhaustive search does.
 const PROBE_STEPS: u64 = 1_000;
+
+/// The number of simulated rounds that look for a trap in a program.
+const TRAP_ROUNDS: u32 = 3;
 
 /// The verdict on the liveness properties that are not yet satisfied.
 pub(super) enum Liveness {
@@ -57,6 +61,27 @@ impl Driver<'_> {
     /// True if the protocol declares liveness assumptions for a property of this search.
     pub(super) fn has_liveness_assumptions(&self) -> bool {
         self.guarantees().iter().any(|it| it.is_liveness)
+    }
+
+    /// Looks for states of a program that miss a goal and that no random choice leaves, in the
+    /// `nth` simulated round.
+    pub(super) fn find_trap(
+        &self,
+        nth: u32,
+        limits: FaultBudget,
+        language: Language,
+    ) -> Option<Counterexample> {
+        // The run has more timeouts than any bound that a user would set.
+        if nth >= TRAP_ROUNDS
+            || limits.timeouts < DEFAULT_FAULT_BUDGET.timeouts
+            || self.program().is_none()
+        {
+            return None;
+        }
+        let query = self
+            .query(SearchTarget::Violation, FaultBudget { timeouts: 1, ..FaultBudget::default() });
+        let search = self.new_search(query, false).ok()?.with_memory_limit(MAX_LIVENESS_BYTES);
+        Some(self.explain(query.sought, &search.find_trap(nth.into())?, language))
     }
 
     /// Checks liveness after a search with explicit bounds.

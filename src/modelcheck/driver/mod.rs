@@ -8,6 +8,7 @@
 //! | file | contents |
 //! |---|---|
 //! | `query` | the start, target and fault budget of a search |
+//! | `plan` | the systems that the app searches |
 //! | `scope` | the assumptions of a search, and what it leaves out |
 //! | `assumptions` | the system model as text, and the runs that it leaves out |
 //! | `suggestions` | the declarations that would rule out a counterexample to a program |
@@ -17,6 +18,8 @@
 //! | `liveness` | the check for deadlocks and livelocks after an exhaustive search |
 //! | `simulation` | the rounds that run on the simulator |
 //! | `properties` | the result for each property, and the result table |
+//! | `values` | small values in place of those that a search has made up |
+//! | `refinement` | the continuation and the cause of a counterexample |
 //! | `report` | results as text |
 //! | `errors` | why a search cannot start or continue |
 
@@ -26,13 +29,16 @@ mod exhaustive;
 mod liveness;
 #[cfg(feature = "cli")]
 mod parallel;
+mod plan;
 mod properties;
 mod query;
 mod random;
+mod refinement;
 mod report;
 mod scope;
 mod simulation;
 mod suggestions;
+mod values;
 
 pub use exhaustive::ExhaustiveSearch;
 #[cfg(feature = "cli")]
@@ -140,10 +146,11 @@ impl<'a> Driver<'a> {
         language: Language,
     ) -> Result<RoundResult, Phrase> {
         let searched = match round {
-            SearchRound::Simulated { nth, limits, drops_assumptions } => RoundResult {
-                unreached: self.unreached_handlers(&Default::default()),
-                ..self.simulated_round(nth, limits, drops_assumptions, language)
-            },
+            SearchRound::Simulated { nth, limits, drops_assumptions } => {
+                let mut result = self.simulated_round(nth, limits, drops_assumptions, language);
+                result.finding = result.finding.or_else(|| self.find_trap(nth, limits, language));
+                RoundResult { unreached: self.unreached_handlers(&Default::default()), ..result }
+            }
             _ if sought == SearchTarget::Violation && self.needs_simulation() => {
                 RoundResult::default()
             }

@@ -106,7 +106,11 @@ impl Driver<'_> {
             _ => *rng.pick(GUIDED_EPISODE_STEPS),
         };
         let is_program = self.program().is_some();
-        let sampled = search.search_episodes(EpisodeConfig { guidance, steps, is_program }, seed);
+        let mut sampled =
+            search.search_episodes(EpisodeConfig { guidance, steps, is_program }, seed);
+        if let Some(replayed) = &mut sampled.counterexample {
+            *replayed = replayed.take().map(|found| self.with_small_values(found));
+        }
         Ok((search, sampled))
     }
 

@@ -16,7 +16,9 @@ use bivalent_wire::property::is_assumption;
 use bivalent_wire::search::schedule::{
     describe_omitted_runs, describe_unchecked_properties, describe_unreached_handlers,
 };
-use bivalent_wire::words::{Language, group_digits, property_name, property_names, quoted};
+use bivalent_wire::words::{
+    Language, first_sentence, group_digits, property_name, property_names, quoted,
+};
 use bivalent_wire::{
     Counterexample, FindingKind, PropertyResult, PropertyRow, ResultTable, SearchTarget, phrase,
     say,
@@ -116,10 +118,16 @@ impl Driver<'_> {
             SearchTarget::Violation => {
                 let proved = table
                     .map(|it| PropertyRow::titles(&it.properties, PropertyResult::Holds, language));
-                let titles = proved
-                    .filter(|it| !it.is_empty())
-                    .unwrap_or_else(|| property_list(search.current(), language));
-                say!(language, "No run violates {titles}.", "没有运行违反{titles}。")
+                match proved.filter(|titles| !titles.is_empty()) {
+                    Some(titles) => {
+                        say!(language, "No run violates {titles}.", "没有运行违反{titles}。")
+                    }
+                    None => say!(
+                        language,
+                        "The search found no counterexample, but proves no property.",
+                        "没有发现反例，但也没有证明任何性质。"
+                    ),
+                }
             }
             SearchTarget::DecisionOtherThan(value) if self.is_final(value) => {
                 let value = self.run.value_name(value, language);
@@ -320,7 +328,18 @@ impl Driver<'_> {
         };
         let is_rule_at_fault = !bugs.is_empty() && is_fixed && replay(link).is_some_and(is_safe);
         let text = describe_counterexample(self.run, sought, counterexample, None, language);
+        let cause = match counterexample.kind {
+            CounterexampleKind::Safety { .. } => first_sentence(&why).to_owned(),
+            // The verdict has the values, and the rest of the ending is a detail.
+            _ => {
+                let ending = self.describe_ending(counterexample, language).unwrap_or_default();
+                why.replace(&ending, first_sentence(&ending))
+            }
+        };
         Counterexample {
+            headline: text.clone(),
+            cause,
+            is_explained: false,
             told: text,
             way: counterexample.actions_text(),
             steps,
@@ -378,10 +397,19 @@ impl Driver<'_> {
             ),
             CounterexampleKind::Loop { steps } => {
                 let first = last - steps;
+                let mut cycle = counterexample.trace.iter().rev().take(steps);
+                let chance = match cycle.any(|one| matches!(one.action, Action::Choose(..))) {
+                    true => phrase!(
+                        ", and no outcome of the random choices leads out",
+                        "，而且无论随机选择的结果如何都走不出去"
+                    )
+                    .say(language),
+                    false => "",
+                };
                 say!(
                     language,
-                    "The state at step {last} equals the state at step {first}. The loop between them is fair: it postpones no message or timer forever.",
-                    "第 {last} 步的状态与第 {first} 步相同。两者之间的循环是公平的：没有消息或定时器被永远推迟。"
+                    "The state at step {last} equals the state at step {first}{chance}. The loop between them is fair: it postpones no message or timer forever.",
+                    "第 {last} 步的状态与第 {first} 步相同{chance}。两者之间的循环是公平的：没有消息或定时器被永远推迟。"
                 )
             }
         })

@@ -76,7 +76,8 @@ impl Driver<'_> {
         if self.is_lossless() { search.with_lossless_links() } else { search }
     }
 
-    pub(super) fn scope(&self, language: Language) -> SearchScope {
+    /// Returns the runs and properties that a search covers, besides its fault budget.
+    pub fn scope(&self, language: Language) -> SearchScope {
         let is_program = self.program().is_some();
         let (model, properties) =
             (self.system_model(), self.property_rows(Evidence::None, language));
@@ -101,6 +102,9 @@ impl Driver<'_> {
             model_bounds: self.describe_model_bounds(language),
             has_rounds: self.system_model().rounds > 0,
             has_liveness_assumptions: self.has_liveness_assumptions(),
+            processes: self.run.scenario().processes,
+            tolerated: self.tolerated_faults(),
+            has_cuts: !self.start().engine().network().cuts.is_empty(),
         }
     }
 

@@ -6,9 +6,14 @@ use crate::simulation::{Finding, Simulation};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Guarantee, Protocol, Scenario};
 use bivalent_wire::property::is_assumption;
-use bivalent_wire::search::schedule::tuning::{MAX_FAIR_STATES, SIMULATED_ROUND_STEPS};
+use bivalent_wire::search::schedule::tuning::{
+    DEFAULT_FAULT_BUDGET, MAX_FAIR_STATES, RANDOM_SEARCHES_PER_SIMULATED_ROUND,
+    SIMULATED_ROUND_STEPS,
+};
 use bivalent_wire::words::{Language, list};
-use bivalent_wire::{FaultBudget, RoundResult, SimulatedRuns, say};
+use bivalent_wire::{
+    FaultBudget, RoundResult, SearchAssumptions, SearchTarget, SimulatedRuns, say,
+};
 
 impl Driver<'_> {
     /// Returns the scenario up to the current step.
@@ -48,6 +53,24 @@ impl Driver<'_> {
             && self.guarantees().iter().any(|it| is_selected || !it.is_liveness)
     }
 
+    /// Looks for a counterexample to another property that also violates the simulated one. Only
+    /// random searches forge the replies that a stale read may need.
+    fn borrow_counterexample(
+        &self,
+        search: &Simulation,
+        nth: u32,
+        limits: FaultBudget,
+    ) -> Option<Finding> {
+        let driver = Driver::new(self.run, SearchAssumptions { property: None, ..self.assumed });
+        let faults =
+            FaultBudget { crashes: limits.crashes, lies: limits.lies, ..DEFAULT_FAULT_BUDGET };
+        let query = driver.query(SearchTarget::Violation, faults);
+        (u64::from(nth) << 16..).take(RANDOM_SEARCHES_PER_SIMULATED_ROUND).find_map(|seed| {
+            let (_, result) = driver.random_search(query, seed).ok()?;
+            search.watch(&result.counterexample?.filter(|found| found.is_timely)?)
+        })
+    }
+
     /// Runs the `nth` round of simulated runs.
     pub(super) fn simulated_round(
         &self,
@@ -75,8 +98,12 @@ impl Driver<'_> {
             let mut finding =
                 (is_first && drops_assumptions).then(|| search.find_nontermination()).flatten();
             if finding.is_none() && sampled.skipped.is_none() {
-                (sampled.runs, finding) =
-                    search.sample(u64::from(nth) << 16, SIMULATED_ROUND_STEPS);
+                let sample = search.sample(u64::from(nth) << 16, SIMULATED_ROUND_STEPS);
+                (sampled.runs, sampled.discarded, finding) =
+                    (sample.passed, sample.discarded, sample.finding);
+                if finding.is_none() && search.read_verb().is_some() {
+                    finding = self.borrow_counterexample(&search, nth, limits);
+                }
                 // Retransmissions make the number of states infinite.
                 if finding.is_none() && is_first && !guarantee.tolerates_loss {
                     (sampled.proof, finding) = search_fair_runs(&search, language);

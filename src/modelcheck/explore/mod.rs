@@ -43,6 +43,7 @@ use bivalent_engine::sim::{Action, KeyedRng, Process, ProcessId};
 use bivalent_protocols::own;
 use bivalent_statespace::{Explorer, InitialState, Progress, TransitionTables};
 use bivalent_wire::property::ASSUMPTIONS;
+use bivalent_wire::property::describe_violation;
 use bivalent_wire::say;
 use bivalent_wire::search::schedule::tuning::{MAX_PROGRAM_OPERATIONS, WORK_PER_EPISODE_STEP};
 use bivalent_wire::words::{Language, Phrase, property_name};
@@ -183,6 +184,7 @@ impl CounterexampleTrace {
     pub fn describe(&self, language: Language) -> String {
         let title = property_name(language, self.property.1.say(language));
         let steps = self.trace.len() - self.demonstration_steps();
+        let happened = describe_violation(self.property.0, self.property.1.say(language), language);
         let count = |steps| match steps {
             1 => say!(language, "one step", "1 步"),
             _ => say!(language, "{steps} steps", "{steps} 步"),
@@ -209,16 +211,14 @@ impl CounterexampleTrace {
                     "找到反例：再走 {prefix}，就进入一个长 {length}的循环。它可以永远重复，因而违反{title}。"
                 )
             }
-            (_, 1) => say!(
-                language,
-                "Counterexample: {title} is violated in the next step.",
-                "找到反例：再走一步，{title}就被违反。"
-            ),
-            _ => say!(
-                language,
-                "Counterexample: {title} is violated in {steps} steps.",
-                "找到反例：再走 {steps} 步，{title}就被违反。"
-            ),
+            _ => {
+                let steps = count(steps);
+                say!(
+                    language,
+                    "Counterexample: {happened} in {steps}.",
+                    "找到反例：再走 {steps}，即{happened}。"
+                )
+            }
         }
     }
 }

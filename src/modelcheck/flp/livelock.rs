@@ -1,12 +1,15 @@
-//! An adversary that prevents a decision by letting timeouts expire at a fixed rhythm.
+//! An adversary that prevents a decision by letting timeouts expire at a fixed rhythm, or by
+//! delaying each leader (Miller et al., *The Honey Badger of BFT Protocols*, CCS 2016).
 //!
 //! Unlike the adversary of the proof, it needs no bivalent configuration and does not look ahead.
 
 use super::DecisionObserver;
 use super::proof::pending_events;
-use bivalent_engine::run::ProtocolText;
-use bivalent_engine::sim::{Action, Engine, ProcessId};
+use bivalent_engine::run::{Epoch, Protocol, ProtocolText, Standing};
+use bivalent_engine::sim::{Action, Engine, MessageId, ProcessId};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_wire::RoleKind;
+use std::collections::BTreeMap;
 
 /// The number of times that a loop must repeat.
 pub const LOOP_REPETITIONS: usize = 100;
@@ -23,9 +26,10 @@ pub struct Livelock {
     pub actions: Vec<Action>,
     pub prefix: usize,
     pub period: usize,
+    pub delays_leaders: bool,
 }
 
-/// Returns the livelocks of several rhythms, starting with those that have the fewest timeouts.
+/// Returns the livelocks of several strategies, starting with those that have the fewest timeouts.
 pub fn livelocks(
     protocol: AnyProtocol,
     start: &Engine<AnyProcess>,
@@ -38,13 +42,29 @@ pub fn livelocks(
             overtakes,
         })
     });
-    rhythms.filter_map(move |rhythm| {
+    let strategies = rhythms.map(Strategy::Rhythm).chain([Strategy::DelayLeaders]);
+    strategies.filter_map(move |strategy| {
         let observer = DecisionObserver::new(&protocol, u32::MAX / 4);
-        Adversary { engine: start.clone(), observer, rhythm, moves: Vec::new() }.find_loop()
+        Adversary {
+            engine: start.clone(),
+            observer,
+            strategy,
+            epochs: BTreeMap::new(),
+            moves: Vec::new(),
+        }
+        .find_loop()
     })
 }
 
+#[derive(Clone, Copy)]
+enum Strategy {
+    Rhythm(Rhythm),
+    /// A leader's message arrives once its receiver has moved on to a later epoch.
+    DelayLeaders,
+}
+
 /// After every `delays` message delays, the `timeouts` oldest timers fire.
+#[derive(Clone, Copy)]
 struct Rhythm {
     delays: u32,
     timeouts: u32,
@@ -55,7 +75,9 @@ struct Rhythm {
 struct Adversary {
     engine: Engine<AnyProcess>,
     observer: DecisionObserver<AnyProtocol>,
-    rhythm: Rhythm,
+    strategy: Strategy,
+    /// For each message in transit, the epoch that its sender was leading when it sent it.
+    epochs: BTreeMap<MessageId, Option<Epoch>>,
     moves: Vec<Move>,
 }
 
@@ -77,7 +99,8 @@ impl Adversary {
         self.play_until(end)?;
         let is_repeated = self.loop_start(period) == prefix;
         let actions = self.moves.into_iter().take(end).map(|it| it.action).collect();
-        is_repeated.then_some(Livelock { actions, prefix, period })
+        let delays_leaders = matches!(self.strategy, Strategy::DelayLeaders);
+        is_repeated.then_some(Livelock { actions, prefix, period, delays_leaders })
     }
 
     /// Returns the first move from which the moves repeat fairly with this period.
@@ -92,17 +115,50 @@ impl Adversary {
     fn play_until(&mut self, moves: usize) -> Option<()> {
         while self.moves.len() < moves {
             let before = self.moves.len();
-            for _ in 0..self.rhythm.delays {
-                self.deliver_since(0)?;
-            }
-            let before_timeouts = self.observer.next_number;
-            for _ in 0..self.rhythm.timeouts {
-                self.take_oldest(|action, _| matches!(action, Action::Fire(_)))?;
-            }
-            if self.rhythm.overtakes {
-                self.deliver_since(before_timeouts)?;
+            match self.strategy {
+                Strategy::Rhythm(rhythm) => self.play_rhythm(rhythm)?,
+                Strategy::DelayLeaders => self.delay_leaders()?,
             }
             (1..=MAX_PERIOD).contains(&(self.moves.len() - before)).then_some(())?;
+        }
+        Some(())
+    }
+
+    fn play_rhythm(&mut self, rhythm: Rhythm) -> Option<()> {
+        for _ in 0..rhythm.delays {
+            self.deliver_since(0)?;
+        }
+        let before_timeouts = self.observer.next_number;
+        for _ in 0..rhythm.timeouts {
+            self.take_oldest(|action, _| matches!(action, Action::Fire(_)))?;
+        }
+        if rhythm.overtakes {
+            self.deliver_since(before_timeouts)?;
+        }
+        Some(())
+    }
+
+    /// Delivers the oldest message that is not delayed, or else fires the oldest timer.
+    fn delay_leaders(&mut self) -> Option<()> {
+        let all = self.engine.configuration();
+        let standing =
+            |p| self.observer.protocol.standing(&all.state_of(p).process, p, all.process_count());
+        let (known, mut delayed) = (std::mem::take(&mut self.epochs), Vec::new());
+        for (_, sent) in all.buffer.iter() {
+            let led = known.get(&sent.id).copied().unwrap_or_else(|| {
+                let Standing { role, epoch, .. } = standing(sent.id.from);
+                epoch.filter(|_| role.is_some_and(|role| role.kind == RoleKind::Leader))
+            });
+            self.epochs.insert(sent.id, led);
+            let is_up = !all.state_of(sent.to).status.is_down();
+            if is_up && standing(sent.to).epoch.is_some_and(|epoch| Some(epoch) <= led) {
+                delayed.push(sent.id);
+            }
+        }
+        if !self.take_oldest(
+            |action, _| matches!(action, Action::Deliver(id) if !delayed.contains(id)),
+        )? {
+            self.take_oldest(|action, _| matches!(action, Action::Fire(_)))?;
         }
         Some(())
     }

@@ -79,6 +79,11 @@ impl Simulation<'_> {
         faulty.intersection(self.servers())
     }
 
+    /// Returns the protocol's known flaw, if the run has the faulty server that it needs.
+    pub(super) fn known_flaw(&self, run: &Run) -> Option<Phrase> {
+        self.guarantee.flaw.filter(|_| !self.faulty_servers(run).is_empty())
+    }
+
     /// Returns an assumption that a run breaks. Its faults must have ended.
     pub(super) fn broken_by(&self, run: &Run) -> Option<Broken> {
         let (guarantee, faulty) = (self.guarantee, self.faulty_servers(run));

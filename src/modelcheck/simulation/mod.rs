@@ -67,8 +67,11 @@ enum Ending {
     Stall {
         without_bug: Option<u32>,
     },
+    /// The run stalls without a further fault, for a known reason.
+    StalledAtStart,
     ReplayedLoop {
         steps: u32,
+        delays_leaders: bool,
     },
 }
 

@@ -19,7 +19,7 @@ impl Simulation<'_> {
         let start = self.execute(&[]);
         let max_crashes = self.correct_servers().len().min(self.limits.crashes.into());
         (self.with_scripted_requests(&start).and_then(|run| find_livelock(&run)))
-            .or_else(|| self.blocked(start.clone()))
+            .or_else(|| self.judge_start(&start))
             .or_else(|| {
                 (1..=max_crashes).find_map(|count| self.find_blocking_crashes(&start, count))
             })
@@ -37,13 +37,24 @@ impl Simulation<'_> {
         Some(run)
     }
 
+    /// Returns the start itself if it makes no progress, so that no added fault gets the blame.
+    fn judge_start(&self, start: &Run) -> Option<Finding> {
+        let mut finding = self.blocked(start.clone())?;
+        if !finding.is_conclusive()
+            && (finding.broken.is_some() || self.known_flaw(start).is_some())
+        {
+            finding.ending = Ending::StalledAtStart;
+        }
+        Some(finding)
+    }
+
     fn blocked(&self, run: Run) -> Option<Finding> {
         let mut later = run.clone();
         later.run(CRASH_POINTS_PER_PROCESS * self.scenario.processes);
         if later.run_until(RECOVERY_STEPS, Run::is_satisfied) {
             return None;
         }
-        self.judge(run).ok().filter(Finding::is_conclusive)
+        self.judge(run).ok()
     }
 
     /// Crashes `count` consecutive servers at each early step. Only if that never blocks the run do
@@ -59,7 +70,7 @@ impl Simulation<'_> {
             let mut run = start.clone();
             run.run(at);
             servers.iter().cycle().skip(first).take(count).for_each(|p| run.stop(*p, sent));
-            self.blocked(run)
+            self.blocked(run).filter(Finding::is_conclusive)
         })
     }
 }
@@ -76,7 +87,10 @@ fn find_livelock(start: &Run) -> Option<Finding> {
                 return None;
             }
         }
-        let ending = Ending::ReplayedLoop { steps: livelock.period as u32 };
+        let ending = Ending::ReplayedLoop {
+            steps: livelock.period as u32,
+            delays_leaders: livelock.delays_leaders,
+        };
         Some(Finding { run: shown?, ending, broken: Some(Broken::Timing) })
     })
 }

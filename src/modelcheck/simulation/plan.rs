@@ -22,6 +22,10 @@ pub(super) enum Item {
     Act(Action),
     /// A request, whose receiver and argument are drawn from this seed.
     Request(u32),
+    /// A read, whose receiver is drawn from this seed.
+    Read(u32),
+    /// A crash, and a restart with an empty disk.
+    LoseDisk(ProcessId),
     /// See [`Run::reconnect`].
     Reconnect,
     /// See [`Run::stop`].
@@ -40,9 +44,22 @@ impl Simulation<'_> {
     }
 
     pub(super) fn may_restart(&self, p: ProcessId) -> bool {
-        self.guarantee.tolerates_loss
-            && self.limits.crashes > 0
-            && self.start.engine().crash_semantics_of(p).recovery == Recovery::Stable
+        let keeps_disk = self.start.engine().crash_semantics_of(p).recovery == Recovery::Stable;
+        self.limits.crashes > 0
+            && (self.guarantee.tolerates_loss && keeps_disk || self.may_lose_disk(p))
+    }
+
+    /// True if the link lets `p` lose its disk. Every liveness guarantee assumes that it does not.
+    fn may_lose_disk(&self, p: ProcessId) -> bool {
+        !self.guarantee.is_liveness
+            && self.start.engine().crash_semantics_of(p).recovery == Recovery::Amnesia
+    }
+
+    /// Returns the verb of a read, if the property is about what clients read.
+    pub fn read_verb(&self) -> Option<&'static str> {
+        let info = self.open.protocol().info();
+        let read = info.inputs.iter().find(|input| input.number.is_none())?;
+        (info.is_store && !self.guarantee.is_liveness).then_some(read.name)
     }
 
     pub(super) fn may_lie(&self) -> bool {
@@ -82,13 +99,19 @@ impl Simulation<'_> {
                 plan.push(Item::Reconnect);
             }
             if is_asynchronous {
-                plan.push(Item::Act(self.draw_fault(&mut restarts, rng)));
+                plan.push(match self.draw_fault(&mut restarts, rng) {
+                    Action::Crash(p) if self.may_lose_disk(p) => Item::LoseDisk(p),
+                    fault => Item::Act(fault),
+                });
             }
             while requests > 0 && rng.chance(400) {
                 plan.push(Item::Request(rng.next_u32()));
                 requests -= 1;
             }
             plan.push(Item::Steps(rng.below(max_steps + 1)));
+            if self.read_verb().is_some() {
+                plan.extend([Item::Read(rng.next_u32()), Item::Steps(rng.below(max_steps + 1))]);
+            }
         }
         plan.push(Item::Reconnect);
         let sent = *rng.pick(&[0, 1, 2, usize::MAX]);
@@ -111,12 +134,12 @@ impl Simulation<'_> {
     fn draw_fault(&self, restarts: &mut u32, rng: &mut KeyedRng) -> Action {
         let [p, q] = [(); 2].map(|()| ProcessId(rng.below(self.scenario.processes)));
         match rng.below(10) {
-            _ if !self.guarantee.tolerates_loss => Action::Pause(p),
             0 => Action::Pause(p),
             1 if *restarts > 0 && self.may_restart(p) => {
                 *restarts -= 1;
                 Action::Crash(p)
             }
+            _ if !self.guarantee.tolerates_loss => Action::Pause(p),
             2 => Action::Cut(p, q),
             3 | 4 => Action::Mute(p),
             5 => Action::Deafen(p),
@@ -136,6 +159,10 @@ impl Simulation<'_> {
                 Item::Steps(steps) => _ = run.run_until(*steps, |run| self.is_violated(run)),
                 Item::Act(action) => _ = run.act(action.clone()),
                 Item::Request(seed) => self.request(&mut run, *seed),
+                Item::Read(seed) => self.ask(&mut run, self.read_verb(), *seed),
+                Item::LoseDisk(p) => {
+                    _ = run.act(Action::Crash(*p)) && run.act(Action::Recover(*p, None))
+                }
                 Item::Reconnect => run.reconnect(),
                 Item::Stop(p, sent) => run.stop(*p, *sent),
             }
@@ -149,7 +176,11 @@ impl Simulation<'_> {
 
     /// Makes a request at a client if there is one, or else at a leader, or else anywhere.
     pub(super) fn request(&self, run: &mut Run, seed: u32) {
-        let Some((verb, _)) = self.guarantee.requests else { return };
+        self.ask(run, self.guarantee.requests.map(|(verb, _)| verb), seed);
+    }
+
+    fn ask(&self, run: &mut Run, verb: Option<&str>, seed: u32) {
+        let Some(verb) = verb else { return };
         let (protocol, all) = (self.open.protocol(), run.engine().configuration());
         let group = request_targets(&run.state);
         let rng = &mut KeyedRng::new(seed.into(), 0);

@@ -39,11 +39,19 @@ pub(super) enum NoFinding {
     Discarded,
 }
 
+/// The result of simulating several runs.
+#[derive(Default)]
+pub(crate) struct Sample {
+    pub passed: u32,
+    pub discarded: u32,
+    pub finding: Option<Finding>,
+}
+
 impl Simulation<'_> {
-    /// Simulates runs with consecutive seeds for about `steps` steps, or until one fails. Returns
-    /// the number of runs that passed. Seed 0 has no faults.
-    pub fn sample(&self, first_seed: u64, steps: u64) -> (u32, Option<Finding>) {
-        let (mut started, mut passed, end) = (0, 0, self.work() + steps);
+    /// Simulates runs with consecutive seeds for about `steps` steps, or until one fails. Seed 0
+    /// has no faults.
+    pub fn sample(&self, first_seed: u64, steps: u64) -> Sample {
+        let (mut started, mut sample, end) = (0, Sample::default(), self.work() + steps);
         while self.work() + started * STEPS_PER_START < end {
             let seed = first_seed.wrapping_add(started);
             let plan = if seed == 0 { Vec::new() } else { self.draw_plan(seed) };
@@ -52,13 +60,13 @@ impl Simulation<'_> {
                 false => self.check_safety(plan).ok_or(NoFinding::Passed),
             };
             match outcome {
-                Ok(finding) => return (passed, Some(finding)),
-                Err(NoFinding::Passed) => passed += 1,
-                Err(NoFinding::Discarded) => {}
+                Ok(finding) => return Sample { finding: Some(finding), ..sample },
+                Err(NoFinding::Passed) => sample.passed += 1,
+                Err(NoFinding::Discarded) => sample.discarded += 1,
             }
             started += 1;
         }
-        (passed, None)
+        sample
     }
 
     pub(super) fn is_violated(&self, run: &Run) -> bool {
@@ -88,13 +96,20 @@ impl Simulation<'_> {
         Ok(shrunk.ok().filter(Finding::is_conclusive).unwrap_or(found))
     }
 
+    /// True if requests continue after the faults. They would repair a property such as totality,
+    /// which must hold without them.
+    fn makes_late_requests(&self) -> bool {
+        self.guarantee.requests.is_some()
+            && !self.guarantee.related.contains(&self.guarantee.property)
+    }
+
     /// Runs a plan and one more request. If the run does not recover soon, returns it as it was
     /// after its last intervention.
     fn suspect(&self, plan: &[Item]) -> Option<Run> {
         let mut run = self.execute(plan);
         let mut stable = run.clone();
         run.run(MIN_STEPS);
-        if self.guarantee.requests.is_some() {
+        if self.makes_late_requests() {
             let was_satisfied = run.run_until(STEPS_BEFORE_REQUEST, Run::is_satisfied);
             self.request(&mut run, 0);
             if was_satisfied {
@@ -114,7 +129,9 @@ impl Simulation<'_> {
             // Some leaders commit old entries only together with a new one.
             (0..STALL_STEPS / RECOVERY_STEPS).any(|_| {
                 makes_progress(&mut fast, RECOVERY_STEPS) || {
-                    self.request(&mut fast, seed);
+                    if self.makes_late_requests() {
+                        self.request(&mut fast, seed);
+                    }
                     false
                 }
             })
@@ -146,6 +163,14 @@ impl Simulation<'_> {
         correct
             .run_until(STALL_STEPS, Run::is_satisfied)
             .then(|| correct.step_count().saturating_sub(stable))
+    }
+
+    /// Replays a counterexample to another property. Returns it if it soon violates this one too.
+    pub fn watch(&self, found: &CounterexampleTrace) -> Option<Finding> {
+        let mut run = self.start.clone();
+        let is_violated = found.trace.iter().all(|one| run.act(one.action.clone()))
+            && run.run_until(WATCHED_STEPS, |run| self.is_violated(run));
+        is_violated.then_some(Finding { run, ending: Ending::Violated, broken: None })
     }
 
     /// Replays a counterexample of the exhaustive search. Returns it if it keeps to the assumptions.

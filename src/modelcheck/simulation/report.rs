@@ -3,13 +3,17 @@
 use super::assumptions::Broken;
 use super::recovery::STALL_STEPS;
 use super::run::Run;
-use super::{Ending, Finding, Simulation};
+use super::{Ending, Finding, Simulation, replay};
 use crate::flp::LOOP_REPETITIONS;
 use bivalent_engine::run::{Protocol, describe_action};
 use bivalent_engine::sim::{Action, ProcessSet, ProcessStatus};
+use bivalent_session::blocked_reason;
+use bivalent_session::describe::event_view;
 use bivalent_wire::intervention::format_continuation;
 use bivalent_wire::property::{AGREEMENT, TERMINATION, as_noun};
-use bivalent_wire::words::{Language, Phrase, group_digits, list, verbatim};
+use bivalent_wire::words::{
+    Language, Phrase, first_sentence, group_digits, join_sentences, list, verbatim,
+};
 use bivalent_wire::{Counterexample, FindingKind, phrase, say};
 
 /// The maximum number of processes. Larger systems need too many steps to tell slow from stalled.
@@ -21,10 +25,6 @@ const MAX_DESCRIBED_FAULTS: usize = 4;
 const FLP_LIVELOCK: Phrase = phrase!(
     "The FLP theorem explains why: without a bound on delays, a slow process looks like a crashed one. Every deterministic consensus algorithm that is safe and tolerates a crash therefore has a run that never decides.",
     "FLP 定理解释了其中的原因：延迟没有上界时，无法区分进程是慢还是已经崩溃。因此，任何既安全又能容忍一次崩溃的确定性共识算法，都存在永远无法做出决定的运行。"
-);
-const FLP_BLOCKING: Phrase = phrase!(
-    "The others cannot tell a crashed process from a slow one, so they wait. By the FLP theorem, no deterministic algorithm always solves consensus if delays are unbounded and one process may crash.",
-    "其他进程无法区分一个进程是已经崩溃还是只是很慢，所以只能等待。根据 FLP 定理，只要延迟没有上界且可能有一个进程崩溃，就没有确定性算法能保证达成共识。"
 );
 
 impl Simulation<'_> {
@@ -64,12 +64,14 @@ impl Simulation<'_> {
         let proviso = self.guarantee.survivor.map(|it| it.assumption.say(language));
         let proviso = proviso.map(|it| say!(language, " (provided that {it})", "（前提是{it}）"));
         let (verb, requests) = self.guarantee.requests.unwrap_or_default();
+        let restarts = self.scenario.ids().any(|p| self.may_restart(p));
         let kinds = [
             (true, say!(language, "delays", "延迟")),
             (self.guarantee.tolerates_loss, say!(language, "lost messages", "消息丢失")),
-            (self.scenario.ids().any(|p| self.may_restart(p)), say!(language, "restarts", "重启")),
+            (restarts, say!(language, "restarts", "重启")),
             (stops > 0, stops_text + &proviso.unwrap_or_default()),
             (self.may_lie(), say!(language, "a Byzantine process", "拜占庭故障")),
+            (self.read_verb().is_some(), say!(language, "reads", "读操作")),
             (
                 requests > 0 && !self.guarantee.is_liveness,
                 say!(
@@ -79,7 +81,12 @@ impl Simulation<'_> {
                 ),
             ),
         ];
-        list(language, kinds.into_iter().filter_map(|(occurs, text)| occurs.then_some(text)))
+        let faults =
+            list(language, kinds.into_iter().filter_map(|(occurs, text)| occurs.then_some(text)));
+        match self.limits.crashes > 0 && stops == 0 && !restarts {
+            true => say!(language, "{faults} (crashes not checked)", "{faults}（未检查崩溃）"),
+            false => faults,
+        }
     }
 
     pub fn explain(&self, finding: &Finding, language: Language) -> Counterexample {
@@ -90,8 +97,8 @@ impl Simulation<'_> {
             Ending::Impossible => (FindingKind::Impossible, 0),
             Ending::Stuck => (FindingKind::Stuck, 0),
             Ending::Loop { steps } => (FindingKind::Loop, steps),
-            Ending::Stall { .. } => (FindingKind::Stall, 0),
-            Ending::ReplayedLoop { steps } => (FindingKind::ReplayedLoop, steps),
+            Ending::Stall { .. } | Ending::StalledAtStart => (FindingKind::Stall, 0),
+            Ending::ReplayedLoop { steps, .. } => (FindingKind::ReplayedLoop, steps),
         };
         let is_rule_at_fault = match ending {
             Ending::Violated => {
@@ -104,24 +111,23 @@ impl Simulation<'_> {
         let assumption = broken_assumption
             .as_ref()
             .map(|it| say!(language, "The algorithm assumes that {it}.", "该算法假设{it}。"));
-        let verdict = (kind != FindingKind::ReplayedLoop)
-            .then(|| run.monitor().verdict(run.engine(), language).why);
-        let why = match kind {
-            FindingKind::Stall | FindingKind::ReplayedLoop => {
-                [describe_evidence(finding, language), assumption, verdict]
-            }
-            _ => [assumption, verdict, describe_evidence(finding, language)],
-        };
-        let why = why.into_iter().flatten().collect::<Vec<_>>().join(language.gap());
-        let background = match broken {
-            Some(Broken::Timing) => FLP_LIVELOCK.say(language),
-            Some(Broken::Survivor(_) | Broken::MaxFaulty(0)) if self.decides() => {
-                FLP_BLOCKING.say(language)
-            }
-            _ => "",
+        let cause = self.describe_cause(finding, language);
+        let evidence = describe_evidence(finding, language).unwrap_or_default();
+        let why = join_sentences(&[&cause, &assumption.unwrap_or_default(), &evidence], language);
+        // A run without a proposed value has stalled before any adversary is tried.
+        let is_flp = kind == FindingKind::ReplayedLoop && self.servers().len() > 1;
+        let background = if is_flp { FLP_LIVELOCK.say(language) } else { "" };
+        let headline = self.open.with_names(self.headline(finding, language));
+        let cause = match kind {
+            FindingKind::Violation => first_sentence(&cause).to_owned(),
+            FindingKind::Stall => join_sentences(&[&cause, &evidence], language),
+            _ => cause,
         };
         Counterexample {
-            told: self.open.with_names(self.headline(finding, language)),
+            told: headline.clone(),
+            headline,
+            cause: self.open.with_names(cause),
+            is_explained: matches!(ending, Ending::StalledAtStart),
             why: self.open.with_names(why),
             way: format_continuation(&run.interventions, last_step),
             steps: last_step - self.scenario.at,
@@ -139,6 +145,60 @@ impl Simulation<'_> {
             broken_assumption,
             background: background.to_owned(),
             ..Counterexample::default()
+        }
+    }
+
+    /// Says why the run fails, in the protocol's terms.
+    fn describe_cause(
+        &self,
+        Finding { run, ending, broken }: &Finding,
+        language: Language,
+    ) -> String {
+        let verdict = || run.monitor().verdict(run.engine(), language).why;
+        let remark = match (*ending, broken) {
+            (Ending::Violated, _) => return verdict(),
+            (Ending::ReplayedLoop { steps, .. }, _) => {
+                return self.describe_loop(run, steps, language);
+            }
+            (_, Some(Broken::Survivor(survivor))) => Some(survivor.consequence),
+            (Ending::Stall { without_bug: None } | Ending::StalledAtStart, None) => {
+                self.known_flaw(run)
+            }
+            _ => None,
+        };
+        let reason = blocked_reason(&self.scenario_of(run), language).unwrap_or_else(verdict);
+        join_sentences(&[&reason, remark.map_or("", |remark| remark.say(language))], language)
+    }
+
+    /// Describes the message of a loop that would have brought progress, had it come in time.
+    fn describe_loop(&self, run: &Run, steps: u32, language: Language) -> String {
+        let last = run.step_count();
+        let late =
+            replay(*self.open.protocol(), &self.scenario_of(run), last).and_then(|machine| {
+                let events = (last + 1 - steps..=last)
+                    .filter_map(|step| event_view(machine.log(), step, language));
+                let ignored =
+                    events.filter(|event| event.ignored.is_some() && event.received.is_some());
+                ignored.max_by_key(|event| {
+                    let message = event.received.as_ref()?;
+                    Some((
+                        message.from != message.to,
+                        message.mark.is_some(),
+                        event.step - message.sent_step,
+                    ))
+                })
+            });
+        match late.map(|event| event.text) {
+            Some(event) => say!(
+                language,
+                "Each attempt is overtaken by the next: {event}",
+                "每次尝试都被下一次打断：{event}"
+            ),
+            None => say!(
+                language,
+                "Each attempt times out before it can finish.",
+                "每次尝试还没完成就超时了。"
+            ),
         }
     }
 
@@ -176,7 +236,17 @@ impl Simulation<'_> {
                     "故障结束后又过了 {steps} 步，仍没有{awaited}。"
                 )
             }
-            (Ending::ReplayedLoop { steps }, _) => {
+            (Ending::StalledAtStart, _) => say!(
+                language,
+                "This run stalls without any further fault.",
+                "不必再加任何故障，这次运行就已经停滞。"
+            ),
+            (Ending::ReplayedLoop { delays_leaders: true, .. }, _) => say!(
+                language,
+                "Livelock: each leader's messages arrive after the others have timed out.",
+                "活锁：每一任领导者的消息都在其他进程超时之后才到达。"
+            ),
+            (Ending::ReplayedLoop { steps, .. }, _) => {
                 let cycle = run.interventions.iter().rev().take(*steps as usize);
                 let timers = cycle.filter_map(|it| match it.action {
                     Action::Fire(id) => Some(id.process),
@@ -281,7 +351,9 @@ fn describe_evidence(Finding { run, ending, .. }: &Finding, language: Language) 
                 "第 {last} 步回到了第 {first} 步的状态。这个循环没有推迟任何消息或定时器，可以永远重复下去，而{title}始终得不到满足。"
             )
         }
-        Ending::Stall { without_bug: None } => say!(language, "Not a proof.", "这不是证明。"),
+        Ending::Stall { without_bug: None } | Ending::StalledAtStart => {
+            say!(language, "Not a proof.", "这不是证明。")
+        }
         Ending::Stall { without_bug: Some(steps) } => {
             let plural = if steps == 1 { "" } else { "s" };
             say!(
@@ -290,7 +362,7 @@ fn describe_evidence(Finding { run, ending, .. }: &Finding, language: Language) 
                 "没有该缺陷时只需 {steps} 步。这不是证明。"
             )
         }
-        Ending::ReplayedLoop { steps } => say!(
+        Ending::ReplayedLoop { steps, .. } => say!(
             language,
             "These {steps} moves were repeated {LOOP_REPETITIONS} times without a decision. Every message arrived. Not a proof.",
             "这 {steps} 步重复了 {LOOP_REPETITIONS} 次，始终没有做出决定，而每条消息都已送达。这不是证明。"

@@ -2,11 +2,11 @@
 
 use crate::components::ValueBadge;
 use crate::context::{PageContext, use_page_context};
-use crate::search::form::SearchForm;
-use crate::state::{IdentityRc, SearchStart};
+use crate::session::search::{SearchOptions, search_with};
+use crate::state::{IdentityRc, SearchGoal};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Answer, Command, ContinuationView, RunView, SearchTarget, ValenceView};
+use bivalent_wire::{Answer, Command, ContinuationView, RunView, ValenceView};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
@@ -38,13 +38,22 @@ pub fn Forecast(props: &ForecastProps) -> Html {
                 { choices(page, &props.view, &valence) }
                 <p class="told">{ describe_valence(&props.view, &valence, page.language).concat() }</p>
                 if let Some(value) = only_value(&valence).filter(|_| !valence.is_answer) {
-                    <details>
-                        <summary>{ OTHER.say(page.language) }</summary>
-                        <SearchForm start={SearchStart::at(props.view.clone())} sought={SearchTarget::DecisionOtherThan(value)} />
-                    </details>
+                    { other_value_button(page, props.view.step, value) }
                 }
             </div>
         }
+    }
+}
+
+fn other_value_button(page: &PageContext, step: u32, value: u32) -> Html {
+    let session = page.session.clone();
+    let options = SearchOptions {
+        goal: SearchGoal::DecisionOtherThan(value),
+        step: Some(step),
+        limits: None,
+    };
+    html! {
+        <button type="button" class="text-link" onclick={move |_| search_with(&session, options)}>{ OTHER.say(page.language) }</button>
     }
 }
 

@@ -3,6 +3,7 @@
 
 use crate::components::sentence::{SentenceProps, Tone};
 use crate::components::{icons, outcome_sentence};
+use crate::search::without_bug_sentence;
 use crate::state::PageState;
 use crate::state::outcome::{failed_property, failure_headline, reached_outcome};
 use bivalent_wire::{Outcome, RunView, StepNote, Stop, VerdictStatus};
@@ -20,11 +21,19 @@ fn caption_of(stop: &Stop) -> StepNote {
 /// Returns the outcome, unless it could give away an answer or the author has written the ending.
 pub fn shown_outcome<'a>(state: &PageState, view: &'a RunView) -> Option<&'a Outcome> {
     let is_narrated = !view.script.is_changed && !view.notes.is_empty();
-    reached_outcome(view).filter(|_| state.is_free_play() && !is_narrated)
+    reached_outcome(view).filter(|_| {
+        state.is_free_play()
+            && !is_narrated
+            && !state.has_search_result()
+            && !state.is_replay_without_bug()
+    })
 }
 
 /// Returns the sentence at the current step. `captions` are the lettered stops of the track.
 pub fn narrate(state: &PageState, view: &RunView, captions: &[StepNote]) -> SentenceProps {
+    if state.is_replay_without_bug() && failed_property(view).is_none() {
+        return without_bug_sentence(state.language);
+    }
     if let Some(outcome) = shown_outcome(state, view) {
         return outcome_sentence(outcome);
     }

@@ -11,6 +11,7 @@ use crate::run::menu::floating::floating_menu;
 use crate::run::narration::{narrate, shown_outcome};
 use crate::run::panel::PanelRenderer;
 use crate::run::properties::{MainProperties, main_property_names};
+use crate::search::SearchResult;
 use crate::session::SessionHandle;
 use crate::state::{IdentityRc, PageState, tab_title};
 use bivalent_wire::figure::Figure;
@@ -67,6 +68,11 @@ pub fn properties(state: &PageState, view: &IdentityRc<RunView>, figure: &Figure
             names={main_property_names(view, figure)}
             is_inconclusive={state.figure.alternative().is_some_and(|it| it.is_inconclusive)} />
     }
+}
+
+/// Renders the search's result, or else `sentence`. Embeds have no search, and do not link its code.
+pub fn search_or(state: &PageState, sentence: Html) -> Html {
+    html! { if state.has_search_result() { <SearchResult state={state.clone()} /> } else { { sentence } } }
 }
 
 /// Renders the sentence of a run. With `can_act`, an outcome has its button.
@@ -131,7 +137,7 @@ pub fn RunCard(props: &RunCardProps) -> Html {
         properties: properties(state, view, &Figure::default()),
         pictures: shown.iter().map(|kind| picture(renderer.panel(*kind, false), false)).collect(),
         warnings: view.warnings.clone(),
-        sentence: props.sentence.clone(),
+        sentence: search_or(state, props.sentence.clone()),
         track: props.track.clone(),
     };
     html! { <>{ card.render() }{ floating_menu(&page.session, state) }</> }

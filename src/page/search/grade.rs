@@ -2,7 +2,7 @@
 
 use crate::context::use_page_context;
 use crate::platform::client::WorkerConnection;
-use crate::state::{CourseAction, LayoutAction, SearchStart, SideTab};
+use crate::state::{CourseAction, IdentityRc, LayoutAction, SearchRequest, SideTab};
 use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Command, TaskAttempt, say};
 use yew::prelude::*;
@@ -33,10 +33,11 @@ impl Grade {
 /// Grades the program of a finished search, and records it if it is a solution. Returns `None`
 /// outside a task.
 #[hook]
-pub fn use_grade(finished: Option<SearchStart>) -> Option<Grade> {
+pub fn use_grade(finished: Option<IdentityRc<SearchRequest>>) -> Option<Grade> {
     let page = use_page_context();
     let grade = use_state_eq(|| Grade::Pending);
-    let attempt = finished.and_then(|start| Some((start.task?.link, start.view.link.clone())));
+    let attempt =
+        finished.and_then(|request| Some((request.task.clone()?.link, request.view.link.clone())));
     let report = grade.setter();
     use_effect_with(attempt.clone(), move |attempt| {
         report.set(Grade::Pending);

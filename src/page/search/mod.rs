@@ -1,13 +1,13 @@
-//! The Play tab of a run, and the search for counterexamples that runs in it.
+//! The result of the search for counterexamples, and the Play tab of a run.
 
-pub mod form;
+mod details;
 mod grade;
-mod nontermination;
+mod limits;
 mod notes;
 mod play;
-mod pool;
-mod table;
+mod result;
 
 pub use play::PlayTab;
+pub use result::{SearchResult, without_bug_sentence};
 
-pub use crate::session::search::{find_counterexample, search_after, search_from};
+pub use crate::session::search::{find_counterexample, search_after};

@@ -1,19 +1,20 @@
 //! The Play tab of a run: its title or the cause of its violation, its stops, and the search.
 
-use super::form::{SearchForm, explain_counterexample};
+use super::details::nontermination_button;
 use super::notes::{assumption_notes, liveness_replays};
+use super::result::{SearchResult, WITHOUT_BUG, without_bug_sentence};
 use crate::components::data_flow::quoted_lines;
 use crate::components::{icons, outcome_button, stop_class};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
+use crate::platform::viewport::use_is_narrow_layout;
 use crate::session::SessionHandle;
+use crate::session::search::replay_without_bug;
 use crate::state::outcome::{failed_property, failure_headline, reached_outcome};
-use crate::state::{IdentityRc, LayoutAction, PageAction, PageState, current_branch_id};
+use crate::state::{IdentityRc, LayoutAction, PageState, SideTab};
 use crate::texts;
-use bivalent_wire::words::{Phrase, property_name};
-use bivalent_wire::{
-    Answer, Command, Counterexample, RunView, ScriptView, Stop, StopKind, phrase, say,
-};
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Command, Counterexample, RunView, ScriptView, Stop, StopKind, phrase};
 use yew::prelude::*;
 
 const KEY_STEPS: Phrase = phrase!("Key steps", "关键步骤");
@@ -22,11 +23,6 @@ const PLAY_TO_NEXT: Phrase = phrase!("Play to next stop", "播放到下一个停
 const PLAY_TO_END: Phrase = phrase!("Play to the end", "播放到结尾");
 const REPLAY: Phrase = phrase!("Replay", "重放");
 const FROM_START: Phrase = phrase!("Play from the start", "从头播放");
-const WITHOUT_BUG: Phrase = phrase!("Replay without the bug", "去掉缺陷后重放");
-const BUG_REMOVED: Phrase = phrase!(
-    "The correct algorithm takes the same steps, as far as they are still possible. Undo brings the bug back.",
-    "正确的算法执行同样的步骤（只要它们还能执行）。撤销即可恢复缺陷。"
-);
 const NEEDS_RESTART: Phrase = phrase!(
     "This bug shows only after a restart, and in the crash-stop model no process restarts.",
     "这个缺陷只有在重启之后才会显现，而崩溃-停止模型下进程不会重启。"
@@ -45,10 +41,12 @@ pub struct PlayTabProps {
 pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
+    let is_narrow = use_is_narrow_layout();
     let no_script = ScriptView::default();
     let script = state.script().unwrap_or(&no_script);
     let found = state.current_counterexample();
-    let reached = reached_outcome(view).filter(|_| state.is_free_play() && found.is_none());
+    let reached =
+        reached_outcome(view).filter(|_| state.is_free_play() && !state.is_replay_without_bug());
     let failure = failed_property(view).map(|it| (failure_headline(it, language), it.why.clone()));
     let outcome = reached.map(|it| (it.headline.clone(), it.reason.clone())).or(failure);
     let violation = script
@@ -56,36 +54,23 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
         .as_ref()
         .filter(|it| found.map_or(it.step <= view.step, |found| !found.is_liveness));
     let cause = violation.and_then(|it| Some((it.cause.as_ref()?, &it.explanation)));
-    let (verdict, about) = match (found, outcome) {
-        (Some(finding), _) if let (Some(violation), Some(_)) = (violation, cause) => {
-            let property = property_name(language, &violation.property);
-            let steps = finding.steps - finding.demonstration_steps;
-            let plural = if steps == 1 { "" } else { "s" };
-            let verdict = say!(
-                language,
-                "{property} violated in {steps} step{plural}",
-                "{steps} 步即违反{property}"
-            );
-            (verdict, String::new())
+    let (verdict, about) = match outcome {
+        _ if state.is_replay_without_bug() && violation.is_none() => {
+            (WITHOUT_BUG.say(language).to_owned(), without_bug_sentence(language).text.to_string())
         }
-        (Some(finding), _) => (finding.told.clone(), explain_counterexample(finding, language)),
-        (None, Some(outcome)) => outcome,
-        _ if state.without_bug == Some(current_branch_id(view)) => {
-            (WITHOUT_BUG.say(language).to_owned(), BUG_REMOVED.say(language).to_owned())
-        }
-        (None, None) => (view.title.clone(), view.about.clone()),
+        Some(outcome) => outcome,
+        None => (view.title.clone(), view.about.clone()),
     };
     let (title, about) = cause.unwrap_or((&verdict, &about));
     let is_searching = state.search.is_some() && found.is_none();
-    let current = script.current_stop(view.step);
-    // A phone shows one sentence: the current stop's, unless there is a violation to report.
-    let brief = current.filter(|_| violation.is_none_or(|it| view.step < it.step));
-    let class =
-        classes!("play-tab", brief.map(|_| "at-stop"), is_searching.then_some("is-searching"));
     html! {
-        <div {class}>
-            if !is_concealed {
-                <div class="play-head" aria-live={if state.search.is_some() { "polite" } else { "off" }}>
+        <div class="play-tab">
+            if let Some(search) = &state.search {
+                // While this tab is hidden, the result stands above the status line.
+                if !is_narrow && state.layout.side_tab == SideTab::Play { <SearchResult state={state.clone()} /> }
+                <div class="replays">{ nontermination_button(page, "button", search) }</div>
+            } else if !is_concealed {
+                <div class="play-head">
                     if cause.is_some() {
                         <p class="violation">{ icons::close() }{ &verdict }</p>
                     }
@@ -104,16 +89,10 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
                 <div class="replays">
                     { replay_buttons(page, view, violation.step, found) }
                 </div>
-                if let Some(effect) = found.and_then(|it| it.describe_bug_fix_effect(language)).filter(|_| cause.is_some()) {
-                    <p class="quiet small">{ effect }</p>
-                }
             }
             if let Some(finding) = found {
                 if finding.is_liveness { { liveness_replays(page, view, finding) } }
                 { assumption_notes(page, finding) }
-            }
-            if let Some(start) = &state.search {
-                <SearchForm start={start.clone()} current_step={view.step} is_shown={found.is_some()} />
             }
         </div>
     }
@@ -206,24 +185,11 @@ pub(super) fn replay_buttons(
         session.dispatch(LayoutAction::Close);
         session.replay(start, end);
     };
-    let bugs = view.broken_rules.clone();
-    let without_bug = move |session: &SessionHandle| {
-        for bug in &bugs {
-            let (parameter, value) = (bug.parameter.clone(), bug.restored.clone());
-            session.execute_command(Command::Set { parameter, value });
-        }
-        let replaying = session.clone();
-        session.send_request_then(Command::Look, move |answer| {
-            if let Answer::View(view) = answer {
-                replaying.dispatch(PageAction::WithoutBug(current_branch_id(view)));
-            }
-        });
-        session.replay(start, end);
-    };
+    let without_bug = move |session: &SessionHandle| replay_without_bug(session, start, end);
     html! {
         <>
             { button(page, "button", icons::play(), label, Box::new(replay)) }
-            if !view.broken_rules.is_empty() {
+            if !view.broken_rules.is_empty() && found.is_none() {
                 { button(page, "button", Html::default(), WITHOUT_BUG, Box::new(without_bug)) }
             }
         </>

@@ -2,10 +2,10 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::PageAction;
+use crate::state::{Dialog, LayoutAction, PageAction};
 use bivalent_wire as wire;
-use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
+use bivalent_wire::{notation, phrase};
 use js_sys::Uint8Array;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -13,6 +13,9 @@ use web_sys::{ClipboardEvent, DragEvent, Element, File, FileList};
 
 /// The maximum size of a file to open, in bytes. The worker has the same limit.
 const MAX_FILE_BYTES: f64 = 32.0 * 1024.0 * 1024.0;
+
+/// The key in session storage of the last typed text, which the user may want to vary.
+pub const TYPED_KEY: &str = "bivalent.typed";
 
 const TOO_LARGE: Phrase = phrase!(
     "This file is too large: a run can be at most 32 MiB.",
@@ -52,8 +55,33 @@ pub fn import_files(
             text += if text.is_empty() || text.ends_with('\n') { "" } else { "\n" };
             text += decoded.trim_start_matches('\u{feff}');
         }
-        session.import_run(text, on_error);
+        import_or_correct(&session, text, on_error);
     });
+}
+
+/// Opens a text. If a table is refused, it opens in a text field instead.
+fn import_or_correct(session: &SessionHandle, text: String, on_error: impl FnOnce(&str) + 'static) {
+    let (correcting, table) = (session.clone(), is_table(&text).then(|| text.clone()));
+    session.import_run(text, move |why| {
+        on_error(why);
+        if let Some(table) = table {
+            browser::save_session(TYPED_KEY, &table);
+            // The dialog takes its reason from the toast, which follows this callback.
+            browser::set_timeout(0, move || {
+                correcting.dispatch(LayoutAction::OpenDialog(Dialog::Correction))
+            });
+        }
+    });
+}
+
+/// True if several lines of a short text begin with a name, as those of Paxos tables and histories do.
+fn is_table(text: &str) -> bool {
+    let plain = notation::normalize(text);
+    let rows = notation::lines(&plain, |_| false).filter(|row| !row.name.is_empty());
+    text.len() <= notation::MAX_BYTES
+        && !text.contains('{')
+        && !text.contains("sequenceDiagram")
+        && rows.count() > 1
 }
 
 /// Opens files, and shows a toast if that fails.
@@ -86,7 +114,7 @@ pub fn listen_for_drop_and_paste(session: &SessionHandle) {
         let text = text.filter(|text| !in_field && looks_importable(text));
         if let Some(text) = text {
             event.prevent_default();
-            pasting.import_run(text, |_| {});
+            import_or_correct(&pasting, text, |_| {});
         }
     });
 }

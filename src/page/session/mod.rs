@@ -280,6 +280,8 @@ impl SessionHandle {
             Answer::Possible(_)
             | Answer::Explored(_)
             | Answer::Searched(_)
+            | Answer::Planned(_)
+            | Answer::Refined(_)
             | Answer::Graph(_)
             | Answer::Outlook(_)
             | Answer::Retried { .. }

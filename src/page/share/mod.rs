@@ -18,7 +18,7 @@ use crate::components::{Collapsible, LinkField, icons, use_field_value};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::theme::Theme;
-use crate::session::import;
+use crate::session::import::{self, TYPED_KEY};
 use crate::state::outcome::{ends_counterexample, violation_share_text};
 use crate::state::{Dialog, IdentityRc, LayoutAction};
 use crate::texts;
@@ -66,8 +66,7 @@ const TYPE: Phrase = phrase!(
 );
 const OPEN_TEXT: Phrase = phrase!("Open the text", "打开文本");
 const EXAMPLES: &str = "S1: p1 a1X\nS2: p1 p2\n\nP1: W(x)1\nP2: R(x)1";
-/// The key in session storage of the last typed text, which the user may want to vary.
-const TYPED_KEY: &str = "bivalent.typed";
+pub const CORRECTION_TITLE: Phrase = phrase!("Correct the text", "修改文本");
 const PREVIEW: Phrase = phrase!("Link-preview page", "带图片的链接");
 /// The length above which some chat programs truncate a URL.
 const LONG_LINK_CHARS: usize = 2000;
@@ -236,10 +235,15 @@ fn InlineNoteForm(props: &NoteProps) -> Html {
 
 /// A file picker and a text field that open a run or a history.
 #[component]
-fn OpenFileForm() -> Html {
+pub fn OpenFileForm() -> Html {
     let page = &use_page_context();
     let language = page.language;
-    let error = use_state_eq(|| None::<AttrValue>);
+    let error = use_state_eq(|| {
+        let state = page.session.state();
+        let refusal =
+            state.toast.clone().filter(|_| state.layout.dialog == Some(Dialog::Correction));
+        refusal.map(|(_, why)| AttrValue::from(why))
+    });
     let onchange = {
         let session = page.session.clone();
         let error = error.setter();

@@ -17,7 +17,9 @@ use crate::run::note::NoteForm;
 use crate::run::side_by_side::{self, ProtocolComparison};
 use crate::run::until::UntilForm;
 use crate::session::SessionHandle;
-use crate::share::{FIGURE_TITLE, FigureComposer, SharePanel, ShareTarget};
+use crate::share::{
+    CORRECTION_TITLE, FIGURE_TITLE, FigureComposer, OpenFileForm, SharePanel, ShareTarget,
+};
 use crate::state::{Dialog, Document, LayoutAction, PageState};
 use crate::{components, texts};
 use bivalent_draw::id_space_of;
@@ -106,6 +108,7 @@ fn title_and_content(
             let authoring = html! { <QuestionForm given={given.clone()} /> };
             (texts::SHARE_LABEL, html! { <SharePanel {theme} {given} {authoring} /> })
         }
+        Dialog::Correction => (CORRECTION_TITLE, html! { <OpenFileForm /> }),
         Dialog::Figure => {
             let given = ShareTarget::from_page_state(state)?;
             (FIGURE_TITLE, html! { <FigureComposer {theme} {given} /> })

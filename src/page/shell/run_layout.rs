@@ -12,6 +12,7 @@ use crate::run::panel::PanelRenderer;
 use crate::run::status::{StatusLine, notices};
 use crate::run::timeline::Timeline;
 use crate::run::trace::trace_actions;
+use crate::search::SearchResult;
 use crate::state::panes::PaneTabs;
 use crate::state::{LayoutAction, OpenQuestion, PageState, Pane, SideTab, tab_title};
 use crate::texts;
@@ -61,6 +62,7 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
         view.overlay.as_ref().map(|_| "with-ids"),
     );
     let bugs = bug_buttons(page, state, &view.broken_rules, view.actions.has_bugs);
+    let is_play_tab_hidden = is_narrow || layout.side_tab != SideTab::Play;
     html! {
         <>
             if view.opens.0 == ViewKind::Game {
@@ -74,8 +76,11 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
             <Panes {class}
                 first={first.map(|tabs| renderer.pane(Pane::First, tabs, !is_narrow)).unwrap_or_default()}
                 second={second.map(|tabs| renderer.pane(Pane::Second, tabs, false))}
-                status={html! { <StatusLine view={status.clone()} highlight={state.selection.highlight.clone()} playing={state.playback.playing}
-                    shows_outcome={is_narrow || layout.side_tab != SideTab::Play} /> }}
+                status={html! { <>
+                    if is_play_tab_hidden && state.has_search_result() { <SearchResult state={state.clone()} /> }
+                    <StatusLine view={status.clone()} highlight={state.selection.highlight.clone()} playing={state.playback.playing}
+                        shows_outcome={is_play_tab_hidden && !state.has_search_result()} />
+                </> }}
                 usual={if has_two_pictures { 50 } else { 57 }} alone={layout.maximized} />
             { notices(status, state.language) }
             { floating_menu(&page.session, state) }

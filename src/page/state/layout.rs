@@ -16,6 +16,8 @@ pub enum Dialog {
     /// The parameters of the scenario.
     Setup,
     Share,
+    /// A table that could not be opened, for correction.
+    Correction,
     /// The composer of figures.
     Figure,
     Help,

@@ -34,7 +34,7 @@ pub use self::panes::tab_title;
 pub use self::playback::{PlaybackAction, PlaybackState};
 pub use self::question::{OpenQuestion, QuestionStart, TaskSearch};
 pub use self::reading::OpenLesson;
-pub use self::search::SearchStart;
+pub use self::search::{SearchGoal, SearchRequest, SearchState, SearchStatus};
 pub use self::selection::{PropertyHighlight, SelectionAction, SelectionState};
 use crate::manual::ManualPage;
 use crate::platform::browser;
@@ -45,8 +45,8 @@ use bivalent_wire::overlay::OverlayAnswer;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
-    BranchComparison, BranchView, Command, Counterexample, EventBatch, Gallery, HistoryView,
-    LogUpdate, MessageMatrix, RunView,
+    BranchComparison, BranchView, Command, EventBatch, Gallery, HistoryView, LogUpdate,
+    MessageMatrix, RunView,
 };
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -97,10 +97,8 @@ pub struct PageState {
     pub comparison: Option<IdentityRc<BranchComparison>>,
     /// The latest message counts by sender and receiver.
     pub matrix: Option<IdentityRc<MessageMatrix>>,
-    /// The run and step from which the search in the Play tab started, while that is open.
-    pub search: Option<SearchStart>,
-    /// The counterexample found by the last search, with the id of the branch that replays it.
-    pub found: Option<(u32, IdentityRc<Counterexample>)>,
+    /// The search for a counterexample, until the user leaves its run.
+    pub search: Option<SearchState>,
     /// The id of the branch that replays a violation without its injected bug.
     pub without_bug: Option<u32>,
     /// The error toast: an id that distinguishes it from the previous one, and its message.
@@ -136,10 +134,8 @@ pub enum PageAction {
     SetComparison(Box<BranchComparison>),
     /// Sets the message counts by sender and receiver.
     Matrix(MessageMatrix),
-    /// Starts a search, or closes it.
-    Search(Option<SearchStart>),
-    /// Records a counterexample and the id of the branch that replays it.
-    Found(u32, Counterexample),
+    /// Starts or updates a search, or closes it.
+    Search(Option<SearchState>),
     /// Records the id of the branch that replays a violation without its injected bug.
     WithoutBug(u32),
     /// Clears the selection, highlights and results that belong to the previous run.
@@ -219,7 +215,6 @@ impl PageState {
             comparison: None,
             matrix: None,
             search: None,
-            found: None,
             without_bug: None,
             toast: None,
             toast_help: None,
@@ -255,12 +250,6 @@ impl PageState {
     /// shown as numbers.
     pub fn value_names(&self) -> Vec<String> {
         self.run_view().map(|view| view.values.clone()).unwrap_or_default()
-    }
-
-    /// Returns the counterexample that the current branch replays, if any.
-    pub fn current_counterexample(&self) -> Option<&Counterexample> {
-        let (place, finding) = self.found.as_ref()?;
-        (current_branch_id(self.run_view()?) == *place).then_some(&**finding)
     }
 
     /// Returns true if the open run is shown as the home page.
@@ -370,7 +359,7 @@ impl PageState {
 
     fn reset_selection(&mut self) {
         self.selection = SelectionState::default();
-        (self.comparison, self.matrix, self.search, self.found) = (None, None, None, None);
+        (self.comparison, self.matrix, self.search) = (None, None, None);
         self.without_bug = None;
     }
 }
@@ -426,7 +415,7 @@ impl Reducible for PageState {
                 if (state.figure.is_story || state.figure.is_block) && view.step == view.steps {
                     state.figure.whole = Some(view.clone());
                 }
-                state.search.take_if(|start| !start.applies_to(&view));
+                state.search.take_if(|search| !search.applies_to(&view));
                 state.document = Some(Document::Run(view));
                 state.refusals.clear();
             }
@@ -449,16 +438,13 @@ impl Reducible for PageState {
             PageAction::Figure(action) => state.figure.apply(action),
             PageAction::Game(action) => state.game.apply(action),
             PageAction::Matrix(matrix) => state.matrix = Some(IdentityRc::new(matrix)),
-            PageAction::Found(branch, finding) => {
-                state.found = Some((branch, IdentityRc::new(finding)))
-            }
-            PageAction::Search(start) => {
-                state.found.take_if(|_| start.is_some());
-                state.navigation.is_home &= start.is_none();
-                if start.is_none() && self.search.as_ref().is_some_and(|open| open.task.is_some()) {
+            PageAction::Search(search) => {
+                if search.is_none()
+                    && self.search.as_ref().is_some_and(|open| open.request.task.is_some())
+                {
                     state.layout.side_tab = SideTab::Exercises;
                 }
-                state.search = start;
+                state.search = search;
             }
             PageAction::WithoutBug(branch) => state.without_bug = Some(branch),
             PageAction::Shortcuts(on) => state.shortcuts = on,
@@ -491,7 +477,10 @@ impl Reducible for PageState {
                     overlay.drop_unfinished_comparison();
                 }
             }
-            PageAction::SetLanguage(language) => state.language = language,
+            PageAction::SetLanguage(language) => {
+                // The search's workers have written its texts in the old language.
+                (state.language, state.search) = (language, None);
+            }
             PageAction::SetTheme(theme) => state.theme = theme,
         }
         // Yew skips rendering if the reducer returns the same `Rc`.

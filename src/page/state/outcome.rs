@@ -1,6 +1,6 @@
 //! Reads from a view how its run has turned out. It uses no browser APIs.
 
-use bivalent_wire::property::{as_noun, is_assumption};
+use bivalent_wire::property::{ONE_CHOSEN, as_noun, is_assumption};
 use bivalent_wire::words::Language;
 use bivalent_wire::{Outcome, PropertyStatus, RunView, VerdictStatus, say};
 
@@ -50,6 +50,9 @@ pub fn failure_headline(property: &PropertyStatus, language: Language) -> String
     match property.verdict {
         VerdictStatus::Impossible => {
             say!(language, "Now {title} is impossible.", "{title}已无法实现。")
+        }
+        _ if property.name == ONE_CHOSEN => {
+            say!(language, "Two values are chosen.", "选定了两个值。")
         }
         _ => say!(language, "This run violates {title}.", "这次运行违反了{title}。"),
     }

@@ -1,30 +1,101 @@
-//! The starting point of a search for a counterexample.
+//! The search for a counterexample: what was asked, and how far it has come.
 
-use super::TaskSearch;
-use bivalent_wire::{IdentityRc, RunView};
+use super::{PageState, TaskSearch, current_branch_id};
+use bivalent_wire::search::series::SearchSeries;
+use bivalent_wire::{Counterexample, FaultBudget, IdentityRc, RunView, SearchTarget};
 
-/// The run and the step from which a search starts.
+/// The kind of run that a search looks for.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub enum SearchGoal {
+    #[default]
+    Violation,
+    /// A run that never terminates, also outside the liveness assumptions.
+    Nontermination,
+    DecisionOtherThan(u32),
+}
+
+impl SearchGoal {
+    pub fn target(self) -> SearchTarget {
+        match self {
+            Self::Violation | Self::Nontermination => SearchTarget::Violation,
+            Self::DecisionOtherThan(value) => SearchTarget::DecisionOtherThan(value),
+        }
+    }
+}
+
+/// The parameters of a search.
 #[derive(Clone, PartialEq)]
-pub struct SearchStart {
+pub struct SearchRequest {
     /// The run as it was shown when the search began, which may be at another step.
     pub view: IdentityRc<RunView>,
     pub step: u32,
+    pub goal: SearchGoal,
+    /// The maximum number of faults of each kind, if the user has set them.
+    pub limits: Option<FaultBudget>,
     /// The programming task that sets the bounds, if one is open.
     pub task: Option<TaskSearch>,
+    /// The time after which the search stops. That of a task is limited by its rounds instead.
+    pub seconds: u32,
 }
 
-impl SearchStart {
-    /// Starts at the step that `view` shows.
-    pub fn at(view: IdentityRc<RunView>) -> Self {
-        Self { step: view.step, view, task: None }
+#[derive(Clone, PartialEq)]
+pub enum SearchStatus {
+    /// The search has used this share of its time.
+    Running {
+        percent: u32,
+    },
+    Ended,
+    Failed(String),
+    /// The branch with this id replays a counterexample.
+    Shown {
+        branch: u32,
+        finding: IdentityRc<Counterexample>,
+    },
+}
+
+#[derive(Clone, PartialEq)]
+pub struct SearchState {
+    /// The request, whose identity tells this search from earlier ones.
+    pub request: IdentityRc<SearchRequest>,
+    /// The results so far; `None` until a worker has planned the search.
+    pub series: Option<IdentityRc<SearchSeries>>,
+    pub status: SearchStatus,
+}
+
+impl SearchState {
+    pub fn is_running(&self) -> bool {
+        matches!(self.status, SearchStatus::Running { .. })
     }
 
-    /// True if `view` has the program and the parameters that are searched.
+    /// True if `view` shows the run that the search is about. Every action starts another branch.
     pub(super) fn applies_to(&self, view: &RunView) -> bool {
-        fn values(view: &RunView) -> impl Iterator<Item = &String> {
-            let parameters = view.parameters.iter().map(|parameter| &parameter.value);
-            parameters.chain(view.program.iter().map(|program| &program.source))
+        let searched = &self.request.view;
+        match self.status {
+            SearchStatus::Shown { branch, .. } => branch == current_branch_id(view),
+            // The editor may send the searched program once more.
+            _ => {
+                current_branch_id(searched) == current_branch_id(view) || searched.link == view.link
+            }
         }
-        values(&self.view).eq(values(view))
+    }
+}
+
+impl PageState {
+    /// True while a search or its result takes the place of the sentence.
+    pub fn has_search_result(&self) -> bool {
+        self.search.is_some()
+    }
+
+    /// Returns the counterexample that the current branch replays, if any.
+    pub fn current_counterexample(&self) -> Option<&Counterexample> {
+        match &self.search.as_ref()?.status {
+            SearchStatus::Shown { finding, .. } => Some(finding),
+            _ => None,
+        }
+    }
+
+    /// True if the current branch replays a violation without its injected bug.
+    pub fn is_replay_without_bug(&self) -> bool {
+        self.run_view().is_some_and(|view| self.without_bug == Some(current_branch_id(view)))
     }
 }

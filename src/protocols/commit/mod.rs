@@ -169,6 +169,10 @@ impl Protocol for TwoPhaseCommit {
             among: ProcessSet::from_count(1),
             failure: phrase!("the coordinator crashes", "协调者崩溃"),
             assumption: phrase!("the coordinator recovers", "协调者终会恢复"),
+            consequence: phrase!(
+                "For all they know, the coordinator may have logged either outcome, so even knowing that it crashed would not help.",
+                "在参与者看来，协调者记下的既可能是提交，也可能是中止，所以即使知道它已崩溃也无济于事。"
+            ),
         });
         let max_faulty = scenario.processes - 1;
         vec![Guarantee {

@@ -132,7 +132,11 @@ impl Protocol for LamportClocks {
     }
 
     fn guarantees(&self, _: &Scenario) -> Vec<Guarantee> {
-        vec![Guarantee { requests: Some(("send", 4)), ..Guarantee::safety("clock-condition") }]
+        vec![Guarantee {
+            requests: Some(("send", 4)),
+            tolerates_loss: true,
+            ..Guarantee::safety("clock-condition")
+        }]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<LamportProcess>>> {

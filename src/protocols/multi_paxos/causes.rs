@@ -4,6 +4,7 @@ use super::messages::{Entry, Message};
 use super::process::Server;
 use crate::shared::ballot_causes::{Fact, Instance, Proposal, Record};
 use crate::shared::chosen::Acceptor;
+use crate::shared::phase_quorums::PhaseQuorums;
 use bivalent_engine::check::Ballot;
 use bivalent_engine::run::{Cause, Trace};
 use bivalent_engine::sim::{ProcessId, digest_of};
@@ -33,7 +34,15 @@ pub fn find(run: &Trace<Server>, language: Language) -> Option<Cause> {
             let content = stored.chain(proposed).find(|content| digest_of(content) == digest);
             content.map(|it| Server::describe_value(it, language)).unwrap_or_default()
         };
-        Instance { facts: slot_facts(run, slot), processes, restarts, name, language }.find_cause()
+        Instance {
+            facts: slot_facts(run, slot),
+            processes,
+            quorums: PhaseQuorums::majorities(processes),
+            restarts,
+            name,
+            language,
+        }
+        .find_cause()
     };
     if let Some(slot) = (1..=last.disk.log.length()).find(is_disputed) {
         return cause_in(slot);

@@ -235,7 +235,7 @@ impl ProtocolText for MultiPaxos {
         }
     }
 
-    picture_hooks!(labels, arrow_label);
+    picture_hooks!(labels_in_run, arrow_label);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {

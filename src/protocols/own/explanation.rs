@@ -86,8 +86,8 @@ fn message_text(Message { kind, fields }: &Message) -> String {
 
 pub fn describe_event(process: u32, event: &FlowEvent, language: Language) -> String {
     use FlowEvent::{
-        Calls, Creates, Discards, Forges, Gets, Picks, ReceivesAgain, Restarts, Sends, Sets,
-        StartsWith, Stores,
+        Calls, Creates, Discards, Forges, Gets, Picks, ReceivesAgain, ReceivesLate, Restarts,
+        Sends, Sets, StartsWith, Stores,
     };
     let p = ProcessId(process);
     let what = match event {
@@ -99,7 +99,9 @@ pub fn describe_event(process: u32, event: &FlowEvent, language: Language) -> St
         | Stores(_, value)
         | Calls(_, value)
         | Discards(_, value) => value.to_short_literal(),
-        Sends(message, _) | Forges(message) | ReceivesAgain(message) => message_text(message),
+        Sends(message, _) | Forges(message) | ReceivesAgain(message) | ReceivesLate(message, _) => {
+            message_text(message)
+        }
         Restarts(lost) => list(language, lost.iter().take(MAX_VALUES)),
     };
     let what = verbatim(what);
@@ -108,6 +110,7 @@ pub fn describe_event(process: u32, event: &FlowEvent, language: Language) -> St
         | Sets(name, _)
         | Stores(name, _)
         | Discards(name, _)
+        | ReceivesLate(_, name)
         | Gets(name, _) => verbatim(name),
         _ => String::new(),
     };
@@ -139,6 +142,11 @@ pub fn describe_event(process: u32, event: &FlowEvent, language: Language) -> St
         Sends(_, to) => say!(language, "{p} sends {what} to p{to}", "{p} 向 p{to} 发送 {what}"),
         Gets(..) => say!(language, "{p} gets {name} = {what}", "{p} 得到参数 {name} = {what}"),
         ReceivesAgain(_) => say!(language, "{p} receives {what} again", "{p} 再次收到 {what}"),
+        ReceivesLate(..) => say!(
+            language,
+            "{p} receives {what} late, and changes {name}",
+            "{p} 收到迟到的 {what}，改写了 {name}"
+        ),
         Forges(_) => say!(language, "{p} forges {what}", "{p} 伪造 {what}"),
         Restarts(lost) if lost.is_empty() => say!(language, "{p} restarts", "{p} 重启"),
         Restarts(_) => say!(language, "{p} restarts and loses {what}", "{p} 重启，丢失了 {what}"),

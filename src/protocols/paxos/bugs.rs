@@ -12,6 +12,8 @@ use bivalent_wire::phrase;
 /// A deliberate bug that can be enabled in Paxos. `BUGS` describes each one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Bug {
+    IgnoresVotes,
+    IgnoresPromise,
     PromiseAmnesia,
     VoteAmnesia,
     PicksOldestValue,
@@ -24,8 +26,21 @@ enum Bug {
 }
 
 /// The selectable bugs, each with its name in scenario URLs and a description.
-pub const BUGS: [EnumOption<BugSelection>; 10] = [
+pub const BUGS: [EnumOption<BugSelection>; 12] = [
     (BugSelection(None), "none", labels::NO_BUG),
+    (
+        BugSelection(Some(Bug::IgnoresVotes)),
+        "ignore-votes",
+        phrase!(
+            "a proposer ignores the reported votes and keeps its own value",
+            "提案者无视报告的投票，坚持自己的值"
+        ),
+    ),
+    (
+        BugSelection(Some(Bug::IgnoresPromise)),
+        "ignore-promise",
+        phrase!("an acceptor ignores its promise", "接受者无视自己的承诺"),
+    ),
     (
         BugSelection(Some(Bug::PromiseAmnesia)),
         "promise-amnesia",
@@ -118,6 +133,16 @@ impl BugSelection {
             _ => a.ballot >= b.ballot,
         };
         if is_bound_by_first { a } else { b }
+    }
+
+    /// True if a reported vote takes precedence over the proposer's own value.
+    pub fn adopts_votes(self) -> bool {
+        self.0 != Some(Bug::IgnoresVotes)
+    }
+
+    /// True if an acceptor refuses to vote below the ballot that it has promised.
+    pub fn keeps_promise(self) -> bool {
+        self.0 != Some(Bug::IgnoresPromise)
     }
 
     /// True if voting in a ballot also promises that ballot.

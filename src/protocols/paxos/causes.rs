@@ -46,6 +46,14 @@ pub fn find(run: &Trace<<Paxos as Protocol>::Process>, language: Language) -> Op
         }
     }
     let name = &|value| Value(value as u32).to_string();
-    Instance { facts, processes: run.processes, restarts: &run.restarts, name, language }
-        .find_cause()
+    let (.., process) = run.states.first()?;
+    Instance {
+        facts,
+        quorums: process.config.quorums,
+        processes: run.processes,
+        restarts: &run.restarts,
+        name,
+        language,
+    }
+    .find_cause()
 }

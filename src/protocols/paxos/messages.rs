@@ -78,7 +78,7 @@ pub enum Reason {
     NotPromised,
     /// The reply belongs to a ballot that is no longer in progress.
     Stale(Ballot),
-    /// A majority has already replied.
+    /// A quorum has already replied.
     QuorumReached,
     /// The sender's reply has already been counted.
     AlreadyCounted,

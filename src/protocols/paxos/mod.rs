@@ -10,7 +10,8 @@
 //! Three conditions make them safe:
 //!
 //! * **B1**: each ballot has a unique number.
-//! * **B2**: the quorums of any two ballots intersect. Here, quorums are majorities.
+//! * **B2**: the quorums of any two ballots intersect. By default, quorums are majorities; `q1` and
+//!   `q2` set the sizes for the two phases.
 //! * **B3**: if any process in a ballot's quorum voted in an earlier ballot, the ballot has the
 //!   value of the latest such ballot.
 //!
@@ -34,12 +35,13 @@
 //! has not heard the outcome for a long time starts a ballot to learn it, where the paper's
 //! learners would ask. It keeps asking until it knows the outcome.
 //!
-//! Each of the nine injected bugs in [`bugs`] breaks one rule. For each, a scenario violates
+//! Each injected bug in [`bugs`] breaks one rule. For each, a scenario violates
 //! agreement with the bug and satisfies it without.
 
 pub mod ballots;
 pub mod bugs;
 mod causes;
+mod labels;
 pub mod messages;
 mod outlook;
 mod picture;
@@ -52,7 +54,10 @@ mod termination;
 mod tests;
 mod values;
 
+pub use values::letter_of;
+
 use crate::shared::chosen::one_value_chosen;
+use crate::shared::phase_quorums::PhaseQuorums;
 use crate::shared::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use bivalent_engine::check::{Consensus, ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
@@ -137,6 +142,31 @@ const ACCEPTOR: Parameter = Parameter::new_choice(
     &option_names(ACCEPTORS),
 );
 
+const PROMISE_QUORUM: Parameter = Parameter::new_process_count(
+    "q1",
+    phrase!("phase 1 quorum (0: a majority)", "第一阶段法定人数（0：多数派）"),
+    phrase!("How many promises a proposer needs.", "提案者需要多少个承诺。"),
+    0,
+);
+
+const VOTE_QUORUM: Parameter = Parameter::new_process_count(
+    "q2",
+    phrase!("phase 2 quorum (0: a majority)", "第二阶段法定人数（0：多数派）"),
+    phrase!(
+        "How many votes choose a value. Paxos is safe if the two quorums add up to more than the number of processes.",
+        "选定一个值需要多少票。两个法定人数之和大于进程数时，Paxos 才是安全的。"
+    ),
+    0,
+);
+
+fn configured_quorums(settings: &ProtocolSettings, n: u32) -> PhaseQuorums {
+    let size = |parameter: &Parameter| match settings.get(parameter) {
+        0 => process::majority(n),
+        size => size.min(n),
+    };
+    PhaseQuorums { promises: size(&PROMISE_QUORUM), votes: size(&VOTE_QUORUM) }
+}
+
 const BALLOTS: Parameter = Parameter::new_choice(
     "ballots",
     phrase!("ballot numbers", "提案编号"),
@@ -174,7 +204,19 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     ),
     paper: "Lamport, The Part-Time Parliament, TOCS 16(2), 1998; \
         Paxos Made Simple, 2001",
-    parameters: &[PROPOSERS, VALUES, BUG, ELECT, LEARN, ACCEPTOR, RETRY, SPREAD, BALLOTS],
+    parameters: &[
+        PROPOSERS,
+        VALUES,
+        BUG,
+        ELECT,
+        LEARN,
+        ACCEPTOR,
+        RETRY,
+        SPREAD,
+        BALLOTS,
+        PROMISE_QUORUM,
+        VOTE_QUORUM,
+    ],
     inputs: &[
         InputSpec {
             name: "propose",
@@ -238,12 +280,13 @@ impl Protocol for Paxos {
         &ABOUT
     }
 
-    fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> PaxosProcess {
+    fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> PaxosProcess {
         let value = settings.selected_option(&VALUES, &PROPOSALS)(p);
         let retry = settings.get(&RETRY);
         let spread = settings.get(&SPREAD);
         PaxosProcess::new(Config {
             bug: settings.selected_option(&BUG, &BUGS),
+            quorums: configured_quorums(settings, n),
             retry: (retry, retry + spread),
             learn: settings.is_on(&LEARN),
             elect: settings.is_on(&ELECT),
@@ -274,6 +317,10 @@ impl Protocol for Paxos {
             among: ProcessSet::from_count(proposers),
             failure: phrase!("every proposer crashes", "所有提案者都崩溃"),
             assumption: phrase!("a proposer survives", "至少有一个提案者存活"),
+            consequence: phrase!(
+                "The other processes have no value of their own.",
+                "其他进程没有自己的值可以提出。"
+            ),
         });
         // A requested value is lost in a restart, so it suffices only where none is tolerated.
         let is_requested =
@@ -282,7 +329,11 @@ impl Protocol for Paxos {
             .then_some(phrase!("a process starts with a value", "有进程带着初始值启动"));
         // Without learning, a process that misses the announcement never asks for it.
         let base = match scenario.settings.is_on(&LEARN) {
-            true => Guarantee::with_majority(TERMINATION, scenario.processes),
+            true => Guarantee {
+                max_faulty: scenario.processes
+                    - configured_quorums(&scenario.settings, scenario.processes).larger(),
+                ..Guarantee::with_majority(TERMINATION, scenario.processes)
+            },
             false => Guarantee::despite_delays(TERMINATION),
         };
         vec![Guarantee { survivor, unmet, ..base }]
@@ -322,10 +373,10 @@ impl ProtocolText for Paxos {
         &self,
         process: &PaxosProcess,
         stable: &Disk,
-        n: u32,
+        _: u32,
         language: Language,
     ) -> ProcessSummary {
-        state::summary(process, stable, n, language)
+        state::summary(process, stable, language)
     }
 
     fn script_entries(&self, process: &PaxosProcess, language: Language) -> Vec<StateEntry> {
@@ -367,14 +418,14 @@ impl ProtocolText for Paxos {
         &self,
         step: &Step<'a, PaxosProcess>,
         earlier: impl Iterator<Item = Step<'a, PaxosProcess>>,
-        _: &dyn GlobalState<PaxosProcess>,
+        all: &dyn GlobalState<PaxosProcess>,
         language: Language,
     ) -> Vec<EventLabel> {
-        picture::labels(step, earlier, language)
+        labels::of_step(step, earlier, process::quorums(all), language)
     }
 
     fn arrow_label(&self, message: &Message, language: Language) -> ArrowLabel {
-        picture::arrow_label(message, language)
+        labels::arrow_label(message, language)
     }
 
     fn grid<'a>(
@@ -459,7 +510,7 @@ impl ProtocolText for Paxos {
         | ConsensusEvent::Voted { value, .. }
         | ConsensusEvent::Decided { value, .. }) = *event;
         Some(match event {
-            ConsensusEvent::Proposed(_) => say!(language, "proposes {value}", "提出 {value}"),
+            ConsensusEvent::Proposed(_) => say!(language, "wants {value}", "想提出 {value}"),
             ConsensusEvent::Voted { ballot, .. } => {
                 say!(
                     language,
@@ -502,7 +553,7 @@ impl ProtocolText for Paxos {
                 say!(language, "ballot {ballot} is stale", "第 {ballot} 轮已过期")
             }
             Reason::QuorumReached => {
-                say!(language, "a majority has already replied", "多数派已经答复")
+                say!(language, "enough acceptors have already replied", "已有足够多的接受者答复")
             }
             Reason::AlreadyCounted => {
                 say!(language, "this reply has already been counted", "这个答复已经计入")

@@ -2,20 +2,24 @@
 //! chosen one.
 
 use super::messages::{Message, Vote};
-use super::process::{PaxosProcess, ProposerState, majority};
+use super::process::{PaxosProcess, ProposerState, majority, quorums};
 use bivalent_engine::check::{Ballot, Consensus, Value};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, list, one_of};
 use bivalent_wire::{SummaryLineView, SummarySectionView, SummaryView, say};
 
-/// Returns the answers, or `None` after an injected bug or a lost disk has voided their reasons.
+/// Returns the answers, or `None` if an injected bug, a lost disk or other quorums than majorities
+/// void their reasons.
 pub fn summary(
     all: &dyn GlobalState<PaxosProcess>,
     chosen: Option<Value>,
     language: Language,
 ) -> Option<SummaryView> {
-    if !PaxosProcess::guarantees_agreement(all) || !all.storage_losses().is_empty() {
+    if !PaxosProcess::guarantees_agreement(all)
+        || !all.storage_losses().is_empty()
+        || !quorums(all).are_majorities(all.processes())
+    {
         return None;
     }
     let outlook = Outlook { all, need: majority(all.processes()) as usize, language };

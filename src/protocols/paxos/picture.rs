@@ -1,102 +1,19 @@
-//! The labels of Paxos in the diagram, and its grid of acceptors by ballots.
+//! The grid of Paxos: acceptors by ballots.
 
-use super::messages::{Disk, Message, Timer, Vote};
-use super::process::{PaxosProcess, majority};
+use super::messages::{Disk, Message, Vote};
+use super::process::{PaxosProcess, quorums};
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
-use bivalent_engine::run::{Step, Trigger};
+use bivalent_engine::run::Step;
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::Language;
 use bivalent_wire::{
-    ArrowLabel, CellForm, EventLabel, GridCell, GridGroup, GridLink, GridQuorum, GridRemark,
-    GridSymbol, GridView, LabelTone, say,
+    CellForm, GridCell, GridGroup, GridLink, GridQuorum, GridRemark, GridSymbol, GridView,
+    LabelTone, say,
 };
 use std::collections::BTreeMap;
 
 const PROMISE: u32 = 0;
 const VOTE: u32 = 1;
-
-/// The number of earlier steps that are searched for the promises behind a proposal.
-const SEARCHED_STEPS: usize = 512;
-
-pub fn labels<'a>(
-    step: &Step<'a, PaxosProcess>,
-    earlier: impl Iterator<Item = Step<'a, PaxosProcess>>,
-    language: Language,
-) -> Vec<EventLabel> {
-    let p = step.process;
-    let output = |output: &&ConsensusEvent| match **output {
-        ConsensusEvent::Proposed(value) => {
-            EventLabel::start(say!(language, "wants {value}", "想提出 {value}")).with_mark(value.0)
-        }
-        ConsensusEvent::Voted { ballot, value } => {
-            EventLabel::new(say!(language, "A {ballot}·{value}", "接受 {ballot}·{value}"))
-                .with_mark(value.0)
-                .with_kind("vote")
-                .with_meaning(say!(
-                    language,
-                    "accepts {value} in ballot {ballot}",
-                    "在第 {ballot} 轮接受 {value}"
-                ))
-        }
-        ConsensusEvent::Decided { value, .. } => {
-            EventLabel::result(say!(language, "decides {value}", "决定 {value}")).with_mark(value.0)
-        }
-    };
-    let begun = step.messages().find_map(|message| match message {
-        Message::Prepare(ballot) => Some(ballot),
-        _ => None,
-    });
-    let begun = begun.map(|ballot| {
-        let label = EventLabel::start(say!(language, "ballot {ballot}", "第 {ballot} 轮"));
-        match step.trigger {
-            Trigger::Timer(Timer::Retry) => {
-                label.with_milestone(say!(language, "{p} times out", "{p} 超时"))
-            }
-            _ => label,
-        }
-    });
-    let answered = match step.messages().next() {
-        Some(Message::Promise(ballot, _)) => Some(
-            EventLabel::new(say!(language, "P {ballot}", "承诺 {ballot}"))
-                .with_kind("promise")
-                .with_meaning(say!(
-                    language,
-                    "promises ballot {ballot}",
-                    "对第 {ballot} 轮作出承诺"
-                )),
-        ),
-        Some(Message::Accept(ballot, value)) => {
-            let reports = |it: &Step<'_, PaxosProcess>| {
-                matches!(it.received(), Some((_, Message::Promise(promised, Some(vote))))
-                    if promised == ballot && vote.value == *value)
-            };
-            let note = match reports(step) || earlier.take(SEARCHED_STEPS).any(|it| reports(&it)) {
-                true => say!(language, "adopts {value}", "沿用 {value}"),
-                false => say!(language, "proposes {value}", "提出 {value}"),
-            };
-            Some(EventLabel::default().with_note(note))
-        }
-        _ => None,
-    };
-    step.outputs.iter().map(output).chain(begun).chain(answered).collect()
-}
-
-pub fn arrow_label(message: &Message, _: Language) -> ArrowLabel {
-    match *message {
-        Message::Prepare(ballot) | Message::Accept(ballot, _) => {
-            ArrowLabel::default().in_instance(ballot)
-        }
-        Message::Promise(ballot, vote) => {
-            let text = vote.map(|vote| vote.value.to_string());
-            ArrowLabel { text, ..ArrowLabel::default() }.in_instance(ballot)
-        }
-        Message::Accepted(ballot, _) | Message::Chosen(ballot, ..) => {
-            ArrowLabel::default().in_instance(ballot).minor()
-        }
-        Message::Heartbeat => ArrowLabel::default().minor(),
-        Message::Forward(value) => ArrowLabel::new(value.to_string()),
-    }
-}
 
 /// One run of a ballot. A proposer that has forgotten a ballot may run it again.
 struct Attempt {
@@ -183,15 +100,16 @@ pub fn grid(
     language: Language,
 ) -> GridView {
     let attempts = attempts(steps, all);
-    let needed = majority(all.processes()) as usize;
+    let sizes = quorums(all);
+    let (needed, quorum) = (sizes.votes as usize, sizes.noun(all.processes()).say(language));
     let chosen = attempts.iter().filter(|attempt| attempt.votes.len() >= needed);
     let mut chosen = chosen.filter_map(|attempt| Some(attempt.proposal?.0));
     let is_conflict = chosen.next().is_some_and(|first| chosen.any(|other| other != first));
     let mut grid = GridView::new(&say!(language, "Ballots", "轮次"), 0..all.processes());
     for (id, attempt) in (0..).zip(&attempts) {
         let mut group = GridGroup { id, ..heading(attempt, language) };
-        add_promises(&mut group, attempt, needed, language);
-        add_votes(&mut group, attempt, (needed, is_conflict), language);
+        add_promises(&mut group, attempt, sizes.promises as usize, language);
+        add_votes(&mut group, attempt, (needed, is_conflict), quorum, language);
         grid.groups.push(group);
         grid.links.extend(links(&attempts, id));
     }
@@ -206,7 +124,13 @@ pub fn grid(
             GridSymbol::Cell(CellForm::Badge),
             say!(language, "Promise that reports a vote", "报告了投票的承诺"),
         ),
-        (GridSymbol::Quorum, say!(language, "Majority", "多数派")),
+        (
+            GridSymbol::Quorum,
+            match sizes.are_majorities(all.processes()) {
+                true => say!(language, "Majority", "多数派"),
+                false => say!(language, "Quorum", "法定人数"),
+            },
+        ),
         (
             GridSymbol::Link,
             say!(language, "The vote of the highest ballot wins", "轮次最高的投票胜出"),
@@ -263,6 +187,14 @@ fn add_promises(group: &mut GridGroup, attempt: &Attempt, needed: usize, languag
         Some(vote) if vote.value == value => {
             (say!(language, "must propose", "必须提议"), LabelTone::Start)
         }
+        Some(_)
+            if attempt
+                .counted
+                .iter()
+                .all(|(_, vote)| vote.is_none_or(|vote| vote.value != value)) =>
+        {
+            (say!(language, "insists on", "仍然提议"), LabelTone::Fault)
+        }
         Some(_) => (say!(language, "adopts", "错选了"), LabelTone::Fault),
     };
     group.footer.push(GridRemark::new(text, Some(value.0)).with_tone(tone));
@@ -272,6 +204,7 @@ fn add_votes(
     group: &mut GridGroup,
     attempt: &Attempt,
     (needed, is_conflict): (usize, bool),
+    quorum: &str,
     language: Language,
 ) {
     let Some(Vote { ballot, value }) = attempt.vote() else { return };
@@ -306,8 +239,8 @@ fn add_votes(
         mark,
         about: say!(
             language,
-            "A majority voted for {value} in ballot {ballot}: {outcome}",
-            "多数派在第 {ballot} 轮投给了 {value}：{outcome}"
+            "A {quorum} voted for {value} in ballot {ballot}: {outcome}",
+            "{quorum}在第 {ballot} 轮投给了 {value}：{outcome}"
         ),
         outcome: Some(outcome),
         is_conflict,

@@ -3,8 +3,9 @@
 
 use super::bugs::BugSelection;
 use super::messages::{Disk, Input, Message, Output, Reason, Timer, Vote};
+use crate::shared::phase_quorums::PhaseQuorums;
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
-use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
+use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessSet, Time};
 
 /// A process that acts as proposer, acceptor and learner.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -59,7 +60,7 @@ impl PaxosProcess {
         self.wait_to_learn(fx);
     }
 
-    /// Step 3: with promises from a majority, the proposer picks the ballot's value and starts
+    /// Step 3: with promises from a quorum, the proposer picks the ballot's value and starts
     /// phase 2.
     fn on_promise(
         &mut self,
@@ -85,11 +86,11 @@ impl PaxosProcess {
             (Some(a), Some(b)) => Some(bug.vote_to_adopt(a, b)),
             (a, b) => a.or(b),
         };
-        if *count < majority(cx.processes) {
+        if *count < self.config.quorums.promises {
             return;
         }
         let ballot = *ballot;
-        let highest_vote = *highest_vote;
+        let highest_vote = highest_vote.filter(|_| bug.adopts_votes() || self.own_value.is_none());
         match highest_vote.map(|vote| vote.value).or(self.own_value) {
             Some(value) => {
                 let votes = ProcessSet::default();
@@ -115,14 +116,15 @@ impl PaxosProcess {
         self.highest_round_seen = self.highest_round_seen.max(ballot.round);
         if let Some(promised) = self.disk.promised
             && promised > ballot
+            && self.config.bug.keeps_promise()
         {
             return fx.ignored(Reason::AlreadyPromised(promised));
         }
-        if self.config.strict && self.disk.promised != Some(ballot) {
+        if self.config.strict && self.disk.promised < Some(ballot) {
             return fx.ignored(Reason::NotPromised);
         }
         if self.config.bug.vote_raises_promise() {
-            self.disk.promised = Some(ballot);
+            self.disk.promised = self.disk.promised.max(Some(ballot));
         }
         let vote = Vote { ballot, value };
         if self.disk.accepted != Some(vote) {
@@ -133,7 +135,7 @@ impl PaxosProcess {
         self.wait_to_learn(fx);
     }
 
-    /// Step 5: with votes from a majority, the value is chosen.
+    /// Step 5: with votes from a quorum, the value is chosen.
     fn on_accepted(
         &mut self,
         cx: Context,
@@ -156,7 +158,7 @@ impl PaxosProcess {
             return fx.ignored(Reason::AlreadyCounted);
         }
         *count += 1;
-        if *count >= majority(cx.processes) {
+        if *count >= self.config.quorums.votes {
             let ballot = *ballot;
             let value = *value;
             let votes = *votes;
@@ -206,6 +208,7 @@ impl PaxosProcess {
 pub struct Config {
     /// The injected bug, if any.
     pub bug: BugSelection,
+    pub quorums: PhaseQuorums,
     /// The minimum and maximum wait before the next ballot, in milliseconds.
     pub retry: (u32, u32),
     /// True if a process that has not been told the chosen value starts a ballot to learn it.
@@ -402,10 +405,15 @@ impl PaxosProcess {
         {
             votes.insert(from);
         }
-        if voters.len() >= majority(cx.processes) {
+        if voters.len() >= self.config.quorums.votes {
             self.announce_chosen(cx, ballot, value, voters, fx);
         }
     }
+}
+
+/// Returns the quorum sizes of a run.
+pub(super) fn quorums(all: &dyn GlobalState<PaxosProcess>) -> PhaseQuorums {
+    all.state_of(ProcessId(0)).process.config.quorums
 }
 
 pub(super) fn majority(n: u32) -> u32 {

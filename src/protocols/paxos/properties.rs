@@ -3,6 +3,7 @@
 use super::messages::Vote;
 use super::process::PaxosProcess;
 use crate::shared::chosen::{Acceptor, AcceptorStep, Proposal};
+use crate::shared::phase_quorums::PhaseQuorums;
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_wire::words::Language;
 
@@ -25,6 +26,10 @@ impl Acceptor for PaxosProcess {
         cast.filter(|vote| is_sent || held == Some(*vote))
             .map(|it| (1, it.value, it.ballot))
             .collect()
+    }
+
+    fn quorums(&self, _: u32) -> PhaseQuorums {
+        self.config.quorums
     }
 
     fn describe_value(value: Value, _: Language) -> String {

@@ -1,7 +1,7 @@
 //! Describes the state of a Paxos process.
 
 use super::messages::{Disk, Vote};
-use super::process::{PaxosProcess, ProposerState, majority};
+use super::process::{PaxosProcess, ProposerState};
 use bivalent_engine::check::{Ballot, Value};
 use bivalent_engine::run::{self, ProcessSummary, StateEntry};
 use bivalent_engine::sim::ProcessSet;
@@ -17,12 +17,7 @@ const OWN_VALUE: Phrase = phrase!("own value", "自己的值");
 const WANTS: Phrase = phrase!("wants", "希望的值");
 const BALLOT: Phrase = phrase!("ballot", "当前轮次");
 
-pub fn summary(
-    process: &PaxosProcess,
-    stable: &Disk,
-    n: u32,
-    language: Language,
-) -> ProcessSummary {
+pub fn summary(process: &PaxosProcess, stable: &Disk, language: Language) -> ProcessSummary {
     let mut state = disk_entries(&process.disk, language);
     state.push(value_entry(OWN_VALUE, process.own_value).with_name(WANTS));
     let ballot =
@@ -38,7 +33,7 @@ pub fn summary(
         highlights: highlight(process, stable, language).into_iter().collect(),
         state,
         stable: disk_entries(stable, language),
-        quorum: quorum_progress(&process.proposer, n, language),
+        quorum: quorum_progress(process, language),
         decided: stable.outcome,
     }
 }
@@ -101,20 +96,24 @@ fn describe_ballot(
     }
 }
 
-fn quorum_progress(attempt: &ProposerState, n: u32, language: Language) -> Option<QuorumProgress> {
-    let progress = |title, have: ProcessSet, mark| {
-        run::quorum_progress(title, have.iter(), majority(n), mark, language)
+fn quorum_progress(process: &PaxosProcess, language: Language) -> Option<QuorumProgress> {
+    let progress = |title, have: ProcessSet, need, mark| {
+        run::quorum_progress(title, have.iter(), need, mark, language)
     };
-    match *attempt {
+    match process.proposer {
         ProposerState::Idle => None,
         ProposerState::Preparing { promises, highest_vote, .. } => Some(progress(
             phrase!("promises", "承诺"),
             promises,
+            process.config.quorums.promises,
             highest_vote.map(|vote| vote.value),
         )),
-        ProposerState::Proposing { votes, value, .. } => {
-            Some(progress(phrase!("votes", "得票"), votes, Some(value)))
-        }
+        ProposerState::Proposing { votes, value, .. } => Some(progress(
+            phrase!("votes", "得票"),
+            votes,
+            process.config.quorums.votes,
+            Some(value),
+        )),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::bugs::BugSelection;
 use super::messages::{Message, Timer};
-use super::process::{PaxosProcess, ProposerState, majority};
+use super::process::{PaxosProcess, ProposerState, quorums};
 use bivalent_engine::check::{
     Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
     ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, link_works, senders_in_transit,
@@ -15,6 +15,8 @@ use bivalent_wire::{phrase, say};
 struct PossibleReplies {
     /// The kind of reply: promise or vote.
     kind: Phrase,
+    /// The number of replies that ends the phase.
+    need: u32,
     received: ProcessSet,
     /// The acceptors whose replies are in flight.
     in_flight: ProcessSet,
@@ -51,13 +53,17 @@ impl PossibleReplies {
                 sent.insert(envelope.id.from);
             }
             let may = local_state.process.disk.promised < Some(of)
-                || for_votes && local_state.process.disk.promised == Some(of);
+                || for_votes
+                    && (local_state.process.disk.promised == Some(of)
+                        || !local_state.process.config.bug.keeps_promise());
             if !is_answer && may && local_state.status != ProcessStatus::Stopped {
                 asked.insert(envelope.to);
             }
         }
+        let sizes = quorums(configuration);
         Some(Self {
             kind,
+            need: if for_votes { sizes.votes } else { sizes.promises },
             received,
             in_flight: sent.without(received),
             asked: asked.without(received),
@@ -103,7 +109,7 @@ fn votes_in_flight(configuration: &dyn GlobalState<PaxosProcess>, to: ProcessId)
     senders_in_transit(configuration, to, |message| matches!(message, Message::Accepted(..)))
 }
 
-/// True if `p` can still get a majority of votes without starting another ballot. A crash ends its
+/// True if `p` can still get a quorum of votes without starting another ballot. A crash ends its
 /// ballot.
 fn may_succeed(configuration: &dyn GlobalState<PaxosProcess>, p: ProcessId) -> bool {
     let local_state = configuration.state_of(p);
@@ -112,10 +118,11 @@ fn may_succeed(configuration: &dyn GlobalState<PaxosProcess>, p: ProcessId) -> b
     }
     let process = &local_state.process;
     let left = configuration.surviving();
-    let need = majority(configuration.processes());
+    let need = quorums(configuration).votes;
     let is_voting = matches!(process.proposer, ProposerState::Proposing { .. });
-    let of_ballot = PossibleReplies::of(configuration, p).filter(|_| is_voting);
-    let in_ballot = of_ballot.is_some_and(|replies| replies.all().len() >= need);
+    let of_ballot =
+        PossibleReplies::of(configuration, p).filter(|_| is_voting || left.len() >= need);
+    let in_ballot = of_ballot.is_some_and(|replies| replies.all().len() >= replies.need);
     // With an injected bug, votes from other ballots count too.
     let voters = process
         .tally
@@ -155,8 +162,8 @@ impl Consensus for PaxosProcess {
     }
 
     fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
-        let need = majority(configuration.processes());
-        let can_begin = configuration.surviving().len() >= need;
+        let can_begin = Self::all_can_decide(configuration);
+        let can_vote = configuration.surviving().len() >= quorums(configuration).votes;
         let mut messages = configuration.messages().map(|(_, envelope)| envelope.message);
         let brings_value = |it: &Message| matches!(it, Message::Accept(..) | Message::Forward(_));
         if can_begin
@@ -167,11 +174,11 @@ impl Consensus for PaxosProcess {
         }
         let local_state = configuration.state_of(p);
         let is_voting = matches!(local_state.process.proposer, ProposerState::Proposing { .. });
-        // Without a surviving majority, phase 2 cannot succeed even if phase 1 does.
+        // Without a surviving quorum, phase 2 cannot succeed even if phase 1 does.
         if let Some(replies) =
-            PossibleReplies::of(configuration, p).filter(|_| can_begin || is_voting)
+            PossibleReplies::of(configuration, p).filter(|_| can_vote || is_voting)
         {
-            let need = need.saturating_sub(replies.received.len()).max(1);
+            let need = replies.need.saturating_sub(replies.received.len()).max(1);
             let from = replies.in_flight.union(replies.asked);
             if from.len() >= need {
                 let wait = MessageWait::new(p, replies.kind, need, from);
@@ -193,7 +200,7 @@ impl Consensus for PaxosProcess {
         let is_at_it = |q: ProcessId| {
             let is_up = !configuration.state_of(q).status.is_down();
             let replies = PossibleReplies::of(configuration, q).filter(|_| is_up);
-            will_begin(configuration, q) || replies.is_some_and(|it| it.all().len() >= need)
+            will_begin(configuration, q) || replies.is_some_and(|it| it.all().len() >= it.need)
         };
         // A recovering process tries to learn the outcome, or has a value of its own.
         let comes_back = |q: ProcessId| {
@@ -215,15 +222,19 @@ impl Consensus for PaxosProcess {
         will_begin(configuration, p)
     }
 
-    fn all_can_decide(configuration: &dyn GlobalState<Self>) -> bool {
-        configuration.surviving().len() >= majority(configuration.processes())
+    fn quorum_size(configuration: &dyn GlobalState<Self>) -> u32 {
+        quorums(configuration).larger()
     }
 
-    /// Returns whether `p` can still decide. If a majority survives, another ballot can succeed.
+    fn all_can_decide(configuration: &dyn GlobalState<Self>) -> bool {
+        configuration.surviving().len() >= Self::quorum_size(configuration)
+    }
+
+    /// Returns whether `p` can still decide. If both quorums survive, another ballot can succeed.
     /// Otherwise `p` can only be told the chosen value or collect votes that were already cast.
     fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
         let left = configuration.surviving();
-        let need = majority(configuration.processes());
+        let need = Self::quorum_size(configuration);
         if left.len() >= need {
             return DecisionProspect::Possible;
         }
@@ -245,6 +256,7 @@ impl Consensus for PaxosProcess {
     fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
         let is_sound = |p| configuration.state_of(p).process.config.bug == BugSelection::default();
         configuration.ids().all(is_sound)
+            && quorums(configuration).intersect(configuration.processes())
     }
 
     /// True if the votes of `voters` in `ballot` rule out every other value: all are persisted, and
@@ -257,7 +269,9 @@ impl Consensus for PaxosProcess {
     ) -> bool {
         let accepted = |p| configuration.state_of(p).stable.accepted;
         let is_written = |p| accepted(p).is_some_and(|vote| vote.ballot >= ballot);
-        Self::guarantees_agreement(configuration) && voters.iter().all(is_written)
+        quorums(configuration).are_majorities(configuration.processes())
+            && Self::guarantees_agreement(configuration)
+            && voters.iter().all(is_written)
     }
 
     fn explain_obstacle(
@@ -265,7 +279,7 @@ impl Consensus for PaxosProcess {
         _: ProcessId,
         language: Language,
     ) -> ProgressObstacle {
-        explain_too_few_survivors(configuration, majority(configuration.processes()), language)
+        explain_too_few_survivors(configuration, Self::quorum_size(configuration), language)
     }
 }
 

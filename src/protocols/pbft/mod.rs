@@ -477,6 +477,10 @@ impl Protocol for Pbft {
             behaviours: &["silent", "equivocate", "starve"],
             requests: Some(("put-a", 2)),
             related: &["totality"],
+            flaw: scenario.settings.is_on(&READ_ONLY_REQUESTS_PARAMETER).then_some(phrase!(
+                "With read-only requests, a client needs 2f + 1 matching replies, so one faulty replica can keep it waiting (a known flaw: Berger et al., 2021).",
+                "启用只读请求后，客户端需要 2f + 1 个一致的答复，一个故障副本就能让它一直等下去（已知缺陷：Berger 等，2021）。"
+            )),
             ..Guarantee::with_majority(TERMINATION, replicas)
         }]
     }

@@ -1,11 +1,12 @@
 //! Finds the rule of Paxos whose violation let two values be chosen. Single-decree Paxos and each
 //! slot of Multi-Paxos are described by the same facts.
 
+use super::phase_quorums::PhaseQuorums;
 use bivalent_engine::check::Ballot;
 use bivalent_engine::run::{Cause, Restarts};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::say;
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{Language, list};
 
 /// A ballot and the digest of its value.
 pub type Proposal = (Ballot, u128);
@@ -31,6 +32,7 @@ pub type Record = (u32, ProcessId, Fact);
 pub struct Instance<'a> {
     pub facts: Vec<Record>,
     pub processes: u32,
+    pub quorums: PhaseQuorums,
     pub restarts: &'a Restarts,
     /// Returns the name of the value with a digest.
     pub name: &'a dyn Fn(u128) -> String,
@@ -41,13 +43,14 @@ impl Instance<'_> {
     /// Returns the cause of two different decisions or chosen values, if there are two.
     pub fn find_cause(&self) -> Option<Cause> {
         let (outcome, [first, second]) = self.two_decisions().or_else(|| self.two_choices())?;
-        let rules: [fn(&Self, Record) -> Option<Cause>; 6] = [
+        let rules: [fn(&Self, Record) -> Option<Cause>; 7] = [
             Self::reused_ballot,
             Self::lower_ballot_accepted,
             Self::forgotten_vote,
             Self::wrong_value_proposed,
             Self::too_few_promises,
             Self::too_few_votes,
+            Self::disjoint_quorums,
         ];
         let mut cause =
             rules.iter().find_map(|rule| self.facts.iter().find_map(|it| rule(self, *it)))?;
@@ -96,20 +99,30 @@ impl Instance<'_> {
         ))
     }
 
-    /// True if a majority has accepted the proposal by `step`.
+    /// True if a quorum has accepted the proposal by `step`.
     fn is_chosen(&self, proposal: Proposal, step: u32) -> bool {
+        self.voters(proposal, step).len() >= self.quorums.votes
+    }
+
+    /// Returns the acceptors that have accepted the proposal by `step`.
+    fn voters(&self, proposal: Proposal, step: u32) -> ProcessSet {
         let votes = self.facts.iter().filter(|it| it.0 <= step && it.2 == Fact::Accepts(proposal));
-        self.is_majority(votes.map(|(_, p, _)| *p).collect())
+        votes.map(|(_, p, _)| *p).collect()
+    }
+
+    /// Returns the acceptors whose promises for a ballot `p` has received by `step`.
+    fn promisers(&self, p: ProcessId, ballot: Ballot, step: u32) -> ProcessSet {
+        let promiser = |(_, fact)| match fact {
+            Fact::GetsPromise(from, promised, _) if promised == ballot => Some(from),
+            _ => None,
+        };
+        self.past(p, step).filter_map(promiser).collect()
     }
 
     /// Returns the facts about `p` up to and including `step`.
     fn past(&self, p: ProcessId, step: u32) -> impl Iterator<Item = (u32, Fact)> {
         let own = self.facts.iter().filter(move |(at, q, _)| *q == p && *at <= step);
         own.map(|(at, _, fact)| (*at, *fact))
-    }
-
-    fn is_majority(&self, processes: ProcessSet) -> bool {
-        2 * processes.len() > self.processes
     }
 
     fn proposes(&self, p: ProcessId, (b, value): Proposal) -> String {
@@ -237,12 +250,8 @@ impl Instance<'_> {
 
     fn too_few_promises(&self, (step, p, fact): Record) -> Option<Cause> {
         let (Fact::Proposes((b, value)), language) = (fact, self.language) else { return None };
-        let promised = self.past(p, step).filter_map(|(_, it)| match it {
-            Fact::GetsPromise(from, promised, _) if promised == b => Some(from),
-            _ => None,
-        });
-        let promised: ProcessSet = promised.collect();
-        if self.is_majority(promised) {
+        let promised = self.promisers(p, b, step);
+        if promised.len() >= self.quorums.promises {
             return None;
         }
         let (count, n) = (promised.len(), self.processes);
@@ -271,6 +280,31 @@ impl Instance<'_> {
             );
         }
         Some(cause)
+    }
+
+    fn disjoint_quorums(&self, (step, p, fact): Record) -> Option<Cause> {
+        let (Fact::Proposes((b, value)), language) = (fact, self.language) else { return None };
+        if self.quorums.intersect(self.processes) {
+            return None;
+        }
+        let promisers = self.promisers(p, b, step);
+        let (earlier, voters) = self.facts.iter().find_map(|&(at, _, fact)| {
+            let Fact::Accepts(vote @ (low, other)) = fact else { return None };
+            let voters = (low < b && other != value).then(|| self.voters(vote, at))?;
+            (voters.len() >= self.quorums.votes && voters.intersection(promisers).is_empty())
+                .then_some((other, voters))
+        })?;
+        let [voters, promisers] = [voters, promisers].map(|group| list(language, group.iter()));
+        let x = (self.name)(earlier);
+        let cause = Cause::new(
+            say!(language, "Two quorums do not intersect", "两个法定人数集合没有交集"),
+            say!(
+                language,
+                "{voters} chose {x}, but {p} needed promises only from {promisers}, so it never heard of those votes.",
+                "{voters} 选定了 {x}，而 {p} 只需要 {promisers} 的承诺，所以对这些投票一无所知。"
+            ),
+        );
+        Some(cause.blame(step, self.proposes(p, (b, value))))
     }
 
     fn too_few_votes(&self, (step, p, fact): Record) -> Option<Cause> {

@@ -1,8 +1,9 @@
 //! The safety requirement of Paxos: only a single value is chosen (*Paxos Made Simple*, 2.1).
 //!
-//! A value is chosen once a majority has accepted it in one ballot, whether or not any process has
+//! A value is chosen once a quorum has accepted it in one ballot, whether or not any process has
 //! learned that. Acceptors keep only their latest vote, so the monitor remembers the earlier ones.
 
+use super::phase_quorums::PhaseQuorums;
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::sim::{GlobalState, LocalState, MessageId, Process, ProcessId, digest_of};
 use bivalent_wire::compact::CompactSort;
@@ -40,6 +41,11 @@ pub trait Acceptor: Process {
         0
     }
 
+    /// Returns the quorum sizes among `n` acceptors.
+    fn quorums(&self, n: u32) -> PhaseQuorums {
+        PhaseQuorums::majorities(n)
+    }
+
     fn describe_value(value: Self::Value, language: Language) -> String;
 }
 
@@ -58,7 +64,7 @@ pub fn one_value_chosen<P: Acceptor>() -> Box<dyn Monitor<P>> {
 /// The acceptors of a proposal in increasing order, each with the step at which it accepted.
 type Votes = Vec<(ProcessId, u32)>;
 
-/// A proposal with the majority that accepted it.
+/// A proposal with the quorum that accepted it.
 type Choice<P> = (Proposal<P>, Votes);
 
 #[derive(Clone)]
@@ -78,7 +84,7 @@ struct OneValueChosen<P: Acceptor> {
 }
 
 impl<P: Acceptor> OneValueChosen<P> {
-    fn record(&mut self, step: u32, p: ProcessId, proposal: Proposal<P>) {
+    fn record(&mut self, step: u32, p: ProcessId, proposal: Proposal<P>, quorum: u32) {
         let (slot, value, _) = proposal;
         let known = self.chosen.get(&slot).map(|((_, known, _), _)| *known);
         if known == Some(value) || self.conflict.is_some() {
@@ -87,7 +93,7 @@ impl<P: Acceptor> OneValueChosen<P> {
         let votes = self.open.entry(proposal).or_default();
         let Err(index) = votes.binary_search_by_key(&p, |(q, _)| *q) else { return };
         votes.insert(index, (p, step));
-        if 2 * votes.len() <= self.settled.len() {
+        if votes.len() < quorum as usize {
             return;
         }
         let choice = (proposal, std::mem::take(votes));
@@ -100,7 +106,11 @@ impl<P: Acceptor> OneValueChosen<P> {
 }
 
 /// Describes a choice as a clause: `a majority (p0 and p1) accepted X in ballot 1 by step 7`.
-fn describe<P: Acceptor>(((_, value, ballot), votes): &Choice<P>, language: Language) -> String {
+fn describe<P: Acceptor>(
+    ((_, value, ballot), votes): &Choice<P>,
+    quorum: &str,
+    language: Language,
+) -> String {
     let who = list(language, votes.iter().map(|(p, _)| p));
     let value = P::describe_value(*value, language);
     let when = match votes.iter().map(|(_, step)| *step).max().unwrap_or_default() {
@@ -113,8 +123,8 @@ fn describe<P: Acceptor>(((_, value, ballot), votes): &Choice<P>, language: Lang
     };
     say!(
         language,
-        "a majority ({who}) accepted {value} in {ballot} {when}",
-        "{when}，多数派（{who}）已在{ballot}接受 {value}"
+        "a {quorum} ({who}) accepted {value} in {ballot} {when}",
+        "{when}，{quorum}（{who}）已在{ballot}接受 {value}"
     )
 }
 
@@ -146,11 +156,12 @@ impl<P: Acceptor> Monitor<P> for OneValueChosen<P> {
         let outputs = std::mem::take(&mut self.outputs);
         let n = self.settled.len() as u32;
         let Some(settled) = self.settled.get_mut(p.0 as usize) else { return };
+        let quorum = state.process.quorums(n).votes;
         let now = state.process.settled();
         let settled = std::mem::replace(settled, now).min(now);
         let last = AcceptorStep { state, outputs: &outputs, has_sent: self.has_sent };
         for proposal in P::accepted(last, n, settled) {
-            self.record(step, p, proposal);
+            self.record(step, p, proposal, quorum);
         }
     }
 
@@ -175,6 +186,8 @@ impl<P: Acceptor> Monitor<P> for OneValueChosen<P> {
 
     fn verdict(&self, all: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let status = self.status(all);
+        let n = all.processes();
+        let quorum = all.state_of(ProcessId(0)).process.quorums(n).noun(n).say(language);
         let first = match &self.conflict {
             Some(((slot, ..), _)) => self.chosen.get(slot),
             None => self.chosen.values().next_back(),
@@ -182,8 +195,8 @@ impl<P: Acceptor> Monitor<P> for OneValueChosen<P> {
         let Some(first @ ((slot, value, _), votes)) = first else {
             let why = say!(
                 language,
-                "No value is chosen yet: no majority has accepted one in the same ballot.",
-                "还没有值被选定：尚无多数派在同一轮次接受同一个值。"
+                "No value is chosen yet: no {quorum} has accepted one in the same ballot.",
+                "还没有值被选定：尚无{quorum}在同一轮次接受同一个值。"
             );
             return PropertyVerdict { status, why, witness: Vec::new() };
         };
@@ -191,10 +204,10 @@ impl<P: Acceptor> Monitor<P> for OneValueChosen<P> {
             true => say!(language, " in slot {slot}", "槽位 {slot} "),
             false => String::new(),
         };
-        let how = describe::<P>(first, language);
+        let how = describe::<P>(first, quorum, language);
         let why = match &self.conflict {
             Some(second) => {
-                let again = describe::<P>(second, language);
+                let again = describe::<P>(second, quorum, language);
                 let [value, other] = [*value, second.0.1].map(|it| P::describe_value(it, language));
                 let place =
                     if P::HAS_SLOTS { place + &say!(language, "", "中，") } else { place };

@@ -14,6 +14,7 @@ pub(crate) mod labels;
 pub(crate) mod logs;
 pub mod ordering;
 pub(crate) mod part;
+pub mod phase_quorums;
 pub(crate) mod picture;
 pub(crate) mod progress;
 pub mod proposals;

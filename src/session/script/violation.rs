@@ -7,7 +7,8 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::{Action, Event, ProcessId};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
-use bivalent_wire::words::{Language, property_name};
+use bivalent_wire::property::{AGREEMENT, describe_violation};
+use bivalent_wire::words::Language;
 use bivalent_wire::{Stop, StopKind, ViolationView, say};
 
 /// The maximum number of a verdict's witness steps that become stops.
@@ -52,12 +53,14 @@ impl Violation {
                 earlier.take(MAX_WITNESS_STOPS).map(|at| stops::event(*at, String::new())).collect()
             }
         };
-        let subject = property_name(language, &name);
-        let title = say!(language, "{subject} is violated", "违反{subject}");
+        let happened = describe_violation(property.name, property.title.say(language), language);
+        let title = stops::capitalize(&happened);
         shown.push(Stop { caption: property.verdict.why.clone(), ..stops::event(step, title) });
+        let decisions = (property.name == AGREEMENT).then(|| describe_decisions(machine, language));
+        let title = decisions.flatten().unwrap_or(happened);
         let explanation = property.verdict.why;
         let mut view =
-            ViolationView { step, property: name, explanation, ..ViolationView::default() };
+            ViolationView { step, property: name, title, explanation, ..ViolationView::default() };
         if let Some(cause) = cause {
             (view.cause, view.data_flow) = (Some(cause.title), cause.data_flow);
             if !cause.explanation.is_empty() {
@@ -66,6 +69,25 @@ impl Violation {
         }
         (view, shown)
     }
+}
+
+/// Names two correct processes that have decided differently, if the protocol decides one value.
+fn describe_decisions(machine: &TimeMachine<AnyProtocol>, language: Language) -> Option<String> {
+    let (protocol, all) = (machine.protocol(), machine.engine().configuration());
+    let correct = all.process_ids().filter(|p| all.state_of(*p).byzantine.is_none());
+    let mut decisions = correct.filter_map(|p| {
+        let state = all.state_of(p);
+        let summary =
+            protocol.process_summary(&state.process, &state.stable, all.process_count(), language);
+        Some((p, summary.decided?))
+    });
+    let (p, first) = decisions.next()?;
+    let (q, second) = decisions.find(|(_, value)| *value != first)?;
+    let [x, y] = [first, second].map(|value| match protocol.value_names().get(value.0 as usize) {
+        Some(name) => name.say(language).to_owned(),
+        None => value.to_string(),
+    });
+    Some(say!(language, "{p} decides {x}, but {q} decides {y}", "{p} 决定了 {x}，{q} 却决定了 {y}"))
 }
 
 fn key_step(KeyStep { step, title, is_cause }: &KeyStep) -> Stop {

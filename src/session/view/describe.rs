@@ -99,6 +99,10 @@ pub fn event_view(
     view.kind = kind;
     view.text = super::sentence::event_line(log, &what, &mut view, language);
     view.labels = super::annotations::labels(log, &view, language);
+    for sentence in view.labels.iter_mut().filter_map(|label| label.sentence.take()) {
+        view.text += language.gap();
+        view.text += &sentence;
+    }
     Some(view)
 }
 

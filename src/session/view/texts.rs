@@ -118,7 +118,7 @@ texts! {
     ActionButton [label] name kind;
     UserAction [target text] step kind is_replayed;
     ScriptedFault [title] step kind;
-    ViolationView [cause explanation data_flow] step property;
+    ViolationView [title cause explanation data_flow] step property;
     DataFlow [lines check variables];
     KeyLine [text] step line code;
     ReadVariable [name] value part written;
@@ -133,7 +133,7 @@ texts! {
     IdRegion [title] first;
     EventView [text received sends ignored labels]
         step time kind process decided proposed causes lamport clock reading turn cut_off turned;
-    EventLabel [text note meaning bar milestone phase] process mark tone repeats kind;
+    EventLabel [sentence text note meaning bar milestone phase] process mark tone repeats kind;
     ArrowLabel [text instance related] is_minor is_value is_timestamp;
     GridView [rows groups] title corner links key placeholder;
     GridRow [name about] process role status byzantine leads markers;

@@ -97,6 +97,15 @@ pub struct SearchScope {
     /// True if the run depends on requests, which only randomized searches make.
     #[serde(default)]
     pub needs_requests: bool,
+    /// The number of processes.
+    #[serde(default)]
+    pub processes: u32,
+    /// The faults that the protocol exists to tolerate. A search without them verifies nothing.
+    #[serde(default)]
+    pub tolerated: FaultBudget,
+    /// True if a link is cut at the start. No search heals it.
+    #[serde(default)]
+    pub has_cuts: bool,
 }
 
 /// The progress of a search, or its result.
@@ -200,6 +209,15 @@ pub struct RoundResult {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Finding"))]
 pub struct Counterexample {
+    /// What happens, in one short sentence: `Counterexample: two values are chosen.`
+    #[serde(default)]
+    pub headline: String,
+    /// Why it happens, in one or two sentences.
+    #[serde(default)]
+    pub cause: String,
+    /// True for a stall whose reason is known.
+    #[serde(default)]
+    pub is_explained: bool,
     /// A description of the counterexample, for display.
     pub told: String,
     /// The counterexample's trace, as user actions in the syntax of the `act` command.

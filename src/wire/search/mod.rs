@@ -3,5 +3,7 @@
 pub(crate) mod explore;
 pub(crate) mod result_table;
 pub mod schedule;
+pub mod series;
 pub(crate) mod simulation;
+pub(crate) mod summary;
 pub(crate) mod valence;

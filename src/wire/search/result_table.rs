@@ -93,6 +93,9 @@ pub struct FaultRow {
     pub title: String,
     /// The maximum number in a run, for each search of the table; null for any number.
     pub bounds: Vec<Option<u8>>,
+    /// True if the fault cannot occur. Displays omit such a row.
+    #[serde(default)]
+    pub is_impossible: bool,
 }
 
 impl FaultRow {
@@ -113,6 +116,9 @@ pub struct ResultTable {
     pub properties: Vec<PropertyRow>,
     /// The searches whose bounds `faults` lists.
     pub searches: Vec<Coverage>,
+    /// The fault budget of each of those searches. 255 marks a fault that has no effect.
+    #[serde(default)]
+    pub budgets: Vec<FaultBudget>,
     pub faults: Vec<FaultRow>,
     /// What the simulator can do and these searches leave out, as noun phrases.
     pub omissions: Vec<String>,
@@ -135,6 +141,7 @@ impl ResultTable {
             name: name.to_owned(),
             title,
             bounds: searches.iter().map(|(_, budget)| bound(*budget)).collect(),
+            is_impossible: false,
         };
         let counted = |count: fn(FaultBudget) -> u8| {
             move |budget| match count(budget) {
@@ -165,14 +172,20 @@ impl ResultTable {
                 say!(language, "duplicated messages", "消息重复"),
                 &counted(|it| it.duplicates),
             ),
-            row("lies", lies, &|budget| Some(if budget.lies == u8::MAX { 0 } else { budget.lies })),
+            FaultRow {
+                is_impossible: searches.iter().all(|(_, budget)| budget.lies == u8::MAX),
+                ..row("lies", lies, &|budget| {
+                    Some(if budget.lies == u8::MAX { 0 } else { budget.lies })
+                })
+            },
         ];
         let (faults, omissions) = if searches.is_empty() {
             Default::default()
         } else {
             (faults, scope.omissions.clone())
         };
-        Self { properties, searches: searches.iter().map(|it| it.0).collect(), faults, omissions }
+        let (searches, budgets) = searches.iter().copied().unzip();
+        Self { properties, searches, budgets, faults, omissions }
     }
 
     /// Enters the results of simulated runs, and a counterexample.
@@ -202,6 +215,18 @@ impl ResultTable {
                 row.note = runs.describe(language);
             }
         }
+    }
+
+    /// Returns the rows of the properties that the search was asked about.
+    pub fn asked_properties(&self) -> impl Iterator<Item = &PropertyRow> {
+        self.properties
+            .iter()
+            .filter(|row| row.result != PropertyResult::NotChecked || !row.note.is_empty())
+    }
+
+    /// Returns the rows of the faults that can occur.
+    pub fn possible_faults(&self) -> impl Iterator<Item = &FaultRow> {
+        self.faults.iter().filter(|row| !row.is_impossible)
     }
 
     /// True if some property has this result.

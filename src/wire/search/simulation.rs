@@ -2,7 +2,7 @@
 
 use crate::figure::{Figure, MAX_CAPTION_CHARS, MAX_TITLE_CHARS};
 use crate::fragment::{LinkFragment, write};
-use crate::words::{Language, group_digits};
+use crate::words::{Language, group_digits, join_sentences};
 use crate::{Counterexample, say};
 use serde::{Deserialize, Serialize};
 
@@ -63,9 +63,9 @@ impl Counterexample {
         write(fragment.form, fragment.name(), &own.chain(figure.fields()).collect::<Vec<_>>())
     }
 
-    /// False for a stall that no injected bug explains. The algorithm may only be slow.
+    /// False for a stall that nothing explains. The algorithm may only be slow.
     pub fn is_conclusive(&self) -> bool {
-        self.kind != FindingKind::Stall || self.is_rule_at_fault
+        self.kind != FindingKind::Stall || self.is_rule_at_fault || self.is_explained
     }
 }
 
@@ -79,6 +79,9 @@ pub struct SimulatedRuns {
     pub titles: String,
     pub is_liveness: bool,
     pub runs: u32,
+    /// The further runs that broke an assumption or reached the memory limit.
+    #[serde(default)]
+    pub discarded: u32,
     /// The faults in the runs, as a list for display.
     pub faults: String,
     /// The reason why no run was simulated, as a sentence.
@@ -95,6 +98,7 @@ impl SimulatedRuns {
         let stalls = self.stall.into_iter().chain(other.stall);
         Self {
             runs: self.runs + other.runs,
+            discarded: self.discarded + other.discarded,
             proof: self.proof.or(other.proof),
             stall: stalls.min_by_key(|it| (it.steps, it.way.clone())),
             ..other
@@ -121,6 +125,19 @@ impl SimulatedRuns {
                 "{runs} 次包含{faults}的运行都没有违反{titles}。这不是证明。"
             ),
         };
-        self.proof.clone().unwrap_or(sampled)
+        self.proof.clone().unwrap_or_else(|| {
+            join_sentences(&[&sampled, &self.describe_discarded(language)], language)
+        })
+    }
+
+    fn describe_discarded(&self, language: Language) -> String {
+        match self.discarded {
+            0 => String::new(),
+            count => say!(
+                language,
+                "Runs discarded because they broke an assumption or grew too large: {count}.",
+                "另有 {count} 次运行因不满足假设或规模过大而未计入。"
+            ),
+        }
     }
 }

@@ -224,6 +224,18 @@ pub fn property_name(language: Language, name: &str) -> String {
     }
 }
 
+/// Joins the sentences that are not empty.
+pub fn join_sentences(sentences: &[&str], language: Language) -> String {
+    let all = sentences.iter().map(|text| text.trim()).filter(|text| !text.is_empty());
+    all.collect::<Vec<_>>().join(language.gap())
+}
+
+/// Returns the first sentence of a text.
+pub fn first_sentence(text: &str) -> &str {
+    let mut sentences = text.split_inclusive(". ").flat_map(|part| part.split_inclusive('。'));
+    sentences.next().unwrap_or_default().trim()
+}
+
 /// Joins the names of properties for use inside a sentence.
 pub fn property_names(language: Language, titles: impl IntoIterator<Item = Phrase>) -> String {
     list(language, titles.into_iter().map(|title| property_name(language, title.say(language))))

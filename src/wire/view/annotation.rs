@@ -28,6 +28,9 @@ pub struct EventLabel {
     /// The label's place in a phase figure: (instance, kind of message that it follows). The kind
     /// is empty for the first column.
     pub phase: Option<(String, String)>,
+    /// The label as a sentence, which the session moves to the end of the event's line.
+    #[serde(skip)]
+    pub sentence: Option<String>,
 }
 
 impl EventLabel {

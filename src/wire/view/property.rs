@@ -1,5 +1,6 @@
 //! The names of the properties that several crates refer to. Scripts and lessons use the same names.
 
+use crate::say;
 use crate::words::{Language, property_name, quoted};
 
 /// Safety: no two processes decide differently.
@@ -52,6 +53,31 @@ pub fn as_noun(name: &str, title: &str, language: Language) -> String {
         Language::English if CLAUSES.contains(&name) => quoted(title),
         Language::English if name == "clock-condition" => format!("the {title}"),
         _ => property_name(language, title),
+    }
+}
+
+/// Says what has happened if the property `name` is violated, as a clause.
+pub fn describe_violation(name: &str, title: &str, language: Language) -> String {
+    match name {
+        ONE_CHOSEN => say!(language, "two values are chosen", "选定了两个值"),
+        "one-value" => say!(language, "one slot gets two values", "同一个槽位出现了两个值"),
+        "one-leader" => say!(language, "two leaders are elected", "选出了两个领导者"),
+        "election-safety" => say!(language, "one term has two leaders", "同一任期出现了两个领导者"),
+        "leader-completeness" => {
+            say!(language, "a leader lacks a committed entry", "领导者缺少已提交的条目")
+        }
+        "state-machine-safety" => say!(
+            language,
+            "different commands are applied at one index",
+            "同一索引上执行了不同的命令"
+        ),
+        "replies" => say!(language, "a client accepts a wrong result", "客户端接受了错误的结果"),
+        "exclusion" => say!(language, "two processes hold the resource", "两个进程同时占有资源"),
+        "exactly-once" => say!(language, "a request is executed twice", "一个请求执行了两次"),
+        _ => {
+            let subject = as_noun(name, title, language);
+            say!(language, "{subject} is violated", "违反{subject}")
+        }
     }
 }
 

@@ -133,6 +133,9 @@ pub struct ViolationView {
     pub step: u32,
     /// The display name of the property.
     pub property: String,
+    /// What has happened, as a clause: `two values are chosen`.
+    #[serde(default)]
+    pub title: String,
     /// The cause in a few words, if one is recognized: `p4 voted twice in term 1`.
     pub cause: Option<String>,
     /// An explanation of how the property came to be violated.

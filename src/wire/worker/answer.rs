@@ -5,6 +5,7 @@ use crate::navigation::failures::FailureRow;
 use crate::navigation::gallery::Gallery;
 use crate::overlays::overlay::OverlayAnswer;
 use crate::search::explore::{ExplorationStatus, RoundResult};
+use crate::search::series::{SearchPlan, ShownFinding};
 use crate::search::valence::ValenceView;
 use crate::view::branches::BranchComparison;
 use crate::view::events::{EventBatch, MessageMatrix};
@@ -56,6 +57,10 @@ pub enum Answer {
     Explored(ExplorationStatus),
     /// The result of one bounded search for a counterexample.
     Searched(Box<RoundResult>),
+    /// The systems to search.
+    Planned(Box<SearchPlan>),
+    /// A counterexample that is ready to be shown.
+    Refined(Box<ShownFinding>),
     /// The graph of configurations, with the valencies found so far.
     Graph(Box<GraphView>),
     /// The predicted decision for each choice of a silent process.

@@ -1,7 +1,9 @@
 //! Commands that the page sends to the engine.
 
 use crate::overlays::overlay::OverlayCommand;
-use crate::search::explore::{FaultBudget, SearchAssumptions, SearchRound, SearchTarget};
+use crate::search::explore::{
+    Counterexample, FaultBudget, SearchAssumptions, SearchRound, SearchTarget,
+};
 use crate::view::screen::Move;
 use crate::what_if::WhatIfCommand;
 use crate::words::Language;
@@ -69,6 +71,13 @@ pub enum Command {
     },
     /// Sets the assumptions that restrict later searches of the open run.
     Assume { assumed: SearchAssumptions },
+    /// Returns the systems in which the app looks for a counterexample from the current step.
+    PlanSearch,
+    /// Continues a counterexample from the current step until a main property fails, and finds its
+    /// cause. The run is unchanged.
+    Refine { finding: Box<Counterexample> },
+    /// Opens another run of the same protocol as a new branch, so that `undo` returns from it.
+    Fork { link: String },
     /// Returns one row (from 0) of the table that compares the protocols under each failure model.
     Fail { row: u32 },
     /// Returns the graph of configurations at the current step. Its searches continue with each
@@ -349,6 +358,8 @@ impl Command {
                 | Self::Explore { .. }
                 | Self::Search { .. }
                 | Self::Assume { .. }
+                | Self::PlanSearch
+                | Self::Refine { .. }
                 | Self::Foresee { .. }
                 | Self::Graph { .. }
                 | Self::Fail { .. }

@@ -161,7 +161,9 @@ impl ProgramEditor {
             drafts::save_tab_edit(trace, if is_running { "" } else { &source });
         }
         // An earlier edit may still be about to replace the running program.
-        let is_settled = last.as_ref() == Some(&source) || self.session.is_idle();
+        let is_settled = last.as_ref() == Some(&source)
+            || self.session.is_idle()
+            || self.session.state().has_search_result();
         if is_running && is_settled && !is_forced {
             edits.is_pending = false;
             return self.diagnostics.set(None);

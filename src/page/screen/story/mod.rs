@@ -79,7 +79,7 @@ pub fn Story(LayoutProps { state }: &LayoutProps) -> Html {
     if let Some(view) = state.run_view() {
         let steps = figure.from.unwrap_or(0).min(view.step)..=end.min(view.steps).max(view.step);
         card.properties = card::properties(state, view, &figure);
-        card.sentence = card::sentence(session, view, &captions, can_act);
+        card.sentence = card::search_or(state, card::sentence(session, view, &captions, can_act));
         card.track = html! { <>{ play }{ run_track(session, view, steps, &captions) }</> };
     } else {
         let stops: Vec<u32> = captions.iter().map(|caption| caption.step.min(last)).collect();

@@ -9,6 +9,7 @@
 //! The table leaves out the proposers' steps. `replay` supplies them and runs the real protocol,
 //! which thus decides whether an entry is possible. `refusal` only words the reason.
 
+mod promises;
 mod refusal;
 mod replay;
 mod syntax;
@@ -52,6 +53,7 @@ impl Event {
     }
 }
 
+#[derive(Clone)]
 struct Entry {
     acceptor: ProcessId,
     event: Event,
@@ -70,6 +72,8 @@ struct Table {
     /// The entries, line by line.
     entries: Vec<Entry>,
     has_pairs: bool,
+    /// True if the table lists no promise, so that they were inferred.
+    has_inferred_promises: bool,
     /// The injected bug, as an index into [`BUGS`].
     bug: usize,
 }
@@ -123,7 +127,7 @@ pub fn is_table(text: &str) -> bool {
 /// Returns an error that names the first entry that is malformed or that Paxos forbids, and an
 /// injected bug that would allow it.
 pub fn read(text: &str) -> Result<Scenario, TableError> {
-    let table = syntax::parse(&notation::normalize(text))?;
+    let table = promises::infer(syntax::parse(&notation::normalize(text))?)?;
     if text.len() > notation::MAX_BYTES || table.names.is_empty() {
         let found = format!("{} KiB", text.len().div_ceil(1024));
         return Err(SyntaxError { line: 1, expected: syntax::SIZE, found }.into());

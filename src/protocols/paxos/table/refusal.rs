@@ -7,7 +7,19 @@ use bivalent_engine::check::{Ballot, Value};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, clip, one_of};
-use std::cmp::Reverse;
+
+/// A rule of Paxos that an entry breaks.
+struct BrokenRule {
+    text: String,
+    /// The injected bugs that remove the rule, the narrowest first.
+    bugs: &'static [&'static str],
+}
+
+const KEEP_PROMISE: &[&str] = &["no-raise", "promise-amnesia", "ignore-promise"];
+const ADOPT_HIGHEST_VOTE: &[&str] = &["wrong-pick", "vote-amnesia", "ignore-votes"];
+const ONE_VALUE_PER_BALLOT: &[&str] = &["ballot-reuse"];
+const MAJORITY_OF_PROMISES: &[&str] = &["stale-replies", "count-twice"];
+const MAJORITY_OF_VOTES: &[&str] = &["count-by-value", "count-twice"];
 
 /// Names the leftmost entry that breaks a rule, as opposed to those that only wait for it.
 pub fn explain(replay: &Replay<'_>) -> TableError {
@@ -19,16 +31,17 @@ pub fn explain(replay: &Replay<'_>) -> TableError {
         next.iter().copied().chain(waiting).find(|it| rule(*it, Language::English).is_some());
     let is_open = |index: &usize| matches!(table.entries[*index].event, Event::Accept(_, None));
     let index = forbidden.or(next.iter().copied().find(is_open)).unwrap_or(next[0]);
-    let others = (1..BUGS.len()).filter(|_| forbidden.is_some());
+    let names = rule(index, Language::English).map_or(&[][..], |rule| rule.bugs);
+    let others =
+        names.iter().filter_map(|name| BUGS.iter().position(|(_, known, _)| known == name));
     let allowing =
         others.map(|bug| (bug, Replay::of(table, bug))).filter(|(_, run)| run.is_done[index]);
-    let bug = allowing
-        .min_by_key(|(_, run)| (Reverse(run.progress()), run.added_restarts, run.actions.len()));
+    let bug = allowing.min_by_key(|(_, run)| (run.added_restarts, !run.is_complete()));
     let entry = &table.entries[index];
     TableError::new(|language| {
         let rules = Rules { replay, language };
         let (Entry { line, text, .. }, who) = (entry, rules.name(entry.acceptor));
-        let Some(rule) = rule(index, language) else {
+        let Some(BrokenRule { text: mut rule, .. }) = rule(index, language) else {
             let why = rules.obstacle(entry);
             return say!(
                 language,
@@ -36,6 +49,10 @@ pub fn explain(replay: &Replay<'_>) -> TableError {
                 "第 {line} 行：{who} 的 `{text}` {why}"
             );
         };
+        if table.has_inferred_promises {
+            rule +=
+                &say!(language, " (if the table lists every vote)", "（前提是表中列出了所有投票）");
+        }
         let advice = match &bug {
             Some((bug, run)) => {
                 let (name, title) = (BUGS[*bug].1, BUGS[*bug].2.say(language));
@@ -94,16 +111,19 @@ impl Rules<'_> {
     }
 
     /// Returns the rule that an entry breaks, whatever else happens first.
-    fn broken_by(&self, index: usize) -> Option<String> {
+    fn broken_by(&self, index: usize) -> Option<BrokenRule> {
         let Self { replay, language } = *self;
         let Entry { acceptor: p, event, is_rejected, ref text, .. } = replay.table.entries[index];
         let (who, is_next) = (self.name(p), replay.next_entries().contains(&index));
         if is_next && replay.is_down(p) {
-            return Some(say!(
-                language,
-                "{who} is down, so `reboot` must come first",
-                "{who} 已经崩溃，必须先 `reboot`"
-            ));
+            return Some(BrokenRule {
+                text: say!(
+                    language,
+                    "{who} is down, so `reboot` must come first",
+                    "{who} 已经崩溃，必须先 `reboot`"
+                ),
+                bugs: &[],
+            });
         }
         if let Event::Decide(value) = event {
             let is_chosen = |ballot| {
@@ -114,12 +134,13 @@ impl Rules<'_> {
             };
             let mut ballots = replay.table.entries.iter().filter_map(|it| it.event.ballot());
             let value = self.value(Some(value));
-            return (!ballots.any(is_chosen)).then(|| {
-                say!(
+            return (!ballots.any(is_chosen)).then(|| BrokenRule {
+                text: say!(
                     language,
                     "no majority accepts {value} in one ballot",
                     "没有多数派在同一轮接受 {value}"
-                )
+                ),
+                bugs: MAJORITY_OF_VOTES,
             });
         }
         let ballot = event.ballot()?;
@@ -130,40 +151,50 @@ impl Rules<'_> {
             false => past.filter_map(|it| it.event.ballot()).max(),
         };
         match (promised.filter(|it| *it > ballot || event == Event::Prepare(*it)), event) {
-            (Some(high), _) if !is_rejected => Some(say!(
-                language,
-                "{who} has already taken part in ballot {high} (for a request that it refuses, write `{text} (rejected)`)",
-                "{who} 已经参与了第 {high} 轮（被拒绝的请求请写成 `{text} (拒绝)`）"
-            )),
-            (None, _) if is_rejected => Some(say!(
-                language,
-                "{who} has promised no higher ballot, so it does not reject this request",
-                "{who} 没有承诺过更高的轮次，不会拒绝这个请求"
-            )),
+            (Some(high), _) if !is_rejected => Some(BrokenRule {
+                text: say!(
+                    language,
+                    "{who} has already taken part in ballot {high} (for a request that it refuses, write `{text} (rejected)`)",
+                    "{who} 已经参与了第 {high} 轮（被拒绝的请求请写成 `{text} (拒绝)`）"
+                ),
+                bugs: KEEP_PROMISE,
+            }),
+            (None, _) if is_rejected => Some(BrokenRule {
+                text: say!(
+                    language,
+                    "{who} has promised no higher ballot, so it does not reject this request",
+                    "{who} 没有承诺过更高的轮次，不会拒绝这个请求"
+                ),
+                bugs: &[],
+            }),
             (_, Event::Accept(_, value)) => self.broken_by_proposal(ballot, value),
             _ => None,
         }
     }
 
-    fn broken_by_proposal(&self, ballot: Ballot, value: Option<Value>) -> Option<String> {
+    fn broken_by_proposal(&self, ballot: Ballot, value: Option<Value>) -> Option<BrokenRule> {
         let Self { replay, language } = *self;
         if let Some(&sent) = replay.proposed.get(&ballot) {
             let name = self.value(Some(sent));
-            return (value? != sent).then(|| {
-                say!(
+            return (value? != sent).then(|| BrokenRule {
+                text: say!(
                     language,
                     "ballot {ballot} already has the value {name}",
                     "第 {ballot} 轮的值已经是 {name}"
-                )
+                ),
+                bugs: ONE_VALUE_PER_BALLOT,
             });
         }
         let (have, need) = (self.granting(|it| it == Event::Prepare(ballot)), replay.majority());
         if have < need {
-            return Some(say!(
-                language,
-                "ballot {ballot} has {have} of the {need} promises that it needs",
-                "第 {ballot} 轮需要 {need} 个承诺，却只有 {have} 个"
-            ));
+            return Some(BrokenRule {
+                text: say!(
+                    language,
+                    "ballot {ballot} has {have} of the {need} promises that it needs",
+                    "第 {ballot} 轮需要 {need} 个承诺，却只有 {have} 个"
+                ),
+                bugs: MAJORITY_OF_PROMISES,
+            });
         }
         let mut all = replay.table.entries.iter().zip(&replay.is_done);
         let has_all = all
@@ -173,11 +204,11 @@ impl Rules<'_> {
             value.is_none() || choices.contains_key(&value) || choices.contains_key(&None);
         (has_all && !is_possible && !choices.is_empty()).then(|| {
             let values = self.choices(ballot);
-            say!(
+            BrokenRule { text: say!(
                 language,
                 "ballot {ballot} must propose {values}, the value of the highest vote that a majority reports",
                 "第 {ballot} 轮必须提议 {values}，即多数派报告的投票中轮次最高的值"
-            )
+            ), bugs: ADOPT_HIGHEST_VOTE }
         })
     }
 

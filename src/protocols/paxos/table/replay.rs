@@ -202,7 +202,8 @@ impl<'a> Replay<'a> {
             self.finish_ballot(p)?;
             self.waiting.remove(&ballot);
             let value = self.table.values_of(ballot).first().copied().flatten();
-            let own = value.filter(|value| !self.table.reports(ballot, *value));
+            let own = value
+                .filter(|value| !self.bug.adopts_votes() || !self.table.reports(ballot, *value));
             let wanted = self.table.entries.iter().find_map(|entry| match entry.event {
                 Event::Want(value) if entry.acceptor == p => Some(value),
                 _ => None,
@@ -263,7 +264,10 @@ impl<'a> Replay<'a> {
     /// Returns each value that the proposer can adopt, with promises that lead to it. `None` stands
     /// for its own value.
     pub fn choices(&self, ballot: Ballot) -> BTreeMap<Option<Value>, Vec<MessageId>> {
-        let promises = self.promises(ballot);
+        let mut promises = self.promises(ballot);
+        if !self.bug.adopts_votes() && self.process(ballot.leader).own_value.is_some() {
+            promises.iter_mut().for_each(|(_, vote)| *vote = None);
+        }
         let mut choices = BTreeMap::new();
         for &(first, vote) in &promises {
             let yields = |other: Option<Vote>| {

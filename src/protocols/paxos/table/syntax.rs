@@ -61,7 +61,21 @@ fn value<'a>(scanner: &mut Scanner<'a>) -> Option<&'a str> {
     Some(word.strip_prefix(['v', 'V']).filter(|it| is_joined && !it.is_empty()).unwrap_or(word))
 }
 
+/// Reads a vote that is written as a pair: `(1, X)`.
+fn pair<'a>(scanner: &mut Scanner<'a>) -> Option<Written<'a>> {
+    let mut ahead = *scanner;
+    ahead.take_any(&["(", "⟨"]).then_some(())?;
+    let number = ballot(&mut ahead).filter(|_| ahead.rest.trim_start().starts_with(','))?;
+    let value = value(&mut ahead)?;
+    ahead.skip(" ");
+    ahead.take_any(&[")", "⟩"]).then(|| *scanner = ahead)?;
+    Some(Event::Accept(number, Some(value).filter(|value| *value != "?")))
+}
+
 fn event<'a>(scanner: &mut Scanner<'a>) -> Option<Written<'a>> {
+    if let Some(vote) = pair(scanner) {
+        return Some(vote);
+    }
     scanner.skip("(");
     let event = if scanner.take_any(&["reboot", "restart", "recover", "重启", "恢复"]) {
         scanner.take_any(&["s", "ed"]);

@@ -6,7 +6,7 @@ use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{Protocol, ProtocolText};
 use bivalent_engine::sim::{Engine, Event, ProcessId};
 use bivalent_protocols::AnyProcess;
-use bivalent_wire::property::{AGREEMENT, NO_FAULT, as_noun};
+use bivalent_wire::property::{AGREEMENT, NO_FAULT, ONE_CHOSEN, as_noun};
 use bivalent_wire::say;
 use bivalent_wire::words::verbatim;
 
@@ -19,6 +19,9 @@ impl Wording<'_> {
         let headline = match self.analysis.was_violated {
             true => {
                 say!(language, "{property} was already violated.", "此前已经违反了{property}。")
+            }
+            false if monitor.name() == ONE_CHOSEN => {
+                say!(language, "Two values are chosen.", "选定了两个值。")
             }
             false => say!(language, "{property} is violated.", "违反了{property}。"),
         };

@@ -28,13 +28,13 @@ use simulated::Simulating;
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 use tuning::{
-    DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, EXHAUSTIVE_STATES_PER_RANDOM_BATCH,
-    MAX_SEARCHES, MAX_SHORT_TRACE_STEPS, RANDOM_BATCH_WORK_BUDGET, SEARCHES_AFTER_NONTERMINATION,
-    SEARCHES_FOR_SHORTER_TRACE,
+    DEFAULT_FAULT_BUDGET, EARLY_PROOF_ROUND, EARLY_PROOF_STATES, EXHAUSTIVE_SEARCH_LIMITS,
+    EXHAUSTIVE_STATES_PER_RANDOM_BATCH, MAX_SEARCHES, MAX_SHORT_TRACE_STEPS,
+    RANDOM_BATCH_WORK_BUDGET, SEARCHES_AFTER_NONTERMINATION, SEARCHES_FOR_SHORTER_TRACE,
 };
 
 /// A fault count that means "any number": this kind of fault has no effect or cannot occur.
-const UNLIMITED: u8 = u8::MAX;
+pub(super) const UNLIMITED: u8 = u8::MAX;
 
 const CRASHES: Phrase = phrase!("crashes", "崩溃");
 const TIMEOUTS: Phrase = phrase!("timeouts", "超时");
@@ -49,6 +49,8 @@ pub struct SearchPortfolio {
     target: SearchTarget,
     exhaustive: Vec<(FaultBudget, u32)>,
     limits: FaultBudget,
+    /// The budget of an exhaustive search that runs ahead of its turn.
+    early_proof: Option<FaultBudget>,
     /// True if the caller gave limits that allow Byzantine faults.
     wants_byzantine: bool,
     /// The number of the last bounded search to run, unless a counterexample is found earlier.
@@ -97,7 +99,7 @@ impl FaultBudget {
     }
 
     /// True if `other` allows at least as many faults of every kind.
-    fn is_within(self, other: Self) -> bool {
+    pub(super) fn is_within(self, other: Self) -> bool {
         self.crashes <= other.crashes
             && self.timeouts <= other.timeouts
             && self.duplicates <= other.duplicates
@@ -189,6 +191,14 @@ impl FaultBudget {
 
     /// Like [`Self::label`], for a search with the given scope.
     pub fn label_in(self, scope: &SearchScope, language: Language) -> String {
+        match self.counts_in(scope, language).join(phrase!(", ", "，").say(language)) {
+            label if label.is_empty() => say!(language, "Message order only", "只改变消息顺序"),
+            label => label,
+        }
+    }
+
+    /// Describes each kind of fault that the budget allows a limited number of: `2 timeouts`.
+    pub(super) fn counts_in(self, scope: &SearchScope, language: Language) -> Vec<String> {
         let kinds = [
             (self.crashes, "crash", CRASHES, "次崩溃"),
             (self.timeouts, "timeout", TIMEOUTS, "次超时"),
@@ -204,10 +214,7 @@ impl FaultBudget {
             Language::English => format!("{count} {}", many.en),
             Language::Chinese => format!("{count} {chinese}"),
         });
-        match some.collect::<Vec<_>>().join(phrase!(", ", "，").say(language)) {
-            label if label.is_empty() => say!(language, "Message order only", "只改变消息顺序"),
-            label => label,
-        }
+        some.collect()
     }
 
     /// Returns all budgets within `limits` that have at most `most` faults in total, smallest
@@ -266,13 +273,31 @@ impl SearchPortfolio {
         Self { last_round: rounds.saturating_sub(1), ..self }
     }
 
+    /// Adds a large exhaustive search within `faults` near the start, so that a correct protocol is
+    /// verified in seconds.
+    pub fn with_early_proof(self, faults: Option<FaultBudget>) -> Self {
+        Self { early_proof: faults, ..self }
+    }
+
     /// Returns the number of bounded searches done or skipped, and their maximum number.
     pub fn progress(&self) -> (u32, u32) {
         (self.running.first().copied().unwrap_or(self.next), self.last_round + 1)
     }
 
+    /// Returns the number of the next bounded search to assign.
+    pub(super) fn next_round(&self) -> u32 {
+        self.next
+    }
+
     /// Returns the parameters of the `nth` bounded search.
     fn round(&self, nth: u32) -> SearchRound {
+        let nth = match self.early_proof {
+            Some(faults) if nth == EARLY_PROOF_ROUND => {
+                return SearchRound::Exhaustive { faults, most: EARLY_PROOF_STATES };
+            }
+            Some(_) if nth > EARLY_PROOF_ROUND => nth - 1,
+            _ => nth,
+        };
         let mut turn = 0;
         for (index, &(faults, most)) in self.exhaustive.iter().enumerate() {
             if index > 0 {

@@ -1,8 +1,8 @@
 //! Describes the result and bounds of a search that found no counterexample.
 
 use super::{SearchPortfolio, UNLIMITED};
-use crate::words::{Language, Phrase, group_digits, list, one_of};
-use crate::{PropertyResult, PropertyRow, SearchBounds, SearchScope, SearchTarget};
+use crate::words::{Language, Phrase, group_digits, join_sentences, list, one_of};
+use crate::{PropertyResult, PropertyRow, SearchBounds, SearchScope, SearchSummary, SearchTarget};
 use crate::{phrase, say};
 
 const NO_FURTHER_REQUESTS: Phrase =
@@ -36,12 +36,6 @@ pub const NO_BYZANTINE_PROCESS_WARNING: Phrase = phrase!(
     "警告：这里没有进程能成为拜占庭进程，所以没有搜索任何拜占庭行为。",
 );
 
-/// Joins the sentences that are not empty.
-fn join(sentences: &[&str], language: Language) -> String {
-    let all = sentences.iter().map(|it| it.trim()).filter(|it| !it.is_empty());
-    all.collect::<Vec<_>>().join(language.gap())
-}
-
 fn when(condition: bool, sentence: Phrase, language: Language) -> &'static str {
     if condition { sentence.say(language) } else { "" }
 }
@@ -55,7 +49,7 @@ pub fn describe_omitted_runs(scope: &SearchScope, language: Language) -> String 
         when(scope.is_lossless, NO_LOSS, language),
         when(is_undeclared_program, UNMODELLED, language),
     ];
-    join(&notes, language)
+    join_sentences(&notes, language)
 }
 
 /// Names the properties that a search for a violation does not check, if there are any.
@@ -84,6 +78,40 @@ pub fn describe_unreached_handlers(handlers: &[String], language: Language) -> S
 }
 
 impl SearchPortfolio {
+    /// Returns the result so far in two lines.
+    pub fn summary(&self, language: Language) -> SearchSummary {
+        match (self.counterexample(), self.table(language)) {
+            (Some(finding), _) => SearchSummary::of_finding(finding),
+            _ if self.stuck.is_some() => SearchSummary::stuck(language),
+            (None, Some(table)) => SearchSummary::of_table(
+                &table,
+                &self.scope,
+                self.samples,
+                self.simulated(),
+                language,
+            ),
+            _ if self.target == SearchTarget::Violation => SearchSummary::unproved(
+                say!(
+                    language,
+                    "The search stopped before its first result.",
+                    "搜索在得到第一个结果之前就停止了。"
+                ),
+                language,
+            ),
+            _ => SearchSummary {
+                headline: say!(language, "No other decision found.", "没有找到其他决定。"),
+                ..SearchSummary::unproved(self.describe(language), language)
+            },
+        }
+    }
+
+    /// Describes what neither the summary nor the table says: assumptions, limits and warnings.
+    pub fn describe_notes(&self, language: Language) -> String {
+        let remark = if self.scope.is_program { self.remark() } else { "" };
+        let full = when(self.was_full && !self.is_exhausted(), FULL, language);
+        join_sentences(&[full, &self.notes(language), remark], language)
+    }
+
     /// Describes the fault budgets that were searched exhaustively so far, and the randomized
     /// searches.
     pub fn describe(&self, language: Language) -> String {
@@ -97,7 +125,7 @@ impl SearchPortfolio {
             &self.notes(language),
             &if is_program { self.describe_liveness_result(language) } else { String::new() },
         ];
-        join(&sentences, language)
+        join_sentences(&sentences, language)
     }
 
     /// Explains the rows of [`Self::covered_bounds`]. A counterexample may exist beyond them.
@@ -110,7 +138,7 @@ impl SearchPortfolio {
             "Each row holds within its own bounds, {links}{unasked}.",
             "在各行所列的范围内，{unasked}{links}，该行的结论都成立。"
         );
-        join(&[&coverage, &self.scope.assumptions, &self.scope.model_bounds], language)
+        join_sentences(&[&coverage, &self.scope.assumptions, &self.scope.model_bounds], language)
     }
 
     /// Describes the orders of events that an exhaustive search covers.
@@ -127,13 +155,16 @@ impl SearchPortfolio {
     pub fn describe_safety_result(&self, language: Language) -> String {
         let excluded = self.describe_verified(language);
         let notes = self.notes(language);
-        join(&[&self.describe_early_stop(language), &excluded, &notes], language)
+        join_sentences(&[&self.describe_early_stop(language), &excluded, &notes], language)
     }
 
     /// Describes the search result for a program's properties other than safety; empty if it has
     /// none.
     pub fn describe_liveness_result(&self, language: Language) -> String {
-        join(&[&describe_unchecked_properties(&self.scope, language), self.remark()], language)
+        join_sentences(
+            &[&describe_unchecked_properties(&self.scope, language), self.remark()],
+            language,
+        )
     }
 
     /// Returns a short form of the result, for a table of grades.
@@ -148,7 +179,7 @@ impl SearchPortfolio {
         let others = describe_unchecked_properties(&self.scope, language);
         let is_complete =
             is_complete && self.table(language).is_none_or(|it| !it.has(PropertyResult::NotProved));
-        SearchBounds { told: join(&[&result, &notes, &others], language), is_complete }
+        SearchBounds { told: join_sentences(&[&result, &notes, &others], language), is_complete }
     }
 
     /// Returns a sentence saying that the search stopped early and is no proof; empty if it was
@@ -199,6 +230,11 @@ impl SearchPortfolio {
         let unasked = when(self.omits_requests, unasked, language);
         let links = self.covered_orders().say(language);
         match self.target {
+            SearchTarget::Violation if proved.is_empty() && !rows.is_empty() => say!(
+                language,
+                "The runs{all} gave no counterexample, but prove no property{unasked}.",
+                "{unasked}{all}没有发现反例，但也没有证明任何性质。"
+            ),
             SearchTarget::Violation => say!(
                 language,
                 "No run{all} violates {properties}, {links}{unasked}.",
@@ -260,6 +296,6 @@ impl SearchPortfolio {
             when(self.wants_byzantine && cannot_lie, NO_BYZANTINE_PROCESS_WARNING, language),
             &describe_unreached_handlers(handlers, language),
         ];
-        join(&sentences, language)
+        join_sentences(&sentences, language)
     }
 }

@@ -11,11 +11,18 @@ use crate::{
 const MAX_LISTED: usize = 3;
 
 impl SearchPortfolio {
-    /// Returns the largest fault budgets that were searched exhaustively.
+    /// Returns the largest fault budgets that were searched exhaustively, first those with
+    /// the tolerated faults.
     pub(super) fn listed_budgets(&self) -> Vec<FaultBudget> {
         let mut all = self.verified.clone();
         all.compact_sort_by_key(|it| {
-            std::cmp::Reverse((it.sum(), it.timeouts, it.crashes, it.duplicates))
+            std::cmp::Reverse((
+                self.scope.is_tested_by(*it),
+                it.sum(),
+                it.timeouts,
+                it.crashes,
+                it.duplicates,
+            ))
         });
         all.truncate(MAX_LISTED);
         all

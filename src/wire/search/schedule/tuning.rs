@@ -17,6 +17,11 @@ pub const DEFAULT_FAULT_BUDGET: FaultBudget =
 pub const EXHAUSTIVE_SEARCH_LIMITS: [(u8, u32); 4] =
     [(1, 20_000), (2, 100_000), (1, 1_000_000), (3, 1_000_000)];
 
+/// The place and the limits of the exhaustive search with a protocol's tolerated faults.
+pub const EARLY_PROOF_ROUND: u32 = 10;
+pub const EARLY_PROOF_PROCESSES: u32 = 3;
+pub const EARLY_PROOF_STATES: u32 = 1_000_000;
+
 /// Sets the mix of searches: before an exhaustive search, one randomized search runs for every this
 /// many states that the exhaustive one may visit.
 pub const EXHAUSTIVE_STATES_PER_RANDOM_BATCH: u32 = 25_000;
@@ -43,6 +48,14 @@ pub const SEARCHES_PER_TASK_CHECK: u32 = 40;
 /// The number of bounded searches that suffices for the bugs of typical programs.
 pub const SEARCHES_PER_PROGRAM_CHECK: u32 = 120;
 
+// The app's series of systems.
+
+/// The rounds that the first system gets before the others are searched.
+pub const HEAD_START_ROUNDS: u32 = 16;
+
+/// The maximum number of rounds that look for a shorter counterexample in the user's own system.
+pub const MAX_COMPARISON_ROUNDS: u32 = 16;
+
 // Simulated rounds.
 
 /// One round in this many is simulated.
@@ -50,6 +63,9 @@ pub const SIMULATED_ROUND_INTERVAL: u32 = 5;
 
 /// The number of steps of a simulated round.
 pub const SIMULATED_ROUND_STEPS: u64 = 30_000;
+
+/// The random searches that join a simulated round about what clients read.
+pub const RANDOM_SEARCHES_PER_SIMULATED_ROUND: usize = 4;
 
 /// The number of simulated rounds of a search that would otherwise have ended.
 pub const MIN_SIMULATED_ROUNDS: u32 = 12;

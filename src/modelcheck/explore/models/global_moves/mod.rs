@@ -10,6 +10,7 @@
 //! | `state`, `zone`, `system` | global states, the deadlines of their timers, and their successors |
 //! | `exhaustive`, `reduction` | the system as a state space for the exhaustive search |
 //! | `fairness`, `graph`, `cycles` | runs that end or loop without reaching a goal |
+//! | `trap` | states beyond the exhaustive search that no random choice leaves |
 //! | `path`, `run` | single runs, and their moves for the random search |
 //! | `replayer`, `replay` | from a trace to a shorter one, and to the actions of an ordinary run |
 
@@ -26,6 +27,7 @@ mod state;
 mod system;
 #[cfg(test)]
 mod tests;
+mod trap;
 mod zone;
 
 pub(in crate::explore) use exhaustive::GlobalSearch;
@@ -127,6 +129,13 @@ impl<P: Protocol> ModelChecker<P> {
                 _ => FairRuns::Unknown,
             };
         }
+    }
+
+    /// Follows one run without faults, and returns a loop at its end that no random choice leaves.
+    pub(crate) fn find_trap(&self, seed: u64) -> Option<CounterexampleTrace> {
+        let mut system = self.system(self.rules.clone().filter(|rules| rules.checks_liveness)?);
+        let trace = trap::find(&mut system, seed, self.model.max_bytes)?;
+        replay::replay(&self.start, &mut system, &trace)
     }
 
     /// Returns the counterexample that the exhaustive search has found.

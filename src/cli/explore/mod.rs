@@ -1,20 +1,24 @@
 //! `explore`: model-checks a run, searching for a counterexample to a property.
 
+mod random;
+mod report;
+mod result_table;
+
+pub use random::RandomSearchResult;
+
 use super::portfolio::{DEFAULT_TIME_LIMIT_SECONDS, run_portfolio_search};
 use super::seeds::{SeedRange, Shard, ShardResult, interrupt_flag};
 use super::start::SearchStart;
-use super::{
-    CommandResult, OutputFormat, Report, VIOLATED, exhaustive, print_notice, result_table, text,
-};
-use bivalent_playground::{EarlyStop, Link, ParallelOptions, Reductions, SearchStrategy, Session};
+use super::{CommandResult, OutputFormat, exhaustive, print_notice, text};
+use bivalent_playground::{EarlyStop, ParallelOptions, Reductions, SearchStrategy, Session};
 use bivalent_wire::say;
 use bivalent_wire::search::schedule::tuning::{MAX_BOUNDED_SEARCH_BYTES, MIN_SIMULATED_ROUNDS};
 use bivalent_wire::search::schedule::{NO_BYZANTINE_PROCESS_WARNING, SearchPortfolio};
-use bivalent_wire::words::{Language, Phrase, group_digits, one_of};
-use bivalent_wire::{DiagnosticView, ExplorationStatus, FaultBudget, PropertyResult, SearchTarget};
-use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
-use std::error::Error;
+use bivalent_wire::words::{Language, join_sentences, one_of};
+use bivalent_wire::{DiagnosticView, ExplorationStatus, FaultBudget, SearchSummary, SearchTarget};
+use random::explore_randomly;
+use report::SearchReport;
+use serde_json::json;
 use std::num::NonZero;
 use std::sync::atomic::Ordering;
 
@@ -34,6 +38,9 @@ pub struct Arguments {
     /// liveness assumptions
     #[arg(long, value_name = "NAME", conflicts_with = "other_than")]
     property: Option<String>,
+    /// Also prints the result for each property, the bounds, and what was not searched
+    #[arg(long)]
+    details: bool,
     /// Maximum number of crashes
     #[arg(long, value_name = "N")]
     crashes: Option<u8>,
@@ -184,13 +191,15 @@ pub fn run_model_checker(arguments: &Arguments, language: Language) -> CommandRe
     {
         let explored =
             ExplorationStatus { told: Some(description), ..ExplorationStatus::default() };
-        return report(&mut run, explored, target, json!({}), &arguments.format, language);
+        return SearchReport::new(explored, target).print(&mut run, arguments, language);
     }
     // More faults cannot change a decision or a chosen value.
     let is_settled = matches!(target, SearchTarget::DecisionOtherThan(value)
         if run.is_final(value) || run.already_reached(target, language).is_some());
     if !arguments.is_manual() && !is_settled {
-        let portfolio = SearchPortfolio::new(target, None).with_simulated_rounds();
+        let portfolio = SearchPortfolio::new(target, None)
+            .with_simulated_rounds()
+            .with_early_proof(run.early_proof());
         return explore_automatically(&start, portfolio, target, arguments, language);
     }
     if let Some(count) = arguments.random {
@@ -199,8 +208,10 @@ pub fn run_model_checker(arguments: &Arguments, language: Language) -> CommandRe
         }
         let seeds = SeedRange::starting_at(arguments.from, count)?.select_shard(arguments.shard)?;
         let searched = explore_randomly(&start, faults, seeds, language)?;
-        let is_part = searched.seeds != seeds;
-        return Ok(searched.report(&arguments.format, language)?.interrupted(is_part));
+        let is_part = searched.seeds() != seeds;
+        return Ok(searched
+            .print(&arguments.format, arguments.details, language)?
+            .interrupted(is_part));
     }
     explore_exhaustively(&mut run, &start, faults, arguments, language)
 }
@@ -230,14 +241,8 @@ fn explore_exhaustively(
     #[cfg(not(feature = "cluster"))]
     let cluster = bivalent_playground::Cluster::default();
     let threads = arguments.workers.map(usize::from);
-    let mut result = exhaustive::search(start, options, threads, cluster, language)?;
-    if let ExplorationStatus { told: Some(told), table: Some(table), way: None, .. } =
-        &mut result.status
-        && let Some(opening) = result_table::describe_missing_faults(table, language)
-    {
-        told.insert_str(0, &(opening + language.gap()));
-    }
-    let details = json!({
+    let result = exhaustive::search(start, options, threads, cluster, language)?;
+    let keys = json!({
         "distinct_states": result.distinct_states,
         "reductions": exhaustive::reduction_names(result.reductions),
         "stopped": result.early_stop.map(|reason| match reason {
@@ -248,7 +253,8 @@ fn explore_exhaustively(
         "omits_runs": result.omits_runs,
         "exchanged_bytes": result.exchanged_bytes,
     });
-    let report = report(run, result.status, target, details, &arguments.format, language)?;
+    let report = SearchReport { keys, ..SearchReport::new(result.status, target) }
+        .print(run, arguments, language)?;
     let report = report.inconclusive(result.early_stop.is_some());
     Ok(report.interrupted(result.early_stop == Some(EarlyStop::Interrupted)))
 }
@@ -287,85 +293,6 @@ fn warn(run: &Session, faults: FaultBudget, language: Language) {
     }
 }
 
-/// Prefixes the search result with the violations that existed before the search.
-fn with_prior_violations(
-    violated: Option<String>,
-    description: &str,
-    language: Language,
-) -> String {
-    violated.map(|it| it + language.gap()).unwrap_or_default() + description
-}
-
-/// Formats the result of a search that started at the current step of `run`. Its JSON form
-/// includes the keys of `details`.
-fn report(
-    run: &mut Session,
-    explored: ExplorationStatus,
-    sought: SearchTarget,
-    mut details: Value,
-    format: &OutputFormat,
-    language: Language,
-) -> CommandResult {
-    let ExplorationStatus {
-        configurations,
-        steps,
-        told: description,
-        way: trace,
-        is_stuck,
-        finding,
-        simulated,
-        table,
-        ..
-    } = explored;
-    let description = description.unwrap_or_default();
-    let was_violated =
-        sought == SearchTarget::Violation && run.already_violated(language).is_some();
-    let link = match trace {
-        Some(trace) => Some(counterexample_link(run, &trace)?),
-        None => was_violated.then(|| run.link().text()),
-    };
-    let violation =
-        link.as_ref().filter(|_| !is_stuck).and_then(|_| run.view(language).script.violation);
-    let cause = super::cause::format(violation.as_ref(), language);
-    let rows = table
-        .as_ref()
-        .map(|it| result_table::format(it, &description, language))
-        .unwrap_or_default();
-    let text = match (&link, format.json) {
-        (_, true) => {
-            details["configurations"] = json!(configurations);
-            details["steps"] =
-                json!(finding.as_ref().filter(|_| is_stuck).map_or(steps, |it| it.steps));
-            details["told"] = json!(description);
-            details["link"] = json!(link);
-            details["stuck"] = json!(is_stuck);
-            let kind =
-                finding.as_ref().map(|it| it.kind).filter(|_| sought == SearchTarget::Violation);
-            details["kind"] = json!(kind);
-            details["proved"] = json!(kind.map(|it| it.is_proof()));
-            details["property"] = json!(kind.and(finding.as_ref()).map(|it| &it.property));
-            details["broken_assumption"] = json!(finding.as_ref().map(|it| &it.broken_assumption));
-            details["loop_steps"] = json!(finding.as_ref().map(|it| it.loop_steps));
-            details["simulated_runs"] = json!(simulated.map_or(0, |it| it.runs));
-            details["violation"] = json!(violation);
-            details["table"] = json!(table);
-            details["already_violated"] = json!(was_violated);
-            text::format_json(&details)?
-        }
-        (Some(link), _) => {
-            let found = finding.as_ref().filter(|it| it.last_step == run.at());
-            let link = found.map_or_else(|| link.clone(), |it| it.shared_link(link));
-            format!("{}\n{cause}{rows}{link}\n", text::replace_controls(&description))
-        }
-        (None, _) => format!("{}\n{rows}", text::replace_controls(&description)),
-    };
-    let is_conclusive = finding.map_or(!is_stuck, |it| it.is_conclusive());
-    let is_violated = link.is_some() && sought == SearchTarget::Violation && is_conclusive;
-    let is_refuted = link.is_none() && table.is_some_and(|it| it.has(PropertyResult::Refuted));
-    let code = if is_violated || is_refuted || was_violated { VIOLATED } else { 0 };
-    Ok(Report { text, notices: Vec::new(), code })
-}
-
 /// Tries several search strategies with growing fault budgets, and reports the result.
 fn explore_automatically(
     start: &SearchStart,
@@ -385,9 +312,10 @@ fn explore_automatically(
     let threads = arguments.round_threads();
     let search =
         run_portfolio_search(start, portfolio, target, arguments.seconds, threads, language)?;
-    let finding = search.counterexample();
     let stall = search.simulated().and_then(|it| it.stall.as_ref());
     let mut run = start.open()?;
+    let refined = search.counterexample().map(|found| run.refine(found.clone(), language).finding);
+    let finding = refined.as_ref();
     let trace = finding.map(|finding| &*finding.way).or(search.stuck_trace()).map(str::to_owned);
     let description = match finding {
         Some(finding) => finding.full_description(language),
@@ -398,9 +326,8 @@ fn explore_automatically(
     let explored = ExplorationStatus {
         configurations: search.visited_state_count(),
         steps: finding.map_or(0, |finding| finding.steps),
-        told: Some(with_prior_violations(
-            run.already_reached(target, language),
-            &description,
+        told: Some(join_sentences(
+            &[&run.already_reached(target, language).unwrap_or_default(), &description],
             language,
         )),
         is_stuck: finding.map_or(trace.is_some(), |it| {
@@ -416,7 +343,7 @@ fn explore_automatically(
     // Scripts that pass these options may read the keys of a search within fixed bounds.
     let has_all_keys =
         arguments.other_than.is_some() || arguments.workers.is_some() || arguments.memory.is_some();
-    let details = match has_all_keys {
+    let keys = match has_all_keys {
         false => json!({}),
         true => json!({
             "distinct_states": explored.configurations,
@@ -428,149 +355,10 @@ fn explore_automatically(
         }),
     };
     let is_unchecked = run.needs_simulation() && search.simulated().is_none_or(|it| it.runs == 0);
-    let report = report(&mut run, explored, target, details, &arguments.format, language)?;
+    let summary = Some(finding.map_or_else(|| search.summary(language), SearchSummary::of_finding));
+    let notes = if finding.is_some() { description } else { search.describe_notes(language) };
+    let report = SearchReport { status: explored, target, summary, notes, keys };
+    let report = report.print(&mut run, arguments, language)?;
     let report = report.inconclusive(start.property.is_some() && (stall.is_some() || is_unchecked));
     Ok(report.interrupted(is_interrupted))
-}
-
-/// Applies the actions in `trace` to the run and returns the run's scenario URL.
-fn counterexample_link(run: &mut Session, trace: &str) -> Result<String, Box<dyn Error>> {
-    if !trace.is_empty() {
-        run.act(trace)?;
-    }
-    Ok(run.link().text())
-}
-
-/// The result of the random searches over a range of seeds.
-#[derive(Serialize, Deserialize)]
-pub struct RandomSearchResult {
-    link: String,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    property_index: Option<u32>,
-    faults: FaultBudget,
-    seeds: SeedRange,
-    #[serde(flatten)]
-    totals: RandomSearchTotals,
-}
-
-/// Statistics of one or more random searches.
-#[derive(Default, Serialize, Deserialize)]
-struct RandomSearchTotals {
-    searches: u64,
-    steps: u64,
-    /// The number of searches that found a counterexample.
-    found: u64,
-    /// The smallest seed that found a counterexample.
-    violation: Option<ViolatingSeed>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct ViolatingSeed {
-    seed: u64,
-}
-
-impl RandomSearchTotals {
-    fn merge(self, other: Self) -> Self {
-        let finds = self.violation.into_iter().chain(other.violation);
-        Self {
-            searches: self.searches + other.searches,
-            steps: self.steps + other.steps,
-            found: self.found + other.found,
-            violation: finds.min_by_key(|find| find.seed),
-        }
-    }
-}
-
-/// Runs one random search per seed.
-fn explore_randomly(
-    start: &SearchStart,
-    faults: FaultBudget,
-    seeds: SeedRange,
-    language: Language,
-) -> Result<RandomSearchResult, Box<dyn Error>> {
-    // An invalid link fails with every seed, so report it before the progress bar appears.
-    start.open()?;
-    let one = |run: &mut Option<Box<Session>>, seed| {
-        let Some(run) = run else { return Ok(RandomSearchTotals::default()) };
-        let explored = run.wander(faults, seed, language)?;
-        let violation = explored.way.map(|_| ViolatingSeed { seed });
-        let steps = explored.configurations;
-        let found = violation.is_some().into();
-        Ok(RandomSearchTotals { searches: 1, steps, found, violation })
-    };
-    let totals =
-        seeds.run_in_parallel(language, || start.open().ok(), one, RandomSearchTotals::merge);
-    let (seeds, totals) = totals.map_err(|why: Phrase| why.say(language))?;
-    Ok(RandomSearchResult {
-        link: start.link.write(),
-        property_index: start.property,
-        faults,
-        seeds,
-        totals,
-    })
-}
-
-impl ShardResult for RandomSearchResult {
-    fn seeds(&self) -> SeedRange {
-        self.seeds
-    }
-
-    fn merge(self, next: Self) -> Option<Self> {
-        let is_same = (&self.link, self.property_index, self.faults)
-            == (&next.link, next.property_index, next.faults);
-        let seeds = self.seeds.concat(next.seeds).filter(|_| is_same)?;
-        Some(Self { seeds, totals: self.totals.merge(next.totals), ..self })
-    }
-
-    fn report(&self, format: &OutputFormat, language: Language) -> CommandResult {
-        let RandomSearchTotals { violation, .. } = &self.totals;
-        let counts = [self.totals.searches, self.totals.steps, self.totals.found];
-        let [searches, steps, found] = counts.map(group_digits);
-        let mut run =
-            SearchStart { link: Link::read(&self.link)?, property: self.property_index }.open()?;
-        let violated = run.already_violated(language);
-        let limits = run.search_limits(self.faults, language).map_err(|why| why.say(language))?;
-        let table = run.random_search_table(self.faults, violation.map(|it| it.seed), language);
-        let table = table.map_err(|why| why.say(language))?;
-        let rows = result_table::format(&table, "", language);
-        let first = match violation {
-            Some(ViolatingSeed { seed }) => {
-                let explored = run.wander(self.faults, *seed, language);
-                let ExplorationStatus { told: description, way: trace, .. } =
-                    explored.map_err(|why| why.say(language))?;
-                let link = trace.map(|trace| counterexample_link(&mut run, &trace)).transpose()?;
-                description.zip(link).map(|(description, link)| (seed, description, link))
-            }
-            None => None,
-        };
-        let text = match (first, format.json) {
-            (first, true) => {
-                let mut whole = serde_json::to_value(self)?;
-                whole["table"] = json!(table);
-                if let Some((_, description, link)) = first {
-                    whole["violation"]["told"] = json!(description);
-                    whole["violation"]["link"] = json!(link);
-                }
-                if violated.is_some() {
-                    whole["already_violated"] = json!(true);
-                }
-                text::format_json(&whole)?
-            }
-            (Some((seed, description, link)), _) => say!(
-                language,
-                "{found} of {searches} random searches found a violation. The first, by smallest seed ({seed}):\n{description}\n{rows}{link}\n",
-                "{searches} 次随机搜索中有 {found} 次发现了违反。种子最小（{seed}）的一次：\n{description}\n{rows}{link}\n",
-            ),
-            (None, _) => say!(
-                language,
-                "{searches} random searches found no counterexample in {steps} steps, {limits}. This is not a proof: random search is not exhaustive.\n{rows}",
-                "{searches} 次随机搜索共执行 {steps} 步（{limits}），没有发现反例。这不构成证明：随机搜索不是穷举。\n{rows}",
-            ),
-        };
-        let code = if violation.is_some() || violated.is_some() { VIOLATED } else { 0 };
-        let violated =
-            violated.filter(|_| !format.json).map(|it| text::replace_controls(&it).to_string());
-        let text = with_prior_violations(violated, &text, language);
-        Ok(Report { text, notices: Vec::new(), code })
-    }
 }

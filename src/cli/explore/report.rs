@@ -1,0 +1,182 @@
+//! The output and the exit code of `explore`.
+
+use super::{Arguments, result_table};
+use crate::text::{format_json, replace_controls};
+use crate::{CommandResult, Report, VIOLATED, cause};
+use bivalent_playground::Session;
+use bivalent_wire::property::as_noun;
+use bivalent_wire::words::{Language, first_sentence};
+use bivalent_wire::{
+    ExplorationStatus, PropertyResult, SearchSummary, SearchTarget, VerdictStatus, ViolationView,
+    say,
+};
+use serde_json::{Value, json};
+use std::error::Error;
+
+/// The result of a search, ready to be printed.
+pub struct SearchReport {
+    pub status: ExplorationStatus,
+    pub target: SearchTarget,
+    /// The two lines of the result. `None` derives them from `status`.
+    pub summary: Option<SearchSummary>,
+    /// The paragraph that `--details` adds after the table.
+    pub notes: String,
+    /// Further keys of the JSON form.
+    pub keys: Value,
+}
+
+/// The run that a result refers to.
+struct Evidence {
+    /// The description of the violations that preceded the search.
+    prior: Option<String>,
+    link: Option<String>,
+    violation: Option<ViolationView>,
+}
+
+impl SearchReport {
+    pub fn new(status: ExplorationStatus, target: SearchTarget) -> Self {
+        let notes = status.told.clone().unwrap_or_default();
+        Self { status, target, summary: None, notes, keys: json!({}) }
+    }
+
+    /// Formats the result of a search that started at the current step of `run`.
+    pub fn print(
+        &self,
+        run: &mut Session,
+        arguments: &Arguments,
+        language: Language,
+    ) -> CommandResult {
+        let ExplorationStatus { way, is_stuck, finding, table, .. } = &self.status;
+        let seeks_violation = self.target == SearchTarget::Violation;
+        let prior = run.already_violated(language).filter(|_| seeks_violation);
+        let link = match way {
+            Some(trace) => Some(counterexample_link(run, trace)?),
+            None => prior.as_ref().map(|_| run.link().text()),
+        };
+        let violation =
+            link.as_ref().filter(|_| !is_stuck).and_then(|_| run.view(language).script.violation);
+        let is_conclusive = finding.as_ref().map_or(!is_stuck, |found| found.is_conclusive());
+        let is_refuted = match link {
+            Some(_) => seeks_violation && is_conclusive,
+            None => table.as_ref().is_some_and(|table| table.has(PropertyResult::Refuted)),
+        };
+        let code = if is_refuted || prior.is_some() { VIOLATED } else { 0 };
+        let evidence = Evidence { prior, link, violation };
+        let text = match arguments.format.json {
+            true => format_json(&self.json(&evidence))?,
+            false => self.text(run, &evidence, arguments, language),
+        };
+        Ok(Report { text, notices: Vec::new(), code })
+    }
+
+    fn json(&self, evidence: &Evidence) -> Value {
+        let (status, mut all) = (&self.status, self.keys.clone());
+        let finding = status.finding.as_deref();
+        let refutation = finding.filter(|_| self.target == SearchTarget::Violation);
+        all["configurations"] = json!(status.configurations);
+        all["steps"] =
+            json!(finding.filter(|_| status.is_stuck).map_or(status.steps, |found| found.steps));
+        all["told"] = json!(status.told.as_deref().unwrap_or_default());
+        all["link"] = json!(evidence.link);
+        all["stuck"] = json!(status.is_stuck);
+        all["kind"] = json!(refutation.map(|found| found.kind));
+        all["proved"] = json!(refutation.map(|found| found.kind.is_proof()));
+        all["property"] = json!(refutation.map(|found| &found.property));
+        all["broken_assumption"] = json!(finding.map(|found| &found.broken_assumption));
+        all["loop_steps"] = json!(finding.map(|found| found.loop_steps));
+        all["simulated_runs"] =
+            json!(status.simulated.as_ref().map_or(0, |simulated| simulated.runs));
+        all["violation"] = json!(evidence.violation);
+        all["table"] = json!(status.table);
+        all["already_violated"] = json!(evidence.prior.is_some());
+        all
+    }
+
+    fn text(
+        &self,
+        run: &mut Session,
+        evidence: &Evidence,
+        arguments: &Arguments,
+        language: Language,
+    ) -> String {
+        let line = |text: &str| replace_controls(text) + "\n";
+        let finding = self.status.finding.as_deref();
+        let mut text = evidence.prior.as_deref().map(line).unwrap_or_default();
+        if self.target != SearchTarget::Violation {
+            let told = self.status.told.as_deref().unwrap_or_default();
+            let (first, rest) = told.split_at(first_sentence(told).len());
+            text += &(line(first) + &line(rest.trim()));
+        } else if evidence.prior.is_none() || finding.is_some() {
+            text += &result_table::format_summary(&self.summarize(run, evidence, language));
+        }
+        text += &cause::format_key_lines(evidence.violation.as_ref(), language);
+        if let Some(table) = self.status.table.as_ref().filter(|_| arguments.details) {
+            text += &result_table::format(table, language);
+        }
+        // The notes say whether a counterexample is the shortest.
+        if !self.notes.is_empty() && (arguments.details || arguments.shortest && finding.is_some())
+        {
+            text += &format!("\n{}", line(&self.notes));
+        }
+        if let Some(link) = &evidence.link {
+            let found = finding.filter(|found| found.last_step == run.at());
+            let link = found.map_or_else(|| link.clone(), |found| found.shared_link(link));
+            text += &format!("\n{}{link}\n", line(&self.introduce_link(run, language)));
+        }
+        text
+    }
+
+    fn summarize(&self, run: &Session, evidence: &Evidence, language: Language) -> SearchSummary {
+        let ExplorationStatus { finding, table, simulated, is_stuck, .. } = &self.status;
+        match (&self.summary, finding.as_deref(), table) {
+            (Some(summary), ..) => summary.clone(),
+            (_, Some(found), _) => match &evidence.violation {
+                Some(violation) => {
+                    SearchSummary::of_finding(&found.clone().with_cause(violation, language))
+                }
+                None => SearchSummary::of_finding(found),
+            },
+            _ if *is_stuck => SearchSummary::stuck(language),
+            (.., Some(table)) => SearchSummary::of_table(
+                table,
+                &run.search_scope(language),
+                0,
+                simulated.as_deref(),
+                language,
+            ),
+            _ => SearchSummary::unproved(self.notes.clone(), language),
+        }
+    }
+
+    /// Names the step of the link, and the property that fails there.
+    fn introduce_link(&self, run: &mut Session, language: Language) -> String {
+        let (step, properties) = (run.at(), run.view(language).lanes);
+        let found = self.status.finding.as_ref();
+        let Some(property) =
+            properties.iter().find(|one| found.is_some_and(|found| found.property == one.name))
+        else {
+            return say!(language, "The run, up to step {step}:", "到第 {step} 步为止的运行：");
+        };
+        let title = as_noun(&property.name, &property.title, language);
+        match property.verdict {
+            VerdictStatus::Violated => say!(
+                language,
+                "The run, in which {title} is violated by step {step}:",
+                "这次运行到第 {step} 步已违反{title}："
+            ),
+            _ => say!(
+                language,
+                "The run, which has not satisfied {title} by step {step}:",
+                "这次运行到第 {step} 步仍未满足{title}："
+            ),
+        }
+    }
+}
+
+/// Applies the actions in `trace` to the run and returns the run's scenario URL.
+pub fn counterexample_link(run: &mut Session, trace: &str) -> Result<String, Box<dyn Error>> {
+    if !trace.is_empty() {
+        run.act(trace)?;
+    }
+    Ok(run.link().text())
+}

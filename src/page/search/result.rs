@@ -1,0 +1,201 @@
+//! The progress or the result of a search, in two lines.
+
+use super::details::{Details, other_searches};
+use super::grade::{Grade, use_grade};
+use super::play::button;
+use crate::components::icons;
+use crate::components::sentence::{Sentence, SentenceProps, Tone};
+use crate::context::{PageContext, use_page_context};
+use crate::session::SessionHandle;
+use crate::session::search::{replay_without_bug, resume_search, stop_search, watch_stuck_run};
+use crate::state::outcome::failed_property;
+use crate::state::{PageState, SearchGoal, SearchState, SearchStatus};
+use crate::texts;
+use bivalent_wire::property::as_noun;
+use bivalent_wire::search::series::SearchSeries;
+use bivalent_wire::words::{Language, Phrase, group_digits, join_sentences};
+use bivalent_wire::{Conclusion, SearchRound, SearchSummary, VerdictStatus, phrase, say};
+use yew::prelude::*;
+
+const STOP: Phrase = phrase!("Stop", "停止");
+const LONGER: Phrase = phrase!("Search longer", "继续搜索");
+const AGAIN: Phrase = phrase!("Search again", "重新搜索");
+const SHOW: Phrase = phrase!("Show it", "查看");
+const DETAILS: Phrase = phrase!("Details", "详情");
+const WATCH_STUCK: Phrase = phrase!("Watch it get stuck", "看看它怎样卡住");
+const FAILED: Phrase = phrase!("The search failed.", "搜索失败。");
+pub(super) const WITHOUT_BUG: Phrase = phrase!("Replay without the bug", "去掉缺陷后重放");
+const BUG_REMOVED: Phrase = phrase!(
+    "The correct algorithm takes the same steps, as far as they are still possible. Undo brings the bug back.",
+    "正确的算法执行同样的步骤（只要它们还能执行）。撤销即可恢复缺陷。"
+);
+
+#[derive(PartialEq, Properties)]
+pub struct SearchResultProps {
+    pub state: PageState,
+}
+
+/// Shows the current search: its outcome, then its cause or its reach, and the rest on demand.
+#[component]
+pub fn SearchResult(SearchResultProps { state }: &SearchResultProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let opened_for = use_state_eq(|| None);
+    let passed = state.search.as_ref().filter(|search| has_passed(search));
+    let grade = use_grade(passed.map(|search| search.request.clone()));
+    let Some(search) = &state.search else { return Html::default() };
+
+    let has_details = matches!(search.status, SearchStatus::Ended | SearchStatus::Shown { .. });
+    let is_open = has_details && opened_for.as_ref() == Some(&search.request);
+    let toggled = (!is_open).then(|| search.request.clone());
+    let children = html! {
+        <>
+            if has_details {
+                <button type="button" class="tool search-toggle" aria-expanded={is_open.to_string()}
+                    onclick={move |_| opened_for.set(toggled.clone())}>
+                    { DETAILS.say(language) }{ icons::chevron_down() }
+                </button>
+            }
+            { main_button(page, search) }
+        </>
+    };
+    let sentence =
+        SentenceProps { children, is_stacked: true, ..describe(search, grade, language) };
+    let is_shown = state.current_counterexample().is_some();
+    html! {
+        <section class={classes!("explore", is_shown.then_some("shown"))} aria-label={texts::FIND_COUNTEREXAMPLE_LABEL.say(language)}>
+            <p class="hidden" role="status">{ sentence.headline.clone() }</p>
+            <Sentence ..sentence />
+            if let SearchStatus::Running { percent } = search.status {
+                <progress max="100" value={percent.to_string()} aria-hidden="true" />
+            }
+            if is_open {
+                <Details search={search.clone()}>{ other_searches(page, state, search) }</Details>
+            }
+        </section>
+    }
+}
+
+/// Returns the sentence for the replay of a violation without its injected bug.
+pub fn without_bug_sentence(language: Language) -> SentenceProps {
+    let title = WITHOUT_BUG.say(language);
+    lines(
+        Tone::Watching,
+        say!(language, "{title}.", "{title}。"),
+        BUG_REMOVED.say(language).to_owned(),
+    )
+}
+
+/// True if a search has run to its end without a counterexample.
+fn has_passed(search: &SearchState) -> bool {
+    let series = search.series.as_ref().filter(|_| search.status == SearchStatus::Ended);
+    series.is_some_and(|series| series.is_over() && series.best_finding().is_none())
+}
+
+fn lines(tone: Tone, headline: String, text: String) -> SentenceProps {
+    SentenceProps { tone, headline: headline.into(), text: text.into(), ..SentenceProps::default() }
+}
+
+fn describe(search: &SearchState, grade: Option<Grade>, language: Language) -> SentenceProps {
+    let SearchSummary { conclusion, headline, text } = match &search.status {
+        SearchStatus::Running { .. } => return describe_progress(search, language),
+        SearchStatus::Failed(why) => {
+            return lines(Tone::Open, FAILED.say(language).to_owned(), why.clone());
+        }
+        SearchStatus::Shown { finding, .. } => SearchSummary::of_finding(finding),
+        SearchStatus::Ended => summarize(search, language),
+    };
+    let tone = match conclusion {
+        _ if matches!(search.request.goal, SearchGoal::DecisionOtherThan(_)) => Tone::Open,
+        Conclusion::Refuted => Tone::Broken,
+        Conclusion::Suspected => Tone::Stuck,
+        Conclusion::Verified => Tone::Survived,
+        Conclusion::Unproved => Tone::Open,
+    };
+    match grade {
+        None => lines(tone, headline, text),
+        Some(Grade::Solved) => lines(
+            tone,
+            Grade::Solved.describe(language),
+            join_sentences(&[&headline, &text], language),
+        ),
+        // A program that does nothing violates no safety property, but does not solve its task.
+        Some(grade) => lines(Tone::Open, grade.describe(language), String::new()),
+    }
+}
+
+/// Summarizes a search that has ended without showing a counterexample.
+fn summarize(search: &SearchState, language: Language) -> SearchSummary {
+    let Some(series) = &search.series else {
+        return SearchSummary::unproved(String::new(), language);
+    };
+    let summary = series.summary(language);
+    let violated = failed_property(&search.request.view)
+        .filter(|property| property.verdict == VerdictStatus::Violated);
+    match (summary.conclusion, violated) {
+        (Conclusion::Verified | Conclusion::Unproved, Some(property)) => {
+            let title = as_noun(&property.name, &property.title, language);
+            let headline = say!(
+                language,
+                "This run violates {title}. No other counterexample was found.",
+                "本次运行违反了{title}。没有找到其他反例。"
+            );
+            SearchSummary { conclusion: Conclusion::Unproved, headline, ..summary }
+        }
+        _ => summary,
+    }
+}
+
+fn describe_progress(search: &SearchState, language: Language) -> SentenceProps {
+    let headline = match (search.request.goal, search.request.step) {
+        (SearchGoal::Violation, 0) => {
+            say!(language, "Searching for a counterexample…", "正在寻找反例……")
+        }
+        (SearchGoal::Violation, step) => {
+            say!(language, "Searching from step {step}…", "正在从第 {step} 步寻找反例……")
+        }
+        (SearchGoal::Nontermination, _) => {
+            say!(language, "Searching for a run that never terminates…", "正在寻找永不终止的运行……")
+        }
+        (SearchGoal::DecisionOtherThan(_), _) => {
+            say!(language, "Searching for another decision…", "正在寻找其他决定……")
+        }
+    };
+    let series = search.series.as_deref();
+    let states = group_digits(series.map_or(0, SearchSeries::visited_state_count));
+    let activity = match series.and_then(SearchSeries::current_job).map(|job| job.round) {
+        Some(SearchRound::Exhaustive { .. }) => {
+            phrase!(" Now trying every order of events.", "正在穷举事件顺序。")
+        }
+        Some(_) => phrase!(" Now trying random runs.", "正在尝试随机运行。"),
+        None => phrase!("", ""),
+    };
+    let text = say!(language, "{states} states so far.", "已检查 {states} 个状态。")
+        + activity.say(language);
+    SentenceProps { mark: Some(icons::explore()), ..lines(Tone::Watching, headline, text) }
+}
+
+/// Renders the next thing to do, if there is one.
+fn main_button(page: &PageContext, search: &SearchState) -> Html {
+    let plain = |label, act: fn(&SessionHandle)| {
+        button(page, "button", Html::default(), label, Box::new(act))
+    };
+    match (&search.status, search.series.as_deref()) {
+        (SearchStatus::Running { .. }, _) => plain(STOP, stop_search),
+        (SearchStatus::Failed(_), _) => plain(AGAIN, resume_search),
+        (SearchStatus::Shown { .. }, _) if search.request.view.broken_rules.is_empty() => {
+            Html::default()
+        }
+        (SearchStatus::Shown { finding, .. }, _) => {
+            let (start, end) = (finding.last_step - finding.steps, finding.last_step);
+            let replay = move |session: &SessionHandle| replay_without_bug(session, start, end);
+            button(page, "button primary", Html::default(), WITHOUT_BUG, Box::new(replay))
+        }
+        (_, Some(series)) if series.best_finding().is_some() => plain(SHOW, resume_search),
+        (_, Some(series)) if series.reported().1.stuck_trace().is_some() => {
+            plain(WATCH_STUCK, watch_stuck_run)
+        }
+        (_, Some(series)) if series.is_over() => Html::default(),
+        _ => plain(LONGER, resume_search),
+    }
+}

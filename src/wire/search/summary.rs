@@ -1,0 +1,271 @@
+//! The result of a search in two lines: its outcome, and then its cause or its reach.
+
+use super::schedule::UNLIMITED;
+use crate::property::as_noun;
+use crate::words::{Language, Phrase, first_sentence, group_digits, join_sentences, list, one_of};
+use crate::{
+    Counterexample, Coverage, FaultBudget, LossBound, PropertyResult, PropertyRow, ResultTable,
+    SearchScope, SimulatedRuns, ViolationView, phrase, say,
+};
+
+const NO_PROOF: Phrase =
+    phrase!("No counterexample found, but no proof.", "没有找到反例，但这不是证明。");
+const CUTS_STAY: Phrase = phrase!("The cut links stayed cut.", "被切断的链路始终没有恢复。");
+
+/// The property that every program has: it raises no error.
+const NO_ERRORS: &str = "no-errors";
+
+/// The outcome of a search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Conclusion {
+    Refuted,
+    /// A run made no progress, which may or may not be a fault of the algorithm.
+    Suspected,
+    /// An exhaustive search that included the tolerated faults found no violation.
+    Verified,
+    Unproved,
+}
+
+/// The result of a search, as the app and the command show it first.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SearchSummary {
+    pub conclusion: Conclusion,
+    pub headline: String,
+    /// The cause of a finding, or the runs that were tried.
+    pub text: String,
+}
+
+impl SearchSummary {
+    pub fn of_finding(finding: &Counterexample) -> Self {
+        let conclusion =
+            if finding.is_conclusive() { Conclusion::Refuted } else { Conclusion::Suspected };
+        Self { conclusion, headline: finding.headline.clone(), text: finding.cause.clone() }
+    }
+
+    pub fn unproved(text: String, language: Language) -> Self {
+        Self { conclusion: Conclusion::Unproved, headline: NO_PROOF.say(language).to_owned(), text }
+    }
+
+    /// Summarizes a search that found a program stuck, although it does not assume reliable links.
+    pub fn stuck(language: Language) -> Self {
+        Self {
+            conclusion: Conclusion::Suspected,
+            headline: say!(language, "A run can get stuck.", "运行可能卡住。"),
+            text: say!(
+                language,
+                "Every message arrives, but the goal is never reached. No safety violation was found.",
+                "所有消息都已送达，却始终达不到目标。没有发现违反安全性的运行。"
+            ),
+        }
+    }
+
+    /// Summarizes a search without a counterexample, which included `samples` random searches.
+    pub fn of_table(
+        table: &ResultTable,
+        scope: &SearchScope,
+        samples: u64,
+        simulated: Option<&SimulatedRuns>,
+        language: Language,
+    ) -> Self {
+        if let Some(stall) = simulated.and_then(|runs| runs.stall.as_ref()) {
+            return Self::of_finding(stall);
+        }
+        if let Some(row) = table.properties.iter().find(|row| row.result == PropertyResult::Refuted)
+        {
+            let title = as_noun(&row.name, &row.title, language);
+            let headline = say!(language, "Refuted: {title}.", "{title}不成立。");
+            return Self { conclusion: Conclusion::Refuted, headline, text: row.note.clone() };
+        }
+        if let Some(runs) = simulated.filter(|_| table.searches.is_empty()) {
+            let mut summary = Self::unproved(runs.describe(language), language);
+            if runs.skipped.is_some() {
+                summary.headline = say!(language, "Not checked.", "未检查。");
+            } else if runs.proof.is_some() {
+                summary.headline = say!(language, "No counterexample found.", "没有找到反例。");
+            }
+            return summary;
+        }
+        let is_simulated =
+            |row: &&PropertyRow| simulated.is_some_and(|runs| runs.properties.contains(&row.name));
+        let rows: Vec<_> = table.asked_properties().filter(|row| !is_simulated(row)).collect();
+        let reach = Reach { table, scope, language };
+        reach.verified(&rows).unwrap_or_else(|| {
+            let reason = obstacle(&rows).map_or_else(String::new, |row| explain(row, language));
+            Self::unproved(join_sentences(&[&reach.describe(samples), &reason], language), language)
+        })
+    }
+}
+
+impl Counterexample {
+    /// Takes the headline and the cause from the violation of its replay. A violation that precedes
+    /// the counterexample is not its own.
+    pub fn with_cause(self, violation: &ViolationView, language: Language) -> Self {
+        let start = self.last_step.saturating_sub(self.steps);
+        if self.is_liveness || start > 0 && violation.step <= start {
+            return self;
+        }
+        let ViolationView { title, explanation, data_flow, .. } = violation;
+        // The cause of a program's own property has the same values as its explanation.
+        let is_repeated = data_flow.as_ref().is_some_and(|flow| !flow.variables.is_empty());
+        let explanation = if is_repeated { "" } else { first_sentence(explanation) };
+        let cause = violation.cause.as_ref().map(|cause| say!(language, "{cause}.", "{cause}。"));
+        Self {
+            headline: say!(language, "Counterexample: {title}.", "找到反例：{title}。"),
+            cause: join_sentences(&[&cause.unwrap_or_default(), explanation], language),
+            ..self
+        }
+    }
+}
+
+/// Returns a row that keeps the others from counting as a proof.
+fn obstacle<'a>(rows: &[&'a PropertyRow]) -> Option<&'a PropertyRow> {
+    let with = |result| rows.iter().copied().filter(move |row| row.result == result);
+    let proves_nothing = with(PropertyResult::Holds).all(|row| row.name == NO_ERRORS);
+    with(PropertyResult::NotProved)
+        .chain(with(PropertyResult::NotChecked).filter(|_| proves_nothing))
+        .next()
+}
+
+/// Says why the property of `row` is not proved.
+fn explain(row: &PropertyRow, language: Language) -> String {
+    let (title, note) = (as_noun(&row.name, &row.title, language), &row.note);
+    match note.is_empty() {
+        true => String::new(),
+        false => say!(language, "Not proved: {title}. {note}", "未证明：{title}。{note}"),
+    }
+}
+
+impl SearchScope {
+    /// True if a search within `budget` includes the faults that the protocol exists to tolerate.
+    pub(super) fn is_tested_by(&self, budget: FaultBudget) -> bool {
+        self.tolerated.is_within(budget) && (self.tolerated.lies == 0 || budget.lies < UNLIMITED)
+    }
+}
+
+/// The runs that a search has tried.
+struct Reach<'a> {
+    table: &'a ResultTable,
+    scope: &'a SearchScope,
+    language: Language,
+}
+
+impl Reach<'_> {
+    /// Returns the budget of the first search of this kind, which is the most telling.
+    fn budget(&self, coverage: Coverage) -> Option<FaultBudget> {
+        let index = self.table.searches.iter().position(|search| *search == coverage)?;
+        self.table.budgets.get(index).copied()
+    }
+
+    fn verified(&self, rows: &[&PropertyRow]) -> Option<SearchSummary> {
+        let language = self.language;
+        let budget = self.budget(Coverage::Exhaustive)?;
+        let nouns = |result| {
+            let selected = rows.iter().filter(move |row| row.result == result);
+            selected.map(|row| as_noun(&row.name, &row.title, language))
+        };
+        let proved = one_of(language, nouns(PropertyResult::Holds));
+        if proved.is_empty() || obstacle(rows).is_some() || !self.scope.is_tested_by(budget) {
+            return None;
+        }
+        let orders = self.describe_exhaustive(budget);
+        let tried = say!(language, "Tried {orders}.", "已尝试{orders}。");
+        let unchecked = match one_of(language, nouns(PropertyResult::NotChecked)) {
+            titles if titles.is_empty() => titles,
+            titles => say!(language, "The search does not check {titles}.", "搜索不检查{titles}。"),
+        };
+        let cuts = if self.scope.has_cuts { CUTS_STAY.say(language) } else { "" };
+        Some(SearchSummary {
+            conclusion: Conclusion::Verified,
+            headline: say!(
+                language,
+                "No run within the bounds breaks {proved}.",
+                "范围内的运行都不违反{proved}。"
+            ),
+            text: join_sentences(&[&tried, cuts, &unchecked], language),
+        })
+    }
+
+    fn describe(&self, samples: u64) -> String {
+        let language = self.language;
+        let exhaustive =
+            self.budget(Coverage::Exhaustive).map(|budget| self.describe_exhaustive(budget));
+        let random =
+            self.budget(Coverage::Random).map(|budget| self.describe_random(budget, samples));
+        match (exhaustive, random) {
+            (Some(orders), Some(random)) => {
+                say!(
+                    language,
+                    "Tried {orders}. Also ran {random}.",
+                    "已尝试{orders}，以及{random}。"
+                )
+            }
+            (Some(runs), None) | (None, Some(runs)) => {
+                say!(language, "Tried {runs}.", "已尝试{runs}。")
+            }
+            (None, None) => say!(
+                language,
+                "The search stopped early, so it was not exhaustive.",
+                "搜索提前停止，没有穷尽所有状态。"
+            ),
+        }
+    }
+
+    /// Describes an exhaustive search as a noun phrase, with the important faults that it lacks.
+    fn describe_exhaustive(&self, budget: FaultBudget) -> String {
+        let (scope, language) = (self.scope, self.language);
+        let processes = match scope.processes {
+            1 => say!(language, "1 process", "1 个进程"),
+            count => say!(language, "{count} processes", "{count} 个进程"),
+        };
+        let losses = (scope.loss == LossBound::Any)
+            .then(|| say!(language, "any lost messages", "任意丢失消息"));
+        let counts = budget.counts_in(scope, language);
+        let included = list(language, [processes].into_iter().chain(losses).chain(counts));
+        let lacks_lies = scope.tolerated.lies > 0 && matches!(budget.lies, 0 | UNLIMITED);
+        match one_of(
+            language,
+            name_faults([budget.crashes == 0, budget.timeouts == 0, lacks_lies], language),
+        ) {
+            lacking if lacking.is_empty() => say!(
+                language,
+                "every order of events with {included}",
+                "所有事件顺序（{included}）"
+            ),
+            lacking => say!(
+                language,
+                "every order of events with {included}, but no {lacking}",
+                "所有事件顺序（{included}，但不含{lacking}）"
+            ),
+        }
+    }
+
+    fn describe_random(&self, budget: FaultBudget, samples: u64) -> String {
+        let language = self.language;
+        let (count, plural) = (group_digits(samples), if samples == 1 { "" } else { "es" });
+        let included = [budget.crashes, budget.timeouts, budget.lies]
+            .map(|limit| (1..UNLIMITED).contains(&limit));
+        match list(language, name_faults(included, language)) {
+            faults if faults.is_empty() => {
+                say!(language, "{count} random search{plural}", "随机搜索 {count} 次")
+            }
+            faults => say!(
+                language,
+                "{count} random search{plural} with {faults}",
+                "包含{faults}的 {count} 次随机搜索"
+            ),
+        }
+    }
+}
+
+/// Names the selected kinds among crashes, timeouts and Byzantine faults.
+fn name_faults(selected: [bool; 3], language: Language) -> impl Iterator<Item = &'static str> {
+    let kinds = [
+        phrase!("crashes", "崩溃"),
+        phrase!("timeouts", "超时"),
+        phrase!("Byzantine faults", "拜占庭故障"),
+    ];
+    kinds
+        .into_iter()
+        .zip(selected)
+        .filter_map(move |(kind, is_selected)| is_selected.then(|| kind.say(language)))
+}

@@ -1,0 +1,124 @@
+//! Tests the app's search, which starts with the smallest system, and the two lines of its result.
+
+use crate::support::variants::{injected_bugs, max_states, searchable_bugs};
+use bivalent::protocols::AnyProtocol;
+use bivalent::session::{Link, Session, open, open_at_link_step, open_at_start};
+use bivalent::wire::search::schedule::SearchPortfolio;
+use bivalent::wire::search::series::{SearchSeries, ShownFinding, SystemKind};
+use bivalent::wire::{Conclusion, SearchTarget, VerdictStatus};
+use bivalent::words::Language::English;
+
+fn first_screen(protocol: &str, bug: &str) -> Box<Session> {
+    let opening = AnyProtocol::from_name(protocol).and_then(AnyProtocol::opening).expect(protocol);
+    let mut run =
+        open_at_start(Link { scenario: opening.scenario, checks: Vec::new() }).expect("it opens");
+    run.set("bug", bug).expect("the bug exists");
+    run
+}
+
+fn open_at_end(link: &str) -> Box<Session> {
+    open_at_link_step(Link::read(link).expect("it is a link")).expect("it opens")
+}
+
+/// Searches as the app does on one worker, until it has a counterexample or exceeds `max_states`.
+fn search(run: &Session, max_states: u64) -> SearchSeries {
+    let plan = run.plan_search(English);
+    let systems: Vec<_> = plan.systems.iter().map(|system| open_at_end(&system.link)).collect();
+    let mut series = SearchSeries::new(plan, &SearchPortfolio::new(SearchTarget::Violation, None));
+    while series.best_finding().is_none()
+        && series.visited_state_count() <= max_states
+        && let Some(job) = series.assign()
+    {
+        let result = systems[job.system].search(SearchTarget::Violation, job.round, English);
+        series.record(job, result.expect("the system can be searched"));
+    }
+    series
+}
+
+fn shown(run: &Session) -> ShownFinding {
+    let series = search(run, 2_000_000);
+    let (_, finding) = series.best_finding().expect("there is a counterexample");
+    open_at_end(&series.reported().0.link).refine(finding.clone(), English)
+}
+
+#[test]
+fn any_searchable_bug_in_any_first_screen_is_found() {
+    let mut bugs = searchable_bugs();
+    bugs.retain(|(protocol, bug)| {
+        let series = search(&first_screen(protocol, bug), max_states(protocol, bug));
+        !series.best_finding().is_some_and(|(_, finding)| finding.is_rule_at_fault)
+    });
+    assert_eq!(bugs, []);
+}
+
+#[test]
+fn any_bug_in_any_first_screen_has_a_scenario_to_fall_back_on() {
+    let mut bugs = injected_bugs();
+    bugs.retain(|(protocol, bug)| {
+        let plan = first_screen(protocol, bug).plan_search(English);
+        let Some(ShownFinding { finding, link }) = plan.prepared else { return true };
+        let mut verdicts = open_at_end(&link).verdicts(English).into_iter();
+        !verdicts.any(|(name, verdict)| {
+            name == finding.property && verdict.status != VerdictStatus::Holds
+        })
+    });
+    assert_eq!(bugs, []);
+}
+
+#[test]
+fn counterexample_has_three_processes_and_plays_on_until_agreement_fails() {
+    let ShownFinding { finding, link } = shown(&first_screen("paxos", "promise-amnesia"));
+    assert!(
+        finding.headline.contains("decides X") && finding.cause.contains("broke its promise"),
+        "{finding:?}"
+    );
+    let run = open_at_end(&link);
+    assert_eq!((run.link().scenario.processes, run.at()), (3, finding.last_step));
+    let (name, verdict) = &run.verdicts(English)[0];
+    assert_eq!((*name, verdict.status), ("agreement", VerdictStatus::Violated));
+}
+
+#[test]
+fn values_that_a_search_makes_up_are_letters_or_small() {
+    for (link, request) in [
+        ("paxos?n=3&proposers=0&learn=off&bug=ignore-votes", "propose.X"),
+        ("pbft?requests=0&bug=first-reply", "ask.4."),
+    ] {
+        let search = crate::support::variants::run_portfolio(
+            &open(&format!("#v1/{link}")).expect("it opens"),
+            500_000,
+        );
+        let way = &search.counterexample().expect(link).way;
+        assert!(way.contains(request) && !way.contains(".99"), "{way}");
+    }
+}
+
+#[test]
+fn tick_needs_an_exhaustive_search_with_the_tolerated_fault() {
+    for (protocol, max_states, conclusion) in
+        [("paxos", 600_000, Conclusion::Verified), ("pbft", 0, Conclusion::Unproved)]
+    {
+        let summary = search(&first_screen(protocol, "none"), max_states).summary(English);
+        assert_eq!(summary.conclusion, conclusion, "{summary:?}");
+    }
+}
+
+#[test]
+fn plan_changes_the_system_only_where_that_keeps_its_meaning() {
+    use SystemKind::{Own, Scenario, Smallest};
+    let kinds = |run: &Session| {
+        run.plan_search(English).systems.iter().map(|system| system.kind).collect::<Vec<_>>()
+    };
+    for (link, expected) in [
+        ("paxos", &[Smallest, Own][..]),
+        ("paxos?n=3", &[Own]),
+        ("paxos?q1=2&q2=2", &[Own]),
+        ("paxos?do=crash.4&at=1", &[Own]),
+        ("paxos?bug=no-raise", &[Smallest, Own, Scenario]),
+        ("pbft", &[Own]),
+        ("own?n=5", &[Own]),
+        ("one-hop?n=24", &[Scenario]),
+    ] {
+        assert_eq!(kinds(&open_at_end(&format!("#v1/{link}"))), expected, "{link}");
+    }
+}
