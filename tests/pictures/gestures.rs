@@ -12,7 +12,7 @@ use bivalent::words::Language::English;
 const DESK: Size = Size::new(700.0, 400.0);
 const PHONE: Size = Size::new(370.0, 380.0);
 
-fn run_at(link: &str, step: u32) -> Session {
+fn run_at(link: &str, step: u32) -> Box<Session> {
     let mut run = open(link).expect("a valid link");
     run.seek(step);
     run
