@@ -35,7 +35,7 @@ pub struct PanelRenderer<'a> {
 }
 
 impl PanelRenderer<'_> {
-    pub fn panel(&self, panel: ViewKind, is_compact: bool) -> Html {
+    pub fn panel(&self, panel: ViewKind) -> Html {
         let state = self.state;
         let view = self.view.clone();
         let log = self.log.clone();
@@ -60,7 +60,7 @@ impl PanelRenderer<'_> {
             ViewKind::Quorums => render_quorums(&view),
             ViewKind::Diagram | ViewKind::Phases => html! {
                 <Diagram theme={state.theme} view={self.latest.clone()} log={state.log.clone()} {hovered_step} {highlight}
-                    focus={state.focus().steps} has_phases={panel == ViewKind::Phases} {is_compact} />
+                    focus={state.focus().steps} has_phases={panel == ViewKind::Phases} />
             },
             ViewKind::Log => html! { <LogPanel {view} /> },
             ViewKind::Grid => html! { <GridPanel {view} focus={state.focus().steps} /> },

@@ -135,7 +135,7 @@ pub fn RunCard(props: &RunCardProps) -> Html {
             </>
         },
         properties: properties(state, view, &Figure::default()),
-        pictures: shown.iter().map(|kind| picture(renderer.panel(*kind, false), false)).collect(),
+        pictures: shown.iter().map(|kind| picture(renderer.panel(*kind), false)).collect(),
         warnings: view.warnings.clone(),
         sentence: search_or(state, props.sentence.clone()),
         track: props.track.clone(),

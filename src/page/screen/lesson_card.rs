@@ -65,7 +65,7 @@ pub fn lesson_card(
             <MainProperties view={view.clone()} highlight={state.selection.highlight.clone()}
                 names={property_names(view, section)} is_inconclusive=false />
         };
-        card.pictures = picture(renderer.panel(active, false), false);
+        card.pictures = picture(renderer.panel(active), false);
         card.warnings.clone_from(&view.warnings);
         card.sentence = html! { <Sentence ..narrate(state, view, reading, &stops) /> };
         if !state.layout.is_presenting() {
@@ -141,7 +141,8 @@ fn narrate(
     reading: &OpenLesson,
     stops: &[u32],
 ) -> SentenceProps {
-    let can_judge = view.can_undo && !reading.awaits_prediction() && view.opens.0 != ViewKind::Game;
+    let can_judge =
+        view.script.is_changed && !reading.awaits_prediction() && view.opens.0 != ViewKind::Game;
     if let Some(outcome) = reached_outcome(view).filter(|_| can_judge) {
         return outcome_sentence(outcome);
     }
@@ -160,7 +161,7 @@ fn narrate(
 
 /// Returns the stops that get letters. They belong to the section's run, and not to the reader's.
 fn lettered<'a>(view: &RunView, stops: &'a [u32]) -> &'a [u32] {
-    if view.can_undo || stops.len() < 2 { &[] } else { stops }
+    if view.script.is_changed || stops.len() < 2 { &[] } else { stops }
 }
 
 fn track(
@@ -183,7 +184,7 @@ fn track(
             <Track steps={0..=end} step={view.step} stops={lettered(view, &stops).to_vec()} onseek={move |step| seeking.seek(step)} />
             // The texts refer to steps by number.
             <p class="lesson-step">{ texts::format_step_number(language, view.step) }</p>
-            if view.can_undo || reading.is_readers_turn() { { undo_button(&page.session, view, language) } }
+            if view.script.is_changed { { undo_button(&page.session, view, language) } }
         </>
     }
 }

@@ -121,7 +121,7 @@ impl PanelRenderer<'_> {
                 .then(|| html! { <MoreViews view={self.view.clone()} kinds={folded} /> }),
             can_split,
             can_present: matches!(active, ViewKind::Network | ViewKind::Phases),
-            content: html! { <>{ self.panel(active, false) }{ variables }</> },
+            content: html! { <>{ self.panel(active) }{ variables }</> },
         };
         view.render(self.page, &self.state.layout)
     }

@@ -43,7 +43,8 @@ impl PageState {
         }
         if let Some((section, view)) = self.lesson_section().zip(self.run_view()) {
             // The steps are those of the lesson's run, so they do not apply after a user action.
-            let applies = view.step == section.until.unwrap_or(view.target) && !view.can_undo;
+            let applies =
+                view.step == section.until.unwrap_or(view.target) && !view.script.is_changed;
             return if applies { section.focus.clone() } else { Focus::default() };
         }
         let Some((script, view)) = self.script().zip(self.run_view()) else {

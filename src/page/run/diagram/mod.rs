@@ -114,9 +114,6 @@ pub struct DiagramProps {
     /// True to draw one instance of the protocol by its phases.
     #[prop_or_default]
     pub has_phases: bool,
-    /// True if the diagram shares its pane, so that its tools go into the menu.
-    #[prop_or_default]
-    pub is_compact: bool,
     /// True to lay the diagram out as a figure.
     #[prop_or_default]
     pub is_figure: bool,
@@ -299,7 +296,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let mut toggles = (!props.has_phases).then(|| clock_toggles(page, &clocks, &cut, behind));
     let mut zooms = (!props.has_phases).then(|| zoom_buttons(language, &scene));
     let mut choice = Some(figures.unwrap_or_else(|| axes(language, &axis, shown_axis)));
-    let is_tight = is_narrow || props.is_compact || state.is_simple();
+    let is_tight = is_narrow || state.is_simple();
     let in_menu = [
         choice.take_if(|_| state.is_simple()),
         toggles.take_if(|_| is_tight || !is_about_clocks(&props.view)),
