@@ -96,9 +96,10 @@ const LIARS = {
   async hand(page) {
     await makeByzantine(page, "forged by hand");
     await takeSteps(page, 2);
-    await page.locator('[data-message="0-3"]').press("Enter");
-    await menu(page).getByLabel(/request of client/).fill("4");
-    await page.keyboard.press("Enter");
+    await page.locator('[data-message="0-3"] .body-of').click({ button: "right", force: true });
+    const form = menu(page).locator(".forge form", { hasText: /(?<!attached )request of client/ });
+    await form.locator("input").fill("4");
+    await form.getByRole("button", { name: "Forge" }).click();
     await advanceUntilSolved(page);
   },
 };
