@@ -16,7 +16,6 @@ const PICTURES = [
   [/\bof the graph\b/, ".graph-panel"],
   [/\bThe curve shows\b/, ".curve"],
   [/\bIncrease \$n\$/, ".stepper"],
-  [/\bline by line\b/, ".account"],
 ];
 
 /** Returns the names of the matching elements whose centres are on the screen and uncovered. */

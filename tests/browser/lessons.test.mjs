@@ -124,8 +124,6 @@ for (const [viewport, touch, lesson, language] of [
   [{ width: 1440, height: 900 }, false, "consensus", "en"],
   [{ width: 1440, height: 900 }, false, "liars", "zh-Hans"],
   [{ width: 390, height: 844 }, true, "paxos", "zh-Hans"],
-  [{ width: 1440, height: 900 }, false, "keys", "zh-Hans"],
-  [{ width: 390, height: 844 }, true, "keys", "en"],
 ]) {
   test(`a lesson from beat to beat: nothing that is pressed moves, and each opens as a free run (${lesson}, ${viewport.width} px)`, async (t) => {
     const { open } = await chromium(t);

@@ -40,8 +40,8 @@ for (const viewport of SIZES) {
       }
       const { y, bottom } = await box(picture);
       assert.ok(Math.min(bottom, height) - Math.max(y, 0) >= 90, `${lesson}: the picture is in sight`);
-      if (await page.locator(".track").count()) {
-        const { x, right } = await box(".track");
+      if (await page.locator(".card-track .track").count()) {
+        const { x, right } = await box(".card-track .track");
         assert.ok(x >= 0 && right <= width && right - x >= 60, `${lesson}: the timeline is in sight`);
       }
       await page.release();

@@ -1,6 +1,5 @@
 //! The way from a lesson's section to the others and, after the last, to the list of lessons.
 
-use super::BEAT_SELECTOR;
 use crate::components::icons;
 use crate::context::PageContext;
 use crate::platform::browser;
@@ -38,7 +37,7 @@ pub(super) fn footer(
         let (session, lesson) = (page.session.clone(), lesson.clone());
         Callback::from(move |beat: usize| {
             go_to_section(&session, &lesson, beat);
-            browser::focus_when_rendered(BEAT_SELECTOR);
+            browser::focus_when_rendered(".lesson-text h1");
         })
     };
     let is_last = beat + 1 == lesson.beats.len();

@@ -90,11 +90,9 @@ pub fn game_sentence(view: &RunView, game: &GameState, language: Language) -> Ht
     let (title, text) = comment(view, game, graph, language);
     let is_lost = matches!(graph.valency(), Valency::Univalent(_));
     let rounds = graph.rounds;
-    html! {
-        <Sentence tone={if is_lost { Tone::Open } else { Tone::Watching }} headline={title} {text} is_stacked=true>
-            <span class="quiet" title={ROUND.say(language)}>{ say!(language, "Fair rounds: {rounds}", "公平轮次：{rounds}") }</span>
-        </Sentence>
-    }
+    let headline =
+        say!(language, "{title} · Fair rounds: {rounds}", "{title} · 公平轮次：{rounds}");
+    html! { <Sentence tone={if is_lost { Tone::Open } else { Tone::Watching }} {headline} {text} is_stacked=true /> }
 }
 
 /// The line below the graph: the hint if one was asked for, or else what the user can do.

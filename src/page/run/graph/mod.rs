@@ -12,7 +12,7 @@ use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::session::SessionHandle;
 use crate::state::{GameAction, GameState, IdentityRc, PageState};
-use bivalent_draw::{GraphOptions, draw_graph};
+use bivalent_draw::{GraphOptions, Size, draw_graph};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Answer, Command, RunView, phrase};
@@ -26,6 +26,10 @@ const STATES_PER_REQUEST: u32 = 20_000;
 
 /// The delay before each move of the proof, so that the user can see its choice.
 const PROOF_PAUSE_MS: i32 = 1100;
+
+/// The size beyond which the simple screen magnifies the graph, and the limit of that.
+const SIMPLE_SIZE: Size = Size { width: 720.0, height: 360.0 };
+const MAX_SCALE: f64 = 1.5;
 
 const LOADING: Phrase = phrase!("Loading the search …", "正在加载搜索程序……");
 
@@ -102,7 +106,10 @@ fn Graph(GameProps { view, game }: &GameProps) -> Html {
     let page = use_page_context();
     let language = page.language;
     let room = use_node_ref();
-    let size = use_element_size(&room);
+    let Size { width, height } = use_element_size(&room);
+    let fit = (width / SIMPLE_SIZE.width).min(height / SIMPLE_SIZE.height);
+    let scale = if page.session.state().is_simple() { fit.clamp(1.0, MAX_SCALE) } else { 1.0 };
+    let size = Size::new(width / scale, height / scale);
     // A move removes its own button, so the focus passes to the first move of the next graph.
     let passes_focus = use_mut_ref(|| false);
     use_effect_with(game.graph.clone(), {

@@ -11,6 +11,7 @@ use self::account::{LogPanelProps, render_activity_summary};
 use crate::components::fitted::shows_details;
 use crate::components::icons;
 use crate::context::{PageContext, use_page_context};
+use crate::platform::viewport::use_is_narrow_layout;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
@@ -28,6 +29,7 @@ const OTHER_PROTOCOL: Phrase =
 #[component]
 pub fn LogPanel(props: &LogPanelProps) -> Html {
     let page = &use_page_context();
+    let is_narrow = use_is_narrow_layout();
     // The slot that the user selected. Without one, the slot in progress is shown.
     let chosen = use_state_eq(|| None::<u32>);
     let language = page.language;
@@ -40,16 +42,21 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
         let chosen = chosen.setter();
         Callback::from(move |place| chosen.set(place))
     };
-    let has_details = shows_details(&page.session.state());
+    let state = page.session.state();
+    let has_details = !state.is_simple();
+    let has_room = !is_narrow && !state.layout.is_presenting();
+    let shows_votes = has_details || (shows_details(&state) && has_room);
     // With only two phases, the grid already shows them.
-    let row = row.filter(|_| has_details && ledger.stages.len() > 2);
+    let row = row.filter(|_| shows_votes && ledger.stages.len() > 2);
     html! {
         <section class="panel ledger" tabindex="0" aria-label={ledger.title.clone()}>
             <Grid content={GridContent::Log(ledger.clone())} has_menus=true />
             if let Some(row) = row {
                 { head(page, ledger, row, chosen.is_some(), &choose) }
                 <Grid content={GridContent::Certificates(ledger.clone(), row.clone())} has_menus=true />
-                { for ledger.holders.iter().zip(&row.cells).filter_map(|(replica, cell)| note(page, props, replica, cell)) }
+                if has_details {
+                    { for ledger.holders.iter().zip(&row.cells).filter_map(|(replica, cell)| note(page, props, replica, cell)) }
+                }
             }
             if let Some(CounterpartRun { title, link, .. }) = view.beside.as_ref().filter(|_| has_details) {
                 <p class="quiet">{ OTHER_PROTOCOL.say(language) }<a href={link.clone()}>{ title }</a></p>
@@ -64,7 +71,7 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
 pub fn GridPanel(props: &LogPanelProps) -> Html {
     let page = &use_page_context();
     let Some(grid) = &props.view.grid else { return html! {} };
-    let account = props.view.account.as_ref().filter(|_| shows_details(&page.session.state()));
+    let account = props.view.account.as_ref().filter(|_| !page.session.state().is_simple());
     html! {
         <section class="panel ledger" tabindex="0" aria-label={grid.title.clone()}>
             <Grid content={GridContent::Own(grid.clone(), props.focus.clone())} has_menus=true />
