@@ -1,6 +1,6 @@
 //! The card of a lesson's section: its picture, with the other views as tabs.
 
-use super::card::{Card, VIEWS, picture};
+use super::card::{Card, VIEWS, picture, search_or};
 use super::track::{Track, play_toggle, undo_button};
 use crate::components::sentence::{Sentence, SentenceProps};
 use crate::components::{IconButton, MoreViews, Tabs, icons, outcome_sentence};
@@ -72,6 +72,7 @@ pub fn lesson_card(
             card.track = track(page, state, view, reading, stops);
         }
     }
+    card.sentence = search_or(state, card.sentence);
     html! {
         <>
             { card.render() }
@@ -143,7 +144,9 @@ fn narrate(
 ) -> SentenceProps {
     let can_judge =
         view.script.is_changed && !reading.awaits_prediction() && view.opens.0 != ViewKind::Game;
-    if let Some(outcome) = reached_outcome(view).filter(|_| can_judge) {
+    if let Some(outcome) =
+        reached_outcome(view).filter(|outcome| can_judge && outcome.assumed.is_none())
+    {
         return outcome_sentence(outcome);
     }
     let actions = view.screen.acted.iter().map(|action| action.step);

@@ -281,7 +281,9 @@ fn position_menu(menu: &HtmlElement, at: Point, room: Size, is_tall: bool) {
     let width = f64::from(menu.offset_width());
     let height = f64::from(menu.offset_height());
     let viewport = browser::root_element().map_or(0.0, |root| f64::from(root.client_width()));
-    let fits_left = is_tall && stage.left() >= width + MARGIN;
+    // A lesson's task on the left must stay readable.
+    let fits_left =
+        is_tall && !browser::has_element(".screen-prose") && stage.left() >= width + MARGIN;
     let fits_right = is_tall && viewport - stage.right() >= width + 2.0 * MARGIN;
     // The inspector on the right shows the selected process.
     let prefers_left =

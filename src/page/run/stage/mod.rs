@@ -62,6 +62,7 @@ pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Htm
         && !state.figure.is_story
         && !browser::is_embedded();
     let invites = is_first_screen
+        && !state.layout.is_presenting()
         && view.screen.is_opening
         && view.screen.acted.is_empty()
         && !view.script.is_changed;
