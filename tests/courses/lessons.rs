@@ -427,3 +427,18 @@ fn view_and_focus_are_read_and_checked_against_the_run() {
         assert!(error.contains("11"), "{lines}: {error}");
     }
 }
+
+#[test]
+fn tabs_figure_and_properties_are_read_and_checked() {
+    let with = |lines: &str| GOOD.replace("until: 2\n", &format!("until: 2\n{lines}\n"));
+    let good = with("tabs: matrix，events\nfigure: commuting-steps");
+    assert_eq!(problems(&good, &good), "");
+    let section = read("good", &good).expect("it is good").lesson.beats.remove(0);
+    assert_eq!(section.tabs, [ViewKind::Matrix, ViewKind::Events]);
+    assert_eq!(section.figure, Some(bivalent::wire::ProofFigure::CommutingSteps));
+    assert_eq!(section.properties, ["agreement"]);
+    assert!(problems(&good, GOOD).contains("the languages differ"));
+    assert!(problems(&with("tabs: log"), &with("tabs: log")).contains("no view `log`"));
+    let error = read("good", &with("figure: diamond")).expect_err("no such figure").to_string();
+    assert!(error.contains("commuting-steps"), "{error}");
+}
