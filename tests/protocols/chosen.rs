@@ -163,9 +163,11 @@ fn paxos_is_safe_exactly_if_the_quorums_of_its_phases_intersect() {
 
 #[test]
 fn new_multi_paxos_leader_says_what_it_adopts() {
-    let mut run = open("#v1/multi-paxos?name=given-logs").expect("it opens");
-    run.seek(10);
-    let events = run.events(0, 11, English).events;
+    let logs = "#v1/multi-paxos?n=3&schedule=async&commands=0&logs=42/402/102&heartbeats=off";
+    let mut run =
+        open(&format!("{logs}&do=crash.0;ask.2.lead;next.2-2;next.1-1")).expect("it opens");
+    run.seek(4);
+    let events = run.events(0, 5, English).events;
     let lines: Vec<_> = events.iter().filter(|event| event.text.contains("adopts")).collect();
     assert_eq!(lines.len(), 1, "{events:?}");
     assert!(lines[0].text.contains("in slot 1, fills slot 2 with a no-op"), "{}", lines[0].text);

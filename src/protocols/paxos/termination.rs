@@ -309,7 +309,11 @@ pub(super) fn explain_blocking(
     }
     let who = list(language, informed.iter());
     Some(match informed.len() {
-        0 => say!(language, "No process proposes a value.", "没有进程提出值。"),
+        0 => say!(
+            language,
+            "Nothing is decided because no value is proposed.",
+            "没有进程提出值，所以无法做出决定。"
+        ),
         _ => say!(
             language,
             "No value is proposed: only {who} had one, and no other process has accepted it.",
