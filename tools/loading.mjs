@@ -100,7 +100,7 @@ async function use(page, link) {
   // Not every protocol's processes can crash.
   if (!Object.values(KINDS).includes(link)) return page.locator(".menu").waitFor();
   await crash.click();
-  await process.and(page.locator(".status-crashed")).waitFor();
+  await process.and(page.locator(".status-crashed, .status-stopped")).waitFor();
 }
 
 /**

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { showView } from "./frame.mjs";
-import { handle, menu, opened, rewritten, runView } from "./story.mjs";
+import { handle, menu, opened, rewritten } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 const FIRST_VISIT = { panels: "", reducedMotion: "reduce" };
@@ -36,22 +36,16 @@ test("each algorithm opens with the views it is known by, and names itself", asy
   }
 });
 
-test("one click sends a request to the leader or crashes it; without a leader, a process is chosen", async (t) => {
+test("one click sends a request to the leader or crashes it, and a form crashes any other process", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/raft?at=30", FIRST_VISIT);
   await action(page, "Client request").click();
   await rewritten(page, /31:ask\.3\.command\.\d/);
-  await action(page, "Crash").click();
-  assert.equal(await menu(page).locator(".menu-about").innerText(), "Choose the process to crash.");
-  await page.keyboard.press("Escape");
   await page.locator(".named-actions").getByRole("button", { name: "Crash the leader" }).click();
   await page.locator('[data-process="3"].status-crashed').waitFor();
 
-  // At the outcome, there is a new leader.
-  const crash = (await runView(page)).screen.acted.find(({ kind }) => kind === "crash");
-  await page.evaluate((step) => bivalent.seek(step), crash.step);
   await action(page, "Crash").press("Enter");
-  await menu(page).getByText("There is no leader now.").waitFor();
+  await menu(page).getByText("Choose the process to crash.").waitFor();
   await accessible(page);
   await page.keyboard.press("Enter");
   await page.locator('[data-process="0"].status-crashed').waitFor();

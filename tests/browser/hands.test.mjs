@@ -134,7 +134,7 @@ test("two proposers duel: by hand, by keyboard alone", async (t) => {
   assert.match(await page.locator(".happened").innerText(), /ignores it/);
   assert.match(await process(page, 2).locator(".glance").textContent(), /promised.4/);
   assert.equal(await page.locator(".decided-ring").count(), 0);
-  assert.equal(await lane(page, "termination").innerText(), "pending");
+  assert.equal(await lane(page, "termination").innerText(), "0 of 3 decided");
   assert.equal(await lane(page, "agreement").innerText(), "holds");
 });
 

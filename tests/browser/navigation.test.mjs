@@ -37,7 +37,7 @@ test("the open puzzle survives a reload, and can be inspected like any run", asy
   await page.reload();
   await page.getByRole("heading", { name: "Your turn." }).waitFor();
   await handle(page, 0).click();
-  await page.locator('.home [data-process="0"].status-crashed').waitFor();
+  await page.locator('.home [data-process="0"].status-stopped').waitFor();
   await page.getByRole("button", { name: "Inspect this run" }).click();
   await selected(page, "Play");
   await at(page, /\/#v1\/attempts.*crash\.0/);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { phone } from "./story.mjs";
+import { inPlace, outcomeReached, phone } from "./story.mjs";
 import { chromium } from "./support.mjs";
 
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
@@ -40,11 +40,11 @@ test("a student enters a ring, reads a table and a path, and repairs a crash", a
   await key.fill("3");
   await key.press("Enter");
   await page.locator(".lookup-path", { hasText: /N7 → N50 → N0.*result: N4/ }).waitFor();
-  await page.locator(".happened", { hasText: "Nothing more will happen" }).waitFor();
+  await outcomeReached(page);
 
   await select(page, "N12");
   await page.keyboard.press("Escape");
-  await button(page, "Crash N12").click();
+  await inPlace(page, () => button(page, "Crash N12").click());
   await page.locator('.id-space[aria-label*="Keys 8–12: no owner"]').waitFor();
   await button(page, "Stabilize").click();
   await page.locator(".id-space .id-pointer.id-dead").waitFor({ state: "detached" });
@@ -75,7 +75,7 @@ test("a student who starts from the list of algorithms gets the answer for their
 
   await lookUp(page, "N16", "60");
   await page.locator(".lookup-path.lookup-correct").waitFor();
-  await page.locator(".happened", { hasText: "Nothing more will happen" }).waitFor();
+  await outcomeReached(page);
   assert.equal(await page.locator(".lookup-path").innerText(), "Lookup of 60: N16 → N48 → N0; result: N0");
 });
 

@@ -115,7 +115,7 @@ test("a composed figure plays its recorded what-if on another site without the e
 
   await player.getByRole("button", { name: "Try it yourself" }).click();
   await engine.getByRole("button", { name: "Crash Ann" }).click();
-  await engine.locator(".endings .is-pending").first().waitFor();
+  await engine.locator(".sentence.is-stuck", { hasText: "Ann" }).waitFor();
   assert.deepEqual(await article.locator("bivalent-run").boundingBox(), box);
 });
 

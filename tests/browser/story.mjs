@@ -50,6 +50,13 @@ export async function closed(page) {
 /** Returns the run's view, once the engine has answered all earlier requests. */
 export const runView = (page) => page.evaluate(() => bivalent.view());
 
+/** Waits until the run has played on to the outcome of its last action. */
+export const outcomeReached = (page) =>
+  until(async () => {
+    const view = await runView(page);
+    return view.step === view.outcome?.step;
+  }, "the outcome");
+
 /**
  * Calls `perform`, which makes `count` interventions in a paused run, and rewinds from their outcome
  * to the last of them.
