@@ -14,7 +14,8 @@ use bivalent_wire::identifiers::LookupStatus;
 use bivalent_wire::property::main_properties;
 use bivalent_wire::words::Language;
 
-/// The steps per process for which a run without progress is shown: about one round of timeouts.
+/// The steps per process for which a run without progress is shown. In their second half, it
+/// stops as soon as no message is in flight.
 const SHOWN_STEPS_PER_PROCESS: u32 = 4;
 
 /// The number of such rounds in which clocks drift visibly.
@@ -270,19 +271,16 @@ impl Analysis {
         self.shown.seek(self.trial.last_progress);
         let is_conclusive = !awaits_old_message(end, self.shown.now());
         self.obstacle = Obstacle::find(end, waiting).filter(|_| is_conclusive);
-        let stride = self.shown_steps();
-        loop {
-            self.shown.seek(end.step().min(self.shown.step() + stride));
-            let now = &self.shown;
-            let is_like_end = now.running() == end.running()
-                && waiting.intersection(end.waiting()).without(now.waiting()).is_empty();
-            if now.step() >= end.step()
-                || is_like_end
-                    && (self.obstacle.is_none() || Obstacle::find(now, waiting) == self.obstacle)
-            {
-                break;
-            }
-        }
+        let latest = self.shown.step() + self.shown_steps();
+        self.shown.seek(end.step().min(latest - self.shown_steps() / 2));
+        let shows_it = |now: &Cursor| {
+            let is_quiet = now.engine().configuration().buffer.is_empty();
+            (is_quiet || now.step() >= latest)
+                && now.running() == end.running()
+                && waiting.intersection(end.waiting()).without(now.waiting()).is_empty()
+                && (self.obstacle.is_none() || Obstacle::find(now, waiting) == self.obstacle)
+        };
+        while self.shown.step() < end.step() && !shows_it(&self.shown) && self.shown.advance() {}
         let are_others_served = match end.goal.purpose {
             Purpose::Log => {
                 self.trial.request.status == RequestStatus::Answered

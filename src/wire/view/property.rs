@@ -72,6 +72,9 @@ pub fn describe_violation(name: &str, title: &str, language: Language) -> String
             "同一索引上执行了不同的命令"
         ),
         "replies" => say!(language, "a client accepts a wrong result", "客户端接受了错误的结果"),
+        NO_FAULT => say!(language, "a fault occurs", "发生了故障"),
+        "no-error" => say!(language, "a fault causes an error", "故障造成了错误"),
+        "no-failure" => say!(language, "an error causes a failure", "错误造成了失效"),
         "exclusion" => say!(language, "two processes hold the resource", "两个进程同时占有资源"),
         "exactly-once" => say!(language, "a request is executed twice", "一个请求执行了两次"),
         _ => {

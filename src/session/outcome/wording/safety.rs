@@ -6,7 +6,7 @@ use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{Protocol, ProtocolText};
 use bivalent_engine::sim::{Engine, Event, ProcessId};
 use bivalent_protocols::AnyProcess;
-use bivalent_wire::property::{AGREEMENT, NO_FAULT, ONE_CHOSEN, as_noun};
+use bivalent_wire::property::{AGREEMENT, NO_FAULT, ONE_CHOSEN, as_noun, describe_violation};
 use bivalent_wire::say;
 use bivalent_wire::words::verbatim;
 
@@ -15,16 +15,11 @@ impl Wording<'_> {
         let (language, now) = (self.language, self.now);
         let Some(index) = self.analysis.violated else { return self.misdelivered() };
         let monitor = now.state.monitors()[index].as_ref();
-        let property = self.subject(monitor);
-        let headline = match self.analysis.was_violated {
-            true => {
-                say!(language, "{property} was already violated.", "此前已经违反了{property}。")
-            }
-            false if monitor.name() == ONE_CHOSEN => {
-                say!(language, "Two values are chosen.", "选定了两个值。")
-            }
-            false => say!(language, "{property} is violated.", "违反了{property}。"),
-        };
+        let violation = describe_violation(monitor.name(), monitor.title().say(language), language);
+        let headline = self.full_stop(&verbatim(capitalized(&violation)));
+        let is_old = self.analysis.was_violated && self.analysis.action().is_some();
+        let earlier = is_old
+            .then(|| say!(language, "That was before this action.", "这发生在本次操作之前。"));
         let is_disagreement =
             monitor.name() == AGREEMENT && self.purpose.decides_once() && self.deciders().len() > 1;
         let explained =
@@ -33,7 +28,7 @@ impl Wording<'_> {
             (None, None) => monitor.verdict(now.engine(), language).why,
             (decisions, cause) => self.join([decisions, cause]),
         };
-        Sentence { headline, reason }
+        Sentence { headline, reason: self.join([Some(reason), earlier]) }
     }
 
     /// Returns the cause that a built-in protocol recognizes in a new violation.

@@ -10,6 +10,9 @@ use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::say;
 use bivalent_wire::words::list;
 
+/// The least difference in time that is mentioned beside another reason.
+const NOTABLE_MICROSECONDS: i64 = 10_000;
+
 impl Wording<'_> {
     pub(super) fn too_late(&self) -> Sentence {
         let language = self.language;
@@ -88,6 +91,9 @@ impl Wording<'_> {
             .or_else(|| self.other_round())
             .or_else(|| self.not_awaited())
             .or_else(|| self.standing_fault());
+        let delay = self.analysis.delay_of_answer().or(self.analysis.delay_of_last());
+        let is_notable = delay.is_some_and(|delay| delay.abs() >= NOTABLE_MICROSECONDS);
+        let cost = cost.filter(|_| is_notable || cause.is_none());
         let reason = match (cause, cost) {
             (None, None) => self.usual_reason(),
             (cause, cost) => self.join([cause, cost]),
@@ -297,6 +303,9 @@ impl Wording<'_> {
             None if trace.hops.is_empty() => {
                 say!(language, "{origin} knew the answer itself.", "{origin} 自己就知道答案。")
             }
+            None if silent.is_empty() && trace.hops.len() == 1 => {
+                say!(language, "It took one hop from {origin}.", "从 {origin} 出发，只用了一跳。")
+            }
             None if silent.is_empty() => say!(
                 language,
                 "From {origin} it went to {route}.",
@@ -412,6 +421,14 @@ impl Wording<'_> {
     fn usual_reason(&self) -> String {
         let language = self.language;
         let is_as_published = !self.now.scenario.settings.has_bug();
+        let answer = self.analysis.trial.answer;
+        if let Some(Epoch::Round(round)) = answer.and_then(|answer| answer.at.epoch) {
+            return say!(
+                language,
+                "The first decision comes in round {round}.",
+                "第一个决定出现在第 {round} 轮。"
+            );
+        }
         match (self.purpose, self.now.goal.quorum) {
             (purpose, _) if purpose.decides_once() => self.decisions().unwrap_or_default(),
             (_, Some(quorum)) if is_as_published => {
@@ -423,6 +440,11 @@ impl Wording<'_> {
                     "这需要 {n} 个副本中的 {size} 个确认。"
                 )
             }
+            (Purpose::Register, None) if is_as_published => say!(
+                language,
+                "Every read and write goes through the primary.",
+                "所有读写都经过主节点。"
+            ),
             (Purpose::Lock | Purpose::Commands, _) if is_as_published => say!(
                 language,
                 "Requests take their turns in the order of their timestamps.",

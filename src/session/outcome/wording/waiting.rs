@@ -69,6 +69,7 @@ impl Wording<'_> {
         let (count, goals) =
             Self { now: &trial.cursor, ..*self }.goals_with(VerdictStatus::Pending);
         let does = agreeing(count, "does", "do");
+        let late_ms = self.now.engine().network().extra_latency.0 / 1000;
         let reason = match self.purpose {
             Purpose::Properties if count > 0 => say!(
                 language,
@@ -85,6 +86,11 @@ impl Wording<'_> {
                     "其他进程不等 {who}；{who} 太慢，{horizon}之后仍没有跟上。"
                 )
             }
+            _ if self.purpose.decides_once() && !is_partly_served && late_ms > 0 => say!(
+                language,
+                "With messages {late_ms} ms late, they still have none after {horizon}.",
+                "消息都晚到 {late_ms} 毫秒，{horizon}之后仍没有结果。"
+            ),
             _ if self.purpose.decides_once() && waiting.len() == self.now.scenario.processes => {
                 say!(
                     language,
