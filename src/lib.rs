@@ -100,6 +100,11 @@ pub mod wire {
     pub use crate::deprecated::wire::*;
     pub use bivalent_wire::*;
 
+    // The name `Outcome` stays that of the older type.
+    #[allow(deprecated)]
+    pub use crate::deprecated::wire::Outcome;
+    pub use bivalent_wire::Outcome as ActionOutcome;
+
     /// The syntax that all links share.
     pub mod fragment {
         pub use crate::deprecated::wire_fragment::*;
