@@ -123,3 +123,10 @@ fn heartbeat_has_no_words_unless_it_is_delayed() {
     assert!(run.view(English).message(&id).is_some_and(|message| message.is_delayed));
     assert!(!words(&mut run).is_empty());
 }
+
+#[test]
+fn requests_have_the_letters_of_the_phase_figure() {
+    let view = run_at("#v1/pbft?n=6&clients=2", 0).view(English);
+    let marks = view.messages.iter().filter_map(|message| message.mark);
+    assert_eq!(marks.map(|value| view.value_name(value)).collect::<Vec<_>>(), ["X", "Y"]);
+}

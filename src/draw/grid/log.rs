@@ -22,7 +22,8 @@ struct Column<'a> {
 }
 
 /// Draws the replicas' logs in a given width.
-pub fn draw_log_grid(log: &ReplicatedLogView, width: f64, language: Language) -> GridPicture {
+pub fn draw_log_grid(log: &ReplicatedLogView, options: GridOptions<'_>) -> GridPicture {
+    let GridOptions { width, language, .. } = options;
     let is_compact = width < COMPACT_WIDTH || log.holders.len() > MAX_TALL_ROWS;
     let mut grid = GridView {
         title: log.title.clone(),
@@ -45,7 +46,7 @@ pub fn draw_log_grid(log: &ReplicatedLogView, width: f64, language: Language) ->
     }
     grid.groups = columns.iter().map(|column| entries(log, column, language)).collect();
     grid.key = key(log, is_compact || room / (columns.len() as f64) < 50.0, language);
-    draw_whole(&grid, width, is_compact, language)
+    draw_whole(&grid, options, is_compact)
 }
 
 fn column_width(log: &ReplicatedLogView) -> f64 {
@@ -63,9 +64,9 @@ pub fn unfolded_log_width(log: &ReplicatedLogView) -> f64 {
 pub fn draw_certificates(
     log: &ReplicatedLogView,
     entry: &LogRowView,
-    width: f64,
-    language: Language,
+    options: GridOptions<'_>,
 ) -> GridPicture {
+    let language = options.language;
     let row = |replica: &ReplicaView| {
         let (low, high) = replica.room;
         let marks = say!(language, "water marks {low} to {high}", "水位 {low} 到 {high}");
@@ -86,11 +87,10 @@ pub fn draw_certificates(
         groups: vec![group],
         ..GridView::default()
     };
-    draw_whole(&grid, width, log.holders.len() > MAX_TALL_ROWS, language)
+    draw_whole(&grid, options, log.holders.len() > MAX_TALL_ROWS)
 }
 
-fn draw_whole(grid: &GridView, width: f64, is_compact: bool, language: Language) -> GridPicture {
-    let options = GridOptions { width, values: &[], focus: &[], language };
+fn draw_whole(grid: &GridView, options: GridOptions<'_>, is_compact: bool) -> GridPicture {
     let all: Vec<usize> = (0..grid.groups.len()).collect();
     GridPainter::new(grid, options, &all, is_compact).draw()
 }

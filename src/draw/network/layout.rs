@@ -226,6 +226,11 @@ impl StageLayout {
         self.points.len() <= MAX_MESH_PROCESSES
     }
 
+    /// True on an algorithm's first screen, where the sentence and the other picture give the details.
+    pub(super) fn is_terse(&self) -> bool {
+        self.viewport.is_simple && self.view.screen.is_opening
+    }
+
     /// True if every network link is drawn. An overlay shows its pointers instead.
     pub fn shows_all_links(&self) -> bool {
         self.is_sparse() && self.id_layout().is_none()

@@ -2,6 +2,7 @@
 
 use super::layout::StageLayout;
 use super::motion::PreviousFrame;
+use super::pill::is_named_after_value;
 use super::track::Track;
 use crate::scene::element::{
     SvgElement, circle_element, draw_value_badge, group_element, path_element, text_element,
@@ -11,8 +12,9 @@ use crate::scene::geometry::{Point, Rect, point_at_turn};
 use crate::scene::labels::describe_sender_and_receiver;
 use crate::scene::path::line_path;
 use crate::scene::text::{bold_width, capitalized};
+use bivalent_wire::routing::Transit;
 use bivalent_wire::words::Language;
-use bivalent_wire::{LossView, say};
+use bivalent_wire::{LossView, RunView, say};
 
 const FONT_SIZE: f64 = 12.0;
 const CROSS_PATH: &str = "M-5.5-5.5l11 11m0-11l-11 11";
@@ -32,6 +34,9 @@ const DEFAULT_PART: f64 = 0.42;
 /// The maximum number of crosses with a label. The others have only a tooltip.
 const MAX_LABELS: usize = 6;
 
+/// This many crosses at one crashed receiver share a label with their total.
+const MIN_SHARING: usize = 3;
+
 /// Higher counts are not exact, because a view counts only recent losses.
 const MAX_COUNT: u32 = 99;
 
@@ -50,7 +55,13 @@ pub(super) struct LossMark {
     part: f64,
     /// The value that is drawn faded before the cross.
     value: Option<u32>,
-    label: Option<Rect>,
+    label: Option<LossLabel>,
+}
+
+#[derive(Clone, PartialEq)]
+struct LossLabel {
+    area: Rect,
+    text: String,
 }
 
 impl LossMark {
@@ -69,8 +80,8 @@ impl LossMark {
             .map(|at| Rect::from_centre(at, MARK_RADIUS, MARK_RADIUS))
     }
 
-    fn text(&self, language: Language) -> String {
-        let LossView { count, is_dropped, ref title, .. } = self.loss;
+    fn text(&self, count: u32, language: Language) -> String {
+        let LossView { is_dropped, ref title, .. } = self.loss;
         let verb = match is_dropped {
             true => say!(language, "dropped", "已丢弃"),
             false => say!(language, "lost", "丢失"),
@@ -89,7 +100,7 @@ impl LossMark {
     pub(super) fn draw(&self, picture: &StageLayout) -> SvgElement {
         let StageLayout { view, language, .. } = picture;
         let LossView { from, to, title, .. } = &self.loss;
-        let text = self.text(*language);
+        let text = self.text(self.loss.count, *language);
         let way = describe_sender_and_receiver(*language, &view.name(*from), &view.name(*to));
         let about =
             say!(*language, "{text} {way} (latest: {title})", "{way}：{text}（最近一条：{title}）");
@@ -103,7 +114,7 @@ impl LossMark {
                 false,
             )
         });
-        let label = self.label.map(|area| {
+        let label = self.label.as_ref().map(|LossLabel { area, text }| {
             text_element("loss-label", Point::new(area.centre().x, area.centre().y + 4.2), text)
         });
         group_element("loss")
@@ -131,9 +142,24 @@ fn last_seen(loss: &LossView, before: &PreviousFrame) -> Option<f64> {
     Some(token.trajectory.at(before.playhead))
 }
 
+/// Returns the number of messages lost at the receiver of `loss`, if its crosses share a label.
+fn total_at_receiver(losses: &[LossView], loss: &LossView) -> Option<u32> {
+    let around = losses.iter().filter(|other| other.is_at_receiver && other.to == loss.to);
+    let shares = loss.is_at_receiver && around.clone().count() >= MIN_SHARING;
+    shares.then(|| around.map(|other| other.count).sum())
+}
+
+/// True if the route of an overlay already has a cross at the end of this link.
+fn is_lost_hop(view: &RunView, loss: &LossView) -> bool {
+    let mut hops = view.overlay.iter().flat_map(|space| &space.route);
+    loss.is_at_receiver
+        && hops.any(|hop| (hop.from, hop.to, hop.transit) == (loss.from, loss.to, Transit::Lost))
+}
+
 impl StageLayout {
     /// Puts a cross where the latest lost message of each link ended, and labels those with room.
     pub(super) fn place_losses(&mut self, before: &PreviousFrame) {
+        let view = self.view.clone();
         let mark = |loss: &LossView| {
             let track = self.track_between(loss.from, loss.to)?.shortened(self.radius);
             let part = match loss.is_at_receiver {
@@ -144,22 +170,37 @@ impl StageLayout {
             let shows_value = loss.count == 1
                 && self.view.ledger.is_none()
                 && part * track.length() >= VALUE_DISTANCE;
-            let value = loss.mark.filter(|_| shows_value);
+            let value = loss
+                .mark
+                .filter(|value| shows_value && !is_named_after_value(&view, &loss.title, *value));
             Some(LossMark { loss: loss.clone(), track, part, value, label: None })
         };
-        let mut marks: Vec<LossMark> = self.view.losses.iter().filter_map(mark).collect();
+        let mut marks: Vec<LossMark> =
+            view.losses.iter().filter(|loss| !is_lost_hop(&view, loss)).filter_map(mark).collect();
         let crosses: Vec<Rect> = marks.iter().flat_map(LossMark::areas).collect();
-        for mark in marks.iter_mut().take(MAX_LABELS) {
-            let half_width = bold_width(&mark.text(self.language), FONT_SIZE) / 2.0;
+        let mut summed_receivers = Vec::new();
+        // The nodes of an overlay are too close together for more labels than these.
+        let is_labelled = |mark: &&mut LossMark| mark.loss.is_dropped || view.overlay.is_none();
+        for mark in marks.iter_mut().filter(is_labelled).take(MAX_LABELS) {
+            let total = total_at_receiver(&view.losses, &mark.loss);
+            if total.is_some() && summed_receivers.contains(&mark.loss.to) {
+                continue;
+            }
+            let text = mark.text(total.unwrap_or(mark.loss.count), self.language);
+            let half_width = bold_width(&text, FONT_SIZE) / 2.0;
             let beside = |turn: f64| {
                 let (cross, direction) = (mark.cross(), point_at_turn(turn));
                 let x = cross.x + direction.x * (half_width + MARK_RADIUS + 3.0);
                 let y = cross.y + direction.y.round() * 2.0 * MARK_RADIUS;
                 Rect::from_centre(Point::new(x, y), half_width, FONT_SIZE / 2.0 + 1.0)
             };
-            mark.label =
+            let free =
                 LABEL_TURNS.map(beside).into_iter().find(|area| self.is_free(area, &crosses));
-            self.taken.extend(mark.label);
+            if let Some(area) = free {
+                self.taken.push(area);
+                summed_receivers.extend(total.map(|_| mark.loss.to));
+                mark.label = Some(LossLabel { area, text });
+            }
         }
         self.losses = marks;
     }

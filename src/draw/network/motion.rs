@@ -124,6 +124,14 @@ impl StageLayout {
         self.motion.is_some_and(|it| it.playing && it.on_clock) && is_under_way(&self.view, message)
     }
 
+    /// True if a message moves to or from a slow process. Such messages queue along their link, at
+    /// the places that the clock gives them.
+    pub(super) fn moves_slowly(&self, message: &MessageView) -> bool {
+        let is_slow =
+            |id: u32| self.view.processes.get(id as usize).is_some_and(|process| process.lag > 0);
+        (is_slow(message.from) || is_slow(message.to)) && self.moves_on_clock(message)
+    }
+
     /// Returns the origin of each message, in the order of `RunView::messages`.
     pub(super) fn origins(&self, before: &PreviousFrame) -> Vec<Origin> {
         let tokens = before.tokens();
@@ -133,7 +141,11 @@ impl StageLayout {
         let motion = self.motion.unwrap_or_default();
         let origin = |message: &MessageView| {
             let token = tokens.get(message.id.as_str());
-            let part = token.filter(|_| follows).map(|it| it.trajectory.at(before.playhead));
+            let leaves_bundle =
+                token.is_some_and(|token| token.count != 1) && self.moves_slowly(message);
+            let part = token
+                .filter(|_| follows && !leaves_bundle)
+                .map(|it| it.trajectory.at(before.playhead));
             let rest = token.map(|token| token.rest);
             let at = |part| Some(Spot { part, ..rest.unwrap_or_default() });
             let rest = match part {

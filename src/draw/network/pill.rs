@@ -5,7 +5,7 @@ use crate::scene::element::{
     shape_element, term_class, text_element,
 };
 use crate::scene::geometry::{Point, Rect};
-use crate::scene::labels::{badge_text, message_kind_label, value_look};
+use crate::scene::labels::{badge_text, message_kind_label, network_badge_text, value_look};
 use crate::scene::path::round_to_tenths;
 use crate::scene::shape::jagged_outline;
 use crate::scene::text::{bold_width, capitalized, text_width};
@@ -31,6 +31,11 @@ const CLOCK_PATH: &str = "M0-5.5a5.5 5.5 0 0 0 0 11a5.5 5.5 0 0 0 0-11M0-3V0L2.2
 /// Byzantine process has interfered with never is.
 pub fn is_routine(message: &MessageView) -> bool {
     message.label.is_routine && !(message.held || message.is_delayed || message.forged)
+}
+
+/// True for a message such as `commit`, whose badge would only abbreviate its name.
+pub fn is_named_after_value(view: &RunView, title: &str, value: u32) -> bool {
+    view.values.get(value as usize).is_some_and(|name| name == title)
 }
 
 /// The forms of a marker, from the largest to the smallest.
@@ -143,10 +148,9 @@ impl Pill {
         } else {
             parts.extend(terms.iter().map(|term| Part::Term(*term)));
         }
-        // With a replicated log, colours distinguish the requests, and their numbers mean nothing.
-        let letters = |value| match view.ledger {
-            Some(_) => String::new(),
-            None => badge_text(&view.values, value),
+        let letters = |value| match is_named_after_value(view, &message.title, value) {
+            true => String::new(),
+            false => network_badge_text(view, value),
         };
         let value = message.mark.filter(|_| label.terms.is_empty());
         parts.extend(

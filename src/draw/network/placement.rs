@@ -6,7 +6,7 @@
 
 use super::layout::StageLayout;
 use super::motion::Origin;
-use super::pill::{Pill, PillForm, is_routine};
+use super::pill::{Pill, PillForm, is_named_after_value, is_routine};
 use super::track::Track;
 use crate::scene::geometry::{Point, Rect, point_at_turn};
 use bivalent_wire::MessageView;
@@ -129,7 +129,9 @@ impl StageLayout {
     pub(super) fn pill(&self, members: &[usize], form: PillForm) -> Pill {
         let first = &self.view.messages[members[0]];
         let is_uniform = members.iter().all(|index| look_alike(first, &self.view.messages[*index]));
-        let has_value = first.mark.is_some() || !first.label.terms.is_empty();
+        let has_value =
+            first.mark.is_some_and(|value| !is_named_after_value(&self.view, &first.title, value))
+                || !first.label.terms.is_empty();
         let is_nameless = is_routine(first) || self.viewport.is_narrow() && has_value;
         if members.len() == 1 && (is_routine(first) || form == PillForm::Count) {
             return Pill::dot(first, form);

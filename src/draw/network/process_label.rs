@@ -11,7 +11,7 @@ use crate::scene::element::{
 use crate::scene::geometry::{Point, Rect, Size, unit_direction};
 use crate::scene::id_spaces::id_space_of;
 use crate::scene::labels::{
-    BYZANTINE_LABEL, badge_text, byzantine_label, lag_label, value_look, value_name,
+    BYZANTINE_LABEL, byzantine_label, lag_label, network_badge_text, value_look, value_name,
 };
 use crate::scene::text::{bold_width, capitalized, text_width};
 use bivalent_wire::{ProcessStatus, ProcessView, StateField, say};
@@ -289,7 +289,9 @@ impl StageLayout {
         }
         let term = role.and_then(|role| role.term.clone());
         // The log grid shows the rest of the state of a process that has a term.
-        let fields = if term.is_some() { &[] } else { &process.glance[..] };
+        let omits_state =
+            self.is_terse() && (self.view.ledger.is_some() || process.status.is_down());
+        let fields = if term.is_some() || omits_state { &[] } else { &process.glance[..] };
         lines.extend(term.map(|(number, text)| Line::Term(number, text)));
         let line = |field| self.field_line(field, detail < Detail::Terse);
         if let Some(space) = id_space_of(&self.view) {
@@ -338,12 +340,9 @@ impl StageLayout {
     }
 
     fn field_line(&self, field: &StateField, is_named: bool) -> Line {
-        // With a replicated log, colours distinguish the requests, and their numbers mean nothing.
-        let letters = |value| match self.view.ledger {
-            Some(_) => String::new(),
-            None => badge_text(&self.view.values, value),
-        };
-        let badge = field.mark.map(|value| (value_look(&self.view.values, value), letters(value)));
+        let badge = field.mark.map(|value| {
+            (value_look(&self.view.values, value), network_badge_text(&self.view, value))
+        });
         // A badge replaces the value with which the field begins.
         let rest = badge.as_ref().and_then(|(_, letters)| {
             let rest = field.value.strip_prefix(letters).filter(|_| !letters.is_empty())?;

@@ -78,7 +78,9 @@ impl StageViewport {
         let beside = (width * 0.147).max(most + 30.0);
         let above = most + if height >= STRETCH.0 { 26.0 } else { 16.0 };
         // The lower corners of a triangle are too close to the sides for labels beside them.
-        let has_labels_below = processes.len() <= 3 && height >= 240.0 && width < height * 1.7;
+        let wide_enough = if is_simple { 1.55 } else { 1.7 };
+        let has_labels_below =
+            processes.len() <= 3 && height >= 240.0 && width < height * wide_enough;
         let labels = if has_side_space { 42.0 } else { 38.0 };
         let legend = if is_simple { 6.0 } else { LEGEND_HEIGHT };
         let below = most + 12.0 + legend + if has_labels_below { labels } else { 0.0 };

@@ -1,7 +1,7 @@
 //! Localized labels for the network drawing and the page around it.
 
-use bivalent_wire::ProcessView;
 use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ProcessView, RunView};
 use bivalent_wire::{phrase, say};
 
 pub const BYZANTINE_LABEL: Phrase = phrase!("Byzantine", "拜占庭");
@@ -49,6 +49,13 @@ pub fn value_name(names: &[String], value: u32) -> String {
 pub fn badge_text(names: &[String], value: u32) -> String {
     let name = names.get(value as usize).filter(|name| name.parse() != Ok(value));
     name.map_or_else(|| value.to_string(), |name| name.chars().take(1).collect())
+}
+
+/// Returns the text on a value's badge in the network. With a replicated log, colours distinguish
+/// the requests, and their numbers mean nothing.
+pub fn network_badge_text(view: &RunView, value: u32) -> String {
+    let text = badge_text(&view.values, value);
+    if view.ledger.is_some() && text == value.to_string() { String::new() } else { text }
 }
 
 /// Returns the number that selects a value's colour and shape. X, Y and Z look the same in every

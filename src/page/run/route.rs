@@ -44,7 +44,7 @@ fn routing_table(view: &RunView, space: &IdSpaceView, page: &PageContext) -> Opt
     };
     let mut table = space.nodes.get(p as usize)?.tables.first()?.clone();
     let (title, name) = (&table.title, view.name(p));
-    table.title = say!(page.language, "{title} of {name}", "{name} 的{title}");
+    table.title = say!(page.language, "{name}: {title}", "{name}：{title}");
     Some(render_table(view, space, &table, page.language))
 }
 

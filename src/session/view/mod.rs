@@ -94,7 +94,7 @@ impl OpenRun {
             operations: latest_operations(self.protocol(), machine),
             by_hand: self.tree.is_manual(),
             clocks: self.scenario().clocks,
-            edge_lag: match engine.is_timed() && !self.tree.is_manual() {
+            edge_lag: match engine.is_timed() && self.trace().is_none() {
                 true => latencies::edge_lag(machine, &stage.processes),
                 false => 0,
             },
@@ -177,7 +177,7 @@ impl OpenRun {
             base: engine.network().base.0,
             per_unit: engine.network().per_unit.0,
             kinds: message_kinds(machine, language),
-            values: self.value_names(language),
+            values: self.drawn_value_names(language),
             ledger: roles::replicated_log(self.protocol(), engine, language),
             grid: annotations::grid(machine, language),
             phases: annotations::phases(self.protocol(), language),

@@ -6,12 +6,17 @@
 
 use super::texts::Texts;
 use crate::OpenRun;
-use bivalent_engine::run::{IdSpace, KeyRef, ProtocolText, Scenario};
+use bivalent_engine::run::{IdSpace, KeyRef, LoggedEffect, Protocol, ProtocolText, Scenario};
 use bivalent_engine::sim::ProcessId;
 use bivalent_protocols::parts::ID_SPACES;
 use bivalent_wire::EventView;
 use bivalent_wire::figure::{Figure, replace_numbered};
-use bivalent_wire::words::{Language, VALUE_MARK, VERBATIM_MARK, verbatim};
+use bivalent_wire::words::{Language, VALUE_LETTERS, VALUE_MARK, VERBATIM_MARK, verbatim};
+use std::collections::BTreeSet;
+
+/// The number of requests that get a letter, and the last step at which one does.
+const LETTERED_REQUESTS: usize = 3;
+const LAST_LETTERED_STEP: u32 = 500;
 
 /// The names of a run's processes, keys and values.
 pub(crate) struct Names<'a> {
@@ -77,6 +82,31 @@ impl OpenRun {
             fixed.map(|name| name.say(language).to_owned()).collect()
         });
         renamed(own, &self.scenario().figure)
+    }
+
+    /// Returns the names of values in pictures. A phase figure gives requests letters in their order
+    /// of appearance, and the other pictures follow it.
+    pub(super) fn drawn_value_names(&self, language: Language) -> Vec<String> {
+        let mut names = self.value_names(language);
+        if !names.is_empty() || self.protocol().info().presentation.phases.is_empty() {
+            return names;
+        }
+        let machine = self.tree.current_run();
+        let steps = 0..=machine.step().min(LAST_LETTERED_STEP);
+        let values =
+            steps.flat_map(|step| machine.log().effects(step)).filter_map(|effect| match effect {
+                LoggedEffect::Sent { message, .. } | LoggedEffect::Lost { message, .. } => {
+                    self.protocol().proposed_value(message)
+                }
+                _ => None,
+            });
+        let mut seen = BTreeSet::new();
+        let distinct = values.map(|value| value.0 as usize).filter(|value| seen.insert(*value));
+        for (letter, value) in VALUE_LETTERS.chars().take(LETTERED_REQUESTS).zip(distinct) {
+            names.extend((names.len()..=value).map(|number| number.to_string()));
+            names[value] = letter.to_string();
+        }
+        names
     }
 
     /// Returns the name of a proposed value, or its number if it has none.

@@ -487,7 +487,7 @@ impl<'a> DiagramPainter<'a> {
             }
         }
         if lost {
-            add(ShapeRole::Loss, end_bar_shape(from, end, detail.head * 0.7));
+            cross(end, detail.head * 0.7).into_iter().for_each(|line| add(ShapeRole::Loss, line));
         } else {
             add(head, arrowhead_shape(from, end, detail.head));
         }

@@ -5,9 +5,7 @@ use crate::diagram::layout::DiagramInput;
 use crate::diagram::words::{Words, is_token};
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::value_look;
-use crate::scene::shape::{
-    Primitive, Shape, TextAnchor, end_bar_shape, phase_check, rounded_box, zigzag,
-};
+use crate::scene::shape::{Primitive, Shape, TextAnchor, cross, phase_check, rounded_box, zigzag};
 use crate::scene::styles::shapes::ShapeRole;
 use crate::scene::text::capitalized;
 use bivalent_wire::words::{Language, Phrase};
@@ -102,7 +100,10 @@ fn sample(role: ShapeRole, Point { x, y }: Point) -> Vec<(ShapeRole, Primitive)>
         ShapeRole::Value(_) => {
             vec![(ShapeRole::Arrow, line), (role, Primitive::Circle(Point::new(x, y), 5.0))]
         }
-        ShapeRole::Loss => vec![(ShapeRole::Arrow, line), (role, end_bar_shape(from, to, 5.0))],
+        ShapeRole::Loss => {
+            let [first, second] = cross(to, 4.5);
+            vec![(ShapeRole::Arrow, line), (role, first), (role, second)]
+        }
         ShapeRole::Byzantine => zigzag(from, to, 2.4).into_iter().map(|it| (role, it)).collect(),
         ShapeRole::Hollow | ShapeRole::CursorLabel => {
             vec![(role, Primitive::Circle(Point::new(x, y), 4.0))]

@@ -20,9 +20,10 @@ impl Painter<'_> {
     pub(super) fn lookup(&mut self) {
         let (space, points) = (self.space, &self.picture.points);
         let Some(lookup) = &space.lookup else { return };
+        let is_terse = self.picture.is_terse();
         let hop = |from: u32, to: u32, rule, transit| Hop {
             ends: (points[from as usize], points[to as usize]),
-            rule,
+            rule: if is_terse { String::new() } else { rule },
             transit,
         };
         let explained =

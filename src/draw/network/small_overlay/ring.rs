@@ -109,7 +109,10 @@ impl Painter<'_> {
             if let Some(lines) = range.label(&self.picture.view, self.space.format, self.language) {
                 let turns = range.turns(self.layout);
                 self.pen.band("id-conflict", turns);
-                self.pen.label("id-alert", &lines, &|pen, half| near_arc(pen, turns, half));
+                // A lookup's detour around a crashed node needs the room.
+                if !(self.picture.is_terse() && range.owners.is_empty()) {
+                    self.pen.label("id-alert", &lines, &|pen, half| near_arc(pen, turns, half));
+                }
             }
         }
     }

@@ -269,7 +269,7 @@ fn plain(role: ShapeRole) -> ShapeStyle {
         ShapeRole::Head => filled(PaletteColour::Muted),
         ShapeRole::InTransit => dashed(PaletteColour::Muted, 0.8, (4.0, 3.0)),
         ShapeRole::HoldBar => stroked(PaletteColour::Foreground, 1.6),
-        ShapeRole::Loss => stroked(PaletteColour::Foreground, 2.4),
+        ShapeRole::Loss => stroked(PaletteColour::Violated, 2.0),
         ShapeRole::Dot => filled(PaletteColour::Foreground),
         ShapeRole::Hollow => both(PaletteColour::Background, PaletteColour::Foreground, 1.4),
         ShapeRole::Cross => stroked(PaletteColour::Foreground, 2.4),

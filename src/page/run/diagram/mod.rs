@@ -201,6 +201,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         };
         // Unless the user asks, time runs down only where there is more room for it.
         let stays_across = shown_axis.shows_all()
+            || max_zoom.is_some() && !props.is_figure && size.height < size.width
             || props.has_phases && !props.is_figure
             || size.height < size.width * if props.is_figure { 0.6 } else { 0.78 };
         let time = time.or(stays_across.then_some(TimeDirection::Across));

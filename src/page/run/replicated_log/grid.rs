@@ -47,13 +47,12 @@ fn clicked_replica(event: &MouseEvent) -> Option<u32> {
 
 impl GridContent {
     fn draw(&self, width: f64, page: &PageContext) -> GridPicture {
-        let language = page.language;
+        let options =
+            GridOptions { width, values: &page.values, focus: &[], language: page.language };
         match self {
-            Self::Own(grid, focus) => {
-                draw_grid(grid, GridOptions { width, values: &page.values, focus, language })
-            }
-            Self::Log(log) => draw_log_grid(log, width, language),
-            Self::Certificates(log, entry) => draw_certificates(log, entry, width, language),
+            Self::Own(grid, focus) => draw_grid(grid, GridOptions { focus, ..options }),
+            Self::Log(log) => draw_log_grid(log, options),
+            Self::Certificates(log, entry) => draw_certificates(log, entry, options),
         }
     }
 

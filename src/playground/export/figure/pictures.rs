@@ -162,9 +162,7 @@ pub fn draw_step(
                 let width = size.width - 2.0 * margin;
                 let options = GridOptions { width, values: &network.values, focus: &[], language };
                 let grid = match view {
-                    ViewKind::Log => {
-                        network.ledger.as_ref().map(|it| draw_log_grid(it, width, language))
-                    }
+                    ViewKind::Log => network.ledger.as_ref().map(|it| draw_log_grid(it, options)),
                     _ => network.grid.as_ref().map(|grid| draw_grid(grid, options)),
                 };
                 let mut picture = group(None).translated_to(Point::new(margin, 4.0));
