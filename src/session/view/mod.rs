@@ -92,7 +92,8 @@ impl OpenRun {
             lanes: property_statuses(machine, language),
             main_properties: bivalent_wire::property::main_properties(&properties, preferred),
             operations: latest_operations(self.protocol(), machine),
-            by_hand: self.tree.is_manual(),
+            // An opening that waits for its first request is no drawing.
+            by_hand: self.tree.is_manual() && self.scenario().name.as_deref() != Some(OPENING),
             clocks: self.scenario().clocks,
             edge_lag: match engine.is_timed() && self.trace().is_none() {
                 true => latencies::edge_lag(machine, &stage.processes),
