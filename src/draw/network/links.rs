@@ -180,8 +180,8 @@ impl LinkPainter<'_> {
         let wide = 2.0 * (picture.viewport.radius + MARGIN);
         let shape = outline(&picture.points, ids, &points, wide / 2.0);
         let name = region_label(self.view, self.scene.language, ids);
-        let position =
-            name_position(&picture.viewport, &points, &name, taken).filter(|_| !picture.is_terse());
+        let position = name_position(&picture.viewport, &points, &name, taken)
+            .filter(|_| is_named(picture, ids));
         taken.extend(position.map(|position| name_bounds(position, &name)));
         group_element("region")
             .with_children([
@@ -355,14 +355,17 @@ pub fn link_label_areas(picture: &StageLayout) -> Vec<Rect> {
     let mut taken = picture.process_areas.clone();
     let labels = labels((view, *language), (viewport, points), &taken);
     taken.extend(labels.iter().map(|label| label.bounds));
-    for group in
-        partition_groups(view).into_iter().filter(|_| view.overlay.is_none() && !picture.is_terse())
-    {
+    for group in partition_groups(view).into_iter().filter(|group| is_named(picture, group)) {
         let words = region_label(view, *language, &group);
         let position = name_position(viewport, &members(points, &group), &words, &taken);
         taken.extend(position.map(|position| name_bounds(position, &words)));
     }
     taken.split_off(picture.process_areas.len())
+}
+
+/// True if a partition's region has a label. On the simple screen, only an isolated process has one.
+fn is_named(picture: &StageLayout, group: &[u32]) -> bool {
+    picture.view.overlay.is_none() && (!picture.viewport.is_simple || group.len() == 1)
 }
 
 fn name_bounds(Point { x, y }: Point, words: &str) -> Rect {

@@ -1,6 +1,6 @@
 //! The crosses at which messages were dropped or lost: one per link, with a count.
 
-use super::layout::StageLayout;
+use super::layout::{StageLayout, is_partitioned, partition_groups};
 use super::motion::PreviousFrame;
 use super::pill::is_named_after_value;
 use super::track::Track;
@@ -9,7 +9,6 @@ use crate::scene::element::{
     tooltip_element,
 };
 use crate::scene::geometry::{Point, Rect, point_at_turn};
-use crate::scene::labels::describe_sender_and_receiver;
 use crate::scene::path::line_path;
 use crate::scene::text::{bold_width, capitalized};
 use bivalent_wire::routing::Transit;
@@ -30,6 +29,9 @@ const TRAIL_LENGTH: f64 = 48.0;
 
 /// The fraction of the way at which a message ends if it was not seen on its way.
 const DEFAULT_PART: f64 = 0.42;
+
+/// The distance from the end of a track to a cross just outside a partition's border.
+const BORDER_DISTANCE: f64 = 10.0;
 
 /// The maximum number of crosses with a label. The others have only a tooltip.
 const MAX_LABELS: usize = 6;
@@ -101,9 +103,12 @@ impl LossMark {
         let StageLayout { view, language, .. } = picture;
         let LossView { from, to, title, .. } = &self.loss;
         let text = self.text(self.loss.count, *language);
-        let way = describe_sender_and_receiver(*language, &view.name(*from), &view.name(*to));
-        let about =
-            say!(*language, "{text} {way} (latest: {title})", "{way}：{text}（最近一条：{title}）");
+        let (from, to) = (view.name(*from), view.name(*to));
+        let about = say!(
+            *language,
+            "{text} between {from} and {to} ({title})",
+            "{from} 与 {to} 之间：{text}（{title}）"
+        );
         let trail = line_path(self.point_before(TRAIL_LENGTH), self.point_before(MARK_RADIUS));
         let value = self.value.map(|value| {
             draw_value_badge(
@@ -149,6 +154,20 @@ fn total_at_receiver(losses: &[LossView], loss: &LossView) -> Option<u32> {
     shares.then(|| around.map(|other| other.count).sum())
 }
 
+/// Merges the losses of both directions of each link that a partition cuts.
+fn merge_directions(losses: &[LossView], is_cut_off: impl Fn(&LossView) -> bool) -> Vec<LossView> {
+    let opposite = |loss: &LossView| {
+        let other = losses.iter().find(|other| (other.from, other.to) == (loss.to, loss.from))?;
+        (is_cut_off(loss) && is_cut_off(other)).then_some(other)
+    };
+    let merge = |loss: &LossView| match opposite(loss) {
+        Some(_) if loss.from > loss.to => None,
+        Some(other) => Some(LossView { count: loss.count + other.count, ..loss.clone() }),
+        None => Some(loss.clone()),
+    };
+    losses.iter().filter_map(merge).collect()
+}
+
 /// True if the route of an overlay already has a cross at the end of this link.
 fn is_lost_hop(view: &RunView, loss: &LossView) -> bool {
     let mut hops = view.overlay.iter().flat_map(|space| &space.route);
@@ -160,9 +179,22 @@ impl StageLayout {
     /// Puts a cross where the latest lost message of each link ended, and labels those with room.
     pub(super) fn place_losses(&mut self, before: &PreviousFrame) {
         let view = self.view.clone();
+        let groups = partition_groups(&view);
+        let is_cut_off = |loss: &LossView| {
+            !loss.is_dropped && !loss.is_at_receiver && is_partitioned(&groups, loss.from, loss.to)
+        };
+        let side_size = |id: u32| groups.iter().find(|group| group.contains(&id)).map(Vec::len);
         let mark = |loss: &LossView| {
             let track = self.track_between(loss.from, loss.to)?.shortened(self.radius);
+            let border = (BORDER_DISTANCE / track.length().max(1.0)).min(0.5);
             let part = match loss.is_at_receiver {
+                _ if is_cut_off(loss) => {
+                    if side_size(loss.from) <= side_size(loss.to) {
+                        border
+                    } else {
+                        1.0 - border
+                    }
+                }
                 true => (1.0 - MARK_RADIUS / track.length().max(1.0)).max(0.5),
                 false => last_seen(loss, before).unwrap_or(DEFAULT_PART),
             };
@@ -175,12 +207,18 @@ impl StageLayout {
                 .filter(|value| shows_value && !is_named_after_value(&view, &loss.title, *value));
             Some(LossMark { loss: loss.clone(), track, part, value, label: None })
         };
-        let mut marks: Vec<LossMark> =
-            view.losses.iter().filter(|loss| !is_lost_hop(&view, loss)).filter_map(mark).collect();
+        let mut marks: Vec<LossMark> = merge_directions(&view.losses, is_cut_off)
+            .iter()
+            .filter(|loss| !is_lost_hop(&view, loss))
+            .filter_map(mark)
+            .collect();
         let crosses: Vec<Rect> = marks.iter().flat_map(LossMark::areas).collect();
+        let is_simple = self.viewport.is_simple;
         let mut summed_receivers = Vec::new();
-        // The nodes of an overlay are too close together for more labels than these.
-        let is_labelled = |mark: &&mut LossMark| mark.loss.is_dropped || view.overlay.is_none();
+        // The crosses in an overlay or along a partition are too close together for labels.
+        let is_labelled = |mark: &&mut LossMark| {
+            mark.loss.is_dropped || view.overlay.is_none() && !(is_simple && is_cut_off(&mark.loss))
+        };
         for mark in marks.iter_mut().filter(is_labelled).take(MAX_LABELS) {
             let total = total_at_receiver(&view.losses, &mark.loss);
             if total.is_some() && summed_receivers.contains(&mark.loss.to) {
