@@ -244,7 +244,7 @@ impl ProtocolText for TwoPhaseCommit {
         let record = if disk.stage > member.record.stage { disk } else { &member.record };
         let is_collecting = is_coordinator && record.stage == TransactionState::Working;
         let now = match is_collecting {
-            true => say!(language, "has not decided", "尚未决定"),
+            true => say!(language, "undecided", "尚未决定"),
             false => describe_stage(record, language),
         };
         let now = StateEntry::new(phrase!("state", "状态"), now);
