@@ -4,20 +4,17 @@
 use bivalent_engine::check::Value;
 use bivalent_engine::run::Scenario;
 use bivalent_engine::sim::Action;
-use bivalent_wire::words::refers_to_numbers;
-
-/// The names of the values 1, 2, 3 and so on.
-const LETTERS: &str = "XYZABCDEFGHIJKLMNOPQRSTUVW";
+use bivalent_wire::words::{VALUE_LETTERS, refers_to_numbers};
 
 /// Returns the value that a letter stands for.
 pub fn of_letter(text: &str) -> Option<Value> {
-    let index = LETTERS.find(text).filter(|_| text.len() == 1)?;
+    let index = VALUE_LETTERS.find(text).filter(|_| text.len() == 1)?;
     Some(Value(index as u32 + 1))
 }
 
 /// Returns the letter of a value, which counts from 1.
 pub fn letter_of(value: u32) -> Option<char> {
-    LETTERS.chars().nth(value.checked_sub(1)? as usize)
+    VALUE_LETTERS.chars().nth(value.checked_sub(1)? as usize)
 }
 
 /// Returns the names of the values, by number. The values from 1 to `configured` and those of a
@@ -28,7 +25,7 @@ pub fn names(scenario: &Scenario, configured: u32) -> Vec<String> {
     let spec = specs.find(|spec| Some(spec.name) == scenario.name.as_deref());
     let script = spec.map_or("", |spec| spec.run.interventions);
     let scripted = || script.split(';').filter_map(|act| Some(act.split_once("ask.")?.1));
-    let own_letter = |value: u32| Some((value, LETTERS.chars().nth(value as usize - 1)?));
+    let own_letter = |value: u32| Some((value, VALUE_LETTERS.chars().nth(value as usize - 1)?));
     let mut letters: Vec<(u32, char)> = (1..=configured).filter_map(own_letter).collect();
     let mut typed: Vec<u32> = Vec::new();
     for intervention in &scenario.interventions {
@@ -44,7 +41,7 @@ pub fn names(scenario: &Scenario, configured: u32) -> Vec<String> {
     for value in scripted().filter_map(|act| act.split_once(".propose.")?.1.parse().ok()) {
         if letters.iter().all(|(named, _)| *named != value) {
             let is_free = |letter: &char| letters.iter().all(|(_, used)| used != letter);
-            let free = LETTERS.chars().find(is_free);
+            let free = VALUE_LETTERS.chars().find(is_free);
             letters.extend(free.map(|letter| (value, letter)));
         }
     }
