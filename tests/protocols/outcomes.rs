@@ -9,7 +9,7 @@ use bivalent::wire::fragment::pack;
 use bivalent::wire::{FileContent, PropertyStatus, VerdictStatus};
 use bivalent::words::Language::{Chinese, English};
 
-fn open(link: &str) -> Session {
+fn open(link: &str) -> Box<Session> {
     *session::open(&format!("#v1/{link}")).expect(link)
 }
 
