@@ -11,7 +11,6 @@ import {
 } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
-const tab = (page, name) => page.getByRole("tab", { name, exact: true });
 const text = (locator) => locator.innerText();
 const says = (locator, pattern) =>
   until(async () => pattern.test(await locator.innerText()), `${pattern} to be said`);

@@ -74,7 +74,7 @@ const areInSight = (page, count) =>
 for (const viewport of SIZES.slice(0, 2)) {
   const options = { viewport, touch: true, reducedMotion: "reduce" };
 
-  test(`a prepared run with more processes says once what was left out, and can be read (${viewport.width} px)`, async (t) => {
+  test(`a prepared run with more processes starts clean, and can be read (${viewport.width} px)`, async (t) => {
     const { open } = await chromium(t);
     const page = await opened(open, "#v1/paxos", options);
     await openScenario(page, "A forgotten promise");
