@@ -93,7 +93,7 @@ impl SessionHandle {
             return;
         }
         // A story keeps the link that was shared, and the home page has none.
-        if state.figure.is_story || state.navigation.is_home {
+        if state.figure.is_story || self.address.is_home.get() {
             return;
         }
         // The worker is about to hold another document, which must not be saved under this link.
@@ -198,7 +198,7 @@ impl SessionHandle {
             && self.state().reading_tab().is_none()
     }
 
-    fn set_home(&self, is_default_run: bool) {
+    pub(super) fn set_home(&self, is_default_run: bool) {
         let is_home = is_default_run && self.can_show_home();
         self.address.is_home.set(is_home);
         self.dispatch(NavigationAction::SetHome(is_home));

@@ -31,8 +31,7 @@ use crate::platform::browser;
 use crate::platform::client::{AnswerCallback, EngineClient, PendingRequest};
 use crate::state::event_log::{EventConsumer, EventFetcher};
 use crate::state::{
-    EngineFailure, IdentityRc, LayoutAction, NavigationAction, PageAction, PageState, Selection,
-    SelectionAction,
+    EngineFailure, IdentityRc, LayoutAction, PageAction, PageState, Selection, SelectionAction,
 };
 use crate::{script, texts};
 use bivalent_wire::intervention::Action;
@@ -378,7 +377,7 @@ impl SessionHandle {
             command => command,
         };
         if command.opens() {
-            self.dispatch(NavigationAction::SetHome(false));
+            self.set_home(false);
         }
         self.prepare(&command);
         let id = self.send(command, Some(Box::new(then)));

@@ -290,7 +290,7 @@ impl SessionHandle {
             PacingDecision::Steps(steps) => {
                 // A slow frame takes several steps, which must not pass the end of the playback.
                 let end = self.next_pause().or(self.player.borrow().stop_at);
-                let end = end.or(self.player.borrow().figure_end.filter(|end| *end > view.step));
+                let end = end.or(self.player.borrow().figure_end.filter(|end| *end >= view.step));
                 let steps = end.map_or(steps, |end| steps.min(end.saturating_sub(view.step)));
                 let request_id =
                     self.send_request(Command::Until { until: StopCondition::Violation, steps });
