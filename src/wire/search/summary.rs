@@ -267,5 +267,5 @@ fn name_faults(selected: [bool; 3], language: Language) -> impl Iterator<Item = 
     kinds
         .into_iter()
         .zip(selected)
-        .filter_map(move |(kind, is_selected)| is_selected.then(|| kind.say(language)))
+        .filter_map(move |(kind, is_selected)| is_selected.then_some(kind.say(language)))
 }

@@ -6,7 +6,7 @@ use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{Protocol, ProtocolText};
 use bivalent_engine::sim::{Engine, Event, ProcessId};
 use bivalent_protocols::AnyProcess;
-use bivalent_wire::property::{AGREEMENT, NO_FAULT, ONE_CHOSEN, as_noun, describe_violation};
+use bivalent_wire::property::{AGREEMENT, NO_FAULT, as_noun, describe_violation};
 use bivalent_wire::say;
 use bivalent_wire::words::verbatim;
 
