@@ -84,6 +84,7 @@ fn action() -> impl Strategy<Value = Action<String>> {
     let positions = prop_oneof![
         (process(), any::<i32>(), any::<i32>())
             .prop_map(|(p, x, y)| Action::Move(p, CanvasPosition { x, y })),
+        (process(), 0..=3_600_000u64).prop_map(|(p, by)| Action::Lag(p, Time::millis(by))),
         (process(), any::<i32>(), any::<i32>()).prop_map(|(p, ms, drift)| {
             Action::SetClock(p, LocalClock { offset: i64::from(ms) * 1000, drift })
         }),

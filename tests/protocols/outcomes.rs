@@ -10,7 +10,7 @@ use bivalent::wire::{FileContent, PropertyStatus, VerdictStatus};
 use bivalent::words::Language::{Chinese, English};
 
 fn open(link: &str) -> Box<Session> {
-    *session::open(&format!("#v1/{link}")).expect(link)
+    session::open(&format!("#v1/{link}")).expect(link)
 }
 
 fn termination(run: &mut Session, step: u32) -> PropertyStatus {

@@ -386,6 +386,7 @@ impl RandomUser {
         interventions.push(format!("split.{p}-{q}"));
         interventions.push(format!("link.{p}-{q}.{number}.{number}.{number}"));
         interventions.push(format!("slow.{p}-{q}.{number}"));
+        interventions.push(format!("lag.{p}.{number}"));
         if let Some(timer) = view.processes.get(p as usize).and_then(|one| self.pick(&one.timers)) {
             interventions.push(format!("fire.{}", timer.id));
         }
