@@ -200,6 +200,15 @@ fn first_action_discards_the_future_of_a_built_in_scenario() {
 }
 
 #[test]
+fn action_that_repeats_the_script_has_an_outcome() {
+    let mut session = built_in("memory/bit-flip");
+    assert_eq!(session.view(English).outcome, None);
+    assert_eq!(play(&mut session, &gesture("ask.1.flip.6")).kind, OutcomeKind::Violated);
+    session.undo();
+    assert_eq!(session.view(English).outcome, None);
+}
+
+#[test]
 fn only_the_workbench_keeps_later_interventions_of_an_own_run() {
     for (rewinds, expected) in [(false, &["1:crash.4", "6:crash.3"][..]), (true, &["1:crash.4"])] {
         let mut session = open("#v1/paxos?do=6:crash.3").expect("it opens");

@@ -44,6 +44,7 @@ pub(crate) struct OutcomeCache {
 
 struct CacheEntry {
     scenario: Scenario,
+    has_acted: bool,
     analysis: Option<Arc<Analysis>>,
     worded: Option<(Language, Outcome)>,
 }
@@ -159,33 +160,34 @@ impl OpenRun {
     }
 
     fn has_cached_outcome(&self) -> bool {
-        self.outcomes
-            .entry
-            .borrow()
-            .as_ref()
-            .is_some_and(|entry| entry.scenario == *self.scenario())
+        self.outcomes.entry.borrow().as_ref().is_some_and(|entry| {
+            entry.scenario == *self.scenario() && entry.has_acted == self.has_acted()
+        })
     }
 
     fn analysis(&self) -> Option<Arc<Analysis>> {
         if !self.has_cached_outcome() {
+            let has_acted = self.has_acted();
             let analysis = match self.has_own_action() {
                 true => Analysis::of_last_action(self),
-                false => self.is_opening_with_other_settings().then(|| {
+                false => (has_acted || self.is_opening_with_other_settings()).then(|| {
                     Analysis::of_continuation(Cursor::at(self, self.last_intervention_step()))
                 }),
             };
             let scenario = self.scenario().clone();
-            let entry = CacheEntry { scenario, analysis: analysis.map(Arc::new), worded: None };
+            let entry =
+                CacheEntry { scenario, has_acted, analysis: analysis.map(Arc::new), worded: None };
             self.outcomes.entry.replace(Some(entry));
         }
         self.outcomes.entry.borrow().as_ref()?.analysis.clone()
     }
 
-    /// True if the run has properties, and an intervention that its built-in scenario lacks.
+    /// True if the run has properties, and an intervention that is the user's.
     fn has_own_action(&self) -> bool {
         let has_properties = !self.tree.current_run().state().monitors().is_empty();
-        has_properties
-            && !self.script.built_in_interventions().starts_with(&self.scenario().interventions)
+        let scripted =
+            if self.has_acted() { &[][..] } else { self.script.built_in_interventions() };
+        has_properties && !scripted.starts_with(&self.scenario().interventions)
     }
 
     /// True if a parameter of a first screen has changed, other than by injecting a bug.

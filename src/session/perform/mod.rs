@@ -49,6 +49,8 @@ pub(crate) struct Performed {
     pub(crate) replayed_at: Option<u32>,
     /// True if the later interventions of the user's own run were kept.
     pub(crate) keeps_script: bool,
+    /// True for a new run with another number of processes.
+    is_clean_run: bool,
 }
 
 impl OpenRun {
@@ -149,7 +151,16 @@ impl OpenRun {
             }
             draft.run.seek(0);
         }
+        draft.performed.is_clean_run = true;
         self.adopt(draft)
+    }
+
+    /// True if an action has created the current branch of a run with properties. It has an outcome
+    /// even if it only changes a parameter, or does what the built-in scenario does.
+    pub(crate) fn has_acted(&self) -> bool {
+        let performed = self.script.performed.get(&self.tree.current_branch().id);
+        performed.is_some_and(|performed| !performed.is_clean_run)
+            && !self.tree.current_run().state().monitors().is_empty()
     }
 }
 
