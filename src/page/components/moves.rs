@@ -72,11 +72,13 @@ pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome
 }
 
 /// Returns the sentence of an outcome, without its button.
-pub fn outcome_sentence(outcome: &Outcome) -> SentenceProps {
+pub fn outcome_sentence(view: &RunView, outcome: &Outcome) -> SentenceProps {
+    let all_hold = view.lanes.iter().all(|property| property.verdict == VerdictStatus::Holds);
     let tone = match outcome.kind {
         OutcomeKind::Violated => Tone::Broken,
         OutcomeKind::Blocked | OutcomeKind::Partial => Tone::Stuck,
         OutcomeKind::Stalled | OutcomeKind::TooLate => Tone::Open,
+        OutcomeKind::Safe if !all_hold => Tone::Open,
         _ if outcome.is_unproved => Tone::Open,
         OutcomeKind::Safe | OutcomeKind::Unchanged | OutcomeKind::Survived => Tone::Survived,
     };

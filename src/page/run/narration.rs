@@ -35,7 +35,7 @@ pub fn narrate(state: &PageState, view: &RunView, captions: &[StepNote]) -> Sent
         return without_bug_sentence(state.language);
     }
     if let Some(outcome) = shown_outcome(state, view) {
-        return outcome_sentence(outcome);
+        return outcome_sentence(view, outcome);
     }
     let is_free = state.script().is_some();
     let latest = latest_remark(view, captions, is_free);

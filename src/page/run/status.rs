@@ -37,7 +37,7 @@ pub fn StatusLine(props: &StatusLineProps) -> Html {
     };
     let outcome = shown_outcome(&state, view).filter(|_| props.shows_outcome).map(|outcome| {
         let children = outcome_button(&page.session, view, outcome);
-        SentenceProps { children, ..outcome_sentence(outcome) }
+        SentenceProps { children, ..outcome_sentence(view, outcome) }
     });
     html! {
         <>

@@ -147,7 +147,7 @@ fn narrate(
     if let Some(outcome) =
         reached_outcome(view).filter(|outcome| can_judge && outcome.assumed.is_none())
     {
-        return outcome_sentence(outcome);
+        return outcome_sentence(view, outcome);
     }
     let actions = view.screen.acted.iter().map(|action| action.step);
     let latest = stops.iter().copied().chain(actions).filter(|step| *step <= view.step).max();
