@@ -373,7 +373,7 @@ test("tab=lesson opens the algorithm's lesson, but keeps a particular run", asyn
 
 test("each figure of the FLP proof shows its conclusion only with the answer", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=adversary", { reducedMotion: "reduce" });
+  const page = await open("?lesson=adversary", { reducedMotion: "reduce", viewport: { width: 1280, height: 720 } });
   for (const [index, conclusion] of [[5, "cannot tell"], [7, "The same configuration"], [8, "Already decided"]]) {
     await page.locator(".lesson-turn select").selectOption(String(index));
     await beat(page, beats("adversary")[index].title);
@@ -382,6 +382,8 @@ test("each figure of the FLP proof shows its conclusion only with the answer", a
     await page.locator(".proof-figure", { hasText: conclusion }).waitFor();
   }
   await accessible(page);
+  await page.keyboard.press("f");
+  assert.ok(await page.locator(".lecture").evaluate((slide) => slide.scrollHeight <= slide.clientHeight), "the answers stay in view");
 });
 
 test("a presented lesson keeps its question, and a clicker moves by stops and parts", async (t) => {
