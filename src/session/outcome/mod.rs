@@ -83,8 +83,7 @@ impl OpenRun {
 
     /// Returns the requests that the outcome assumes and the run lacks.
     pub fn outcome_requests(&self) -> Vec<Intervention> {
-        let is_tested = self.goal().purpose.is_service() && self.has_own_action();
-        if is_tested { Analysis::missing_requests(self) } else { Vec::new() }
+        if self.goal().purpose.is_service() { Analysis::missing_requests(self) } else { Vec::new() }
     }
 
     /// Returns the step of the action that the outcome is about. Only its requests come later.

@@ -108,8 +108,9 @@ impl OpenRun {
     fn after_scripted_requests(&self) -> u32 {
         let now = self.current_step();
         let later = self.scenario().interventions.iter().filter(|planned| planned.step > now);
-        let due = later.zip(now + 1..).take_while(|(Intervention { step, action }, next)| {
-            step == next && is_request(action) && self.script.is_built_in(action)
+        let script = self.script.built_in_interventions();
+        let due = later.zip(now + 1..).take_while(|&(planned, next)| {
+            planned.step == next && is_request(&planned.action) && script.contains(planned)
         });
         now + due.count() as u32
     }
