@@ -21,6 +21,9 @@ const SHOWN_STEPS_PER_PROCESS: u32 = 4;
 /// The number of such rounds in which clocks drift visibly.
 const SHOWN_ROUNDS_OF_DRIFT: u32 = 10;
 
+/// The number of such rounds within which a run counts as ending soon.
+const CLOSING_ROUNDS: u32 = 3;
+
 /// The steps after a violation in which a more important property may fail too.
 const STEPS_AFTER_VIOLATION: u32 = 100;
 
@@ -38,6 +41,8 @@ pub(super) struct Analysis {
     /// The run at the step that shows the outcome.
     pub shown: Cursor,
     pub trial: Trial,
+    /// The time by which all were served.
+    served_time: Option<Time>,
     /// The run without the action, at the step where it has served all.
     pub baseline: Option<Trial>,
     /// The index of the violated property.
@@ -163,7 +168,7 @@ impl Analysis {
 
     /// Returns the microseconds by which the action delays the last process.
     pub fn delay_of_last(&self) -> Option<i64> {
-        difference(self.shown.now(), self.baseline.as_ref()?.cursor.now())
+        difference(self.served_time?, self.baseline.as_ref()?.cursor.now())
     }
 
     /// Returns the message that the action has sent or rescheduled.
@@ -186,6 +191,7 @@ impl Analysis {
             shown: start.following(&trial.cursor),
             start,
             trial,
+            served_time: None,
             baseline: None,
             violated: None,
             was_violated: false,
@@ -202,7 +208,7 @@ impl Analysis {
         } else if !has_goal {
             analysis.show_safety();
         } else if let Some(step) = trial.served_at {
-            analysis.shown.seek(step);
+            analysis.show_service(step);
         } else {
             analysis.show_waiting();
         }
@@ -238,6 +244,22 @@ impl Analysis {
             if !now.advance() {
                 return;
             }
+        }
+    }
+
+    /// Shows the step by which all are served. If the run ends soon, its last messages arrive first.
+    fn show_service(&mut self, step: u32) {
+        self.shown.seek(step);
+        self.served_time = Some(self.shown.now());
+        let end = &self.trial.cursor;
+        let ends_soon =
+            end.engine().is_quiescent() && end.step() <= step + CLOSING_ROUNDS * self.shown_steps();
+        // A program's goal may stop holding on the way.
+        if ends_soon
+            && end.running() == self.shown.running()
+            && end.goal.purpose != Purpose::Properties
+        {
+            while !self.shown.engine().configuration().buffer.is_empty() && self.shown.advance() {}
         }
     }
 

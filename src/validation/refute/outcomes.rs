@@ -179,6 +179,9 @@ impl Replay {
         let owner = view.overlay.as_ref().and_then(|overlay| overlay.lookup.as_ref()?.owner);
         for start in 0..words.len() {
             let is_true = match words[start..] {
+                ["Nothing", "is", "decided", ..] => {
+                    self.running().all(|process| process.decided.is_none())
+                }
                 [value, "is", "decided" | "chosen", ..] => {
                     self.running().any(|process| has_decided(process, value))
                 }

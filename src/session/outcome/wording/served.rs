@@ -93,7 +93,8 @@ impl Wording<'_> {
             .or_else(|| self.standing_fault());
         let delay = self.analysis.delay_of_answer().or(self.analysis.delay_of_last());
         let is_notable = delay.is_some_and(|delay| delay.abs() >= NOTABLE_MICROSECONDS);
-        let cost = cost.filter(|_| is_notable || cause.is_none());
+        let cost =
+            cost.filter(|_| is_notable && self.purpose != Purpose::Lookup || cause.is_none());
         let reason = match (cause, cost) {
             (None, None) => self.usual_reason(),
             (cause, cost) => self.join([cause, cost]),
@@ -234,6 +235,12 @@ impl Wording<'_> {
             Some(Action::Duplicate(_)) => say!(language, "duplicate", "消息重复"),
             Some(Action::Delay(..) | Action::Hold(_) | Action::Lag(..) | Action::Slow(..)) => {
                 say!(language, "delay", "延迟")
+            }
+            Some(Action::Input(..)) if self.purpose == Purpose::Election => {
+                say!(language, "extra election", "额外的选举")
+            }
+            Some(Action::Input(..)) if self.purpose == Purpose::Choice => {
+                say!(language, "new ballot", "新的提议")
             }
             Some(Action::Move(..)) => say!(language, "move", "移动"),
             Some(Action::Partition(_)) => say!(language, "partition", "分区"),

@@ -86,7 +86,9 @@ impl Ending {
         let is_violated = |it: &PropertyStatus| it.verdict == VerdictStatus::Violated;
         let pairs = self.properties.iter().filter_map(|it| Some((it, other.property(&it.name)?)));
         let compared = pairs.min_by_key(|(ours, theirs)| {
-            (ours.verdict == theirs.verdict, !is_violated(ours) && !is_violated(theirs))
+            let fails = is_violated(ours) || is_violated(theirs);
+            let is_disagreement = fails && ours.name == AGREEMENT;
+            (ours.verdict == theirs.verdict, !fails, !is_disagreement)
         });
         [self, other].map(|ending| {
             let property = compared.and_then(|(it, _)| ending.property(&it.name));
