@@ -34,7 +34,7 @@ fn reply_that_deposes_a_leader_is_not_ignored() {
 fn paxos_states_its_ballots() {
     let link = "#v1/paxos?n=3&proposers=0&bug=promise-amnesia&do=ask.0.propose.1;next.0-2;crash.1;recover.1";
     for (step, effects) in [
-        (1, "so it becomes a proposer, starts ballot 1, proposes 1"),
+        (1, "so it becomes a proposer, starts ballot 1, wants 1"),
         (2, "from p0, promises ballot 1 and replies with promise."),
         (4, "restarts and forgets its promise for ballot 1."),
     ] {

@@ -114,7 +114,7 @@ fn termination_is_impossible_only_if_it_cannot_happen() {
         &stop,
         "termination",
         VerdictStatus::Impossible,
-        &["p0 for 1, p1 for 2", "no process votes twice"],
+        &["p0 for X, p1 for Y", "no process votes twice"],
     );
     // One of five can never learn the decision, and all must decide.
     let one = "#v1/attempts?rule=appointed&crashes=stop&do=2:drop.0-3;crash.0&at=3";
@@ -164,7 +164,7 @@ fn pending_verdict_names_the_awaited_processes() {
         word,
         "termination",
         VerdictStatus::Pending,
-        &["p1 waits for decision 1 from p0;"],
+        &["p1 waits for decision X from p0;"],
     );
 }
 

@@ -309,11 +309,7 @@ pub(super) fn explain_blocking(
     }
     let who = list(language, informed.iter());
     Some(match informed.len() {
-        0 => say!(
-            language,
-            "Nothing is decided because no value is proposed.",
-            "没有进程提出值，所以无法做出决定。"
-        ),
+        0 => say!(language, "There is no value to propose.", "没有值可以提议。"),
         _ => say!(
             language,
             "No value is proposed: only {who} had one, and no other process has accepted it.",
