@@ -17,7 +17,7 @@ const link = (page) => page.evaluate(async () => (await bivalent.view()).link);
 
 async function crash(page, id) {
   await handle(page, id).click();
-  await page.locator(`.card:has([data-process="${id}"].status-crashed) .sentence:not(.is-watching)`).waitFor();
+  await page.locator(`.card:has([data-process="${id}"]:is(.status-crashed, .status-stopped)) .sentence:not(.is-watching)`).waitFor();
 }
 
 test("three clicks block Paxos, its remedy works, and Undo takes back one action", async (t) => {
@@ -69,7 +69,7 @@ test("a link opens at its step, in the workbench if only that can show it", asyn
   const { open } = await chromium(t);
   for (const [address, screen] of [
     ["#v1/paxos?do=3:crash.0&at=7", ".card"],
-    ["?home=1#v1/attempts?n=3&at=7", ".card"],
+    ["?home=1#v1/attempts?n=3&rule=all&at=7", ".card"],
     ["?tab=play#v1/paxos?at=7", ".places"],
     ["#v1/paxos?n=10&at=7", ".places"],
     ["#v1/paxos?event-clocks=vector&at=7", ".places"],

@@ -91,7 +91,7 @@ fn initial_configurations(is_answered: bool, language: Language) -> Html {
     html! {
         <>
             { label("", Point::new(14.0, 71.0), say!(language, "Initial\nvalues", "初始\n提议")) }
-            { label("", Point::new(14.0, 186.0), say!(language, "Nobody\nis slow", "没有进程\n迟缓")) }
+            { label("", Point::new(14.0, 186.0), say!(language, "None\nis slow", "没有进程\n迟缓")) }
             { for (0..PROPOSALS.len()).map(column) }
             if is_answered {
                 { label("", Point::new(14.0, 311.0), say!(language, "p2 is\nsilent", "p2\n沉默")) }
