@@ -8,7 +8,7 @@ use bivalent_engine::run::{
 use bivalent_engine::sim::{Action, Event, ProcessId};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_wire::property::{AGREEMENT, describe_violation};
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{Language, verbatim};
 use bivalent_wire::{Stop, StopKind, ViolationView, say};
 
 /// The maximum number of a verdict's witness steps that become stops.
@@ -57,7 +57,7 @@ impl Violation {
         let title = stops::capitalize(&happened);
         shown.push(Stop { caption: property.verdict.why.clone(), ..stops::event(step, title) });
         let decisions = (property.name == AGREEMENT).then(|| describe_decisions(machine, language));
-        let title = decisions.flatten().unwrap_or(happened);
+        let title = decisions.flatten().unwrap_or_else(|| verbatim(happened));
         let explanation = property.verdict.why;
         let mut view =
             ViolationView { step, property: name, title, explanation, ..ViolationView::default() };
