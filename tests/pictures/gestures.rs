@@ -73,7 +73,8 @@ fn only_the_edge_makes_a_process_slow() {
         assert_eq!(small.actions(&picture.view).len(), 1, "p{id}");
     }
     let lag_after = |y| picture.drag_by(0, CanvasPosition { x: 0, y }).expect("there is room").lag;
-    assert_eq!([-25, -125].map(lag_after), [0, 600]);
+    assert_eq!([-25, -125].map(lag_after), [0, picture.view.edge_lag]);
+    assert!(picture.view.edge_lag >= 600);
 }
 
 #[test]

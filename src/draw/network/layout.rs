@@ -24,7 +24,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const MAX_SEPARATE_MESSAGES: usize = 40;
 
 /// The number of routine messages that count as one towards that limit.
-const ROUTINE_PER_MESSAGE: usize = 3;
+const ROUTINE_PER_MESSAGE: usize = 5;
 
 /// The limits up to which more messages are bundled: (messages, links that carry them).
 const MAX_BUNDLED: (usize, usize) = (200, 24);

@@ -181,7 +181,7 @@ impl LinkPainter<'_> {
         let shape = outline(&picture.points, ids, &points, wide / 2.0);
         let name = region_label(self.view, self.scene.language, ids);
         let position = name_position(&picture.viewport, &points, &name, taken)
-            .filter(|_| is_named(picture, ids));
+            .filter(|_| !picture.viewport.is_simple);
         taken.extend(position.map(|position| name_bounds(position, &name)));
         group_element("region")
             .with_children([
@@ -355,17 +355,13 @@ pub fn link_label_areas(picture: &StageLayout) -> Vec<Rect> {
     let mut taken = picture.process_areas.clone();
     let labels = labels((view, *language), (viewport, points), &taken);
     taken.extend(labels.iter().map(|label| label.bounds));
-    for group in partition_groups(view).into_iter().filter(|group| is_named(picture, group)) {
+    let has_names = view.overlay.is_none() && !viewport.is_simple;
+    for group in partition_groups(view).into_iter().filter(|_| has_names) {
         let words = region_label(view, *language, &group);
         let position = name_position(viewport, &members(points, &group), &words, &taken);
         taken.extend(position.map(|position| name_bounds(position, &words)));
     }
     taken.split_off(picture.process_areas.len())
-}
-
-/// True if a partition's region has a label. On the simple screen, only an isolated process has one.
-fn is_named(picture: &StageLayout, group: &[u32]) -> bool {
-    picture.view.overlay.is_none() && (!picture.viewport.is_simple || group.len() == 1)
 }
 
 fn name_bounds(Point { x, y }: Point, words: &str) -> Rect {

@@ -289,8 +289,8 @@ impl StageLayout {
         }
         let term = role.and_then(|role| role.term.clone());
         // The log grid shows the rest of the state of a process that has a term.
-        let omits_state =
-            self.is_terse() && (self.view.ledger.is_some() || process.status.is_down());
+        let omits_state = self.is_terse()
+            && (self.view.ledger.is_some() || shows_only_role || process.status.is_down());
         let fields = if term.is_some() || omits_state { &[] } else { &process.glance[..] };
         lines.extend(term.map(|(number, text)| Line::Term(number, text)));
         let line = |field| self.field_line(field, detail < Detail::Terse);

@@ -168,7 +168,10 @@ impl OpenRun {
             now: engine.now().0,
             coming: machine.preview_next().map(coming),
             processes,
-            messages: traffic::with_late_replies(self.messages(language)),
+            messages: traffic::with_repeats(
+                traffic::with_late_replies(self.messages(language)),
+                engine.network(),
+            ),
             losses: traffic::losses(machine, language),
             under_way: engine.configuration().buffer.len() as u32,
             topology: topology(self.protocol(), engine.configuration()),

@@ -1,7 +1,7 @@
-//! The messages that the network drawing treats specially: lost ones and late replies.
+//! The messages that the network drawing treats specially: lost ones, late replies and repeats.
 
 use bivalent_engine::run::{LoggedEffect, ProtocolText, TimeMachine};
-use bivalent_engine::sim::{Action, Event, LossReason};
+use bivalent_engine::sim::{Action, Event, LossReason, Network, ProcessId};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::Language;
 use bivalent_wire::{LossView, MessageView};
@@ -73,6 +73,26 @@ pub(super) fn with_late_replies(mut messages: Vec<MessageView>) -> Vec<MessageVi
     for message in messages.iter_mut().filter(|message| message.label.accepts == Some(true)) {
         let request = latest_requests.get(&(message.to, message.from));
         message.label.is_routine |= request.is_some_and(|step| *step > message.sent_step);
+    }
+    messages
+}
+
+/// Marks a message to or from a slow process as routine if an earlier one of its kind is still on
+/// the link. Retransmissions would otherwise fill the picture.
+pub(super) fn with_repeats(mut messages: Vec<MessageView>, network: &Network) -> Vec<MessageView> {
+    let is_slow = |p: u32| network.lags.contains_key(&ProcessId(p));
+    let key = |message: &MessageView| (message.from, message.to, message.kind.clone());
+    let mut first_steps: BTreeMap<(u32, u32, String), u32> = BTreeMap::new();
+    for message in &messages {
+        if !message.label.is_routine && (is_slow(message.from) || is_slow(message.to)) {
+            let first = first_steps.entry(key(message)).or_insert(u32::MAX);
+            *first = message.sent_step.min(*first);
+        }
+    }
+    for message in &mut messages {
+        if let Some(first) = first_steps.get(&key(message)) {
+            message.label.is_routine |= *first < message.sent_step;
+        }
     }
     messages
 }
