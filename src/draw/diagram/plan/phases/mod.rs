@@ -7,7 +7,9 @@ use super::{DiagramPlan, PhaseHeading, PlanArrow, PlanNode, PlanOptions};
 use crate::diagram::layout::{ArrowEnd, DiagramInput};
 use crate::scene::text::{capitalized, text_width};
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::{EventLabel, EventMessage, EventView, LabelTone, PhaseView, ProcessView};
+use bivalent_wire::{
+    ActionKind, EventLabel, EventMessage, EventView, LabelTone, PhaseView, ProcessView, RunView,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The room after the last column.
@@ -81,6 +83,28 @@ impl<'a> Instances<'a> {
             phases.find_map(|phase| self.all.iter().position(|(it, _)| self.includes(it, phase)))
         })
     }
+
+    /// Returns the first instance in which one step sent different values in the same phase.
+    fn first_equivocated(&self, events: &[&EventView]) -> Option<usize> {
+        for event in events {
+            let mut values = BTreeMap::new();
+            for message in &event.sends {
+                if let Some(phase) = phase_of(message)
+                    && *values.entry(phase).or_insert(message.mark) != message.mark
+                {
+                    return self.all.iter().position(|(name, _)| self.includes(name, phase));
+                }
+            }
+        }
+        None
+    }
+}
+
+/// True if a first screen shows the outcome of making a process Byzantine.
+fn is_outcome_of_lie(view: &RunView) -> bool {
+    view.screen.is_opening
+        && view.screen.acted.last().is_some_and(|action| action.kind == ActionKind::Byzantine)
+        && view.outcome.as_ref().is_some_and(|outcome| outcome.step == view.step)
 }
 
 pub fn arrange(
@@ -91,8 +115,13 @@ pub fn arrange(
     let instances = Instances::new(&run.view.phases, events);
     let chosen = instances.all.iter().position(|(name, _)| Some(*name) == options.instance);
     let focused = options.focus.iter().max().and_then(|step| instances.at(events, *step, false));
-    let instance =
-        chosen.or(focused).or_else(|| instances.at(events, run.view.step, true)).unwrap_or(0);
+    let equivocated =
+        || is_outcome_of_lie(run.view).then(|| instances.first_equivocated(events)).flatten();
+    let instance = chosen
+        .or_else(equivocated)
+        .or(focused)
+        .or_else(|| instances.at(events, run.view.step, true))
+        .unwrap_or(0);
     let (name, figure) = instances.all.get(instance).copied().unwrap_or_default();
     let phases = run.view.phases.get(figure).map_or(&[][..], Vec::as_slice);
     let column = |kind: &str| phases.iter().position(|phase| phase.kind == kind);
