@@ -40,6 +40,7 @@ fn conflict_leads_to_the_line_that_chose_between_its_values() {
             format!("28: R0 starts with entries = [{a}]"),
             format!("53: R1 creates {b}"),
             format!("58: R1 stores {b} in entries"),
+            format!("65: R1 receives ack([{b}]) late, and changes committed"),
             format!("52: R2 picks {a} over {b}"),
             format!("58: R2 stores {a} in entries")
         ]
