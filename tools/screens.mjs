@@ -106,7 +106,7 @@ export const SCREENS = [
   { name: "menu-process-open", link: RUN, steps: [enter('[data-process="1"] [role=button]'), group(0), group(1), group(2)] },
   { name: "menu-traitor", link: "#v1/pbft?at=3", steps: [network, enter('[data-process="1"] [role=button]'), group(0)] },
   { name: "menu-coin", link: "#v1/ben-or?n=3&do=next.0-1;next.0-2;next.1-1;next.1-3;next.0-3&at=5",
-    steps: [click("[data-process='0'] .body-of")] },
+    steps: [network, click("[data-process='0'] .body-of")] },
   { name: "menu-message", link: RUN, steps: [enter(".token [role=button]")] },
   { name: "menu-forge", link: "#v1/pbft?do=turn.0.hand&at=3", steps: [network, enter('[data-message="0-3"] [role=button]')] },
   { name: "menu-link", link: CUT, steps: [enter('[data-link="0-1"] [role=button]'), group(0)] },

@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 /// The regions whose controls are watched. Dialogs, menus and drawings move the focus themselves.
-const REGIONS: &str = ".actions, .side, .status-line, .timeline, .hero-text";
+const REGIONS: &str = ".actions, .side, .status-line, .timeline, .hero-text, .lesson-screen";
 
 thread_local! {
     /// The control that the last key activated, and its ancestors.
