@@ -110,7 +110,7 @@ impl OpenRun {
     fn action_target(&self, action: &Action, step: u32, language: Language) -> String {
         if let Some(message) = action.affected_message() {
             let log = self.tree.current_run().log();
-            let effects = if step <= log.last_step() { log.effects(step) } else { &[] };
+            let effects = if step <= self.current_step() { log.effects(step) } else { &[] };
             let receiver = effects.iter().find_map(|effect| match effect {
                 LoggedEffect::Lost { to, .. } => Some(to),
                 _ => None,
