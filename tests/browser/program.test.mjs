@@ -133,7 +133,7 @@ test("a file is opened, undone and saved, and the reference and results leave th
   await page.getByRole("button", { name: "Reference" }).click();
   await page.locator(".place-second .program-reference", { hasText: "links: assume" }).waitFor();
   await find(page);
-  await result(page).getByText("already violated").waitFor();
+  await result(page).locator(".sentence", { hasText: "This run violates “never two leaders”" }).waitFor();
   assert.equal(await height(), fullHeight);
   assert.equal(await page.locator(".program .lesson-beat").evaluate((it) => it.scrollTop), 0, "the whole editor stays in view");
   await page.locator(".cm-content").click();
@@ -286,7 +286,7 @@ def never_forgotten(processes):
   const student = await open(task.slice(url.length));
   await student.locator(".cm-content").waitFor();
   await find(student);
-  await result(student).getByText("Not solved yet").waitFor();
+  await result(student).locator(".sentence", { hasText: "Not solved yet" }).waitFor();
   await type(student, right);
   await until(async () => !(await student.evaluate(() => globalThis.bivalent.link())).includes(task.slice(url.length, -200)), "the program to run");
   await find(student);
