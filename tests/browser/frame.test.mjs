@@ -86,8 +86,11 @@ test("menus, reasons and other tabs neither move nor cover the network", async (
   await until(() => isBeside(menu(page)), "the menu to be beside the network");
   await page.keyboard.press("Escape");
   await showView(page, "Events");
-  await page.getByRole("tab", { name: "Scenarios" }).click();
   assert.deepEqual(await stage(), before);
+  // Without the Play tab, the outcome stands below the pictures.
+  await page.getByRole("tab", { name: "Scenarios" }).click();
+  const outcome = await page.locator(".places > .sentence").boundingBox();
+  assert.deepEqual(await stage(), { ...before, height: before.height - outcome.height });
 });
 
 test("at 1280 × 720 the tabs fit on one line, and the verdicts stand apart", async (t) => {

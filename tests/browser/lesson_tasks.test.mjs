@@ -56,7 +56,6 @@ const FAILURES = {
   async slow(page) {
     await longPress(page, handle(page, 0));
     await act(page, "Resume");
-    await press(page, "Play");
   },
 };
 
