@@ -160,6 +160,14 @@ export interface AccountView {
   parts: Array<ChapterView>;
 }
 
+/** A named action, which chooses its own target and moment. */
+export interface ActionButton {
+  /** The name that the `perform` command takes. */
+  name: string;
+  label: string;
+  kind: ActionKind;
+}
+
 /** The protocol-specific parts of the row of actions. */
 export interface ActionHints {
   /** The label of the button that sends a request; null if the processes accept none. */
@@ -170,6 +178,43 @@ export interface ActionHints {
   has_bugs: boolean;
   /** The Byzantine behaviours, the most instructive first: (identifier, explanation). */
   behaviours: Array<[string, string]>;
+}
+
+/** The kind of an action, which selects its icon. */
+export type ActionKind =
+  | "crash"
+  | "repair"
+  | "drop"
+  | "delay"
+  | "move"
+  | "partition"
+  | "byzantine"
+  | "request"
+  | "lookup"
+  | "setting";
+
+/** The result of a run after its last intervention. */
+export interface ActionOutcome {
+  kind: OutcomeKind;
+  /** The answer in a few words, with its final punctuation: `Blocked.` */
+  headline: string;
+  /** The reason in the protocol's terms: `p1 and p2 voted yes and cannot decide without p0.` */
+  reason: string;
+  /** The step at which the run shows the outcome. */
+  step: number;
+  /** The actions that were found to serve every waiting process, if applied at `step`. */
+  remedy: Proposal | null;
+  /** For an action that came too late: the same action at the step where it matters most. */
+  earlier: Proposal | null;
+  /**
+   * The requests that the sentence assumes and the run lacks, as in a link. `step` is then the
+   * last step before them.
+   */
+  assumed: string | null;
+  /** The link that shows the outcome, with those requests. */
+  link: string;
+  /** True if the outcome must not get a tick, because the program behaves differently in Python. */
+  is_unproved: boolean;
 }
 
 /** A condition that holds in the open run and could be the goal of a task. */
@@ -219,6 +264,8 @@ export type Answer =
   | { possible: Array<string | null> }
   | { explored: Explored }
   | { searched: Searched }
+  | { planned: SearchPlan }
+  | { refined: ShownFinding }
   | { graph: GraphView }
   | { outlook: Outlook }
   | { retried: { violated: number; runs: number } }
@@ -503,6 +550,9 @@ export type Command =
     }
   | { search: { sought?: Sought; round: Round } }
   | { assume: { assumed: Assumed } }
+  | "planSearch"
+  | { refine: { finding: Finding } }
+  | { fork: { link: string } }
   | { fail: { row: number } }
   | {
       graph: {
@@ -655,7 +705,14 @@ export type Command =
   | { program: { source: string } }
   | { intervene: { act: string } }
   | { at: { step: number; query: Command } }
-  | { whatIf: WhatIfCommand };
+  | { whatIf: WhatIfCommand }
+  | {
+      perform: {
+        action: Move;
+        /** True to rewind a run that has already decided to where the action matters. */
+        rewinds: boolean;
+      };
+    };
 
 /** One row of a comparison. */
 export interface ComparedEnding {
@@ -752,7 +809,7 @@ export type Deed =
 
 /** The outcome of a run or history. */
 export interface Ending {
-  /** The decisions, the route of a lookup or the committed entries, if there are any. */
+  /** What the run has achieved, or why it is blocked. */
   summary: string | null;
   /** The title of the last caption of an unchanged built-in scenario, which replaces the summary. */
   headline: string | null;
@@ -936,6 +993,8 @@ export interface FaultRow {
   title: string;
   /** The maximum number in a run, for each search of the table; null for any number. */
   bounds: Array<number | null>;
+  /** True if the fault cannot occur. Displays omit such a row. */
+  is_impossible: boolean;
 }
 
 /** The fault budget of a search. Messages may always be late or lost. */
@@ -1021,6 +1080,12 @@ export type FileContent = { text: string } | { bytes: Array<number> };
 
 /** A counterexample that a search found. */
 export interface Finding {
+  /** What happens, in one short sentence: `Counterexample: two values are chosen.` */
+  headline: string;
+  /** Why it happens, in one or two sentences. */
+  cause: string;
+  /** True for a stall whose reason is known. */
+  is_explained: boolean;
   /** A description of the counterexample, for display. */
   told: string;
   /** The counterexample's trace, as user actions in the syntax of the `act` command. */
@@ -1519,6 +1584,15 @@ export interface Lane {
   strip: Array<[number, VerdictName]>;
   /** A URL that opens the checked history of operations in the history editor. */
   history: string | null;
+  /** The progress of a pending liveness property: `3 of 5 decided`, or `stuck`. */
+  progress: string | null;
+  /** True if the property cannot come to hold without a repair. */
+  is_stuck: boolean;
+  /**
+   * True if the verdict `holds` must not get a tick, because the program behaves differently in
+   * Python.
+   */
+  is_unproved: boolean;
 }
 
 /** A correctness property of an overlay network, with its verdict. */
@@ -1602,6 +1676,25 @@ export interface LookupTrace {
 /** The messages that a search may lose. */
 export type LossBound = "none" | "timeouts" | "any";
 
+/** The messages that were recently lost on one network link. */
+export interface LossView {
+  /** The sender. */
+  from: number;
+  /** The receiver. */
+  to: number;
+  count: number;
+  /** True if the user dropped all of them. */
+  is_dropped: boolean;
+  /** True if the latest one reached a receiver that was down. */
+  is_at_receiver: boolean;
+  /** The ID of the latest one. */
+  id: string;
+  /** The display name of its kind. */
+  title: string;
+  /** The proposed value that it carried, if any. */
+  mark: number | null;
+}
+
 /** Message counts by sender, receiver and kind, up to one step. */
 export interface Matrix {
   /** The last step whose messages are counted. */
@@ -1666,6 +1759,11 @@ export interface MessageLabel {
   accepts: boolean | null;
   /** The terms of the log entries in the message. */
   terms: Array<number>;
+  /**
+   * True for a heartbeat, a ping, an acknowledgement or a late reply, which is drawn as a small
+   * token.
+   */
+  is_routine: boolean;
 }
 
 /** A message in transit. */
@@ -1692,6 +1790,8 @@ export interface MessageView {
   due: number;
   /** True if the user is holding the message back. */
   held: boolean;
+  /** True if the user has delayed the message. */
+  is_delayed: boolean;
   /** The step that sent the message. */
   sent_step: number;
   /** True if a Byzantine process forged the message or sent it outside the protocol. */
@@ -1723,6 +1823,9 @@ export interface MistakeView {
   /** The message, with a suggested fix. */
   text: string;
 }
+
+/** The argument of the `perform` command. */
+export type Move = { gesture: string } | { button: string } | "remedy" | "earlier";
 
 /** The state of a node. */
 export interface NodeView {
@@ -1807,6 +1910,9 @@ export interface Outcome {
   /** The process that decided first. */
   first: string | null;
 }
+
+/** The kind of an [`Outcome`]. The first that applies wins. */
+export type OutcomeKind = "violated" | "safe" | "stalled" | "partial" | "blocked" | "too-late" | "unchanged" | "survived";
 
 /** The identifiers and positions of all nodes. Index `i` of each list is node `i`, in ring order. */
 export interface OutlineView {
@@ -2068,6 +2174,8 @@ export interface PeerView {
   is_member: boolean;
   /** True if the user has dragged the node away from its initial position. */
   is_moved: boolean;
+  /** True if the node has a name besides its identifier. */
+  is_named: boolean;
   /** The nodes that this one knows. Pointers of one kind are in order of preference. */
   pointers: Array<PeerPointer>;
   /** The keys that the node believes it owns: (first, last), clockwise and inclusive. */
@@ -2130,6 +2238,8 @@ export interface ProcessView {
   x: number;
   /** The process's vertical position in the drawing, 0 to 1000. */
   y: number;
+  /** The extra latency of the process's messages, in milliseconds; 0 unless it is slow. */
+  lag: number;
   /** The reading of the process's local clock, in microseconds. */
   clock: number;
   /** The offset of the process's clock from virtual time, in microseconds. */
@@ -2191,6 +2301,16 @@ export interface PropertyRow {
   result: PropertyResult;
   /** The reason or the condition of the result, as sentences. May be empty. */
   note: string;
+}
+
+/** Actions that an [`Outcome`] offers as a button. */
+export interface Proposal {
+  /** The button's label: `Restart p0`. */
+  label: string;
+  /** The actions in the syntax of links, without step numbers: `recover.0`. */
+  act: string;
+  /** The step after which the actions are applied. */
+  step: number;
 }
 
 /** One protocol of the gallery. */
@@ -2258,6 +2378,8 @@ export interface ResultTable {
   properties: Array<PropertyRow>;
   /** The searches whose bounds `faults` lists. */
   searches: Array<Coverage>;
+  /** The fault budget of each of those searches. 255 marks a fault that has no effect. */
+  budgets: Array<Faults>;
   faults: Array<FaultRow>;
   /** What the simulator can do and these searches leave out, as noun phrases. */
   omissions: Array<string>;
@@ -2432,6 +2554,36 @@ export interface Scope {
   omissions: Array<string>;
   /** True if the run depends on requests, which only randomized searches make. */
   needs_requests: boolean;
+  /** The number of processes. */
+  processes: number;
+  /** The faults that the protocol exists to tolerate. A search without them verifies nothing. */
+  tolerated: Faults;
+  /** True if a link is cut at the start. No search heals it. */
+  has_cuts: boolean;
+}
+
+/** The parts of the simple screen that depend on the algorithm. */
+export interface Screen {
+  /** The algorithm's promise: `Five processes must choose one value.` Empty if it has none. */
+  promise: string;
+  /** The invitation to break the promise: `Try to stop them.` */
+  challenge: string;
+  /** One or two pictures. Of two, the first is the network. */
+  pictures: Array<ViewKind>;
+  /** True if the second picture needs two thirds of the width. */
+  is_wide: boolean;
+  /** True if the protocol keeps running after an outcome, as Raft does. */
+  is_endless: boolean;
+  /** The link of the algorithm's opening run, with the bugs that this run has. */
+  opening: string;
+  /** True if this run is that opening run, whatever the user has done to it since. */
+  is_opening: boolean;
+  /** The named actions. */
+  buttons: Array<ActionButton>;
+  /** The action to try next, if the run survived the last one. */
+  next: ActionButton | null;
+  /** The user's actions on this branch, in the order of their steps. */
+  acted: Array<UserAction>;
 }
 
 /** The planned course of a run. It includes steps that have not been played yet. */
@@ -2465,6 +2617,26 @@ export interface ScriptedFault {
   kind: FaultKind;
   /** A short description: `p3 crashes`. */
   title: string;
+}
+
+/** The systems in which to look for a counterexample to the open run. */
+export interface SearchPlan {
+  /** At least one system, the most promising first. */
+  systems: Array<SearchSystem>;
+  /** The injected bug's own scenario, for a search that finds nothing. */
+  prepared: ShownFinding | null;
+  has_bug: boolean;
+}
+
+/** A run from which a search starts. */
+export interface SearchSystem {
+  kind: SystemKind;
+  link: string;
+  step: number;
+  /** The way in which it differs from the open run, as a sentence. Empty for that run. */
+  note: string;
+  /** The faults with which an exhaustive search should run early. */
+  proof: Faults | null;
 }
 
 /** The result of one bounded search for a counterexample ([`SearchRound`]). */
@@ -2522,6 +2694,9 @@ export interface Series {
 /** The colour theme of a drawing. */
 export type Shade = "light" | "dark";
 
+/** A counterexample, with the link of the run that shows it. */
+export interface ShownFinding { finding: Finding; link: string }
+
 /** One of two branches that are compared. */
 export interface Side {
   branch: BranchView;
@@ -2547,6 +2722,8 @@ export interface SimulatedRuns {
   titles: string;
   is_liveness: boolean;
   runs: number;
+  /** The further runs that broke an assumption or reached the memory limit. */
+  discarded: number;
   /** The faults in the runs, as a list for display. */
   faults: string;
   /** The reason why no run was simulated, as a sentence. */
@@ -2625,6 +2802,9 @@ export interface SuggestedAssumption {
   /** The line to add to the program. It replaces a declaration of the same name. */
   line: string;
 }
+
+/** The relation of a searched system to the open run. */
+export type SystemKind = "own" | "smallest" | "scenario";
 
 /** A row of a node's routing table. */
 export interface TableRowView {
@@ -2750,6 +2930,18 @@ export type Until =
       };
     };
 
+/** An action that the user has taken. */
+export interface UserAction {
+  step: number;
+  kind: ActionKind;
+  /** The target in a word: `p3`. */
+  target: string;
+  /** A sentence: `p3 crashes.` */
+  text: string;
+  /** True if the run was rewound for this action, and it is the latest. */
+  is_replayed: boolean;
+}
+
 /** The decisions that are reachable from a configuration, within the bounds of the search. */
 export type Valency = "unknown" | "bivalent" | { univalent: number } | "blocked" | "unsearched";
 
@@ -2809,6 +3001,13 @@ export interface View {
   messages: Array<MessageView>;
   /** The number of messages in transit, including unlisted ones. */
   under_way: number;
+  /** The network links that have recently lost messages, the latest first. */
+  losses: Array<LossView>;
+  /**
+   * The lag that makes a process slower than the protocol's timeouts, in milliseconds; 0 if
+   * latencies have no effect on the run.
+   */
+  edge_lag: number;
   /**
    * The network links that the protocol uses, as (from, to); empty if each process sends to all
    * others.
@@ -2896,6 +3095,13 @@ export interface View {
   curve: CurveView | null;
   /** The length, faults and stops of the run's script. */
   script: Script;
+  /**
+   * The outcome of the last intervention, which may lie ahead. Null if the run has only the
+   * interventions of its built-in scenario, or none.
+   */
+  outcome: ActionOutcome | null;
+  /** The challenge, pictures and named actions of the simple screen. */
+  screen: Screen;
   /** The identifiers, pointers and tables of the nodes, if the protocol is an overlay. */
   overlay: IdSpaceView | null;
   /** The size of the trace, if the run is written as a sequence diagram. */
@@ -2929,6 +3135,8 @@ export interface Violation {
   step: number;
   /** The display name of the property. */
   property: string;
+  /** What has happened, as a clause: `two values are chosen`. */
+  title: string;
   /** The cause in a few words, if one is recognized: `p4 voted twice in term 1`. */
   cause: string | null;
   /** An explanation of how the property came to be violated. */

@@ -109,7 +109,7 @@ test("a search starts after the user's last action, and can be stopped and conti
 });
 
 test("a search ends by itself even if its workers are killed, and then shows the bug's scenario", async (t) => {
-  const { open } = await chromium(t);
+  const { open } = await chromium(t, { fresh: true });
   const page = await open("#v1/raft?n=3&bug=timer-by-any-request");
   await page.locator('[data-process="0"]').waitFor();
   const [own] = page.workers();

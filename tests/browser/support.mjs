@@ -92,7 +92,7 @@ export async function ready(page) {
  * The page saves data, so that it fetches nothing while idle, unless `prefetch` is set or service workers are allowed.
  *
  * Profiles come from a pool (profiles.mjs), unless the test is about loading or sets `fresh`. `page.release()` closes a page
- * early and returns its profile to the pool.
+ * early and returns its profile to the pool. A test that installs a fake clock must set `fresh`: the clock stays in its profile.
  */
 export async function chromium(t, { base = "/", root = dist, friends = [], card = false, letters = 16, server: how, fresh = false } = {}) {
   const isPooled = isTest && !fresh && root === dist && !how && friends.length === 0;

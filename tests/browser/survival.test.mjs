@@ -131,7 +131,7 @@ for (const language of ["en", "zh-CN"]) {
 }
 
 test("a run whose first answer takes longer than ten seconds opens all the same", async (t) => {
-  const { open } = await chromium(t);
+  const { open } = await chromium(t, { fresh: true });
   const hours = 36_000_000;
   const before = async (page) => {
     await page.clock.install();
@@ -148,7 +148,7 @@ test("a run whose first answer takes longer than ten seconds opens all the same"
 });
 
 test("an engine that is silent for ten seconds is told of, and started again", async (t) => {
-  const { open } = await chromium(t);
+  const { open } = await chromium(t, { fresh: true });
   const page = await branched(open, { before: (it) => it.clock.install().then(() => mortal(it)) });
   const at = await step(page);
   await page.evaluate(() => globalThis.workersOfTheTest.at(-1).terminate());

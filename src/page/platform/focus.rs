@@ -6,7 +6,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 /// The regions whose controls are watched. Dialogs, menus and drawings move the focus themselves.
-const REGIONS: &str = ".actions, .side, .status-line, .timeline, .hero-text, .lesson-screen";
+const REGIONS: &str =
+    ".actions, .side, .status-line, .timeline, .hero-actions, .card-foot, .lesson-screen";
 
 thread_local! {
     /// The control that the last key activated, and its ancestors.
