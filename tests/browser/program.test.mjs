@@ -133,7 +133,7 @@ test("a file is opened, undone and saved, and the reference and results leave th
   await page.getByRole("button", { name: "Reference" }).click();
   await page.locator(".place-second .program-reference", { hasText: "links: assume" }).waitFor();
   await find(page);
-  await result(page).locator(".sentence", { hasText: "This run violates “never two leaders”" }).waitFor();
+  await result(page).locator(".sentence.is-broken", { hasText: /never two leaders/i }).waitFor();
   assert.equal(await height(), fullHeight);
   assert.equal(await page.locator(".program .lesson-beat").evaluate((it) => it.scrollTop), 0, "the whole editor stays in view");
   await page.locator(".cm-content").click();
