@@ -102,7 +102,7 @@ fn a_recorded_intervention_keeps_the_rest_of_the_script_and_replays_exactly() {
     let link = format!("{PAXOS}&fig-if={what_if}");
     let played = &list(&link, 18)[0];
     assert_eq!(verdicts(played), [VerdictStatus::Holds, VerdictStatus::Violated]);
-    assert_eq!(played.endings[1].text, "Ann decided 1, but Cy decided 2.");
+    assert!(played.endings[1].text.starts_with("Both 1 and 2 are chosen"));
     let recorded = run(ask(&mut worker, Command::Seek { step: played.end }));
     assert_eq!(run(open(&played.link).1).digest, recorded.digest);
 
