@@ -202,7 +202,17 @@ fn random_value<P: Protocol>(protocol: &P, parameter: &Parameter, rng: &mut Keye
 fn is_correct<P: Protocol>(protocol: &P, scenario: &Scenario) -> bool {
     let has_variants =
         protocol.info().parameters.iter().any(|p| matches!(p.kind, ParameterKind::Variant(_)));
-    has_variants && !scenario.settings.has_bug()
+    has_variants && !scenario.settings.has_bug() && quorums_intersect(scenario)
+}
+
+/// True unless the scenario gives Paxos's two phases quorums that can be disjoint.
+fn quorums_intersect(scenario: &Scenario) -> bool {
+    let (changed, majority) = (scenario.changed(), scenario.processes / 2 + 1);
+    let size = |parameter: &str| {
+        let set = changed.iter().find(|(name, _)| *name == parameter);
+        set.and_then(|(_, value)| value.parse().ok()).unwrap_or(majority)
+    };
+    size("q1").saturating_add(size("q2")) > scenario.processes
 }
 
 /// Checks every step of a run. The error holds the step at which a claim was refuted or checking
