@@ -104,6 +104,7 @@ fn errors_name_their_line() {
         ("retry.py\nkeys: on\nrun: counterexample", 3, "no counterexample"),
         ("retry.py\n1: A\nBank receives: B", 3, "already has the caption “A”"),
         ("retry.py\nwhat if: Q\n  key: on", 2, "`key`"),
+        ("retry.py\nPRICE: 7\nwhat if: Is “PRICE” wrong?\n  key: on", 3, "`key`"),
         ("retry.py\nseed: 1&n=3", 2, "expected"),
         ("retry.py\n#v1/paxos", 2, "one program"),
         ("retry.py\nprogram:\nx = 1", 2, "one program"),

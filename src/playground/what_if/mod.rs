@@ -8,6 +8,7 @@ mod invite;
 mod record;
 mod wording;
 
+pub(crate) use fix::{FixError, judge_all};
 pub use fix::{find_counterexample, judge_fixes};
 pub(crate) use invite::invite;
 pub(crate) use record::record;

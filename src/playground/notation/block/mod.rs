@@ -8,7 +8,8 @@ mod program;
 pub(super) use pasted::read_pasted;
 
 use self::program::Program;
-use crate::{Document, LinkError, OpenError, Session, find_counterexample, judge_fixes};
+use crate::what_if::{FixError, judge_all};
+use crate::{Document, LinkError, OpenError, Session, find_counterexample};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{ScenarioError, SettingError};
 use bivalent_wire::block::{Block, BlockError, BlockLines, FieldLine, unknown_setting};
@@ -81,8 +82,8 @@ pub fn resolve_block(
         let steps = captions::Steps::of(&run, &block, own_language, english.as_deref());
         steps.place(&pending.captions, &mut block, language)?;
     }
-    let link = judge_fixes(&block.link(), language).map_err(|message| {
-        let what_if = lines.items.iter().find(|(key, _)| message.contains(&format!("“{key}”")));
+    let link = judge_all(&block.link(), language).map_err(|FixError { question, message }| {
+        let what_if = lines.items.iter().find(|(key, _)| Some(key) == question.as_ref());
         BlockError { line: what_if.map_or(run_line, |(_, line)| *line), message }
     })?;
     Ok(ResolvedBlock { block, lines, link, language: own_language, warnings })

@@ -37,13 +37,28 @@ struct Judgement {
 /// # Errors
 /// Returns an error that quotes the what-if's question if it cannot be played or searched.
 pub fn judge_fixes(link: &str, language: Language) -> Result<String, String> {
+    judge_all(link, language).map_err(|error| error.message)
+}
+
+/// The reason why the fixes of a link cannot be judged.
+pub(crate) struct FixError {
+    /// The question of the what-if at fault, if it is one of them.
+    pub question: Option<String>,
+    pub message: String,
+}
+
+/// Works like [`judge_fixes`], but its error identifies the what-if.
+pub(crate) fn judge_all(link: &str, language: Language) -> Result<String, FixError> {
     let what_ifs = Figure::of_link(link).what_ifs.unwrap_or_default();
-    let judged = what_ifs.iter().map(|what_if| judge(link, what_if.clone(), language));
+    let judged = what_ifs.iter().map(|what_if| {
+        judge(link, what_if.clone(), language)
+            .map_err(|message| FixError { question: Some(what_if.question.clone()), message })
+    });
     let judged = judged.collect::<Result<Vec<_>, _>>()?;
     if judged == what_ifs {
         return Ok(link.to_owned());
     }
-    let original = read(link, language)?;
+    let original = read(link, language).map_err(|message| FixError { question: None, message })?;
     let kept = original.fields().filter(|(key, _)| *key != "fig-if");
     let mut fields: Vec<_> = kept.map(|(key, value)| format!("{key}={value}")).collect();
     fields.extend(judged.iter().map(|what_if| format!("fig-if={what_if}")));
