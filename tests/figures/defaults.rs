@@ -4,7 +4,7 @@ use super::fields::{ask, open, run};
 use bivalent::export::Film;
 use bivalent::session::gallery;
 use bivalent::wire::presentation::ViewKind;
-use bivalent::wire::{Answer, Command, Move, Story};
+use bivalent::wire::{Answer, ColourTheme, Command, Move, Story};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent::worker::Worker;
 
@@ -66,6 +66,15 @@ fn an_overlay_ends_with_what_its_picture_shows() {
         assert!(story.title.starts_with(title), "{}", story.title);
         assert_eq!(story.title.contains(", and "), title.contains(", and "), "{}", story.title);
         assert_eq!(story.poster, end, "{title}");
+    }
+}
+
+#[test]
+fn an_overlay_has_a_verdict_on_its_data_only_if_it_stores_some() {
+    for (request, has_verdict) in [("lookup", false), ("put", true)] {
+        let link = format!("#v1/chord?n=8&do=ask.1.{request}.54&at=9");
+        let frame = Film::record(&link, English).expect("it plays").frame(0, ColourTheme::Light);
+        assert_eq!(frame.svg.contains("Retrievable data"), has_verdict, "{request}");
     }
 }
 

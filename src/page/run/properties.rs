@@ -11,7 +11,7 @@ use crate::state::outcome::failed_property;
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction, current_branch_id};
 use crate::texts;
 use bivalent_wire::figure::Figure;
-use bivalent_wire::property::{RETRIEVABLE, RING_INVARIANTS, TERMINATION};
+use bivalent_wire::property::{RING_INVARIANTS, TERMINATION};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
 use bivalent_wire::{phrase, say};
@@ -35,9 +35,6 @@ pub fn main_property_names(view: &RunView, figure: &Figure) -> Vec<String> {
         return chosen.map(|property| property.name.clone()).collect();
     }
     let mut main = view.main_properties.clone();
-    if view.overlay.as_ref().is_some_and(|space| space.keys.is_empty()) {
-        main.retain(|name| name != RETRIEVABLE);
-    }
     if let Some(broken) = ring_invariants(view).find(|it| it.verdict != VerdictStatus::Holds)
         && let Some(ring) = main.iter_mut().find(|name| **name == RING_INVARIANTS[0])
     {

@@ -32,6 +32,7 @@ use bivalent_protocols::{AnyProcess, AnyProtocol, own};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::fragment::{self, FragmentError};
 use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::property::{RETRIEVABLE, main_properties};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, verbatim};
 use bivalent_wire::{FLP_LESSON, FLP_TITLE, has_graph};
@@ -72,6 +73,10 @@ impl OpenRun {
         let note = |(step, text): (&u32, &String)| StepNote { step: *step, text: text.clone() };
         let properties: Vec<&str> = machine.verdict_timelines().map(|(name, _)| name).collect();
         let preferred = self.protocol().info().presentation.main_properties;
+        let mut main_properties = main_properties(&properties, preferred);
+        if stage.overlay.as_ref().is_some_and(|space| space.keys.is_empty()) {
+            main_properties.retain(|name| name != RETRIEVABLE);
+        }
         let mut view = RunView {
             protocol: self.protocol().info().name.to_owned(),
             algorithm: self.protocol().info().title.say(language).to_owned(),
@@ -92,7 +97,7 @@ impl OpenRun {
             quiescent: machine.is_over(),
             digest: format!("{:016x}", engine.digest()),
             lanes: property_statuses(machine, language),
-            main_properties: bivalent_wire::property::main_properties(&properties, preferred),
+            main_properties,
             operations: latest_operations(self.protocol(), machine),
             // An opening that waits for its first request is no drawing.
             by_hand: self.tree.is_manual() && self.scenario().name.as_deref() != Some(OPENING),

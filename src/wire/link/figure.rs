@@ -616,7 +616,7 @@ impl Figure {
             return properties.iter().filter(|it| self.shows(&it.name)).collect();
         }
         let names: Vec<&str> = properties.iter().map(|it| it.name.as_str()).collect();
-        let main = main_properties(&names, &main.iter().map(String::as_str).collect::<Vec<_>>());
+        let main = if main.is_empty() { main_properties(&names, &[]) } else { main.to_vec() };
         let main = || properties.iter().filter(|it| main.contains(&it.name));
         let failed = [false, true].map(|assumed| {
             main().chain(properties).find(|it| {
