@@ -93,8 +93,8 @@ impl SearchSeries {
         &self.plan
     }
 
-    /// Returns the next job for an idle worker. The systems take turns, after the first has had a
-    /// head start.
+    /// Returns the next job for an idle worker. The first system has a head start. After that the
+    /// system with the fewest rounds goes next, because early rounds find the most.
     pub fn assign(&mut self) -> Option<Job> {
         let mut open: Vec<_> =
             (0..self.searches.len()).filter(|system| self.is_open(*system)).collect();
@@ -112,7 +112,8 @@ impl SearchSeries {
     }
 
     fn turn(&self, system: usize) -> u32 {
-        self.searches[system].next_round() + if system == 0 { 0 } else { HEAD_START_ROUNDS }
+        let round = self.searches[system].next_round();
+        if system == 0 && round < HEAD_START_ROUNDS { 0 } else { round }
     }
 
     /// True if further rounds in a system may change the result.
@@ -238,6 +239,17 @@ mod tests {
         assert_eq!(winner([Some(146), Some(33)]), SystemKind::Own);
         assert_eq!(winner([None, Some(33)]), SystemKind::Own);
         assert_eq!(winner([Some(146), None]), SystemKind::Smallest);
+    }
+
+    #[test]
+    fn second_system_catches_up_after_the_head_start() {
+        let mut series = series();
+        let mut turns = |count| -> Vec<_> {
+            (0..count).filter_map(|_| series.assign()).map(|job| job.system).collect()
+        };
+        assert_eq!(turns(HEAD_START_ROUNDS), [0; HEAD_START_ROUNDS as usize]);
+        assert_eq!(turns(HEAD_START_ROUNDS), [1; HEAD_START_ROUNDS as usize]);
+        assert_eq!(turns(4), [0, 1, 0, 1]);
     }
 
     #[test]
