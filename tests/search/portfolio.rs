@@ -6,6 +6,7 @@ use crate::support::variants::{
     searchable_bugs,
 };
 use bivalent::session::{Session, open};
+use bivalent::wire::fragment::pack;
 use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::wire::{
     Counterexample, FaultBudget, RandomStrategy, SearchRound, SearchTarget, VerdictStatus,
@@ -259,4 +260,27 @@ fn random_rounds_propose_values_if_only_the_script_does() {
             "{step}"
         );
     }
+}
+
+#[test]
+fn bug_that_needs_several_epochs_is_found() {
+    let source = include_str!("../programs/streamlet-any_three.py");
+    let run = open(&format!("#v1/own?n=4&code={}", pack(source))).expect("it opens");
+    let search = run_portfolio(&run, 1_000_000);
+    let finding = search.counterexample().expect("two chains are finalized");
+    assert!(finding.property.contains("consistent"), "{finding:?}");
+}
+
+#[test]
+fn search_names_a_pending_crash_that_stops_its_counterexample() {
+    let steps = "next.0-1;next.0-4;next.1-2;next.1-4;next.0-3;next.2-1;next.0-5;next.0-8";
+    let link = format!(
+        "#v1/paxos?n=3&schedule=async&bug=late-persist&learn=off&do={steps};crashduring.2.2"
+    );
+    let mut run = open(&link).expect("it opens");
+    run.seek(9);
+    let mut portfolio = SearchPortfolio::new(SearchTarget::Violation, None).with_max_searches(10);
+    let error = std::iter::from_fn(|| portfolio.assign_next_search())
+        .find_map(|(_, round)| run.search(SearchTarget::Violation, round, Language::English).err());
+    assert!(error.is_some_and(|it| it.en.contains("set to crash")), "{error:?}");
 }

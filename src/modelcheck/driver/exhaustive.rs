@@ -1,7 +1,6 @@
 //! The resumable exhaustive search: when it reduces the state space, restarts and gives up.
 
 use super::Driver;
-use super::errors::REPLAY_FAILED;
 #[cfg(feature = "cli")]
 use super::parallel::PassSummary;
 use super::query::Query;
@@ -185,7 +184,8 @@ impl ExhaustiveSearch {
         Ok(match progress {
             SearchStatus::Violation(state) => {
                 let min_steps = self.current.finds_shortest().then_some(self.current.depth() + 1);
-                let counterexample = self.current.counterexample_to(state).ok_or(REPLAY_FAILED)?;
+                let counterexample =
+                    self.current.counterexample_to(state).ok_or_else(|| driver.replay_error())?;
                 let is_final = min_steps.is_some() || self.query.sought != SearchTarget::Violation;
                 if !is_final {
                     self.restart_for_shorter(driver)?;
@@ -227,7 +227,8 @@ impl ExhaustiveSearch {
     ) -> Result<Outcome, Phrase> {
         let next_depth = self.current.depth() + 1;
         if let SearchStatus::Violation(state) = progress {
-            let other = self.current.counterexample_to(state).ok_or(REPLAY_FAILED)?;
+            let other =
+                self.current.counterexample_to(state).ok_or_else(|| driver.replay_error())?;
             if other.trace.len() < shortest.trace.len() {
                 shortest = other;
             }

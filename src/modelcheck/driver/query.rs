@@ -1,7 +1,9 @@
 //! The start, target and fault budget of a search.
 
 use super::Driver;
-use super::errors::{NO_DECISIONS, NO_PROPERTY, TOO_MANY_MESSAGES, TOO_MANY_NODES};
+use super::errors::{
+    CRASH_IS_PENDING, NO_DECISIONS, NO_PROPERTY, REPLAY_FAILED, TOO_MANY_MESSAGES, TOO_MANY_NODES,
+};
 use crate::explore::{FaultCounts, ModelChecker};
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::run::{ProtocolText, RunState};
@@ -54,6 +56,17 @@ impl Driver<'_> {
         }
         let in_flight = configuration.buffer.len();
         if in_flight <= MAX_MESSAGES_IN_FLIGHT { Ok(self.start()) } else { Err(TOO_MANY_MESSAGES) }
+    }
+
+    /// Returns the reason why the simulator does not reproduce a counterexample.
+    pub(super) fn replay_error(&self) -> Phrase {
+        let engine = self.start().engine();
+        let mut processes = engine.configuration().process_ids();
+        if processes.any(|p| engine.planned_crash(p).is_some()) {
+            CRASH_IS_PENDING
+        } else {
+            REPLAY_FAILED
+        }
     }
 
     /// Creates the search for `query`. See [`ModelChecker::new`] for `own_first`.

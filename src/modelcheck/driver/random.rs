@@ -1,7 +1,6 @@
 //! Random search. A *sample* is one short search whose fault budget and options are drawn from its seed.
 
 use super::Driver;
-use super::errors::REPLAY_FAILED;
 use super::properties::Evidence;
 use super::query::Query;
 use super::report::property_list;
@@ -10,7 +9,7 @@ use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{KeyedRng, Timing};
 use bivalent_protocols::{AnyProtocol, own};
 use bivalent_wire::search::schedule::tuning::{
-    EPISODE_FAULT_DISTRIBUTIONS, FaultDistributions, GUIDED_EPISODE_STEPS,
+    EPISODE_FAULT_DISTRIBUTIONS, FaultDistributions, GUIDED_EPISODE_STEPS, LOCKSTEP_PER_MILLE,
     MAX_BOUNDED_SEARCH_BYTES, MAX_COUNTEREXAMPLES_PER_BATCH, MAX_EPISODE_STEPS,
     MAX_REQUESTS_PER_PROCESS, OPERATIONS_PER_WORK, WORK_PER_SAMPLE,
 };
@@ -62,7 +61,7 @@ impl Driver<'_> {
             searched.configurations += sampled.steps;
             searched.properties = property_list(&search, language);
             if let Some(replayed) = sampled.counterexample {
-                let counterexample = replayed.ok_or(REPLAY_FAILED)?;
+                let counterexample = replayed.ok_or_else(|| self.replay_error())?;
                 if counterexample.is_timely {
                     counterexamples.push(counterexample);
                 }
@@ -106,12 +105,22 @@ impl Driver<'_> {
             _ => *rng.pick(GUIDED_EPISODE_STEPS),
         };
         let is_program = self.program().is_some();
-        let mut sampled =
-            search.search_episodes(EpisodeConfig { guidance, steps, is_program }, seed);
+        let config = match is_program && self.has_free_timers() && rng.chance(LOCKSTEP_PER_MILLE) {
+            true => EpisodeConfig::lockstep(MAX_EPISODE_STEPS),
+            false => EpisodeConfig { guidance, steps, is_program, is_lockstep: false },
+        };
+        let mut sampled = search.search_episodes(config, seed);
         if let Some(replayed) = &mut sampled.counterexample {
             *replayed = replayed.take().map(|found| self.with_small_values(found));
         }
         Ok((search, sampled))
+    }
+
+    /// True if every process has a timer, and a timer may fire while messages are in transit.
+    fn has_free_timers(&self) -> bool {
+        let all = self.start().engine().configuration();
+        self.system_model().timing == Timing::Undeclared
+            && all.process_ids().all(|p| !all.state_of(p).timers.is_empty())
     }
 
     /// Draws the fault budget of a sample. Declared faults apply in full where the model allows
@@ -192,7 +201,7 @@ impl Driver<'_> {
         let mut explored =
             ExplorationStatus { configurations: result.steps, ..ExplorationStatus::default() };
         if let Some(replayed) = result.counterexample {
-            let counterexample = replayed.ok_or(REPLAY_FAILED)?;
+            let counterexample = replayed.ok_or_else(|| self.replay_error())?;
             explored.steps = counterexample.trace.len() as u32;
             explored.told = Some(
                 counterexample.describe(language)

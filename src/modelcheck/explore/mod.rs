@@ -426,7 +426,12 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// Returns whether episodes reach the target within about `steps` steps, and the steps taken.
     pub fn reaches_target_at_random(&self, steps: u64) -> (bool, u64) {
-        let episodes = EpisodeConfig { guidance: Guidance::None, steps, is_program: false };
+        let episodes = EpisodeConfig {
+            guidance: Guidance::None,
+            steps,
+            is_program: false,
+            is_lockstep: false,
+        };
         let played = episodes.search(self.direct_run(), 0);
         (played.found.is_some(), played.steps)
     }

@@ -93,7 +93,7 @@ impl<R: Run> EpisodeGenerator<R> {
         }
     }
 
-    fn shuffled(&mut self, processes: ProcessSet) -> Vec<ProcessId> {
+    pub fn shuffled(&mut self, processes: ProcessSet) -> Vec<ProcessId> {
         let mut all: Vec<_> = processes.iter().collect();
         self.draw.rng.shuffle(&mut all);
         all

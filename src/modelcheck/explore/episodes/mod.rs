@@ -10,6 +10,7 @@
 mod direct;
 mod generator;
 mod global;
+mod lockstep;
 mod moves;
 mod novelty;
 pub(super) mod run;
@@ -33,6 +34,8 @@ pub struct EpisodeConfig {
     /// True for a user's program. Its steps are slower than those of a built-in protocol, and it has
     /// no outputs that report its progress.
     pub is_program: bool,
+    /// True if the runs consist of rounds in which all timers fire, instead of episodes.
+    pub is_lockstep: bool,
 }
 
 /// The novelty measure that selects the states from which later random runs resume.
@@ -59,6 +62,11 @@ pub(super) struct EpisodeResult<R> {
 }
 
 impl EpisodeConfig {
+    /// Returns the parameters for runs of a program in lockstep.
+    pub fn lockstep(steps: u64) -> Self {
+        Self { guidance: Guidance::None, steps, is_program: true, is_lockstep: true }
+    }
+
     /// Generates random runs until one reaches the search target or the step limit. Deterministic
     /// for a seed.
     pub(super) fn search<R: Run>(self, start: R, seed: u64) -> EpisodeResult<R> {
@@ -68,7 +76,10 @@ impl EpisodeConfig {
         while generator.effort() < self.steps
             && matches!(generator.state.run.status(), RunStatus::Open | RunStatus::Untimely)
         {
-            generator.generate_run(&start);
+            match self.is_lockstep {
+                true => generator.generate_lockstep_run(&start),
+                false => generator.generate_run(&start),
+            }
         }
         EpisodeResult {
             steps: generator.steps,

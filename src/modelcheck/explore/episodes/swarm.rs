@@ -118,6 +118,11 @@ impl SwarmConfig {
         digest_of(&(self.seed, message)) as u64 % 100 < self.withholding.into()
     }
 
+    /// True if, in lockstep, messages of this kind miss the round in which they were sent.
+    pub fn is_slow(&self, kind: u64) -> bool {
+        digest_of(&(self.seed, kind)).is_multiple_of(2)
+    }
+
     /// Returns the one value that Byzantine processes tell `p`; `None` if they forge at random.
     pub fn value_told_to(&self, p: ProcessId) -> Option<u32> {
         (!(self.seed / 3).is_multiple_of(3)).then(|| digest_of(&(p, self.seed)) as u32 % 2)

@@ -15,7 +15,7 @@ const BUDGET: FaultCounts = FaultCounts { crashes: 2, timeouts: 30, duplicates: 
 pub fn sample_runs<R: Run>(start: R) -> Vec<R> {
     let mut runs = Vec::new();
     for guidance in [Guidance::None, Guidance::FieldDifferences, Guidance::FeatureCoverage] {
-        let config = EpisodeConfig { guidance, steps: 0, is_program: false };
+        let config = EpisodeConfig { guidance, steps: 0, is_program: false, is_lockstep: false };
         let mut generator = EpisodeGenerator::new(start.clone(), config, KeyedRng::new(7, 1));
         let start = generator.state.clone();
         for _ in 0..60 {

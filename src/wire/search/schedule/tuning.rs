@@ -166,6 +166,10 @@ pub const MAX_EPISODE_STEPS: u64 = 6_000;
 /// The step limits for a coverage-guided sample.
 pub const GUIDED_EPISODE_STEPS: &[u64] = &[8_000, 16_000, 32_000];
 
+/// The probability, in thousandths, that a sample runs in lockstep. It applies to programs in which
+/// every process has a timer.
+pub const LOCKSTEP_PER_MILLE: u16 = 125;
+
 /// The ratio of the periodic rounds and made-up messages in a random run to those in an exhaustive
 /// search.
 pub const RANDOM_ROUNDS_FACTOR: u8 = 3;
