@@ -117,6 +117,16 @@ test("the editor indents, completes and toggles comments, and the keyboard can l
   assert.equal(await page.locator(".program-tools :focus").count(), 1, "Tab passes through an editor that it entered");
 });
 
+test("the editor's tools keep the focus when the first edit starts to run", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/own");
+  const save = await page.getByRole("button", { name: "Save .py" }).elementHandle();
+  await type(page, TWO_LEADERS);
+  await save.focus();
+  await until(() => verdict(page, "never two leaders"), "the edit runs");
+  assert.ok(await save.evaluate((button) => button === document.activeElement));
+});
+
 test("a file is opened, undone and saved, and the reference and results leave the editor its size", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/own");

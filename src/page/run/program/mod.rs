@@ -156,8 +156,10 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
                         { for warnings.iter().map(|it| warning(it, language)) }
                     </div>
                     { tools }
-                    { saved_programs }
-                    { reset }
+                    // A bare `Option` changes the number of children. Yew would then create the
+                    // tools anew, and they would lose the focus.
+                    <>{ saved_programs }</>
+                    <>{ reset }</>
                 </div>
                 if !errors.is_empty() { { manual_links(&[ManualPage::Python, ManualPage::Programs], language) } }
                 if let Some(why) = *file_error { <div><p class="warning" role="alert">{ why.say(language) }</p></div> }
