@@ -128,9 +128,12 @@ test("on a phone the result leaves the picture visible", async (t) => {
     await page.locator('[data-process="0"]').waitFor();
     await page.keyboard.press("e");
     await says(page, "Counterexample");
-    const picture = await page.locator(simple ? ".card-picture" : ".place").first().boundingBox();
-    const result = await search(page).boundingBox();
-    assert.ok(picture.height > 150 && picture.y + picture.height <= result.y + 1 && result.y + result.height <= 664, JSON.stringify({ picture, result }));
+    // The layout can change between the two measurements while the counterexample opens.
+    await until(async () => {
+      const picture = await page.locator(simple ? ".card-picture" : ".place").first().boundingBox();
+      const result = await search(page).boundingBox();
+      return picture.height > 150 && picture.y + picture.height <= result.y + 1 && result.y + result.height <= 664;
+    }, "the result is on screen, below the picture");
   }
 });
 
