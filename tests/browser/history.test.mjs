@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { useTool } from "./frame.mjs";
 import { openList } from "./navigation.mjs";
-import { crashed, handle, opened, phone } from "./story.mjs";
+import { crashed, handle, opened, phone, runView } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 const link = (page) => page.evaluate(() => globalThis.bivalent.link());
@@ -51,9 +51,38 @@ test("the way back leads from a lesson to the first page, and closes a menu befo
   await page.locator(".lesson-list .scenario", { hasText: /^Lamport clocks/ }).tap();
   await beat(page).waitFor();
   await back(page);
+  await beat(page).waitFor({ state: "detached" });
+  // The engine may still be opening the lesson's run.
+  await runView(page);
   await page.locator(".home").waitFor();
   assert.equal(await page.locator("dialog").count(), 0);
   assert.equal(await link(page), puzzle);
+});
+
+test("a lesson that arrives after the user has gone back changes nothing", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "#v1/paxos?n=3", { reducedMotion: "reduce" });
+  await crashed(page, 1);
+  const before = await link(page);
+  await openList(page, "All lessons");
+  // Holds the lesson's bytes back. Once they are released, the page handles them before its next task.
+  await page.evaluate(() => {
+    const read = Response.prototype.arrayBuffer;
+    Response.prototype.arrayBuffer = async function () {
+      const bytes = await read.call(this);
+      if (this.url.includes("/lessons/clocks.")) await new Promise((resolve) => (globalThis.release = resolve));
+      return bytes;
+    };
+  });
+  await page.locator(".lesson-list .scenario", { hasText: /^Lamport clocks/ }).click();
+  await until(() => page.evaluate(() => "release" in globalThis), "the lesson's file");
+  await back(page);
+  await until(() => !page.url().includes("lesson="), "the run's address");
+
+  await page.evaluate(() => globalThis.release());
+  await runView(page);
+  assert.equal(await link(page), before);
+  assert.doesNotMatch(page.url(), /lesson=/);
 });
 
 test("the name of the page leads home, where two clicks violate agreement", async (t) => {

@@ -131,6 +131,10 @@ fn fetch(session: &SessionHandle, language: Language, id: &str, beat: Option<usi
     }
     let (session, name) = (session.clone(), id.to_owned());
     fetch_data(id, texts::language_tag(language), move |lesson: Option<Lesson>| {
+        // The user may have gone back, or opened another lesson, while this one was loading.
+        if session.state().course.open_lesson.as_ref().is_none_or(|open| open.id != name) {
+            return;
+        }
         let lesson = lesson.filter(|lesson| !lesson.beats.is_empty());
         let Some(lesson) = lesson else {
             return session.open_lesson_by_alias(&name, beat.unwrap_or(0));
