@@ -119,7 +119,7 @@ test("a key in the list leads where it leads, also before the list has gone to t
   const page = await steppedTo(open, 60, "#v1/paxos?n=9");
   await showView(page, "Events");
   await page.locator(".event").first().waitFor();
-  // All of it between two pictures: the list is drawn at once, and goes to the present with the next.
+  // The key arrives after the list is drawn, and before it scrolls to the present in the next frame.
   const scrolled = await page.evaluate(async () => {
     const list = document.querySelector(".event-list");
     const search = document.querySelector(".event-search");
@@ -129,13 +129,16 @@ test("a key in the list leads where it leads, also before the list has gone to t
     };
     await pictures(1);
     list.focus();
+    // After a render that seems slow, Yew handles the key before it runs the render's effects.
+    const now = Date.now;
+    let skipped = 0;
+    Date.now = () => now() + (skipped += 100);
     search.value = "promise";
     search.dispatchEvent(new Event("input", { bubbles: true }));
-    for (let turns = 0; !found.textContent; turns += 1) {
-      if (turns > 1000) throw new Error("the list was not drawn at once");
-      await null;
-    }
+    await new Promise((resolve) => new MutationObserver(resolve).observe(found, { childList: true, subtree: true }));
     list.dispatchEvent(new KeyboardEvent("keydown", { key: "Home", bubbles: true, cancelable: true }));
+    Date.now = now;
+    await new Promise((resolve) => setTimeout(resolve));
     await pictures(5);
     return list.scrollTop;
   });

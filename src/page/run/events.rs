@@ -211,8 +211,12 @@ pub fn EventList(props: &EventListProps) -> Html {
     let present = rows.row(view.step);
     let count = rows.count();
     let window = use_mut_ref(|| ListViewport { row_height: height, ..ListViewport::default() });
+    // The row to scroll to. It is set while rendering, because a key press may arrive between a slow
+    // render and its effects, and the latest request must win.
+    let target_row = use_mut_ref(|| 0);
     // Predict the scroll position that the list will have after layout.
     use_memo((present, count), |(present, count)| {
+        *target_row.borrow_mut() = *present;
         let mut window = window.borrow_mut();
         *window = window.showing(*present, *count);
     });
@@ -249,13 +253,13 @@ pub fn EventList(props: &EventListProps) -> Html {
             }
         }
     };
-    // A key press may arrive before the list has scrolled to the current step. The latest request
-    // wins.
     let reveal = {
         let list = list.clone();
         let look = look.clone();
+        let target_row = target_row.clone();
         let laid = use_after_layout();
         move |row: u32| {
+            *target_row.borrow_mut() = row;
             let Some(list) = list.cast::<HtmlElement>() else { return };
             let shown = list.clone();
             let look = look.clone();
@@ -266,7 +270,10 @@ pub fn EventList(props: &EventListProps) -> Html {
         }
     };
     let revealing = reveal.clone();
-    use_effect_with((present, count), move |(present, _)| revealing(*present));
+    use_effect_with((present, count), move |_| {
+        let row = *target_row.borrow();
+        revealing(row);
+    });
 
     let tinted = (props.log.clone(), props.hovered_step);
     let tints = use_memo(tinted, |(log, pointed)| pointed.map(|pointed| causal_cone(log, pointed)));
