@@ -6,7 +6,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
-import { chromium, until } from "./support.mjs";
+import { runView } from "./story.mjs";
+import { chromium, slowly, until } from "./support.mjs";
 
 const TWO_LEADERS = `leader = None
 
@@ -178,6 +179,22 @@ test("the search judges the typed program from its start, and its result ends wi
   await find(page);
   await page.locator(".toast", { hasText: "Fix the program's errors" }).waitFor();
   assert.equal(await result(page).count(), 0);
+});
+
+test("a search that starts right after typing outlasts a step", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/own?n=3&at=60", { before: slowly });
+  await page.locator(".cm-content").waitFor();
+  await page.getByRole("button", { name: "Find a counterexample" }).evaluate((button) => {
+    // The editor's pause ends while the engine has yet to answer the search's copy of the program.
+    globalThis.late = 400;
+    document.querySelector(".program-text textarea").addEventListener("input", () => setTimeout(() => button.click()));
+  });
+  await type(page, ONE_AFTER_THE_OTHER.replace("> 1", "> 2"));
+  await result(page).waitFor();
+  await page.evaluate(() => bivalent.seek(1));
+  await runView(page);
+  assert.equal(await result(page).count(), 1);
 });
 
 test("a key step of a violation scrolls the editor to its line", async (t) => {

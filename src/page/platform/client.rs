@@ -110,6 +110,11 @@ impl EngineClient {
         self.pending.values().any(|request| request.opens)
     }
 
+    /// Returns true if a request to replace the program is pending.
+    pub fn has_pending_edit(&self) -> bool {
+        self.pending.values().any(|request| request.edits)
+    }
+
     /// Returns the latest response as it was received, for scripts.
     pub fn last_packet(&self) -> JsValue {
         self.connection.as_ref().map(|it| it.last_packet.borrow().clone()).unwrap_or_default()

@@ -54,6 +54,16 @@ impl SessionHandle {
         self.editing.typed.replace(text);
     }
 
+    /// Returns true if the worker has yet to answer a change of the program.
+    pub fn has_pending_edit(&self) -> bool {
+        self.client.borrow().has_pending_edit()
+    }
+
+    /// Returns true if the open run has this program.
+    pub fn runs_program(&self, source: &str) -> bool {
+        self.state().run_view().and_then(|view| source_of(view)) == Some(source)
+    }
+
     /// Returns the editor's program if the run does not have it: it has errors, or was just typed.
     pub(super) fn unapplied_program(&self) -> Option<String> {
         let state = self.state();

@@ -144,19 +144,25 @@ impl ProgramEditor {
             edits.count
         };
         let editor = self.clone();
-        browser::set_timeout(delay_ms, move || {
-            if editor.edits.borrow().count == count {
-                editor.run(count, is_forced);
-            }
-        });
+        browser::set_timeout(delay_ms, move || editor.run(count, is_forced));
     }
 
     fn run(self, count: u32, is_forced: bool) {
+        if self.edits.borrow().count != count {
+            return;
+        }
+        // A search may have sent this text already. Sending it again would start another branch.
+        if self.session.has_pending_edit() {
+            return self.session.clone().when_answered(move |_| self.run(count, is_forced));
+        }
         let Some(source) = self.current_text() else { return };
         let mut edits = self.edits.borrow_mut();
         let last = edits.last.replace(source.clone());
-        let is_running = source == edits.running;
         let edited_trace = matches!(self.store, DraftStore::Trace).then(|| edits.running.clone());
+        let is_running = match &edited_trace {
+            Some(trace) => source == *trace,
+            None => self.session.runs_program(&source),
+        };
         if let Some(trace) = &edited_trace {
             drafts::save_tab_edit(trace, if is_running { "" } else { &source });
         }
