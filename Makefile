@@ -13,7 +13,7 @@ help:
 	@echo "             run one file of browser tests, or some of its tests, against a quick build"
 	@echo "make pictures [NAME...] [AGAINST=COMMIT]"
 	@echo "             take screenshots of every screen, or of those that differ from a commit"
-	@echo "make manual  build docs/ into target/manual/, and update the copy that make play serves"
+	@echo "make manual  build docs/ into target/manual/, which make play serves"
 	@echo "make dist    build the page as a folder of static files, dist/, and its packages"
 	@echo "make bench   run the benchmarks"
 	@echo "make clean   remove the build output, but keep the installed tools"
@@ -48,8 +48,7 @@ pictures:
 	@$(if $(screens)$(AGAINST),,node tools/screenshots.mjs)
 
 manual:
-	@bash tools/manual.sh
-	@[ ! -d target/play/dist ] || cp -r target/manual target/play/dist/
+	@bash -c '. tools/setup.sh && need_command && bash tools/manual.sh'
 
 dist:
 	@bash tools/dist.sh --sizes

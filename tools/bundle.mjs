@@ -7,12 +7,14 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
 import { build } from "esbuild";
-import { homePictures, homeTiles } from "./case-tiles.mjs";
+import { homePictures, homeTiles, readGroups } from "./case-tiles.mjs";
 import { lower } from "./css.mjs";
 import { titlesBlock } from "./titles.mjs";
 import { withoutCustomSections } from "./wasm.mjs";
 
 const folder = resolve(process.env.TRUNK_STAGING_DIR);
+const lessons = join(folder, "lessons");
+const cases = readGroups(lessons);
 const isRelease = process.env.TRUNK_PROFILE === "release";
 // Set by tools/play.sh.
 const isPlay = !isRelease && process.env.BIVALENT_PLAY === "1";
@@ -119,7 +121,7 @@ for (const file of readdirSync(folder).sort()) {
   const name = /^engine_([a-z]+)_bg\.wasm$/.exec(file)?.[1];
   if (name) small[name] = await program(`engine_${name}`, "www/engine.js", { RASTER: "" });
 }
-const table = Object.keys(small).length > 0 ? JSON.parse(readFileSync("target/lessons/engines.json", "utf8")) : null;
+const table = Object.keys(small).length > 0 ? JSON.parse(readFileSync(join(lessons, "engines.json"), "utf8")) : null;
 // Every change is a new version: what is kept offline of the old one must not be written over.
 const sources = execFileSync(process.execPath, ["tools/inputs.mjs", "sources"], { encoding: "utf8" });
 const version = sources.slice(0, 12);
@@ -135,7 +137,7 @@ const programs = { ENGINE: engine, SMALL_PROGRAMS: small, ENGINE_TABLE: table, J
 const start = { ...programs, EDITOR: `./${editor}`, PREVIEW: `./${preview}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
 const withoutHome = template.replace(/<!-- home -->[^]*<!-- \/home -->/, "");
 await page("embed.html", withoutHome, "frame");
-await page("index.html", template.replace("<!-- titles.json -->", titlesBlock).replace("<!-- cases.json -->", homeTiles), "page");
+await page("index.html", template.replace("<!-- titles.json -->", () => titlesBlock(lessons)).replace("<!-- cases.json -->", () => homeTiles(cases)), "page");
 
 if (isRelease) await keepOffline();
 // A service worker that an earlier visit left would go on showing what it keeps.
@@ -147,7 +149,7 @@ async function keepOffline() {
   // posts and embeds for other people's pages. The full engine stands in for the small ones.
   const others = /^(embed\.(js|html)|engine-[a-z]+-.*|frame-.*|(player|recorder)[-.].*|raster-.*|editor-.*|(previews|post|cases|manual)\/.*|lessons\/cases\.json)$/;
   // Of the cases, only the home page's pictures are kept, and the page that stands in for the others.
-  const ofCases = ["cases/offline.html", "cases/cases.css", "cases/theme.js", ...homePictures()];
+  const ofCases = ["cases/offline.html", "cases/cases.css", "cases/theme.js", ...homePictures(cases)];
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll("\\", "/"))

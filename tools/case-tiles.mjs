@@ -1,10 +1,7 @@
 // @ts-check
 // The list of cases, their addresses, and their tiles on the home page and the page of all cases.
 
-import { existsSync, readFileSync } from "node:fs";
-
-/** `bivalent lessons` writes it from the cases' catalog.toml files. */
-const LIST = "target/lessons/cases.json";
+import { readFileSync } from "node:fs";
 
 /**
  * @typedef {"en" | "zh-Hans"} Language
@@ -17,8 +14,12 @@ const LIST = "target/lessons/cases.json";
 export const LANGUAGES = ["en", "zh-Hans"];
 export const THEMES = ["light", "dark"];
 
-/** @returns {Group[]} */
-export const readGroups = () => JSON.parse(readFileSync(LIST, "utf8"));
+/**
+ * Reads the list that the build derives from the cases' catalog.toml files.
+ * @param {string} lessons the folder of the compiled lessons
+ * @returns {Group[]}
+ */
+export const readGroups = (lessons) => JSON.parse(readFileSync(`${lessons}/cases.json`, "utf8"));
 
 /** @param {string} text */
 export const escape = (text) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
@@ -48,14 +49,17 @@ export function tile({ name, title, symptom }, language, folder = "") {
   return `<a lang="${language}" href="${folder}${pageFile(name, language)}">${pictures.join("")}${words}</a>`;
 }
 
-/** Returns the cases of the home page. `make play` has none until it has built them in the background. */
-function homeCases() {
-  const all = existsSync(LIST) ? readGroups().flatMap((group) => group.cases) : [];
-  return all.filter(({ name, home }) => home && existsSync(`target/cases/${pageFile(name, "en")}`));
-}
+/** @param {Group[]} groups */
+const homeCases = (groups) => groups.flatMap((group) => group.cases).filter(({ home }) => home);
 
-/** Returns the home page's tiles in both languages, as HTML. */
-export const homeTiles = () => homeCases().flatMap((one) => LANGUAGES.map((language) => tile(one, language, "cases/"))).join("");
+/**
+ * Returns the home page's tiles in both languages, as HTML.
+ * @param {Group[]} groups
+ */
+export const homeTiles = (groups) => homeCases(groups).flatMap((one) => LANGUAGES.map((language) => tile(one, language, "cases/"))).join("");
 
-/** Returns the paths of their pictures. */
-export const homePictures = () => homeCases().flatMap(({ name }) => THEMES.map((theme) => `cases/${pictureFile(name, theme)}`));
+/**
+ * Returns the paths of their pictures.
+ * @param {Group[]} groups
+ */
+export const homePictures = (groups) => homeCases(groups).flatMap(({ name }) => THEMES.map((theme) => `cases/${pictureFile(name, theme)}`));

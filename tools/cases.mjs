@@ -1,8 +1,10 @@
 // @ts-check
 // Builds the pages of the cases into target/cases/: `bivalent markdown` makes each article and its figure, and this script adds
-// the page around it. It runs after tools/lessons.sh, and skips the figures of folders that have not changed.
+// the page around it. It skips the figures of folders that have not changed.
 //
-//   node tools/cases.mjs [--home] [--previews]    only the cases of the home page; with the images of link previews
+//   node tools/cases.mjs [--home] [--previews] [--lessons FOLDER]
+//
+// --home builds only the cases of the home page, and --previews adds the images of link previews. FOLDER has the compiled lessons.
 
 import { execFile } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
@@ -43,7 +45,9 @@ const TEXTS = {
   },
 };
 
-const { values: flags } = parseArgs({ options: { home: { type: "boolean" }, previews: { type: "boolean" } } });
+const { values: flags } = parseArgs({
+  options: { home: { type: "boolean" }, previews: { type: "boolean" }, lessons: { type: "string", default: "target/lessons" } },
+});
 const { BIVALENT, BIVALENT_HOST } = process.env;
 const [program, ...options] = BIVALENT ? [BIVALENT] : ["cargo", "run", "--quiet", "--locked", "--bin", "bivalent", "--"];
 const base = BIVALENT_HOST ? `${BIVALENT_HOST.replace(/\/$/, "")}/cases/` : "";
@@ -183,7 +187,7 @@ function writeOfflinePage() {
   writeFileSync(`${FOLDER}/offline.html`, html({ language: "en", title: "You are offline", description, content }));
 }
 
-const groups = readGroups()
+const groups = readGroups(flags.lessons)
   .map(({ title, cases }) => ({ title, cases: cases.filter((one) => one.home || !flags.home) }))
   .filter(({ cases }) => cases.length > 0);
 const all = groups.flatMap(({ cases }) => cases);
@@ -193,9 +197,11 @@ writeFileSync(`${FOLDER}/cases.css`, lower("www/cases/cases.css", { minify: true
 cpSync("www/cases/theme.js", `${FOLDER}/theme.js`);
 cpSync("www/icon.svg", `${FOLDER}/icon.svg`);
 writeOfflinePage();
+LANGUAGES.forEach(writeIndex);
+// `make play` serves each page as soon as it is written, and visitors open those of the home page first.
+const homeFirst = all.toSorted((a, b) => Number(b.home) - Number(a.home));
 await Promise.all(
   LANGUAGES.map(async (language) => {
-    for (const [index, one] of all.entries()) await writeCase(one, all[(index + 1) % all.length], language);
-    writeIndex(language);
+    for (const one of homeFirst) await writeCase(one, all[(all.indexOf(one) + 1) % all.length], language);
   }),
 );

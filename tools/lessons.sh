@@ -11,8 +11,8 @@ inputs() {
 
 # After an edit of the page alone, neither the command nor its inputs have changed.
 if [ -n "${BIVALENT:-}" ] && [ "$(cat target/lessons-inputs 2>/dev/null)" = "$(inputs)" ] && [ -d target/lessons ]; then exit; fi
-[ -d target/lessons ] || say "Building the lessons. The first time, this compiles the native command."
-# The old lessons stay until the new ones are complete: `make play` may copy them at any time.
+[ -n "${BIVALENT:-}" ] || [ -d target/lessons ] || say "Building the lessons. The first time, this compiles the native command."
+# The old lessons stay until the new ones are complete: `make play` may serve them at any time.
 rm -rf target/lessons.new
 run_bivalent lessons www/lessons --glossary docs/glossary.md --out target/lessons.new ${BIVALENT_NO_CHECK:+--no-check} >/dev/null
 rm -rf target/lessons

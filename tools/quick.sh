@@ -5,18 +5,8 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
-need_basics
-need_wasm_target
-need_crates
-need_npm
-need_trunk
-need_wasm_bindgen
-
-if [ -z "${BIVALENT:-}" ]; then
-    cargo build --quiet --locked --profile quick --bin bivalent
-    export BIVALENT=$PWD/target/quick/bivalent
-fi
-compile_page quick
+compile_app
+need_command
 # Without optimization, checking the lessons and exercises would take minutes.
 BIVALENT_NO_CHECK=1 quiet_trunk build --dist target/quick/dist
 say "Built target/quick/dist/ in $SECONDS s."

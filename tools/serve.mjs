@@ -2,11 +2,9 @@
 // only, sends the page's own security policy as a header (so that workers are held to it too, which
 // a <meta> does not do), and can serve below any path to show that the page does not care.
 //
-//   node tools/serve.mjs [--root dist] [--port 8080] [--base /] [--changes]
-//
-// With --changes it tells the page when it was built anew; see www/boot.js.
+//   node tools/serve.mjs [--root dist] [--port 8080] [--base /]
 
-import { createReadStream, watch } from "node:fs";
+import { createReadStream } from "node:fs";
 import { readFile, realpath, stat } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join, resolve, sep } from "node:path";
@@ -37,8 +35,11 @@ export const types = {
  * and `spoil` may say that a file is "missing", "truncated" or of the "previous" version; with `revalidate`
  * browsers have to ask for every file again, as they do once a host's cache time is over. `known` are the types that
  * the host knows, by the ends of names.
+ *
+ * `mounts` maps a prefix such as "post/" to a folder with further files. `standIn` may answer a request for a file that is
+ * in none of the folders, and then returns true.
  */
-export async function serve({ root, host = "127.0.0.1", port = 0, base = "/", heard = () => {}, spoil = () => null, revalidate = false, changes = null, known = types }) {
+export async function serve({ root, host = "127.0.0.1", port = 0, base = "/", heard = () => {}, spoil = () => null, revalidate = false, changes = /** @type {Function | null} */ (null), known = types, mounts = {}, standIn = /** @type {Function} */ (() => false) }) {
   const folder = await realpath(resolve(root));
   const policyOf = async (page) =>
     /http-equiv="Content-Security-Policy"\s+content="([^"]+)"/.exec(await readFile(page, "utf8").catch(() => ""))?.[1];
@@ -47,11 +48,11 @@ export async function serve({ root, host = "127.0.0.1", port = 0, base = "/", he
 
   async function find(path) {
     if (!path?.startsWith(base)) return null;
-    path = join(folder, path.slice(base.length));
-    if (await isFolder(path)) path = join(path, "index.html");
-    // The real path is what counts: neither `..` nor a link may lead out of the folder.
-    const real = await realpath(path).catch(() => null);
-    return real?.startsWith(folder + sep) && (await stat(real)).isFile() ? real : null;
+    const name = path.slice(base.length);
+    const found = await fileIn(folder, name);
+    const prefix = Object.keys(mounts).find((prefix) => name.startsWith(prefix));
+    if (found || !prefix) return found;
+    return fileIn(await realpath(mounts[prefix]), name.slice(prefix.length));
   }
 
   const server = createServer(async (request, response) => {
@@ -66,7 +67,12 @@ export async function serve({ root, host = "127.0.0.1", port = 0, base = "/", he
       // With this answer a page that listens for changes stops asking.
       return changes ? changes(response) : response.writeHead(204, headers).end();
     }
-    const path = await find(asked).catch(() => null);
+    let path = await find(asked).catch(() => null);
+    if (!path && asked) {
+      if (await standIn(asked, response)) return;
+      // `standIn` may have waited for the file.
+      path = await find(asked).catch(() => null);
+    }
     const fault = await spoil(asked);
     if (!path || fault === "missing") return response.writeHead(404, headers).end("not found\n");
     if (extname(path) === ".html") {
@@ -120,28 +126,37 @@ function pathOf(url) {
   }
 }
 
-/** Keeps the answers to those who want to hear of changes, and tells them when a folder was built anew. */
-function announcer(folder) {
-  const listeners = new Set();
-  let timer = null;
-  watch(folder, () => {
-    // Many files change at once.
-    clearTimeout(timer);
-    timer = setTimeout(() => {
-      console.log(`${new Date().toLocaleTimeString()}  The page was built anew.`);
-      listeners.forEach((response) => response.write("data: built\n\n"));
-    }, 300);
-  });
-  return (response) => {
-    response.writeHead(200, { "Content-Type": "text/event-stream", "Cache-Control": "no-store" });
-    response.write("\n");
-    listeners.add(response);
-    response.on("close", () => listeners.delete(response));
-  };
+/**
+ * Returns the file that `name` means in `folder`, or null.
+ * @param {string} folder a path without symbolic links
+ * @param {string} name
+ */
+async function fileIn(folder, name) {
+  let path = join(folder, name);
+  if (await isFolder(path)) path = join(path, "index.html");
+  // The real path is what counts: neither `..` nor a link may lead out of the folder.
+  const real = await realpath(path).catch(() => null);
+  return real?.startsWith(folder + sep) && (await stat(real)).isFile() ? real : null;
 }
 
 async function isFolder(path) {
   return stat(path).then((found) => found.isDirectory(), () => false);
+}
+
+/**
+ * Starts a server on the port `first` or, if that is taken, on one of the next.
+ * @template Server
+ * @param {number} first
+ * @param {(port: number) => Promise<Server>} start
+ */
+export async function onFreePort(first, start) {
+  for (let port = first; ; port += 1) {
+    try {
+      return await start(port);
+    } catch (error) {
+      if (error.code !== "EADDRINUSE" || port >= first + 50) throw error;
+    }
+  }
 }
 
 async function main() {
@@ -150,21 +165,10 @@ async function main() {
       root: { type: "string", default: "dist" },
       port: { type: "string", default: "8080" },
       base: { type: "string", default: "/" },
-      changes: { type: "boolean", default: false },
     },
   });
-  const changes = values.changes ? announcer(values.root) : null;
-  // A port that is taken is no reason to stop: the next ones are tried, and the address is printed.
-  const first = Number(values.port);
-  for (let port = first; ; port += 1) {
-    try {
-      const { url } = await serve({ root: values.root, base: values.base, port, changes });
-      console.log(`Bivalent is at ${url}  (Ctrl+C stops it)`);
-      return;
-    } catch (error) {
-      if (error.code !== "EADDRINUSE" || port >= first + 50) throw error;
-    }
-  }
+  const { url } = await onFreePort(Number(values.port), (port) => serve({ root: values.root, base: values.base, port }));
+  console.log(`Bivalent is at ${url}  (Ctrl+C stops it)`);
 }
 
 if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) await main();

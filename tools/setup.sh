@@ -153,6 +153,28 @@ compile_page() {
     cargo build --quiet --locked --package bivalent-web --target wasm32-unknown-unknown --bins --profile "$@"
 }
 
+# Compiles the app without optimization, and installs the tools that Trunk needs to finish it.
+compile_app() {
+    need_basics
+    need_wasm_target
+    need_crates
+    say "Compiling the app."
+    # Runs while the tools are installed, to keep all cores busy. Trunk reports any errors later.
+    compile_page quick 2>/dev/null &
+    local page=$!
+    need_npm
+    need_trunk
+    need_wasm_bindgen
+    wait "$page" || true
+}
+
+# Compiles the command without optimization and sets BIVALENT to it, unless that names a command already.
+need_command() {
+    [ -z "${BIVALENT:-}" ] || return 0
+    cargo build --quiet --locked --profile quick --bin bivalent || return
+    export BIVALENT=$PWD/target/quick/bivalent
+}
+
 # Compiles the PNG renderer, which only release builds contain.
 compile_raster() {
     cargo build --quiet --locked --package bivalent-raster --bin raster --features page \

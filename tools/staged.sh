@@ -4,13 +4,18 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-# `make play` builds the lessons, the post and the cases in the background, so that the page shows sooner.
-[ -n "${BIVALENT_PLAY:-}" ] || bash tools/lessons.sh
-[ ! -d target/lessons ] || cp -r target/lessons "$TRUNK_STAGING_DIR/lessons"
+# `make play` does not wait for the command: tools/play.mjs builds the parts that need it.
+if [ -n "${BIVALENT_PLAY:-}" ]; then
+    node tools/catalog.mjs "$TRUNK_STAGING_DIR"
+    exec node tools/bundle.mjs
+fi
+
+bash tools/lessons.sh
+cp -r target/lessons "$TRUNK_STAGING_DIR/lessons"
 # A development build keeps the figures of the post and the cases even if the code that draws them has changed.
 [ "$TRUNK_PROFILE" != release ] || rm -rf target/post target/cases target/case-articles
-[ -n "${BIVALENT_PLAY:-}" ] || node tools/post.mjs
-[ ! -d target/post ] || cp -r target/post "$TRUNK_STAGING_DIR/"
+node tools/post.mjs
+cp -r target/post "$TRUNK_STAGING_DIR/"
 rm -f "$TRUNK_STAGING_DIR/post/figures"/.bivalent.*
 if [ "$TRUNK_PROFILE" = release ]; then
     node tools/cases.mjs --previews
@@ -25,8 +30,8 @@ elif [ -n "${BIVALENT_ENGINES:-}" ]; then
     bash tools/programs.sh quick $(printf 'engine_%s ' $BIVALENT_ENGINES)
 fi
 # Without optimization, judging the fixes of all cases would take minutes.
-[ "$TRUNK_PROFILE" = release ] || [ -n "${BIVALENT_PLAY:-}" ] || node tools/cases.mjs ${BIVALENT_NO_CHECK:+--home}
-[ ! -d target/cases ] || cp -r target/cases "$TRUNK_STAGING_DIR/"
+[ "$TRUNK_PROFILE" = release ] || node tools/cases.mjs ${BIVALENT_NO_CHECK:+--home}
+cp -r target/cases "$TRUNK_STAGING_DIR/"
 # A development build has the manual only if `make play` or `make manual` has built it.
 [ ! -d target/manual ] || cp -r target/manual "$TRUNK_STAGING_DIR/manual"
 node tools/bundle.mjs

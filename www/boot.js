@@ -4,7 +4,7 @@
 import { compile } from "./compile.js";
 import { smallEngineFor, SwitchingWorker, unpacked } from "./engines.js";
 import { offer, tell } from "./script.js";
-import { announceMissingLessons, reloadOnChange } from "./play.js";
+import { followBuilds } from "./play.js";
 import { advanceFirstPaint, showEngineNotice } from "./progress.js";
 import { isUpdateWaiting, keepForLater, letUpdateIn } from "./update.js";
 
@@ -155,10 +155,7 @@ globalThis.bivalentPage = Object.freeze({
   tell,
 });
 
-if (PLAY) {
-  reloadOnChange();
-  announceMissingLessons();
-}
+if (PLAY && !IS_EMBED) followBuilds();
 if (!DEVELOPMENT && !IS_EMBED && window === top) addEventListener("bivalent-shown", prefetch, { once: true });
 
 const { default: start } = await programScript;

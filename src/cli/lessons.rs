@@ -2,26 +2,15 @@
 
 use super::encoding::decode_text;
 use super::{CommandResult, Report};
-use bivalent_playground::exercises::{self, exercises};
 use bivalent_playground::export::link_svg;
 use bivalent_playground::lesson::{ParsedLesson, check, read};
-use bivalent_playground::parts::EngineTable;
-use bivalent_playground::{
-    catalog, failure_tables, gallery, read_glossary, search_indexes, with_example_programs,
-    without_examples,
-};
-use bivalent_protocols::programs::{CASES, GROUPS};
-use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ColourTheme, FailureCell, FigureOptions, Lesson, LessonEntry, pack};
-use serde::Serialize;
-use serde_json::{Value, json};
-use std::collections::BTreeMap;
+use bivalent_playground::static_data::{DataFile, LANGUAGES, data_files};
+use bivalent_playground::{exercises, failure_tables};
+use bivalent_wire::words::Language;
+use bivalent_wire::{ColourTheme, FailureCell, FigureOptions, Lesson};
 use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
-
-/// The languages in which every lesson must be written.
-const LANGUAGES: [&str; 2] = ["en", "zh-Hans"];
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -57,17 +46,12 @@ pub fn compile_lessons(arguments: &Arguments) -> CommandResult {
     }
     if let Some(out) = &arguments.out {
         fs::create_dir_all(out).map_err(|error| path_error(out, &error))?;
-        for (index, language) in LANGUAGES.iter().enumerate() {
-            write_all(out, language, lessons.iter().map(|drafts| &drafts[index].lesson))?;
-            let spoken = [Language::English, Language::Chinese][index];
-            write(&out.join(format!("exercises.{language}.bin")), &exercises(spoken))?;
-        }
         let glossary =
             arguments.glossary.as_deref().map(read_text).transpose()?.unwrap_or_default();
-        write_catalog(out, &lessons, &glossary)?;
-        write_failure_table(out)?;
-        write_json(&out.join("cases.json"), &case_groups())?;
-        write_json(&out.join("engines.json"), &EngineTable::from_registry())?;
+        for file in data_files(&lessons, &glossary).into_iter().chain(failure_table_files()?) {
+            let path = out.join(file.name);
+            fs::write(&path, file.bytes).map_err(|error| path_error(&path, &error))?;
+        }
     }
     let entry = |[english, _]: &[ParsedLesson; 2]| {
         let Lesson { id, title, beats, minutes, .. } = &english.lesson;
@@ -94,9 +78,10 @@ pub fn read_lessons(folder: &Path) -> Result<Vec<[ParsedLesson; 2]>, Box<dyn Err
             folders.push(path);
         }
     }
+    let [(_, english), (_, chinese)] = LANGUAGES;
     folders
         .iter()
-        .map(|folder| Ok([read_lesson(folder, LANGUAGES[0])?, read_lesson(folder, LANGUAGES[1])?]))
+        .map(|folder| Ok([read_lesson(folder, english)?, read_lesson(folder, chinese)?]))
         .collect()
 }
 
@@ -107,80 +92,13 @@ fn read_lesson(folder: &Path, language: &str) -> Result<ParsedLesson, Box<dyn Er
     read(&id, &text).map_err(|error| path_error(&path, &error))
 }
 
-fn write_all<'a>(
-    out: &Path,
-    language: &str,
-    lessons: impl Iterator<Item = &'a Lesson>,
-) -> Result<(), Box<dyn Error>> {
-    for lesson in lessons {
-        write(&out.join(format!("{}.{language}.bin", lesson.id)), lesson)?;
-    }
-    Ok(())
-}
-
-fn list_entry(lesson: &Lesson) -> LessonEntry {
-    LessonEntry {
-        id: lesson.id.clone(),
-        title: lesson.title.clone(),
-        about: lesson.about.clone(),
-        minutes: lesson.minutes,
-        beats: lesson.beats.len() as u32,
-    }
-}
-
-/// Writes the catalog and the search index of each language, and `titles.json`, from which the
-/// build takes the titles that the page shows while it loads.
-fn write_catalog(
-    out: &Path,
-    lessons: &[[ParsedLesson; 2]],
-    glossary: &str,
-) -> Result<(), Box<dyn Error>> {
-    let glossary = read_glossary(glossary);
-    let mut sources = [(0, Language::English), (1, Language::Chinese)].map(|(index, language)| {
-        let lessons = lessons.iter().map(|drafts| list_entry(&drafts[index].lesson)).collect();
-        let gallery = with_example_programs(gallery(language), language);
-        let catalog = catalog(&gallery, lessons, &glossary, language);
-        (gallery, catalog)
-    });
-    let texts: Vec<_> = lessons.iter().map(|both| both.each_ref().map(|it| &it.lesson)).collect();
-    let indexes = search_indexes(&sources, &texts, &glossary);
-    for ((language, source), index) in LANGUAGES.iter().zip(&mut sources).zip(&indexes) {
-        // The topics are in the search index.
-        source.0.subjects.clear();
-        write(&out.join(format!("examples.{language}.bin")), source)?;
-        let first = without_examples(source.clone());
-        write(&out.join(format!("catalog.{language}.bin")), &first)?;
-        write(&out.join(format!("search.{language}.bin")), index)?;
-    }
-    let [(english, _), (chinese, _)] = &sources;
-    let pairs = english.all().zip(chinese.all());
-    let titles: BTreeMap<_, _> = pairs.map(|(en, zh)| (&en.name, [&en.title, &zh.title])).collect();
-    write_json(&out.join("titles.json"), &titles)
-}
-
-/// Returns the groups of cases, from which the build makes their pages and tiles.
-fn case_groups() -> Value {
-    let both = |text: Phrase| json!({ "en": text.en, "zh-Hans": text.zh });
-    let group = |&(group, title): &(&str, Phrase)| {
-        let cases = CASES.iter().filter(|case| case.group == group).map(|case| {
-            json!({
-                "name": case.name,
-                "title": both(case.title),
-                "symptom": both(case.symptom),
-                "home": case.is_on_home_page,
-            })
-        });
-        json!({ "title": both(title), "cases": cases.collect::<Value>() })
-    };
-    GROUPS.iter().map(group).collect()
-}
-
-/// Writes the fault-tolerance table of each language, and the thumbnails of its runs for each theme.
-fn write_failure_table(out: &Path) -> Result<(), Box<dyn Error>> {
+/// Returns the fault-tolerance table of each language, and the thumbnails of its runs for each theme.
+fn failure_table_files() -> Result<Vec<DataFile>, Box<dyn Error>> {
     const THUMBNAIL_STEPS: u32 = 30;
     let tables = failure_tables();
-    for (language, table) in LANGUAGES.iter().zip(&tables) {
-        write(&out.join(format!("tolerance.{language}.bin")), table)?;
+    let mut files = Vec::new();
+    for ((_, tag), table) in LANGUAGES.iter().zip(&tables) {
+        files.push(DataFile::packed("tolerance", tag, table));
     }
     for (theme, shade) in [("light", ColourTheme::Light), ("dark", ColourTheme::Dark)] {
         let draw = |cell: &FailureCell| {
@@ -192,17 +110,9 @@ fn write_failure_table(out: &Path) -> Result<(), Box<dyn Error>> {
         };
         let cells = tables[0].iter().flat_map(|row| &row.cells);
         let pictures = cells.map(draw).collect::<Result<Vec<String>, _>>()?;
-        write(&out.join(format!("thumbnails.{theme}.bin")), &pictures)?;
+        files.push(DataFile::packed("thumbnails", theme, &pictures));
     }
-    Ok(())
-}
-
-fn write(path: &Path, what: &impl Serialize) -> Result<(), Box<dyn Error>> {
-    fs::write(path, pack(what)).map_err(|error| path_error(path, &error))
-}
-
-fn write_json(path: &Path, what: &impl Serialize) -> Result<(), Box<dyn Error>> {
-    fs::write(path, serde_json::to_string(what)?).map_err(|error| path_error(path, &error))
+    Ok(files)
 }
 
 #[cfg(test)]

@@ -13,6 +13,7 @@ pub mod notation;
 mod opened;
 pub mod parts;
 mod session;
+pub mod static_data;
 mod what_if;
 pub mod worker;
 
@@ -27,15 +28,13 @@ pub use bivalent_modelcheck::{
 };
 pub use bivalent_session::{Link, LinkError, RunFileError, SavedTreeError, link_of};
 pub use course::condition::{Condition, ConditionError, ConditionFacts};
-pub use course::task;
-#[cfg(feature = "cli")]
-pub use course::{exercises, lesson};
+pub use course::{exercises, lesson, task};
 pub use error::OpenError;
 #[cfg(feature = "cli")]
+pub use gallery::failure_tables;
 pub use gallery::{
-    catalog, failure_tables, read_glossary, search_indexes, with_example_programs, without_examples,
+    catalog, failure_table_row, first_link, gallery, plain_link, read_glossary, search_indexes,
 };
-pub use gallery::{failure_table_row, first_link, gallery, plain_link};
 pub use opened::Document;
 pub use session::{
     Session, import, json, open, open_at_link_step, open_at_start, recent_events, restore, salvage,

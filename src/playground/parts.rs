@@ -25,7 +25,6 @@ pub fn link_all() {
 }
 
 /// The table from which `www/engines.js` chooses a small engine.
-#[cfg(feature = "cli")]
 #[derive(serde::Serialize)]
 pub struct EngineTable {
     /// The engine for each name in a link. The empty name is the home page.
@@ -34,7 +33,6 @@ pub struct EngineTable {
     overlays: Vec<&'static str>,
 }
 
-#[cfg(feature = "cli")]
 impl EngineTable {
     pub fn from_registry() -> Self {
         use bivalent_engine::run::Protocol;

@@ -85,7 +85,7 @@ export async function ready(page) {
  * called with the page before it goes anywhere, `serviceWorkers` ("allow"), and `panels`, the names of the
  * panels that the reader left open; all of them, unless the test is about a first visit.  `page.faults` may
  * be emptied by a test that provokes faults on purpose.  With `card` the browser draws with a graphics card; `letters` is how high its letters
- * are, in pixels. `server` goes to `serve`.
+ * are, in pixels. `server` goes to `serve`; `running` is a server to use and close instead.
  *
  * Runs open in the workbench, unless `simple` is set.
  *
@@ -94,9 +94,9 @@ export async function ready(page) {
  * Profiles come from a pool (profiles.mjs), unless the test is about loading or sets `fresh`. `page.release()` closes a page
  * early and returns its profile to the pool. A test that installs a fake clock must set `fresh`: the clock stays in its profile.
  */
-export async function chromium(t, { base = "/", root = dist, friends = [], card = false, letters = 16, server: how, fresh = false } = {}) {
-  const isPooled = isTest && !fresh && root === dist && !how && friends.length === 0;
-  const start = () => serve({ root, base, ...how });
+export async function chromium(t, { base = "/", root = dist, friends = [], card = false, letters = 16, server: how, running, fresh = false } = {}) {
+  const isPooled = isTest && !fresh && !running && root === dist && !how && friends.length === 0;
+  const start = () => running ?? serve({ root, base, ...how });
   // Pooled profiles keep their caches, which are keyed by URL.
   const server = await (isPooled ? shared(`server ${base}`, start) : start());
   const flags = [...(card ? graphics : []), `--blink-settings=defaultFontSize=${letters}`];

@@ -1,24 +1,19 @@
 //! The gallery: the list of all protocols and overlay networks with their example scenarios.
 
-#[cfg(feature = "cli")]
 pub(crate) mod algorithms;
-#[cfg(feature = "cli")]
 mod catalog;
-#[cfg(feature = "cli")]
 mod examples;
 mod failures;
-#[cfg(feature = "cli")]
 mod glossary;
-#[cfg(feature = "cli")]
 mod index;
 mod topics;
 
 pub use failures::failure_table_row;
 #[cfg(feature = "cli")]
+pub use failures::failure_tables;
 pub use {
     catalog::catalog,
     examples::{with_example_programs, without_examples},
-    failures::failure_tables,
     glossary::read_glossary,
     index::search_indexes,
 };

@@ -4,9 +4,11 @@
 //! They are written in the algorithms' `exercises.toml` files. The CLI lists them and writes them to
 //! a file that the page fetches on demand.
 
+#[cfg(feature = "cli")]
 mod check;
 mod versions;
 
+#[cfg(feature = "cli")]
 pub use check::check;
 pub use versions::{name_of, sheet_of_address};
 

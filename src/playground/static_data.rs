@@ -1,0 +1,113 @@
+//! The files that the page fetches from `lessons/`: the lessons, the exercises, the catalog and the
+//! search index, and the tables from which the build makes the home page.
+
+use crate::exercises::exercises;
+use crate::gallery::{
+    catalog, gallery, read_glossary, search_indexes, with_example_programs, without_examples,
+};
+use crate::lesson::ParsedLesson;
+use crate::parts::EngineTable;
+use bivalent_protocols::programs::{CASES, GROUPS};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Lesson, LessonEntry, pack};
+use serde::Serialize;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+
+/// The languages in which every lesson must be written, with their tags in file names.
+pub const LANGUAGES: [(Language, &str); 2] =
+    [(Language::English, "en"), (Language::Chinese, "zh-Hans")];
+
+/// A file's name and content.
+pub struct DataFile {
+    pub name: String,
+    pub bytes: Vec<u8>,
+}
+
+impl DataFile {
+    /// Returns the file `NAME.VARIANT.bin`, which the page unpacks.
+    pub fn packed(name: &str, variant: &str, content: &impl Serialize) -> Self {
+        Self { name: format!("{name}.{variant}.bin"), bytes: pack(content) }
+    }
+
+    fn json(name: &str, content: Value) -> Self {
+        Self { name: format!("{name}.json"), bytes: content.to_string().into_bytes() }
+    }
+}
+
+/// Returns all files except the fault-tolerance table, which takes thousands of runs to compute.
+///
+/// Each lesson is given in the order of [`LANGUAGES`]. `glossary` is Markdown.
+pub fn data_files(lessons: &[[ParsedLesson; 2]], glossary: &str) -> Vec<DataFile> {
+    let mut ordered: Vec<_> = lessons.iter().collect();
+    ordered.sort_by_key(|[english, _]| english.order);
+    let lessons: Vec<[&Lesson; 2]> =
+        ordered.iter().map(|both| both.each_ref().map(|parsed| &parsed.lesson)).collect();
+
+    let mut files = catalog_files(&lessons, glossary);
+    for (index, (language, tag)) in LANGUAGES.into_iter().enumerate() {
+        for both in &lessons {
+            files.push(DataFile::packed(&both[index].id, tag, both[index]));
+        }
+        files.push(DataFile::packed("exercises", tag, &exercises(language)));
+    }
+    files.push(DataFile::json("cases", case_groups()));
+    files.push(DataFile::json("engines", json!(EngineTable::from_registry())));
+    files
+}
+
+/// Returns the catalog and the search index of each language, and `titles.json`, from which the
+/// build takes the titles that the page shows while it loads.
+fn catalog_files(lessons: &[[&Lesson; 2]], glossary: &str) -> Vec<DataFile> {
+    let glossary = read_glossary(glossary);
+    let mut sources = [0, 1].map(|index| {
+        let (language, _) = LANGUAGES[index];
+        let entries = lessons.iter().map(|both| list_entry(both[index])).collect();
+        let gallery = with_example_programs(gallery(language), language);
+        let catalog = catalog(&gallery, entries, &glossary, language);
+        (gallery, catalog)
+    });
+    let indexes = search_indexes(&sources, lessons, &glossary);
+
+    let mut files = Vec::new();
+    for (((_, tag), source), index) in LANGUAGES.iter().zip(&mut sources).zip(&indexes) {
+        // The topics are in the search index.
+        source.0.subjects.clear();
+        files.push(DataFile::packed("examples", tag, source));
+        files.push(DataFile::packed("catalog", tag, &without_examples(source.clone())));
+        files.push(DataFile::packed("search", tag, index));
+    }
+
+    let [(english, _), (chinese, _)] = &sources;
+    let pairs = english.all().zip(chinese.all());
+    let titles: BTreeMap<_, _> = pairs.map(|(en, zh)| (&en.name, [&en.title, &zh.title])).collect();
+    files.push(DataFile::json("titles", json!(titles)));
+    files
+}
+
+fn list_entry(lesson: &Lesson) -> LessonEntry {
+    LessonEntry {
+        id: lesson.id.clone(),
+        title: lesson.title.clone(),
+        about: lesson.about.clone(),
+        minutes: lesson.minutes,
+        beats: lesson.beats.len() as u32,
+    }
+}
+
+/// Returns the groups of cases, from which the build makes their pages and tiles.
+fn case_groups() -> Value {
+    let both = |text: Phrase| json!({ "en": text.en, "zh-Hans": text.zh });
+    let group = |&(group, title): &(&str, Phrase)| {
+        let cases = CASES.iter().filter(|case| case.group == group).map(|case| {
+            json!({
+                "name": case.name,
+                "title": both(case.title),
+                "symptom": both(case.symptom),
+                "home": case.is_on_home_page,
+            })
+        });
+        json!({ "title": both(title), "cases": cases.collect::<Value>() })
+    };
+    GROUPS.iter().map(group).collect()
+}

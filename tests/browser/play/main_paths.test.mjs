@@ -1,0 +1,166 @@
+// The main paths through the app, in the build that `make play` serves when it prints its address. `make test` runs this file.
+
+import assert from "node:assert/strict";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import { servePlay } from "../../../tools/play-server.mjs";
+import { beat } from "../lesson.mjs";
+import { handle } from "../story.mjs";
+import { chromium, dist, ready, until } from "../support.mjs";
+
+/** The elements that show that a tile has opened, where it is not a run with processes. */
+const OPENED = { own: ".cm-editor", diagram: ".cm-editor", history: ".lab", flp: ".graph-room svg" };
+
+const button = (page, name) => page.getByRole("button", { name, exact: true }).first();
+const goTo = (page, link) => page.evaluate((link) => void (location.hash = link), link);
+
+function temporaryFolder(t) {
+  const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+/** Opens the home page of an app for which no other part has been built. `write` adds a file of such a part. */
+async function visit(t, root = dist) {
+  const built = temporaryFolder(t);
+  const server = await servePlay({ root, built });
+  const { open } = await chromium(t, { running: server });
+  const page = await open("", { simple: true, reducedMotion: "reduce" });
+  await ready(page);
+  const write = (name, content) => {
+    mkdirSync(dirname(join(built, name)), { recursive: true });
+    writeFileSync(join(built, name), content);
+  };
+  return { page, server, write };
+}
+
+async function goHome(page) {
+  await page.locator(".top .brand").click();
+  await page.locator(".home").waitFor();
+}
+
+async function openTile(page, name) {
+  await goHome(page);
+  await page.locator(`.tiles [data-algorithm="${name}"]`).click();
+  await page.locator(".home").waitFor({ state: "detached" });
+  if (name in OPENED) return page.locator(OPENED[name]).waitFor();
+  await until(async () => (await page.evaluate(() => bivalent.link())).includes(`#v1/${name}`), name);
+}
+
+async function crash(page, id) {
+  await handle(page, id).click();
+  await page.locator(`.card:has([data-process="${id}"]:is(.status-crashed, .status-stopped)) .sentence:not(.is-watching)`).waitFor();
+}
+
+// One tab serves all of these, because an unoptimized app takes seconds to start.
+test("the app works before any other part is built", async (t) => {
+  const { page } = await visit(t);
+
+  await t.test("a dropped message violates agreement on the home page", async () => {
+    await button(page, "Let me try").click();
+    await page.locator('[data-message="0-2"]').click();
+    await page.locator(".sentence.is-broken").waitFor();
+  });
+
+  await t.test("three crashes block Paxos, and Undo takes one back", async () => {
+    await openTile(page, "paxos");
+    for (const id of [4, 3, 2]) await crash(page, id);
+    await page.locator(".sentence.is-stuck", { hasText: /majority/ }).waitFor();
+    await button(page, "Undo").click();
+    await page.locator('[data-process="2"]:not(.status-crashed, .status-stopped)').waitFor();
+  });
+
+  const tiles = readFileSync(join(dist, "index.html"), "utf8").match(/(?<=data-algorithm=")[\w-]+/g);
+  for (const name of tiles) {
+    await t.test(`the tile "${name}" opens${name in OPENED ? "" : ", and its first action has an outcome"}`, async () => {
+      await openTile(page, name);
+      if (name in OPENED) return;
+      await page.locator(".screen-actions .move").first().click();
+      await page.locator(".sentence:not(.is-watching)").waitFor();
+    });
+  }
+
+  await t.test("a typed program runs", async () => {
+    await openTile(page, "own");
+    await page.locator(".cm-content").click();
+    await page.keyboard.press("ControlOrMeta+a");
+    await page.keyboard.insertText("leader = True\n\ndef never_two_leaders(processes):\n    return sum(p.leader for p in processes) > 1\n");
+    await page.locator(".verdicts .lane", { hasText: "never two leaders" }).waitFor();
+  });
+
+  await t.test("the search box opens a lesson, whose question can be answered", async () => {
+    await goHome(page);
+    await page.keyboard.press("/");
+    await page.locator(".switcher input").fill("Leave it to one");
+    await page.locator(".results .scenario", { hasText: "Leave it to one" }).first().click();
+    await beat(page, "Leave it to one");
+    await button(page, "No.").click();
+    await page.locator(".reveal").waitFor();
+  });
+
+  for (const [link, finding] of [
+    ["#v1/paxos?proposers=1&name=opening&bug=ignore-votes", /decides X, but p\d decides Y/],
+    ["#v1/raft?n=3&bug=forget-vote", /one term has two leaders/],
+  ]) {
+    await t.test(`the model checker finds a counterexample for ${link}`, async () => {
+      await goHome(page);
+      await goTo(page, link);
+      await button(page, "Find a counterexample").click();
+      await page.getByRole("region", { name: "Find a counterexample" }).locator(".sentence", { hasText: finding }).waitFor();
+    });
+  }
+
+  await t.test("runs have the same digests as in the command", async () => {
+    const golden = readFileSync(new URL("../../determinism.golden", import.meta.url), "utf8").trimEnd().split("\n");
+    const lastOfEachProtocol = new Map(golden.map((line) => [/^#v1\/([\w-]+)/.exec(line)?.[1], line]));
+    for (const line of lastOfEachProtocol.values()) {
+      const [link] = line.split(" ");
+      const { view } = await page.evaluate(async (link) => {
+        await bivalent.command({ open: { link } });
+        return bivalent.command({ seek: { step: 500 } });
+      }, link);
+      assert.equal(`${link} ${view.step} ${view.digest}`, line);
+    }
+  });
+});
+
+test("the other parts say that they are being built, and arrive without reloading the app", async (t) => {
+  const root = temporaryFolder(t);
+  cpSync(dist, root, { recursive: true });
+  const { page, server, write } = await visit(t, root);
+  await page.evaluate(() => void (globalThis.isFirstLoad = true));
+
+  const links = await page.locator('.home a:is([href^="post/"], [href^="manual/"], [href^="cases/"])').evaluateAll((all) => all.map((link) => link.href));
+  assert.ok(links.length >= 8, links.join());
+  for (const link of links) assert.match(await (await fetch(link)).text(), /is being built/, link);
+
+  const reader = await page.context().newPage();
+  await reader.goto(`${server.url}post/`);
+  write("post/index.html", "<h1>The post</h1>");
+  server.finish("post", true);
+  await reader.getByRole("heading", { name: "The post", exact: true }).waitFor();
+  assert.equal((await fetch(`${server.url}post/misspelt.html`)).status, 404);
+
+  server.finish("manual", false);
+  assert.match(await (await fetch(`${server.url}manual/`)).text(), /could not be built/);
+
+  const table = fetch(`${server.url}lessons/tolerance.en.bin`);
+  const picture = page.locator(".case-tiles img:visible").first();
+  await picture.scrollIntoViewIfNeeded();
+  await until(() => picture.evaluate((image) => image.complete), "the blank picture");
+  for (const name of await page.locator(".case-tiles img").evaluateAll((all) => all.map((image) => image.getAttribute("src")))) {
+    write(name, '<svg xmlns="http://www.w3.org/2000/svg" width="7" height="7"/>');
+  }
+  server.finish("cases", true);
+  await until(() => picture.evaluate((image) => image.naturalWidth === 7), "the case's picture");
+  write("lessons/tolerance.en.bin", "the table");
+  server.finish("lessons", true);
+  assert.equal(await (await table).text(), "the table");
+  assert.equal(await page.evaluate(() => globalThis.isFirstLoad), true);
+
+  const reloaded = page.waitForEvent("load");
+  cpSync(join(dist, "index.html"), join(root, "index.html"));
+  await reloaded;
+});
