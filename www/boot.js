@@ -124,6 +124,23 @@ async function prefetch() {
   await keepForLater();
 }
 
+const VISITED = "bivalent.visited";
+
+/**
+ * Records this visit, and returns true if there was an earlier one.
+ * @returns {boolean}
+ */
+function recordVisit() {
+  try {
+    const hasVisited = localStorage.getItem(VISITED) !== null;
+    localStorage.setItem(VISITED, "1");
+    return hasVisited;
+  } catch {
+    // Storage is blocked or full.
+    return false;
+  }
+}
+
 let first = startEngine({ isNeededToStart: true });
 
 /** What the program asks of its page. */
@@ -156,7 +173,11 @@ globalThis.bivalentPage = Object.freeze({
 });
 
 if (PLAY && !IS_EMBED) followBuilds();
-if (!DEVELOPMENT && !IS_EMBED && window === top) addEventListener("bivalent-shown", prefetch, { once: true });
+if (!DEVELOPMENT && !IS_EMBED && window === top) {
+  const isReturning = recordVisit() || Boolean(navigator.serviceWorker?.controller);
+  // A single look at the home page is not worth 3 MB more.
+  addEventListener(isReturning ? "bivalent-shown" : "bivalent-left-home", prefetch, { once: true });
+}
 
 const { default: start } = await programScript;
 await needed(PROGRAM.wasm, start(await programModule));

@@ -23,6 +23,9 @@ use crate::state::{LayoutAction, LayoutState, PageState, SideTab};
 use wasm_bindgen::{JsCast, closure::Closure};
 use yew::prelude::*;
 
+/// The window event that tells www/boot.js that something other than the home page is open.
+const LEFT_HOME_EVENT: &str = "bivalent-left-home";
+
 #[component]
 pub fn App() -> Html {
     let state = use_reducer(|| PageState::new(preferred_language(), preferred_theme()));
@@ -57,6 +60,12 @@ pub fn App() -> Html {
     use_effect_with((page.session.clone(), state.run_view().is_some()), |(session, is_open)| {
         if *is_open && session.take_search_request() {
             search_with(session, SearchOptions { step: Some(0), ..SearchOptions::default() });
+        }
+    });
+    let has_left_home = state.has_open_document() && !state.navigation.is_home;
+    use_effect_with(has_left_home, |has_left_home| {
+        if *has_left_home {
+            browser::dispatch_window_event(LEFT_HOME_EVENT);
         }
     });
     let is_narrow = use_is_narrow_layout();

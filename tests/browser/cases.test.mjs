@@ -59,7 +59,7 @@ test("the search finds a case by one of its terms", async (t) => {
 
 test("without a network, a case says that it needs one", async (t) => {
   const { open, url } = await chromium(t, { fresh: true });
-  const page = await open("", { serviceWorkers: "allow" });
+  const page = await open("#v1/paxos", { serviceWorkers: "allow" });
   await until(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller)), "the service worker");
   await page.context().route("**/cases/*.html", (route) => route.abort());
   await page.context().setOffline(true);

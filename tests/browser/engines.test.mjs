@@ -7,7 +7,7 @@ import { deflateRawSync } from "node:zlib";
 import { smallEngineFor, unpacked } from "../../www/engines.js";
 import { accessible } from "./axe.mjs";
 import { openList } from "./navigation.mjs";
-import { chromium, engineTable, until } from "./support.mjs";
+import { chromium, engineTable, ready, until } from "./support.mjs";
 
 const FULL_ENGINE = /\/engine-[0-9A-Z]+\.(wasm|js)$/;
 
@@ -181,5 +181,27 @@ for (const prefetch of [true, false]) {
     assert.equal(await openLink(page, "#v1/raft"), "opened");
     assert.equal(requested.some((url) => /engine-raft-\w+\.wasm/.test(url)), !prefetch);
     assert.equal(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length), Number(prefetch));
+  });
+}
+
+for (const [when, leave] of [
+  ["opens an algorithm", (page) => page.locator('.tiles [data-algorithm="paxos"]').click()],
+  ["returns", (page) => page.reload()],
+]) {
+  test(`an idle home page fetches the full engine and the offline copy only once its visitor ${when}`, async (t) => {
+    const { open } = await chromium(t, { fresh: true });
+    const page = await open("", { serviceWorkers: "allow", reducedMotion: "reduce", before: (page) => page.clock.install() });
+    const requested = [];
+    page.on("request", (request) => requested.push(request.url()));
+    const hasFullEngine = () => requested.some((url) => FULL_ENGINE.test(url));
+    await ready(page);
+    await page.evaluate(() => bivalent.view());
+    await page.clock.runFor(20_000);
+    assert.equal(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length), 0);
+    assert.equal(hasFullEngine(), false);
+
+    await leave(page);
+    await until(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller)), "the offline copy");
+    assert.equal(hasFullEngine(), true);
   });
 }

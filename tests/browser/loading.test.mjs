@@ -107,7 +107,7 @@ const opened = (page) => until(async () => (await outcome(page)) === "open", "th
 
 test("a first visit opens another protocol after the network is lost", async (t) => {
   const { open } = await chromium(t, { server: { revalidate: true } });
-  const page = await open("", { serviceWorkers: "allow" });
+  const page = await open("#v1/paxos", { serviceWorkers: "allow" });
   await opened(page);
   await until(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller)), "the service worker");
   await page.context().setOffline(true);
@@ -121,6 +121,8 @@ test("who was here before finds every kind of run without a network, in a new ta
   const { open } = await chromium(t, { server: { revalidate: true } });
   const page = await open("", { serviceWorkers: "allow" });
   await opened(page);
+  // The home page stores its offline copy at the second visit.
+  await page.reload();
   await kept(page);
   const home = page.url().replace(/#.*/, "");
   await page.context().setOffline(true);

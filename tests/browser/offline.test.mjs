@@ -85,9 +85,9 @@ test("copies of the page on one origin leave each other alone", async (t) => {
   for (const copy of ["stable", "preview"]) cpSync(dist, join(folder, copy), { recursive: true });
   publish(join(folder, "preview"));
   const { open, url } = await chromium(t, { root: folder });
-  const page = await open("stable/", { serviceWorkers: "allow" });
+  const page = await open("stable/#v1/paxos", { serviceWorkers: "allow" });
   for (const copy of ["stable", "preview", "stable"]) {
-    await page.goto(`${url}${copy}/`);
+    await page.goto(`${url}${copy}/#v1/paxos`);
     await shown(page);
     await kept(page);
   }
@@ -101,7 +101,7 @@ test("copies of the page on one origin leave each other alone", async (t) => {
 
 test("in somebody else's page nothing is kept", async (t) => {
   const { open, url } = await chromium(t, { fresh: true });
-  const page = await open("", { serviceWorkers: "allow" });
+  const page = await open("#v1/paxos", { serviceWorkers: "allow" });
   await ready(page);
   await page.evaluate(() =>
     navigator.serviceWorker.ready.then((registration) => registration.unregister()),
