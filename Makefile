@@ -1,14 +1,16 @@
 # The entry points. The work is done by the scripts in tools/, which also run on their own.
 
 .DEFAULT_GOAL := help
-.PHONY: help play test check check-page browser-test pictures manual dist bench clean
+.PHONY: help play test test-more test-all check browser-test pictures manual dist bench clean
 
 help:
 	@echo "make play    install missing tools, build the page and serve it locally"
-	@echo "make test    run every check, as CI does"
-	@echo "make check   run formatting, lints and native tests, without WebAssembly"
-	@echo "make check-page"
-	@echo "             run the other checks: scripts, the release build and all browser tests"
+	@echo "make test    run the tests of every crate, and the app's main paths in a browser"
+	@echo "make test-more"
+	@echo "             run what CI adds to that: lints, the release page and most browser tests"
+	@echo "make test-all"
+	@echo "             run everything, with all seeds, screens, engines and browsers"
+	@echo "make check   run only formatting, lints, API docs and packaging"
 	@echo "make browser-test FILE=stage [NAME=PATTERN]"
 	@echo "             run one file of browser tests, or some of its tests, against a quick build"
 	@echo "make pictures [NAME...] [AGAINST=COMMIT]"
@@ -22,13 +24,16 @@ play:
 	@bash tools/play.sh
 
 test:
-	@bash tools/test.sh
+	@bash tools/test.sh main
+
+test-more:
+	@bash tools/test.sh more
+
+test-all:
+	@bash tools/test.sh all
 
 check:
-	@bash tools/test.sh native
-
-check-page:
-	@bash tools/test.sh page
+	@bash tools/test.sh lints
 
 # Make exports the variables of its command line. The shell expands them, so a pattern may contain quotes.
 browser-test:

@@ -36,6 +36,7 @@
 //! | folder | contents |
 //! |---|---|
 //! | `content/` | reads the TOML files of scenarios and exercises, for build scripts and tests |
+//! | `testing/` | the sizes of the samples that tests take |
 //! | `wire/` | commands, views, link syntax, localised text, the schedule of the search portfolio |
 //! | `draw/` | layout of the stage and the space-time diagram, as shapes and SVG |
 //! | `raster/` | SVG to PNG, with an embedded font |

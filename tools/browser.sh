@@ -15,5 +15,5 @@ export BIVALENT=${BIVALENT:-$PWD/target/quick/bivalent}
 # Unoptimized WebAssembly is many times slower.
 export BIVALENT_PATIENCE_MS=${BIVALENT_PATIENCE_MS:-120000}
 
-need_browsers
+need_browsers all
 node --test --test-reporter=spec ${2:+"--test-name-pattern=$2"} "$file"

@@ -186,7 +186,8 @@ run_bivalent() {
     if [ -n "${BIVALENT:-}" ]; then "$BIVALENT" "$@"; else cargo run --quiet --locked --bin bivalent -- "$@"; fi
 }
 
-# Sets CHROMIUM and FIREFOX, and lists the Debian packages that the browser tests lack in `missing`.
+# find_browsers [all]: sets CHROMIUM and FIREFOX, and lists in `missing` the Debian packages that the tests in Chromium
+# lack, or those in all browsers.
 find_browsers() {
     hash -r
     # The headless shell needs a quarter less processor time than the full browser.
@@ -198,28 +199,28 @@ find_browsers() {
     export CHROMIUM FIREFOX
     missing=()
     [ -n "$CHROMIUM" ] || missing+=(chromium-headless-shell)
-    [ -n "$FIREFOX" ] || missing+=(firefox-esr)
-    if [ "$(uname)" = Linux ]; then
-        command -v WebKitWebDriver >/dev/null || missing+=(webkit2gtk-driver)
-        command -v xvfb-run >/dev/null || missing+=(xvfb)
-        command -v xauth >/dev/null || missing+=(xauth)
-        # The layout tests measure Chinese text. macOS comes with such a font.
-        [ -n "$(fc-list 'Noto Sans CJK SC' 2>/dev/null)" ] || missing+=(fontconfig fonts-noto-cjk)
-    fi
+    [ -n "$FIREFOX" ] || [ -z "${1:-}" ] || missing+=(firefox-esr)
+    [ "$(uname)" = Linux ] || return 0
+    # The layout tests measure Chinese text. macOS comes with such a font.
+    [ -n "$(fc-list 'Noto Sans CJK SC' 2>/dev/null)" ] || missing+=(fontconfig fonts-noto-cjk)
+    [ -n "${1:-}" ] || return 0
+    command -v WebKitWebDriver >/dev/null || missing+=(webkit2gtk-driver)
+    command -v xvfb-run >/dev/null || missing+=(xvfb)
+    command -v xauth >/dev/null || missing+=(xauth)
 }
 
 # Fails if browsers are missing and `need_browsers` cannot install them.
 check_browsers() {
-    find_browsers
+    find_browsers "$@"
     [ ${#missing[@]} -gt 0 ] || return 0
     [ "$(uname)" = Linux ] ||
-        die "the browser tests need Chrome and Firefox: install them, or set CHROMIUM and FIREFOX to their paths"
+        die "the browser tests need Chrome${1:+ and Firefox}: install what is missing, or name its path in CHROMIUM${1:+ or FIREFOX}"
     { [ "$(id -u)" = 0 ] && grep -qs '^ID=debian' /etc/os-release; } ||
         die "the browser tests need these packages (Debian names): ${missing[*]}"
 }
 
 need_browsers() {
-    check_browsers
+    check_browsers "$@"
     [ ${#missing[@]} -gt 0 ] || return 0
     say "Installing for the browser tests: ${missing[*]}."
     local log=target/apt.log
@@ -227,6 +228,6 @@ need_browsers() {
     { apt-get update && DEBIAN_FRONTEND=noninteractive \
         apt-get install -y --no-install-recommends "${missing[@]}"; } >"$log" 2>&1 </dev/null ||
         { tail -n 20 "$log" >&2; die "apt-get could not install ${missing[*]}"; }
-    find_browsers
+    find_browsers "$@"
     [ ${#missing[@]} -eq 0 ] || die "still missing after apt-get: ${missing[*]}"
 }

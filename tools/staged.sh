@@ -18,9 +18,10 @@ node tools/post.mjs
 cp -r target/post "$TRUNK_STAGING_DIR/"
 rm -f "$TRUNK_STAGING_DIR/post/figures"/.bivalent.*
 if [ "$TRUNK_PROFILE" = release ]; then
-    node tools/cases.mjs --previews
-    (bash tools/programs.sh page && bash tools/raster.sh) &
+    # A draft has one small engine and the cases of the home page, and is not compressed. That halves its build.
+    (bash tools/programs.sh page ${BIVALENT_DRAFT:+json engine_paxos} && bash tools/raster.sh) &
     programs=$!
+    node tools/cases.mjs --previews ${BIVALENT_DRAFT:+--home}
     bash tools/previews.sh
     cp "$TRUNK_STAGING_DIR/previews/paxos-vote-amnesia.png" "$TRUNK_STAGING_DIR/post/preview.png"
     bash tools/manual.sh
@@ -35,4 +36,4 @@ cp -r target/cases "$TRUNK_STAGING_DIR/"
 # A development build has the manual only if `make play` or `make manual` has built it.
 [ ! -d target/manual ] || cp -r target/manual "$TRUNK_STAGING_DIR/manual"
 node tools/bundle.mjs
-[ "$TRUNK_PROFILE" != release ] || node tools/compressed.mjs "$TRUNK_STAGING_DIR"
+[ "$TRUNK_PROFILE" != release ] || [ -n "${BIVALENT_DRAFT:-}" ] || node tools/compressed.mjs "$TRUNK_STAGING_DIR"

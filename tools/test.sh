@@ -1,27 +1,24 @@
 #!/usr/bin/env bash
-# Runs every check, cheapest first, and stops at the first failure. The page is built and tested in the
-# background, so that no core is idle.
+# Runs a set of checks, and stops at the first failure. docs/testing.md says which set catches what.
 #
-#   tools/test.sh [native | page]    only the checks that need no WebAssembly, or only the others
+#   tools/test.sh main     the crates' tests and the app's main paths, with the builds of `make play`
+#   tools/test.sh lints    formatting, lints, API docs and packaging
+#   tools/test.sh more     the lints, a draft of the release build, and most browser tests
+#   tools/test.sh all      everything, with all seeds, screens, engines and browsers
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
-
-# Incremental compilation only costs time in a single build.
-export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}
-# LLVM inlines only within a codegen unit, and other crates keep the cores busy.
-export CARGO_PROFILE_DEV_CODEGEN_UNITS=${CARGO_PROFILE_DEV_CODEGEN_UNITS:-1}
 
 began=$SECONDS
 current=
 times=()
 # The process group of the background job, if one is running.
-building=
+job=
 
 finish() {
     [ $? -eq 0 ] || printf '\nFAILED: %s, after %s s\n' "$current" "$((SECONDS - began))" >&2
     # An installation of browsers is left to finish: interrupting apt-get damages the system's packages.
-    [ -z "$building" ] || kill -- "-$building" 2>/dev/null || true
+    [ -z "$job" ] || kill -- "-$job" 2>/dev/null || true
 }
 trap finish EXIT
 
@@ -36,38 +33,80 @@ check() {
     printf -- '-- %s: passed in %s s\n' "$current" "$((SECONDS - start))"
 }
 
-# in_background COMMAND: starts a command in its own process group, with its output in a log.
+# in_background FUNCTION ARGUMENTS...: starts a function in its own process group, with its output in a log.
 in_background() {
     mkdir -p target
     set -m
-    "$1" >"target/$1.log" 2>&1 </dev/null &
+    "$@" >"target/$1.log" 2>&1 </dev/null &
     set +m
 }
 
-# await PID COMMAND: waits for a command that runs in the background, and prints its log.
+# await PID FUNCTION: waits for a function that runs in the background, and prints its log.
 await() {
     local status=0
     ! kill -0 "$1" 2>/dev/null || say "Still running; see target/$2.log."
     wait "$1" || status=$?
-    [ "$1" != "$building" ] || building=
+    [ "$1" != "$job" ] || job=
     cat "target/$2.log"
     return "$status"
 }
 
-tools() {
+# prepare [all]: installs what every build needs, and starts to install Chromium or all browsers.
+prepare() {
     need_basics
-    check_browsers
+    check_browsers "$@"
     need_wasm_target
     need_crates
+    need_npm
+    in_background need_browsers "$@"
+    installing=$!
 }
 
-page_programs() {
-    compile_raster
+await_browsers() {
+    check "installing browsers" await "$installing" need_browsers
+}
+
+# Builds
+
+# Builds what `make play` serves when it prints its address.
+play_build() {
+    compile_app
+    BIVALENT_PLAY=1 quiet_trunk build --dist target/play-test/dist
+}
+
+# Builds the release page without the parts that only `all` tests; see tools/staged.sh.
+draft_build() {
     need_trunk
     need_mdbook
     need_wasm_bindgen
-    # These programs link independently of each other, so they can fill the gaps in the native build.
-    nice bash -c '. tools/setup.sh && compile_page page --examples'
+    need_command
+    compile_page page --example json --example engine_paxos
+    BIVALENT_DRAFT=1 BIVALENT_NO_CHECK=1 quiet_trunk build --release --dist target/draft/dist
+}
+
+# Native tests
+
+# The crate bivalent-web has only entry points.
+quick_tests=(cargo test --locked --workspace --exclude bivalent-web --profile quick)
+# LLVM inlines only within a codegen unit, and incremental compilation only costs time in a single build.
+all_tests=(env CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_CODEGEN_UNITS=1
+    cargo test --locked --workspace --exclude bivalent-web --features cluster)
+
+# Runs the slow tests too. Those that read an external data set run only if it is present.
+run_all_tests() {
+    local data=../shared/data skipped=()
+    if [ ! -d "$data/histories" ] || [ ! -d "$data/shiviz" ] || [ ! -d "$data/traces" ]; then
+        say "Skipping the tests that need $data."
+        skipped=(--skip external_)
+    fi
+    BIVALENT_SAMPLE=all nice "${all_tests[@]}" --no-fail-fast -- --include-ignored ${skipped[@]+"${skipped[@]}"}
+}
+
+# Lints
+
+formatting() {
+    cargo fmt --all --check
+    cargo fmt --check --manifest-path tools/bindgen/Cargo.toml
 }
 
 # Types are checked in the files that begin with @ts-check.
@@ -77,43 +116,25 @@ scripts() {
     tsc --project .
 }
 
-formatting() {
-    cargo fmt --all --check
-    cargo fmt --check --manifest-path tools/bindgen/Cargo.toml
+# linting_cargo COMMAND ARGUMENTS...: runs Cargo with Clippy as its compiler. Unlike `cargo clippy`, this lets
+# `cargo doc` reuse the checked crates.
+linting_cargo() {
+    CARGO_INCREMENTAL=0 RUSTC_WORKSPACE_WRAPPER=$PWD/tools/clippy.sh RUSTDOCFLAGS="-D warnings" \
+        nice cargo "$@" --quiet --locked --workspace --features cluster --profile quick --target-dir target/lints
 }
 
-workspace=(--locked --workspace --features cluster)
-# Only the native commands lint: the wrapper changes symbol hashes, and the page must equal that of `make dist`.
-linting_cargo=(env "RUSTC_WORKSPACE_WRAPPER=$PWD/tools/rustc.sh" cargo)
-
-# The tests are linted as they compile.
 lints() {
-    "${linting_cargo[@]}" check "${workspace[@]}" --lib --bins --examples --bench '*'
+    check "Clippy" linting_cargo check --all-targets
+    check "documentation" linting_cargo doc --no-deps
+    check "packages" cargo package --workspace --no-verify --allow-dirty --offline --quiet
 }
 
-compile_tests() {
-    "${linting_cargo[@]}" test "${workspace[@]}" --exclude bivalent-web --no-run --quiet
+quick_lints() {
+    check "formatting" formatting
+    check "scripts" scripts
 }
 
-# Tests marked #[ignore] need an external data set, and run only if it is present.
-# The low priority leaves these tests the time that the browser tests spend waiting.
-tests() {
-    local data=../shared/data ignored=--include-ignored
-    if [ ! -d "$data/histories" ] || [ ! -d "$data/shiviz" ] || [ ! -d "$data/traces" ]; then
-        say "Skipping the tests that need $data."
-        ignored=
-    fi
-    nice "${linting_cargo[@]}" test "${workspace[@]}" --exclude bivalent-web --no-fail-fast -- $ignored
-}
-
-docs() {
-    RUSTDOCFLAGS="-D warnings" nice "${linting_cargo[@]}" doc "${workspace[@]}" --no-deps
-}
-
-# Checks that every crate can be packaged. The other checks have compiled them already.
-packages() {
-    cargo package --workspace --no-verify --allow-dirty --offline --quiet
-}
+# Browser tests
 
 node_test() {
     find_browsers
@@ -121,70 +142,67 @@ node_test() {
         --test-reporter=./tests/browser/slowest.mjs --test-reporter-destination=stdout "$@"
 }
 
-browser_tests() {
+main_paths() {
+    # Unoptimized WebAssembly is many times slower.
+    BIVALENT_PATIENCE_MS=${BIVALENT_PATIENCE_MS:-120000} BIVALENT_DIST=$PWD/target/play-test/dist \
+        node_test tests/browser/play/*.test.mjs
+}
+
+most_browser_tests() {
+    draft_build
+    say "Built the draft after $((SECONDS - began)) s."
+    BIVALENT_DRAFT=1 BIVALENT_DIST=$PWD/target/draft/dist \
+        node_test --test-concurrency=2 --test-name-pattern='^(?!.*Firefox)' tests/browser/shards/*.test.mjs
+}
+
+all_browser_tests() {
     bash tools/dist.sh
     node_test --test-concurrency=2 tests/browser/shards/*.test.mjs
 }
 
-# These tests measure time, so they must not share the cores.
-timing_tests() {
-    node_test --test-concurrency=1 tests/browser/alone/*.test.mjs
-}
-
-start_page() {
-    check "tools" tools
-    in_background need_browsers
-    installing=$!
-    in_background page_programs
-    building=$!
-}
-
-await_page() {
-    check "compiling the page" await "$building" page_programs
-    check "installing the browsers" await "$installing" need_browsers
-    # The native build has also made the command.
-    export BIVALENT=$PWD/target/debug/bivalent
-}
-
-compile_native() {
-    check "lints" lints
-    check "compiling and linting the tests" compile_tests
-}
-
-test_native() {
-    check "tests" tests
-    check "documentation" docs
-    check "packages" packages
-}
-
-case ${1:-all} in
-native)
-    check "tools" need_crates
-    check "formatting" formatting
-    compile_native
-    test_native
+# Each set runs one job in the background, so that no core is idle while a program links or a test waits.
+case ${1:-} in
+main)
+    check "tools" prepare
+    check "building the app" play_build
+    check "compiling the tests" "${quick_tests[@]}" --no-run --quiet
+    await_browsers
+    in_background main_paths
+    job=$!
+    check "tests" "${quick_tests[@]}" --no-fail-fast --quiet
+    check "main paths in a browser" await "$job" main_paths
     ;;
-page)
-    start_page
-    check "scripts" scripts
-    check "compiling the command" cargo build --quiet --locked --bin bivalent
-    await_page
-    check "dist/ and browser tests" browser_tests
-    check "browser timing tests" timing_tests
+lints)
+    check "tools" need_crates
+    quick_lints
+    lints
+    ;;
+more)
+    check "tools" prepare
+    quick_lints
+    await_browsers
+    in_background most_browser_tests
+    job=$!
+    lints
+    check "release page and browser tests" await "$job" most_browser_tests
     ;;
 all)
-    start_page
-    check "formatting" formatting
-    check "scripts" scripts
-    compile_native
-    await_page
-    in_background browser_tests
-    building=$!
-    test_native
-    check "dist/ and browser tests" await "$building" browser_tests
-    check "browser timing tests" timing_tests
+    check "tools" prepare all
+    quick_lints
+    check "building the app" play_build
+    check "compiling the tests" "${all_tests[@]}" --no-run --quiet
+    await_browsers
+    export BIVALENT=$PWD/target/debug/bivalent
+    in_background all_browser_tests
+    job=$!
+    check "tests" run_all_tests
+    lints
+    check "release page and browser tests" await "$job" all_browser_tests
+    check "main paths in a browser" main_paths
+    # These tests measure time, so they must not share the cores.
+    check "browser timing tests" node_test --test-concurrency=1 tests/browser/alone/*.test.mjs
     ;;
-*) die "unknown set of checks: $1; there are \`native\` and \`page\`" ;;
+*) die "name a set of checks: main, lints, more or all" ;;
 esac
 
 printf '\nAll checks passed in %s s:\n' "$((SECONDS - began))"

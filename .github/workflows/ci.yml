@@ -1,4 +1,4 @@
-# Runs all checks, for pull requests and for the workflows that publish.
+# Runs the checks of pull requests, and builds the site for the workflows that publish.
 name: ci
 on:
   pull_request:
@@ -8,29 +8,28 @@ on:
         description: The address that link previews name
         type: string
         default: ""
+      all:
+        description: Whether to run `make test-all` instead of the checks of pull requests
+        type: boolean
+        default: false
 permissions:
   contents: read
 jobs:
-  native:
+  checks:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v5
-      - uses: ./.github/actions/machine
-        with:
-          page: false
-      - run: make check
-  page:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 150
     env:
       BIVALENT_HOST: ${{ inputs.host }}
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/machine
-      - run: make check-page
+      - if: ${{ !inputs.all }}
+        run: .ci/run
+      - if: inputs.all
+        run: make test-all
       # The cache may hold the packages of an earlier version.
-      - run: rm -rf target/package && make dist
+      - if: github.event_name != 'pull_request'
+        run: rm -rf target/package && make dist
       - if: github.event_name != 'pull_request'
         uses: actions/upload-artifact@v6
         with:

@@ -1,5 +1,5 @@
-# New seeds every night. `make test` plays the same ones each time, so that everybody sees the same:
-# it finds what broke, and never what was always wrong. A failure ends with links that replay it.
+# Runs all tests, and the seeded ones also with new seeds. The fixed seeds find what a change has broken, and new
+# ones what was always wrong. A failure ends with links that replay it.
 name: nightly
 on:
   schedule:
@@ -8,6 +8,13 @@ on:
 permissions:
   contents: read
 jobs:
+  all:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 150
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/machine
+      - run: make test-all
   sweeps:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
@@ -43,6 +50,6 @@ jobs:
       - uses: ./.github/actions/machine
       - run: make dist
       - name: Every file missing, damaged, old or late, with every kind of link
-        run: bash -c '. tools/setup.sh && need_browsers && node --test tests/browser/loading.test.mjs'
+        run: bash -c '. tools/setup.sh && need_browsers all && node --test tests/browser/loading.test.mjs'
         env:
           BIVALENT_MATRIX: all

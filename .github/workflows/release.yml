@@ -18,6 +18,8 @@ jobs:
   checks:
     needs: manifest
     uses: ./.github/workflows/ci.yml
+    with:
+      all: true
   # An immutable release accepts files only while it is a draft. A repeated run finds its draft.
   draft:
     needs: checks

@@ -141,6 +141,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn nodes_and_keys_have_no_internal_names_in_any_overlay_scenario() {
         let mut checked = 0;
         for protocol in AnyProtocol::linked() {

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { SCREENS, reach } from "../../tools/screens.mjs";
 import { accessible } from "./axe.mjs";
 import { phone } from "./story.mjs";
-import { chromium } from "./support.mjs";
+import { chromium, sample } from "./support.mjs";
 import { largeEnough } from "./targets.mjs";
 
 /** What a reader may have chosen. Each screen is seen in one way, and all ways are seen. */
@@ -13,7 +13,8 @@ const WAYS = ["light", "dark"].flatMap((theme) =>
   ["en", "zh-CN"].flatMap((language) =>
     [undefined, phone].map((viewport) => ({ theme, language, viewport }))));
 
-for (const [nth, screen] of SCREENS.entries()) {
+// Five is prime to eight, so a sample has all ways too.
+for (const [nth, screen] of sample([...SCREENS.entries()], 5)) {
   test(`everybody can read: ${screen.name}`, async (t) => {
     const { open } = await chromium(t);
     // Seven is prime to eight: neighbours in the list, which are alike, are seen in different ways.

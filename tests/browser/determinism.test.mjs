@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { chromium, engineTable, firefox, until } from "./support.mjs";
+import { chromium, engineTable, firefox, isDraft, until } from "./support.mjs";
 
 const golden = (name) =>
   readFileSync(new URL(`../${name}.golden`, import.meta.url), "utf8").trimEnd().split("\n");
@@ -34,6 +34,7 @@ const namesOf = { overlays: table.overlays };
 for (const [name, engine] of Object.entries(table.engines)) if (name) (namesOf[engine] ??= []).push(name);
 
 for (const [engine, names] of Object.entries(namesOf)) {
+  if (isDraft && engine !== "paxos") continue;
   test(`the small engine "${engine}" gives the same runs`, async (t) => {
     const { open } = await chromium(t);
     const programs = [];

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { types } from "../../tools/serve.mjs";
-import { chromium, dist } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, dist } from "./support.mjs";
 
 test("the page starts whatever type a host gives to its programs", async (t) => {
   for (const type of ["application/wasm; charset=utf-8", "application/octet-stream"]) {
@@ -25,7 +25,7 @@ test("every copy of the page is an app of its own", async (t) => {
   }
 });
 
-test("what lies compressed beside a file is that file, and no large one lacks it", () => {
+test("what lies compressed beside a file is that file, and no large one lacks it", NOT_IN_DRAFT, () => {
   const files = readdirSync(dist, { recursive: true }).filter((name) => /\.(css|html|js|json|svg|wasm)$/.test(name));
   for (const name of files) {
     const bytes = readFileSync(join(dist, name));

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LESSONS, beat, beats, playPart } from "./lesson.mjs";
-import { chromium } from "./support.mjs";
+import { chromium, sample } from "./support.mjs";
 
 /** Capitalized words in italics that name no control, or an item of a menu that the text names too. */
 const NOT_ON_SCREEN = ["Prepared", "Committed", "Multi-Paxos", "Slices and units", "Cut", "Vector clock", "More", "Its links", "Resume"];
@@ -50,7 +50,7 @@ async function missingReferences(page, source) {
   return missing;
 }
 
-for (const lesson of LESSONS) {
+for (const lesson of sample(LESSONS, 8)) {
   test(`at 1280 × 720, the lesson "${lesson}" shows its answers and whatever it refers to`, async (t) => {
     const { open } = await chromium(t);
     const page = await open(`?lesson=${lesson}`, { reducedMotion: "reduce", viewport: { width: 1280, height: 720 } });

@@ -17,6 +17,20 @@ import { SHARE_PROCESS, borrow, create, saveData } from "./profiles.mjs";
 const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 export const dist = process.env.BIVALENT_DIST ?? join(root, "dist");
 
+/** True if `dist` is a draft of the release build, which `make test-more` tests in part; see docs/testing.md. */
+export const isDraft = Boolean(process.env.BIVALENT_DRAFT);
+
+/** The options of a test that a draft cannot pass, or that takes too long for one. */
+export const NOT_IN_DRAFT = { skip: isDraft && "make test-all runs it" };
+
+/**
+ * Returns all items, or for a draft one in `stride`.
+ * @template Item
+ * @param {Item[]} items
+ * @param {number} stride
+ */
+export const sample = (items, stride) => items.filter((_, index) => !isDraft || index % stride === 0);
+
 /** Returns the table of small engines that the build derived from the registry. */
 export const engineTable = () => JSON.parse(readFileSync(join(dist, "lessons", "engines.json"), "utf8"));
 

@@ -73,6 +73,7 @@ fn run_prints_who_could_be_elected_and_which_entries_can_be_lost() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn listed_scenarios_replay_to_their_expected_verdicts() {
     let gallery = json(&["list", "--json"], 0);
     let protocols = gallery["protocols"].as_array().expect("there are protocols");
@@ -274,6 +275,7 @@ fn step_beyond_the_end_gives_a_notice_and_no_error() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn step_limit_is_not_reported_as_the_end_of_the_run() {
     let ring = "#v1/lamport?n=3&pattern=ring";
     let stdout = out(&bivalent(&["run", ring, "--to", "300000"]));
@@ -327,6 +329,7 @@ const BUGGY: &str = "#v1/paxos?bug=vote-amnesia&storm=40&loss=50";
 const CORRECT: &str = "#v1/paxos?storm=40&loss=50";
 
 #[test]
+#[ignore = "slow"]
 fn sweep_finds_an_injected_paxos_bug_and_its_link_replays() {
     let sweep = json(&["sweep", BUGGY, "--seeds", "0..200", "--json"], 1);
     let violation = &sweep["violation"];
@@ -347,6 +350,7 @@ fn sweep_finds_an_injected_paxos_bug_and_its_link_replays() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn sweep_text_ends_with_the_link_of_the_smallest_violating_seed() {
     let sweep = json(&["sweep", BUGGY, "--seeds", "0..200", "--json"], 1);
     let seed = sweep["violation"]["seed"].as_u64().expect("a seed");
@@ -376,6 +380,7 @@ fn sweep_of_correct_paxos_injects_faults_and_finds_no_violation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn sweep_result_is_independent_of_the_core_count() {
     let on = |cores: &str| {
         let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
@@ -392,6 +397,7 @@ const SHARDABLE_COMMANDS: [&[&str]; 2] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn merged_shards_equal_an_unsharded_run() {
     for (nth, command) in SHARDABLE_COMMANDS.into_iter().enumerate() {
         let file = |part: u32| {
@@ -528,6 +534,7 @@ fn help_examples_work() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn explore_prints_a_counterexample_or_its_coverage() {
     let found =
         bivalent(&["explore", "#v1/paxos?n=3&bug=count-twice", "--duplicates", "1", "--json"]);
@@ -577,6 +584,7 @@ fn explore_prints_a_counterexample_or_its_coverage() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn explore_tells_proofs_stalls_and_replayed_loops_apart() {
     for (arguments, code, kind, is_proved, assumption) in [
         ("attempts?n=2&rule=give-way --crashes 0", 1, Some("loop"), true, ""),
@@ -745,6 +753,7 @@ fn figures_are_exported_under_their_own_names() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn program_file_stands_for_its_link() {
     let file = "tests/programs/raft_election-vote_not_on_disk.py";
     let link = out(&bivalent(&["program", file]));

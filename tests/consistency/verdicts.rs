@@ -13,7 +13,7 @@ fn samples() -> PathBuf {
 }
 
 /// Histories recorded by other projects, which are not part of the repository. The tests that read
-/// them are ignored by default; `make test` runs them if the folder exists.
+/// them are ignored by default; `make test-all` runs them if the folder exists.
 fn external_data() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/data/histories")
 }
@@ -28,7 +28,7 @@ fn verdict(record: &RecordedHistory) -> &'static str {
 
 #[test]
 #[ignore = "needs the external data set in ../shared/data/histories"]
-fn recorded_histories_get_their_known_verdicts() {
+fn external_recorded_histories_get_their_known_verdicts() {
     let folder = external_data();
     let expected = fs::read_to_string(folder.join("expected.tsv")).expect("the verdicts are there");
     for line in expected.lines().skip(1) {
@@ -123,6 +123,7 @@ fn check_conflict(path: &Path, lines: [usize; 2]) {
 
 /// A run's client history, exported and checked like any file, gets the same verdicts as the run.
 #[test]
+#[ignore = "slow"]
 fn exported_history_has_the_verdicts_of_its_run() {
     let mut compared = 0;
     for scenario in gallery(Language::English).protocols.iter().flat_map(|one| &one.scenarios) {
@@ -390,7 +391,7 @@ fn stale_reads_are_explained() {
 
 #[test]
 #[ignore = "needs the external data set in ../shared/data/histories"]
-fn recorded_histories_open_in_the_editor_with_their_verdicts() {
+fn external_recorded_histories_open_in_the_editor_with_their_verdicts() {
     let folder = external_data();
     let expected = fs::read_to_string(folder.join("expected.tsv")).expect("the verdicts are there");
     for line in expected.lines().skip(1) {
@@ -468,6 +469,7 @@ fn checkers_agree_with_stateright() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn run_history_has_the_same_verdict_in_the_editor() {
     let mut compared = 0;
     for scenario in gallery(Language::English).protocols.iter().flat_map(|one| &one.scenarios) {

@@ -125,6 +125,7 @@ fn rate(view: &OverlayView, nth: usize) -> [String; 2] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn numbers_in_the_keys_lesson_match_measurements() {
     let small = overlay("#v1/pastry?nodes=1000&l=8&do=route.100.d3f");
     let large = overlay("#v1/pastry?nodes=100000&keys=nodes&do=lookups.20000");

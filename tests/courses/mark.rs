@@ -190,6 +190,7 @@ fn output_grows_linearly_with_identical_solutions() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn message_flood_fails_only_its_own_row() {
     let link = |body: &str| {
         let start = "def on_start():\n    propose(1)\n    send(me, \"tell\", [])\n";
@@ -240,6 +241,7 @@ fn totals(file: impl AsRef<[u8]>, options: &[&str]) -> (String, String) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn students_are_told_apart_in_every_layout() {
     let mut failures = Vec::new();
     for case in include_str!("../cases/layouts.txt").split("\n# ").skip(1) {

@@ -7,6 +7,7 @@ use bivalent::wire::presentation::ViewKind;
 use bivalent::wire::{Answer, ColourTheme, Command, Move, Story};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent::worker::Worker;
+use bivalent_testing::{sample, sample_size};
 
 const PARTITION: &str = "raft?do=62:split.3-4;ask.3.command.3;114:ask.2.command.5;145:join&at=190";
 
@@ -143,7 +144,7 @@ fn every_field_of_the_author_wins() {
 #[test]
 fn every_button_of_a_first_screen_gives_a_story_with_its_outcome() {
     let mut told = 0;
-    for protocol in gallery(English).protocols {
+    for protocol in sample(gallery(English).protocols) {
         let Answer::View(plain) = open(&format!("#v1/{}?n=5", protocol.name)).1 else { continue };
         if plain.screen.opening.is_empty() {
             continue;
@@ -164,5 +165,5 @@ fn every_button_of_a_first_screen_gives_a_story_with_its_outcome() {
             }
         }
     }
-    assert!(told >= 100, "only {told} stories have an outcome");
+    assert!(told >= sample_size(10, 100), "only {told} stories have an outcome");
 }

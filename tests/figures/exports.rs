@@ -1,11 +1,12 @@
 //! Tests that exported files describe their run correctly, and that JSON imports as the same run.
 
-#[cfg(feature = "cli")]
 use bivalent::export::{ExportError, export, rasterize};
 use bivalent::export::{Film, export_animation};
 use bivalent::session::{Session, gallery, import, open};
 use bivalent::wire::{ColourTheme, ExportFormat, ExportedFile, FigureOptions, FileContent};
 use bivalent::words::Language;
+#[cfg(feature = "cli")]
+use bivalent_testing::{sample, sample_size};
 use proptest::prelude::*;
 use serde_json::Value;
 #[cfg(feature = "cli")]
@@ -35,7 +36,7 @@ fn import_error(text: &str) -> String {
 
 #[test]
 fn export_and_import_preserve_the_run_and_its_step() {
-    for protocol in gallery(Language::English).protocols {
+    for protocol in sample(gallery(Language::English).protocols) {
         for scenario in protocol.scenarios {
             let mut before = run(&scenario.link, scenario.until);
             let text = file(before.as_mut(), ExportFormat::Json, Language::Chinese);
@@ -234,6 +235,7 @@ fn png_export_matches_its_golden_digest() {
 /// glyphs.
 #[cfg(feature = "cli")]
 #[test]
+#[ignore = "slow"]
 fn font_covers_every_character_in_the_scenario_diagrams() {
     let mut characters = BTreeSet::new();
     for language in [Language::English, Language::Chinese] {
@@ -256,6 +258,8 @@ fn font_covers_every_character_in_the_scenario_diagrams() {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(sample_size(24, 256)))]
+
     #[test]
     fn import_never_panics(text in ".{0,200}", cut in 0usize..6000, change in 0usize..6000) {
         let _ = import(&text);
@@ -278,6 +282,7 @@ const FIGURES: [&str; 4] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn animated_svg_contains_exactly_the_frames_of_its_figure() {
     let (theme, language) = (ColourTheme::Dark, Language::Chinese);
     for link in FIGURES {

@@ -145,6 +145,7 @@ fn the_search_refutes_a_fix_whose_replay_passes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_bounded_result_states_its_bounds_and_repeats_the_fault() {
     let link = judged(RETRY, "do=2:drop.1-1&at=4&fig-if=Q/2/idempotent=on");
     assert_eq!(results(&link), [FixResult::HoldsWithinBounds]);
@@ -155,6 +156,7 @@ fn a_bounded_result_states_its_bounds_and_repeats_the_fault() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_that_ends_without_its_goal_fails() {
     let fixes = "fig-if=A/0/wait=1&fig-if=B/0/outbox=on";
     let link = judged(OUTBOX, &format!("do=crash.0;recover.0&at=2&{fixes}"));
@@ -168,6 +170,7 @@ fn a_run_that_ends_without_its_goal_fails() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_property_that_the_search_does_not_check_gets_no_tick() {
     let source = OUTBOX.replace("\"reliable\"", "\"lossy\"")
         + "\ndef never_two(processes):\n    return len(processes[1].published) > 1\n";
@@ -177,6 +180,7 @@ fn a_property_that_the_search_does_not_check_gets_no_tick() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_proof_covers_at_least_the_timeouts_of_the_failing_run() {
     let source = RETRY.replace("> 1", "> 5");
     let timeouts = (1..=5).map(|nth| format!("fire.0-{nth}"));

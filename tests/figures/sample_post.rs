@@ -112,6 +112,7 @@ fn both_languages_have_the_same_figures() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_figure_shows_all_its_captions() {
     for (post, language) in POSTS {
         for block in blocks(post) {

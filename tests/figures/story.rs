@@ -8,6 +8,7 @@ use bivalent::session::{Condition, ConditionFacts, Session, gallery, open};
 use bivalent::wire::{RunView, ScenarioView, StopKind, VerdictStatus};
 use bivalent::words::Language::{Chinese, English};
 use bivalent_content::screen::Screen;
+use bivalent_testing::sample;
 use std::error::Error;
 
 /// Returns the built-in scenarios with their names, such as `raft/figure-8`.
@@ -74,7 +75,7 @@ fn every_caption_is_true_of_its_run() {
     let mut wrong = Vec::new();
     let links = scenarios();
     for ScenarioFile { path, protocol, scenarios } in scenario_files() {
-        for scenario in scenarios.all {
+        for scenario in sample(scenarios.all) {
             let place = format!("{}: scenario `{}`", path.display(), scenario.name);
             let name = format!("{}/{}", protocol.info().name, scenario.name);
             let (_, view) = links.iter().find(|(it, _)| *it == name).expect(&place);
@@ -280,6 +281,7 @@ const CAUSES: &[(&str, &str)] = &[
 ];
 
 #[test]
+#[ignore = "slow"]
 fn prepared_counterexamples_have_their_causes() {
     let mut wrong = Vec::new();
     let mut found = 0;

@@ -5,6 +5,7 @@ use bivalent::run::Protocol;
 use bivalent::session::{Document, Link, link_of, open_at_link_step};
 use bivalent::wire::fragment::pack;
 use bivalent::words::Language;
+use bivalent_testing::sample;
 
 /// Returns the view and the events of a run, as JSON.
 fn texts(link: &str, language: Language) -> String {
@@ -17,7 +18,7 @@ fn texts(link: &str, language: Language) -> String {
 #[test]
 fn no_placeholder_reaches_a_view() {
     for protocol in AnyProtocol::ALL {
-        for built_in in protocol.scenarios() {
+        for built_in in sample(protocol.scenarios()) {
             let link = link_of(built_in.scenario);
             assert!(!texts(&link, Language::Chinese).contains('\u{2060}'), "{link}");
         }

@@ -15,6 +15,7 @@ use bivalent::sim::{
 use bivalent::wire::fragment::{LinkEncoding, pack};
 use bivalent::wire::{Question, RunView};
 use bivalent::words::Language;
+use bivalent_testing::sample_size;
 use proptest::collection::{btree_map, vec};
 use proptest::prelude::*;
 
@@ -368,7 +369,7 @@ fn digest_mismatch_warning_locates_the_divergence() {
 #[test]
 fn freshly_made_link_has_no_warning() {
     for name in AnyProtocol::ALL.iter().map(|one| one.info().name) {
-        for seed in 0..20 {
+        for seed in 0..sample_size(1, 20) {
             let made = run(&run_link(name, &format!("seed={seed}&dup=50")), 150).link();
             let mut session = run(&made.write(), 150);
             let warnings = session.view(Language::English).warnings;
@@ -380,7 +381,7 @@ fn freshly_made_link_has_no_warning() {
 #[test]
 fn session_link_reopens_the_same_run_at_the_same_step() {
     for name in AnyProtocol::ALL.iter().map(|one| one.info().name) {
-        for seed in 0..10 {
+        for seed in 0..sample_size(1, 10) {
             let mut session =
                 run_with_interventions(&run_link(name, &format!("seed={seed}")), seed, 12);
             session.note("why 为什么 <b>&;:%?</b> \u{202e}\u{0}").expect("there is room");
@@ -501,7 +502,7 @@ fn run_with_interventions(link: &str, seed: u64, interventions: usize) -> Box<Se
 #[test]
 fn link_with_20_interventions_is_under_300_characters() {
     for name in ["paxos?name=two-proposers", "lamport?n=3&name=happened-before"] {
-        for seed in 0..20 {
+        for seed in 0..sample_size(3, 20) {
             let link = run_with_interventions(&format!("#v1/{name}"), seed, 20).link();
             let text = link.write();
             let shorter = text.len().min(link.write_as(LinkEncoding::Packed).len());
@@ -511,6 +512,7 @@ fn link_with_20_interventions_is_under_300_characters() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn packed_link_with_200_interventions_is_under_1000_characters() {
     for name in ["paxos?proposers=5&retry=20&spread=0", "lamport"] {
         for seed in 0..5 {

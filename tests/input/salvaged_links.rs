@@ -3,6 +3,7 @@
 use bivalent::session::{Link, Session, open, salvage};
 use bivalent::wire::fragment::LinkEncoding;
 use bivalent::words::Language;
+use bivalent_testing::sample_size;
 use proptest::prelude::*;
 
 const LINK: &str = "#v1/paxos?n=3&seed=7&do=3:crash.0;9:recover.0;12:crash.1;20:recover.1&at=30";
@@ -95,6 +96,8 @@ fn unsalvageable_text_is_an_error() {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(sample_size(24, 256)))]
+
     #[test]
     fn salvaging_never_panics(cut in 0usize..400, index in 0usize..400, letter in "[!-~]") {
         for link in [LINK.to_owned(), packed()] {

@@ -8,6 +8,7 @@ use bivalent::session::{Document, Link, Session, link_of, open};
 use bivalent::wire::figure::Figure;
 use bivalent::wire::{EventKind, EventView, ExportFormat, FigureOptions, FileContent};
 use bivalent::words::Language::English;
+use bivalent_testing::{sample, sample_size};
 use proptest::prelude::*;
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -305,7 +306,7 @@ fn mermaid_export_of_every_scenario_imports_with_the_same_causal_order() {
     let stormy =
         (1..9).map(|seed| format!("#v1/paxos?seed={seed}&storm=30&dup=200&loss=100&at=150"));
     let mut arrows = 0;
-    for link in built_in.chain(stormy) {
+    for link in sample(built_in.chain(stormy)) {
         let mut run = open(&link).expect("a valid link");
         run.seek(Link::read(&link).expect("a valid link").scenario.at.min(300));
         let imported = part(&file(&mut run, ExportFormat::Mermaid), 0);
@@ -383,6 +384,8 @@ const STATEMENTS: [&str; 23] = [
 ];
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(sample_size(24, 256)))]
+
     #[test]
     fn accepted_diagrams_replay_without_refusals(
         lines in prop::collection::vec(prop::sample::select(&STATEMENTS[..]), 0..20),
@@ -406,7 +409,7 @@ proptest! {
 
 #[test]
 #[ignore = "needs the external data sets in ../shared/data"]
-fn public_logs_have_the_counts_that_shiviz_finds() {
+fn external_logs_have_the_counts_that_shiviz_finds() {
     for folder in ["shiviz", "traces/shiviz"] {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/data").join(folder);
         let read = |name: &str| std::fs::read_to_string(folder.join(name)).expect("the data set");

@@ -40,11 +40,13 @@ fn chord_figure_10_path_lengths() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn chord_figure_11_failed_lookups_are_the_keys_lost() {
     figure("chord-figure-11");
 }
 
 #[test]
+#[ignore = "slow"]
 fn chord_figure_12_lookups_while_nodes_join_and_fail() {
     figure("chord-figure-12");
 }

@@ -26,6 +26,7 @@ fn number(value: &Value) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn overlay_output_is_deterministic() {
     for (overlay, key) in
         [("one-hop", "seconds_to_hear"), ("chord", "mean_path"), ("kademlia", "mean_depth")]

@@ -29,6 +29,7 @@ fn kademlia_lookup_depth_is_at_most_log_n() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn kademlia_finds_nearly_every_key_under_churn() {
     let table = figure("kademlia-churn");
     let failed = table.rows[0].cells[0].measured.expect("it was measured");
@@ -36,6 +37,7 @@ fn kademlia_finds_nearly_every_key_under_churn() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn kademlia_values_figure_shows_the_benefit_of_republishing() {
     let table = figure("kademlia-values");
     let [kept, lost] = [0, 1].map(|nth| table.rows[0].cells[nth].measured.unwrap_or(0));
@@ -137,6 +139,7 @@ fn found_after(minutes: u64, republish: Time) -> u64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn values_survive_churn_only_with_republishing() {
     assert_eq!(found_after(1, Time::NEVER), 100);
     let (kept, lost) = (found_after(120, Time::millis(300_000)), found_after(120, Time::NEVER));

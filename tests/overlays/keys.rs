@@ -57,6 +57,7 @@ fn every_overlay_stores_moves_and_loses_keys_of_32_bits() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn concurrent_joins_with_loss_and_duplication_leave_each_key_at_its_owner() {
     for (overlay, seed) in RINGS.into_iter().flat_map(|it| (0..3).map(move |seed| (it, seed))) {
         let link = format!(
@@ -93,6 +94,7 @@ fn names_survive_a_new_base_a_new_node_and_the_link() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn three_attempts_tell_loss_from_a_crash() {
     for (overlay, steps) in [("pastry?n=8", 1500), ("one-hop?n=12", 1500), ("chord?n=8", 3000)] {
         let is_violated = |attempts: u32, seed: u32| {

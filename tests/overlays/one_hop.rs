@@ -242,6 +242,7 @@ fn every_event_eventually_reaches_every_node() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn event_rate_is_19_per_second_at_100000_nodes() {
     assert_eq!(Settings::for_nodes(100_000).event_rate() / 10, 1915);
     let table = figure("one-hop-events");
@@ -264,6 +265,7 @@ fn simulation_cost_per_node_grows_at_most_logarithmically() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn first_attempt_failures_are_linear_in_the_dissemination_delay() {
     let table = figure("one-hop-failures");
     for row in &table.rows {

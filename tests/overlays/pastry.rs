@@ -12,6 +12,7 @@ use bivalent::overlay::peer::{Context, Peer};
 use bivalent::overlay::plane::Position;
 use bivalent::papers::{ExperimentSize, ResultTable, all_figures};
 use bivalent::sim::{KeyedRng, Time};
+use bivalent_testing::sample_size;
 use proptest::prelude::*;
 
 /// Runs the small version of a figure and asserts that it is within its tolerances.
@@ -33,21 +34,25 @@ fn measured(table: &ResultTable, row: usize, column: usize) -> i64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn pastry_figure_4_average_hops() {
     figure("pastry-figure-4");
 }
 
 #[test]
+#[ignore = "slow"]
 fn pastry_figure_5_distribution_of_hops() {
     figure("pastry-figure-5");
 }
 
 #[test]
+#[ignore = "slow"]
 fn pastry_figure_6_distance_travelled() {
     figure("pastry-figure-6");
 }
 
 #[test]
+#[ignore = "slow"]
 fn pastry_figure_7_quality_of_tables_after_joins() {
     let table = figure("pastry-figure-7");
     for row in 0..2 {
@@ -58,6 +63,7 @@ fn pastry_figure_7_quality_of_tables_after_joins() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn pastry_figure_8_ranking_of_join_methods_and_heuristics() {
     let table = figure("pastry-figure-8");
     let nearest: Vec<i64> = (0..9).map(|column| measured(&table, 0, column)).collect();
@@ -72,11 +78,13 @@ fn pastry_figure_8_ranking_of_join_methods_and_heuristics() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn pastry_figure_9_quality_of_tables_after_failures() {
     figure("pastry-figure-9");
 }
 
 #[test]
+#[ignore = "slow"]
 fn pastry_figure_10_hops_after_failures_and_repair() {
     let table = figure("pastry-figure-10");
     let [before, after, repaired] = [0, 1, 2].map(|stage| measured(&table, stage, 0));
@@ -86,6 +94,7 @@ fn pastry_figure_10_hops_after_failures_and_repair() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn pastry_repair_requests_add_up_by_table() {
     let table = figure("pastry-repair");
     let [leaves, entries, neighbours, all, asked] =
@@ -134,7 +143,7 @@ fn ideal_leaf_sets(pastry: &Pastry) -> Vec<[Vec<Node>; 2]> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(24))]
+    #![proptest_config(ProptestConfig::with_cases(sample_size(3, 24)))]
 
     #[test]
     fn lookups_reach_the_closest_node_for_any_parameters(
@@ -193,6 +202,7 @@ fn ideal_tables_are_independent_of_the_step_budget() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn concurrent_joins_produce_correct_leaf_sets() {
     for (at_once, contact) in [(1, Contact::Nearest), (50, Contact::NearestOf(4))] {
         for seed in 1..=2 {
@@ -244,6 +254,7 @@ fn misdelivers(base: &Pastry, first: Node, arc: u32) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn delivery_breaks_at_half_a_leaf_set_of_adjacent_failures_and_not_before() {
     let base = converged(600, Settings { leaves: 8, ..Settings::default() });
     let broken = |arc| (0..600).step_by(60).filter(|first| misdelivers(&base, *first, arc)).count();
@@ -252,6 +263,7 @@ fn delivery_breaks_at_half_a_leaf_set_of_adjacent_failures_and_not_before() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_buggy_variants_have_a_misdelivery_witness() {
     for (name, variant) in Variant::ALL {
         let mut pastry = converged(1_000, Settings { variant, ..Settings::default() });
@@ -328,6 +340,7 @@ fn run_with_churn() -> (u64, u64, u64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn lookups_under_churn_nearly_all_succeed_and_are_deterministic() {
     assert_eq!(run_with_churn(), run_with_churn());
 }

@@ -220,6 +220,7 @@ fn scenarios() -> Vec<ScenarioView> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn gallery_scenarios_have_their_expected_verdicts() {
     let mut wrong = Vec::new();
     for scenario in scenarios() {
@@ -245,6 +246,7 @@ fn gallery_scenarios_have_their_expected_verdicts() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_violation_has_a_witness_that_replays() {
     let mut violations = 0;
     for scenario in scenarios() {
@@ -342,6 +344,7 @@ fn half_a_leaf_set_of_adjacent_nodes_breaks_delivery_and_one_fewer_does_not() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn cancelled_work_leaves_a_state_that_matches_the_link() {
     for (link, intervention) in [
         ("#v1/pastry?nodes=100", "lookups.100000"),
@@ -377,6 +380,7 @@ fn cancelled_work_leaves_a_state_that_matches_the_link() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn large_overlay_is_built_in_short_increments() {
     let mut session = open("#v1/pastry?nodes=100000");
     let mut slices = 0;
@@ -487,6 +491,7 @@ fn comparison_under_churn_completes_and_can_be_cancelled() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn comparison_cancelled_while_building_tables_can_be_resumed() {
     let mut session = open("#v1/pastry?nodes=20000&do=route.3.9f2c");
     finish(&mut session);
@@ -669,6 +674,7 @@ fn damaged_link_is_salvaged_with_a_warning() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_overlay_scenario_has_a_distinct_picture() {
     let mut worker = Worker::default();
     let mut seen = Vec::new();

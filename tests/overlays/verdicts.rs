@@ -7,6 +7,7 @@ use bivalent::wire::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
 use bivalent::wire::identifiers::{IDENTIFIERS, LookupStatus};
 use bivalent::wire::{Move, OutcomeKind};
 use bivalent::words::Language::{Chinese, English};
+use bivalent_testing::sample_size;
 
 /// Opens a link at its step.
 fn open(link: &str) -> Box<Session> {
@@ -42,7 +43,7 @@ fn restarted_node_is_not_evicted_by_a_request_from_before_its_restart() {
     assert_verdict(link, "correct-delivery", Holds, "");
     assert_verdict(link, "leaf-sets", Holds, "");
     for protocol in ["pastry", "one-hop"] {
-        for seed in 0..24 {
+        for seed in 0..sample_size(2, 24) {
             let (node, restart) = (seed % 6, 21 + seed * 7 % 90);
             assert_never_violated(&format!(
                 "{protocol}?n=6&seed={seed}&upkeep=timed&do=20:crash.{node};{restart}:recover.{node}&at=350"
@@ -284,7 +285,7 @@ fn lost_value_decides_only_the_outcome_of_its_own_action() {
 
 #[test]
 fn one_restart_keeps_chords_assumptions() {
-    for seed in 0..30 {
+    for seed in 0..sample_size(2, 30) {
         let (node, restart) = (seed % 8, 21 + seed * 7 % 90);
         let link = format!(
             "chord?n=8&seed={seed}&upkeep=timed&do=20:crash.{node};{restart}:recover.{node}&at=400"

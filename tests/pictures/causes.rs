@@ -6,6 +6,7 @@ use bivalent::export::Film;
 use bivalent::session::{gallery, open};
 use bivalent::wire::{ColourTheme, EventView, LabelTone, RunView};
 use bivalent::words::Language::{Chinese, English};
+use bivalent_testing::{sample, sample_size};
 
 const MAX_STEPS: u32 = 70;
 
@@ -91,7 +92,9 @@ fn assert_crosses(picture: &DiagramPicture, link: &str) -> usize {
 #[test]
 fn every_run_has_its_causes_crosses_and_labels() {
     let (mut crosses, mut faults) = (0, Vec::new());
-    for ((link, end), language) in runs().into_iter().zip([English, Chinese].into_iter().cycle()) {
+    for ((link, end), language) in
+        sample(runs().into_iter().zip([English, Chinese].into_iter().cycle()))
+    {
         let mut session = open(&link).expect(&link);
         session.seek(end);
         let run =
@@ -105,7 +108,7 @@ fn every_run_has_its_causes_crosses_and_labels() {
         }
     }
     assert!(faults.is_empty(), "{faults:#?}");
-    assert!(crosses > 500, "{crosses}");
+    assert!(crosses > sample_size(50, 500), "{crosses}");
 }
 
 #[test]

@@ -9,6 +9,7 @@ use bivalent::session::open;
 use bivalent::wire::figure::TimeDirection;
 use bivalent::wire::{DiagramAxis, LabelTone, RunView, VerdictStatus};
 use bivalent::words::Language;
+use bivalent_testing::{sample, sample_size};
 
 /// Runs of seven protocols, half of them counterexamples, on which the layout was not tuned.
 const RUNS: &str = include_str!("../diagram-runs.txt");
@@ -84,7 +85,7 @@ fn english(link: &str, axis: DiagramAxis) -> Diagram {
 #[test]
 fn every_label_is_whole_and_none_overlaps_another() {
     for (width, language) in [(700.0, Language::English), (390.0, Language::Chinese)] {
-        for link in RUNS.lines() {
+        for link in sample(RUNS.lines()) {
             let diagram = Diagram::new(link, DiagramAxis::Causal, width, language);
             let Camera { size, margins, .. } = diagram.camera;
             let plot = Rect { min: Point::new(margins.names, 0.0), ..Rect::from_size(size) };
@@ -105,7 +106,7 @@ fn every_label_is_whole_and_none_overlaps_another() {
 
 #[test]
 fn arrows_run_forwards_and_show_only_real_causality() {
-    for link in RUNS.lines() {
+    for link in sample(RUNS.lines()) {
         let diagram = english(link, DiagramAxis::Causal);
         let plan = &diagram.cache.plan;
         for arrow in plan.arrows.iter().take(60) {
@@ -127,7 +128,7 @@ fn arrows_run_forwards_and_show_only_real_causality() {
 #[test]
 fn steps_in_focus_are_never_left_out() {
     let mut checked = 0;
-    for link in RUNS.lines() {
+    for link in sample(RUNS.lines()) {
         let diagram = english(link, DiagramAxis::Causal);
         let plan = &diagram.cache.plan;
         for step in diagram.focus.iter().filter(|step| **step >= plan.first.max(1)) {
@@ -138,7 +139,7 @@ fn steps_in_focus_are_never_left_out() {
             checked += 1;
         }
     }
-    assert!(checked > 80, "{checked}");
+    assert!(checked > sample_size(5, 80), "{checked}");
 }
 
 #[test]
@@ -307,7 +308,7 @@ fn no_event_is_drawn_after_a_later_one_at_any_step() {
     ];
     let faulty =
         protocols.iter().flat_map(|name| faults.map(|faults| format!("#v1/{name}?{faults}")));
-    for link in RUNS.lines().map(str::to_owned).chain(faulty) {
+    for link in sample(RUNS.lines().map(str::to_owned).chain(faulty)) {
         let mut run = open(&link).expect(&link);
         let mut events = EventCache::default();
         for step in 0..=MAX_STEPS {

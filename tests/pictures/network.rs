@@ -9,6 +9,7 @@ use bivalent::draw::{
 use bivalent::session::{gallery, open};
 use bivalent::wire::{DiagramAxis, EventView, IdentityRc};
 use bivalent::words::Language;
+use bivalent_testing::sample;
 use std::rc::Rc;
 
 /// Panel sizes from a phone with a task above the stage to a desktop.
@@ -149,7 +150,8 @@ fn flaws(picture: &StageLayout) -> Vec<String> {
 #[test]
 fn no_label_overlaps_or_is_cut_off_in_any_scenario() {
     let mut found = Vec::new();
-    for scenario in gallery(Language::English).protocols.iter().flat_map(|it| &it.scenarios) {
+    for scenario in sample(gallery(Language::English).protocols.iter().flat_map(|it| &it.scenarios))
+    {
         let mut run = open(&scenario.link).expect("a valid link");
         let last = scenario.until.min(120);
         for step in [1, last / 3, last * 2 / 3, last] {

@@ -12,6 +12,7 @@ use bivalent::wire::figure::{Figure, TimeDirection};
 use bivalent::wire::fragment::LinkFragment;
 use bivalent::wire::{ColourTheme, EventView, FileContent, HistoryView, RunView};
 use bivalent::words::Language::{self, Chinese, English};
+use bivalent_testing::sample;
 
 const COMPRESSED_LENGTH: f64 = 2400.0;
 const RUNS: &str = include_str!("../diagram-runs.txt");
@@ -88,7 +89,7 @@ fn assert_whole(picture: &DiagramPicture, link: &str) {
 #[test]
 fn no_word_is_dropped_cut_or_covered_at_either_width() {
     let mut faults = Vec::new();
-    for (link, language) in RUNS.lines().zip([English, Chinese].into_iter().cycle()) {
+    for (link, language) in sample(RUNS.lines().zip([English, Chinese].into_iter().cycle())) {
         let run = load(link, language);
         for width in [360.0, 700.0] {
             faults.extend(word_faults(&draw(&run, width), &format!("{link}, width {width}")));

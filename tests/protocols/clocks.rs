@@ -7,6 +7,7 @@ use bivalent::sim::{KeyedRng, LocalClock, Time};
 use bivalent::wire::HybridTimestamp;
 use bivalent::wire::{EventView, PropertyStatus, ShownClocks, VerdictStatus};
 use bivalent::words::Language::English;
+use bivalent_testing::sample_size;
 use std::rc::Rc;
 
 /// Returns a run's events, and for each event the set of those that happened before it.
@@ -73,7 +74,7 @@ fn smaller_lamport_timestamp_does_not_imply_happened_before() {
 fn hybrid_clocks_respect_causality_and_stay_close_to_physical_time() {
     let mut rng = KeyedRng::new(7, 0);
     let (mut ahead, mut highest, mut third, mut fourth) = (0, 0, 0, 0);
-    for seed in 0..50 {
+    for seed in 0..sample_size(10, 50) {
         let protocol = ["lamport", "paxos", "raft", "multi-paxos", "pbft"][seed % 5];
         let clock = |rng: &mut KeyedRng| LocalClock {
             offset: i64::from(rng.below(40)) * 1000,
@@ -163,8 +164,14 @@ fn hybrid_clocks_respect_causality_and_stay_close_to_physical_time() {
             }
         }
     }
-    assert!(third > 1000 && fourth > 1000, "{third} and {fourth} events had such clocks");
-    assert!(ahead > 100 && highest > 3, "{ahead} were ahead, and none counted beyond {highest}");
+    assert!(
+        third > sample_size(100, 1000) && fourth > sample_size(100, 1000),
+        "{third} and {fourth} events had such clocks"
+    );
+    assert!(
+        ahead > sample_size(10, 100) && highest > sample_size(1, 3),
+        "{ahead} were ahead, and none counted beyond {highest}"
+    );
 }
 
 fn property(session: &mut Session, name: &str) -> Option<PropertyStatus> {

@@ -6,6 +6,7 @@ use bivalent::protocols::paxos::Paxos;
 use bivalent::run::{Protocol, Scenario};
 use bivalent::session::{Link, open_at_start};
 use bivalent::words::Language;
+use bivalent_testing::sample_size;
 
 /// Returns a scenario with all kinds of faults, which depends on the seed.
 fn faulty_scenario(seed: u64) -> Scenario {
@@ -51,7 +52,7 @@ fn check_seed(seed: u64, sums: &mut EventCounts<&'static str>) -> Result<(), Str
 
 #[test]
 fn paxos_is_safe_and_terminates_under_random_faults() {
-    let (total, sums) = sweep(5000, check_seed);
+    let (total, sums) = sweep(sample_size(150, 5000), check_seed);
     println!("{total} runs: {sums:?}");
     assert!(sums.values().all(|sum| *sum > total), "something never happened: {sums:?}");
 }

@@ -14,6 +14,7 @@ use bivalent::sim::{Action, Event, KeyedRng, LinkQuality, MessageId, ProcessId, 
 use bivalent::wire::QuorumSystem;
 use bivalent::wire::fragment::LinkEncoding;
 use bivalent::words::Language;
+use bivalent_testing::sample_size;
 use std::collections::BTreeMap;
 
 /// Returns the default scenario with the given parameters and interventions.
@@ -632,7 +633,7 @@ fn check_scenario(scenario: &Scenario, sums: &mut EventCounts<&'static str>) -> 
 
 #[test]
 fn pbft_is_safe_and_terminates_under_random_byzantine_faults() {
-    let (total, sums) = sweep(2000, check_seed);
+    let (total, sums) = sweep(sample_size(40, 2000), check_seed);
     println!("{total} runs: {sums:?}");
     for (name, least) in [("executed", 5), ("views entered", 2), ("messages lost", 5), ("turns", 5)]
     {

@@ -10,6 +10,7 @@ use bivalent::wire::figure::Figure;
 use bivalent::wire::what_if::WhatIf;
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent_content::cases::Entry;
+use bivalent_testing::sample;
 use std::fs;
 use std::path::PathBuf;
 
@@ -61,7 +62,7 @@ fn settings(what_if: &WhatIf) -> String {
 
 #[test]
 fn each_figure_shows_a_failure_that_the_search_finds() {
-    for case in CASES {
+    for case in sample(CASES) {
         let link = first_run(case, English);
         let mut scenario = Link::read(&link).expect("a valid link").scenario;
         let mut run = open(&link).expect("a valid link");
@@ -78,6 +79,7 @@ fn each_figure_shows_a_failure_that_the_search_finds() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn false_fixes_are_refuted_and_real_ones_are_not() {
     for case in CASES {
         let link = resolve(case, &block(case, English), English);

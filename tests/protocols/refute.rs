@@ -3,6 +3,7 @@
 use crate::support::sweep::{EventCounts, catch_panic, sweep};
 use bivalent::refute::{CheckResult, check_scenario_verdicts, check_verdicts, random_run};
 use bivalent::session::Link;
+use bivalent_testing::{sample, sample_size};
 use std::sync::atomic::{AtomicU32, Ordering};
 
 /// Regression cases: runs that once had a wrong verdict or explanation.
@@ -74,7 +75,7 @@ const REGRESSIONS: &[&str] = &[
 
 #[test]
 fn no_verdict_of_a_random_run_is_refuted() {
-    let (total, _) = sweep(400, |seed, _: &mut EventCounts<&str>| {
+    let (total, _) = sweep(sample_size(6, 400), |seed, _: &mut EventCounts<&str>| {
         catch_panic(|| check_scenario_verdicts(&random_run(seed)))?.map_err(|found| {
             let link = Link { scenario: found.scenario, checks: Vec::new() }.write();
             format!("{}: {}\n{link}", found.claim, found.description)
@@ -85,7 +86,7 @@ fn no_verdict_of_a_random_run_is_refuted() {
 
 #[test]
 fn regression_cases_are_not_refuted() {
-    for link in REGRESSIONS {
+    for link in sample(REGRESSIONS) {
         let scenario = Link::read(link).expect("a good link").scenario;
         let found =
             check_scenario_verdicts(&scenario).err().map(|found| (found.claim, found.description));

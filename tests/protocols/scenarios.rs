@@ -177,6 +177,7 @@ fn overlay_view_names_each_injected_bug() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_process_decides_after_termination_is_reported_impossible() {
     let mut impossible = 0;
     let rules =
@@ -264,6 +265,7 @@ fn modified_scenario_is_marked_and_loses_its_description() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn inapplicable_scenario_interventions_are_dropped_with_one_warning() {
     let gallery = gallery(English);
     let scenarios = gallery.protocols.iter().flat_map(|protocol| &protocol.scenarios);

@@ -5,6 +5,7 @@ use bivalent::session::{Session, open};
 use bivalent::wire::fragment::pack;
 use bivalent::wire::{EventView, RunView};
 use bivalent::words::Language::English;
+use bivalent_testing::sample_size;
 
 const COINS: &str = include_str!("../../src/protocols/programs/snapshot/program.py");
 
@@ -60,13 +61,13 @@ fn snapshot_is_consistent_only_with_fifo_channels() {
         values(&session.view(English), "counted").iter().sum()
     };
     let (mut fewer, mut more) = (0, 0);
-    for seed in 0..250 {
+    for seed in 0..sample_size(50, 250) {
         assert_eq!(counted(seed, "fifo=1"), 30, "{seed}");
         let found = counted(seed, "reorder=500&jitter=40");
         fewer += u32::from(found < 30);
         more += u32::from(found > 30);
     }
-    assert!(fewer > 5 && more > 5, "{fewer} fewer, {more} more");
+    assert!(fewer > sample_size(0, 5) && more > sample_size(0, 5), "{fewer} fewer, {more} more");
 }
 
 #[test]

@@ -100,6 +100,7 @@ fn ben_or_chandra_toueg_and_dls_stay_undecided_under_the_adversary() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn adversary_blocks_primary_backup_but_not_a_quorum_register() {
     for seed in 0..20 {
         let seed = seed.to_string();

@@ -77,6 +77,7 @@ fn attempt(start: &str, solution: &str, condition: &str, faults: FaultBudget) ->
 }
 
 #[test]
+#[ignore = "slow"]
 fn wrong_programs_are_refuted_within_a_fixed_number_of_rounds() {
     for (source, parameters, needs) in [
         (include_str!("../programs/raft_election-vote_not_on_disk.py"), "", "crash"),
@@ -180,6 +181,7 @@ fn explore_warns_about_vacuous_properties_and_options() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn explore_reports_a_violation_at_the_start_and_exits_with_1() {
     let (attempts, no_property) = ("#v1/attempts?n=2&rule=own", "#v1/lamport?bug=no-jump&at=60");
     for link in [attempts, no_property] {
@@ -195,6 +197,7 @@ fn explore_reports_a_violation_at_the_start_and_exits_with_1() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn wrong_paxos_acceptors_do_not_solve_the_task() {
     let start = own::exercise_on("paxos").expect("there is one").scenario;
     let start = link(&unpack(start.settings.text_value(&own::CODE)).expect("it is a program"), "");
@@ -258,6 +261,7 @@ fn result_for(link: &str, options: &[&str], property: &str) -> (Option<i32>, Str
 }
 
 #[test]
+#[ignore = "slow"]
 fn table_gives_a_tick_only_to_what_was_proved() {
     let reliable = "links: assume = 'fifo', 'reliable'\n";
     let counter = "ticks = 0\ndef on_tick():\n    ticks += 1\n    set_timer('tick', 10)\n";

@@ -10,6 +10,7 @@ use bivalent::session::Link;
 use bivalent::sim::{Action, Event, KeyedRng, Process, ProcessId, TimerId};
 use bivalent::wire::fragment::pack;
 use bivalent::wire::property::is_assumption;
+use bivalent_testing::sample_size;
 
 const MAX_STATES: usize = 30_000;
 
@@ -84,6 +85,7 @@ fn search_before_violation(protocol: AnyProtocol, scenario: &Scenario) -> Vec<(u
 }
 
 #[test]
+#[ignore = "slow"]
 fn search_finds_the_violations_of_every_protocols_scenarios() {
     let (mut count, mut missed) = (0, Vec::new());
     for protocol in AnyProtocol::ALL {
@@ -212,7 +214,7 @@ fn property_against(run: &RunState<Own>, reads_crashes: bool) -> String {
 fn search_reaches_the_states_of_random_runs_of_random_programs() {
     for (declarations, parameters, verbs) in MODELS {
         let mut count = 0;
-        for seed in 0..100 {
+        for seed in 0..sample_size(3, 100) {
             let source = format!("{declarations}\n{}", random_program(&mut KeyedRng::new(seed, 0)));
             let play = |source: &str| {
                 let link = format!("#v1/own?n=2&seed={seed}&code={}{parameters}", pack(source));
@@ -234,7 +236,7 @@ fn search_reaches_the_states_of_random_runs_of_random_programs() {
                 count += u32::from(result.is_some());
             }
         }
-        assert!(count > 80, "{declarations}{parameters}: only {count} searches");
+        assert!(count > sample_size(0, 80), "{declarations}{parameters}: only {count} searches");
     }
 }
 
@@ -274,6 +276,7 @@ fn finite_program(rng: &mut KeyedRng) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn reduction_preserves_the_verdicts_of_random_programs_with_declarations() {
     let mut loops = 0;
     for (model, declarations) in (0..).zip([

@@ -129,16 +129,19 @@ fn cross_check(recovery: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn proofs_hold_in_random_runs_with_crash_stop() {
     cross_check("stop");
 }
 
 #[test]
+#[ignore = "slow"]
 fn proofs_hold_in_random_runs_with_stable_storage() {
     cross_check("stable");
 }
 
 #[test]
+#[ignore = "slow"]
 fn proofs_hold_in_random_runs_with_amnesia() {
     cross_check("amnesia");
 }

@@ -76,6 +76,7 @@ fn every_injected_paxos_bug_is_found_and_replays() {
 
 /// The page visits a million configurations in one or two seconds.
 #[test]
+#[ignore = "slow"]
 fn rarest_paxos_bugs_are_found_within_about_a_million_configurations() {
     let two_timeouts = FaultBudget { timeouts: 2, ..FaultBudget::default() };
     let one_of_each = FaultBudget { crashes: 1, timeouts: 1, duplicates: 1, lies: 0 };
@@ -95,6 +96,7 @@ fn rarest_paxos_bugs_are_found_within_about_a_million_configurations() {
 /// Omits two bugs for which this takes too long: `count-by-value` needs 26 steps, as
 /// `--reduce merging` shows, and the minimum for `ballot-reuse` is unknown.
 #[test]
+#[ignore = "slow"]
 fn search_continues_until_it_has_a_lower_bound_on_the_counterexample() {
     let crash = FaultBudget { crashes: 1, ..FaultBudget::default() };
     let timeout = FaultBudget { timeouts: 1, ..FaultBudget::default() };
@@ -148,6 +150,7 @@ fn both_exhaust<P: Protocol + Default, D: PartialEq + Debug + 'static>(
 }
 
 #[test]
+#[ignore = "slow"]
 fn stateright_agrees_on_state_counts_and_verdicts() {
     for settings in [&[][..], &[("acceptor", "strict")], &[("n", "4"), ("proposers", "1")]] {
         let settings = [&[("n", "3"), ("learn", "off")], settings].concat();
@@ -177,6 +180,7 @@ fn two_phase_commit_needs_all_votes_to_commit() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_searches_find_injected_pbft_bugs() {
     let two_clients = [("n", "6"), ("clients", "2")];
     let two_requests = [("requests", "2"), ("auth", "macs")];
@@ -215,6 +219,7 @@ fn first_random_finding(
 
 /// The search starts just after a client is asked to write a value and read it back.
 #[test]
+#[ignore = "slow"]
 fn random_search_finds_a_byzantine_stale_read_in_pbft() {
     let asks = "do=ask.4.put-a.7;ask.4.get-a";
     let mut run =
@@ -228,6 +233,7 @@ fn random_search_finds_a_byzantine_stale_read_in_pbft() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_pbft_tolerates_one_byzantine_replica() {
     let faults = FaultBudget { lies: 1, timeouts: 1, ..FaultBudget::default() };
     assert_eq!(first_random_finding(&open("#v1/pbft").expect("it opens"), faults, 10), None);
@@ -282,6 +288,7 @@ impl ReductionCounts {
 }
 
 #[test]
+#[ignore = "slow"]
 fn reductions_preserve_verdicts() {
     let mut attempts = ReductionCounts::default();
     let duplicate = FaultCounts { duplicates: 1, ..FaultCounts::NONE };
@@ -311,6 +318,7 @@ fn reductions_preserve_verdicts() {
 
 /// Raft has too many monitor states to enumerate, so its reductions compare the monitors' inputs.
 #[test]
+#[ignore = "slow"]
 fn reductions_preserve_the_verdicts_of_raft() {
     let mut raft = ReductionCounts::default();
     for bug in ["none", "vote-for-anybody"] {
@@ -387,6 +395,7 @@ fn value_is_final_only_if_no_run_decides_another() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn counterexamples_from_built_in_scenarios_replay() {
     let mut found = 0;
     for scenario in gallery(Language::English).protocols.iter().flat_map(|one| &one.scenarios) {
@@ -453,6 +462,7 @@ fn negative_result_states_its_coverage() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn violation_is_avoidable_only_before_it_occurs() {
     let violated = |run: &mut Session| {
         run.view(Language::English).lanes.iter().any(|property| {
@@ -475,6 +485,7 @@ fn violation_is_avoidable_only_before_it_occurs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn deadlocks_are_found_or_proven_absent() {
     for (link, crashes, is_stuck) in [
         ("#v1/attempts?rule=appointed&n=3", 0, false),

@@ -73,6 +73,7 @@ fn violation_after_the_last_intervention_ends_a_counterexample() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn injected_liveness_bugs_are_found() {
     for link in [
         "ben-or?bug=no-coin",
@@ -102,28 +103,33 @@ fn at_both_sizes(protocols: &[&str]) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_paxos_recovers() {
     assert_recovers(at_both_sizes(&["paxos"]), 10_000);
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_consensus_protocols_recover() {
     let all = ["ben-or", "chandra-toueg", "dls", "initially-dead", "commit", "ring"];
     assert_recovers(at_both_sizes(&all), 10_000);
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_services_recover() {
     let all = ["raft", "multi-paxos", "register", "primary-backup", "mutex", "total-order"];
     assert_recovers(at_both_sizes(&all), 10_000);
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_pbft_recovers() {
     assert_recovers(["pbft?n=5", "pbft?n=6"].map(String::from), 10_000);
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_protocols_pass_with_other_settings() {
     let links = [
         "paxos?n=3&elect=on",
@@ -182,6 +188,7 @@ fn blocking_crashes_are_proved_and_name_their_assumption() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn early_timeouts_cause_a_livelock_that_ends_once_messages_are_timely() {
     let mut links = at_both_sizes(&["paxos", "raft", "chandra-toueg", "dls"]);
     links.push("paxos?proposers=0&learn=off&do=ask.0.propose.1;30:ask.4.propose.2&at=0".to_owned());
@@ -269,6 +276,7 @@ fn run_that_never_terminates_names_its_own_reason() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn pbft_livelocks_while_each_primary_is_delayed() {
     let found = nontermination("pbft", 0).expect("the views keep changing");
     assert_eq!(found.kind, FindingKind::ReplayedLoop);
@@ -277,6 +285,7 @@ fn pbft_livelocks_while_each_primary_is_delayed() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn simulated_runs_take_their_requests_and_faults_from_the_property_and_the_link() {
     for (link, property) in [
         ("pbft?n=6&clients=2&reads=on&bug=cheap-reads", "linearizable"),

@@ -77,6 +77,7 @@ fn common_result(search: &str) -> (Option<i32>, Value) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_protocol_has_one_result_for_any_number_of_workers() {
     for (path, protocol, entry) in catalog_files() {
         let (path, name) = (path.display(), protocol.info().name);

@@ -25,16 +25,19 @@ fn assert_bugs_are_found(is_selected: fn(&str) -> bool) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn injected_pbft_bugs_are_found() {
     assert_bugs_are_found(|protocol| protocol == "pbft");
 }
 
 #[test]
+#[ignore = "slow"]
 fn injected_multi_paxos_bugs_are_found() {
     assert_bugs_are_found(|protocol| protocol == "multi-paxos");
 }
 
 #[test]
+#[ignore = "slow"]
 fn injected_bugs_of_other_protocols_are_found() {
     assert_bugs_are_found(|protocol| protocol != "pbft" && protocol != "multi-paxos");
 }
@@ -58,11 +61,13 @@ fn counterexamples(run: &Session, rounds: u64) -> Vec<Counterexample> {
 
 /// If timers could fire at any time, about one round in seven would report a violation.
 #[test]
+#[ignore = "slow"]
 fn lease_reads_get_no_false_positive_from_untimely_timers() {
     assert_eq!(counterexamples(&open("#v1/raft?n=3&clients=lease").expect("it opens"), 40), []);
 }
 
 #[test]
+#[ignore = "slow"]
 fn lease_after_transfer_bug_is_found_by_a_leadership_transfer() {
     let search = run_portfolio(&open_with_bug("raft", "lease-after-transfer"), u64::MAX);
     let found = search.counterexample().expect("there is a counterexample");
@@ -97,6 +102,7 @@ fn counterexample_switches_to_the_timed_schedule_only_if_it_depends_on_clocks() 
 
 /// Two elections take a dozen steps, but the random runs that find them have up to 250.
 #[test]
+#[ignore = "slow"]
 fn counterexample_is_shrunk_by_removing_unneeded_elections() {
     let mut steps: Vec<u32> = counterexamples(&open_with_bug("raft", "forget-vote"), 40)
         .iter()
@@ -107,6 +113,7 @@ fn counterexample_is_shrunk_by_removing_unneeded_elections() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn negative_result_mentions_further_requests_only_where_possible() {
     let describe =
         |link| run_portfolio(&open(link).expect("it opens"), 100_000).describe(Language::English);
@@ -117,6 +124,7 @@ fn negative_result_mentions_further_requests_only_where_possible() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn exhaustive_round_stops_at_the_memory_limit_without_a_proof() {
     let faults = FaultBudget { timeouts: 2, lies: 1, ..FaultBudget::default() };
     let round = SearchRound::Exhaustive { faults, most: 5_000_000 };
@@ -130,6 +138,7 @@ fn exhaustive_round_stops_at_the_memory_limit_without_a_proof() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn round_takes_few_steps_if_steps_are_expensive() {
     let run = open("#v1/raft?n=3&commands=100000").expect("it opens");
     let limits = FaultBudget { timeouts: 12, ..FaultBudget::default() };
@@ -142,6 +151,7 @@ fn round_takes_few_steps_if_steps_are_expensive() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_method_works_with_one_or_two_processes() {
     for protocol in ["paxos", "raft", "pbft", "ben-or", "register"] {
         for n in [1, 2] {
@@ -170,6 +180,7 @@ fn every_exception_names_an_injected_bug() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_protocols_have_no_counterexample() {
     for name in [
         "paxos?n=3",
@@ -227,6 +238,7 @@ fn pastry_search_tries_a_crash_and_a_restart() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn pastry_search_accepts_a_restart_beside_a_join() {
     let run = open("#v1/pastry?bits=6&ids=000,220&joins=030").expect("it opens");
     assert_eq!(run_portfolio(&run, 400_000).counterexample(), None);
@@ -249,6 +261,7 @@ fn two_lupastry_joins_keep_delivery_correct_in_every_order() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_rounds_propose_values_if_only_the_script_does() {
     let link = "#v1/paxos?proposers=0&learn=off&do=ask.0.propose.1&bug=";
     for (bug, step) in [("wrong-pick", 0), ("wrong-pick", 3), ("none", 0)] {
@@ -263,6 +276,7 @@ fn random_rounds_propose_values_if_only_the_script_does() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn bug_that_needs_several_epochs_is_found() {
     let source = include_str!("../programs/streamlet-any_three.py");
     let run = open(&format!("#v1/own?n=4&code={}", pack(source))).expect("it opens");

@@ -42,6 +42,7 @@ fn shown(run: &Session) -> ShownFinding {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_searchable_bug_in_any_first_screen_is_found() {
     let mut bugs = searchable_bugs();
     bugs.retain(|(protocol, bug)| {
@@ -52,6 +53,7 @@ fn any_searchable_bug_in_any_first_screen_is_found() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_bug_in_any_first_screen_has_a_scenario_to_fall_back_on() {
     let mut bugs = injected_bugs();
     bugs.retain(|(protocol, bug)| {
@@ -94,6 +96,7 @@ fn values_that_a_search_makes_up_are_letters_or_small() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn tick_needs_an_exhaustive_search_with_the_tolerated_fault() {
     for (protocol, max_states, conclusion) in
         [("paxos", 600_000, Conclusion::Verified), ("pbft", 0, Conclusion::Unproved)]

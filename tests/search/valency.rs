@@ -98,6 +98,7 @@ fn unfinished_search_claims_no_valency() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn proof_keeps_the_run_bivalent_and_fair() {
     for link in [FLP_LINK, "#v1/paxos?n=3&jitter=0&name=undecided"] {
         let mut run = open(link);

@@ -6,6 +6,7 @@ use bivalent::run::Protocol;
 use bivalent::session::{Session, gallery, open, plain_link};
 use bivalent::wire::{CLEAN_RUN, Move, OutcomeKind, ProcessStatus, RunView};
 use bivalent::words::Language::English;
+use bivalent_testing::sample;
 use bivalent_wire::Outcome;
 
 /// Opens the run that a protocol's first screen begins with.
@@ -82,12 +83,13 @@ fn try_everything(session: &mut Session, until: u32, crashes_each: bool) {
 fn every_action_on_a_first_screen_reaches_an_outcome() {
     let openings: Vec<_> = AnyProtocol::ALL.iter().filter_map(|it| it.opening()).collect();
     assert!(openings.len() >= 22, "all but the two editors");
-    for scenario in openings.into_iter().map(|opening| opening.scenario) {
+    for scenario in sample(openings.into_iter().map(|opening| opening.scenario)) {
         try_everything(&mut opening(scenario.protocol), scenario.at, true);
     }
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_action_in_a_first_scenario_reaches_an_outcome() {
     for protocol in gallery(English).protocols.iter().filter(|it| it.name != "diagram") {
         let first = &protocol.scenarios[0];
@@ -97,7 +99,7 @@ fn every_action_in_a_first_scenario_reaches_an_outcome() {
 
 #[test]
 fn suggested_follow_ups_and_remedies_can_be_performed() {
-    for protocol in AnyProtocol::ALL.iter().filter(|protocol| protocol.screen().is_some()) {
+    for protocol in sample(AnyProtocol::ALL.iter().filter(|protocol| protocol.screen().is_some())) {
         let name = protocol.info().name;
         for offered in opening(name).view(English).screen.buttons {
             let mut session = opening(name);

@@ -14,6 +14,7 @@ use bivalent::sim::{Engine, Event, ObservedEffect, Observer, Process, Time, dige
 use bivalent::wire::overlay::{OverlayCommand, OverlayView};
 use bivalent::wire::{ColourTheme, DiagramAxis, FigureOptions};
 use bivalent::words::Language;
+use bivalent_testing::sample;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
@@ -191,7 +192,7 @@ fn record(scenario: &Scenario) -> (Vec<String>, Vec<(u64, u128)>) {
 
 #[test]
 fn two_runs_of_a_link_make_identical_random_draws() {
-    for link in links() {
+    for link in sample(links()) {
         let scenario = Link::read(&link).unwrap_or_else(|error| panic!("{link}: {error}")).scenario;
         let run = || record(&scenario);
         let ((draws, steps), (again, steps_again)) = (run(), run());
@@ -207,6 +208,7 @@ fn two_runs_of_a_link_make_identical_random_draws() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn different_seeds_give_different_runs() {
     let mut digests: Vec<String> = links().map(|link| line(&link)).collect();
     digests.iter_mut().for_each(|line| line.replace_range(..line.len() - 16, ""));

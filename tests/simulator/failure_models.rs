@@ -46,6 +46,7 @@ fn failed_process_cannot_change_its_model() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn search_respects_each_process_failure_model() {
     let searched = |interventions: &str| {
         let mut run = open("#v1/paxos?n=3&learn=off&crashes=amnesia").expect("it opens");

@@ -22,6 +22,7 @@ fn program(n: u32, statement: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn unbounded_growth_names_the_limit_and_the_line() {
     for statement in
         ["send([0] * 5000, \"m\", 0)", "send(everyone, \"m\", big)", "deliver(big)", "log(big)"]
@@ -47,6 +48,7 @@ fn limit_ends_the_run_at_a_fixed_step_and_earlier_steps_stay_usable() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_view_shows_the_limit_as_its_first_warning() {
     let view = run_to_end(&program(1, "log(big)")).view(Language::Chinese);
     assert!(view.quiescent && view.warnings[0].contains("300 MB"), "{:?}", view.warnings);

@@ -17,6 +17,7 @@ use bivalent::wire::{
 };
 use bivalent::words::Language;
 use bivalent::worker::Worker;
+use bivalent_testing::sample_size;
 use serde::Serialize;
 use serde_json::Value;
 
@@ -546,7 +547,7 @@ fn report(user: &RandomUser, error: &str) -> String {
 
 #[test]
 fn random_commands_preserve_all_invariants() {
-    let (users, done) = sweep(USERS, |seed, done| {
+    let (users, done) = sweep(sample_size(6, USERS), |seed, done| {
         let mut user = RandomUser::new(seed);
         let result = catch_panic(|| user.play(seed));
         result.map_err(|error| report(&user, &error))?;

@@ -14,6 +14,7 @@ use bivalent::run::{LoggedEffect, Protocol, TimeMachine};
 use bivalent::session::{Link, Session, gallery, open, restore};
 use bivalent::wire::{EventView, RunView};
 use bivalent::words::Language::{Chinese, English};
+use bivalent_testing::sample_size;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
@@ -172,7 +173,7 @@ fn apply(session: &mut Box<Session>, one: &UserAction) {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 150,
+        cases: sample_size(10, 150),
         failure_persistence: None,
         ..ProptestConfig::default()
     })]
@@ -317,7 +318,7 @@ fn intervention_list_is_atomic_and_one_undo_group() {
 #[test]
 fn branch_is_unchanged_when_revisited() {
     for name in AnyProtocol::ALL.iter().map(|one| one.info().name) {
-        for seed in 0..10 {
+        for seed in 0..sample_size(1, 10) {
             let mut session = opened(&run_link(name, &format!("seed={seed}")));
             session.seek(80);
             let (root, whole) = (session.view(English).branches[0].id, events(&session, 80));
@@ -368,6 +369,7 @@ fn stays_bounded<P: Protocol + Default>(link: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn snapshots_stay_few_and_small_over_100000_steps() {
     stays_bounded::<LamportClocks>("#v1/lamport?pattern=ring");
     stays_bounded::<LamportClocks>("#v1/lamport?schedule=async&n=3&dup=300");
@@ -439,6 +441,7 @@ fn causes_of_a_step_do_not_depend_on_later_steps() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn evicted_log_pages_are_rebuilt_identically() {
     assert_evicted_log_is_rebuilt::<LamportClocks>(
         "#v1/lamport?n=9&pattern=random&storm=400&dup=50",
@@ -457,6 +460,7 @@ fn log_of_a_long_run_takes_at_most_53_bytes_per_event() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn branch_from_a_long_run_matches_a_straight_run() {
     let mut session = opened("#v1/lamport?n=5&pattern=random");
     for at in [1022, 1023, 1024, 1025, 2048] {

@@ -40,6 +40,7 @@ const BUSY: [&str; 3] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn view_stays_small_in_the_busiest_runs() {
     let protocols = gallery(Language::English).protocols;
     let links = protocols.iter().flat_map(|protocol| largest(&protocol.name));
@@ -63,6 +64,7 @@ fn view_stays_small_in_the_busiest_runs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn view_lists_held_messages_and_those_due_first() {
     let mut session = open("#v1/paxos?n=50&proposers=50").expect("a good link");
     session.step(20);

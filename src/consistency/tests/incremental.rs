@@ -5,6 +5,7 @@ use crate::{
     ConsistencyVerdict, DEFAULT_LIMIT, History, IncrementalChecker, Operation, OrderConstraint,
     Register, RegisterAction, Value, check_linearizability, check_sequential_consistency,
 };
+use bivalent_testing::sample_size;
 
 /// A store that executes each operation atomically at a random time between its invocation and
 /// response.
@@ -104,7 +105,7 @@ enum Event {
 fn incremental_verdicts_match_whole_history() {
     for order in [OrderConstraint::RealTime, OrderConstraint::Program] {
         let (mut yes, mut no) = (0, 0);
-        for seed in 0..400 {
+        for seed in 0..sample_size(20, 400) {
             let mut incremental = IncrementalChecker::new(order, 0.into());
             play(seed, 150, [30, 40], |all, event| {
                 let index = match event {
@@ -132,7 +133,10 @@ fn incremental_verdicts_match_whole_history() {
                 is_explained
             });
         }
-        assert!(yes > 5_000 && no > 100, "{order:?}: {yes} and {no}");
+        assert!(
+            yes > sample_size(250, 5_000) && no > sample_size(5, 100),
+            "{order:?}: {yes} and {no}"
+        );
     }
 }
 

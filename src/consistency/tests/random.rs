@@ -10,6 +10,7 @@ use crate::{
     VersionedAction, VersionedEntry, check_linearizability, check_sequential_consistency,
     required_initial_values, zones,
 };
+use bivalent_testing::sample_size;
 use std::sync::Arc;
 
 /// A deterministic random number generator (SplitMix64).
@@ -167,6 +168,7 @@ fn compare<O: ReferenceModel + std::fmt::Debug>(
 ) where
     O::Action: std::fmt::Debug,
 {
+    let count = sample_size(count / 20, count);
     let mut yes = 0;
     for seed in 0..count {
         let mut rng = TestRng(seed);
@@ -230,7 +232,7 @@ fn versioned_entries_agree_with_brute_force() {
 #[test]
 fn inferred_initial_values_make_the_order_legal() {
     let mut inferred = 0;
-    for seed in 0..20_000 {
+    for seed in 0..sample_size(2000, 20_000) {
         let actions = [numbers, texts, sums][seed as usize % 3];
         let mut history =
             random_history(&mut TestRng(seed), Register::with_unknown_initial(), 1, actions);
@@ -251,14 +253,14 @@ fn inferred_initial_values_make_the_order_legal() {
         }
         inferred += u32::from(!firsts.is_empty());
     }
-    assert!(inferred > 2000, "{inferred}");
+    assert!(inferred > sample_size(200, 2000), "{inferred}");
 }
 
 #[test]
 fn exclusions_agree_with_trying_each_allowed_initial_value() {
     let is_yes = |verdict: &ConsistencyVerdict| matches!(verdict, ConsistencyVerdict::Yes { .. });
     let (mut assumed, mut refused) = (0, 0);
-    for seed in 0..5000 {
+    for seed in 0..sample_size(500, 5000) {
         let unknown =
             random_history(&mut TestRng(seed), Register::with_unknown_initial(), 1, numbers);
         let mut exclusions = crate::InitialValueExclusions::default();
@@ -291,7 +293,10 @@ fn exclusions_agree_with_trying_each_allowed_initial_value() {
             assumed += u32::from(first.is_some());
         }
     }
-    assert!(assumed > 100 && refused > 100, "{assumed} {refused}");
+    assert!(
+        assumed > sample_size(10, 100) && refused > sample_size(10, 100),
+        "{assumed} {refused}"
+    );
 }
 
 /// Makes the values of all writes distinct.
@@ -307,7 +312,8 @@ pub fn with_distinct_writes(mut history: History<Register>) -> History<Register>
 #[test]
 fn zones_agree_with_the_general_search_and_with_brute_force() {
     let mut yes = 0;
-    for seed in 0..30_000 {
+    let seeds = sample_size(1500, 30_000);
+    for seed in 0..seeds {
         let action = |rng: &mut TestRng| match rng.below(2) {
             0 => RegisterAction::Write(Value::default()),
             _ => RegisterAction::Read(Some(Value::from(rng.below(5) as i64 - 1))),
@@ -330,5 +336,5 @@ fn zones_agree_with_the_general_search_and_with_brute_force() {
             Order::RealTime,
         ));
     }
-    assert!((3_000..27_000).contains(&yes), "{yes}");
+    assert!((seeds / 10..seeds * 9 / 10).contains(&yes), "{yes}");
 }

@@ -4,6 +4,7 @@ use super::random::{TestRng, random_history, with_distinct_writes};
 use crate::{
     History, Operation, Register, RegisterAction, Value, WeakModel, WeakVerdict, check_weak_model,
 };
+use bivalent_testing::sample_size;
 
 type Action = RegisterAction;
 
@@ -133,7 +134,7 @@ fn weak_models_agree_with_brute_force() {
     };
     for model in WeakModel::ALL {
         let mut broken = 0;
-        for seed in 0..60_000 {
+        for seed in 0..sample_size(3000, 60_000) {
             let register = Register::new(Value::from(-1));
             let history = with_distinct_writes(random_history(
                 &mut TestRng(seed),
@@ -165,7 +166,7 @@ fn weak_models_agree_with_brute_force() {
                 WeakVerdict::Unknown => panic!("it can be told"),
             }
         }
-        assert!(broken > 20, "{model:?} was broken {broken} times");
+        assert!(broken > sample_size(0, 20), "{model:?} was broken {broken} times");
     }
 }
 
@@ -216,7 +217,7 @@ fn initial_value_that_is_also_written_can_explain_reads() {
     let mut explained = 0;
     for model in WeakModel::ALL {
         let mut broken = 0;
-        for seed in 0..20_000 {
+        for seed in 0..sample_size(2000, 20_000) {
             let register = match seed % 2 {
                 0 => Register::with_unknown_initial(),
                 _ => Register::new(Value::from(1)),
@@ -240,9 +241,9 @@ fn initial_value_that_is_also_written_can_explain_reads() {
                 WeakVerdict::NeverWritten(_) | WeakVerdict::Unknown => {}
             }
         }
-        assert!(broken > 5, "{model:?} was broken {broken} times");
+        assert!(broken > sample_size(0, 5), "{model:?} was broken {broken} times");
     }
-    assert!(explained > 20, "{explained} were explained by a first value");
+    assert!(explained > sample_size(2, 20), "{explained} were explained by a first value");
 }
 
 #[test]

@@ -6,6 +6,7 @@ use crate::harness::{
 use bivalent_language::{
     Faults, FlowGraph, MAX_MEMORY, Message, Process, Program, Shown, Stimulus, Value, compile,
 };
+use bivalent_testing::sample_size;
 use bivalent_wire::words::Language;
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -154,7 +155,7 @@ fn statement() -> impl Strategy<Value = String> {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 1500,
+        cases: sample_size(150, 1500),
         rng_seed: RngSeed::Fixed(1),
         failure_persistence: None,
         ..ProptestConfig::default()

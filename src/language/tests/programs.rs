@@ -131,6 +131,7 @@ fn commits_one_log(source: &str, committed: &mut usize) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn raft_log_is_safe_only_with_persistence_and_the_election_restriction() {
     let raft = example_source("raft-log");
     let mut committed = 0;
@@ -143,6 +144,7 @@ fn raft_log_is_safe_only_with_persistence_and_the_election_restriction() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn exercises_violate_the_properties_that_the_examples_satisfy() {
     let disagrees = |source: &str, crashes| {
         (0..300).any(|seed| {

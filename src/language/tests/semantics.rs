@@ -76,7 +76,7 @@ fn property_reads_attributes_through_function_values() {
 
 #[test]
 #[ignore = "needs the external data set in ../shared/data/programs"]
-fn course_programs_are_accepted_as_first_written() {
+fn external_course_programs_are_accepted_as_first_written() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let files = root.join("../shared/data/programs").read_dir().expect("the data set");
     let paths = files.map(|file| file.expect("a file").path());

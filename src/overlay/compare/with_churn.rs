@@ -181,6 +181,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn more_churn_costs_more_maintenance() {
         let (calm, busy) = (compared(36_000, 0, 150), compared(900, 0, 150));
         for (calm, busy) in calm.iter().zip(&busy) {

@@ -4,6 +4,7 @@ use crate::state::pacing::{NORMAL_SPEED_INDEX, PLAYBACK_SPEEDS, PacingDecision, 
 use bivalent_draw::{PreviousFrame, Size, StageLayout, StageViewport};
 use bivalent_playground as session;
 use bivalent_playground::worker::Worker;
+use bivalent_testing::{sample, sample_size};
 use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Command, IdentityRc, NextStep, Request, RunView, StopCondition};
 use std::collections::BTreeMap;
@@ -169,7 +170,7 @@ fn lessons_and_post() -> Vec<String> {
 fn significant_events_are_shown_long_enough() {
     let links = [scenarios(), lessons_and_post()].concat();
     assert!(links.len() > 100, "{} links", links.len());
-    for link in links {
+    for link in sample(links) {
         let seen = play(&link, NORMAL_SPEED_INDEX);
         for (step, (coming, shown, on_clock)) in seen.steps.iter().enumerate() {
             let expected = match (coming.violates, coming.matters) {
@@ -190,7 +191,7 @@ fn significant_events_are_shown_long_enough() {
 #[test]
 fn playback_stops_at_the_violation_at_every_speed() {
     let mut found = 0;
-    for link in [scenarios(), lessons_and_post()].concat() {
+    for link in sample([scenarios(), lessons_and_post()].concat()) {
         let mut worker = Worker::default();
         let from = open(&mut worker, &link).step;
         let until = Command::Until { until: StopCondition::Violation, steps: 60 };
@@ -201,7 +202,7 @@ fn playback_stops_at_the_violation_at_every_speed() {
             assert!(seen.violated && seen.last.step == view.step, "{link} from {from} at {speed}");
         }
     }
-    assert!(found > 10, "{found} runs violate something");
+    assert!(found > sample_size(3, 10), "{found} runs violate something");
 }
 
 #[test]

@@ -354,6 +354,7 @@ mod tests {
 
     /// Two-phase commit, Paxos, Raft, Ben-Or, Chandra-Toueg, Dwork-Lynch-Stockmeyer, PBFT.
     #[test]
+    #[ignore = "slow"]
     fn protocols_tolerate_the_failures_their_papers_claim() {
         let signs = |row: FailureRow| {
             let sign = |cell: &FailureCell| {

@@ -3,6 +3,7 @@
 use super::TwoPhaseCommit;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, TimeMachine};
+use bivalent_testing::sample_size;
 use bivalent_wire::words::Language;
 
 /// Runs a scenario. Returns the final status of each property and the outcome at each process.
@@ -43,7 +44,7 @@ fn commits_if_and_only_if_all_vote_yes() {
 #[test]
 fn random_faults_preserve_safety_and_recovery_terminates() {
     let back = "4000:join;link.all.0.0.0;recover.0;recover.1;recover.2;recover.3";
-    for seed in 0..200 {
+    for seed in 0..sample_size(20, 200) {
         let seed = seed.to_string();
         let set = [("n", "4"), ("storm", "20"), ("loss", "150"), ("dup", "100"), ("seed", &*seed)];
         let scenario = TwoPhaseCommit.scripted_scenario(&set, back, 0);

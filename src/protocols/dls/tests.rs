@@ -3,6 +3,7 @@
 use super::Dls;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, TimeMachine};
+use bivalent_testing::sample_size;
 
 /// Runs a scenario and returns the final status of each property.
 fn run_to_end(seed: u32, set: &[(&str, &str)]) -> Vec<(&'static str, VerdictStatus)> {
@@ -15,7 +16,7 @@ fn run_to_end(seed: u32, set: &[(&str, &str)]) -> Vec<(&'static str, VerdictStat
 
 #[test]
 fn all_decide_within_the_bound_after_gst() {
-    for seed in 0..60 {
+    for seed in 0..sample_size(4, 60) {
         for set in [
             &[("n", "5"), ("values", "distinct")][..],
             &[("n", "4"), ("loss", "150"), ("dup", "150"), ("storm", "6")],

@@ -7,6 +7,7 @@ use super::process::Server;
 use bivalent_engine::check::Value;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText, TimeMachine};
+use bivalent_testing::sample_size;
 use bivalent_wire::words::Language;
 
 /// Settings with which nothing happens automatically, and leaders propose only explicit commands.
@@ -120,7 +121,7 @@ const HEAL_ALL: &str = "2500:join;link.all.0.0.0;recover.0;recover.1;recover.2;r
 #[test]
 fn random_faults_preserve_safety_and_replicas_converge() {
     for clients in ["none", "log"] {
-        for seed in 0..60 {
+        for seed in 0..sample_size(3, 60) {
             let seed = seed.to_string();
             let set = [
                 ("storm", "20"),
@@ -145,7 +146,7 @@ fn random_faults_preserve_safety_and_replicas_converge() {
 #[test]
 fn entries_classified_as_chosen_survive_random_faults() {
     let mut tried = [0; 3];
-    for seed in 0..40 {
+    for seed in 0..sample_size(4, 40) {
         let seed = seed.to_string();
         let set = [("storm", "30"), ("loss", "100"), ("dup", "100"), ("seed", &*seed)];
         let mut machine = run(&set, HEAL_ALL, 0);
@@ -174,7 +175,7 @@ fn entries_classified_as_chosen_survive_random_faults() {
             tried[0] += 1;
         }
     }
-    assert!(tried[0] > 500 && tried[1] > 20, "{tried:?}");
+    assert!(tried[0] > sample_size(50, 500) && tried[1] > sample_size(0, 20), "{tried:?}");
 }
 
 #[test]

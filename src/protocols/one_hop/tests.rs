@@ -4,6 +4,7 @@ use super::OneHop;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
 use bivalent_engine::sim::{KeyedRng, RngStream};
+use bivalent_testing::sample_size;
 use bivalent_wire::words::Language;
 
 fn verdicts_after(scenario: &Scenario, steps: u32) -> Vec<(&'static str, VerdictStatus, String)> {
@@ -47,7 +48,7 @@ fn recovery_completes_the_tables_after_overlapping_failures() {
         let verdicts = verdicts_after(&churn(seed, bug), 1_500);
         (verdicts[0].1, verdicts[2].1) == (VerdictStatus::Holds, VerdictStatus::Holds)
     };
-    for seed in 0..20 {
+    for seed in 0..sample_size(3, 20) {
         assert!(is_complete(seed, "none"), "{:#?}", verdicts_after(&churn(seed, "none"), 1_500));
     }
     assert!((0..20).any(|seed| !is_complete(seed, "no-recovery")));

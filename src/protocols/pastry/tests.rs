@@ -9,6 +9,7 @@ use bivalent_engine::sim::{KeyedRng, RngStream};
 use bivalent_overlay::Node;
 use bivalent_overlay::pastry::PastryNode;
 use bivalent_overlay::peer::{NextHop, Peer};
+use bivalent_testing::sample_size;
 use bivalent_wire::identifiers::PeerCell;
 use bivalent_wire::words::Language::English;
 
@@ -226,7 +227,7 @@ fn recovers(set: &[(&str, &str)], script: &str) -> bool {
 #[test]
 fn restart_beside_a_join_does_not_deadlock() {
     let mut stuck = Vec::new();
-    for seed in 0..500 {
+    for seed in 0..sample_size(20, 500) {
         let mut rng = KeyedRng::keyed(seed, RngStream::Workload, 0, 0);
         let members = 2 + rng.below(5);
         let joiners = 1 + rng.below(2);

@@ -8,6 +8,7 @@ use super::process::{Role, Server, possible_voters};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText, TimeMachine};
 use bivalent_engine::sim::ProcessId;
+use bivalent_testing::sample_size;
 use bivalent_wire::words::Language;
 use std::collections::BTreeSet;
 
@@ -245,7 +246,7 @@ fn durability_matches_an_exhaustive_search_of_elections() {
 fn entries_classified_as_safe_survive_random_faults() {
     let back = "2500:join;link.all.0.0.0;recover.0;recover.1;recover.2;recover.3;recover.4";
     let mut tried = 0;
-    for seed in 0..40 {
+    for seed in 0..sample_size(3, 40) {
         let seed = seed.to_string();
         let set = [("storm", "30"), ("loss", "100"), ("dup", "100"), ("seed", &*seed)];
         let mut machine = run(&set, back, 0);
@@ -268,7 +269,7 @@ fn entries_classified_as_safe_survive_random_faults() {
             tried += 1;
         }
     }
-    assert!(tried > 500, "{tried}");
+    assert!(tried > sample_size(30, 500), "{tried}");
 }
 
 /// Calls `check` at every step of seeded runs with late, lost and duplicated messages, crashes and partitions.
@@ -399,7 +400,7 @@ fn extensions_preserve_safety_under_random_faults() {
         &[("clients", "index"), ("snapshots", "2"), ("members", "3")],
     ];
     for options in options {
-        for seed in 0..30 {
+        for seed in 0..sample_size(1, 30) {
             let seed = seed.to_string();
             let storm = [("storm", "20"), ("loss", "100"), ("dup", "100"), ("seed", &*seed)];
             let machine = run(&[&storm, options, &[("operations", "8")]].concat(), back, 4_500);
@@ -418,7 +419,7 @@ fn extensions_preserve_safety_under_random_faults() {
 #[test]
 fn random_faults_preserve_safety_and_logs_converge() {
     let back = "2500:join;link.all.0.0.0;recover.0;recover.1;recover.2;recover.3;recover.4";
-    for seed in 0..100 {
+    for seed in 0..sample_size(6, 100) {
         let seed = seed.to_string();
         let set = [("storm", "20"), ("loss", "100"), ("dup", "100"), ("seed", &*seed)];
         let machine = run(&set, back, 4_500);

@@ -148,6 +148,7 @@ fn run<T: Send>(
 }
 
 #[test]
+#[ignore = "slow"]
 fn parallel_search_equals_sequential_search_for_any_number_of_workers() {
     for (forbidden_sum, is_violated) in [(u32::MAX, false), (29, true)] {
         let expected = search(6, forbidden_sum, None);

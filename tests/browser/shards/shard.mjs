@@ -2,11 +2,16 @@
 // profiles, which saves several seconds for each file.
 
 import { readdirSync } from "node:fs";
+import { isDraft } from "../support.mjs";
 
 const folder = new URL("..", import.meta.url);
 
+/** The files that need all engines, compressed files or another browser, or that load the page many times. */
+const NOT_IN_DRAFT = ["engines", "loading", "offline", "package", "sizes", "webkit"].map((name) => `${name}.test.mjs`);
+
 /** Registers the tests of every second file, starting with the file at index `first`. */
 export function importShard(first) {
-  const files = readdirSync(folder).filter((name) => name.endsWith(".test.mjs")).sort();
+  const all = readdirSync(folder).filter((name) => name.endsWith(".test.mjs")).sort();
+  const files = isDraft ? all.filter((name) => !NOT_IN_DRAFT.includes(name)) : all;
   return Promise.all(files.filter((_, index) => index % 2 === first).map((name) => import(new URL(name, folder))));
 }

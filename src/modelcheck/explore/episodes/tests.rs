@@ -65,6 +65,7 @@ fn replay_rollouts(link: &str) -> BTreeSet<&'static str> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn rollouts_match_the_simulator_for_every_kind_of_move() {
     let links = [
         "paxos?bug=late-persist",

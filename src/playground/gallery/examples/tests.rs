@@ -73,6 +73,7 @@ fn examples_compile_without_warnings_and_their_ordinary_runs_succeed() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn search_clears_each_example() {
     for ExampleProgram { case, .. } in example_programs() {
         assert!(!has_counterexample(example(case.name)), "{}", case.name);
@@ -80,6 +81,7 @@ fn search_clears_each_example() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn search_refutes_each_bug() {
     for example in example_programs() {
         let scenario = example.scenario_with_bug(Language::English);

@@ -363,6 +363,7 @@ def on_leave(sender):
 ";
 
 #[test]
+#[ignore = "slow"]
 fn temporal_operators_differ_on_an_endless_run() {
     for (name, result, holds) in [
         ("eventually_in", "processes[0].inside", true),
@@ -401,6 +402,7 @@ def on_value(sender):
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_a_fair_loop_is_a_counterexample() {
     assert_cleared(&program(&[RELIABLE, NO_CRASH, "STOPS = True", TOKEN]));
     assert_cleared(&program(&["links: assume = 'lossy'\n", NO_CRASH, "STOPS = False", TOKEN]));
@@ -547,6 +549,7 @@ def on_hello(sender, sent):
 }
 
 #[test]
+#[ignore = "slow"]
 fn episodes_take_only_enabled_moves_and_match_the_simulator() {
     let flooding = |assumed: &[&str]| program(&[&assumed.concat(), "ROUNDS = 3", FLOODING]);
     let links = [
@@ -589,6 +592,7 @@ fn episodes_take_only_enabled_moves_and_match_the_simulator() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn episodes_find_a_chain_of_crashes_in_successive_rounds() {
     let assumed = "processes: assume = 4\ncrashes: assume = 2, 'stop'\n";
     let found = |rounds| {
@@ -621,6 +625,7 @@ fn portfolio(link: &str, rounds: u32) -> SearchPortfolio {
 }
 
 #[test]
+#[ignore = "slow"]
 fn result_names_the_assumptions_and_covers_all_declared_crashes() {
     let three = "processes: assume = 3\ncrashes: assume = 3, 'stop'\n";
     let search = portfolio(&program(&[RELIABLE, three, "RELAYS = True", BROADCAST]), 20);
@@ -631,6 +636,7 @@ fn result_names_the_assumptions_and_covers_all_declared_crashes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn published_overlays_are_refuted_and_corrected_ones_are_not() {
     for (link, bugs) in [
         ("chord?ids=8,24,40,56&joins=16", ["paper", "short-join", "blind"]),
