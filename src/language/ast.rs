@@ -73,6 +73,12 @@ impl Function {
         let statements = all_statements(&self.body).into_iter();
         statements.flat_map(|it| it.kind.expressions()).for_each(|it| it.walk(visit));
     }
+
+    /// Calls `visit` with every expression in the default values and in the body.
+    pub fn walk_with_defaults<'a>(&'a self, visit: &mut dyn FnMut(&'a Expression)) {
+        self.defaults.iter().flatten().for_each(|it| it.walk(visit));
+        self.walk(visit);
+    }
 }
 
 /// A statement at the top level. It runs when a process starts or restarts.
@@ -120,6 +126,8 @@ pub struct Expression {
     pub parts: Vec<Expression>,
     /// The height of this expression's syntax tree.
     pub height: u32,
+    /// True for the right operand of `is` or `is not`, whose operator is `==` or `!=`.
+    pub follows_is: bool,
 }
 
 /// The kind of an expression, which determines the meaning of its `parts`.
@@ -242,7 +250,7 @@ impl Expression {
     }
 
     pub fn leaf(at: SourceLocation, kind: ExpressionKind) -> Self {
-        Self { at, kind, parts: Vec::new(), height: 1 }
+        Self { at, kind, parts: Vec::new(), height: 1, follows_is: false }
     }
 
     /// If this expression denotes a variable or a part of one, returns the variable: `log` for
@@ -265,6 +273,26 @@ impl Expression {
         let is_special =
             |it: &Self| matches!(it.kind, ExpressionKind::Starred | ExpressionKind::Keyword(_));
         !self.parts.iter().any(is_special)
+    }
+
+    /// True if Python gives an iterator or a view of a dict, where this language gives a list.
+    pub fn is_lazy(&self) -> bool {
+        use Builtin::{Chain, Combinations, Enumerate, Iter, Permutations, Product, Reversed, Zip};
+        self.defers_code()
+            || matches!(
+                self.kind,
+                ExpressionKind::Method(Method::Keys | Method::Values | Method::Items)
+                    | ExpressionKind::Builtin(Enumerate | Zip | Reversed | Iter | Chain)
+                    | ExpressionKind::Builtin(Product | Combinations | Permutations)
+            )
+    }
+
+    /// True if Python gives an iterator that runs code of the program for each item.
+    pub fn defers_code(&self) -> bool {
+        matches!(
+            self.kind,
+            ExpressionKind::Generator | ExpressionKind::Builtin(Builtin::Map | Builtin::Filter)
+        )
     }
 
     /// Calls `visit` with this expression and with all expressions inside it.

@@ -42,7 +42,7 @@
 //! | `lexer`, `parse`, `ast` | from source text to a syntax tree with resolved names, or to diagnostics |
 //! | `references`, `check`, `program` | whole-program checks, and the compiled program |
 //! | `declarations`, `faults` | `NAME: assume = ...`, and faulty processes in properties |
-//! | `warnings`, `differences` | valid code that is probably unintended, or means something else in Python |
+//! | `warnings`, `differences` | valid code that is probably unintended, or means something else in Python, such as a change to a shared object |
 //! | `library` | the names and parameters of the built-in functions and methods |
 //! | `interpreter`, `value` | the interpreter and its values |
 //! | `process`, `property_cache` | a process that runs a program, and a cache of the results of properties |

@@ -5,8 +5,10 @@ use crate::check::check_program;
 use crate::class::Class;
 use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
+use crate::differences::runtime::RuntimeChecks;
 use crate::differences::{find_differences, find_eager_calls};
 use crate::faults::{Scope, find_scopes};
+use crate::lexer::MAX_DIAGNOSTICS;
 use crate::library::Builtin;
 use crate::parse::{
     MAX_SOURCE_BYTES, ParsedProgram, ReferenceKind, Storage, Threshold, Variable, parse,
@@ -111,8 +113,10 @@ pub struct Program {
     pub(crate) shown: Vec<(Shown, Function)>,
     /// Probable bugs that do not prevent the program from running.
     pub warnings: Vec<Diagnostic>,
-    /// True if a warning says that some code means something else in Python.
+    /// True if one of these warnings says that some code means something else in Python. See also
+    /// [`Self::runtime_warnings`].
     pub differs_from_python: bool,
+    pub(crate) runtime_checks: RuntimeChecks,
     /// True if the program calls `decide`, and so implements consensus.
     pub decides: bool,
     /// True if the program calls `deliver`, and so implements a broadcast.
@@ -185,7 +189,9 @@ pub fn compile(source: &str) -> Result<Arc<Program>, Vec<Diagnostic>> {
     if !diagnostics.is_empty() {
         return Err(first_per_line(diagnostics));
     }
-    program.warnings.extend(find_differences(&program));
+    let (differences, runtime_checks) = find_differences(&program, &uses);
+    program.warnings.extend(differences);
+    program.runtime_checks = runtime_checks;
     program.differs_from_python = !program.warnings.is_empty();
     program.warnings = find_warnings(&program, &uses);
     let program = Arc::new(program);
@@ -249,6 +255,7 @@ impl Program {
             properties: Vec::new(),
             warnings: parsed.warnings,
             differs_from_python: false,
+            runtime_checks: RuntimeChecks::default(),
             functions,
             closures: parsed.closures,
             classes: parsed.classes,
@@ -371,6 +378,16 @@ impl Program {
             });
         }
         all
+    }
+
+    /// Returns the differences from Python that any run of this program has met so far, other than
+    /// those in [`Self::warnings`].
+    pub fn runtime_warnings(&self) -> Vec<Diagnostic> {
+        let is_known = |new: &Diagnostic| {
+            self.warnings.iter().any(|it| it.at.line == new.at.line && it.has_same_message(new))
+        };
+        let all = self.runtime_checks.warnings().into_iter();
+        all.filter(|it| !is_known(it)).take(MAX_DIAGNOSTICS).collect()
     }
 
     pub fn source(&self) -> &str {

@@ -54,7 +54,8 @@ pub fn get_or_evaluate<E>(
     let mut hasher = MultiplyHasher(0);
     (call.function, &call.processes).hash(&mut hasher);
     CACHE.with_borrow_mut(|cache| {
-        if cache.program.as_ref() != Some(program) {
+        // Another instance of the same program would miss the warnings of the cached calls.
+        if !cache.program.as_ref().is_some_and(|cached| Arc::ptr_eq(cached, program)) {
             let slots = (0..SLOTS).map(|_| None).collect();
             *cache = Cache { program: Some(program.clone()), slots };
         }

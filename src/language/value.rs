@@ -1,6 +1,7 @@
 //! Runtime values. They have value semantics: after `b = a`, changing `b` does not change `a`.
 
 use crate::class::Class;
+use crate::differences::runtime::Difference;
 use crate::library::{Builtin, Method};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -47,10 +48,20 @@ impl Ord for Value {
             (Self::Tuple(a), Self::Tuple(b))
             | (Self::List(a), Self::List(b))
             | (Self::Set(a), Self::Set(b)) => a.all.cmp(&b.all),
-            (Self::Dict(a), Self::Dict(b)) => (&a.all, &a.missing).cmp(&(&b.all, &b.missing)),
+            (Self::Dict(a), Self::Dict(b)) => a.all.cmp(&b.all).then_with(|| {
+                if a.missing != b.missing {
+                    Difference::KindOfDict.note();
+                }
+                a.missing.cmp(&b.missing)
+            }),
             (Self::Function(a), Self::Function(b)) => a.cmp(b),
             (Self::Record(a), Self::Record(b)) => (&a.class, &a.all).cmp(&(&b.class, &b.all)),
             (Self::Member(i, a), Self::Member(j, b)) => (a, i).cmp(&(b, j)),
+            // Booleans come first, which agrees with Python only beside numbers from 2 on.
+            (a @ Self::Bool(_), b @ Self::Int(..2)) | (a @ Self::Int(..2), b @ Self::Bool(_)) => {
+                Difference::BooleanAndNumber.note();
+                a.rank().cmp(&b.rank())
+            }
             (a, b) => a.rank().cmp(&b.rank()),
         }
     }
@@ -317,6 +328,11 @@ impl Value {
                     || a.len() == b.len() && a.iter().zip(b.iter()).all(|(a, b)| a.equals(b))
             }
             (Self::Dict(a), Self::Dict(b)) => {
+                // In Python, two counters are equal if they differ only in counts of zero.
+                let has_zero = || a.iter().chain(b.iter()).any(|(_, count)| !count.is_true());
+                if self.is_counter() && other.is_counter() && a != b && has_zero() {
+                    Difference::KindOfDict.note();
+                }
                 a.len() == b.len()
                     && a.iter()
                         .zip(b.iter())

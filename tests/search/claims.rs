@@ -409,3 +409,14 @@ fn program_that_differs_from_python_gets_no_tick() {
         assert_eq!(result, expected, "{line}");
     }
 }
+
+#[test]
+fn difference_that_only_the_search_meets_withholds_the_tick() {
+    let source = GAP.replace("[2]", "[3]").replace("got.append(k)", "got.append(k in [True])");
+    assert_eq!(session(&source, "").program_warnings(English), []);
+
+    let (_, out, _) = explore(&link(&source, ""), &["--timeouts", "0"]);
+    assert!(out.contains("Line 7: Unlike in Python, `True`"), "{out}");
+    let (_, result) = result_for(&link(&source, ""), &["--timeouts", "0"], "never_a_gap");
+    assert_eq!(result, "not_proved");
+}

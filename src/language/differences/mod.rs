@@ -1,9 +1,17 @@
 //! Warnings about code that means something else in Python.
 
-mod aliases;
+mod accesses;
 mod closures;
-mod copies;
-mod dict_order;
+mod default_dicts;
+mod evaluation_order;
+mod heaps;
+mod iterators;
+mod mentions;
+mod order;
+pub mod runtime;
+mod sends;
+mod sharing;
+mod variables;
 
 use crate::ast::{Collection, Expression, ExpressionKind, Operator, StatementKind};
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
@@ -11,14 +19,34 @@ use crate::library::{Builtin, Method};
 use crate::parse::ReferenceKind;
 use crate::program::Program;
 use crate::references::ReferenceIndex;
+use crate::value::{Callable, Value};
+use accesses::Accesses;
+use runtime::RuntimeChecks;
+use variables::Variables;
 
-pub fn find_differences(program: &Program) -> Vec<Diagnostic> {
-    let mut all = dict_order::find(program);
-    all.extend(aliases::find(program));
+/// Returns the differences that the source shows, and the checks for those that only a run shows.
+pub fn find_differences(
+    program: &Program,
+    uses: &ReferenceIndex,
+) -> (Vec<Diagnostic>, RuntimeChecks) {
+    let variables = Variables::new(program);
+    let accesses = Accesses::new(&variables);
+    let mentions = mentions::find(&variables);
+    let sharing = sharing::find(&variables, uses);
+    let default_dicts = default_dicts::find(&accesses, &mentions);
+
+    let mut all = [sharing.warnings, default_dicts.warnings].concat();
+    all.extend(order::find(program));
     all.extend(closures::find(program));
+    all.extend(evaluation_order::find(&accesses));
+    all.extend(iterators::find(&accesses));
+    all.extend(heaps::find(&variables, &mentions));
+    all.extend(sends::find(program));
     for function in program.all_code() {
-        function.walk(&mut |it| all.extend(check_keys_comparison(it)));
-        all.extend(copies::find(function));
+        function.walk_with_defaults(&mut |it| {
+            all.extend(check_keys_comparison(it));
+            all.extend(check_hash(it));
+        });
         all.extend(function.defaults.iter().flatten().filter_map(|it| check_default(it, program)));
     }
     all.extend(program.eager_calls.iter().map(|at| {
@@ -28,7 +56,7 @@ pub fn find_differences(program: &Program) -> Vec<Diagnostic> {
             "与 Python 不同，这里不会在结果确定时提前停止，因为各项的计算有副作用。要提前停止，请用带 `break` 的循环。"
         )
     }));
-    all
+    (all, RuntimeChecks::new(sharing.shared_updates, default_dicts.observes_keys))
 }
 
 /// Finds the calls of `any` and `all` whose generator has effects. Version 1 evaluates all items,
@@ -93,6 +121,21 @@ fn check_keys_comparison(it: &Expression) -> Option<Diagnostic> {
     })
 }
 
+fn check_hash(it: &Expression) -> Option<Diagnostic> {
+    let is_hash = match &it.kind {
+        ExpressionKind::Builtin(builtin) => *builtin == Builtin::Hash,
+        ExpressionKind::Constant(Value::Function(it)) => **it == Callable::Builtin(Builtin::Hash),
+        _ => false,
+    };
+    is_hash.then(|| {
+        diagnostic!(
+            it.at,
+            "`hash` gives other numbers than in Python, where they may change from run to run. Compute the number yourself, as in `sum(ord(c) for c in key)`.",
+            "`hash` 的结果与 Python 不同，而且在 Python 中每次运行都可能变化。请自己计算这个数，例如 `sum(ord(c) for c in key)`。"
+        )
+    })
+}
+
 /// A variable: the index of its function in `Program::all_code` if it is local, and its own index.
 type VariableId = (Option<usize>, u16);
 
@@ -107,8 +150,9 @@ fn variable_id(it: &Expression, function: usize) -> Option<VariableId> {
 /// Returns the targets of an assignment with their values, splitting `a, b = x, y`.
 fn assignments(statement: &StatementKind) -> Vec<(&Expression, &Expression)> {
     let StatementKind::Assign(targets, value) = statement else { return Vec::new() };
-    let is_tuple =
-        |it: &Expression| matches!(it.kind, ExpressionKind::Collection(Collection::Tuple));
+    let is_tuple = |it: &Expression| {
+        matches!(it.kind, ExpressionKind::Collection(Collection::Tuple)) && it.is_plain_call()
+    };
     match &targets[..] {
         [target] if is_tuple(target) && is_tuple(value) => {
             target.parts.iter().zip(&value.parts).collect()

@@ -8,6 +8,7 @@ use super::{EvalResult, EvalStop, Interpreter, unassigned_error};
 use crate::ast::{Collection, Expression, ExpressionKind, Operator};
 use crate::class::ClassKind;
 use crate::diagnostic::{SourceLocation, diagnostic};
+use crate::differences::runtime::Difference;
 use crate::library::Method;
 use crate::parse::Storage;
 use crate::value::{Items, Measure, Size, Value, find_dict_entry};
@@ -103,6 +104,11 @@ impl Interpreter<'_> {
         let place = self.locate(to)?;
         let old = self.read(&place, at)?;
         let mut value = self.evaluate(by)?;
+        if matches!(old, Value::List(_) | Value::Set(_) | Value::Dict(_))
+            && self.program.runtime_checks.shared_updates.contains(&at)
+        {
+            Difference::SharedUpdate.note();
+        }
         // Unlike `+`, `+=` extends a list by any collection.
         if let (Value::List(_), Operator::Plus, Value::Tuple(_) | Value::Set(_) | Value::Dict(_)) =
             (&old, operator, &value)
@@ -129,7 +135,7 @@ impl Interpreter<'_> {
     /// Executes `log[from:to] = new`, or `del log[from:to]` if `new` is `None`.
     fn replace_slice(&mut self, slice: &Expression, new: Option<&Value>) -> EvalResult<()> {
         let at = slice.at;
-        let place = self.locate(&slice.parts[0])?;
+        let mut place = self.locate(&slice.parts[0])?;
         let bounds = self.slice_bounds(slice)?;
         let old = self.read(&place, at)?;
         let Value::List(old) = &old else { return Err(immutable_error(&old, at)) };
@@ -145,7 +151,10 @@ impl Interpreter<'_> {
         let start = start as usize;
         let all = [&old[..start], new.as_ref().map_or(&[], |new| &new[..]), &old[start + count..]];
         let value = self.collect(Collection::List, all.concat(), at)?;
-        self.store(place, value, at)
+        self.modify(&mut place, at, |list| {
+            *list = value;
+            Ok(())
+        })
     }
 
     /// Evaluates the subscripts of a target, or of the receiver of a mutating method.
@@ -178,11 +187,26 @@ impl Interpreter<'_> {
             let dict = self.read(&place, call.at)?;
             let value = self.call_method(&dict, method, &arguments, call.at)?;
             if !matches!(&dict, Value::Dict(all) if find_dict_entry(all, &key).is_ok()) {
+                self.check_missing_keys(&place);
                 return Ok(Place { root: Root::Temporary(value), path: Vec::new() });
             }
         }
         place.path.push(key);
         Ok(place)
+    }
+
+    /// Checks the keys of a place that is only read.
+    fn check_missing_keys(&self, place: &Place) {
+        let mut value = match &place.root {
+            Root::Global(index) => Some(&self.variables[*index]),
+            Root::Local(index) => self.locals[*index].as_ref(),
+            Root::Temporary(value) => Some(value),
+        };
+        for key in &place.path {
+            let Some(collection) = value else { return };
+            self.check_missing_key(collection, key);
+            value = item(collection, key, SourceLocation::default()).ok();
+        }
     }
 
     /// Evaluates a subscript, and charges for comparing it.

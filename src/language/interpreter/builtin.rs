@@ -6,6 +6,7 @@ use super::text::character;
 use super::{EvalResult, Interpreter};
 use crate::ast::{Collection, Expression, ExpressionKind, Operator};
 use crate::diagnostic::SourceLocation;
+use crate::differences::runtime::{Difference, contains_dataclass};
 use crate::library::Builtin;
 use crate::value::{Callable, Measure, Missing, Value};
 use std::sync::Arc;
@@ -117,7 +118,11 @@ impl Interpreter<'_> {
             }
             Builtin::Copy | Builtin::DeepCopy => first.clone(),
             Builtin::Ceil | Builtin::Floor | Builtin::Round => Value::Int(self.integer(first, at)?),
-            Builtin::Replace | Builtin::AsDict | Builtin::AsTuple => {
+            Builtin::Replace => self.convert_record(builtin, first, arguments, at)?,
+            Builtin::AsDict | Builtin::AsTuple => {
+                if first.as_record().is_some_and(|(_, all)| all.iter().any(contains_dataclass)) {
+                    Difference::NestedRecord.note();
+                }
                 self.convert_record(builtin, first, arguments, at)?
             }
             Builtin::Bool => Value::Bool(first.is_true()),

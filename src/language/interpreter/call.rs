@@ -3,6 +3,7 @@
 use super::{EvalResult, EvalStop, Flow, Interpreter};
 use crate::ast::{Collection, Expression, ExpressionKind, Function};
 use crate::diagnostic::{SourceLocation, diagnostic};
+use crate::differences::runtime::Difference;
 use crate::library::Signature;
 use crate::value::{Callable, Value};
 use std::sync::Arc;
@@ -91,7 +92,12 @@ impl Interpreter<'_> {
         let base = self.locals.len();
         self.locals.reserve(function.locals.len());
         self.locals.extend(arguments.take(function.parameters.len()).map(Some));
-        self.enter(function, base, 0, Self::run_body)
+
+        // Code outside the interpreter compares values too.
+        Difference::take_noted();
+        let result = self.enter(function, base, 0, Self::run_body);
+        self.collect_difference();
+        result
     }
 
     /// Evaluates a call of a top-level function.
@@ -229,6 +235,7 @@ impl Interpreter<'_> {
     ) -> EvalResult<Value> {
         let line = self.line;
         let value = self.enter(function, base, parent, Self::run_body)?;
+        self.collect_difference();
         self.line = line;
         Ok(value)
     }

@@ -4,8 +4,9 @@ use super::assign::item;
 use super::operation::calculate;
 use super::{EvalResult, Interpreter, unassigned_error};
 use crate::ast::{Collection, Expression, ExpressionKind, Operator};
+use crate::differences::runtime::{Difference, check_identity};
 use crate::library::{Builtin, Method};
-use crate::value::{Callable, Measure, Value};
+use crate::value::{Callable, Measure, Missing, Value, find_dict_entry};
 use std::sync::Arc;
 
 /// Receives the next item of an iteration. Returns false to stop it.
@@ -114,11 +115,15 @@ impl<'a> Interpreter<'a> {
         let [a, b] = [&it.parts[0], &it.parts[1]];
         if let (Some(&Value::Int(left)), Some(&Value::Int(right))) = (self.peek(a), self.peek(b))
             && self.recorder.is_none()
+            && !b.follows_is
         {
             self.spend(2, it.at)?;
             return calculate(operator, left, right, it.at);
         }
         let mut operands = [self.evaluate(a)?, self.evaluate(b)?];
+        if b.follows_is {
+            check_identity(&operands[0], &operands[1]);
+        }
         if let [Value::Int(left), Value::Int(right)] = operands {
             return calculate(operator, left, right, it.at);
         }
@@ -166,6 +171,9 @@ impl<'a> Interpreter<'a> {
         let mut left = self.evaluate(&parts[0])?;
         for (operator, part) in operators.iter().zip(&parts[1..]) {
             let right = self.evaluate(part)?;
+            if part.follows_is {
+                check_identity(&left, &right);
+            }
             if !self.operate(*operator, &left, &right, part.at)?.is_true() {
                 return Ok(Value::Bool(false));
             }
@@ -180,13 +188,27 @@ impl<'a> Interpreter<'a> {
             && self.recorder.is_none()
             && !matches!(all, Value::Text(_) | Value::Member(..) | Value::Function(_))
         {
+            self.check_missing_key(all, key);
             let cost = 2 + key.size().values / 8;
             let value = item(all, key, it.at)?.clone();
             return self.spend(cost, it.at).map(|()| value);
         }
         let value = self.evaluate(&it.parts[0])?;
         let key = self.key(&it.parts[1])?;
+        self.check_missing_key(&value, &key);
         self.item(&value, &key, it.at)
+    }
+
+    /// Notes a read that in Python would add a key to a `defaultdict`, if the program may see that.
+    #[inline]
+    pub(super) fn check_missing_key(&self, dict: &Value, key: &Value) {
+        if self.program.runtime_checks.observes_default_keys
+            && let Value::Dict(entries) = dict
+            && let Some(Missing::Default(_)) = entries.missing()
+            && find_dict_entry(entries, key).is_err()
+        {
+            Difference::MissingKey.note();
+        }
     }
 
     fn len(&mut self, call: &Expression) -> EvalResult<Value> {

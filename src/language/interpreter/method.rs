@@ -6,6 +6,7 @@ use super::operation::{entry, number};
 use super::{EvalResult, EvalStop, Interpreter};
 use crate::ast::{Collection, Expression, ExpressionKind, Operator};
 use crate::diagnostic::{SourceLocation, diagnostic};
+use crate::differences::runtime::Difference;
 use crate::library::{Builtin, Method};
 use crate::value::{Measure, Value, find_dict_entry, total_size};
 use std::sync::Arc;
@@ -79,6 +80,11 @@ impl Interpreter<'_> {
         at: SourceLocation,
     ) -> EvalResult<Value> {
         let all = &arguments.positional[..];
+        if let (Value::List(items), Method::HeapPush | Method::HeapPop) = (old, method)
+            && !items.is_sorted()
+        {
+            Difference::UnsortedHeap.note();
+        }
         match (old, method) {
             (Value::List(_), Method::Extend) => {
                 let more = Value::List(self.items_of(&all[0], at)?);

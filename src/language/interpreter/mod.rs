@@ -25,6 +25,7 @@ mod text;
 
 use crate::ast::{Block, Expression, Statement, StatementKind};
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
+use crate::differences::runtime::Difference;
 use crate::program::Program;
 use crate::value::{Items, Size, Value, total_size};
 use call::Frame;
@@ -212,6 +213,14 @@ impl<'a> Interpreter<'a> {
         self.check_size(size, at)
     }
 
+    /// Records a difference from Python that the current line has met.
+    #[inline]
+    fn collect_difference(&self) {
+        if let Some(difference) = Difference::take_noted() {
+            self.program.runtime_checks.record(self.line, difference);
+        }
+    }
+
     fn block(&mut self, block: &Block) -> EvalResult<Flow> {
         for statement in block {
             let flow = match self.recorder {
@@ -228,6 +237,7 @@ impl<'a> Interpreter<'a> {
 
     #[inline(always)]
     fn statement(&mut self, statement: &Statement) -> EvalResult<Flow> {
+        self.collect_difference();
         self.line = statement.at.line;
         self.spend(1, statement.at)?;
         let done = match &statement.kind {

@@ -4,6 +4,7 @@ use super::{EvalResult, EvalStop, Interpreter, MAX_MEMORY};
 use crate::ast::{Collection, Expression, ExpressionKind, Operator};
 use crate::class::ClassKind;
 use crate::diagnostic::{SourceLocation, diagnostic};
+use crate::differences::runtime::check_order;
 use crate::value::{Items, Measure, Size, Value, find_dict_entry, text_size, total_size};
 use std::sync::Arc;
 
@@ -107,6 +108,7 @@ impl Interpreter<'_> {
                 Value::Bool(a.len() != b.len() && is_subset(b, a))
             }
             (_, Less | LessOrEqual | Greater | GreaterOrEqual, _) if are_ordered(left, right) => {
+                check_order(left, right);
                 Value::Bool(match operator {
                     Less => left < right,
                     LessOrEqual => left <= right,

@@ -6,6 +6,7 @@ use super::operation::{number, range_length};
 use super::{EvalResult, Interpreter, MAX_MEMORY};
 use crate::ast::{Collection, Operator};
 use crate::diagnostic::SourceLocation;
+use crate::differences::runtime::check_order;
 use crate::library::Builtin;
 use crate::value::{Items, Measure, Value, total_size};
 use std::sync::Arc;
@@ -198,6 +199,7 @@ impl Interpreter<'_> {
         // Among equal keys, the first one wins.
         let better = |best: usize, next: usize| {
             let (low, high) = if builtin == Builtin::Max { (best, next) } else { (next, best) };
+            check_order(&keys[low], &keys[high]);
             if keys[low] < keys[high] { next } else { best }
         };
         let found = (0..keys.len()).reduce(better).map(|index| &items[index]);
@@ -253,5 +255,6 @@ impl Interpreter<'_> {
 /// Sorts pairs of a key and an item by key, stably, and returns the items.
 pub(super) fn sort_by_key(mut pairs: Vec<(Value, Value)>, is_reversed: bool) -> Vec<Value> {
     pairs.sort_by(|(a, _), (b, _)| if is_reversed { b.cmp(a) } else { a.cmp(b) });
+    pairs.windows(2).for_each(|two| check_order(&two[0].0, &two[1].0));
     pairs.into_iter().map(|(_, item)| item).collect()
 }

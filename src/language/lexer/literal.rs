@@ -144,6 +144,23 @@ fn find_unescaped(text: &str, is_match: impl Fn(&str) -> bool) -> Option<usize> 
     None
 }
 
+/// True if a string has an escape that Python replaces and [`unescape`] does not, such as `\101`.
+pub fn has_unsupported_escape(text: &str) -> bool {
+    let mut chars = text.chars().peekable();
+    while let Some(c) = chars.next() {
+        if c != '\\' {
+            continue;
+        }
+        match (chars.next(), chars.peek()) {
+            (Some('1'..='7' | 'a' | 'b' | 'f' | 'v' | 'N'), _) | (Some('0'), Some('0'..='7')) => {
+                return true;
+            }
+            _ => {}
+        }
+    }
+    false
+}
+
 /// Replaces escapes such as `\n`. An unknown escape stays as it is, as in Python.
 pub fn unescape(text: &str, is_raw: bool) -> String {
     let text = text.replace("\r\n", "\n");

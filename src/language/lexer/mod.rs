@@ -6,7 +6,7 @@ mod symbols;
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use symbols::{SYMBOLS, UNSUPPORTED_SYMBOLS, ascii_equivalent};
 
-pub use literal::{StringLiteral, unescape};
+pub use literal::{StringLiteral, has_unsupported_escape, unescape};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Token<'a> {

@@ -153,9 +153,10 @@ impl<'a> Parser<'a> {
         let mut operators = Vec::new();
         let mut parts = vec![left];
         while let Some((Infix::Operator(operator), COMPARISON_PRECEDENCE, length)) = self.infix() {
+            let follows_is = self.is("is");
             self.next += length;
             operators.push(operator);
-            parts.push(self.binary(COMPARISON_PRECEDENCE + 1)?);
+            parts.push(Expression { follows_is, ..self.binary(COMPARISON_PRECEDENCE + 1)? });
         }
         if let ([operator], [left, right]) = (&operators[..], &parts[..]) {
             self.record_threshold(left, *operator, right);

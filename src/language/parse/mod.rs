@@ -325,7 +325,7 @@ impl<'a> Parser<'a> {
             ));
         }
         self.scope.height = self.scope.height.max(self.nesting + height);
-        Ok(self.absorb_fractions(Expression { at, kind, parts, height }))
+        Ok(self.absorb_fractions(Expression { at, kind, parts, height, follows_is: false }))
     }
 }
 

@@ -3,7 +3,7 @@
 use super::{ParseResult, Parser};
 use crate::ast::{Expression, ExpressionKind};
 use crate::diagnostic::{SourceLocation, diagnostic};
-use crate::lexer::{StringLiteral, Token, tokenize_fragment, unescape};
+use crate::lexer::{StringLiteral, Token, has_unsupported_escape, tokenize_fragment, unescape};
 use crate::library::Builtin;
 use crate::value::Value;
 
@@ -14,6 +14,13 @@ impl<'a> Parser<'a> {
         let mut pieces = Vec::new();
         let mut text = String::new();
         while let Token::String(literal) = self.token() {
+            if !literal.is_raw && has_unsupported_escape(literal.text) {
+                self.output.warnings.push(diagnostic!(
+                    self.at(),
+                    "Unlike in Python, an escape in this string is not replaced. Write the character itself, or its code, as in `\\x41` or `\\u2022`.",
+                    "与 Python 不同，这个字符串中有一个转义序列不会被替换。请直接写该字符，或者写它的编码，例如 `\\x41` 或 `\\u2022`。"
+                ));
+            }
             if literal.is_formatted {
                 self.f_string(literal, self.at().shifted_right(2), &mut text, &mut pieces)?;
             } else {

@@ -4,6 +4,7 @@ mod bilingual;
 mod cpython;
 mod declarations;
 mod diagnostics;
+mod differences;
 mod fuzz;
 mod harness;
 mod programs;

@@ -62,10 +62,12 @@ fn differences_from_python_are_reported_with_their_line() {
         ("return next(iter(d))", 3, "sorted by key"),
         ("keys = [k for k in d]\nreturn keys[0]", 4, "sorted by key"),
         ("return Counter(items).most_common(1)[0]", 3, "sorted by key"),
-        ("a = b = []\na.append(1)\nreturn b", 3, "line 4 changes"),
-        ("d = dict.fromkeys(items, [])\nd[0].append(1)", 3, "share one object"),
-        ("rows = [[0] * n] * n\nrows[0][0] = 1", 3, "share one object"),
-        ("old = d\nd[1] = 2\nreturn old", 3, "share one object"),
+        ("a = b = []\na.append(1)\nreturn b", 4, "does not change `b`"),
+        ("d = dict.fromkeys(items, [])\nd[0].append(1)", 4, "share one object"),
+        ("rows = [[0] * n] * n\nrows[0][0] = 1\nreturn rows", 4, "share one object"),
+        ("old = d\nd[1] = 2\nreturn old", 4, "share one object"),
+        ("x = d[1]\nx.append(5)\nd[1] = x", 4, "`x` is a copy"),
+        ("items.append(1)\nreturn items", 3, "`items` is a copy"),
         ("for k in d:\n    del d[k]", 4, "does not see"),
         ("return any(log(x) for x in items)", 3, "does not stop"),
         ("return float('inf')", 3, "10 ** 18"),
@@ -84,10 +86,8 @@ fn differences_from_python_are_reported_with_their_line() {
 #[test]
 fn code_that_works_as_in_python_gets_no_warning() {
     for body in [
-        "x = d[1]\nx.append(5)\nd[1] = x",
         "x = d[1].copy()\nx.append(5)",
         "x = []\nx.append(5)\nd[1] = x",
-        "items.append(1)\nreturn items",
         "items = list(items)\nitems.sort()",
         "x = d[1]\nx += 1",
         "d.setdefault(1, []).append(items)",

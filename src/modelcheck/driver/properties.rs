@@ -85,14 +85,22 @@ impl Driver<'_> {
     pub(super) fn property_rows(&self, evidence: Evidence, language: Language) -> Vec<PropertyRow> {
         let monitors = self.run.tree().current_run().state().monitors().iter();
         let is_dormant = !self.dormant_bug_warnings(language).is_empty();
-        let is_unlike_python = self.program().is_some_and(own::differs_from_python);
         let reads_clocks = self.system_model().reads_clocks;
         let vacuous = self.vacuous_conclusion(evidence);
-        let row = |monitor: &dyn Monitor<AnyProcess>| {
-            let (result, note) = match self
+        let conclude = |monitor: &dyn Monitor<AnyProcess>| {
+            let conclusion = self
                 .foregone_conclusion(monitor)
-                .unwrap_or_else(|| self.conclude(monitor, evidence))
-            {
+                .unwrap_or_else(|| self.conclude(monitor, evidence));
+            (monitor.name(), monitor.title(), conclusion)
+        };
+        let checked = monitors.filter(|it| !is_assumption(it.name()));
+        let conclusions: Vec<_> = checked.map(|it| conclude(it.as_ref())).collect();
+
+        // Concluding may search further, and so meet a difference from Python.
+        let is_unlike_python = self.program().is_some_and(own::differs_from_python);
+        let difference = self.program().and_then(|code| own::runtime_difference(code, language));
+        let row = |(name, title, conclusion): (&str, Phrase, Conclusion)| {
+            let (result, note) = match conclusion {
                 (Holds | NotProved, _) | (Refuted, Some(UNREACHED)) if reads_clocks => {
                     (NotProved, Some(STILL_CLOCKS))
                 }
@@ -102,14 +110,18 @@ impl Driver<'_> {
                 (Holds, _) if let Some(conclusion) = vacuous => conclusion,
                 other => other,
             };
+            // The editor has not run the steps of the search, and so may lack their warning.
+            let detail = difference.as_deref().filter(|_| note == Some(UNLIKE_PYTHON));
+            let sentences: Vec<_> =
+                note.map(|it| it.say(language)).into_iter().chain(detail).collect();
             PropertyRow {
-                name: monitor.name().to_owned(),
-                title: monitor.title().say(language).to_owned(),
+                name: name.to_owned(),
+                title: title.say(language).to_owned(),
                 result,
-                note: note.map_or("", |it| it.say(language)).to_owned(),
+                note: sentences.join(language.gap()),
             }
         };
-        monitors.filter(|it| !is_assumption(it.name())).map(|it| row(it.as_ref())).collect()
+        conclusions.into_iter().map(row).collect()
     }
 
     /// Returns the result of an exhaustive search that gave the algorithm nothing to do.

@@ -252,7 +252,15 @@ pub fn misses_all_handlers(code: &str, reached: &BTreeSet<u32>) -> bool {
 
 /// True if a warning says that the program behaves differently in Python.
 pub fn differs_from_python(code: &str) -> bool {
-    load_program(code).program.as_ref().is_ok_and(|program| program.differs_from_python)
+    let Ok(program) = &load_program(code).program else { return false };
+    program.differs_from_python || !program.runtime_warnings().is_empty()
+}
+
+/// Describes the first difference from Python that only running the program has shown.
+pub fn runtime_difference(code: &str, language: Language) -> Option<String> {
+    let warnings = load_program(code).program.as_ref().ok()?.runtime_warnings();
+    let DiagnosticView { line, text, .. } = diagnostic_view(warnings.first()?, language);
+    Some(say!(language, "Line {line}: {text}", "第 {line} 行：{text}"))
 }
 
 /// Returns the declarations of a user-written program, or `None` if it has errors.
@@ -260,10 +268,12 @@ pub fn declarations(code: &str) -> Option<bivalent_language::Declarations> {
     load_program(code).program.as_ref().ok().map(|program| program.declarations.clone())
 }
 
-/// Returns the compiler warnings for a user-written program. Empty if it has errors.
+/// Returns the warnings of the compiler about a user-written program, and those of its runs so far.
+/// Empty if it has errors.
 pub fn compile_warnings(code: &str, language: Language) -> Vec<DiagnosticView> {
     let Ok(program) = &load_program(code).program else { return Vec::new() };
-    let warnings = program.warnings.iter().map(|warning| diagnostic_view(warning, language));
+    let of_runs = program.runtime_warnings();
+    let warnings = program.warnings.iter().chain(&of_runs).map(|it| diagnostic_view(it, language));
     warnings.chain(assumptions::warnings(program, language)).collect()
 }
 

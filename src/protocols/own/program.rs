@@ -34,6 +34,12 @@ pub struct LoadedProgram {
     pub kinds: &'static [MessageKind],
 }
 
+impl LoadedProgram {
+    fn has_processes(&self) -> bool {
+        self.program.as_ref().is_ok_and(|program| Arc::strong_count(program) > 1)
+    }
+}
+
 /// Unpacks and compiles the program in the `code` parameter of a scenario URL. Compiling takes
 /// longer than a simulation step, so recent results are cached.
 pub fn load_program(code: &str) -> Arc<LoadedProgram> {
@@ -45,9 +51,14 @@ pub fn load_program(code: &str) -> Arc<LoadedProgram> {
         None => (code.into(), Arc::new(compile(unpack(code).unwrap_or_default()))),
     };
     read.push((key, loaded.clone()));
-    if read.len() > CACHE_SIZE {
-        read.remove(0);
-    }
+
+    // A program that still runs must stay, because it holds the warnings of its runs.
+    let mut excess = read.len().saturating_sub(CACHE_SIZE);
+    read.retain(|(_, old)| {
+        let is_evicted = excess > 0 && !Arc::ptr_eq(old, &loaded) && !old.has_processes();
+        excess -= usize::from(is_evicted);
+        !is_evicted
+    });
     loaded
 }
 

@@ -1,5 +1,7 @@
 //! Differential tests against CPython. `generate.py` writes the golden file and runs the program.
 
+mod sharing;
+
 use crate::harness::format_diagnostics;
 use bivalent_language::{Process, Stimulus, compile};
 

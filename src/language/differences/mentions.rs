@@ -1,0 +1,110 @@
+//! The places at which a program mentions its variables, and what it does with them there.
+
+use super::variables::{FunctionId, Name, Variables};
+use crate::ast::{Expression, ExpressionKind as Kind, Operator, StatementKind, all_statements};
+use crate::diagnostic::SourceLocation;
+use crate::library::{Builtin, Method};
+use crate::value::Value;
+use std::collections::BTreeMap;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Usage {
+    /// The target of an assignment, an augmented assignment or `del`.
+    Target,
+    Receiver(Method),
+    /// An operand whose order does not matter, as in `len(x)`, `if x:` or `y in x`.
+    Unordered,
+    Other,
+}
+
+/// A variable with the subscripts that follow it. `p.name` mentions the process variable `name`.
+pub struct Mention<'a> {
+    pub at: SourceLocation,
+    pub function: FunctionId,
+    /// The value of each key that is a constant.
+    pub keys: Vec<Option<&'a Value>>,
+    pub usage: Usage,
+}
+
+pub type Mentions<'a> = BTreeMap<Name, Vec<Mention<'a>>>;
+
+struct Finder<'a> {
+    variables: &'a Variables<'a>,
+    globals: BTreeMap<&'a str, Name>,
+    function: FunctionId,
+    mentions: Mentions<'a>,
+}
+
+pub fn find<'a>(variables: &'a Variables<'a>) -> Mentions<'a> {
+    let all = (0..).zip(&variables.program.variables);
+    let globals = all.map(|(index, it)| (it.name.as_str(), Name::Global(index))).collect();
+    let mut finder = Finder { variables, globals, function: 0, mentions: Mentions::new() };
+
+    for (id, function) in variables.functions() {
+        finder.function = id;
+        function.defaults.iter().flatten().for_each(|it| finder.visit(it, Usage::Other));
+        for statement in all_statements(&function.body) {
+            let expressions = statement.kind.expressions();
+            for (index, it) in expressions.iter().enumerate() {
+                let is_last = index + 1 == expressions.len();
+                let usage = match statement.kind {
+                    StatementKind::If(..) | StatementKind::While(..) => Usage::Unordered,
+                    StatementKind::Delete(_) => Usage::Target,
+                    StatementKind::Assign(..) | StatementKind::Update(..) if !is_last => {
+                        Usage::Target
+                    }
+                    _ => Usage::Other,
+                };
+                finder.visit(it, usage);
+            }
+        }
+    }
+    finder.mentions
+}
+
+impl<'a> Finder<'a> {
+    fn visit(&mut self, it: &'a Expression, usage: Usage) {
+        let mut keys = Vec::new();
+        let mut root = it;
+        while let (Kind::Subscript, [collection, key]) = (&root.kind, &root.parts[..]) {
+            self.visit(key, Usage::Other);
+            let constant = if let Kind::Constant(value) = &key.kind { Some(value) } else { None };
+            if let Some(Value::Text(attribute)) = constant
+                && let Some(&name) = self.globals.get(&**attribute)
+                && !matches!(collection.variable(), Some(Kind::Global(_)))
+            {
+                self.add(name, it, &keys, usage);
+            }
+            keys.insert(0, constant);
+            root = collection;
+        }
+
+        if let Some(name) = self.variables.name(root, self.function) {
+            return self.add(name, it, &keys, usage);
+        }
+        let usage = if keys.is_empty() { usage } else { Usage::Other };
+        for (index, part) in root.parts.iter().enumerate() {
+            self.visit(part, usage_of_part(root, index, usage));
+        }
+    }
+
+    fn add(&mut self, name: Name, it: &Expression, keys: &[Option<&'a Value>], usage: Usage) {
+        let mention = Mention { at: it.at, function: self.function, keys: keys.to_vec(), usage };
+        self.mentions.entry(name).or_default().push(mention);
+    }
+}
+
+fn usage_of_part(whole: &Expression, index: usize, usage: Usage) -> Usage {
+    use Builtin::{Bool, Len, Max, Min, Set, Sorted};
+    match (&whole.kind, index) {
+        (Kind::Method(method), 0) => Usage::Receiver(*method),
+        (Kind::Collection(_) | Kind::Starred, _) if usage == Usage::Target => usage,
+        (Kind::And | Kind::Or, _) if usage == Usage::Unordered => usage,
+        (Kind::Builtin(Len | Bool | Min | Max | Sorted | Set), _) if whole.parts.len() == 1 => {
+            Usage::Unordered
+        }
+        (Kind::Not | Kind::Conditional, 0)
+        | (Kind::Operation(Operator::In | Operator::NotIn), 1) => Usage::Unordered,
+        _ => Usage::Other,
+    }
+}

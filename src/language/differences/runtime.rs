@@ -1,0 +1,177 @@
+//! The differences from Python that depend on values, and so are found while a program runs.
+//!
+//! An exhaustive search executes every step, so afterwards these warnings are complete.
+
+use crate::class::ClassKind;
+use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
+use crate::value::Value;
+use std::cell::Cell;
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Difference {
+    /// An augmented assignment has met a collection that Python may share.
+    SharedUpdate,
+    NestedRecord,
+    BooleanAndNumber,
+    /// Values were ordered for which Python has no order, or another one.
+    Unordered,
+    Identity,
+    MissingKey,
+    /// A `Counter` or a `defaultdict` was told from an equal dict.
+    KindOfDict,
+    UnsortedHeap,
+}
+
+thread_local! {
+    static PENDING: Cell<Option<Difference>> = const { Cell::new(None) };
+}
+
+impl Difference {
+    /// Notes a difference in code that does not know the line, such as the order of values. The
+    /// interpreter collects it after the statement.
+    #[cold]
+    pub fn note(self) {
+        PENDING.set(Some(self));
+    }
+
+    /// Removes the difference that was noted last in this thread.
+    #[inline]
+    pub fn take_noted() -> Option<Self> {
+        PENDING.take()
+    }
+
+    pub fn warning(self, at: SourceLocation) -> Diagnostic {
+        match self {
+            Self::SharedUpdate => diagnostic!(
+                at,
+                "In Python, this changes the collection in place, and with it everything that may share it. Here those are copies. Build a new value, as in `x = x + y`.",
+                "在 Python 中，这会原地修改容器，从而影响可能共用它的其他变量；而这里它们各是一份副本。请构造新的值，例如 `x = x + y`。"
+            ),
+            Self::NestedRecord => diagnostic!(
+                at,
+                "Unlike in Python, this does not convert the dataclasses inside the record. Build the result field by field.",
+                "与 Python 不同，这里不会转换记录内部嵌套的数据类。请逐个字段构造结果。"
+            ),
+            Self::BooleanAndNumber => diagnostic!(
+                at,
+                "Unlike in Python, `True` and `False` do not count as 1 and 0 in a collection or in an ordering. Convert them with `int(...)`.",
+                "与 Python 不同，在容器中和排序时，`True` 和 `False` 不等同于 1 和 0。请用 `int(...)` 转换。"
+            ),
+            Self::Unordered => diagnostic!(
+                at,
+                "This orders values that Python cannot order, such as `None` and a number, or two sets. Leave such values out, or compare numbers with `key=`.",
+                "这里比较了 Python 无法排序的值，例如 `None` 和数，或者两个集合。请排除这类值，或者用 `key=` 改为比较数。"
+            ),
+            Self::Identity => diagnostic!(
+                at,
+                "`is` means `==` here, while in Python equal values may be different objects. Write `==`.",
+                "这里的 `is` 等同于 `==`，而在 Python 中相等的值未必是同一个对象。请写 `==`。"
+            ),
+            Self::MissingKey => diagnostic!(
+                at,
+                "Unlike in Python, reading a missing key of a `defaultdict` does not add the key. Read it with `.get(key, default)`, or add it with `.setdefault(key, default)`.",
+                "与 Python 不同，读取 `defaultdict` 中不存在的键不会添加这个键。只读取请用 `.get(key, default)`，要添加请用 `.setdefault(key, default)`。"
+            ),
+            Self::KindOfDict => diagnostic!(
+                at,
+                "Unlike in Python, a `Counter` or `defaultdict` differs here from a dict with the same counts or entries. Convert it with `dict(...)`.",
+                "与 Python 不同，这里的 `Counter` 或 `defaultdict` 不等于内容相同的字典。请用 `dict(...)` 转换。"
+            ),
+            Self::UnsortedHeap => diagnostic!(
+                at,
+                "This list is not sorted. It is sorted first here, while Python takes it for a heap. Call `heapify` before.",
+                "这个列表不是有序的。这里会先把它排序，而 Python 直接把它当作堆。请先调用 `heapify`。"
+            ),
+        }
+    }
+}
+
+/// The checks that a program needs while it runs, and the differences that its runs have met.
+#[derive(Default)]
+pub struct RuntimeChecks {
+    /// The targets of the augmented assignments that must not meet a list, a set or a dict.
+    pub shared_updates: BTreeSet<SourceLocation>,
+    /// True if the program may see which keys a `defaultdict` has.
+    pub observes_default_keys: bool,
+    /// The differences so far, with their lines. They are no part of any state, so that they change
+    /// neither runs nor searches.
+    found: Mutex<BTreeSet<(u32, Difference)>>,
+}
+
+impl RuntimeChecks {
+    pub fn new(shared_updates: BTreeSet<SourceLocation>, observes_default_keys: bool) -> Self {
+        Self { shared_updates, observes_default_keys, found: Mutex::default() }
+    }
+
+    #[cold]
+    pub fn record(&self, line: u32, difference: Difference) {
+        self.found.lock().unwrap_or_else(PoisonError::into_inner).insert((line, difference));
+    }
+
+    pub fn warnings(&self) -> Vec<Diagnostic> {
+        let found = self.found.lock().unwrap_or_else(PoisonError::into_inner);
+        found.iter().map(|&(line, it)| it.warning(SourceLocation { line, column: 1 })).collect()
+    }
+}
+
+/// Notes a difference unless Python orders the two values as [`Value::cmp`] does.
+#[inline]
+pub fn check_order(a: &Value, b: &Value) {
+    if !matches!((a, b), (Value::Int(_), Value::Int(_))) && !is_ordered_in_python(a, b) {
+        Difference::Unordered.note();
+    }
+}
+
+fn is_ordered_in_python(a: &Value, b: &Value) -> bool {
+    let (left, right) = match (a.plain(), b.plain()) {
+        // Comparing a boolean with a number notes its own difference.
+        (Value::Bool(_) | Value::Int(_), Value::Bool(_) | Value::Int(_))
+        | (Value::Text(_), Value::Text(_)) => return true,
+        (Value::Tuple(left), Value::Tuple(right)) | (Value::List(left), Value::List(right)) => {
+            (left, right)
+        }
+        (Value::Record(left), Value::Record(right)) if a.class() == b.class() => {
+            let kind = a.class().map(|class| class.kind);
+            if !matches!(kind, Some(ClassKind::Dataclass { is_ordered: true, .. })) {
+                return false;
+            }
+            (left, right)
+        }
+        _ => return false,
+    };
+
+    // Python orders only the first items that differ.
+    let first = left.iter().zip(right.iter()).find(|(a, b)| !a.equals(b));
+    first.is_none_or(|(a, b)| is_ordered_in_python(a, b))
+}
+
+/// Notes a difference if `a is b` is true here, and need not be in Python.
+pub fn check_identity(a: &Value, b: &Value) {
+    let is_unique = |it: &Value| {
+        matches!(it, Value::None | Value::Bool(_) | Value::Member(..) | Value::Function(_))
+    };
+    let is_equal = match (a.plain(), b.plain()) {
+        (Value::Bool(is), Value::Int(number)) | (Value::Int(number), Value::Bool(is)) => {
+            i64::from(*is) == *number
+        }
+        _ => a.equals(b),
+    };
+    let is_same_object = is_unique(a) && a == b;
+    if is_equal && !is_same_object {
+        Difference::Identity.note();
+    }
+}
+
+/// True if a value contains an instance of a dataclass.
+pub fn contains_dataclass(value: &Value) -> bool {
+    match value {
+        Value::Record(_) => true,
+        Value::Tuple(items) | Value::List(items) => items.iter().any(contains_dataclass),
+        Value::Dict(entries) => {
+            entries.iter().any(|(key, value)| contains_dataclass(key) || contains_dataclass(value))
+        }
+        _ => false,
+    }
+}
