@@ -446,3 +446,28 @@ fn mermaid_option_takes_only_readable_sequence_diagrams() {
     let figure = converted.strip_prefix(kept).expect("the other blocks are unchanged");
     assert!(figure.starts_with("<div>") && figure.contains("Hello"), "{figure}");
 }
+
+/// A program that changes a copy on its line 6, and so violates nothing.
+const CHANGES_A_COPY: &str = "processes: assume = 1
+crashes: assume = 0
+rows = [[]]
+def on_start():
+    row = rows[0]
+    row.append(1)
+def never_filled(processes):
+    return processes[0].rows != [[]]";
+
+#[test]
+fn warnings_of_a_program_name_their_line_also_beside_an_error() {
+    let site = Site::new("program-warnings");
+    let link = format!("#v1/own?code={}&do=pause.0&at=1", fragment::pack(CHANGES_A_COPY));
+    for (block, code, place) in [
+        (format!("do: pause.0\nprogram:\n{CHANGES_A_COPY}"), 0, "a.md:9: "),
+        (format!("run: counterexample\nprogram:\n{CHANGES_A_COPY}"), 2, "a.md:9: "),
+        (link, 0, "a.md:2: line 6 of the program: "),
+    ] {
+        site.write("a.md", fenced(&block));
+        let printed = site.run("a.md --out out", code);
+        assert!(printed.contains(&format!("{place}`row` is a copy")), "{printed}");
+    }
+}

@@ -11,6 +11,7 @@ use self::figure::{Figure, Recorded};
 use self::folder::{Entry, FIGURES, Folder, Output};
 use super::draw::theme_parser;
 use super::{BAD_INPUT, CommandResult, NOT_WRITTEN, Report, text};
+use bivalent_playground::export::block_warnings;
 use bivalent_wire::block::BlockError;
 use bivalent_wire::snippet::Snippet;
 use bivalent_wire::words::{Language, Phrase};
@@ -162,7 +163,13 @@ impl Conversion<'_> {
                     self.warn(&format!("{} ({})", located(error), KEPT.say(language)));
                     block_count -= 1;
                 }
-                Err(error) => self.fail(&located(error)),
+                Err(error) => {
+                    let read_file = |file: &str| program_file::read(path, file, language);
+                    for warning in block_warnings(&fence.text, language, &read_file) {
+                        self.warn(&located(warning));
+                    }
+                    self.fail(&located(error));
+                }
             }
         }
         if figures.len() < block_count {

@@ -17,7 +17,7 @@ mod picture;
 mod plantuml;
 mod text;
 
-pub use crate::notation::block::{ResolvedBlock, resolve_block, without_files};
+pub use crate::notation::block::{ResolvedBlock, block_warnings, resolve_block, without_files};
 pub use crate::what_if::judge_fixes;
 pub use animation::export_animation;
 pub(crate) use figure::last_step;

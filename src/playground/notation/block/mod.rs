@@ -7,7 +7,7 @@ mod program;
 
 pub(super) use pasted::read_pasted;
 
-use self::program::Program;
+use self::program::{Program, link_warnings};
 use crate::what_if::{FixError, judge_all};
 use crate::{Document, LinkError, OpenError, Session, find_counterexample};
 use bivalent_engine::check::VerdictStatus;
@@ -54,11 +54,7 @@ pub fn resolve_block(
 ) -> Result<ResolvedBlock, BlockError> {
     let (mut block, lines) = Block::parse(text, language)?;
     let pending = std::mem::take(&mut block.pending);
-    let own_language = match block.attribute("lang") {
-        Some("en") => Language::English,
-        Some(_) => Language::Chinese,
-        None => language,
-    };
+    let own_language = language_of(&block, language);
     let run_line = lines.link.or(lines.trace).unwrap_or(0);
     let at_run = |message| BlockError { line: run_line, message };
     let program = pending.program.map(|it| Program::load(it, read_file, language)).transpose()?;
@@ -72,11 +68,11 @@ pub fn resolve_block(
     if let Some(line) = pending.search {
         search(&mut block, language).map_err(|message| BlockError { line, message })?;
     }
-    let mut warnings = Vec::new();
+    let mut runtime_error = None;
     if program.is_some() || !pending.captions.is_empty() {
         let mut run = open_at_end(&mut block, language).map_err(at_run)?;
         if let Some(program) = &program {
-            warnings = program.warnings(&mut run, language);
+            runtime_error = program.runtime_error(&mut run, language);
         }
         let english = program.as_ref().map(|it| it.code(Language::English));
         let steps = captions::Steps::of(&run, &block, own_language, english.as_deref());
@@ -86,7 +82,37 @@ pub fn resolve_block(
         let what_if = lines.items.iter().find(|(key, _)| Some(key) == question.as_ref());
         BlockError { line: what_if.map_or(run_line, |(_, line)| *line), message }
     })?;
+
+    // The searches may have added warnings.
+    let mut warnings = match &program {
+        Some(program) => program.warnings(own_language, language),
+        None => link_warnings(&link, run_line, language),
+    };
+    warnings.extend(runtime_error);
     Ok(ResolvedBlock { block, lines, link, language: own_language, warnings })
+}
+
+/// Returns the warnings about the program of a block that [`resolve_block`] has refused. They often
+/// explain why.
+pub fn block_warnings(
+    text: &str,
+    language: Language,
+    read_file: &dyn Fn(&str) -> Result<String, String>,
+) -> Vec<BlockError> {
+    let Ok((mut block, lines)) = Block::parse(text, language) else { return Vec::new() };
+    let Some(program) = block.pending.program.take() else {
+        return link_warnings(&block.link(), lines.link.unwrap_or(0), language);
+    };
+    let Ok(program) = Program::load(program, read_file, language) else { return Vec::new() };
+    program.warnings(language_of(&block, language), language)
+}
+
+fn language_of(block: &Block, default: Language) -> Language {
+    match block.attribute("lang") {
+        Some("en") => Language::English,
+        Some(_) => Language::Chinese,
+        None => default,
+    }
 }
 
 /// Refuses to read a program's file. It is the `read_file` of [`resolve_block`] in a browser.

@@ -7,6 +7,7 @@ use bivalent_wire::block::{BlockError, ProgramLine, ProgramSource};
 use bivalent_wire::fragment::pack;
 use bivalent_wire::property::NO_ERRORS;
 use bivalent_wire::words::{Language, LocalizedError};
+use bivalent_wire::{DiagnosticView, say};
 
 /// A program with its texts in both languages.
 pub struct Program {
@@ -50,16 +51,17 @@ impl Program {
         pack(&own::source_in_language(&self.source, language))
     }
 
-    /// Returns the compiler's warnings, and the runtime error of `run` if it has one.
-    pub fn warnings(&self, run: &mut Session, language: Language) -> Vec<BlockError> {
-        let warnings = run.program_warnings(language);
-        let mut all: Vec<_> = warnings.iter().map(|it| self.locate(it.line, &it.text)).collect();
-        if run.first(VerdictStatus::Violated).is_some_and(|(name, _)| name == NO_ERRORS) {
-            let violation = run.view_without_outcome(language).script.violation;
-            let error = violation.and_then(|violation| violation.data_flow?.check);
-            all.extend(error.map(|error| self.locate(error.line, &error.text)));
-        }
-        all
+    /// Returns the warnings about the program with its texts in `texts`.
+    pub fn warnings(&self, texts: Language, language: Language) -> Vec<BlockError> {
+        let warnings = own::compile_warnings(&self.code(texts), language);
+        warnings.iter().map(|it| self.locate(it.line, &it.text)).collect()
+    }
+
+    /// Returns the runtime error of `run`, if it has one.
+    pub fn runtime_error(&self, run: &mut Session, language: Language) -> Option<BlockError> {
+        run.first(VerdictStatus::Violated).filter(|(name, _)| *name == NO_ERRORS)?;
+        let error = run.view_without_outcome(language).script.violation?.data_flow?.check?;
+        Some(self.locate(error.line, &error.text))
     }
 
     /// Places a message about a line of the program.
@@ -69,4 +71,20 @@ impl Program {
             None => BlockError { line: self.line + line as usize, message: text.to_owned() },
         }
     }
+}
+
+/// Returns the warnings about the program in a link, which is on `line` of its block.
+pub fn link_warnings(link: &str, line: usize, language: Language) -> Vec<BlockError> {
+    let link = Link::read(link).ok().filter(|link| own::is_user_program(&link.scenario));
+    let Some(link) = link else { return Vec::new() };
+    let warnings = own::compile_warnings(link.scenario.settings.text_value(&own::CODE), language);
+    let locate = |DiagnosticView { line: number, text, .. }| BlockError {
+        line,
+        message: say!(
+            language,
+            "line {number} of the program: {text}",
+            "程序第 {number} 行：{text}"
+        ),
+    };
+    warnings.into_iter().map(locate).collect()
 }
