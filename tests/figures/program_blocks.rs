@@ -136,3 +136,31 @@ fn block_with_its_program_can_be_pasted() {
     let error = Document::import("Text\n```bivalent\nretry.py\n```").err().expect("no files");
     assert!(error.to_string().contains("line 3: retry.py: only `bivalent markdown`"), "{error}");
 }
+
+#[test]
+fn setting_that_a_link_cannot_change_is_reported_at_its_declaration() {
+    let resolve = |lines: &str| resolve_with("", lines, English);
+    for (name, default) in
+        [("jitter", "0"), ("loss", "0"), ("fifo", "False"), ("去重", "False"), ("wait", "1000001")]
+    {
+        let block =
+            resolve(&format!("program:\nx = 0\n{name}: setting = {default}\n")).expect(name);
+        let [warning] = &block.warnings[..] else { panic!("{name}: {:?}", block.warnings) };
+        assert_eq!(warning.line, 3, "{name}");
+        assert!(warning.message.starts_with(&format!("`{name}` is not available")), "{warning:?}");
+    }
+
+    let error =
+        resolve("what if: Q\n  去重: on\nprogram:\n去重: setting = False\n").expect_err("a name");
+    assert!(error.line == 2 && error.message.starts_with("`去重` is not available"), "{error:?}");
+}
+
+#[test]
+fn setting_declared_false_accepts_true() {
+    let source = "fixed: setting = False\ndef always_fixed(processes):\n    return fixed\n";
+    for (value, is_violated) in [("True", false), ("on", false), ("False", true)] {
+        let block = resolve_with(source, &format!("a.py\nfixed: {value}"), English).expect(value);
+        let run = bivalent::session::open(&block.link).expect("the link opens");
+        assert_eq!(run.first(VerdictStatus::Violated).is_some(), is_violated, "{value}");
+    }
+}

@@ -87,6 +87,15 @@ pub const fn option_names<T: Copy, const N: usize>(
 pub const FLAG_OPTIONS: &[(&str, Phrase)] =
     &[("off", phrase!("off", "关")), ("on", phrase!("on", "开"))];
 
+/// Parses a flag as a link or a program writes it.
+fn parse_flag(text: &str) -> Option<bool> {
+    match &*text.to_ascii_lowercase() {
+        "on" | "true" | "yes" => Some(true),
+        "off" | "false" | "no" => Some(false),
+        _ => None,
+    }
+}
+
 impl ParameterKind {
     /// The allowed values of an enumeration; empty for a number.
     pub fn options(self) -> &'static [(&'static str, Phrase)] {
@@ -295,6 +304,7 @@ impl Parameter {
             ParameterKind::Text(TextSyntax { expected, .. }) => {
                 Err(SettingError::InvalidSyntax { name, text: clip(text), expected })
             }
+            ParameterKind::Flag if let Some(is_on) = parse_flag(text) => Ok(is_on.into()),
             ParameterKind::Choice(_) | ParameterKind::Variant(_) | ParameterKind::Flag => {
                 let options = self.kind.options();
                 options.iter().position(|(o, _)| *o == text).map(|index| index as u32).ok_or_else(

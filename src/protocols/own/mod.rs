@@ -52,7 +52,7 @@ use bivalent_wire::{ArrowLabel, DiagnosticView, EventLabel, ProgramView, Replica
 use bivalent_wire::{phrase, say};
 use messages::{InternedName, Message, Output, Reason, ScriptInput, Timer};
 use process::{Disk, FORGED_BY_HAND, ScriptProcess};
-use program::{identifier_title, load_program};
+use program::{identifier_title, load_program, setting_warnings};
 use properties::{NoErrors, UserProperty, describe_diagnostic};
 use std::collections::BTreeSet;
 
@@ -274,7 +274,10 @@ pub fn compile_warnings(code: &str, language: Language) -> Vec<DiagnosticView> {
     let Ok(program) = &load_program(code).program else { return Vec::new() };
     let of_runs = program.runtime_warnings();
     let warnings = program.warnings.iter().chain(&of_runs).map(|it| diagnostic_view(it, language));
-    warnings.chain(assumptions::warnings(program, language)).collect()
+    warnings
+        .chain(assumptions::warnings(program, language))
+        .chain(setting_warnings(program, language))
+        .collect()
 }
 
 /// Returns the lines that the named settings affect. Empty if the program has errors.

@@ -3,11 +3,10 @@
 
 use super::messages::InternedName;
 use bivalent_engine::run::{InputSpec, Parameter};
-use bivalent_language::{self as language, Diagnostic, Program, Value};
-use bivalent_wire::ParameterGroup;
+use bivalent_language::{self as language, Diagnostic, Program, Value, Variable};
 use bivalent_wire::fragment::unpack;
-use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{DiagnosticView, ParameterGroup, phrase, say};
 use std::sync::{Arc, Mutex, PoisonError};
 
 /// The maximum value of a numeric setting or input.
@@ -93,18 +92,53 @@ pub fn identifier_title(name: &str) -> Phrase {
 fn parameter(name: &str, value: &Value) -> Option<Parameter> {
     let help = phrase!("A setting of this program.", "这个程序的一项设置。");
     let (name, title) = (InternedName::new(name).0, identifier_title(name));
+    if why_fixed(name, value).is_some() {
+        return None;
+    }
     let parameter = match value {
         Value::Bool(is_on) => {
             Parameter { default: u32::from(*is_on), ..Parameter::new_flag(name, title, help) }
         }
         Value::Int(number) => {
-            let number = u32::try_from(*number).ok().filter(|number| *number <= MAX_NUMBER)?;
-            Parameter::new_number(name, title, help, (0, MAX_NUMBER), number)
+            Parameter::new_number(name, title, help, (0, MAX_NUMBER), u32::try_from(*number).ok()?)
         }
         _ => return None,
     };
-    (name.is_ascii() && !RESERVED_KEYS.contains(&name))
-        .then_some(parameter.in_group(ParameterGroup::Basics))
+    Some(parameter.in_group(ParameterGroup::Basics))
+}
+
+/// Returns the reason why a link cannot change a setting, if there is one.
+fn why_fixed(name: &str, default: &Value) -> Option<Phrase> {
+    if RESERVED_KEYS.contains(&name) {
+        return Some(phrase!(
+            "Every link has a field of this name. Choose another name.",
+            "链接中已有同名的字段。请换一个名字。"
+        ));
+    }
+    if !name.is_ascii() {
+        return Some(phrase!(
+            "Name it with ASCII letters, digits and `_`.",
+            "请只用英文字母、数字和 `_` 为它命名。"
+        ));
+    }
+    let is_too_large = matches!(default, Value::Int(number) if *number > MAX_NUMBER.into());
+    is_too_large
+        .then_some(phrase!("A setting is at most 1,000,000.", "设置项的值最大为 1,000,000。"))
+}
+
+/// Returns a warning at the declaration of each setting that a link cannot change.
+pub fn setting_warnings(program: &Program, language: Language) -> Vec<DiagnosticView> {
+    let warning = |(setting, default): (&Variable, Value)| {
+        let name = &setting.name;
+        let why = why_fixed(name, &default)?.say(language);
+        let text = say!(
+            language,
+            "`{name}` is not available as a setting, so it always keeps this value. {why}",
+            "`{name}` 不能用作设置项，它会始终保持这个值。{why}"
+        );
+        Some(DiagnosticView { line: setting.at.line, column: setting.at.column, text })
+    };
+    program.settings().filter_map(warning).collect()
 }
 
 fn input(name: &str, field: Option<&String>) -> InputSpec {

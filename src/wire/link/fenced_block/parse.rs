@@ -282,6 +282,12 @@ fn change(
         what_if.fork = line.step(&key, value)?;
     } else if is_word(&key) && !value.contains(['/', '&', '#']) {
         what_if.changes.push((key, field_value(value)));
+    } else if !key.is_ascii() && key.chars().all(|c| c.is_alphanumeric() || c == '_') {
+        return Err(line.error(say!(
+            line.language,
+            "`{key}` is not available as a setting: name it with ASCII letters, digits and `_`, here and in the program",
+            "`{key}` 不能用作设置项：请在这里和程序中都改用英文字母、数字和 `_` 命名"
+        )));
     } else {
         return Err(line.error(NO_ITEM.say(line.language).to_owned()));
     }
