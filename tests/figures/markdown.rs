@@ -302,7 +302,6 @@ fn only_unedited_output_of_the_same_source_is_replaced() {
     assert!(!site.0.join("figures").exists());
 
     site.run("sub/a.md --out out", 0);
-    refused("out/a.md --out sub", "sub/a.md", "not written by");
     refused("a.md --out out", "out/a.md", "was made from");
     site.write("out/a.md", site.read("out/a.md") + "A correction");
     refused("sub/a.md --out out", "out/a.md", "was edited");
@@ -470,4 +469,38 @@ fn warnings_of_a_program_name_their_line_also_beside_an_error() {
         let printed = site.run("a.md --out out", code);
         assert!(printed.contains(&format!("{place}`row` is a copy")), "{printed}");
     }
+}
+
+#[test]
+fn file_with_a_block_is_never_replaced() {
+    let site = Site::new("swapped");
+    site.write("sub/a.md", fenced(LINK));
+    site.run("sub/a.md --out out", 0);
+    for arguments in ["out/a.md --out sub", "out/a.md --out sub --force"] {
+        let message = site.run(arguments, 2);
+        assert!(message.contains("never replaced") && !message.contains("--force"), "{message}");
+        assert_eq!(site.read("sub/a.md"), fenced(LINK));
+    }
+}
+
+#[test]
+fn damaged_figure_is_made_again() {
+    let site = Site::new("damaged");
+    site.write("a.md", fenced(LINK));
+    site.run("a.md --out out", 0);
+    let file = format!("out/figures/{}", site.figures()[0]);
+    let intact = site.read(&file);
+    for (damaged, flag) in [("", ""), (&intact[..4], ""), ("Retouched", " --force")] {
+        site.write(&file, damaged);
+        assert!(site.run(&format!("a.md --out out{flag}"), 0).contains("1 made"), "{damaged}");
+        assert_eq!(site.read(&file), intact);
+    }
+}
+
+#[test]
+fn violation_at_step_zero_is_a_counterexample() {
+    let site = Site::new("step-zero");
+    let program = CHANGES_A_COPY.replace("row = rows[0]\n    row.", "rows[0].");
+    site.write("a.md", fenced(&format!("run: counterexample\nprogram:\n{program}")));
+    assert!(site.run("a.md --out out", 0).contains("1 made"));
 }

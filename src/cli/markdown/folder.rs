@@ -2,6 +2,7 @@
 //!
 //! No file is deleted: a page that the index does not know may use any figure.
 
+use super::fences;
 use super::paths::relative;
 use base64ct::{Base64, Encoding};
 use bivalent_wire::say;
@@ -109,20 +110,40 @@ impl Folder {
         Ok(file)
     }
 
-    /// Returns a figure if all its files exist.
+    /// Returns a figure if all its files are as they were written.
     pub fn figure(&self, name: &str) -> Option<&Entry> {
-        let exists = |file: String| self.path.join(file).is_file();
-        self.index.figures.get(name).filter(|entry| entry.paths().all(exists))
+        let is_intact = |file: String| {
+            let present = read(&self.path.join(&file)).map(|content| hash(&content));
+            self.index
+                .files
+                .get(&file)
+                .is_some_and(|written| present.as_ref() == Some(&written.hash))
+        };
+        self.index.figures.get(name).filter(|entry| entry.paths().all(is_intact))
+    }
+
+    /// True if the file in the place of `output` contains a block, and so is somebody's source.
+    pub fn has_source_at(&self, output: &Output) -> bool {
+        let content = read(&self.path.join(&output.name)).unwrap_or_default();
+        !fences::find(&String::from_utf8_lossy(&content), false).fences.is_empty()
     }
 
     /// Returns the reason why `output` must not replace the file in its place, if there is one.
     pub fn conflict(&self, output: &Output, language: Language) -> Option<String> {
         let path = self.path.join(&output.name);
         fs::symlink_metadata(&path).ok()?;
-        let present = read(&path).map(|content| hash(&content));
+        let content = read(&path);
+        let present = content.as_deref().map(hash);
         if present == Some(hash(&output.content)) {
             return None;
         }
+
+        // Completing the empty or truncated file of a figure loses nothing.
+        let is_truncated = content.is_some_and(|content| output.content.starts_with(&content));
+        if is_truncated && output.source.is_none() {
+            return None;
+        }
+
         let Some(written) = self.index.files.get(&output.name) else {
             return Some(say!(language, "was not written by this command", "不是本命令生成的"));
         };

@@ -203,6 +203,16 @@ impl Conversion<'_> {
 
     /// True if writing a page and its figures loses nothing. Otherwise reports the file at risk.
     fn may_write(&mut self, page: &Page) -> bool {
+        if self.folder.has_source_at(&page.output) {
+            let path = self.arguments.out.join(&page.output.name);
+            let path = path.display();
+            self.fail(&say!(
+                self.language,
+                "{path} contains a `bivalent` block, so it is never replaced: choose another folder for --out",
+                "{path} 含有 `bivalent` 代码块，因此不会被覆盖：请为 --out 另选一个文件夹"
+            ));
+            return false;
+        }
         if self.arguments.force {
             return true;
         }

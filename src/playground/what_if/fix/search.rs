@@ -76,7 +76,10 @@ pub fn find_counterexample(link: &str, language: Language) -> Result<Option<Stri
     if let Some(found) = portfolio.counterexample().filter(|found| found.is_conclusive()) {
         return Ok(Some(run.refine(found.clone(), language).link));
     }
-    Ok(play_failure(&portfolio, run, language)?.then(|| run.link().text()))
+
+    // The search does not look for a violation that has already happened.
+    let fails = play_failure(&portfolio, run, language)? || failure::violated(run).is_some();
+    Ok(fails.then(|| run.link().text()))
 }
 
 /// Continues `run` with what the search has found. Returns true if that is a failure.
