@@ -233,6 +233,7 @@ fn spellings_of_a_history_give_the_same_operations() {
         "9\tP1: W(x)1 / 10\tR(y)0 / 11\tP2: R(x)1",
         "We're to read (slowly) this. / P1: x.write(1) y.read() → 0 / P2: x.read(1) / # R(x)2?",
         "P1: Wx1 Ry0 / P2: Rx(1)",
+        "P1: store(x, 1) load(y) -> 0 / P2: x.load() = 1",
         "P1: write(x, 1) => ok read(y) => 0 / P2: get(\"x\"): 1",
         "| P1 | W(x) 1 | R(y,0) | / |---|---|---| / | P2 | | R(x=1) |",
     ] {

@@ -11,8 +11,8 @@ const PROCESS_NOUNS: [&str; 8] =
 
 /// The spellings of each operation, longest first.
 const VERBS: [(&str, &[&str]); 5] = [
-    ("write", &["write", "put", "set", "w", "写入", "写"]),
-    ("read", &["read", "get", "r", "读取", "读"]),
+    ("write", &["write", "store", "put", "set", "w", "写入", "写"]),
+    ("read", &["read", "load", "get", "r", "读取", "读"]),
     ("cas", &["cas"]),
     ("enqueue", &["enqueue", "enq", "入队"]),
     ("dequeue", &["dequeue", "deq", "出队"]),
