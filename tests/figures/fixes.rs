@@ -271,3 +271,37 @@ fn the_code_of_a_fix_marks_its_test_and_keeps_the_handlers_that_advance_it() {
         ["def on_get(sender):", "def on_set(sender, value, number):", "def on_delete(sender):"];
     assert_eq!(handlers, expected);
 }
+
+#[test]
+#[ignore = "slow"]
+fn search_of_a_slow_fix_ends_within_its_operations() {
+    use bivalent::wire::search::schedule::tuning::{
+        MAX_PROGRAM_OPERATIONS, OPERATIONS_PER_FIX_CHECK,
+    };
+    use bivalent_protocols::own::operation_count;
+
+    let source = "processes: assume = 3
+links: assume = 'lossy'
+crashes: assume = 0
+fix: setting = False
+count = 0
+def on_start():
+    send(others, 'ping', 0)
+def on_ping(sender, hops):
+    count += 1
+    for i in range(20000 if fix else 0):
+        pass
+    if hops < 3:
+        send(others, 'ping', hops + 1)
+def never_counted(processes):
+    return not fix and processes[0].count > 0
+";
+    let before = operation_count();
+    let link = judged(source, "do=next.1-0&at=1&fig-if=Q/0/fix=on");
+    let operations = operation_count() - before;
+
+    // The round that reaches the limit may finish.
+    assert_eq!(results(&link), [FixResult::NotProved]);
+    assert!(operations >= OPERATIONS_PER_FIX_CHECK, "{operations}");
+    assert!(operations < OPERATIONS_PER_FIX_CHECK + 2 * MAX_PROGRAM_OPERATIONS, "{operations}");
+}

@@ -4,10 +4,11 @@ use super::{Judgement, failure};
 use crate::Session;
 use crate::what_if::open;
 use bivalent_engine::sim::{Action, Event};
+use bivalent_protocols::own;
 use bivalent_wire::search::schedule::SearchPortfolio;
 use bivalent_wire::search::schedule::tuning::{
-    DEFAULT_FAULT_BUDGET, SEARCHES_BEFORE_FIX_PROOF, SEARCHES_PER_FIX_CHECK, STATES_PER_FIX_CHECK,
-    STATES_PER_FIX_PROOF,
+    DEFAULT_FAULT_BUDGET, OPERATIONS_PER_FIX_CHECK, SEARCHES_BEFORE_FIX_PROOF,
+    SEARCHES_PER_FIX_CHECK, STATES_PER_FIX_CHECK, STATES_PER_FIX_PROOF,
 };
 use bivalent_wire::what_if::{FixCheck, FixResult};
 use bivalent_wire::words::Language;
@@ -109,9 +110,13 @@ fn run_rounds(
         let result = start.search(SearchTarget::Violation, round, language);
         result.map_err(|why| why.say(language).to_owned())
     };
+    // A slow program takes long for few states.
+    let max_operations = own::operation_count() + OPERATIONS_PER_FIX_CHECK;
+    let is_too_slow = || own::operation_count() >= max_operations;
     let run_until = |portfolio: SearchPortfolio, rounds| {
         let mut portfolio = portfolio.with_max_searches(rounds);
         while portfolio.visited_state_count() < STATES_PER_FIX_CHECK
+            && !is_too_slow()
             && let Some((nth, round)) = portfolio.assign_next_search()
         {
             portfolio.record_result(nth, run(round)?);
@@ -121,7 +126,7 @@ fn run_rounds(
     let portfolio = SearchPortfolio::new(SearchTarget::Violation, None).with_simulated_rounds();
     let mut portfolio = run_until(portfolio, SEARCHES_BEFORE_FIX_PROOF)?;
     for &faults in budgets {
-        if portfolio.counterexample().is_some() || portfolio.scope().has_buttons {
+        if portfolio.counterexample().is_some() || portfolio.scope().has_buttons || is_too_slow() {
             break;
         }
         if !portfolio.is_verified(faults) {

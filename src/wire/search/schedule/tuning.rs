@@ -53,6 +53,9 @@ pub const SEARCHES_PER_PROGRAM_CHECK: u32 = 120;
 pub const SEARCHES_PER_FIX_CHECK: u32 = 60;
 pub const STATES_PER_FIX_CHECK: u64 = 500_000;
 
+/// The number of operations of the program after which no further round of that search starts.
+pub const OPERATIONS_PER_FIX_CHECK: u64 = 2 * MAX_PROGRAM_OPERATIONS;
+
 /// The place and the limit of the exhaustive searches that try to prove a fix.
 pub const SEARCHES_BEFORE_FIX_PROOF: u32 = 15;
 pub const STATES_PER_FIX_PROOF: u32 = 100_000;
