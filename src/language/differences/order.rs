@@ -95,6 +95,8 @@ struct Analysis<'a> {
     /// The process variables, which a property reads as fields.
     globals: BTreeMap<&'a str, u16>,
     handlers: BTreeMap<&'a str, &'a Handler>,
+    /// The functions that append to a process variable or deliver, directly or through calls.
+    appending: BTreeSet<usize>,
     has_grown: bool,
     function: usize,
     found: BTreeSet<SourceLocation>,
@@ -125,6 +127,7 @@ fn find_uses(program: &Program, subject: Subject) -> BTreeSet<SourceLocation> {
         slots: BTreeMap::new(),
         globals: program.variables.iter().map(|it| it.name.as_str()).zip(0..).collect(),
         handlers: program.messages.iter().map(|it| (&*it.name, it)).collect(),
+        appending: BTreeSet::new(),
         has_grown: true,
         function: 0,
         found: BTreeSet::new(),
@@ -143,6 +146,7 @@ fn find_uses(program: &Program, subject: Subject) -> BTreeSet<SourceLocation> {
             all_statements(&function.body).into_iter().for_each(|it| analysis.statement(it));
             function.walk(&mut |it| {
                 analysis.follow_values(it);
+                analysis.record_appending(it);
                 analysis.check_expression(it);
             });
         }
@@ -304,6 +308,10 @@ impl<'a> Analysis<'a> {
         self.orders(it).own() >= Order::Sequence
     }
 
+    fn is_unpacked_in_order(&self, argument: &Expression) -> bool {
+        matches!(argument.kind, Kind::Starred) && self.is_unsorted(&argument.parts[0])
+    }
+
     fn infer(&mut self, slot: Slot<'a>, orders: Orders) {
         let joined = self.slot(slot).join(orders);
         if joined != self.slot(slot) {
@@ -348,7 +356,7 @@ impl<'a> Analysis<'a> {
         match &statement.kind {
             StatementKind::For(variables, items, body, _) => {
                 self.store(variables, self.orders(items).item());
-                if self.is_unsorted(items) && depends_on_order(variables, body) {
+                if self.is_unsorted(items) && depends_on_order(variables, body, &self.appending) {
                     self.found.insert(items.at);
                 }
             }
@@ -400,6 +408,18 @@ impl<'a> Analysis<'a> {
         }
     }
 
+    fn record_appending(&mut self, it: &Expression) {
+        let appends = match it.kind {
+            Kind::Method(Method::Append | Method::AppendLeft | Method::Extend | Method::Insert) => {
+                matches!(it.parts[0].kind, Kind::Global(_))
+            }
+            Kind::Builtin(builtin) => matches!(builtin, Builtin::Deliver | Builtin::Submit),
+            Kind::Call(function) => self.appending.contains(&function.into()),
+            _ => false,
+        };
+        self.has_grown |= appends && self.appending.insert(self.function);
+    }
+
     /// Records the arguments of a call, from the parameter `first` on.
     fn pass(&mut self, function: usize, first: u16, arguments: &[Expression]) {
         let parameters = &self.program.functions[function].parameters;
@@ -432,6 +452,15 @@ impl<'a> Analysis<'a> {
             | (Kind::Builtin(Builtin::Sum), [all, Expression { kind: Kind::Collection(_), .. }])
             | (Kind::Builtin(Builtin::Reduce), [_, all, ..]) => self.is_unsorted(all),
             (Kind::Method(Method::Append), [_, item]) => is_sequence(item),
+            // These pair each item with its position.
+            (Kind::Builtin(Builtin::Enumerate | Builtin::Zip), all) => {
+                all.iter().any(|it| self.is_unsorted(it))
+            }
+            (Kind::Call(_) | Kind::CallValue | Kind::Send(_), arguments)
+                if arguments.iter().any(|it| self.is_unpacked_in_order(it)) =>
+            {
+                true
+            }
             (Kind::Method(Method::PopItem), [all]) => {
                 self.subject == Subject::Dicts && self.orders(all).own() != Order::SortedDict
             }
@@ -475,8 +504,13 @@ fn may_tie(argument: &Expression, program: &Program) -> bool {
         || !key.parts.iter().any(|it| matches!(it.kind, Kind::Local(0)))
 }
 
-/// True if a loop builds a sequence, or keeps its first or last item.
-fn depends_on_order(variables: &Expression, body: &[Statement]) -> bool {
+/// True if a loop builds a sequence, or keeps its first or last item. The `appending` functions
+/// build one.
+fn depends_on_order(
+    variables: &Expression,
+    body: &[Statement],
+    appending: &BTreeSet<usize>,
+) -> bool {
     let mentions = |it: &Expression, names: &Expression| {
         contains(it, &|part| {
             variable_id(part, 0)
@@ -487,15 +521,18 @@ fn depends_on_order(variables: &Expression, body: &[Statement]) -> bool {
         Kind::Method(Method::Append | Method::AppendLeft | Method::Extend | Method::Insert)
         | Kind::Send(_) => !mentions(&it.parts[0], variables),
         Kind::Builtin(builtin) => matches!(builtin, Builtin::Deliver | Builtin::Submit),
+        Kind::Call(function) => appending.contains(&function.into()) && mentions(it, variables),
         _ => false,
     };
     all_statements(body).into_iter().any(|statement| {
         // An unconditional assignment to a local variable only names a part of the item.
         let is_conditional = body.binary_search_by_key(&statement.at, |it| it.at).is_err();
         let keeps = |(target, value): (&Expression, &Expression)| {
-            variable_id(target, 0).is_some_and(|(local, _)| local.is_none() || is_conditional)
-                && mentions(value, variables)
-                && !mentions(value, target)
+            let outlives_item = match variable_id(target, 0) {
+                Some((local, _)) => local.is_none() || is_conditional,
+                None => matches!(target.kind, Kind::Subscript) && !mentions(target, variables),
+            };
+            outlives_item && mentions(value, variables) && !mentions(value, target)
         };
         match &statement.kind {
             StatementKind::Break => true,

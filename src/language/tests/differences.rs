@@ -298,3 +298,15 @@ fn shipped_programs_do_not_differ_from_python() {
     }
     assert!(count >= 40, "{count}");
 }
+
+#[test]
+fn order_of_a_set_is_followed_through_calls_and_messages() {
+    let head = "out = [] ; def keep(x): ; > out.append(x) ; def voters(): ; > return {8, 1}";
+    for rest in [
+        "def on_start(): ; > for x in voters(): ; > > keep(x)",
+        "def on_start(): ; > send(0, 'set', voters()) ; def on_set(sender, s): ; > keep(next(iter(s)))",
+    ] {
+        let warnings = start(&format!("{head} ; {rest}")).compiler_warnings;
+        assert!(warnings.contains("Sets are sorted"), "{rest}: {warnings}");
+    }
+}
