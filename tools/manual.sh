@@ -13,6 +13,8 @@ cp www/manual/{book.toml,manual.css,manual.js} "$book/"
 cp www/icon.svg "$book/theme/favicon.svg"
 echo "/* Replaces mdBook's fonts: manual.css uses the app's. */" >"$book/theme/fonts/fonts.css"
 cp -r docs "$book/src"
+# The command writes these pages, and never replaces a file that contains a block.
+rm "$book"/src/*.md "$book"/src/zh-Hans/*.md
 # The pages that SUMMARY.md lists outside docs/. tools/manual.mjs corrects the links from and to them.
 cp embed/README.md "$book/src/element.md"
 cp CHANGELOG.md "$book/src/changelog.md"
