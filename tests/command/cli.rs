@@ -767,7 +767,7 @@ fn program_file_stands_for_its_link() {
         assert!(!out(&by_file).is_empty(), "{command:?}: {}", err(&by_file));
         assert_eq!(out(&by_file), out(&by_link), "{command:?}");
     }
-    let found = json(&["explore", file, "--json"], 1);
+    let found = json(&["explore", file, "--seconds", "600", "--json"], 1);
     assert!(text(&found["violation"]["cause"]).contains("role = 'leader'"), "{found}");
     assert!(out(&bivalent(&["run", text(&found["link"])])).contains("restarts and loses"));
     assert_rejected(&["run", "missing.py"], &["cannot read missing.py"]);
