@@ -194,7 +194,7 @@ export const SCREENS = [
   { name: "embed-question", link: `?embed=1${ASKED}` },
   { name: "embed-overlay", link: "?embed=1#v1/pastry?nodes=64&seed=7&do=route.3.9f2c" },
   { name: "cases", link: "cases/", height: 2400 },
-  { name: "case", link: "cases/ricart-agrawala.html" },
+  { name: "case", link: "cases/lease.html" },
   { name: "post", link: "post/", height: 2400 },
 
   // What can go wrong

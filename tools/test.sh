@@ -152,7 +152,7 @@ most_browser_tests() {
     draft_build
     say "Built the draft after $((SECONDS - began)) s."
     BIVALENT_DRAFT=1 BIVALENT_DIST=$PWD/target/draft/dist \
-        node_test --test-concurrency=2 --test-name-pattern='^(?!.*Firefox)' tests/browser/shards/*.test.mjs
+        node_test --test-concurrency=2 tests/browser/shards/*.test.mjs
 }
 
 all_browser_tests() {

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { chromium, engineTable, firefox, isDraft, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, engineTable, firefox, isDraft, until } from "./support.mjs";
 
 const golden = (name) =>
   readFileSync(new URL(`../${name}.golden`, import.meta.url), "utf8").trimEnd().split("\n");
@@ -14,7 +14,7 @@ const linksOf = (lines) => lines.map((line) => line.split(" ")[0]);
 const skipPainting = (page) => page.evaluate(() => void (document.body.style.contentVisibility = "hidden"));
 
 for (const [name, browser] of Object.entries({ Chromium: chromium, Firefox: firefox })) {
-  test(`the same links give the same runs, overlays and pictures (${name})`, async (t) => {
+  test(`the same links give the same runs, overlays and pictures (${name})`, NOT_IN_DRAFT, async (t) => {
     const { open } = await browser(t);
     const page = await open("");
     await until(() => page.evaluate(() => globalThis.bivalent?.view().catch(() => null)), "the first run");

@@ -5,7 +5,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { chromium, until } from "./support.mjs";
+import { chromium, inBrowser, until } from "./support.mjs";
 import { frames, inFirefox, load, scrollTo, shown, weblog } from "./weblog.mjs";
 
 /** An article with five runs that have no light player. */
@@ -21,7 +21,7 @@ for (const [name, options, post, width] of [
   ["Chromium", {}, "", 1440],
   ["Firefox, in Chinese, as wide as a phone", inFirefox, "zh-Hans.html", 390],
 ]) {
-  test(`a post with a strict policy has five runs of one download, none before it is seen (${name})`, async (t) => {
+  test(`a post with a strict policy has five runs of one download, none before it is seen (${name})`, inBrowser(name), async (t) => {
     const { home, open, asked } = await article(t, options);
     // So low that the post's first run is below the first screen, whatever letters the machine has.
     const page = await open(post, { viewport: { width, height: 500 } });
@@ -345,7 +345,7 @@ const README = `<bivalent-run src="#v1/paxos?n=3&amp;seed=7"></bivalent-run>`;
 
 for (const [name, options] of [["Chromium", {}], ["Firefox", inFirefox]]) {
   for (const where of ["another site", "a local file"]) {
-    test(`a process can be crashed in an embed on ${where} (${name})`, async (t) => {
+    test(`a process can be crashed in an embed on ${where} (${name})`, inBrowser(name), async (t) => {
       const { home, open, folder } = await weblog(t, options);
       const file = join(folder, "plain.html");
       const head = `<!doctype html><meta charset="utf-8"><link rel="icon" href="icon.svg">`;

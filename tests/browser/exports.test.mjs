@@ -9,7 +9,7 @@ import { pathToFileURL } from "node:url";
 import puppeteer from "puppeteer-core";
 import { accessible } from "./axe.mjs";
 import { command } from "./command.mjs";
-import { chromium, firefox, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, until } from "./support.mjs";
 
 const folder = mkdtempSync(join(tmpdir(), "bivalent-exports-"));
 
@@ -136,7 +136,7 @@ test("the stage is saved at the current step, with its styles and without what o
   }
 });
 
-test("a PNG has the same bytes in Firefox too", async (t) => {
+test("a PNG has the same bytes in Firefox too", NOT_IN_DRAFT, async (t) => {
   const { open } = await firefox(t);
   for (const [language, theme] of LOOKS) {
     const page = await open(`?lang=${language}&tab=play${NOTED}`);
@@ -364,7 +364,7 @@ test("the page that plays does so from a file, without a server and without a re
   page.faults = page.faults.filter((fault) => !fault.includes("file:///"));
 });
 
-test("the page that plays does so in Firefox too", async (t) => {
+test("the page that plays does so in Firefox too", NOT_IN_DRAFT, async (t) => {
   const found = ["/usr/bin/firefox-esr", "/usr/bin/firefox"].find((path) => existsSync(path));
   const browser = await puppeteer.launch({ browser: "firefox", executablePath: process.env.FIREFOX || found, headless: true });
   t.after(() => browser.close());

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { brotliCompressSync } from "node:zlib";
 import { accessible } from "./axe.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 import { frames, inFirefox, weblog } from "./weblog.mjs";
 
 const PAXOS = "#v1/paxos?n=3&do=6:crash.0&at=12&fig-names=Ann,Bo,Cy&fig-pause=0&notes=6:Ann%20crashes.";
@@ -112,7 +112,7 @@ test("the light player is accessible in both themes", async (t) => {
   for (const theme of ["light", "dark"]) await accessible(await open(name, { theme, viewport: { width: 700, height: 484 } }));
 });
 
-test("the light player works in Firefox", async (t) => {
+test("the light player works in Firefox", NOT_IN_DRAFT, async (t) => {
   const { open, asked } = await article(t, `${PAXOS}&fig-from=10`, { attributes: "autoplay", ...inFirefox });
   const page = await open("article.html");
   await until(() => page.evaluate(() => Boolean(document.querySelector("bivalent-run").shadowRoot?.querySelector(".plays"))), "the player");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { chromium, firefox, ready, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, ready, until } from "./support.mjs";
 
 for (const [name, viewport] of [["desk", { width: 1440, height: 900 }], ["phone", { width: 390, height: 844 }]]) {
   test(`the first picture is there before any program, and turns into the run without a jump (${name})`, async (t) => {
@@ -112,7 +112,7 @@ test("the page works below any path", async (t) => {
   await page.locator('[data-process="0"]').waitFor();
 });
 
-test("Firefox opens the page too", async (t) => {
+test("Firefox opens the page too", NOT_IN_DRAFT, async (t) => {
   const { open } = await firefox(t);
   const page = await open();
   await ready(page);

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chromium, until } from "./support.mjs";
+import { chromium, inBrowser, until } from "./support.mjs";
 import { inFirefox, load, shown, weblog } from "./weblog.mjs";
 
 const one = `<bivalent-run src="#v1/paxos?n=3&amp;seed=7"></bivalent-run>`;
@@ -18,7 +18,7 @@ async function alone(t, options = {}) {
 }
 
 for (const [name, options] of [["Chromium", {}], ["Firefox", inFirefox]]) {
-  test(`a run is played, stepped, sought, changed and looked at by messages (${name})`, async (t) => {
+  test(`a run is played, stepped, sought, changed and looked at by messages (${name})`, inBrowser(name), async (t) => {
     const { home, page } = await alone(t, options);
     const told = await page.evaluate(async () => {
       const run = document.querySelector("bivalent-run");

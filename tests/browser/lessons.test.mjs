@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { beat, beats, idle, openTab, playPart, step, stepIs, switchScreen } from "./lesson.mjs";
 import { openList } from "./navigation.mjs";
-import { chromium, firefox, patience, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, patience, until } from "./support.mjs";
 
 const completed = (page) => page.locator(".lesson-turn option", { hasText: "✓" });
 
@@ -475,7 +475,7 @@ test("formulas are MathML of the build's own, and are drawn", async (t) => {
   assert.equal(await page.locator(".lesson-beat", { hasText: "$" }).count(), 0, "no formula is left as it was written");
 });
 
-test("a lesson is read in Firefox too: guess, see, formula, next", async (t) => {
+test("a lesson is read in Firefox too: guess, see, formula, next", NOT_IN_DRAFT, async (t) => {
   const { open } = await firefox(t);
   const page = await open("?lang=en&lesson=paxos&beat=2");
   const press = (selector) => page.evaluate((selector) => document.querySelector(selector)?.click(), selector);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chromium, firefox, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, until } from "./support.mjs";
 
 const where = (page) =>
   page.evaluate(() => Number(/\d+/.exec(document.querySelector(".where")?.textContent ?? "")?.[0]));
@@ -98,7 +98,7 @@ test("of a damaged link is shown what can be read, in both languages, with a wor
   assert.deepEqual(written.filter((address) => !/pacsos|raft/.test(address)), []);
 });
 
-test("Firefox opens a link where it was shared, and says what is wrong with a damaged one", async (t) => {
+test("Firefox opens a link where it was shared, and says what is wrong with a damaged one", NOT_IN_DRAFT, async (t) => {
   const { open } = await firefox(t);
   for (const [hash, step, words] of [
     ["#v1/paxos?n=3&seed=7&do=3:crash.0&at=14&notes=14:look", 14, /look/],

@@ -24,6 +24,12 @@ export const isDraft = Boolean(process.env.BIVALENT_DRAFT);
 export const NOT_IN_DRAFT = { skip: isDraft && "make test-all runs it" };
 
 /**
+ * Returns the options of a test in the browser whose name starts `title`. A draft is tested only in Chromium.
+ * @param {string} title
+ */
+export const inBrowser = (title) => (title.startsWith("Chromium") ? {} : NOT_IN_DRAFT);
+
+/**
  * Returns all items, or for a draft one in `stride`.
  * @template Item
  * @param {Item[]} items

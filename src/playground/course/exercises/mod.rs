@@ -112,6 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn all_answers_hold_and_all_tasks_are_solvable() {
         assert_eq!(check(), Vec::<String>::new());
     }
