@@ -2,6 +2,7 @@
 // profiles, which saves several seconds for each file.
 
 import { readdirSync } from "node:fs";
+import { test } from "node:test";
 import { isDraft } from "../support.mjs";
 
 const folder = new URL("..", import.meta.url);
@@ -13,5 +14,9 @@ const NOT_IN_DRAFT = ["engines", "loading", "offline", "package", "sizes", "webk
 export function importShard(first) {
   const all = readdirSync(folder).filter((name) => name.endsWith(".test.mjs")).sort();
   const files = isDraft ? all.filter((name) => !NOT_IN_DRAFT.includes(name)) : all;
-  return Promise.all(files.filter((_, index) => index % 2 === first).map((name) => import(new URL(name, folder))));
+  const imports = Promise.all(files.filter((_, index) => index % 2 === first).map((name) => import(new URL(name, folder))));
+  // Node runs the hook that closes the browsers once, as soon as no test is left. Without this test, that could be
+  // right after the skipped tests of the first file, and the browsers of the other files would keep the process alive.
+  test("the test files load", () => imports);
+  return imports;
 }
