@@ -18,7 +18,7 @@ node tools/post.mjs
 cp -r target/post "$TRUNK_STAGING_DIR/"
 rm -f "$TRUNK_STAGING_DIR/post/figures"/.bivalent.*
 if [ "$TRUNK_PROFILE" = release ]; then
-    # A draft has one small engine and the cases of the home page, and is not compressed. That halves its build.
+    # A draft has one small engine and the cases of the home page, and is not compressed.
     (bash tools/programs.sh page ${BIVALENT_DRAFT:+json engine_paxos} && bash tools/raster.sh) &
     programs=$!
     node tools/cases.mjs --previews ${BIVALENT_DRAFT:+--home}
