@@ -6,7 +6,7 @@ import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, m
 import { defaultKeymap, history, historyKeymap, indentLess, indentMore, isolateHistory } from "@codemirror/commands";
 import { pythonLanguage } from "@codemirror/lang-python";
 import { bracketMatching, indentOnInput, indentUnit } from "@codemirror/language";
-import { EditorState, StateEffect, StateField } from "@codemirror/state";
+import { Compartment, EditorState, StateEffect, StateField } from "@codemirror/state";
 import { EditorView, drawSelection, highlightActiveLine, keymap, lineNumbers, tooltips } from "@codemirror/view";
 import { annotations } from "./editor/annotations.js";
 import { complete } from "./editor/completion.js";
@@ -86,13 +86,14 @@ export function edit(field) {
     spellcheck: "false",
     autocapitalize: "off",
   }));
+  const undoHistory = new Compartment();
   const view = new EditorView({
     root,
     parent: root,
     state: EditorState.create({
       doc: field.value,
       extensions: [
-        EditorView.lineWrapping, scrolling, lineNumbers(), history(), drawSelection(), highlightActiveLine(), annotated, theme, attributes, handlers,
+        EditorView.lineWrapping, scrolling, lineNumbers(), undoHistory.of(history()), drawSelection(), highlightActiveLine(), annotated, theme, attributes, handlers,
         field.dataset.syntax === "mermaid" ? mermaid(field) : [
           pythonLanguage, indentation, indentOnInput(), bracketMatching(), closeBrackets(),
           autocompletion({ override: [complete], selectOnOpen: false, icons: false, interactionDelay: 0 }),
@@ -128,6 +129,7 @@ export function edit(field) {
   };
   follow();
 
+  let { draft } = field.dataset;
   const observer = new MutationObserver(() => {
     if (!host.isConnected) {
       observer.disconnect();
@@ -136,6 +138,12 @@ export function edit(field) {
     const text = view.state.doc.toString();
     const edited = field.value === text ? {} : { changes: difference(text, field.value), annotations: isolateHistory.of("full") };
     view.dispatch({ ...edited, userEvent: "page", effects: annotate.of(null) });
+    if (draft !== field.dataset.draft) {
+      ({ draft } = field.dataset);
+      // Removing the extension discards its history, which belongs to the previous draft.
+      view.dispatch({ effects: undoHistory.reconfigure([]) });
+      view.dispatch({ effects: undoHistory.reconfigure(history()) });
+    }
     follow();
   });
   observer.observe(field, { attributes: true, attributeFilter: ["data-ran", "data-notes", "data-key-line", "data-mistakes", "data-warnings", "data-source"] });

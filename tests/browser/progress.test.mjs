@@ -119,6 +119,17 @@ test("a link shows its own program, and editing it replaces no other", async (t)
   await has(page, "# mine");
   await page.getByLabel("My programs").selectOption({ index: 2 });
   await has(page, "# first");
+
+  // Neither an undo after choosing a program nor opening a file may overwrite a stored program.
+  await page.locator(".cm-content").press("ControlOrMeta+z");
+  await append(page, " again");
+  await has(page, "# first again");
+  await page.getByLabel("Open .py").setInputFiles({ name: "file.py", mimeType: "text/x-python", buffer: Buffer.from("# from a file") });
+  await has(page, "# from a file");
+  const stored = await page.evaluate(() => Object.values(localStorage));
+  for (const end of ["# mine", "# first again", "# second", "# from a file"]) {
+    assert.ok(stored.some((program) => program.endsWith(end)), end);
+  }
 });
 
 test("an edit that an older version left in the tab is adopted", async (t) => {

@@ -2,6 +2,7 @@
 
 use crate::platform::browser;
 use crate::session::SessionHandle;
+use crate::state::drafts::Draft;
 use crate::state::{PageAction, drafts, progress};
 use bivalent_wire::{Answer, Command, DiagnosticView};
 use std::cell::RefCell;
@@ -75,6 +76,28 @@ impl ProgramEditor {
     pub fn replace_text(&self, text: &str) {
         self.show(text);
         self.handle_edit();
+    }
+
+    /// Continues with `text` in another draft. The editor forgets its history, because undoing the
+    /// switch would write the previous program into that draft.
+    pub fn switch_to(&self, draft: Draft, text: &str) {
+        if let Some(field) = self.field.cast::<HtmlTextAreaElement>() {
+            let _ = field.set_attribute("data-draft", &draft.id);
+        }
+        self.session.set_draft(draft);
+        self.replace_text(text);
+    }
+
+    /// Shows a program from a file. The replaced one stays among the user's programs.
+    pub fn open_text(&self, text: &str) {
+        let DraftStore::Task(task) = &self.store else {
+            return self.switch_to(self.session.draft().fork(), text);
+        };
+        // A task has only one draft.
+        if let Some(replaced) = self.stored_text().filter(|replaced| replaced != text) {
+            Draft::new(&task.original, false).save(&replaced);
+        }
+        self.replace_text(text);
     }
 
     fn stored_text(&self) -> Option<String> {

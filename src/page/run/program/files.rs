@@ -29,7 +29,7 @@ thread_local! {
     static FILE_NAME: RefCell<String> = RefCell::new("protocol.py".to_owned());
 }
 
-/// Replaces the editor's text with a file's. `error` receives the reason of a failure, or `None`.
+/// Opens a file in the editor. `error` receives the reason of a failure, or `None`.
 pub fn open(editor: &ProgramEditor, file: File, error: UseStateSetter<Option<Phrase>>) {
     if file.size() > MAX_FILE_BYTES as f64 {
         return error.set(Some(TOO_LARGE));
@@ -39,7 +39,7 @@ pub fn open(editor: &ProgramEditor, file: File, error: UseStateSetter<Option<Phr
         let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| UNREADABLE);
         let text = bytes.and_then(|bytes| decode(Uint8Array::new(&bytes).to_vec()));
         if let Ok(text) = &text {
-            editor.replace_text(text);
+            editor.open_text(text);
             if file.name().ends_with(".py") {
                 FILE_NAME.set(file.name());
             }

@@ -231,8 +231,7 @@ fn reset_button(
             text: original.clone(),
             draft: current.draft.fork(),
         });
-        editor.session.set_draft(next.draft);
-        editor.replace_text(&next.text);
+        editor.switch_to(next.draft, &next.text);
         replaced.set(replaced.is_none().then_some(current));
     });
     html! { <button type="button" class="text-link" {onclick}>{ label.say(language) }</button> }

@@ -41,8 +41,7 @@ pub fn menu(editor: &ProgramEditor, programs: Rc<Vec<SavedProgram>>, language: L
         let chosen = listed.iter().find(|program| program.draft.id == menu.value());
         menu.set_value("");
         if let Some(SavedProgram { draft, .. }) = chosen {
-            editor.session.set_draft(draft.clone());
-            editor.replace_text(&draft.text().unwrap_or_default());
+            editor.switch_to(draft.clone(), &draft.text().unwrap_or_default());
         }
     });
     let option = |program: &SavedProgram| html! { <option value={program.draft.id.clone()}>{ &program.title }</option> };
