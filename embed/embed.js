@@ -52,8 +52,8 @@
   /** The distance from the viewport beyond which a figure releases its frames. */
   const FAR = "300%";
 
-  /** The time that a loaded player has to announce itself before the engine replaces it, in milliseconds. */
-  const PLAYER_TIMEOUT = 2000;
+  /** The time that a loaded frame has to announce itself before it counts as broken, in milliseconds. */
+  const FRAME_TIMEOUT = 2000;
 
   /** The distance from the viewport at which a block loads its player, because it has no picture to show meanwhile. */
   const CLOSE = "50%";
@@ -190,7 +190,7 @@
         }
       };
       addEventListener("message", hear, { signal: this.#listening.signal });
-      this.#frame.addEventListener("load", () => setTimeout(() => this.#isReady || this.#fail(), PLAYER_TIMEOUT));
+      this.#frame.addEventListener("load", () => setTimeout(() => this.#isReady || this.#fail(), FRAME_TIMEOUT));
       this.#frame.setAttribute("sandbox", "allow-scripts allow-same-origin");
       this.#frame.style.setProperty("display", "none", "important");
       this.#frame.src = address.href;
@@ -289,6 +289,7 @@
     #played = null;
     #isPlayerBroken = false;
     #hasPlayerAnswered = false;
+    #hasEngineAnswered = false;
     /** @type {Recording | null} */
     #recording = null;
     /** The height of the page's fixed bar, as last measured. */
@@ -663,7 +664,7 @@
         this.#isPlayerBroken = true;
         this.#closePlayer();
         this.#wake();
-      }, PLAYER_TIMEOUT);
+      }, FRAME_TIMEOUT);
     }
 
     #tellPlayer(call, argument) {
@@ -778,6 +779,17 @@
       this.#place.classList.add("coming");
       this.#tellPlayer("loading");
       this.#frame = this.#addFrame("engine", SANDBOX, address);
+      this.#hasEngineAnswered = false;
+      this.#frame.addEventListener("load", () => this.#awaitEngine());
+    }
+
+    /** Fails if the engine's frame holds the browser's error page, which loads but sends no message. */
+    #awaitEngine() {
+      const frame = this.#frame;
+      setTimeout(() => {
+        if (!frame || frame !== this.#frame || this.#hasEngineAnswered) return;
+        this.#happened("failed", { message: `the simulator did not load: check the connection, and that the page's policy allows this frame` });
+      }, FRAME_TIMEOUT);
     }
 
     /** Brings a new engine to the state that the reader last saw. */
@@ -876,6 +888,7 @@
       if (data?.bivalent !== VERSION || !source) return;
       if (source === this.#player?.contentWindow) return this.#playerHappened(data.event, data.detail);
       if (source !== this.#frame?.contentWindow || origin !== this.#origin) return;
+      this.#hasEngineAnswered = true;
       if (typeof data.event === "string") this.#happened(data.event, data.detail);
       else if (this.#waiting.has(data.id)) {
         const { resolve, reject } = this.#waiting.get(data.id);

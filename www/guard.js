@@ -37,6 +37,8 @@
   }
 
   globalThis.bivalentGuard = Object.freeze({ fail });
+  // The page around an embed gives up on a frame that has loaded and stays silent.
+  if (parent !== window) parent.postMessage({ bivalent: 1, event: "progress", detail: 0 }, "*");
   // Embeds had the page's own address before they had a program of their own.
   if (new URLSearchParams(location.search).has("embed") && !location.pathname.endsWith("/embed.html")) {
     location.replace(`embed.html${location.search}${location.hash}`);

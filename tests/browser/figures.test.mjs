@@ -179,6 +179,16 @@ test("a figure follows the page's theme, passes on a slide deck's keys, and prin
   assert.equal((await view(page)).step, 12, "the deck's keys did not step the run");
 });
 
+test("Try it yourself fails without a network, and works once that is back", async (t) => {
+  const { open } = await article(t, PAXOS);
+  const page = await open("article.html");
+  await page.route("**/embed.html*", (route) => route.abort("internetdisconnected"), { times: 1 });
+  await player(page).getByRole("button", { name: "Try it yourself" }).click();
+  await player(page).getByRole("button", { name: "Could not load. Try again" }).click();
+  await engine(page).locator('[data-process="0"]').waitFor();
+  page.faults.length = 0;
+});
+
 test("a read-only figure offers no intervention, and a missing player gives way to the engine", async (t) => {
   const { open } = await article(t, PAXOS, { attributes: "readonly" });
   const page = await open("article.html");
