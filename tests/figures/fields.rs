@@ -36,7 +36,9 @@ fn film(link: &str) -> Film {
 
 #[test]
 fn figure_keeps_the_digest_and_survives_interventions_and_storage() {
-    let figure = Figure::parse(FIELDS).expect("valid fields");
+    // The title and the description belong to the run without the intervention.
+    let figure =
+        Figure { title: None, about: None, ..Figure::parse(FIELDS).expect("valid fields") };
     let (mut worker, composed) = open(&format!("{RUN}&{FIELDS}"));
     assert_eq!(run(composed).digest, run(open(RUN).1).digest);
     let changed = run(ask(&mut worker, Command::Act { act: "crash.1".to_owned() }));

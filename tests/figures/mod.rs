@@ -1,5 +1,6 @@
 //! Tests of figures, stories and exported files.
 
+mod authors_words;
 mod defaults;
 mod exports;
 pub mod fields;

@@ -5,6 +5,7 @@
 //! snapshots, verdicts and branches are derived from it and can be discarded. This module is
 //! independent of the page.
 
+mod authored;
 mod built_in;
 mod cause;
 mod changes;

@@ -1,5 +1,6 @@
 //! The tree of runs: branches, undo and redo.
 
+use super::authored::remove_outdated_words;
 use super::identifiers::IdSpace;
 use super::manual::ManualRun;
 use super::protocol::{InputError, Protocol};
@@ -9,6 +10,7 @@ use crate::sim::{Action, Event, InterventionRefusal, MessageId, Process, Process
 use bivalent_wire::ShownClocks;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::intervention::{Intervention, InterventionError};
+use std::collections::BTreeMap;
 use std::fmt;
 
 /// The maximum number of branches. The oldest one that is neither shown nor an ancestor is dropped first.
@@ -157,6 +159,9 @@ pub struct RunTree<P: Protocol> {
     machine: TimeMachine<P>,
     undo: Vec<UndoEntry>,
     redo: Vec<UndoEntry>,
+    /// True once the user has written a title, a description or a caption. An author who is still
+    /// changing the run keeps them.
+    is_authoring: bool,
 }
 
 impl<P: Protocol> RunTree<P> {
@@ -220,7 +225,7 @@ impl<P: Protocol> RunTree<P> {
         let next_id = branches.iter().map(|branch| branch.id + 1).max().unwrap_or_default();
         let undo = undo_history(&branches, current);
         let redo = Vec::new();
-        Ok(Self { branches, current, next_id, machine, undo, redo })
+        Ok(Self { branches, current, next_id, machine, undo, redo, is_authoring: false })
     }
 
     pub fn protocol(&self) -> &P {
@@ -651,8 +656,26 @@ impl<P: Protocol> RunTree<P> {
         Ok(())
     }
 
-    /// Adds a child of the current branch and makes it current.
+    /// Adds a changed copy of the current branch as its child, and makes that current.
     fn branch_off(
+        &mut self,
+        at: u32,
+        cause: BranchCause,
+        mut scenario: Scenario,
+        checks: Vec<(u32, u16)>,
+    ) {
+        let parent = self.current_branch();
+        scenario.figure.title.clone_from(&parent.scenario.figure.title);
+        scenario.figure.about.clone_from(&parent.scenario.figure.about);
+        if !self.is_authoring {
+            let length = parent.known_steps.max(parent.scenario.at);
+            remove_outdated_words(self.protocol(), &parent.scenario, length, &mut scenario);
+        }
+        self.add_child(at, cause, scenario, checks);
+    }
+
+    /// Adds a child of the current branch and makes it current.
+    fn add_child(
         &mut self,
         at: u32,
         cause: BranchCause,
@@ -697,7 +720,7 @@ impl<P: Protocol> RunTree<P> {
         machine.seek(scenario.at);
         self.push_undo(self.here());
         self.save_known_steps();
-        self.branch_off(0, BranchCause::None, scenario, Vec::new());
+        self.add_child(0, BranchCause::None, scenario, Vec::new());
         self.machine = machine;
         Ok(())
     }
@@ -777,20 +800,30 @@ impl<P: Protocol> RunTree<P> {
         self.machine.seek(step);
     }
 
-    /// Sets the figure of every branch. Its captions replace the notes of the current branch.
+    /// Sets the figure of every branch. Its captions replace the notes of the current branch. Other
+    /// branches keep their title and description unless it changes those.
     pub fn set_figure(&mut self, mut figure: Figure) {
         let captions = std::mem::take(&mut figure.captions);
+        let notes: BTreeMap<_, _> = captions.into_iter().map(|it| (it.step, it.text)).collect();
+        let now = &self.current_branch().scenario;
+        let has_new_heading = figure.title != now.figure.title || figure.about != now.figure.about;
+        self.is_authoring |= has_new_heading || notes != now.notes;
+
         for branch in &mut self.branches {
-            branch.scenario.figure = figure.clone();
+            let old = std::mem::replace(&mut branch.scenario.figure, figure.clone());
+            if !has_new_heading {
+                (branch.scenario.figure.title, branch.scenario.figure.about) =
+                    (old.title, old.about);
+            }
             if branch.id == self.current {
-                branch.scenario.notes.clear();
-                branch.scenario.notes.extend(captions.iter().map(|it| (it.step, it.text.clone())));
+                branch.scenario.notes.clone_from(&notes);
             }
         }
     }
 
     /// Sets the note at the current step. An empty text removes it.
     pub fn set_note(&mut self, text: &str) {
+        self.is_authoring = true;
         let before = self.replace_note(text);
         self.undo.push(UndoEntry { position: self.here(), note: Some(before) });
         self.redo.clear();

@@ -1,0 +1,57 @@
+//! Keeps an author's title and captions away from runs that they do not describe.
+
+use super::protocol::Protocol;
+use super::scenario::Scenario;
+use super::time_machine::TimeMachine;
+
+/// The maximum number of steps at which two runs are compared. Longer ones count as different.
+const MAX_COMPARED_STEPS: u32 = 2000;
+
+/// Removes the words of `changed` that were written about `original` and no longer apply: the title,
+/// the description, and the captions from the first different step on. The author's run has `length`
+/// steps.
+pub(super) fn remove_outdated_words<P: Protocol>(
+    protocol: &P,
+    original: &Scenario,
+    length: u32,
+    changed: &mut Scenario,
+) {
+    let has_heading = changed.figure.title.is_some() || changed.figure.about.is_some();
+    if !has_heading && changed.notes.is_empty() {
+        return;
+    }
+    let different_from = match original.parts_from(changed) {
+        // Another setting or an edit of the program may leave every event as it was.
+        Some(0) => first_different_step(protocol, original, changed, length),
+        step => step,
+    };
+    if let Some(first) = different_from {
+        (changed.figure.title, changed.figure.about) = (None, None);
+        changed.notes.retain(|step, _| *step < first);
+    }
+}
+
+/// Returns the first step at which two runs differ in an event or a verdict.
+fn first_different_step<P: Protocol>(
+    protocol: &P,
+    original: &Scenario,
+    changed: &Scenario,
+    length: u32,
+) -> Option<u32> {
+    let open = |scenario| TimeMachine::new(protocol.clone(), scenario);
+    let (Ok(mut ours), Ok(mut theirs)) = (open(original), open(changed)) else { return Some(0) };
+    let last_caption = original.notes.keys().next_back().copied();
+    let last_intervention = original.interventions.last().map(|last| last.step);
+    let end = length.max(last_caption.max(last_intervention).unwrap_or(0));
+
+    for step in 0..=end.min(MAX_COMPARED_STEPS) {
+        ours.seek(step);
+        theirs.seek(step);
+        let has_same_events = ours.engine().digest() == theirs.engine().digest();
+        let has_same_verdicts = ours.state().statuses().eq(theirs.state().statuses());
+        if !has_same_events || !has_same_verdicts {
+            return Some(step);
+        }
+    }
+    (end > MAX_COMPARED_STEPS).then_some(MAX_COMPARED_STEPS)
+}
