@@ -101,6 +101,30 @@ fn false_fixes_are_refuted_and_real_ones_are_not() {
 }
 
 #[test]
+fn no_property_holds_because_it_waits_for_a_step_that_never_comes() {
+    for (name, interventions) in [
+        // The delete is lost after the reader has stored the old price.
+        ("cache", "next.0-1;next.1-1;next.0-2;next.2-1;next.0-3;next.3-1;next.2-2;drop.3-2"),
+        // Cleo gets the answer, and never the question.
+        ("causal-broadcast", "drop.0-1"),
+        // A rejects the later write, and B never hears of the earlier one.
+        ("last-write-wins", "clock.0.500.0;next.2-1;drop.0-1"),
+        // The service stays down with an order that it has not published.
+        ("outbox", "next.0-1;crash.1"),
+        // South crashes before dawn, and North attacks.
+        ("two-generals", "next.0-1;next.1-1;next.0-2;crash.1"),
+    ] {
+        let case = CASES.iter().find(|case| case.name == name).expect(name);
+        let block = format!("program.py\ndo: {interventions}");
+        let mut run = open(&resolve(case, &block, English)).expect("a valid link");
+        run.seek(100);
+        let view = run.view(English);
+        assert_eq!(view.warnings, [""; 0], "{name}");
+        assert!(view.lanes.iter().any(|it| it.verdict != VerdictStatus::Holds), "{name}");
+    }
+}
+
+#[test]
 fn both_languages_describe_the_same_run() {
     for case in CASES {
         let [english, chinese] = [English, Chinese].map(|language| {

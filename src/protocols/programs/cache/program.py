@@ -10,7 +10,6 @@ READER, CACHE, DATABASE, WRITER = 0, 1, 2, 3
 
 price = 10 if me == DATABASE else None
 lease = 0
-deletes = 0
 
 def on_start():
     if me == READER:
@@ -55,13 +54,11 @@ def on_wait():
 def on_delete(sender):
     price = None
     lease += 1
-    deletes += 1
 
-def never_stale(processes):
+def eventually_fresh(processes):
     """The cache matches the database | 缓存与数据库一致"""
     cache, database = processes[CACHE], processes[DATABASE]
-    is_done = cache.deletes == 1 + int(delete_first) + int(delete_again)
-    return is_done and cache.price not in (None, database.price)
+    return cache.price in (None, database.price)
 
 title: show = "Cache-aside | 旁路缓存"
 name: show = ["Reader | 读者", "Cache | 缓存", "Database | 数据库", "Writer | 写者"][me]

@@ -40,7 +40,7 @@ def on_post(sender, text, needs):
 
 def never_answer_first(processes):
     """A question precedes its answer | 问题先于回答出现"""
-    return any(p.chat == ["answer", "question"] for p in processes)
+    return any(p.chat[:1] == ["answer"] for p in processes)
 
 title: show = "Causal broadcast | 因果广播"
 name: show = ["Ann | 小安", "Cleo | 小陈", "Bo | 小博"][me]

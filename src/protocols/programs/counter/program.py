@@ -41,7 +41,7 @@ def on_total(sender, total):
         likes = max(likes, total)
 
 def never_miscounted(processes):
-    """Each like is counted once | 两次点赞各计一次"""
+    """A merge counts each like once | 合并后两次点赞各计一次"""
     return any(p.has_liked and p.has_merged and p.likes != 2 for p in processes)
 
 title: show = "Replicated counter | 多副本计数器"

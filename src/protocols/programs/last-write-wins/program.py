@@ -11,6 +11,7 @@ text = None
 timestamp = None
 wrote = None
 latest = None
+received = set()
 
 def on_start():
     if me == CLIENT:
@@ -34,6 +35,7 @@ def accept(value, time):
     send(CLIENT, "ok", value, time)
 
 def on_copy(sender, value, time):
+    received.add(value)
     if text is None or time > timestamp:
         text = value
         timestamp = time
@@ -54,7 +56,7 @@ def on_wait():
 
 def never_reverted(processes):
     """The later write wins | 后写入的值胜出"""
-    return processes[CLIENT].wrote == "final" and processes[B].text != "final"
+    return any("final" in p.received and p.text != "final" for p in processes)
 
 title: show = "Last write wins | 最后写入者胜"
 name: show = ["Replica A | 副本 A", "Replica B | 副本 B", "Client | 客户端"][me]

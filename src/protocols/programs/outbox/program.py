@@ -49,8 +49,7 @@ def on_ack(sender, order):
 
 def eventually_published(processes):
     """Orders and events match | 订单与事件一一对应"""
-    service = processes[SERVICE]
-    return service.crashed or set(service.orders) == processes[BROKER].published
+    return set(processes[SERVICE].orders) == processes[BROKER].published
 
 title: show = "Outbox | 发件箱"
 name: show = ["Customer | 顾客", "Service | 服务", "Broker | 消息队列"][me]

@@ -44,8 +44,8 @@ def on_dawn():
 
 def never_alone(processes):
     """Both attack, or neither does | 要么都进攻，要么都不进攻"""
-    north, south = processes
-    return north.is_dawn and south.is_dawn and north.plan != south.plan
+    attackers = sum(p.plan == "attack" and not p.crashed for p in processes)
+    return attackers == 1 and all(p.is_dawn or p.crashed for p in processes)
 
 title: show = "Two generals | 两将军问题"
 name: show = ["North | 北军", "South | 南军"][me]
