@@ -5,7 +5,7 @@ use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::{Document, Link, LinkError, MAX_STEPS, open_at_start};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Outcome, Proposal, say};
+use bivalent_wire::{OfferedSetting, Outcome, Proposal, say};
 use bivalent_wire::{
     ProcessView, PropertyStatus, RunView, StateField, SummaryLineView, SummarySectionView,
 };
@@ -95,6 +95,13 @@ fn format_outcome(outcome: &Outcome, language: Language) -> String {
     let mut text = format!("\n{}\n", outcome.text(language));
     if outcome.assumed.is_some() {
         text += &format!("{}\n", outcome.link);
+    }
+    if let Some(OfferedSetting { label, parameter }) = &outcome.setting {
+        text += &say!(
+            language,
+            "Try: {label} ({parameter}=on)\n",
+            "试一试：{label}（{parameter}=on）\n"
+        );
     }
     for proposal in outcome.remedy.iter().chain(&outcome.earlier) {
         let (label, act) = (&proposal.label, with_step(proposal));

@@ -82,7 +82,7 @@ pub use view::history::{
     OperationKind, OperationView, ZoneView, object_name,
 };
 pub use view::hybrid::HybridTimestamp;
-pub use view::outcome::{Outcome, OutcomeKind, Proposal};
+pub use view::outcome::{OfferedSetting, Outcome, OutcomeKind, Proposal};
 pub use view::presentation;
 pub use view::process::{
     ForgeableField, LossView, MessageView, ProcessView, ReplayableMessage, StateField, TimerView,

@@ -1,5 +1,6 @@
 //! Tests of the protocols and their verdicts, in whole runs.
 
+mod backoff;
 mod chosen;
 mod clocks;
 mod event_lines;

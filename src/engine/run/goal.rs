@@ -61,6 +61,9 @@ pub struct Goal {
     pub quorum: Option<Quorum>,
     /// True if no timeout ever makes a process give up on the senders that it waits for.
     pub never_gives_up: bool,
+    /// The fewest timeouts in a run in which a second leader replaces the first. Zero if the protocol
+    /// never replaces a leader.
+    pub leader_change_timeouts: u8,
 }
 
 impl Goal {
@@ -78,6 +81,10 @@ impl Goal {
 
     pub fn never_giving_up(self) -> Self {
         Self { never_gives_up: true, ..self }
+    }
+
+    pub fn changing_leader_after(self, timeouts: u8) -> Self {
+        Self { leader_change_timeouts: timeouts, ..self }
     }
 
     /// Requires `size` of the first `servers` processes.

@@ -131,6 +131,9 @@ pub struct Parameter {
     pub kind: ParameterKind,
     /// The default value: a number, the index of an option, or 1 for a flag that is on.
     pub default: u32,
+    /// For a flag that improves liveness: why a run stalls without it, as a sentence. An outcome
+    /// gives this reason if the same run makes progress with the flag.
+    pub stall_reason: Option<Phrase>,
 }
 
 /// An error for an unknown parameter or an invalid value.
@@ -251,7 +254,15 @@ impl Parameter {
         kind: ParameterKind,
         default: u32,
     ) -> Self {
-        Self { name, title, help, group: ParameterGroup::Algorithm, kind, default }
+        Self {
+            name,
+            title,
+            help,
+            group: ParameterGroup::Algorithm,
+            kind,
+            default,
+            stall_reason: None,
+        }
     }
 
     /// Creates the parameter for the number of operations that each process starts by itself.
@@ -281,6 +292,11 @@ impl Parameter {
     /// Puts the parameter into another group.
     pub const fn in_group(self, group: ParameterGroup) -> Self {
         Self { group, ..self }
+    }
+
+    /// Marks a flag as the cure for runs that stall for this reason.
+    pub const fn curing(self, stall_reason: Phrase) -> Self {
+        Self { stall_reason: Some(stall_reason), ..self }
     }
 
     /// Parses the value of a parameter that is not a text.

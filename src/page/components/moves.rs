@@ -46,10 +46,13 @@ pub fn named_buttons(session: &SessionHandle, view: &RunView) -> Html {
     view.screen.buttons.iter().map(|button| named_button(session, "button move", button)).collect()
 }
 
-/// Renders the button of an outcome: its remedy, or else the next thing to try.
+/// Renders the button of an outcome: its setting or remedy, or else the next thing to try.
 pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome) -> Html {
     const CLASS: &str = "button primary";
     let language = session.state().language;
+    if let Some(setting) = &outcome.setting {
+        return move_button(session, CLASS, setting.label.as_str().into(), Move::Setting);
+    }
     if let Some(remedy) = &outcome.remedy {
         return move_button(session, CLASS, remedy.label.as_str().into(), Move::Remedy);
     }

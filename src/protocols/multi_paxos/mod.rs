@@ -15,7 +15,8 @@
 //!   accepted a slot in the leader's ballot knows its value. Any other server requests it.
 //!
 //! Safety does not depend on a unique leader. To keep leadership stable, a server waits as long as
-//! it hears from a leader, and the server with the highest ID has the shortest timeout.
+//! it hears from a leader, and the server with the highest ID has the shortest timeout. With
+//! `backoff=on`, the timeouts double in each round until a leader is established.
 //!
 //! A server persists its state before it sends a reply that depends on it.
 
@@ -48,7 +49,7 @@ use bivalent_wire::property::{AGREEMENT, PROGRESS, VALIDITY};
 use messages::Input;
 use process::Server;
 use properties::SlotAgreement;
-use settings::{BUG, CLIENTS, COMMANDS, HEARTBEATS, INITIAL_LOGS, OPERATIONS, TIMEOUT};
+use settings::{BACKOFF, BUG, CLIENTS, COMMANDS, HEARTBEATS, INITIAL_LOGS, OPERATIONS, TIMEOUT};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct MultiPaxos;
@@ -85,6 +86,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         TIMEOUT,
         HEARTBEATS,
         Parameter::OPERATION_PAUSE,
+        BACKOFF,
     ],
     inputs: &INPUTS,
     kinds: &[

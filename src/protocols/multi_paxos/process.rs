@@ -4,6 +4,7 @@ use super::messages::{
     Ballot, Disk, Entry, Input, Message, Reason, ServerOutput, SlotValue, Timer, ballot_above,
 };
 use crate::shared::access::{Output, Workload};
+use crate::shared::backoff::backoff_factor;
 use crate::shared::service::{Client, ClientHost, ClientIgnoreReason, Request, StateMachine};
 use bivalent_engine::check::{RegisterEvent, RegisterProtocol, StoreKey, Value};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
@@ -33,6 +34,8 @@ pub struct Config {
     pub commands: u32,
     /// The election timeout of the server with the highest ID, in milliseconds.
     pub timeout: u32,
+    /// True if the election timeout doubles in each round that chooses no entry.
+    pub backoff: bool,
     pub heartbeats: bool,
     pub has_clients: bool,
     pub workload: Workload,
@@ -141,8 +144,21 @@ impl Server {
     /// all compete at once.
     fn reset_election_timer(&self, cx: Context, fx: &mut Effects<Self>) {
         let later = (cx.processes - 1 - cx.me.0) * (self.config.timeout / 5);
-        let span = Time::millis((self.config.timeout + later).into());
+        let span = Time::millis(u64::from(self.config.timeout + later) * self.timeout_factor(cx));
         fx.set_timer(Timer::Election, span, span);
+    }
+
+    /// Returns the factor by which backoff has lengthened the timeouts of phase 1.
+    fn timeout_factor(&self, cx: Context) -> u64 {
+        // However late a leader's heartbeats are, they arrive at their usual intervals.
+        if !self.config.backoff || self.leader.is_some() {
+            return 1;
+        }
+        // The rounds stand in for a count of failures, which would multiply the states of a search.
+        let round = |ballot: Ballot| ballot.saturating_sub(1) / cx.processes;
+        let last_success = self.disk.log.get(self.applied).map_or(0, |entry| entry.ballot);
+        let latest = self.disk.promised.max(self.highest_seen);
+        backoff_factor(round(latest).saturating_sub(round(last_success)))
     }
 
     /// Abandons the server's own ballot, if any, and restarts the election timer.
@@ -201,14 +217,15 @@ impl Server {
         self.role = Role::Preparing { ballot, after, promises, adopted: BTreeMap::new() };
         self.leader = None;
         fx.send_all(cx.others(), &Message::Prepare { ballot, after });
-        self.schedule_heartbeat(fx);
+        self.schedule_heartbeat(cx, fx);
         self.reset_election_timer(cx, fx);
         let own: Vec<_> = self.disk.log.entries_after(after).collect();
         self.on_promise(cx, cx.me, ballot, &own, fx);
     }
 
-    fn schedule_heartbeat(&self, fx: &mut Effects<Self>) {
-        let pause = Time::millis(u64::from(self.config.timeout / 3).max(1));
+    fn schedule_heartbeat(&self, cx: Context, fx: &mut Effects<Self>) {
+        let pause =
+            Time::millis(u64::from(self.config.timeout / 3).max(1) * self.timeout_factor(cx));
         fx.set_timer(Timer::Heartbeat, pause, pause);
     }
 
@@ -254,8 +271,13 @@ impl Server {
         let ballot = *ballot;
         let after = *after;
         let adopted = std::mem::take(adopted);
+        let has_backed_off = self.timeout_factor(cx) > 1;
         self.role = Role::Leading { ballot, votes: BTreeMap::new() };
         self.leader = Some(cx.me);
+        // The followers return to their usual timeout, so the first heartbeat must not be late.
+        if has_backed_off {
+            self.schedule_heartbeat(cx, fx);
+        }
         fx.cancel_timer(Timer::Election);
         fx.output(ServerOutput::BecameLeader(ballot));
         let last = adopted.keys().next_back().copied().unwrap_or(after);
@@ -339,7 +361,7 @@ impl Server {
         {
             fx.send_all(cx.others(), &Message::Heartbeat { ballot, chosen: self.applied });
         }
-        self.schedule_heartbeat(fx);
+        self.schedule_heartbeat(cx, fx);
     }
 
     /// Retransmits to the servers that have not replied, and sends heartbeats.

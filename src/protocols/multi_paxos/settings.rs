@@ -128,6 +128,20 @@ pub const TIMEOUT: Parameter = Parameter::new_number(
 )
 .in_group(ParameterGroup::Timing);
 
+pub const BACKOFF: Parameter = Parameter::new_flag(
+    "backoff",
+    phrase!("exponential backoff", "指数退避"),
+    phrase!(
+        "Whether the leader timeout doubles in each round that fails to choose an entry.",
+        "每有一轮没能选定条目，领导者超时是否加倍。"
+    ),
+)
+.in_group(ParameterGroup::Timing)
+.curing(phrase!(
+    "Servers start new ballots before the last one can finish, because their timeout never grows.",
+    "超时时间从不增加，上一轮还没完成，服务器就发起了新的一轮。"
+));
+
 pub const HEARTBEATS: Parameter = Parameter {
     default: 1,
     ..Parameter::new_flag(
@@ -152,6 +166,7 @@ pub fn server_config(settings: &ProtocolSettings) -> Config {
         bug: settings.selected_option(&BUG, &BUGS),
         commands: settings.get(&COMMANDS),
         timeout: settings.get(&TIMEOUT),
+        backoff: settings.is_on(&BACKOFF),
         heartbeats: settings.is_on(&HEARTBEATS),
         has_clients,
         workload: match has_clients {

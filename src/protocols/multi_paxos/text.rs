@@ -431,7 +431,10 @@ impl ProtocolText for MultiPaxos {
     }
 
     fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Log).with_request("command").with_majority(scenario.processes)
+        Goal::new(Purpose::Log)
+            .with_request("command")
+            .with_majority(scenario.processes)
+            .changing_leader_after(2)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -33,7 +33,8 @@
 //! distinguished proposer (`elect=on`) prevents that. It is elected as in section 2.4 of *The
 //! Part-Time Parliament*: the highest process ID heard from wins. With `learn=on`, a process that
 //! has not heard the outcome for a long time starts a ballot to learn it, where the paper's
-//! learners would ask. It keeps asking until it knows the outcome.
+//! learners would ask. It keeps asking until it knows the outcome. With `backoff=on`, all waits
+//! double in each round, so that they eventually exceed any constant message delay.
 //!
 //! Each injected bug in [`bugs`] breaks one rule. For each, a scenario violates
 //! agreement with the bug and satisfies it without.
@@ -180,7 +181,7 @@ const BALLOTS: Parameter = Parameter::new_choice(
 const RETRY: Parameter = Parameter::new_number(
     "retry",
     phrase!("retry after (ms)", "重试间隔（毫秒）"),
-    phrase!("The minimum backoff before a new ballot.", "发起下一轮之前的最短退避时间。"),
+    phrase!("The minimum wait before a new ballot.", "发起下一轮之前的最短等待时间。"),
     (1, 60_000),
     150,
 )
@@ -189,11 +190,25 @@ const RETRY: Parameter = Parameter::new_number(
 const SPREAD: Parameter = Parameter::new_number(
     "spread",
     phrase!("retry jitter (ms)", "重试抖动（毫秒）"),
-    phrase!("The maximum random delay added to the backoff.", "在退避时间上随机增加的最大延迟。"),
+    phrase!("The maximum random delay added to that wait.", "在等待时间上随机增加的最大延迟。"),
     (0, 60_000),
     150,
 )
 .in_group(ParameterGroup::Timing);
+
+const BACKOFF: Parameter = Parameter::new_flag(
+    "backoff",
+    phrase!("exponential backoff", "指数退避"),
+    phrase!(
+        "Whether the wait before a new ballot doubles in each round.",
+        "发起下一轮之前的等待时间是否逐轮加倍。"
+    ),
+)
+.in_group(ParameterGroup::Timing)
+.curing(phrase!(
+    "A new ballot always starts before the last one can finish, because the wait between ballots never grows.",
+    "两轮之间的等待时间从不增加，上一轮还没完成，下一轮就开始了。"
+));
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "paxos",
@@ -216,6 +231,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         BALLOTS,
         PROMISE_QUORUM,
         VOTE_QUORUM,
+        BACKOFF,
     ],
     inputs: &[
         InputSpec {
@@ -288,6 +304,7 @@ impl Protocol for Paxos {
             bug: settings.selected_option(&BUG, &BUGS),
             quorums: configured_quorums(settings, n),
             retry: (retry, retry + spread),
+            backoff: settings.is_on(&BACKOFF),
             learn: settings.is_on(&LEARN),
             elect: settings.is_on(&ELECT),
             strict: settings.selected_option(&ACCEPTOR, &ACCEPTORS),

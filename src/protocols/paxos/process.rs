@@ -3,6 +3,7 @@
 
 use super::bugs::BugSelection;
 use super::messages::{Disk, Input, Message, Output, Reason, Timer, Vote};
+use crate::shared::backoff::backoff_factor;
 use crate::shared::phase_quorums::PhaseQuorums;
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessSet, Time};
@@ -211,6 +212,8 @@ pub struct Config {
     pub quorums: PhaseQuorums,
     /// The minimum and maximum wait before the next ballot, in milliseconds.
     pub retry: (u32, u32),
+    /// True if that wait doubles in each round.
+    pub backoff: bool,
     /// True if a process that has not been told the chosen value starts a ballot to learn it.
     pub learn: bool,
     /// True if only a distinguished proposer starts ballots.
@@ -295,7 +298,10 @@ impl PaxosProcess {
 
     fn wait_to_retry(&self, times: u64, fx: &mut Effects<Self>) {
         let (low, high) = self.config.retry;
-        let span = |ms: u32| Time::millis(u64::from(ms) * times);
+        // The round stands in for a count of failures, which would multiply the states of a search.
+        let round = self.highest_round_seen.max(self.disk.last_tried);
+        let growth = if self.config.backoff { backoff_factor(round.saturating_sub(1)) } else { 1 };
+        let span = |ms: u32| Time::millis(u64::from(ms) * times * growth);
         fx.set_timer(Timer::Retry, span(low), span(high));
     }
 

@@ -1,6 +1,7 @@
 //! The code that several protocols use. Protocols do not import each other.
 
 pub mod access;
+pub(crate) mod backoff;
 pub(crate) mod ballot_causes;
 pub(crate) mod blocks;
 pub mod broadcast;

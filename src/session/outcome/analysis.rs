@@ -5,9 +5,9 @@ use super::obstacle::{Obstacle, awaits_old_message};
 use super::request::{Request, RequestStatus, is_usual};
 use super::trial::{MAX_REQUESTS, Trial, budget};
 use super::{earlier, remedy};
-use crate::OpenRun;
+use crate::{Link, OpenRun, open_at_start};
 use bivalent_engine::check::VerdictStatus;
-use bivalent_engine::run::{Intervention, Protocol, Purpose};
+use bivalent_engine::run::{Intervention, Parameter, Protocol, Purpose};
 use bivalent_engine::sim::{Action, MessageId, Time};
 use bivalent_wire::OutcomeKind;
 use bivalent_wire::identifiers::LookupStatus;
@@ -51,6 +51,8 @@ pub(super) struct Analysis {
     pub was_violated: bool,
     pub obstacle: Option<Obstacle>,
     pub remedy: Option<Vec<Action>>,
+    /// The flag with which a stalled run would serve all.
+    pub setting: Option<&'static Parameter>,
     /// The step after which an action that came too late matters most.
     pub earlier: Option<u32>,
     /// The requests of the trial that the run lacks.
@@ -138,6 +140,7 @@ impl Analysis {
             }
             _ => {}
         }
+        analysis.setting = analysis.find_setting();
         Some(analysis)
     }
 
@@ -219,6 +222,7 @@ impl Analysis {
             was_violated: false,
             obstacle: None,
             remedy: None,
+            setting: None,
             earlier: None,
             assumed: Vec::new(),
         };
@@ -415,6 +419,34 @@ impl Analysis {
         if self.baseline.is_some() && has_same_result && is_on_time {
             self.kind = OutcomeKind::Unchanged;
         }
+    }
+
+    /// Returns a flag that is off, and with which the same interventions lead to no stall.
+    fn find_setting(&self) -> Option<&'static Parameter> {
+        let end = &self.trial.cursor;
+        // Whoever lacks a decision that others have is waiting for a message, and not for a ballot.
+        let has_decided = end.goal.purpose.decides_once() && end.decided_value().is_some();
+        // Other timing draws other random losses, so a success could be luck.
+        let network = end.engine().network();
+        let is_lossy = network.links.values().chain([&network.quality]).any(|it| it.loss > 0);
+        if self.kind != OutcomeKind::Stalled || has_decided || is_lossy {
+            return None;
+        }
+
+        let parameters = end.protocol().info().parameters;
+        let mut cures = parameters.iter().filter(|it| it.stall_reason.is_some());
+        cures.find(|flag| !end.scenario.settings.is_on(flag) && self.is_cured_by(flag))
+    }
+
+    fn is_cured_by(&self, flag: &Parameter) -> bool {
+        let mut scenario = self.start.scenario_here();
+        if scenario.set(flag.name, "on").is_err() {
+            return false;
+        }
+        let Ok(run) = open_at_start(Link { scenario, checks: Vec::new() }) else { return false };
+        let Some(attempt) = Attempt::new(&run, &run.scenario().interventions) else { return false };
+        let trial = attempt.trial.watched();
+        attempt.actions == self.actions && trial.served_at.is_some() && !trial.is_violated
     }
 
     fn find_remedy(&mut self) {

@@ -25,7 +25,7 @@ pub use story::story;
 
 use crate::{Link, OpenRun, open_at_start};
 use analysis::Analysis;
-use bivalent_engine::run::{Goal, Intervention, Protocol, ProtocolText, Scenario};
+use bivalent_engine::run::{Goal, Intervention, ProtocolText, Scenario};
 use bivalent_engine::sim::ProcessSet;
 use bivalent_protocols::shared::screen::OPENING;
 use bivalent_wire::words::{Language, join_chinese};
@@ -211,8 +211,6 @@ impl OpenRun {
             });
             changed
         };
-        let opening =
-            self.protocol().scenarios().into_iter().find(|built_in| built_in.name == OPENING);
-        opening.is_some_and(|opening| parameters(&opening.scenario) != parameters(now))
+        self.script.built_in().is_some_and(|opening| parameters(opening) != parameters(now))
     }
 }

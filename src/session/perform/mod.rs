@@ -79,6 +79,7 @@ impl OpenRun {
                 draft
             }
             Move::Remedy => self.draft_remedy()?,
+            Move::Setting => self.draft_setting()?,
             Move::Earlier => {
                 let earlier = self.outcome(Language::English).and_then(|outcome| outcome.earlier);
                 let earlier = earlier.ok_or(PerformError::Unavailable(NO_EARLIER_STEP))?;
@@ -109,6 +110,21 @@ impl OpenRun {
         let remedy = remedy.ok_or(PerformError::Unavailable(NO_REMEDY))?;
         let mut draft = Draft::at(self, remedy.step.max(self.current_step()))?;
         draft.apply(&parse_actions(&remedy.act)?)?;
+        Ok(draft)
+    }
+
+    /// Repeats the run up to its last action, with the flag that its outcome offers.
+    fn draft_setting(&self) -> Result<Draft, PerformError> {
+        let setting = self.outcome(Language::English).and_then(|outcome| outcome.setting);
+        let Some((setting, step)) = setting.zip(self.outcome_action_step()) else {
+            return Err(PerformError::Unavailable(NO_REMEDY));
+        };
+        let mut draft = Draft::at(self, step)?;
+        draft.run.tree.set_parameter(&setting.parameter, "on")?;
+        draft.run.seek(step);
+        draft.cause = draft.run.tree.current_branch().cause.clone();
+        let last = draft.run.scenario().interventions.last();
+        draft.applied.extend(last.map(|last| last.action.clone()));
         Ok(draft)
     }
 

@@ -14,6 +14,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::{Action, CrashSemantics, Recovery};
 use bivalent_protocols::AnyProtocol;
+use bivalent_protocols::shared::screen::OPENING;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Focus, GridView, ScriptView, Stop, StopKind};
 use milestones::Milestones;
@@ -56,7 +57,7 @@ impl Script {
         let scripted = built_in.as_ref().filter(|one| !one.invites);
         let length = scripted.map_or(0, |one| one.scenario.at);
         let what_ifs = built_in.as_ref().map_or(&[][..], |one| one.what_ifs);
-        let built_in = built_in.map(|one| one.scenario);
+        let built_in = built_in.map(|one| with_cures_of(one.scenario, opened, protocol));
         let original = built_in.as_ref().map_or(&[][..], |one| &one.interventions);
         let added = opened.interventions.iter().rfind(|one| !original.contains(one));
         let length = added.map_or(length, |last| length.max(last.step).max(opened.at));
@@ -79,6 +80,10 @@ impl Script {
         self.actions.contains(action)
     }
 
+    pub(crate) fn built_in(&self) -> Option<&Scenario> {
+        self.built_in.as_ref()
+    }
+
     pub(crate) fn built_in_interventions(&self) -> &[Intervention] {
         self.built_in.as_ref().map_or(&[], |scenario| &scenario.interventions)
     }
@@ -87,6 +92,19 @@ impl Script {
     pub(crate) fn is_built_in(&self, action: &Action) -> bool {
         self.built_in_interventions().iter().any(|scripted| scripted.action == *action)
     }
+}
+
+/// Gives a first screen the values that `opened` has for the flags that only cure stalls. Its run
+/// has no stall, so a link that lacks such a flag still opens that first screen.
+fn with_cures_of(mut built_in: Scenario, opened: &Scenario, protocol: &AnyProtocol) -> Scenario {
+    if opened.name.as_deref() != Some(OPENING) {
+        return built_in;
+    }
+    for flag in protocol.info().parameters.iter().filter(|it| it.stall_reason.is_some()) {
+        let value = if opened.settings.is_on(flag) { "on" } else { "off" };
+        built_in.set(flag.name, value).expect("a flag can be on or off");
+    }
+    built_in
 }
 
 impl OpenRun {

@@ -97,7 +97,7 @@ texts! {
     BandToken [text] form colour variable change is_secondary;
     TimerMark [name] step is_cancelled;
     InjectedBug [title] parameter restored;
-    Outcome [headline reason remedy earlier] kind step assumed link is_unproved;
+    Outcome [headline reason remedy earlier] kind step assumed link is_unproved setting;
     Proposal [label] act step;
     Story [title about stops outcome] bugs captions view second_view poster end;
     PropertyStatus [why progress] name title verdict verdict_title witness strip history is_stuck is_unproved;

@@ -52,6 +52,9 @@ pub struct Outcome {
     /// True if the outcome must not get a tick, because the program behaves differently in Python.
     #[serde(default)]
     pub is_unproved: bool,
+    /// For a stalled run: the setting with which the same run serves every process.
+    #[serde(default)]
+    pub setting: Option<OfferedSetting>,
 }
 
 impl Outcome {
@@ -76,4 +79,14 @@ pub struct Proposal {
     pub act: String,
     /// The step after which the actions are applied.
     pub step: u32,
+}
+
+/// A flag that an [`Outcome`] offers to turn on.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct OfferedSetting {
+    /// The button's label: `Turn on exponential backoff`.
+    pub label: String,
+    /// The flag's name in links.
+    pub parameter: String,
 }

@@ -84,4 +84,6 @@ pub enum Move {
     Remedy,
     /// The last action again, at the earlier step that the current outcome offers.
     Earlier,
+    /// The same run again, with the setting that the current outcome offers.
+    Setting,
 }

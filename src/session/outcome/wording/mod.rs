@@ -76,6 +76,7 @@ impl<'a> Wording<'a> {
             assumed: (!requests.is_empty()).then(|| requests.join(";")),
             link: link_of(self.now.scenario_here()),
             is_unproved,
+            setting: self.setting(),
         }
     }
 

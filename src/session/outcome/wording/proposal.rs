@@ -4,7 +4,7 @@ use super::{Wording, capitalized};
 use crate::outcome::request::affected;
 use bivalent_engine::run::{Purpose, format_actions};
 use bivalent_engine::sim::{Action, ProcessSet};
-use bivalent_wire::{Proposal, say};
+use bivalent_wire::{OfferedSetting, Proposal, say};
 use std::mem::discriminant;
 
 impl Wording<'_> {
@@ -15,6 +15,13 @@ impl Wording<'_> {
         clauses.dedup();
         let label = capitalized(&clauses.join(&say!(self.language, ", then ", "，再")));
         Some(Proposal { label, act: format_actions(parts), step: self.analysis.step() })
+    }
+
+    pub(super) fn setting(&self) -> Option<OfferedSetting> {
+        let flag = self.analysis.setting?;
+        let title = flag.title.say(self.language);
+        let label = say!(self.language, "Turn on {title}", "启用{title}");
+        Some(OfferedSetting { label, parameter: flag.name.to_owned() })
     }
 
     /// Words repairs of one kind as an instruction.

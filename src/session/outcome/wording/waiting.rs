@@ -52,6 +52,7 @@ impl Wording<'_> {
         };
         if let Some((headline, reason)) =
             self.takeover().zip(self.mistaken_for_crashed()).filter(|_| is_partly_served)
+            && self.analysis.setting.is_none()
         {
             return Sentence { headline, reason };
         }
@@ -64,6 +65,9 @@ impl Wording<'_> {
             Purpose::Properties => say!(language, "Not yet.", "目标尚未达到。"),
             _ => say!(language, "No answer yet.", "还没有得到应答。"),
         };
+        if let Some(reason) = self.analysis.setting.and_then(|flag| flag.stall_reason) {
+            return Sentence { headline, reason: reason.say(language).to_owned() };
+        }
         let (waiting, horizon) = (trial.waiting(), self.horizon());
         let (who, is) = (self.names(waiting), agreeing(waiting.len(), "is", "are"));
         let (count, goals) =
