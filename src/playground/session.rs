@@ -281,6 +281,11 @@ impl Session {
         self.run.set_figure(figure);
     }
 
+    /// Says in a clause which processes never fail, if any are declared correct.
+    pub(crate) fn describe_exempt_processes(&self, language: Language) -> Option<String> {
+        self.run.describe_exempt_processes(language)
+    }
+
     /// Calls `look` while the processes and values have their default names.
     pub(crate) fn without_names<T>(&mut self, look: impl FnOnce(&mut Self) -> T) -> T {
         let figure = self.run.figure();

@@ -258,7 +258,7 @@ impl Worker {
                 Ok(Answer::Story(Box::new(story.map_err(|error| explain(error.into()))?)))
             }
             Command::WhatIf(WhatIfCommand::List { end }) => {
-                what_if::list(&self.link()?, end, language).map(Answer::Alternatives)
+                what_if::list_unverified(&self.link()?, end, language).map(Answer::Alternatives)
             }
             Command::WhatIf(WhatIfCommand::Invite { end }) => {
                 Ok(Answer::Invitation(Box::new(what_if::invite(&self.link()?, end, language)?)))

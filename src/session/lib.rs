@@ -7,6 +7,7 @@
 mod avoidability;
 mod cited;
 mod event_counts;
+mod exempt;
 mod explain;
 mod file;
 mod join;

@@ -235,6 +235,55 @@ fn a_result_is_kept_until_its_program_changes() {
 }
 
 #[test]
+fn an_edited_result_is_judged_again_and_never_shown_beside_a_failure() {
+    let honest = judged(CACHE, &format!("{STALE_RUN}&fig-if=Q/0/leases=on"));
+    let claim = played(&honest).remove(0).fix.expect("a result");
+    assert!(claim.headline.starts_with("According to this link's author"), "{claim:?}");
+    assert!(
+        tracks(&honest)[1]["fix"]["headline"].as_str().is_some_and(|it| it.starts_with("No run"))
+    );
+
+    // The first fix fails in the original's order of events, and the second only in another.
+    let broken = CACHE.replace("number != lease", "False");
+    let retry = RETRY.replace("idempotent: setting", "wait: setting = 0\nidempotent: setting");
+    for (link, result) in [
+        (judged(&broken, &format!("{STALE_RUN}&fig-if=Q/0/leases=on")), "replayed"),
+        (judged(&retry, "at=2&fig-if=Q/0/wait=1"), "refuted"),
+    ] {
+        let edited = link.replace(&format!("={result}."), "=proved.");
+        assert_ne!(edited, link);
+        assert_eq!(played(&edited)[0].fix, None);
+        assert!(results(&judge_fixes(&edited, English).expect("it can be judged"))[0].fails());
+        assert_eq!(tracks(&edited)[1]["fix"]["status"], "violated");
+    }
+}
+
+#[test]
+fn a_fix_that_waits_for_the_clock_fails_only_if_the_wait_is_too_short() {
+    let source = r#"processes: assume = 1
+crashes: assume = 0
+wait: setting = 10
+start = None
+elapsed = None
+
+def on_start():
+    start = now()
+    set_timer("wait", wait)
+
+def on_wait():
+    elapsed = now() - start
+
+def never_early(processes):
+    return processes[0].elapsed is not None and processes[0].elapsed < 500
+"#;
+    for run in ["at=1", "do=fire.0-1&at=1"] {
+        let link = judged(source, &format!("{run}&fig-if=A/0/wait=100&fig-if=B/0/wait=5000"));
+        let [short, long] = results(&link)[..] else { panic!("two results") };
+        assert!(short.fails() && long == FixResult::NotProved, "{short:?}, {long:?}");
+    }
+}
+
+#[test]
 fn other_what_ifs_stay_as_they_are_and_a_wrong_setting_is_reported() {
     for link in [link(CACHE, "at=2&fig-if=Q/0/fifo=1"), "#v1/paxos?fig-if=Q/0/learn=off".into()] {
         assert_eq!(judge_fixes(&link, English), Ok(link));

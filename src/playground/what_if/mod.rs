@@ -56,6 +56,21 @@ fn ending_of_run(run: &mut Session, figure: &Figure, language: Language) -> Endi
     Ending { summary: run.ending(language).or(ending.summary), ..ending }
 }
 
+/// Plays the what-ifs of a link whose results are only read from it, and not judged again.
+pub(crate) fn list_unverified(
+    link: &str,
+    end: u32,
+    language: Language,
+) -> Result<Alternatives, String> {
+    let mut alternatives = list(link, end, language)?;
+    for Alternative { what_if, fix, .. } in &mut alternatives.all {
+        if let (Some(fix), Some(check)) = (fix, what_if.check()) {
+            fix::attribute_to_author(fix, check.result, language);
+        }
+    }
+    Ok(alternatives)
+}
+
 /// Plays the what-ifs of a link, whose run ends at step `end`.
 pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternatives, String> {
     let figure = Figure::of_link(link);

@@ -145,11 +145,13 @@ impl LocalizedError for FilmError {
 }
 
 impl Film {
-    /// Records the figure that a link describes: of a run, an overlay network or a history.
+    /// Records the figure that a link describes: of a run, an overlay network or a history. Its fixes
+    /// are judged, whatever results the link has stored.
     ///
     /// # Errors
     /// Returns an error if the link cannot be opened, or its figure does not fit the run.
     pub fn record(link: &str, language: Language) -> Result<Self, ExportError> {
+        let link = &crate::judge_fixes(link, language).map_err(FilmError::WhatIf)?;
         let film = record::record(link, language, None)?;
         Ok(Self { what_ifs: what_if::record_all(link, &film)?, ..film })
     }

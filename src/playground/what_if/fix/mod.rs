@@ -2,14 +2,14 @@
 //!
 //! `replay` repeats the original's order of events with the fix. If that run does not fail,
 //! `search` looks for one that does. The link stores the chosen run and the result, which `wording`
-//! describes to readers.
+//! describes to readers. Anybody can edit a link, so a stored result never replaces a search.
 
 mod replay;
 mod search;
 mod wording;
 
 pub use search::find_counterexample;
-pub(super) use wording::describe;
+pub(super) use wording::{attribute_to_author, describe};
 
 use super::{cannot_play, failure, read};
 use crate::export::last_step;
@@ -22,6 +22,12 @@ use bivalent_wire::what_if::{FixCheck, FixResult, WhatIf};
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{fragment, without_question};
 use search::OriginalFailure;
+use std::collections::BTreeSet;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+/// The digests of the results that this process has computed. Making a figure judges its link when
+/// its block is resolved, and again for each recording.
+static JUDGED: Mutex<BTreeSet<u128>> = Mutex::new(BTreeSet::new());
 
 /// A result, and the run that shows it at its current step.
 struct Judgement {
@@ -32,7 +38,7 @@ struct Judgement {
 /// Returns the link with the search's result for each what-if that changes a setting of a program.
 ///
 /// The search is limited by work, so the result is the same on every machine. A link that has no
-/// such what-if, or already has their results, is returned unchanged.
+/// such what-if, or already has the right results, is returned unchanged.
 ///
 /// # Errors
 /// Returns an error that quotes the what-if's question if it cannot be played or searched.
@@ -67,7 +73,7 @@ pub(crate) fn judge_all(link: &str, language: Language) -> Result<String, FixErr
     Ok(format!("{address}{}{question}", fragment::write(original.form, original.name(), &fields)))
 }
 
-/// Judges a what-if of the link `original`, unless it is no fix or has a valid result.
+/// Judges a what-if of the link `original`, unless it is no fix.
 pub(super) fn judge(
     original: &str,
     mut what_if: WhatIf,
@@ -81,8 +87,15 @@ pub(super) fn judge(
     let explain = |why: String| cannot_play(&question, &why, language);
     let changed =
         Link::read(&what_if.link(&fields)).map_err(|error| explain(error.explain(language)))?;
-    let is_judged = what_if.check().is_some_and(|it| it.digest == digest(&changed.scenario));
-    if is_judged || changed.scenario.settings == original.scenario.settings {
+    if changed.scenario.settings == original.scenario.settings {
+        return Ok(what_if);
+    }
+    let stored = what_if.check().filter(|check| check.digest == digest(&changed.scenario) as u32);
+    let original_key = digest_of(&(digest(&original.scenario), original.scenario.figure.to));
+    let key = |scenario: &Scenario, check: FixCheck| {
+        digest_of(&(original_key, digest(scenario), check.to_string()))
+    };
+    if stored.is_some_and(|check| judged().contains(&key(&changed.scenario, check))) {
         return Ok(what_if);
     }
 
@@ -95,16 +108,22 @@ pub(super) fn judge(
 
     let start = Link { scenario: at_start(&changed.scenario), checks: Vec::new() };
     let start = || open_at_start(start.clone()).map_err(|error| explain(error.explain(language)));
-    // The `do` beside an outdated result was not written by the author.
-    let is_scripted =
-        what_if.check().is_none() && what_if.change("do").is_some_and(|it| !it.is_empty());
+    let is_scripted = match stored {
+        // The author may have chosen the stored run, unless it is a counterexample of the search.
+        Some(check) => check.result != FixResult::FailsInOtherOrder,
+        // The `do` beside an outdated result was not written by the author.
+        None => what_if.check().is_none() && what_if.change("do").is_some_and(|it| !it.is_empty()),
+    };
     let mut replayed = open(changed)?;
-    let keeps_script = is_scripted && replayed.view_without_outcome(language).warnings.is_empty();
+    let keeps_script = is_scripted && is_playable(&mut replayed, language);
     if !keeps_script {
         replayed = start()?;
         replay::follow(&mut original, &mut replayed);
     }
-    replay::settle(&mut replayed);
+    // A stored run has settled already, and one that never ends would grow each time.
+    if !keeps_script || stored.is_none() {
+        replay::settle(&mut replayed);
+    }
 
     let fails_again = failure::violated(&replayed).is_some()
         || failed.property.is_some_and(|name| failure::missed_goals(&replayed).contains(&name));
@@ -122,14 +141,31 @@ pub(super) fn judge(
     let mut link = run.link();
     link.scenario.interventions.retain(|intervention| intervention.step <= run.at());
     let written = read(&link.write(), language)?;
-    let check = FixCheck { digest: digest(&link.scenario), ..check };
+    let check = FixCheck { digest: digest(&link.scenario) as u32, ..check };
+    judged().insert(key(&link.scenario, check));
     what_if.set_judged_run(written.field("do").unwrap_or_default(), run.at(), check);
     Ok(what_if)
 }
 
-/// Returns the stored result of a what-if, if it is about `run` up to its current step.
+fn judged() -> MutexGuard<'static, BTreeSet<u128>> {
+    JUDGED.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// True if all interventions of a run are possible, and none of them stops the clocks.
+fn is_playable(run: &mut Session, language: Language) -> bool {
+    let interventions = run.link().scenario.interventions;
+    let stops_clocks = interventions.iter().any(|it| replay::stops_clocks(run, &it.action));
+    !stops_clocks && run.view_without_outcome(language).warnings.is_empty()
+}
+
+/// Returns the stored result of a what-if, if it is about `run` up to its current step and that run
+/// does not contradict it.
 pub(super) fn valid_check(what_if: &WhatIf, run: &Session) -> Option<FixCheck> {
-    what_if.check().filter(|check| check.digest == digest(&run.link().scenario))
+    let check = what_if.check()?;
+    let is_about_run = check.digest == digest(&run.link().scenario) as u32;
+    let fails = failure::violated(run).is_some() || !failure::missed_goals(run).is_empty();
+    let is_contradicted = fails && check.result.is_proved();
+    (is_about_run && !is_contradicted).then_some(check)
 }
 
 /// Returns the program and its settings, without a run or a figure.
@@ -145,9 +181,10 @@ fn at_start(scenario: &Scenario) -> Scenario {
     }
 }
 
-/// Returns a digest of all that a result depends on, so that editing the program discards it.
-fn digest(scenario: &Scenario) -> u32 {
+/// Returns a digest of all that a result depends on, so that editing the program discards it. A
+/// link stores its lowest 32 bits.
+fn digest(scenario: &Scenario) -> u128 {
     let parameters = Scenario { pinned: Vec::new(), ..at_start(scenario) }.changed();
     let interventions: Vec<_> = scenario.interventions.iter().map(ToString::to_string).collect();
-    digest_of(&(parameters, interventions, scenario.at)) as u32
+    digest_of(&(parameters, interventions, scenario.at))
 }

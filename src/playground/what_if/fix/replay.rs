@@ -7,7 +7,9 @@
 use super::failure;
 use crate::Session;
 use bivalent_engine::run::{LoggedEffect, ProtocolText};
-use bivalent_engine::sim::{Action, Event, MessageId, Process, ProcessId, Time, TimerId, Timing};
+use bivalent_engine::sim::{
+    Action, Event, MessageId, Process, ProcessId, SystemModel, Time, TimerId, Timing,
+};
 use bivalent_protocols::AnyProcess;
 use bivalent_wire::ProcessStatus;
 use std::collections::{BTreeMap, BTreeSet};
@@ -178,9 +180,18 @@ fn earlier_timer(timers: &[PendingTimer], id: TimerId) -> Option<TimerId> {
     earlier.min_by_key(|pending| pending.due).map(|pending| pending.id)
 }
 
+fn system_model(run: &Session) -> SystemModel {
+    run.machine().engine().configuration().state_of(ProcessId(0)).process.system_model()
+}
+
 pub fn has_timers_on_time(run: &Session) -> bool {
-    let first = run.machine().engine().configuration().state_of(ProcessId(0));
-    first.process.system_model().timing == Timing::OnTime
+    system_model(run).timing == Timing::OnTime
+}
+
+/// True if an intervention would let a timer run out while a clock that the program reads stands
+/// still. A failure after that says nothing about the program.
+pub fn stops_clocks(run: &Session, action: &Action) -> bool {
+    matches!(action, Action::Fire(_)) && system_model(run).reads_clocks
 }
 
 struct Replay<'a> {
@@ -247,6 +258,9 @@ impl Replay<'_> {
             Action::Fire(id) => next.timer == Some(*id),
             _ => false,
         });
+        if !is_next && stops_clocks(self.run, &action) {
+            return false;
+        }
         let is_taken =
             if is_next { self.run.step(1) == 1 } else { self.run.apply(&[action]).is_ok() };
         if is_taken {

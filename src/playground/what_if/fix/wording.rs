@@ -40,6 +40,22 @@ pub fn describe(
     }
 }
 
+/// Words a tick as the claim of a link's author, because no search has confirmed it here.
+pub fn attribute_to_author(fix: &mut JudgedFix, result: FixResult, language: Language) {
+    let claim = match result {
+        FixResult::HoldsInAllRuns => phrase!(
+            "According to this link's author, no run breaks it.",
+            "据链接作者称，任何运行都不会出错。"
+        ),
+        FixResult::HoldsWithinBounds => phrase!(
+            "According to this link's author, no run within the bounds breaks it.",
+            "据链接作者称，搜索范围内的运行都不会出错。"
+        ),
+        _ => return,
+    };
+    claim.say(language).clone_into(&mut fix.headline);
+}
+
 fn describe_evidence(check: FixCheck, run: &Session, language: Language) -> String {
     let (steps, searches) = (check.loop_steps, group_digits(check.random_searches.into()));
     let has_buttons = !run.machine().protocol().inputs(&run.link().scenario.settings).is_empty();
@@ -152,8 +168,12 @@ fn describe_bounds(check: FixCheck, run: &Session, language: Language) -> String
     let excluded = bounds.iter().filter(|bound| bound.most == 0);
     let excluded = one_of(language, excluded.map(|bound| bound.plural.say(language)));
 
+    let may_fail = check.crashes > 0 || check.byzantine > 0;
+    let exempt = run.describe_exempt_processes(language).filter(|_| may_fail);
+
     let sentences = [
         Some(say!(language, "{system}.", "{system}。")),
+        exempt.map(|clause| say!(language, "{clause}.", "{clause}。")),
         (check.losses == FixCheck::UNBOUNDED)
             .then(|| say!(language, "Any message may be lost.", "任何消息都可能丢失。")),
         (!excluded.is_empty()).then(|| say!(language, "No {excluded}.", "没有{excluded}。")),
