@@ -215,6 +215,8 @@ export interface ActionOutcome {
   link: string;
   /** True if the outcome must not get a tick, because the program behaves differently in Python. */
   is_unproved: boolean;
+  /** For a stalled run: the setting with which the same run serves every process. */
+  setting: OfferedSetting | null;
 }
 
 /** A condition that holds in the open run and could be the goal of a task. */
@@ -1952,7 +1954,7 @@ export interface MistakeView {
 }
 
 /** The argument of the `perform` command. */
-export type Move = { gesture: string } | { button: string } | "remedy" | "earlier";
+export type Move = { gesture: string } | { button: string } | "remedy" | "earlier" | "setting";
 
 /** The state of a node. */
 export interface NodeView {
@@ -1991,6 +1993,14 @@ export interface Offer {
   act: string;
   /** What it changes: `p1 and p2 are blocked`. */
   difference: string;
+}
+
+/** A flag that an [`Outcome`] offers to turn on. */
+export interface OfferedSetting {
+  /** The button's label: `Turn on exponential backoff`. */
+  label: string;
+  /** The flag's name in links. */
+  parameter: string;
 }
 
 /**
@@ -2706,6 +2716,10 @@ export interface Scope {
   tolerated: Faults;
   /** True if a link is cut at the start. No search heals it. */
   has_cuts: boolean;
+  /** The timeouts that a change of leader needs; 0 if the protocol never replaces a leader. */
+  leader_change_timeouts: number;
+  /** True if a bug is injected. No search then verifies the protocol. */
+  has_bug: boolean;
 }
 
 /** The parts of the simple screen that depend on the algorithm. */

@@ -11,4 +11,5 @@ mod portfolio;
 mod program_problems;
 mod program_results;
 mod series;
+mod ticks;
 mod valency;

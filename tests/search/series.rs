@@ -5,7 +5,7 @@ use bivalent::protocols::AnyProtocol;
 use bivalent::session::{Link, Session, open, open_at_link_step, open_at_start};
 use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::wire::search::series::{SearchSeries, ShownFinding, SystemKind};
-use bivalent::wire::{Conclusion, SearchTarget, VerdictStatus};
+use bivalent::wire::{Conclusion, SearchRound, SearchTarget, VerdictStatus};
 use bivalent::words::Language::English;
 
 fn first_screen(protocol: &str, bug: &str) -> Box<Session> {
@@ -104,6 +104,33 @@ fn tick_needs_an_exhaustive_search_with_the_tolerated_fault() {
         let summary = search(&first_screen(protocol, "none"), max_states).summary(English);
         assert_eq!(summary.conclusion, conclusion, "{summary:?}");
     }
+}
+
+/// The bugs that need more faults than the bounds behind their protocol's tick.
+const BEYOND_THE_TICK: &[(&str, &str)] = &[];
+
+#[test]
+#[ignore = "slow"]
+fn bounds_behind_the_tick_of_a_first_screen_expose_its_bugs() {
+    let (mut exposed, mut missed) = (Vec::new(), Vec::new());
+    for bugs in searchable_bugs().chunk_by(|one, next| one.0 == next.0) {
+        let series = search(&first_screen(bugs[0].0, "none"), 1_500_000);
+        eprintln!("{}: {:?}", bugs[0].0, series.summary(English));
+        if series.summary(English).conclusion != Conclusion::Verified {
+            continue;
+        }
+        let (system, portfolio) = series.reported();
+        let faults = portfolio.table(English).expect("a tick has a table").budgets[0];
+        for &(protocol, bug) in bugs {
+            let mut run = open_at_end(&system.link);
+            run.set("bug", bug).expect("the bug exists");
+            let round = SearchRound::Exhaustive { faults, most: 2_000_000 };
+            let result = run.search(SearchTarget::Violation, round, English).expect(bug);
+            if result.finding.is_some() { &mut exposed } else { &mut missed }.push((protocol, bug));
+        }
+    }
+    assert!(exposed.contains(&("paxos", "promise-amnesia")), "{exposed:?}");
+    assert_eq!(missed, BEYOND_THE_TICK, "{exposed:?}");
 }
 
 #[test]

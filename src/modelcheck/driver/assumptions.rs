@@ -2,12 +2,13 @@
 
 use super::Driver;
 use crate::explore::{FaultCounts, max_faults, system_model};
+use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText};
 use bivalent_engine::sim::{CrashModel, Recovery, SystemModel, Timing};
 use bivalent_wire::search::schedule::tuning::{
     EARLY_PROOF_PROCESSES, MAX_INVENTED_MESSAGES, RANDOM_ROUNDS_FACTOR,
 };
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, join_sentences};
 use bivalent_wire::{FaultBudget, phrase, say};
 
 const FIFO: Phrase = phrase!("FIFO links", "FIFO 链路");
@@ -82,10 +83,16 @@ impl Driver<'_> {
         let is_idle = self.start().engine().configuration().buffer.is_empty();
         FaultBudget {
             crashes: u8::from(survives_crashes && !is_byzantine),
-            timeouts: u8::from(survives_crashes && is_idle),
+            timeouts: self.leader_change_timeouts().max(u8::from(survives_crashes && is_idle)),
             duplicates: 0,
             lies: u8::from(is_byzantine),
         }
+    }
+
+    /// Returns the timeouts that a change of leader needs. Most of a protocol's rules protect that
+    /// change, so a search without one tests few of them.
+    pub(super) fn leader_change_timeouts(&self) -> u8 {
+        self.run.protocol().goal(self.run.scenario(), self.start().engine()).leader_change_timeouts
     }
 
     /// Returns the faults with which to verify the protocol early, if it is small and likely correct.
@@ -95,12 +102,9 @@ impl Driver<'_> {
             .then(|| self.tolerated_faults())
     }
 
-    /// Lists the declared assumptions in a sentence; empty if there are none.
+    /// Lists the assumptions that the protocol, program or link declares; empty if there are none.
     pub(super) fn describe_assumptions(&self, language: Language) -> String {
         let model = self.system_model();
-        if !model.is_declared() {
-            return String::new();
-        }
         let links = [
             model.fifo.then_some(FIFO),
             model.loss.map(|may_lose| if may_lose { LOSS } else { NO_LOSS }),
@@ -120,11 +124,34 @@ impl Driver<'_> {
                 "最多 {count} 个拜占庭进程"
             )),
         });
-        if self.start().monitors().iter().any(|it| it.assumptions_hold(&[]).is_some()) {
-            all.push(say!(language, "the protocol's own assumptions", "协议自身的假设"));
+        all.extend(self.run.describe_exempt_processes(language));
+        if all.is_empty() {
+            return String::new();
         }
+
         let all = all.join(phrase!("; ", "；").say(language));
-        say!(language, "Assumed: {all}.", "假设：{all}。")
+        let declared = say!(language, "Assumed: {all}.", "假设：{all}。");
+        join_sentences(&[&declared, &self.describe_monitored_assumptions(language)], language)
+    }
+
+    /// States the protocol's own assumptions, which a search never breaks; empty if there are none.
+    fn describe_monitored_assumptions(&self, language: Language) -> String {
+        let mut statements = Vec::new();
+        for monitor in self.start().monitors() {
+            if monitor.assumptions_hold(&[]).is_none() {
+                continue;
+            }
+            let verdict = monitor.verdict(self.start().engine(), language);
+            if verdict.status == VerdictStatus::Holds {
+                statements.push(verdict.why);
+            }
+        }
+        if statements.is_empty() {
+            return String::new();
+        }
+
+        let statements = self.run.with_names(statements.join(language.gap()));
+        say!(language, "In every searched run: {statements}", "搜索的每次运行都满足：{statements}")
     }
 
     /// Describes the runs that every search leaves out.

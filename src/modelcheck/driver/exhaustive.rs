@@ -69,6 +69,8 @@ pub(super) enum Outcome {
     /// Every reachable state was visited without reaching the target.
     Exhausted,
     OutOfMemory,
+    /// The search reached the target, but only because clocks stand still.
+    NeedsStillClocks,
 }
 
 /// An exhaustive search that can be paused and resumed.
@@ -184,8 +186,10 @@ impl ExhaustiveSearch {
         Ok(match progress {
             SearchStatus::Violation(state) => {
                 let min_steps = self.current.finds_shortest().then_some(self.current.depth() + 1);
-                let counterexample =
-                    self.current.counterexample_to(state).ok_or_else(|| driver.replay_error())?;
+                let Some(counterexample) = driver.confirm(self.current.counterexample_to(state))?
+                else {
+                    return Ok(Outcome::NeedsStillClocks);
+                };
                 let is_final = min_steps.is_some() || self.query.sought != SearchTarget::Violation;
                 if !is_final {
                     self.restart_for_shorter(driver)?;
@@ -226,12 +230,11 @@ impl ExhaustiveSearch {
         mut shortest: CounterexampleTrace,
     ) -> Result<Outcome, Phrase> {
         let next_depth = self.current.depth() + 1;
-        if let SearchStatus::Violation(state) = progress {
-            let other =
-                self.current.counterexample_to(state).ok_or_else(|| driver.replay_error())?;
-            if other.trace.len() < shortest.trace.len() {
-                shortest = other;
-            }
+        if let SearchStatus::Violation(state) = progress
+            && let Some(other) = driver.confirm(self.current.counterexample_to(state))?
+            && other.trace.len() < shortest.trace.len()
+        {
+            shortest = other;
         }
         let has_ended =
             progress != SearchStatus::InProgress || next_depth as usize >= shortest.trace.len();

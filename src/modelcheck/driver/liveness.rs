@@ -122,6 +122,10 @@ impl Driver<'_> {
         {
             return Liveness::Unknown;
         }
+        // A program that waits for its clock would seem to wait forever.
+        if self.system_model().reads_clocks {
+            return Liveness::Unknown;
+        }
         if self.is_progress_unreachable(query, max_presses, max_states) {
             return Liveness::Unreachable;
         }

@@ -129,6 +129,7 @@ impl<'a> Driver<'a> {
                 explored.goes_on = !is_final;
                 *paused = explored.goes_on.then_some(search);
             }
+            Outcome::NeedsStillClocks => {}
             Outcome::Exhausted | Outcome::OutOfMemory => {
                 let liveness = self.liveness_status(query, MAX_LIVENESS_STATES, language);
                 liveness::append(&mut explored, liveness, language);
@@ -193,7 +194,7 @@ impl<'a> Driver<'a> {
                 searched.sampled = Some(self.possible_faults(search.current(), query));
                 searched.finding = Some(self.explain(query.sought, &counterexample, language));
             }
-            Outcome::Found { .. } | Outcome::Running => {}
+            Outcome::Found { .. } | Outcome::NeedsStillClocks | Outcome::Running => {}
             Outcome::OutOfMemory => searched.is_full = true,
             Outcome::Exhausted => {
                 searched.excluded = Some(search.covered_faults());

@@ -129,7 +129,9 @@ impl Driver<'_> {
                 {
                     is_final.then_some(EarlyStop::MemoryLimit)
                 }
-                Outcome::Found { .. } | Outcome::Exhausted => break (snapshot, None),
+                Outcome::Found { .. } | Outcome::Exhausted | Outcome::NeedsStillClocks => {
+                    break (snapshot, None);
+                }
             };
             if early_stop.is_some() {
                 break (snapshot, early_stop);

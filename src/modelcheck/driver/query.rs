@@ -4,7 +4,7 @@ use super::Driver;
 use super::errors::{
     CRASH_IS_PENDING, NO_DECISIONS, NO_PROPERTY, REPLAY_FAILED, TOO_MANY_MESSAGES, TOO_MANY_NODES,
 };
-use crate::explore::{FaultCounts, ModelChecker};
+use crate::explore::{CounterexampleTrace, FaultCounts, ModelChecker};
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::run::{ProtocolText, RunState};
 use bivalent_engine::sim::{GlobalState, Process, ProcessId, Timing};
@@ -58,8 +58,24 @@ impl Driver<'_> {
         if in_flight <= MAX_MESSAGES_IN_FLIGHT { Ok(self.start()) } else { Err(TOO_MANY_MESSAGES) }
     }
 
+    /// Checks the replay of a counterexample. Returns `None` if the counterexample exists only
+    /// because a program's clocks stand still in a search.
+    pub(super) fn confirm(
+        &self,
+        replayed: Option<CounterexampleTrace>,
+    ) -> Result<Option<CounterexampleTrace>, Phrase> {
+        let model = self.system_model();
+        match replayed {
+            Some(found) if model.reads_clocks && !found.is_timely => Ok(None),
+            Some(found) => Ok(Some(found)),
+            // A timer that is on time advances the clocks of the replay too.
+            None if model.reads_clocks && model.timing == Timing::OnTime => Ok(None),
+            None => Err(self.replay_error()),
+        }
+    }
+
     /// Returns the reason why the simulator does not reproduce a counterexample.
-    pub(super) fn replay_error(&self) -> Phrase {
+    fn replay_error(&self) -> Phrase {
         let engine = self.start().engine();
         let mut processes = engine.configuration().process_ids();
         if processes.any(|p| engine.planned_crash(p).is_some()) {

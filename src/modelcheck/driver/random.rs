@@ -61,10 +61,7 @@ impl Driver<'_> {
             searched.configurations += sampled.steps;
             searched.properties = property_list(&search, language);
             if let Some(replayed) = sampled.counterexample {
-                let counterexample = replayed.ok_or_else(|| self.replay_error())?;
-                if counterexample.is_timely {
-                    counterexamples.push(counterexample);
-                }
+                counterexamples.extend(self.confirm(replayed)?.filter(|found| found.is_timely));
             }
         }
         let shortest = counterexamples.iter().min_by_key(|found| found.trace.len());
@@ -200,8 +197,9 @@ impl Driver<'_> {
         let (_, result) = self.random_search(query, seed)?;
         let mut explored =
             ExplorationStatus { configurations: result.steps, ..ExplorationStatus::default() };
-        if let Some(replayed) = result.counterexample {
-            let counterexample = replayed.ok_or_else(|| self.replay_error())?;
+        if let Some(replayed) = result.counterexample
+            && let Some(counterexample) = self.confirm(replayed)?
+        {
             explored.steps = counterexample.trace.len() as u32;
             explored.told = Some(
                 counterexample.describe(language)

@@ -67,6 +67,11 @@ impl Driver<'_> {
             }
             Outcome::Exhausted => self.describe_exhausted(search, table, language),
             Outcome::OutOfMemory => self.describe_out_of_memory(search, progress, language),
+            Outcome::NeedsStillClocks => say!(
+                language,
+                "The search stopped at a run that needs a clock to stand still while a timer runs out. That is no counterexample, and no proof.",
+                "搜索找到的运行要求时钟在定时器计时期间保持不动，因此就此停止。这不是反例，也不是证明。"
+            ),
         };
         Some(match self.describe_start(sought, language) {
             Some(start) => start + language.gap() + &text,

@@ -105,6 +105,8 @@ impl Driver<'_> {
             processes: self.run.scenario().processes,
             tolerated: self.tolerated_faults(),
             has_cuts: !self.start().engine().network().cuts.is_empty(),
+            leader_change_timeouts: self.leader_change_timeouts(),
+            has_bug: self.run.scenario().settings.has_bug(),
         }
     }
 

@@ -3,7 +3,7 @@
 
 use super::forgery::Forgery;
 use super::moves::{Move, MoveKind};
-use super::{CounterexampleKind, CounterexampleTrace, TargetKind};
+use super::{CounterexampleKind, CounterexampleTrace, TargetKind, system_model};
 use bivalent_engine::run::{Intervention, Protocol, RunState};
 use bivalent_engine::sim::{Action, LinkQuality, MessageId, Process, ProcessId, Schedule, TimerId};
 use bivalent_wire::words::Phrase;
@@ -90,9 +90,33 @@ pub(super) fn to_counterexample<P: Protocol>(
     let property = reached_property(start, target, replay)?;
     let is_untimely =
         |run: &RunState<P>| run.monitors().iter().any(|it| it.violates_timing() == Some(true));
-    let is_timely = is_untimely(start) || !is_untimely(&replay.run);
+    let keeps_timing = is_untimely(start) || !is_untimely(&replay.run);
+    let is_timely = keeps_timing && !needs_still_clocks(start, target, &replay.trace);
     let kind = CounterexampleKind::Safety { demonstration_steps: 0 };
     Some(CounterexampleTrace { trace: replay.trace.clone(), property, is_timely, kind })
+}
+
+/// True if a trace no longer reaches the target when each timer fires at its deadline or later.
+///
+/// Clocks stand still in a search, so a program that waits five seconds reads the same time again.
+fn needs_still_clocks<P: Protocol>(
+    start: &RunState<P>,
+    target: TargetKind,
+    trace: &[Intervention],
+) -> bool {
+    if !system_model(start).reads_clocks {
+        return false;
+    }
+    let mut replay = Replay::new(start);
+    for Intervention { action, .. } in trace {
+        if let Action::Fire(timer) = action {
+            replay.run.advance_to_deadline(*timer);
+        }
+        if replay.apply(action.clone()).is_none() {
+            break;
+        }
+    }
+    reached_property(start, target, &replay).is_none()
 }
 
 impl<P: Protocol> Replay<P> {

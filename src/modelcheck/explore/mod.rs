@@ -140,7 +140,8 @@ pub struct CounterexampleTrace {
     pub trace: Vec<Intervention>,
     /// The identifier and the display name of the violated property.
     pub property: (&'static str, Phrase),
-    /// False if the trace breaks a timing assumption on which the protocol's safety depends.
+    /// False if the trace breaks a timing assumption on which the protocol's safety depends, or needs
+    /// a program's clock to stand still while a timer runs out.
     pub is_timely: bool,
     pub kind: CounterexampleKind,
 }

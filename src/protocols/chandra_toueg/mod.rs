@@ -301,7 +301,8 @@ impl ProtocolText for ChandraToueg {
     consensus_output_text!();
 
     fn goal(&self, _: &Scenario, all: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Decision).with_quorum(Consensus::quorum_size(all), all.processes())
+        let goal = Goal::new(Purpose::Decision).changing_leader_after(1);
+        goal.with_quorum(Consensus::quorum_size(all), all.processes())
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -301,7 +301,7 @@ impl Overlay for PastryNode {
         let rounds = u8::from(setup.space.members == setup.count());
         // Pastry tolerates fewer than |L|/2 adjacent failures.
         let crashes = Some(CrashModel { max: u8::from(setup.config.leaves > 2), recovers: true });
-        SystemModel { loss: Some(false), crashes, ..peers::crash_stop(0, rounds) }
+        SystemModel { crashes, ..peers::crash_stop(0, rounds) }
     }
 
     fn is_searched(task: Task) -> bool {

@@ -532,6 +532,8 @@ impl ProtocolText for Pbft {
         Goal::new(Purpose::Replies)
             .with_request("put-a")
             .with_quorum(config.quorum, config.replicas)
+            // The others join a view change once f + 1 replicas ask for it.
+            .changing_leader_after(u8::try_from(config.weak_quorum()).unwrap_or(u8::MAX))
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -78,6 +78,8 @@ pub const fn request(name: &'static str, title: Phrase) -> InputSpec {
 /// nodes time out.
 pub fn crash_stop(crashes: u8, rounds: u8) -> SystemModel {
     SystemModel {
+        // A lost message makes a request to a live node time out, which this model rules out.
+        loss: Some(false),
         duplication: Some(false),
         crashes: Some(CrashModel { max: crashes, recovers: false }),
         timing: Timing::AccurateTimeouts,

@@ -106,6 +106,12 @@ pub struct SearchScope {
     /// True if a link is cut at the start. No search heals it.
     #[serde(default)]
     pub has_cuts: bool,
+    /// The timeouts that a change of leader needs; 0 if the protocol never replaces a leader.
+    #[serde(default)]
+    pub leader_change_timeouts: u8,
+    /// True if a bug is injected. No search then verifies the protocol.
+    #[serde(default)]
+    pub has_bug: bool,
 }
 
 /// The progress of a search, or its result.

@@ -182,7 +182,7 @@ impl SearchSeries {
     }
 
     /// Returns the result in two lines. A tick speaks for the whole algorithm, so it needs a search
-    /// from the beginning, and no injected bug.
+    /// from the beginning.
     pub fn summary(&self, language: Language) -> SearchSummary {
         let (SearchSystem { step, note, .. }, search) = self.reported();
         let summary = search.summary(language);
@@ -200,7 +200,6 @@ impl SearchSeries {
                     ..SearchSummary::unproved(text, language)
                 }
             }
-            Conclusion::Verified if self.plan.has_bug => SearchSummary::unproved(text, language),
             _ => SearchSummary { text, ..summary },
         }
     }

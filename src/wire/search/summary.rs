@@ -11,6 +11,18 @@ use crate::{
 const NO_PROOF: Phrase =
     phrase!("No counterexample found, but no proof.", "没有找到反例，但这不是证明。");
 const CUTS_STAY: Phrase = phrase!("The cut links stayed cut.", "被切断的链路始终没有恢复。");
+const HAS_BUG: Phrase = phrase!(
+    "The injected bug may need larger bounds.",
+    "注入的缺陷可能需要更大的搜索范围才会显现。"
+);
+const NO_CRASH: Phrase = phrase!(
+    "The assumptions allow no crash in a system this small.",
+    "系统规模太小，按假设不允许任何节点崩溃。"
+);
+const NO_LEADER_CHANGE: Phrase = phrase!(
+    "The exhaustive search had too few timeouts for a change of leader.",
+    "穷举搜索允许的超时次数太少，不足以更换领导者。"
+);
 
 /// The outcome of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,7 +99,10 @@ impl SearchSummary {
         let rows: Vec<_> = table.asked_properties().filter(|row| !is_simulated(row)).collect();
         let reach = Reach { table, scope, language };
         reach.verified(&rows).unwrap_or_else(|| {
-            let reason = obstacle(&rows).map_or_else(String::new, |row| explain(row, language));
+            let reason = match obstacle(&rows) {
+                Some(row) => explain(row, language),
+                None => reach.shortcoming().map_or("", |it| it.say(language)).to_owned(),
+            };
             Self::unproved(join_sentences(&[&reach.describe(samples), &reason], language), language)
         })
     }
@@ -153,6 +168,26 @@ impl Reach<'_> {
         self.table.budgets.get(index).copied()
     }
 
+    /// Returns the reason why an exhaustive search proves too little, unless its bounds make
+    /// that plain.
+    fn shortcoming(&self) -> Option<Phrase> {
+        let budget = self.budget(Coverage::Exhaustive)?;
+        if budget.timeouts < self.scope.leader_change_timeouts {
+            return Some(NO_LEADER_CHANGE);
+        }
+        if self.lacks_tolerated_crash(budget) {
+            return Some(NO_CRASH);
+        }
+        self.scope.has_bug.then_some(HAS_BUG)
+    }
+
+    /// True if a built-in protocol tolerates crashes, but its own assumptions rule out every one.
+    fn lacks_tolerated_crash(&self, budget: FaultBudget) -> bool {
+        let scope = self.scope;
+        let is_declared = !scope.is_program && scope.max_faults.is_some();
+        is_declared && scope.tolerated.crashes > 0 && budget.crashes == UNLIMITED
+    }
+
     fn verified(&self, rows: &[&PropertyRow]) -> Option<SearchSummary> {
         let language = self.language;
         let budget = self.budget(Coverage::Exhaustive)?;
@@ -161,7 +196,8 @@ impl Reach<'_> {
             selected.map(|row| as_noun(&row.name, &row.title, language))
         };
         let proved = one_of(language, nouns(PropertyResult::Holds));
-        if proved.is_empty() || obstacle(rows).is_some() || !self.scope.is_tested_by(budget) {
+        let is_demanding = self.scope.is_tested_by(budget) && self.shortcoming().is_none();
+        if proved.is_empty() || obstacle(rows).is_some() || !is_demanding {
             return None;
         }
         let orders = self.describe_exhaustive(budget);
@@ -178,7 +214,7 @@ impl Reach<'_> {
                 "No run within the bounds breaks {proved}.",
                 "范围内的运行都不违反{proved}。"
             ),
-            text: join_sentences(&[&tried, cuts, &unchecked], language),
+            text: join_sentences(&[&tried, &self.scope.assumptions, cuts, &unchecked], language),
         })
     }
 

@@ -4,7 +4,7 @@ use super::ActionOf;
 use super::observers::{ForwardingObserver, MonitorObserver};
 use crate::check::{Monitor, Value, VerdictClaim, VerdictStatus};
 use crate::run::protocol::Protocol;
-use crate::sim::{Engine, ObservedEffect, Observer, ProcessSet};
+use crate::sim::{Engine, ObservedEffect, Observer, ProcessSet, TimerId};
 use bivalent_wire::property::AGREEMENT;
 
 type Monitors<P> = Vec<Box<dyn Monitor<<P as Protocol>::Process>>>;
@@ -88,6 +88,11 @@ impl<P: Protocol> RunState<P> {
         let mut listener = MonitorObserver { monitors: &mut self.monitors, step, next_number: 0 };
         self.engine.intervene(action, &mut listener);
         self.finish_step();
+    }
+
+    /// Advances time to the deadline of a pending timer, without taking a step.
+    pub fn advance_to_deadline(&mut self, id: TimerId) {
+        self.engine.advance_to_deadline(id);
     }
 
     /// Lets `take` take one step of the engine, and shows its effects to `watch`.

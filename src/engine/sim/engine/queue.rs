@@ -60,6 +60,14 @@ impl<P: Process> Engine<P> {
         }
     }
 
+    /// Advances time to the deadline of a pending timer, without taking a step.
+    pub fn advance_to_deadline(&mut self, id: TimerId) {
+        let Some(state) = self.configuration.get(id.process) else { return };
+        if let Some(timer) = state.timers.iter().find(|timer| timer.nth == id.nth) {
+            self.env.now = self.env.now.max(timer.due);
+        }
+    }
+
     /// Stops the timers until the next message arrives, so that messages take no time as
     /// [`Timing::OnTime`](crate::sim::Timing::OnTime) assumes. Timers that are due fire first, and
     /// none waits for a message that the user has delayed.

@@ -1,0 +1,142 @@
+//! Tests that a result claims no more than was searched, and names what it assumes.
+
+use bivalent::session::{Session, open};
+use bivalent::wire::fragment::pack;
+use bivalent::wire::search::schedule::SearchPortfolio;
+use bivalent::wire::{
+    Conclusion, ExplorationStatus, FaultBudget, LossBound, SearchRound, SearchSummary, SearchTarget,
+};
+use bivalent::words::Language::English;
+
+/// A process reads its clock, waits five seconds, and reads it again.
+const WAIT: &str = r#"processes: assume = 1
+links: assume = "reliable"
+crashes: assume = 0
+first = None
+second = None
+
+def on_start():
+    first = now()
+    set_timer("wait", 5000)
+
+def on_wait():
+    second = now()
+
+def never_too_early(processes):
+    p = processes[0]
+    return p.second is not None and p.second - p.first < 4000
+"#;
+
+const ON_TIME: &str = "timers: assume = \"on time\"\n";
+
+const DELIVERY: &str = r#"processes: assume = 2
+links: assume = "reliable"
+crashes: assume = 1, "recover"
+correct: assume = 1
+got: disk = False
+
+def on_start():
+    if me == 0:
+        send(1, "event")
+
+def on_event(sender):
+    got = True
+
+def eventually_arrives(processes):
+    return any(p.crashed for p in processes) or processes[1].got
+
+name: show = ["Service", "Broker"][me]
+"#;
+
+fn program(source: &str) -> Box<Session> {
+    open(&format!("#v1/own?code={}", pack(source))).expect("the program opens")
+}
+
+fn budget(crashes: u8, timeouts: u8) -> FaultBudget {
+    FaultBudget { crashes, timeouts, ..FaultBudget::default() }
+}
+
+/// Returns the two lines that an exhaustive round within `faults` gives.
+fn summarize(run: &Session, faults: FaultBudget) -> SearchSummary {
+    let round = SearchRound::Exhaustive { faults, most: 1_000_000 };
+    let result = run.search(SearchTarget::Violation, round, English).expect("it is searched");
+    let mut portfolio = SearchPortfolio::new(SearchTarget::Violation, None);
+    portfolio.record_result(0, result);
+    portfolio.summary(English)
+}
+
+fn search_automatically(run: &Session) -> SearchSummary {
+    let portfolio = SearchPortfolio::new(SearchTarget::Violation, None);
+    let mut portfolio = portfolio.with_simulated_rounds().with_max_searches(8);
+    while let Some((nth, round)) = portfolio.assign_next_search() {
+        let result = run.search(SearchTarget::Violation, round, English);
+        portfolio.record_result(nth, result.expect("it is searched"));
+    }
+    portfolio.summary(English)
+}
+
+fn search_within(run: &mut Session, faults: FaultBudget) -> ExplorationStatus {
+    run.explore(SearchTarget::Violation, faults, 100_000, English).expect("it is searched")
+}
+
+#[test]
+fn search_of_an_overlay_claims_no_lost_messages() {
+    for link in ["chord?ids=8,24,40", "kademlia?n=3", "one-hop?n=3", "pastry?n=3"] {
+        let scope = open(&format!("#v1/{link}")).expect(link).search_scope(English);
+        assert_eq!(scope.loss, LossBound::None, "{link}");
+        assert!(scope.assumptions.contains("no message loss"), "{}", scope.assumptions);
+    }
+}
+
+#[test]
+fn overlay_in_which_no_node_may_crash_earns_no_tick() {
+    let summary = summarize(&open("#v1/chord?ids=8,24,40").expect("it opens"), budget(1, 0));
+    assert_eq!(summary.conclusion, Conclusion::Unproved, "{summary:?}");
+}
+
+#[test]
+fn one_election_earns_no_tick() {
+    for link in ["raft?n=3", "multi-paxos?n=3&commands=0"] {
+        let summary = summarize(&open(&format!("#v1/{link}")).expect(link), budget(0, 1));
+        assert_eq!(summary.conclusion, Conclusion::Unproved, "{link}");
+        assert!(summary.text.contains("change of leader"), "{}", summary.text);
+    }
+}
+
+#[test]
+fn injected_bug_gets_no_tick_from_bounds_that_miss_it() {
+    let conclusion = |link| summarize(&open(link).expect(link), budget(1, 0)).conclusion;
+    assert_eq!(conclusion("#v1/paxos?n=3&proposers=1"), Conclusion::Verified);
+    assert_eq!(conclusion("#v1/paxos?n=3&proposers=1&bug=ignore-votes"), Conclusion::Unproved);
+}
+
+#[test]
+fn tick_names_the_processes_that_are_exempt_from_faults() {
+    let summary = search_automatically(&program(DELIVERY));
+    assert_eq!(summary.conclusion, Conclusion::Verified);
+    assert!(summary.text.contains("Broker never fails"), "{}", summary.text);
+
+    let without = program(&DELIVERY.replace("correct: assume = 1\n", ""));
+    assert_eq!(search_automatically(&without).conclusion, Conclusion::Refuted);
+}
+
+#[test]
+fn program_that_waits_for_its_clock_is_not_refuted() {
+    for source in [WAIT.to_owned(), format!("{ON_TIME}{WAIT}")] {
+        let mut run = program(&source);
+        let summary = search_automatically(&run);
+        assert_eq!(summary.conclusion, Conclusion::Unproved, "{summary:?}");
+        assert!(summary.text.contains("clocks stand still"), "{}", summary.text);
+
+        let status = search_within(&mut run, budget(0, 1));
+        assert!(status.told.is_some() && status.way.is_none(), "{status:?}");
+    }
+}
+
+#[test]
+fn program_that_waits_too_briefly_is_refuted() {
+    let source = WAIT.replace("5000", "3000");
+    for source in [source.clone(), format!("{ON_TIME}{source}")] {
+        assert_eq!(search_automatically(&program(&source)).conclusion, Conclusion::Refuted);
+    }
+}
