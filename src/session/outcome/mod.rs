@@ -27,7 +27,6 @@ use crate::{Link, OpenRun, open_at_start};
 use analysis::Analysis;
 use bivalent_engine::run::{Goal, Intervention, ProtocolText, Scenario};
 use bivalent_engine::sim::ProcessSet;
-use bivalent_protocols::shared::screen::OPENING;
 use bivalent_wire::words::{Language, join_chinese};
 use bivalent_wire::{Outcome, OutcomeKind, RunView, ShownClocks};
 use cursor::Cursor;
@@ -199,10 +198,8 @@ impl OpenRun {
 
     /// True if a parameter of a first screen has changed, other than by injecting a bug.
     fn is_opening_with_other_settings(&self) -> bool {
+        let Some(opening) = self.original_opening() else { return false };
         let now = self.scenario();
-        if now.name.as_deref() != Some(OPENING) {
-            return false;
-        }
         let bugs = now.settings.bug_settings();
         let parameters = |scenario: &Scenario| {
             let mut changed = scenario.changed();
@@ -211,6 +208,6 @@ impl OpenRun {
             });
             changed
         };
-        self.script.built_in().is_some_and(|opening| parameters(opening) != parameters(now))
+        parameters(&opening) != parameters(now)
     }
 }

@@ -80,10 +80,6 @@ impl Script {
         self.actions.contains(action)
     }
 
-    pub(crate) fn built_in(&self) -> Option<&Scenario> {
-        self.built_in.as_ref()
-    }
-
     pub(crate) fn built_in_interventions(&self) -> &[Intervention] {
         self.built_in.as_ref().map_or(&[], |scenario| &scenario.interventions)
     }
@@ -108,6 +104,15 @@ fn with_cures_of(mut built_in: Scenario, opened: &Scenario, protocol: &AnyProtoc
 }
 
 impl OpenRun {
+    /// Returns the first screen that the run began as, if it did.
+    pub(crate) fn original_opening(&self) -> Option<Scenario> {
+        let now = self.scenario();
+        if now.name.as_deref() != Some(OPENING) {
+            return None;
+        }
+        Some(with_cures_of(self.protocol().opening()?.scenario, now, self.protocol()))
+    }
+
     /// Returns the latest action of the page that led to the current branch.
     pub(crate) fn performed(&self) -> Option<&Performed> {
         self.tree.ancestry().find_map(|branch| self.script.performed.get(&branch.id))

@@ -219,12 +219,11 @@ impl Narrator<'_> {
 
     /// Names a parameter in which the run differs from the first screen that it began as.
     pub(super) fn changed_setting(&self) -> Option<String> {
-        let opening = self.run.protocol().opening().filter(|_| {
-            self.view.screen.is_opening
-                && self.view.overlay.is_none()
-                && self.view.broken_rules.is_empty()
-        })?;
-        let (before, after) = (opening.scenario.changed(), self.run.scenario().changed());
+        let opening = self
+            .run
+            .original_opening()
+            .filter(|_| self.view.overlay.is_none() && self.view.broken_rules.is_empty())?;
+        let (before, after) = (opening.changed(), self.run.scenario().changed());
         let all = after.iter().chain(&before);
         let changed = all.filter(|setting| before.contains(setting) != after.contains(setting));
         let (name, _) = changed.min_by_key(|(name, _)| *name == "seed")?;
