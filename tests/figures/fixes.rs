@@ -243,6 +243,10 @@ fn an_edited_result_is_judged_again_and_never_shown_beside_a_failure() {
         tracks(&honest)[1]["fix"]["headline"].as_str().is_some_and(|it| it.starts_with("No run"))
     );
 
+    // With the setting on in the original too, the same run is no fix, and no search vouches for it.
+    let unjudged = honest.replace("&fig-if=", "&leases=on&fig-if=");
+    assert_eq!(tracks(&unjudged)[1]["fix"], Value::Null);
+
     // The first fix fails in the original's order of events, and the second only in another.
     let broken = CACHE.replace("number != lease", "False");
     let retry = RETRY.replace("idempotent: setting", "wait: setting = 0\nidempotent: setting");

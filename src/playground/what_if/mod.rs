@@ -100,7 +100,7 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
         let mut fix = None;
         if let Ok(session) = changed.run(language) {
             let run = session.view_without_outcome(language);
-            let check = fix::valid_check(&what_if, session);
+            let check = fix::valid_check(&what_if, &original, session);
             fix = check.map(|check| fix::describe(check, session, has_failure, language));
             let is_proved = fix.as_ref().is_some_and(|fix| fix.status == VerdictStatus::Holds);
             let is_fix = run.program.is_some() && what_if.changes_settings();

@@ -87,7 +87,7 @@ pub(super) fn judge(
     let explain = |why: String| cannot_play(&question, &why, language);
     let changed =
         Link::read(&what_if.link(&fields)).map_err(|error| explain(error.explain(language)))?;
-    if changed.scenario.settings == original.scenario.settings {
+    if !is_fix(&original.scenario, &changed.scenario) {
         return Ok(what_if);
     }
     let stored = what_if.check().filter(|check| check.digest == digest(&changed.scenario) as u32);
@@ -147,6 +147,10 @@ pub(super) fn judge(
     Ok(what_if)
 }
 
+fn is_fix(original: &Scenario, changed: &Scenario) -> bool {
+    own::is_user_program(original) && changed.settings != original.settings
+}
+
 fn judged() -> MutexGuard<'static, BTreeSet<u128>> {
     JUDGED.lock().unwrap_or_else(PoisonError::into_inner)
 }
@@ -158,11 +162,17 @@ fn is_playable(run: &mut Session, language: Language) -> bool {
     !stops_clocks && run.view_without_outcome(language).warnings.is_empty()
 }
 
-/// Returns the stored result of a what-if, if it is about `run` up to its current step and that run
-/// does not contradict it.
-pub(super) fn valid_check(what_if: &WhatIf, run: &Session) -> Option<FixCheck> {
+/// Returns the stored result of a fix of the link `original`, if it is about `run` up to its current
+/// step and that run does not contradict it.
+pub(super) fn valid_check(what_if: &WhatIf, original: &str, run: &Session) -> Option<FixCheck> {
     let check = what_if.check()?;
-    let is_about_run = check.digest == digest(&run.link().scenario) as u32;
+    let changed = run.link().scenario;
+    // No search judges other what-ifs, so none has written their results.
+    if !is_fix(&Link::read(original).ok()?.scenario, &changed) {
+        return None;
+    }
+
+    let is_about_run = check.digest == digest(&changed) as u32;
     let fails = failure::violated(run).is_some() || !failure::missed_goals(run).is_empty();
     let is_contradicted = fails && check.result.is_proved();
     (is_about_run && !is_contradicted).then_some(check)
