@@ -1,5 +1,6 @@
 //! Tests the app's search, which starts with the smallest system, and the two lines of its result.
 
+use crate::simulator::actions::opening;
 use crate::support::variants::{injected_bugs, max_states, searchable_bugs};
 use bivalent::protocols::AnyProtocol;
 use bivalent::session::{Link, Session, open, open_at_link_step, open_at_start};
@@ -106,31 +107,37 @@ fn tick_needs_an_exhaustive_search_with_the_tolerated_fault() {
     }
 }
 
-/// The bugs that need more faults than the bounds behind their protocol's tick.
-const BEYOND_THE_TICK: &[(&str, &str)] = &[];
+/// The protocols whose first screen gets a tick, each with the bugs that break a rule of its paper
+/// and need no client request.
+const TEXTBOOK_BUGS: &[(&str, &[&str])] = &[
+    ("paxos", &["ignore-votes", "ignore-promise", "promise-amnesia", "vote-amnesia", "wrong-pick"]),
+    ("raft", &["forget-vote", "forget-term", "answer-before-disk", "vote-for-anybody"]),
+    ("commit", &["unlogged-vote", "impatient", "silence-is-yes", "late-log"]),
+    ("ring", &["passes-all", "twins"]),
+    ("initially-dead", &["hasty"]),
+];
 
 #[test]
 #[ignore = "slow"]
-fn bounds_behind_the_tick_of_a_first_screen_expose_its_bugs() {
-    let (mut exposed, mut missed) = (Vec::new(), Vec::new());
-    for bugs in searchable_bugs().chunk_by(|one, next| one.0 == next.0) {
-        let series = search(&first_screen(bugs[0].0, "none"), 1_500_000);
-        eprintln!("{}: {:?}", bugs[0].0, series.summary(English));
-        if series.summary(English).conclusion != Conclusion::Verified {
-            continue;
-        }
+fn bounds_behind_the_tick_of_a_first_screen_expose_its_textbook_bugs() {
+    for variants in searchable_bugs().chunk_by(|one, next| one.0 == next.0) {
+        let protocol = variants[0].0;
+        let series = search(&opening(protocol), 1_500_000);
+        let listed = TEXTBOOK_BUGS.iter().find(|(name, _)| *name == protocol);
+        let has_tick = series.summary(English).conclusion == Conclusion::Verified;
+        assert_eq!(has_tick, listed.is_some(), "{protocol}");
+        let Some((_, bugs)) = listed else { continue };
+
         let (system, portfolio) = series.reported();
         let faults = portfolio.table(English).expect("a tick has a table").budgets[0];
-        for &(protocol, bug) in bugs {
+        for bug in *bugs {
             let mut run = open_at_end(&system.link);
             run.set("bug", bug).expect("the bug exists");
             let round = SearchRound::Exhaustive { faults, most: 2_000_000 };
             let result = run.search(SearchTarget::Violation, round, English).expect(bug);
-            if result.finding.is_some() { &mut exposed } else { &mut missed }.push((protocol, bug));
+            assert!(result.finding.is_some(), "{protocol} with {bug}, within {faults:?}");
         }
     }
-    assert!(exposed.contains(&("paxos", "promise-amnesia")), "{exposed:?}");
-    assert_eq!(missed, BEYOND_THE_TICK, "{exposed:?}");
 }
 
 #[test]
