@@ -113,7 +113,7 @@ if (isRelease) {
 const post = join(folder, "post", "post.css");
 writeFileSync(post, lower(post));
 await bundle("guard", "www/guard.js", { format: "iife", hashed: false });
-const raster = isRelease ? `./${(await program("raster", "www/raster.js")).script}` : "";
+const raster = isRelease && !process.env.BIVALENT_DRAFT ? `./${(await program("raster", "www/raster.js")).script}` : "";
 const engine = await program("engine", "www/engine.js", { RASTER: raster });
 // A development build has only the small engines that it asks for; see tools/programs.sh.
 const small = {};

@@ -18,8 +18,12 @@ node tools/post.mjs
 cp -r target/post "$TRUNK_STAGING_DIR/"
 rm -f "$TRUNK_STAGING_DIR/post/figures"/.bivalent.*
 if [ "$TRUNK_PROFILE" = release ]; then
-    # A draft has one small engine and the cases of the home page, and is not compressed.
-    (bash tools/programs.sh page ${BIVALENT_DRAFT:+json engine_paxos} && bash tools/raster.sh) &
+    # A draft has one small engine and the cases of the home page. It has no PNG renderer, and is not compressed.
+    if [ -n "${BIVALENT_DRAFT:-}" ]; then
+        bash tools/programs.sh page json engine_paxos &
+    else
+        (bash tools/programs.sh page && bash tools/raster.sh) &
+    fi
     programs=$!
     node tools/cases.mjs --previews ${BIVALENT_DRAFT:+--home}
     bash tools/previews.sh

@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { command } from "./command.mjs";
 import { openList } from "./navigation.mjs";
 import { phone } from "./story.mjs";
-import { chromium } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium } from "./support.mjs";
 
 const EXERCISES = ["The timestamp of a receive event", "Always zero", "One late message"];
 
@@ -36,7 +36,7 @@ async function solved(student, name) {
   return question.locator(".hand-in .link-field").inputValue();
 }
 
-test("a sheet of three exercises is solved on a phone and on a desk, and marked with the usual mistakes", async (t) => {
+test("a sheet of three exercises is solved on a phone and on a desk, and marked with the usual mistakes", NOT_IN_DRAFT, async (t) => {
   const { open, url } = await chromium(t);
   const sheet = await composed(await open(""));
   const options = [{ viewport: phone, touch: true }, { panels: "" }];

@@ -5,7 +5,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { chromium, inBrowser, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, inBrowser, until } from "./support.mjs";
 import { frames, inFirefox, load, scrollTo, shown, weblog } from "./weblog.mjs";
 
 /** An article with five runs that have no light player. */
@@ -144,7 +144,7 @@ test("an embed speaks the language around it and has the system's colours unless
   assert.deepEqual(await like(1), ["en", "light"]);
 });
 
-test("an embed plays by itself if it is told to, and for nobody who wants less motion", async (t) => {
+test("an embed plays by itself if it is told to, and for nobody who wants less motion", NOT_IN_DRAFT, async (t) => {
   const body = ["autoplay", "", "autoplay readonly"]
     .map((attributes) => `<bivalent-run src="#v1/paxos?n=3" ${attributes}></bivalent-run>`)
     .join("");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const NAIVE = "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out";
 
@@ -61,7 +61,7 @@ test("a paused counterexample can be left for a step after its end", async (t) =
   assert.equal((await view(page)).step, later);
 });
 
-test("two-phase commit blocks, and only the livelock of Paxos cites FLP", async (t) => {
+test("two-phase commit blocks, and only the livelock of Paxos cites FLP", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   for (const [algorithm, text, citations] of [["commit", /Blocks if the coordinator crashes/, 0], ["paxos", /Livelock.*receives accept/, 1]]) {
     const page = await open(`?algorithm=${algorithm}`);

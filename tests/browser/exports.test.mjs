@@ -69,7 +69,7 @@ function written(run, format, language, theme) {
 const choose = (page, kind) =>
   page.locator(".exports > .chips .chip").nth(KINDS.findIndex(([name]) => name === kind)).click();
 
-test("the page and the command write the same bytes, in both languages and both themes", async (t) => {
+test("the page and the command write the same bytes, in both languages and both themes", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   for (const [language, theme] of LOOKS) {
     const page = await open(`?lang=${language}&tab=play${NOTED}`, { theme });
@@ -85,7 +85,7 @@ test("the page and the command write the same bytes, in both languages and both 
   }
 });
 
-test("animations can be cancelled and made again, and equal the command's", async (t) => {
+test("animations can be cancelled and made again, and equal the command's", NOT_IN_DRAFT, async (t) => {
   const figure = "#v1/paxos?n=3&at=4&fig-view=stage&fig-names=北京,Paris&notes=2:你好 🎉";
   const { open } = await chromium(t);
   let allow;
@@ -114,7 +114,7 @@ test("animations can be cancelled and made again, and equal the command's", asyn
   assert.ok((await download(page)).bytes.equals(written(figure, "animated-svg", "en", "light")));
 });
 
-test("the stage is saved at the current step, with its styles and without what only the page needs", async (t) => {
+test("the stage is saved at the current step, with its styles and without what only the page needs", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   for (const link of [RUN, "#v1/paxos?n=50&proposers=6&at=30"]) {
     const page = await open(`?tab=play${link}`);
@@ -162,7 +162,7 @@ test("a PNG has the same bytes in Firefox too", NOT_IN_DRAFT, async (t) => {
   }
 });
 
-test("what draws in pixels comes once somebody asks for a PNG, and trouble is told in words", async (t) => {
+test("what draws in pixels comes once somebody asks for a PNG, and trouble is told in words", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   let comes = false;
   const asked = [];
@@ -194,7 +194,7 @@ test("what draws in pixels comes once somebody asks for a PNG, and trouble is to
   assert.equal(bytes.readUInt32BE(20), Math.floor(2 * height));
 });
 
-test("a file comes back as the same run by the picker, by dropping and by pasting", async (t) => {
+test("a file comes back as the same run by the picker, by dropping and by pasting", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const text = command("export", RUN, "--format", "json");
   const file = join(folder, "run.bivalent.json");
@@ -343,7 +343,7 @@ async function plays(evaluate, wait) {
   assert.equal(await where(), 30);
 }
 
-test("the page that plays does so from a file, without a server and without a request", async (t) => {
+test("the page that plays does so from a file, without a server and without a request", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("");
   const requests = [];

@@ -55,7 +55,7 @@ const nextStop = (page) =>
     globalThis.stopped = new Promise((done) => run.addEventListener("stop", ({ detail }) => done(detail.step), { once: true }));
   });
 
-test("a figure of 200 steps plays after at most 80 kB", async (t) => {
+test("a figure of 200 steps plays after at most 80 kB", NOT_IN_DRAFT, async (t) => {
   const views = ["raft?fig-view=stage", "raft?fig-view=logs", "raft?fig-view=diagram", "multi-paxos?", "pbft?n=7&fig-view=stage", "pbft?n=7"];
   const files = await record(t, views.map((view) => `#v1/${view}&fig-to=200`));
   const { home } = await weblog(t);
@@ -137,7 +137,7 @@ test("ten figures shift the layout by less than 0.1, and only those near the scr
   assert.deepEqual(asked, ["embed.js"]);
 });
 
-test("a figure far off screen releases its engine, and returns with the reader's run", async (t) => {
+test("a figure far off screen releases its engine, and returns with the reader's run", NOT_IN_DRAFT, async (t) => {
   const { open } = await article(t, PAXOS, { gap: "<br>".repeat(400) });
   const page = await open("article.html");
   await page.locator("bivalent-run:defined").waitFor();
@@ -185,7 +185,7 @@ test("Try it yourself fails without a network, and works once that is back", asy
   await page.route("**/embed.html*", (route) => route.abort("internetdisconnected"), { times: 1 });
   await player(page).getByRole("button", { name: "Try it yourself" }).click();
   await player(page).getByRole("button", { name: "Could not load. Try again" }).click();
-  await engine(page).locator('[data-process="0"]').waitFor();
+  await engine(page).locator(".diagram").waitFor();
   page.faults.length = 0;
 });
 

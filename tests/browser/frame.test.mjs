@@ -5,12 +5,12 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { showView } from "./frame.mjs";
 import { handle, menu, opened, rewritten } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const FIRST_VISIT = { panels: "", reducedMotion: "reduce" };
 const action = (page, name) => page.locator(".actions").getByRole("button", { name, exact: true });
 
-test("each algorithm opens with the views it is known by, and names itself", async (t) => {
+test("each algorithm opens with the views it is known by, and names itself", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/raft?name=leader-crashes&do=24:crash.3;71:recover.3", FIRST_VISIT);
   await until(async () => (await page.title()) === "Raft › Leader crash · Bivalent", "the tab's title");
@@ -93,7 +93,7 @@ test("menus, reasons and other tabs neither move nor cover the network", async (
   assert.deepEqual(await stage(), { ...before, height: before.height - outcome.height });
 });
 
-test("at 1280 × 720 the tabs fit on one line, and the verdicts stand apart", async (t) => {
+test("at 1280 × 720 the tabs fit on one line, and the verdicts stand apart", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   for (const link of [
     "paxos?do=split.0-4;31:crash.3;recover.3.nothing;split.1-2;join;split.1-2&at=52",

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { openMore } from "./frame.mjs";
 import { PAXOS, inPlace } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce" };
 const phone = { reducedMotion: "reduce", viewport: { width: 390, height: 844 }, touch: true };
@@ -77,7 +77,7 @@ async function deliver(page, pattern) {
   await until(async () => (await step(page)) > before, `${pattern} to arrive`);
 }
 
-test("an acceptor that forgets breaks agreement: by hand", async (t) => {
+test("an acceptor that forgets breaks agreement: by hand", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?n=3&proposers=1&learn=off");
   await forward(page);
@@ -174,7 +174,7 @@ test("a line through the stage parts it; undo takes the whole line back; heal jo
   await written(page, /join/);
 });
 
-test("a partition without drawing, and the rest of the network's menu", async (t) => {
+test("a partition without drawing, and the rest of the network's menu", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, PAXOS);
   const network = async () => {
@@ -290,7 +290,7 @@ test("every verb on a message, by menu", async (t) => {
   await written(page, new RegExp(`next\\.${name}(;|&|$)`));
 });
 
-test("every verb on a message, a process and a link, by key", async (t) => {
+test("every verb on a message, a process and a link, by key", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?n=3&proposers=1");
   await page.keyboard.press("ArrowRight");
@@ -438,7 +438,7 @@ test("of fifty processes on a phone a finger means the nearest", async (t) => {
   }
 });
 
-test("a phone: sheets with words, targets for a thumb, and a line by finger", async (t) => {
+test("a phone: sheets with words, targets for a thumb, and a line by finger", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, PAXOS, phone);
   await page.locator(".timeline").getByRole("button", { name: "Step", exact: true }).tap();

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chromium, inBrowser, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, inBrowser, until } from "./support.mjs";
 import { inFirefox, load, shown, weblog } from "./weblog.mjs";
 
 const one = `<bivalent-run src="#v1/paxos?n=3&amp;seed=7"></bivalent-run>`;
@@ -127,7 +127,7 @@ test("what is asked for wrongly is refused, and nothing of it is run", async (t)
   assert.equal(told.heard.some(({ id }) => id >= 2000), false);
 });
 
-test("too many calls at once are refused, and the others are answered", async (t) => {
+test("too many calls at once are refused, and the others are answered", NOT_IN_DRAFT, async (t) => {
   const { page } = await alone(t);
   const told = await page.evaluate(() => {
     const run = document.querySelector("bivalent-run");

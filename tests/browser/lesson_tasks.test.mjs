@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { beat, beats, idle, openTab, playPart } from "./lesson.mjs";
 import { act, closed, handle, menu } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { chromium, sample, until } from "./support.mjs";
 
 const LAPTOP = { viewport: { width: 1280, height: 720 } };
 const PHONE = { viewport: { width: 390, height: 664 }, touch: true };
@@ -103,7 +103,7 @@ const LIARS = {
   },
 };
 
-for (const [lesson, tasks, device] of [["failures", FAILURES, PHONE], ["adversary", ADVERSARY, LAPTOP], ["liars", LIARS, LAPTOP]]) {
+for (const [lesson, tasks, device] of sample([["failures", FAILURES, PHONE], ["adversary", ADVERSARY, LAPTOP], ["liars", LIARS, LAPTOP]], 3)) {
   test(`the lesson "${lesson}" can be completed at a width of ${device.viewport.width} px`, async (t) => {
     const { open } = await chromium(t);
     const page = await open(`?lesson=${lesson}`, { ...device, reducedMotion: "reduce" });

@@ -87,7 +87,7 @@ test("a lesson that there is not is told, and the page works without it", async 
   assert.equal(await page.locator(".lesson").count(), 0);
 });
 
-test("a lesson can be read by everybody, at every size, in both themes and languages", async (t) => {
+test("a lesson can be read by everybody, at every size, in both themes and languages", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   for (const [theme, language, viewport, touch] of [
     ["light", "en", { width: 1440, height: 900 }, false],
@@ -239,7 +239,7 @@ test("a lookup is sent on by hand, hop by hop, and each choice is told beside Pa
   assert.match(told[2], /as Pastry does/);
 });
 
-test("on a phone the witness that a lesson speaks of is in sight", async (t) => {
+test("on a phone the witness that a lesson speaks of is in sight", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const opened = async (language) => {
     const page = await open("?lesson=keys&beat=6", {
@@ -292,7 +292,7 @@ test("an overlay is broken by hand as a task asks, and one node fewer does not d
   await met(page).waitFor();
 });
 
-test("what is expected of an overlay is asked before it is done", async (t) => {
+test("what is expected of an overlay is asked before it is done", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=keys&beat=3", { reducedMotion: "reduce" });
   await beat(page, "A hundred times as many");

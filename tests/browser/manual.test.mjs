@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 import { accessible } from "./axe.mjs";
 import { command } from "./command.mjs";
 import { closed, dialog, opened, phone } from "./story.mjs";
-import { chromium, dist, ready, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, dist, ready, until } from "./support.mjs";
 
 const repository = new URL("../../", import.meta.url);
 const site = pathToFileURL(join(dist, "/"));
@@ -56,7 +56,7 @@ test("every link to or within the manual has its target, on the site and in the 
   assert.deepEqual(broken, []);
 });
 
-test("every example link opens without a warning", async (t) => {
+test("every example link opens without a warning", NOT_IN_DRAFT, async (t) => {
   const links = new Set(sources.flatMap((source) => matches(read(source), /(#v1z?\/[^\s`'")<]+)/g)));
   const examples = pages().flatMap((page) => matches(read(page, site), /<a class="example" href="\.\.\/(\?[^"]+)"/g));
   assert.ok(links.size > 50 && examples.length > 0);
@@ -100,7 +100,7 @@ test("the manual has navigation, search, themes and live figures below a sub-pat
   await page.locator("#mdbook-searchresults").getByRole("link", { name: /Glossary » Consistency/ }).waitFor();
 });
 
-test("the manual fits a phone and is accessible in both themes", async (t) => {
+test("the manual fits a phone and is accessible in both themes", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   for (const [name, theme] of [["tutorial", "light"], ["links", "dark"]]) {
     const page = await open(`manual/${name}.html`, { viewport: phone, theme });
@@ -110,7 +110,7 @@ test("the manual fits a phone and is accessible in both themes", async (t) => {
   }
 });
 
-test("the tutorial's steps have the results that it promises", async (t) => {
+test("the tutorial's steps have the results that it promises", NOT_IN_DRAFT, async (t) => {
   const tutorial = read("docs/tutorial.md");
   const { open } = await chromium(t);
   const [correct, faulty] = matches(tutorial, /Open `([^`]+)`/g);
@@ -142,7 +142,7 @@ test("the tutorial's steps have the results that it promises", async (t) => {
   }
 });
 
-test("errors, Help and Share link to their pages of the manual", async (t) => {
+test("errors, Help and Share link to their pages of the manual", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/pacsos?n=3", { language: "zh-CN" });
   await page.locator('.toast a[href="manual/links.html"]').waitFor();

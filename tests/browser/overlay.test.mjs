@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce" };
 const phone = { viewport: { width: 390, height: 844 }, touch: true };
@@ -303,7 +303,7 @@ const suspendWork = (page) =>
     };
   });
 
-test("what is being typed stays while an overlay works", async (t) => {
+test("what is being typed stays while an overlay works", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/pastry?nodes=300&build=joins", { ...still, before: suspendWork });
   await page.locator(".overlay-work progress").waitFor();

@@ -9,7 +9,7 @@ import {
   PAXOS, act, closed, crashed, dialog, fragment, handle, inPlace, menu, opened, phone, rewritten, step, stepIs,
   steppedTo,
 } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const text = (locator) => locator.innerText();
 const says = (locator, pattern) =>
@@ -440,7 +440,7 @@ test("everything that is pressed is as large as a finger", async (t) => {
   }
 });
 
-test("what is set up wrongly is said beside its field; what is off or on is a box", async (t) => {
+test("what is set up wrongly is said beside its field; what is off or on is a box", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   for (const [language, setup, refusal, box] of [
     ["en", "Settings", "999 is not valid: enter a whole number from 1 to 100.", "FIFO links"],

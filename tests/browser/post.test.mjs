@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { accessible } from "./axe.mjs";
-import { chromium, dist } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, dist } from "./support.mjs";
 import { weblog } from "./weblog.mjs";
 
 const player = (figure) => figure.frameLocator(".plays .player");
@@ -51,7 +51,7 @@ test("the post is accessible", async (t) => {
   await accessible(page);
 });
 
-test("the archive and the npm package contain a site that embeds figures and opens them in full", async (t) => {
+test("the archive and the npm package contain a site that embeds figures and opens them in full", NOT_IN_DRAFT, async (t) => {
   const out = mkdtempSync(join(tmpdir(), "bivalent-package-"));
   t.after(() => rmSync(out, { recursive: true }));
   execFileSync(process.execPath, ["tools/package.mjs", dist, out], { cwd: fileURLToPath(new URL("../..", import.meta.url)) });

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { chromium, dist, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, dist, until } from "./support.mjs";
 
 const folder = join(dist, "previews");
 /** The mean size of a preview, with its picture and both pages, in bytes. */
@@ -32,7 +32,7 @@ test("every scenario and every lesson has a page with title, description and pic
   assert.ok(bytes < MAX_BYTES * pictures.length, `${bytes} bytes in ${pictures.length} previews`);
 });
 
-test("each scenario's page says what the gallery says, and leads to that scenario", async (t) => {
+test("each scenario's page says what the gallery says, and leads to that scenario", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   for (const language of ["en", "zh-Hans"]) {
     const page = await open(`?lang=${language}`);

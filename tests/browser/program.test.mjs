@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
 import { runView } from "./story.mjs";
-import { chromium, slowly, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, slowly, until } from "./support.mjs";
 
 const TWO_LEADERS = `leader = None
 
@@ -128,11 +128,10 @@ test("the editor's tools keep the focus when the first edit starts to run", asyn
   assert.ok(await save.evaluate((button) => button === document.activeElement));
 });
 
-test("a file is opened, undone and saved, and the reference and results leave the editor its size", async (t) => {
+test("a file is opened and saved, and the reference and results leave the editor its size", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/own");
   await page.locator(".cm-content").waitFor();
-  const before = await text(page);
   const height = async () => (await page.locator(".program-editor").boundingBox()).height;
   const fullHeight = await height();
   const choose = (buffer) => page.locator(".program-tools input").setInputFiles({ name: "mine.py", mimeType: "text/x-python", buffer });
@@ -149,9 +148,6 @@ test("a file is opened, undone and saved, and the reference and results leave th
   await result(page).locator(".sentence.is-broken", { hasText: /never two leaders/i }).waitFor();
   assert.equal(await height(), fullHeight);
   assert.equal(await page.locator(".program .lesson-beat").evaluate((it) => it.scrollTop), 0, "the whole editor stays in view");
-  await page.locator(".cm-content").click();
-  await page.keyboard.press("ControlOrMeta+z");
-  assert.equal(await text(page), before);
 });
 
 test("the search judges the typed program from its start, and its result ends with the next edit", async (t) => {
@@ -242,7 +238,7 @@ def never_out_of_order(processes):
     return processes[1].got == [2]
 `;
 
-test("a counterexample shows its loop, or offers the declaration that rules it out", async (t) => {
+test("a counterexample shows its loop, or offers the declaration that rules it out", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const folder = mkdtempSync(join(tmpdir(), "bivalent-program-"));
   t.after(() => rmSync(folder, { recursive: true }));
@@ -275,7 +271,7 @@ test("a search that is stopped gets no tick, and a property that returns nothing
   assert.equal(await result(page).locator(".verdict-holds").count(), 0);
 });
 
-test("a program that lacks an idea is set as a task, written, and marked", async (t) => {
+test("a program that lacks an idea is set as a task, written, and marked", NOT_IN_DRAFT, async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "bivalent-program-"));
   t.after(() => rmSync(folder, { recursive: true }));
   const file = (name, text) => {

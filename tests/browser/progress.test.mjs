@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const ACCEPTOR = "?exercise=write-the-acceptor";
 const SHEET = "?exercise=receipt-number,always-zero,one-late-message";
@@ -53,7 +53,7 @@ async function solveThird(page) {
   await page.locator(".question .met").waitFor();
 }
 
-test("a task's program survives a reload, a change of exercise or language, and a closed tab", async (t) => {
+test("a task's program survives a reload, a change of exercise or language, and a closed tab", NOT_IN_DRAFT, async (t) => {
   const { open, url } = await chromium(t, { fresh: true });
   const page = await open(`${ACCEPTOR},follow-the-message`);
   for (const words of ["# one", " two", " three"]) {
@@ -159,7 +159,7 @@ test("the original program can be restored, and that can be undone", async (t) =
   await has(page, "# mine");
 });
 
-test("both ways out of a dead worker keep the task and the program", async (t) => {
+test("both ways out of a dead worker keep the task and the program", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const before = (page) =>
     page.addInitScript(() => {
@@ -186,7 +186,7 @@ test("both ways out of a dead worker keep the task and the program", async (t) =
   }
 });
 
-test("two tabs merge their progress, and the link that is handed in restores it", async (t) => {
+test("two tabs merge their progress, and the link that is handed in restores it", NOT_IN_DRAFT, async (t) => {
   const { open, url } = await chromium(t, { fresh: true });
   const first = await open(SHEET);
   await done(first, "0 of 3");

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
 import { fragment, opened, outcomeReached, runView, step, stepIs } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 import { weblog } from "./weblog.mjs";
 
 /** Opens a section of Share at step 2 of a built-in scenario. Returns the page and the scenario's length. */
@@ -38,7 +38,7 @@ test("an embed has the whole scenario, unless its author chooses less", async (t
   assert.equal(await step(page), 2);
 });
 
-test("a file has the whole scenario, unless its author chooses less", async (t) => {
+test("a file has the whole scenario, unless its author chooses less", NOT_IN_DRAFT, async (t) => {
   const { page, length } = await share(t, "Download a file");
   const download = async (name) => {
     await page.locator(".export-buttons", { hasText: name }).waitFor();
@@ -66,7 +66,7 @@ function unzip(zip, folder) {
   }
 }
 
-test("a composed figure plays its recorded what-if on another site without the engine", async (t) => {
+test("a composed figure plays its recorded what-if on another site without the engine", NOT_IN_DRAFT, async (t) => {
   const { open, home, asked, folder } = await weblog(t);
   writeFileSync(join(folder, "blank.html"), '<link rel="icon" href="icon.svg">');
   const page = await open("blank.html", { reducedMotion: "reduce" });

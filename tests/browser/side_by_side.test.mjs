@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
-test("figure 8 stands under Raft and Multi-Paxos side by side on a small phone, and leads into either run", async (t) => {
+test("figure 8 stands under Raft and Multi-Paxos side by side on a small phone, and leads into either run", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/raft?name=figure-8", { viewport: { width: 360, height: 640 }, touch: true, panels: "" });
   await page.getByRole("tab", { name: "Play" }).click();

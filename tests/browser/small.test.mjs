@@ -5,14 +5,14 @@ import { test } from "node:test";
 import { useTool } from "./frame.mjs";
 import { openScenario } from "./navigation.mjs";
 import { opened } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { chromium, sample, until } from "./support.mjs";
 
 /** The least part of the screen's height that a text has. */
 const LEAST = 0.32;
 
 const SIZES = [{ width: 390, height: 844 }, { width: 360, height: 640 }, { width: 844, height: 390 }];
 
-for (const viewport of SIZES) {
+for (const viewport of sample(SIZES, 3)) {
   const { width, height } = viewport;
   test(`a lesson's text has about a third of a screen of ${width} x ${height}, and the run is beside it`, async (t) => {
     const { open } = await chromium(t);

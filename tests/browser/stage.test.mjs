@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PAXOS, inPlace, phone } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce" };
 const process = (page, id) => page.locator(`[data-process="${id}"]`);
@@ -117,7 +117,7 @@ test("no message hides a process, and words cover neither tokens nor processes",
   }
 });
 
-test("the words of messages, of links and of parts cover each other nowhere, also on a phone", async (t) => {
+test("the words of messages, of links and of parts cover each other nowhere, also on a phone", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const link = "#v1/paxos?n=5&do=2:split.3-4;link.0-1.125.0.0;slow.0-2.30";
   const hand = { ...still, viewport: phone, touch: true };
@@ -244,7 +244,7 @@ test("a message is where it belongs from its first picture, on a slow machine to
   assert.equal(await page.evaluate(() => globalThis.astray), 0);
 });
 
-test("fifty processes and hundreds of messages: one of them is still found and dropped", async (t) => {
+test("fifty processes and hundreds of messages: one of them is still found and dropped", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await at(open, "#v1/paxos?n=50&proposers=6", 1);
   assert.equal(await page.locator(".process").count(), 50);

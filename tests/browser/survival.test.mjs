@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { openScenario } from "./navigation.mjs";
 import { inPlace, rewritten } from "./story.mjs";
-import { chromium, slowly, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, sample, slowly, until } from "./support.mjs";
 
 const step = (page) =>
   page.locator(".where").innerText().then((text) => Number(/\d+/.exec(text)[0]));
@@ -68,7 +68,7 @@ test("the way back leads from another scenario to the run that was open", async 
   assert.deepEqual([await step(page), await branches(page)], [at, rows]);
 });
 
-test("something kept that cannot be read costs nothing but itself", async (t) => {
+test("something kept that cannot be read costs nothing but itself", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await branched(open);
   const at = await step(page);
@@ -100,7 +100,7 @@ const kill = (page) =>
     worker.dispatchEvent(new MessageEvent("message", { data: "panicked at the test's wish" }));
   });
 
-for (const language of ["en", "zh-CN"]) {
+for (const language of sample(["en", "zh-CN"], 2)) {
   test(`a worker that ends takes nothing along (${language})`, async (t) => {
     const { open } = await chromium(t);
     const page = await branched(open, { before: mortal });
