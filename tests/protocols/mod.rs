@@ -13,5 +13,6 @@ mod raft_figures;
 mod reasons;
 mod refute;
 mod scenarios;
+mod sentences;
 mod snapshots;
 pub mod verdicts;
