@@ -184,6 +184,18 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
   }
 });
 
+test("the sentence of a story with two pictures covers no part of the network", async (t) => {
+  const { open } = await chromium(t);
+  const link = "#v1/pbft?n=6&clients=2&name=opening&do=turn.0.equivocate;turn.0-1.collude";
+  for (const [width, height, pictures] of [[390, 664, 1], [1280, 720, 2]]) {
+    const page = await open(link, { reducedMotion: "reduce", viewport: { width, height }, simple: true });
+    await page.locator(".story .sentence.is-broken").waitFor();
+    assert.equal(await page.locator(".card-picture:visible").count(), pictures);
+    const [network, foot] = await Promise.all([".stage", ".card-foot"].map((part) => page.locator(part).boundingBox()));
+    assert.ok(network.y + network.height <= foot.y);
+  }
+});
+
 test("steps that are played while recording a what-if do not extend the original", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/commit?n=3&do=5:drop.0-3;crash.0&at=8", { reducedMotion: "reduce" });
