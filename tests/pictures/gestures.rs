@@ -109,6 +109,29 @@ fn dropped_message_leaves_its_value_and_a_label() {
 }
 
 #[test]
+fn crash_leaves_one_cross_on_each_link() {
+    let link = "#v1/attempts?n=3&crashes=stop.lost.lost.lost&rule=all-but-one&do=4:crash.2";
+    let picture = &lay_out(&mut run_at(link, 8), DESK);
+    let scene = StageScene { picture, language: English, highlights: &StageHighlights::default() };
+    assert_eq!(picture.view.losses.len(), 4);
+    assert_eq!(texts(&draw_links(&scene)), ["2 messages lost"; 2]);
+}
+
+#[test]
+fn slow_leader_has_one_marker_on_each_link() {
+    let picture = lay_out(&mut run_at("#v1/raft?do=32:lag.3.600", 200), DESK);
+    let mut slow_links = 0;
+    for channel in &picture.channels {
+        let message = &picture.view.messages[channel.tokens[0].message_index];
+        if message.from == 3 || message.to == 3 {
+            assert_eq!(channel.tokens.iter().filter(|token| token.count > 0).count(), 1);
+            slow_links += 1;
+        }
+    }
+    assert!(slow_links >= 4);
+}
+
+#[test]
 fn heartbeat_has_no_words_unless_it_is_delayed() {
     let words = |run: &mut Session| -> Vec<String> {
         let picture = &lay_out(run, DESK);

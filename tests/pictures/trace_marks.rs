@@ -64,6 +64,19 @@ fn arrows_are_numbered_as_in_mermaid() {
 }
 
 #[test]
+fn copy_of_a_multicast_is_labelled_again_only_among_other_messages() {
+    let count = |text: &str, label: &str| {
+        let shapes = draw(text, "", 700.0);
+        texts(&shapes, ShapeRole::Name).into_iter().filter(|text| *text == label).count()
+    };
+    let multicast = "A->>B: question\n%% @also\nA->>C: question\n";
+    assert_eq!(count(multicast, "question"), 1);
+
+    let overtaken = format!("{multicast}%% @delay q\nB->>C: answer\n%% @deliver q");
+    assert_eq!(["question", "answer"].map(|label| count(&overtaken, label)), [2, 1]);
+}
+
+#[test]
 fn block_that_begins_before_a_figure_is_drawn() {
     let shapes = draw(&format!("loop; {} end", "A->>B: x;".repeat(40)), "fig-from=70", 700.0);
     assert_eq!(

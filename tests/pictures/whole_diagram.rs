@@ -6,10 +6,10 @@ use bivalent::draw::{
 };
 use bivalent::export::Film;
 use bivalent::history::lab::HistoryEditor;
-use bivalent::session::open;
+use bivalent::session::{Document, open};
 use bivalent::wire::block::Block;
 use bivalent::wire::figure::{Figure, TimeDirection};
-use bivalent::wire::fragment::LinkFragment;
+use bivalent::wire::fragment::{LinkEncoding, LinkFragment};
 use bivalent::wire::{ColourTheme, EventView, FileContent, HistoryView, RunView};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent_testing::sample;
@@ -270,4 +270,76 @@ fn two_views_survive_a_block_and_a_link() {
     for views in ["logs, log", "network,", "network, logs, diagram"] {
         assert_eq!(link(views), None, "{views}");
     }
+}
+
+#[test]
+fn value_of_a_replica_is_interrupted_while_it_is_down() {
+    let link = "#v1/register?n=3&operations=0&do=crash.2;ask.0.write;12:recover.2&at=12";
+    let picture = draw(&load(link, English), 700.0);
+    let line = picture.shapes.iter().find_map(|shape| match (shape.role, &shape.form) {
+        (ShapeRole::ProcessDown, Primitive::Line(from, to)) => Some((*from, *to)),
+        _ => None,
+    });
+    let (crash, restart) = line.expect("p2 is down");
+
+    let is_covered = |x: f64| {
+        picture.shapes.iter().any(|shape| match (shape.role, &shape.form) {
+            (ShapeRole::ValueLine(_), Primitive::Box(corner, size)) => {
+                let area = Rect::from_size(*size).translated_by(*corner);
+                area.distance_to(Point::new(x, crash.y)) == 0.0
+            }
+            _ => false,
+        })
+    };
+    let places = [crash.x - 2.0, f64::midpoint(crash.x, restart.x), restart.x + 2.0];
+    assert_eq!(places.map(is_covered), [true, false, true]);
+}
+
+#[test]
+fn timeout_that_causes_a_violation_is_drawn_with_the_late_messages() {
+    let run = load("#v1/commit?n=3&bug=silence-is-yes&do=fire.0-1&at=1", English);
+    for width in [360.0, 700.0] {
+        let picture = draw(&run, width);
+        assert_eq!(["timeout", "commits", "prepare"].map(|text| count(&picture, text)), [1; 3]);
+        assert_eq!(
+            picture.messages,
+            ["p0 to p1, not delivered: prepare", "p0 to p2, not delivered: prepare"]
+        );
+    }
+}
+
+fn poster(film: &Film) -> String {
+    let FileContent::Text(svg) = film.poster_file(ColourTheme::Light).content else {
+        panic!("a poster is text")
+    };
+    svg
+}
+
+fn film_of_trace(statements: &str) -> Film {
+    let trace = Document::import(&format!("sequenceDiagram\n{statements}")).expect("a trace");
+    Film::record(&trace.link(LinkEncoding::Readable), English).expect("a figure")
+}
+
+#[test]
+fn untitled_trace_shows_only_its_diagram_and_describes_its_messages() {
+    let film = film_of_trace("A->>B: a < b; B-xA: pong");
+    assert_eq!(film.description, "Sequence diagram. Messages: A to B: a < b; B to A, lost: pong.");
+    assert!(!poster(&film).contains("Sequence diagram</text>"));
+
+    let has_caption = |text| poster(&film_of_trace(text)).contains("from A.</text>");
+    assert_eq!(["A->>B: hi", "title Hello\nA->>B: hi"].map(has_caption), [false, true]);
+
+    let long = film_of_trace(&"A->>B: hi;".repeat(33));
+    assert!(long.description.ends_with("A to B: hi; and 3 more."), "{}", long.description);
+}
+
+#[test]
+fn poster_of_an_outcome_has_no_messages_in_flight() {
+    let link = "#v1/pbft?n=6&clients=2&do=turn.0.equivocate;turn.0-1.collude&fig-view=network";
+    let has_commit = |step: u32| {
+        let film = Film::record(&format!("{link}&at={step}"), English).expect("a figure");
+        poster(&film).contains(">Commit</text>")
+    };
+    let outcome = load(&format!("{link}&at=3"), English).0.outcome.expect("a violation").step;
+    assert_eq!([outcome - 1, outcome].map(has_commit), [true, false]);
 }

@@ -137,20 +137,38 @@ fn bars_of_events(layout: DiagramLayout<'_>, end: f64) -> Vec<Bar> {
     } else {
         steps().max().unwrap_or(first)
     };
-    let (mut bars, mut open) = (Vec::<Bar>::new(), BTreeMap::new());
+    let (mut bars, mut open) = (Vec::<Bar>::new(), BTreeMap::<_, usize>::new());
+    // For each crashed process, the index of the bar of its value.
+    let mut interrupted: BTreeMap<u32, usize> = BTreeMap::new();
     let events =
         layout.run.events.range(first.saturating_sub(LOOKBACK)..=last.min(first + 24 * LOOKBACK));
     for (step, event) in events {
         let crash = event.process.filter(|_| event.turn == Some(StatusChange::Crash));
+        let restart = event.process.filter(|_| event.turn == Some(StatusChange::Recover));
+        let x = layout.run.event_axis_position(camera.axis, event);
+
+        // The bar of a value would cover the dashes of a crashed process.
+        if let Some(process) = crash
+            && let Some(index) = open.remove(&(process, true))
+        {
+            bars[index].span.1 = x;
+            interrupted.insert(process, index);
+        }
+        if let Some(process) = restart
+            && let Some(index) = interrupted.remove(&process)
+        {
+            open.insert((process, true), bars.len());
+            bars.push(Bar { step, span: (x, end), ..bars[index].clone() });
+        }
+
         let changes = event
             .labels
             .iter()
             .filter_map(|it| Some((it.process, it.bar.as_ref()?, layout.look(it.mark))));
         for (process, change, mark) in changes.chain(crash.map(|it| (it, &BarChange::Close, None)))
         {
-            let x = layout.run.event_axis_position(camera.axis, event);
             let line = (process, matches!(change, BarChange::Open(BarTone::Value, _)));
-            if let Some(bar) = open.remove(&line).and_then(|index: usize| bars.get_mut(index)) {
+            if let Some(bar) = open.remove(&line).and_then(|index| bars.get_mut(index)) {
                 bar.span.1 = x;
                 if let BarChange::Return(text) = change {
                     bar.result = Some(BarResult { step, text: text.clone(), mark });

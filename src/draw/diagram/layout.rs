@@ -84,12 +84,25 @@ impl LayoutCache {
     }
 
     /// Leaves out the messages in transit, except those that are held, and those that might have
-    /// prevented a program's failure.
-    pub(crate) fn hide_undelivered(&mut self, view: &RunView) {
+    /// prevented a violation. `cited` are the steps that its verdict cites.
+    pub(crate) fn hide_undelivered(&mut self, view: &RunView, events: &EventCache, cited: &[u32]) {
+        let cited = cited.iter().filter_map(|step| events.get(step));
+        let timeouts: Vec<_> = cited.filter(|event| event.kind == EventKind::Timer).collect();
+
         self.in_transit.retain(|index| {
-            let MessageView { id, held, sent_step, .. } = &view.messages[*index];
-            let label = view.value_bands.as_ref().and_then(|bands| bands.message(id, *sent_step));
-            *held || *sent_step < view.step && label.is_some_and(|it| it.is_relevant)
+            let MessageView { id, from, to, held, sent_step, .. } = &view.messages[*index];
+            let is_late = match &view.value_bands {
+                Some(bands) => {
+                    let label = bands.message(id, *sent_step);
+                    *sent_step < view.step && label.is_some_and(|it| it.is_relevant)
+                }
+                // A process times out because its request or the reply is still on its way.
+                None => timeouts.iter().any(|timeout| {
+                    let is_involved = [Some(*from), Some(*to)].contains(&timeout.process);
+                    is_involved && *sent_step < timeout.step
+                }),
+            };
+            *held || is_late
         });
     }
 

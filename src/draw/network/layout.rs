@@ -102,6 +102,8 @@ pub struct StageLayout {
     pub(super) id_layout: Option<IdLayout>,
     /// The area and the text of the sentence about a quorum's band.
     pub(super) band_caption: Option<(Rect, String)>,
+    /// The slow links that carry several messages, as (sender, receiver).
+    queues: BTreeSet<(u32, u32)>,
     is_crowded: bool,
     glides: bool,
     /// The playback state; `None` if the user prefers reduced motion.
@@ -128,9 +130,8 @@ impl StageLayout {
         let can_bundle = count <= MAX_BUNDLED.0
             && links.len() <= MAX_BUNDLED.1
             && !motion.is_some_and(|motion| motion.playing && motion.on_clock);
-        let routine = view.messages.iter().filter(|message| is_routine(message)).count();
-        let load = count - routine + routine.div_ceil(ROUTINE_PER_MESSAGE);
-        let is_crowded = load > MAX_SEPARATE_MESSAGES && !can_bundle;
+        let queues = slow_queues(view, &links);
+        let is_crowded = marker_load(view, &queues) > MAX_SEPARATE_MESSAGES && !can_bundle;
         let is_near = |it: &StageLayout| {
             it.viewport == viewport && it.view.step.abs_diff(view.step) <= 1 && !it.is_crowded
         };
@@ -156,6 +157,7 @@ impl StageLayout {
             losses: Vec::new(),
             id_layout: None,
             band_caption: None,
+            queues,
             is_crowded,
             glides,
             motion,
@@ -214,6 +216,11 @@ impl StageLayout {
     /// True if there are too many messages to draw each as a separate element.
     pub fn is_crowded(&self) -> bool {
         self.is_crowded
+    }
+
+    /// True if a message shares one marker with the others on its slow link.
+    pub(super) fn is_queued(&self, message: &MessageView) -> bool {
+        self.queues.contains(&(message.from, message.to))
     }
 
     /// Returns the geometry of the ring or tree, if the run is an overlay.
@@ -369,9 +376,10 @@ impl StageLayout {
         links.iter().filter_map(channel).collect()
     }
 
-    /// Gives messages one marker. During playback, the message that arrives next travels alone.
+    /// Gives messages one marker. During playback by steps, the message that arrives next travels
+    /// alone.
     fn bundle(&self, channel: &mut ChannelLayout, members: &[usize], form: PillForm) {
-        let is_playing = self.motion.is_some_and(|motion| motion.playing);
+        let is_playing = self.motion.is_some_and(|motion| motion.playing && !motion.on_clock);
         let coming = self.view.coming.as_ref().and_then(|coming| coming.message.as_ref());
         let leaves = |index: &usize| is_playing && coming == Some(&self.view.messages[*index].id);
         let (leaving, staying): (Vec<usize>, Vec<usize>) =
@@ -455,6 +463,31 @@ fn messages_by_link(view: &RunView) -> Vec<Vec<usize>> {
         link
     };
     links.into_values().map(sorted).collect()
+}
+
+/// Returns the slow links that carry several messages. `links` lists the messages of each link.
+fn slow_queues(view: &RunView, links: &[Vec<usize>]) -> BTreeSet<(u32, u32)> {
+    let lags = |id: u32| view.process(id).is_some_and(|process| process.lag > 0);
+
+    let mut queues = BTreeSet::new();
+    for link in links.iter().filter(|link| link.len() > 1) {
+        let MessageView { from, to, .. } = view.messages[link[0]];
+        let has_slow_end = from != to && (lags(from) || lags(to));
+        let own = view.links.iter().find(|link| (link.from, link.to) == (from, to));
+        let is_slowed = own.is_some_and(|link| link.quality.slow > view.quality.slow);
+        if has_slow_end || is_slowed {
+            queues.insert((from, to));
+        }
+    }
+    queues
+}
+
+/// Returns the number of markers that count towards [`MAX_SEPARATE_MESSAGES`].
+fn marker_load(view: &RunView, queues: &BTreeSet<(u32, u32)>) -> usize {
+    let separate = view.messages.iter().filter(|it| !queues.contains(&(it.from, it.to)));
+    let routine = separate.clone().filter(|message| is_routine(message)).count();
+    let labelled = separate.count() - routine;
+    queues.len() + labelled + routine.div_ceil(ROUTINE_PER_MESSAGE)
 }
 
 /// True if a partition separates two processes.
@@ -617,6 +650,18 @@ mod tests {
         );
         let counts = picture.channels[0].tokens.iter().map(|token| token.count);
         assert!(counts.clone().sum::<usize>() == 9 && counts.max() >= Some(MIN_STACK_SIZE));
+    }
+
+    #[test]
+    fn slow_link_has_one_marker_on_the_clock() {
+        let sent = |nth: u64| message(&format!("0-{nth}"), 1, nth, 600 + nth);
+        let mut slow = RunView::clone(&view(1, (0..60).map(sent).collect(), Some("0-0")));
+        slow.processes[1].lag = 600;
+
+        let picture = playing(&IdentityRc::new(slow), &PreviousFrame::default(), true);
+        let counts = picture.channels[0].tokens.iter().map(|token| token.count);
+        assert_eq!(counts.filter(|count| *count > 0).collect::<Vec<_>>(), [60]);
+        assert!(!picture.is_crowded());
     }
 
     #[test]

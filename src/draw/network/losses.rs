@@ -82,15 +82,18 @@ impl LossMark {
             .map(|at| Rect::from_centre(at, MARK_RADIUS, MARK_RADIUS))
     }
 
-    fn text(&self, count: u32, language: Language) -> String {
-        let LossView { is_dropped, ref title, .. } = self.loss;
-        let verb = match is_dropped {
+    fn verb(&self, language: Language) -> String {
+        match self.loss.is_dropped {
             true => say!(language, "dropped", "已丢弃"),
             false => say!(language, "lost", "丢失"),
-        };
+        }
+    }
+
+    fn text(&self, count: u32, language: Language) -> String {
+        let (title, verb) = (&self.loss.title, self.verb(language));
         if count > 1 {
             let count = if count > MAX_COUNT { format!("{MAX_COUNT}+") } else { count.to_string() };
-            say!(language, "{count} {verb}", "{verb} {count} 条")
+            say!(language, "{count} messages {verb}", "{verb} {count} 条消息")
         } else if self.value.is_none() && bold_width(title, FONT_SIZE) <= MAX_NAME_WIDTH {
             let name = capitalized(title);
             say!(language, "{name} {verb}", "“{name}”{verb}")
@@ -154,18 +157,23 @@ fn total_at_receiver(losses: &[LossView], loss: &LossView) -> Option<u32> {
     shares.then(|| around.map(|other| other.count).sum())
 }
 
-/// Merges the losses of both directions of each link that a partition cuts.
-fn merge_directions(losses: &[LossView], is_cut_off: impl Fn(&LossView) -> bool) -> Vec<LossView> {
-    let opposite = |loss: &LossView| {
-        let other = losses.iter().find(|other| (other.from, other.to) == (loss.to, loss.from))?;
-        (is_cut_off(loss) && is_cut_off(other)).then_some(other)
-    };
-    let merge = |loss: &LossView| match opposite(loss) {
-        Some(_) if loss.from > loss.to => None,
-        Some(other) => Some(LossView { count: loss.count + other.count, ..loss.clone() }),
-        None => Some(loss.clone()),
-    };
-    losses.iter().filter_map(merge).collect()
+/// Merges the losses of both directions of each link. What the user dropped keeps its own cross.
+fn merge_directions(losses: &[LossView]) -> Vec<LossView> {
+    // The cross stands at a crashed receiver. Otherwise it must not change sides with each loss.
+    let rank = |loss: &LossView| (loss.is_at_receiver, loss.from < loss.to);
+
+    let mut merged: Vec<LossView> = Vec::new();
+    for loss in losses {
+        let opposite = merged.iter_mut().find(|it| (it.from, it.to) == (loss.to, loss.from));
+        match opposite {
+            Some(other) if !loss.is_dropped && !other.is_dropped => {
+                let kept = if rank(loss) > rank(other) { loss } else { &*other };
+                *other = LossView { count: loss.count + other.count, ..kept.clone() };
+            }
+            _ => merged.push(loss.clone()),
+        }
+    }
+    merged
 }
 
 /// True if the route of an overlay already has a cross at the end of this link.
@@ -207,7 +215,8 @@ impl StageLayout {
                 .filter(|value| shows_value && !is_named_after_value(&view, &loss.title, *value));
             Some(LossMark { loss: loss.clone(), track, part, value, label: None })
         };
-        let mut marks: Vec<LossMark> = merge_directions(&view.losses, is_cut_off)
+        let losses = merge_directions(&view.losses);
+        let mut marks: Vec<LossMark> = losses
             .iter()
             .filter(|loss| !is_lost_hop(&view, loss))
             // An overlay has one sentence for its partition.
@@ -222,26 +231,34 @@ impl StageLayout {
             mark.loss.is_dropped || view.overlay.is_none() && !(is_simple && is_cut_off(&mark.loss))
         };
         for mark in marks.iter_mut().filter(is_labelled).take(MAX_LABELS) {
-            let total = total_at_receiver(&view.losses, &mark.loss);
+            let total = total_at_receiver(&losses, &mark.loss);
             if total.is_some() && summed_receivers.contains(&mark.loss.to) {
                 continue;
             }
-            let text = mark.text(total.unwrap_or(mark.loss.count), self.language);
-            let half_width = bold_width(&text, FONT_SIZE) / 2.0;
-            let beside = |turn: f64| {
-                let (cross, direction) = (mark.cross(), point_at_turn(turn));
-                let x = cross.x + direction.x * (half_width + MARK_RADIUS + 3.0);
-                let y = cross.y + direction.y.round() * 2.0 * MARK_RADIUS;
-                Rect::from_centre(Point::new(x, y), half_width, FONT_SIZE / 2.0 + 1.0)
-            };
-            let free =
-                LABEL_TURNS.map(beside).into_iter().find(|area| self.is_free(area, &crosses));
-            if let Some(area) = free {
-                self.taken.push(area);
+
+            let texts = [
+                mark.text(total.unwrap_or(mark.loss.count), self.language),
+                mark.verb(self.language),
+            ];
+            mark.label = texts.into_iter().find_map(|text| self.loss_label(mark, text, &crosses));
+            if let Some(label) = &mark.label {
+                self.taken.push(label.area);
                 summed_receivers.extend(total.map(|_| mark.loss.to));
-                mark.label = Some(LossLabel { area, text });
             }
         }
         self.losses = marks;
+    }
+
+    /// Places a text beside a cross, if there is room that is clear of all `crosses`.
+    fn loss_label(&self, mark: &LossMark, text: String, crosses: &[Rect]) -> Option<LossLabel> {
+        let half_width = bold_width(&text, FONT_SIZE) / 2.0;
+        let beside = |turn: f64| {
+            let (cross, direction) = (mark.cross(), point_at_turn(turn));
+            let x = cross.x + direction.x * (half_width + MARK_RADIUS + 3.0);
+            let y = cross.y + direction.y.round() * 2.0 * MARK_RADIUS;
+            Rect::from_centre(Point::new(x, y), half_width, FONT_SIZE / 2.0 + 1.0)
+        };
+        let area = LABEL_TURNS.map(beside).into_iter().find(|area| self.is_free(area, crosses))?;
+        Some(LossLabel { area, text })
     }
 }

@@ -32,6 +32,7 @@ pub use layout::{ChannelLayout, MessageToken, StageLayout, partition_groups};
 pub use links::{describe_link_quality, draw_links, visible_links};
 pub use motion::{Playhead, PreviousFrame, StageMotion, is_under_way};
 pub use outline::{placeholder_svg, visible_range};
+pub use pill::is_tampered_with;
 pub use process::{draw_process, is_process_unchanged, timer_dashes};
 pub use quorums::{
     QuorumPicture, draw_quorum_sets, draw_quorums, quorum_conclusion, shared_and_correct,

@@ -1,7 +1,8 @@
 //! The motion of messages along their tracks.
 //!
-//! On the clock, every message moves steadily and arrives when it is due. Otherwise a message
-//! leaves its sender, waits at a free spot, and travels the rest during the step that delivers it.
+//! On the clock, every message moves steadily and arrives when it is due, unless it is queued on a
+//! slow link. Otherwise a message leaves its sender, waits at a free spot, and travels the rest
+//! during the step that delivers it.
 
 use super::layout::{MessageToken, StageLayout};
 use super::pill::PillForm;
@@ -121,15 +122,8 @@ impl Trajectory {
 impl StageLayout {
     /// True if a message moves with the clock, and therefore needs no waiting position.
     pub(super) fn moves_on_clock(&self, message: &MessageView) -> bool {
-        self.motion.is_some_and(|it| it.playing && it.on_clock) && is_under_way(&self.view, message)
-    }
-
-    /// True if a message moves to or from a slow process. Such messages queue along their link, at
-    /// the places that the clock gives them.
-    pub(super) fn moves_slowly(&self, message: &MessageView) -> bool {
-        let is_slow =
-            |id: u32| self.view.processes.get(id as usize).is_some_and(|process| process.lag > 0);
-        (is_slow(message.from) || is_slow(message.to)) && self.moves_on_clock(message)
+        let is_running = self.motion.is_some_and(|it| it.playing && it.on_clock);
+        is_running && is_under_way(&self.view, message) && !self.is_queued(message)
     }
 
     /// Returns the origin of each message, in the order of `RunView::messages`.
@@ -141,11 +135,7 @@ impl StageLayout {
         let motion = self.motion.unwrap_or_default();
         let origin = |message: &MessageView| {
             let token = tokens.get(message.id.as_str());
-            let leaves_bundle =
-                token.is_some_and(|token| token.count != 1) && self.moves_slowly(message);
-            let part = token
-                .filter(|_| follows && !leaves_bundle)
-                .map(|it| it.trajectory.at(before.playhead));
+            let part = token.filter(|_| follows).map(|it| it.trajectory.at(before.playhead));
             let rest = token.map(|token| token.rest);
             let at = |part| Some(Spot { part, ..rest.unwrap_or_default() });
             let rest = match part {

@@ -27,10 +27,14 @@ const DOT_RADIUS: f64 = 5.5;
 
 const CLOCK_PATH: &str = "M0-5.5a5.5 5.5 0 0 0 0 11a5.5 5.5 0 0 0 0-11M0-3V0L2.2 1.5";
 
-/// True if a message is drawn as a dot even where its label has room. One that a user or a
-/// Byzantine process has interfered with never is.
+/// True if a user or a Byzantine process has interfered with a message.
+pub fn is_tampered_with(message: &MessageView) -> bool {
+    message.held || message.is_delayed || message.forged
+}
+
+/// True if a message is drawn as a dot even where its label has room.
 pub fn is_routine(message: &MessageView) -> bool {
-    message.label.is_routine && !(message.held || message.is_delayed || message.forged)
+    message.label.is_routine && !is_tampered_with(message)
 }
 
 /// True for a message such as `commit`, whose badge would only abbreviate its name.

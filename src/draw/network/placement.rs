@@ -2,11 +2,12 @@
 //!
 //! A named marker slides along its link until it covers nothing. If some marker finds no spot,
 //! messages of one kind on one link are bundled. If that is not enough, the markers shrink to
-//! tokens, then each link gets a single bundle, and finally a bundle shows only its size.
+//! tokens, then each link gets a single bundle, and finally a bundle shows only its size. A slow
+//! link has a single bundle in any case.
 
 use super::layout::StageLayout;
 use super::motion::Origin;
-use super::pill::{Pill, PillForm, is_named_after_value, is_routine};
+use super::pill::{Pill, PillForm, is_named_after_value, is_routine, is_tampered_with};
 use super::small_overlay::has_arrow;
 use super::track::Track;
 use crate::scene::geometry::{Point, Rect, point_at_turn};
@@ -132,14 +133,18 @@ impl StageLayout {
         self.view.overlay.as_ref().is_some_and(|space| {
             let is_split = self.id_layout().is_some_and(|layout| !layout.sides.is_empty());
             let is_upkeep = is_split && !has_arrow(space, message.from, message.to);
-            let is_touched = message.held || message.is_delayed || message.forged;
-            is_routine(message) || !is_touched && (is_upkeep || self.is_dimmed(message))
+            let is_aside = is_upkeep || self.is_dimmed(message);
+            is_routine(message) || is_aside && !is_tampered_with(message)
         })
     }
 
     /// Returns the marker for messages on one link.
     pub(super) fn pill(&self, members: &[usize], form: PillForm) -> Pill {
         let first = &self.view.messages[members[0]];
+        // All links of a slow process have a queue, and they meet there, so words have no room.
+        let is_queue = members.len() > 1 && self.is_queued(first);
+        let form = if is_queue && form != PillForm::Count { PillForm::Token } else { form };
+
         let is_uniform = members.iter().all(|index| look_alike(first, &self.view.messages[*index]));
         let has_value =
             first.mark.is_some_and(|value| !is_named_after_value(&self.view, &first.title, value))
@@ -218,6 +223,8 @@ impl StageLayout {
         let mut groups: Vec<Vec<usize>> = Vec::new();
         for &index in link {
             let is_alike = |other: usize| look_alike(&messages[index], &messages[other]);
+            let is_queued = self.is_queued(&messages[index]);
+            let grouping = if is_queued { Grouping::ByLink } else { grouping };
             let joins = |first: usize| match grouping {
                 Grouping::Separate => {
                     is_alike(first)

@@ -29,9 +29,7 @@ impl StageLayout {
     pub(super) fn separate_messages(&self, positions: &mut [Point]) {
         let mut tokens: Vec<(&Track, &MessageToken)> = Vec::with_capacity(positions.len());
         for channel in &self.channels {
-            let drawn = channel.tokens.iter().filter(|token| {
-                token.count > 0 && !self.moves_slowly(&self.view.messages[token.message_index])
-            });
+            let drawn = channel.tokens.iter().filter(|token| token.count > 0);
             tokens.extend(drawn.map(|token| (&channel.line, token)));
         }
         // Circles that must not contain the centre of a message.

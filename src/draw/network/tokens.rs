@@ -57,6 +57,7 @@ pub fn draw_tracks(picture: &StageLayout) -> Vec<SvgElement> {
             });
         let is_light = message.label.accepts.is_some()
             || message.label.name.as_deref() == Some("")
+            || picture.is_queued(message)
             || labelled_tracks > MAX_BOLD_TRACKS;
         let track = group_element("track")
             .with_class_if(is_light, "light")

@@ -57,11 +57,17 @@ pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: View
     }
 }
 
-/// Renders a whole diagram as it is at `step`.
+/// Renders a whole diagram as it is at `step`, and its messages for screen readers.
 pub fn render_diagram(diagram: &DiagramPicture, step: u32) -> Html {
     let (width, height) = (diagram.size.width as u32, diagram.size.height.ceil() as u32);
     let shapes = render_svg_element(&shapes_element(&diagram.at_step(step)));
-    html! { <svg viewBox={format!("0 0 {width} {height}")}>{ shapes }</svg> }
+    let messages = diagram.messages.iter().map(|message| html! { <li>{ message }</li> });
+    html! {
+        <>
+            <svg viewBox={format!("0 0 {width} {height}")}>{ shapes }</svg>
+            if !diagram.messages.is_empty() { <ol class="hidden">{ for messages }</ol> }
+        </>
+    }
 }
 
 #[derive(PartialEq, Properties)]

@@ -4,6 +4,7 @@
 mod bands;
 mod history;
 mod key;
+mod messages;
 
 pub(crate) use history::draw_history_thumbnail;
 pub use history::{HistoryBoard, draw_history, draw_history_board};
@@ -143,6 +144,9 @@ pub struct DiagramPicture {
     pub dropped_words: Vec<String>,
     /// The events and messages of a run that are drawn.
     pub plan: DiagramPlan,
+    /// The messages that are drawn, in words for screen readers. A long list ends with the number
+    /// of those that it leaves out.
+    pub messages: Vec<String>,
     layers: [usize; 3],
 }
 
@@ -162,6 +166,7 @@ impl DiagramPicture {
             word_areas,
             dropped_words,
             plan: DiagramPlan::default(),
+            messages: Vec::new(),
             layers,
         }
     }
@@ -203,7 +208,6 @@ pub fn draw_run(
     let view = &view;
     let clocks = Timestamps::new(events, view.processes.len(), view.clocks);
     let mut cache = LayoutCache::new(view, events).hiding(&figure.hidden);
-    cache.hide_undelivered(view);
     let loaded = events.values().next().map_or(0, |event| event.step);
     let first = figure.from.unwrap_or(0).saturating_sub(CONTEXT_STEPS).max(loaded);
     cache.planned_steps = first.min(view.step)..=view.step;
@@ -216,6 +220,7 @@ pub fn draw_run(
     });
     let violated = violated.min_by_key(|it| !view.main_properties.contains(&it.name));
     let cited = violated.map_or(&[][..], |it| &it.witness);
+    cache.hide_undelivered(view, events, cited);
     let captions = Figure::captions_of(view);
     let captions = captions.iter().chain(&figure.captions).chain(options.bands);
     let narrated: Vec<u32> =
@@ -259,5 +264,6 @@ pub fn draw_run(
     let entries = key::of_run(run, &picture, violated.map(|it| it.title.as_str()), language);
     bands.draw(&mut picture, &camera, &cache.plan.band_ends);
     key::append(&mut picture, entries, options.padding());
-    DiagramPicture { plan: cache.plan, ..picture }
+    let messages = messages::list(run, language);
+    DiagramPicture { plan: cache.plan, messages, ..picture }
 }

@@ -128,6 +128,16 @@ pub fn main_label(event: &EventView, process: u32) -> Option<&EventLabel> {
     event.labels.iter().rev().filter(|label| label.process == process).max_by_key(rank)
 }
 
+/// Notes beside a result that a timeout led to it. An event has room for only one label.
+fn with_timeout(mut label: EventLabel, event: &EventView) -> EventLabel {
+    let is_timed_result = event.kind == EventKind::Timer && label.tone == LabelTone::Final;
+    if is_timed_result && label.note.is_none() {
+        let timeout = event.labels.iter().find(|other| other.tone == LabelTone::Start);
+        label.note = timeout.map(|timeout| timeout.text.clone());
+    }
+    label
+}
+
 /// True if a message from another process finds its receiver crashed.
 fn is_lost_at_receiver(event: &EventView) -> bool {
     event
@@ -192,9 +202,10 @@ impl<'a> EventGraph<'a> {
                     .find(|label| is_cited && label.is_minor && label.tone == LabelTone::Final);
                 let own = cited.or(main_label(event, process)).filter(|label| {
                     let is_new = seen.insert((process, label.text.as_str(), label.mark));
-                    is_new || is_required || !label.repeats
+                    is_new || is_required || is_cited || !label.repeats
                 });
                 let label = options.clocks.label(run.events, event, own);
+                let label = label.map(|label| with_timeout(label, event));
                 let mut label =
                     label.filter(|it| it.tone == LabelTone::Clock || !run.hides_event(event));
                 let values = graph.values.as_mut().map(|values| {

@@ -6,11 +6,11 @@ use crate::overlay::embedded::EmbeddedRing;
 use crate::platform::viewport::use_element_size;
 use crate::run::node_tables::node_tables;
 use crate::run::route::route_panel;
-use crate::state::{Document, PageState};
-use bivalent_draw::{PictureOptions, draw_history, draw_run, routing_node};
+use crate::state::{Document, IdentityRc, PageState};
+use bivalent_draw::{PictureOptions, draw_history, draw_run, is_tampered_with, routing_node};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::{DiagramAxis, StepNote};
+use bivalent_wire::{DiagramAxis, RunView, StepNote};
 use yew::prelude::*;
 
 /// A diagram is enlarged by up to `ZOOM` where it is wider than an article.
@@ -55,6 +55,9 @@ pub fn StoryPicture(
             Some(draw_run(whole.as_ref()?, log, &options))
         },
     );
+    let poster = use_memo((state.run_view().cloned(), figure.to), |(run, end)| {
+        without_messages_in_flight(run.as_ref()?, *end)
+    });
     let now = state.run_view().map(|run| run.step).or(*frame).unwrap_or(u32::MAX);
     let picture = match &state.document {
         Some(Document::Run(run)) => match &*diagram {
@@ -67,7 +70,11 @@ pub fn StoryPicture(
             {
                 node_tables(run, space, routing_node(run), state.language)
             }
-            None => render_picture(state, run, view.unwrap_or_default()),
+            None => render_picture(
+                state,
+                Option::as_ref(&poster).unwrap_or(run),
+                view.unwrap_or_default(),
+            ),
         },
         Some(Document::Overlay(overlay)) => html! {
             <EmbeddedRing theme={state.theme} overlay={overlay.clone()} readonly=true frame={*frame} />
@@ -76,4 +83,18 @@ pub fn StoryPicture(
         None => Html::default(),
     };
     html! { <div ref={room} class="story-picture">{ picture }</div> }
+}
+
+/// Returns the run without its ordinary messages, if it shows its outcome at the story's last step.
+/// They never arrive within the story, and would only cover that outcome.
+fn without_messages_in_flight(run: &RunView, end: Option<u32>) -> Option<IdentityRc<RunView>> {
+    let has_outcome = run.outcome.as_ref().is_some_and(|outcome| outcome.step <= run.step);
+    if !has_outcome || end != Some(run.step) {
+        return None;
+    }
+
+    let mut run = run.clone();
+    run.messages.retain(is_tampered_with);
+    run.under_way = run.messages.len() as u32;
+    Some(IdentityRc::new(run))
 }

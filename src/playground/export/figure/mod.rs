@@ -48,6 +48,12 @@ pub struct Film {
     pub poster: usize,
     language: Language,
     views: FigureViews,
+    /// The description without the messages, which the player lists separately.
+    summary: String,
+    /// The messages of a diagram in words, for screen readers.
+    messages: Vec<String>,
+    /// True for a trace whose author gave it no title. Its default title is not shown.
+    is_untitled: bool,
     /// The sentence below the title.
     about: Option<String>,
     /// The titles of the injected bugs.
@@ -255,6 +261,11 @@ impl Film {
             content: FileContent::Text(text),
             remark: None,
         }
+    }
+
+    /// True if the poster has a caption. That of an untitled trace would only repeat its last arrow.
+    fn has_poster_caption(&self) -> bool {
+        !self.is_untitled || !self.captions.is_empty()
     }
 
     /// Returns the number and text of the latest caption or, before the first, the step's own text.

@@ -30,7 +30,7 @@ pub const STYLES: &str = include_str!("player.css");
 /// The height up to which a figure leaves room for a what-if that is taller than its original.
 const MAX_HEIGHT_FOR_WHAT_IFS: u32 = 560;
 
-const LABELS: [Phrase; 16] = [
+const LABELS: [Phrase; 17] = [
     phrase!("Play", "播放"),
     phrase!("Pause", "暂停"),
     phrase!("Timeline", "时间轴"),
@@ -47,13 +47,14 @@ const LABELS: [Phrase; 16] = [
     phrase!("Which fix works?", "哪种修复有效？"),
     CHECKED_EARLIER,
     SEARCH_AGAIN,
+    phrase!("Messages", "消息"),
 ];
 
 /// The data that `player.js` reads.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct PlayerData<'a> {
-    labels: [&'static str; 16],
+    labels: [&'static str; 17],
     /// Each verdict with its title and icon.
     verdicts: [(VerdictStatus, &'static str, &'static str); 5],
     is_run: bool,
@@ -70,6 +71,8 @@ struct Track<'a> {
     title: &'a str,
     bugs: String,
     description: &'a str,
+    messages: &'a [String],
+    is_untitled: bool,
     first: u32,
     poster: usize,
     /// The last frame that a what-if shares with the original.
@@ -168,7 +171,9 @@ fn track<'a>(film: &'a Film, alternative: Option<&'a Alternative>) -> Track<'a> 
     Track {
         title: &film.title,
         bugs: film.bugs.join(" · "),
-        description: &film.description,
+        description: &film.summary,
+        messages: &film.messages,
+        is_untitled: film.is_untitled,
         first: film.first,
         poster: film.poster,
         fork: alternative.map(|it| frame(it.what_if.fork)),
@@ -214,6 +219,7 @@ struct TextRoom {
 
 impl TextRoom {
     const CONTROLS_HEIGHT: u32 = 56;
+    const EMPTY_HEADER_HEIGHT: u32 = 20;
     const MAX_EVENT_LINES: u32 = 6;
     const TABS_HEIGHT: u32 = 32;
 
@@ -232,6 +238,7 @@ impl TextRoom {
             true => (44 + 20 * self.lines(&film.title, 50.0), 0.0, 1),
             false => (52, 220.0, 0),
         };
+        let head = if film.is_untitled { Self::EMPTY_HEADER_HEIGHT } else { head };
         let comparison = endings.iter().map(|ending| self.lines(&ending.text, indent) + extra_line);
         let captions = film.captions.iter().map(|(_, text)| self.lines(text, 30.0));
         let uncaptioned = film.moments.iter().take(film.stops().next().unwrap_or(usize::MAX));

@@ -41,6 +41,8 @@ pub struct Picture {
     pub canvases: Vec<Canvas>,
     /// The steps that a diagram does not draw at every width.
     pub left_out: BTreeSet<u32>,
+    /// The messages of a diagram at its first width, in words.
+    pub messages: Vec<String>,
 }
 
 /// Returns a layout for each width, with all pictures.
@@ -93,6 +95,7 @@ pub fn run_picture(
         canvas.recorder.is_simple = views.second.is_some() && run.overlay.is_none();
     }
     let mut left_out = BTreeSet::new();
+    let mut messages = None;
     if let ViewKind::Diagram | ViewKind::Phases = view {
         let axis = if view == ViewKind::Phases { DiagramAxis::Phase } else { DiagramAxis::Causal };
         let events: EventCache =
@@ -104,6 +107,7 @@ pub fn run_picture(
             if view == ViewKind::Diagram && run.trace.is_none() {
                 left_out.extend(picture.plan.left_out(&events));
             }
+            messages.get_or_insert(picture.messages);
         }
     } else if view == ViewKind::History
         && let Some(history) = history_of(run, language)
@@ -116,7 +120,7 @@ pub fn run_picture(
                 Figure { time: Some(whole.time), properties: None, ..options.figure.clone() };
         }
     }
-    Picture { view, canvases: canvases.into(), left_out }
+    Picture { view, canvases: canvases.into(), left_out, messages: messages.unwrap_or_default() }
 }
 
 /// Returns the canvases with the frames of a history's steps.

@@ -6,7 +6,8 @@
  * @typedef {{ time: number, duration: number, text: string, isLeftOut: boolean, verdicts: Verdict[] }} Moment
  * @typedef {{ status: string, headline: string, text: string, bounds: string, has_failure: boolean, start: string }} Fix
  * @typedef {{
- *   title: string, bugs: string, description: string, first: number, poster: number, fork: number | null,
+ *   title: string, bugs: string, description: string, messages: string[], isUntitled: boolean,
+ *   first: number, poster: number, fork: number | null,
  *   endings: { text: string, verdict: Verdict | null }[], fix: Fix | null, code: CodeLine[], loopPause: number | null,
  *   captions: [number, string, number | null][], moments: Moment[], layouts: Layout[],
  * }} Track
@@ -22,7 +23,7 @@
 // oxlint-disable-next-line no-unused-vars
 function createPlayer(main, figure, tell) {
   const { tracks } = figure;
-  const [PLAY, PAUSE, TIMELINE, POSITION, TRY, LOADING, FAILED, ORIGINAL, NOW, BACK, RUN, CODE, FOLD, WHICH_FIX, CHECKED, SEARCH] = figure.labels;
+  const [PLAY, PAUSE, TIMELINE, POSITION, TRY, LOADING, FAILED, ORIGINAL, NOW, BACK, RUN, CODE, FOLD, WHICH_FIX, CHECKED, SEARCH, MESSAGES] = figure.labels;
   const FORK_ICON = "M2 13h12M3 13c4 0 3-8 10-8M10.5 2.5 13 5l-2.5 2.5";
   const BACK_ICON = "M6 3 3 6l3 3M3 6h6.5a3.5 3.5 0 0 1 0 7H7";
   const WIDEST_NARROW = 529;
@@ -76,6 +77,7 @@ function createPlayer(main, figure, tell) {
   const [heading, bugs] = main.querySelectorAll("header > *");
   const picture = html("div", { class: "picture", role: "img" });
   const viewport = createViewport(main, picture);
+  const messages = html("ol", { class: "messages", "aria-label": MESSAGES });
   const event = html("p", { class: "event" });
   const caption = html("div", { class: "captions", "aria-live": "polite" });
   const back = html("button", { class: "back" }, [icon(BACK_ICON), html("span", {}, [BACK])]);
@@ -106,7 +108,7 @@ function createPlayer(main, figure, tell) {
   }
   const verdicts = html("div", { class: "verdicts" }, [...verdictLines.values()]);
   const controls = [playButton, timeline, tryButton];
-  main.append(verdicts, picture, caption, ...(hasFixes ? [...controls, whatIfs] : [whatIfs, ...controls]));
+  main.append(verdicts, picture, messages, caption, ...(hasFixes ? [...controls, whatIfs] : [whatIfs, ...controls]));
   if (track.code.length > 0) {
     main.classList.add("has-code");
     verdicts.before(html("div", { class: "tabs" }, tabs));
@@ -142,6 +144,8 @@ function createPlayer(main, figure, tell) {
     heading.textContent = (track.fix ? tracks[0] : track).title;
     bugs.textContent = track.bugs;
     picture.setAttribute("aria-label", track.description);
+    messages.replaceChildren(...track.messages.map((text) => html("li", {}, [text])));
+    main.classList.toggle("untitled", (track.fix ? tracks[0] : track).isUntitled);
     choices.slice(1).forEach((button, nth) => button.setAttribute("aria-pressed", `${nth + 1 === index}`));
     main.classList.toggle("forked", index > 0 && !hasFixes);
     if (track.fix && !choices[index].classList.contains(track.fix.status)) {
@@ -205,7 +209,8 @@ function createPlayer(main, figure, tell) {
     slider.setAttribute("aria-valuetext", POSITION.replace("{step}", `${first + frame}`).replace("{last}", `${first + last}`));
     const current = captionAt(frame);
     const drawn = moments.findLast((moment, nth) => nth <= frame && !moment.isLeftOut);
-    event.textContent = current < 0 && drawn ? drawn.text : "";
+    const isBare = track.isUntitled && !hasMoved;
+    event.textContent = current < 0 && drawn && !isBare ? drawn.text : "";
     reveal(caption, ending && frame === last ? ending : (texts[current] ?? event));
     reveal(verdicts, verdictLines.get(String(moments[frame].verdicts)));
     stops.forEach((element, number) => element.classList.toggle("now", number === current));

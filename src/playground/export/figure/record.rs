@@ -5,7 +5,7 @@ use super::pictures::{self, Canvas, Picture};
 use super::{Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS, code};
 use crate::what_if::failure;
 use crate::{Document, OpenError, Session};
-use bivalent_draw::{PictureOptions, draw_large_ring};
+use bivalent_draw::{PictureOptions, draw_large_ring, is_tampered_with};
 use bivalent_engine::check::PropertyVerdict;
 use bivalent_overlay::open::OverlaySession;
 use bivalent_session::outcome::story;
@@ -38,6 +38,10 @@ struct Recording {
     captions: Vec<StepNote>,
     moments: Vec<Moment>,
     layouts: Vec<Layout>,
+    /// The messages of a diagram in words.
+    messages: Vec<String>,
+    /// The title that a trace has unless its author gives it one; `None` if this is no trace.
+    default_trace_title: Option<String>,
 }
 
 /// Records a link without its what-ifs. `what_if` is given if the link is that of a what-if.
@@ -96,13 +100,20 @@ pub fn record_stage(
     let figure =
         Figure { poster: Some(first), captions: Figure::captions_of(&whole), ..Figure::default() };
     let replay = Replay { figure: &figure, views: ViewKind::Network.into(), first, language };
-    let picture =
-        Picture { view: ViewKind::Network, canvases: vec![canvas], left_out: Default::default() };
+    let picture = Picture {
+        view: ViewKind::Network,
+        canvases: vec![canvas],
+        left_out: Default::default(),
+        messages: Vec::new(),
+    };
     film(replay.record(session, whole, vec![picture], on_step), &figure, language)
 }
 
 fn film(recording: Recording, figure: &Figure, language: Language) -> Film {
-    let Recording { subject, title, bugs, views, first, captions, moments, layouts } = recording;
+    let Recording { subject, title, bugs, views, first, captions, moments, layouts, .. } =
+        recording;
+    let is_trace = recording.default_trace_title.is_some();
+    let is_untitled = is_trace && figure.title == recording.default_trace_title;
     let last = moments.len() - 1;
     let index = |step: u32| step.checked_sub(first).map(|index| index as usize);
     let caption = |note: &StepNote| {
@@ -112,6 +123,9 @@ fn film(recording: Recording, figure: &Figure, language: Language) -> Film {
         name: subject,
         title: single_line(figure.title.as_ref().unwrap_or(&title)),
         description: String::new(),
+        summary: String::new(),
+        messages: recording.messages.iter().map(|message| single_line(message)).collect(),
+        is_untitled,
         views,
         about: figure.about.clone(),
         looping: figure.looping,
@@ -127,7 +141,14 @@ fn film(recording: Recording, figure: &Figure, language: Language) -> Film {
         code: Vec::new(),
         what_ifs: Vec::new(),
     };
-    film.description = describe(&film, views);
+    film.summary = describe(&film, views);
+    film.description = film.summary.clone();
+
+    // A trace has no verdicts and no outcome, so its messages are all that its poster says.
+    if is_trace && !film.messages.is_empty() {
+        let messages = film.messages.join(&say!(language, "; ", "；"));
+        film.description += &say!(language, " Messages: {messages}.", "消息：{messages}。");
+    }
     film
 }
 
@@ -144,8 +165,12 @@ fn describe(film: &Film, views: FigureViews) -> String {
             false => text.clone(),
         }
     });
-    let parts = [say!(language, "{view}: {title}", "{view}：{title}")].into_iter();
-    let parts = parts.chain(film.bugs.clone()).chain([film.caption_at(film.poster).1.to_owned()]);
+    let heading = match film.is_untitled {
+        true => title.to_owned(),
+        false => say!(language, "{view}: {title}", "{view}：{title}"),
+    };
+    let caption = film.has_poster_caption().then(|| film.caption_at(film.poster).1.to_owned());
+    let parts = [heading].into_iter().chain(film.bugs.clone()).chain(caption);
     let sentence = |text: String| match text.ends_with(['.', '?', '!', '。', '？', '！']) {
         true => text,
         false => say!(language, "{text}.", "{text}。"),
@@ -240,11 +265,17 @@ impl Replay<'_> {
             .map(|caption| caption.step)
             .filter(|step| (first..=whole.step).contains(step));
         let variables = pictures::changed_variables(session, captioned, language);
+        let has_outcome = whole.outcome.as_ref().is_some_and(|outcome| outcome.step <= whole.step);
+        let ends_on_poster = has_outcome && figure.poster == Some(whole.step);
         session.seek(first);
         for step in first..=whole.step {
             session.step(u32::from(step > first));
             let mut network = session.network_view(language);
             pictures::prefer_variables(&mut network, &variables);
+            // These messages never arrive within the figure, and would only cover its outcome.
+            if ends_on_poster && step == whole.step {
+                network.messages.retain(is_tampered_with);
+            }
             let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
             let verdicts = titled(&session.verdicts(language), &whole.lanes, language);
             on_step(&verdicts);
@@ -264,7 +295,10 @@ impl Replay<'_> {
                 pictures::draw_step(picture, session, &network, event.process, language);
             }
         }
+        let diagram = pictures.iter().find(|picture| !picture.messages.is_empty());
         Recording {
+            messages: diagram.map(|picture| picture.messages.clone()).unwrap_or_default(),
+            default_trace_title: whole.trace.is_some().then_some(whole.algorithm),
             captions,
             subject: whole.protocol,
             title: whole.title,
@@ -393,6 +427,8 @@ fn record_history(
         captions: figure.captions.clone(),
         moments,
         layouts: canvases.map(|canvas| canvas.finish(ViewKind::History)).into(),
+        messages: Vec::new(),
+        default_trace_title: None,
     })
 }
 
@@ -442,6 +478,8 @@ fn record_overlay(
         captions: figure.captions.clone(),
         moments,
         layouts: canvases.map(|canvas| canvas.finish(ViewKind::Route)).into(),
+        messages: Vec::new(),
+        default_trace_title: None,
     })
 }
 

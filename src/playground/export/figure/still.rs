@@ -42,6 +42,7 @@ struct Frame {
     verdicts_top: Option<f64>,
     picture_top: f64,
     caption_lines: usize,
+    has_poster_caption: bool,
 }
 
 impl Frame {
@@ -49,11 +50,11 @@ impl Frame {
         let width = f64::from(width);
         let padding = if width < 500.0 { 14.0 } else { 24.0 };
         let room = width - 2.0 * padding;
-        let title = [(&film.title, TITLE_FONT_SIZE, "ink", BOLD)].into_iter();
+        let title = (!film.is_untitled).then_some((&film.title, TITLE_FONT_SIZE, "ink", BOLD));
         let about = film.about.iter().map(|text| (text, SMALL_FONT_SIZE, "quiet", ""));
         let bugs = film.bugs.iter().map(|text| (text, SMALL_FONT_SIZE, "violated", ""));
         let mut heading = Vec::new();
-        for (text, size, colour, more) in title.chain(about).chain(bugs) {
+        for (text, size, colour, more) in title.into_iter().chain(about).chain(bugs) {
             heading.extend(
                 wrap_text(text, if more == BOLD { size * BOLD_WIDTH } else { size }, room)
                     .into_iter()
@@ -62,7 +63,8 @@ impl Frame {
         }
         let below = 14.0 + LINE * heading.len() as f64;
         let beside = room - text_width(&film.title, TITLE_FONT_SIZE * BOLD_WIDTH);
-        let is_beside = film.moments.iter().all(|it| verdicts_width(&it.verdicts) <= beside);
+        let fits_beside = film.moments.iter().all(|it| verdicts_width(&it.verdicts) <= beside);
+        let is_beside = fits_beside && !film.is_untitled;
         let rows = film.moments.iter().filter_map(|it| flow(&it.verdicts, room).pop());
         let verdicts =
             rows.filter(|_| !is_beside).map(|Point { y, .. }| y + VERDICT_ROW).fold(0.0, f64::max);
@@ -73,6 +75,7 @@ impl Frame {
             verdicts_top: (!is_beside).then_some(below),
             picture_top: below + verdicts + 4.0,
             caption_lines: 0,
+            has_poster_caption: film.has_poster_caption(),
         };
         let most = (MAX_EVENT_CHARS * CAPTION_FONT_SIZE * 0.6 / room).ceil() as usize;
         let events = film.moments.iter().take(film.captions.first().map_or(usize::MAX, |it| it.0));
@@ -86,9 +89,14 @@ impl Frame {
         wrap_text(caption, CAPTION_FONT_SIZE, self.width - 2.0 * self.padding - LETTER_WIDTH)
     }
 
+    fn has_caption(&self, kind: StillKind) -> bool {
+        kind == StillKind::Frame || self.has_poster_caption
+    }
+
     fn height(&self, layout: &Layout, kind: StillKind) -> f64 {
         let bar = if kind == StillKind::Frame { BAR } else { 0.0 };
-        self.picture_top + f64::from(layout.size.1) + LINE * self.caption_lines as f64 + 16.0 + bar
+        let caption = if self.has_caption(kind) { LINE * self.caption_lines as f64 } else { 0.0 };
+        self.picture_top + f64::from(layout.size.1) + caption + 16.0 + bar
     }
 }
 
@@ -158,7 +166,9 @@ pub fn render(
     if let Some(number) = number {
         still.stop(Point::new(padding + 10.0, top + 15.0), number, true);
     }
-    still.caption(&frame, Point::new(padding + number.map_or(0.0, |_| LETTER_WIDTH), top));
+    if frame.has_caption(kind) {
+        still.caption(&frame, Point::new(padding + number.map_or(0.0, |_| LETTER_WIDTH), top));
+    }
     let mut rules = format!("M.5 .5H{}.5V{}.5H.5z", width - 1.0, height - 1.0);
     if kind == StillKind::Frame {
         rules += &format!("M0 {}.5H{width}", height - BAR);

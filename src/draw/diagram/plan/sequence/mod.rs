@@ -2,6 +2,7 @@
 //! left out or covered.
 
 mod blocks;
+mod late_arrows;
 mod lifelines;
 mod notes;
 
@@ -14,6 +15,7 @@ use crate::scene::text::text_width;
 use bivalent_wire::trace::{ArrowHead, NoteForm, SectionKind, Tint, TraceSection};
 use bivalent_wire::{EventLabel, EventMessage, EventView, LabelTone, say};
 use blocks::Block;
+use late_arrows::MovableText;
 use std::collections::BTreeMap;
 
 const FONT_SIZE: f64 = 12.0;
@@ -101,6 +103,8 @@ struct Arranger<'a> {
     activations: Vec<Vec<usize>>,
     /// The index of the first node of the latest arrow. An activation begins or ends at such a node.
     latest_arrow: usize,
+    /// The texts of messages, which may move aside for a late arrow.
+    movable_texts: Vec<MovableText>,
 }
 
 pub fn arrange<'a>(
@@ -116,6 +120,7 @@ pub fn arrange<'a>(
         blocks: Vec::new(),
         activations: vec![Vec::new(); run.view.processes.len()],
         latest_arrow: 0,
+        movable_texts: Vec::new(),
     };
     let outline = &run.view.outline;
     let first = *run.cache.planned_steps.start();
@@ -137,6 +142,7 @@ pub fn arrange<'a>(
     }
     while arranger.close_block() {}
     arranger.end_activations();
+    arranger.move_texts_off_late_arrows();
     arranger
         .plan
         .marks
@@ -307,6 +313,7 @@ impl<'a> Arranger<'a> {
         if incoming.is_some_and(|it| self.plan.arrows[it].from + 1 < index) {
             // A late arrow is steep, and must clear the arrowhead before it.
             self.plan.length += 4.0 * GAP;
+            self.label_late_copy(event, line);
         } else if incoming.is_some()
             && self.options.time.is_down()
             && note.is_none()
@@ -385,15 +392,14 @@ impl<'a> Arranger<'a> {
                 continue;
             };
             let span = (to - from).abs();
-            let width =
-                if span < ROOMY_SPAN { TEXT_WIDTH * 0.75 } else { span - 2.0 * LINE_CLEARANCE };
-            let text = self.measure(&text, TextKind::Message, *sent_step, width);
+            let text = self.measure(&text, TextKind::Message, *sent_step, text_room(span));
             self.plan.length += GAP;
             // The text of a delayed message stays near its sender.
             let is_direct = arriving.is_some_and(|it| it.id == *id);
             let offset =
                 if is_direct { span / 2.0 } else { (text.area.max.y + 8.0).min(span / 2.0) };
             self.put_next(text, from + offset.copysign(to - from));
+            self.movable_texts.push(MovableText { index: self.plan.texts.len() - 1, from, to });
         }
     }
 
@@ -412,6 +418,11 @@ impl<'a> Arranger<'a> {
             );
         }
     }
+}
+
+/// Returns the width at which the text of a message is wrapped, given the distance of its lines.
+fn text_room(span: f64) -> f64 {
+    if span < ROOMY_SPAN { TEXT_WIDTH * 0.75 } else { span - 2.0 * LINE_CLEARANCE }
 }
 
 fn numbered(number: Option<&str>, text: &str) -> String {
