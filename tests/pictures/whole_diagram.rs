@@ -300,7 +300,7 @@ fn timeout_that_causes_a_violation_is_drawn_with_the_late_messages() {
     let run = load("#v1/commit?n=3&bug=silence-is-yes&do=fire.0-1&at=1", English);
     for width in [360.0, 700.0] {
         let picture = draw(&run, width);
-        assert_eq!(["timeout", "commits", "prepare"].map(|text| count(&picture, text)), [1; 3]);
+        assert_eq!(["timeout", "commits", "Prepare"].map(|text| count(&picture, text)), [1; 3]);
         assert_eq!(
             picture.messages,
             ["p0 to p1, not delivered: prepare", "p0 to p2, not delivered: prepare"]
