@@ -77,11 +77,14 @@ fn format_overlay(view: &OverlayView, names: NodeNames<'_>, language: Language) 
     let OverlayView { title, about, link, measured, .. } = view;
     let nodes = group_digits(view.nodes.into());
     let live = group_digits(view.live.into());
-    let mut text = say!(
-        language,
-        "{title}\n{about}\n{link}\n\n{nodes} nodes, {live} of them up\n",
-        "{title}\n{about}\n{link}\n\n{nodes} 个节点，其中 {live} 个在线\n",
-    );
+    let size = match view.arcs.is_empty() {
+        true => {
+            say!(language, "{nodes} nodes, {live} of them up", "{nodes} 个节点，其中 {live} 个在线")
+        }
+        // One-Hop's model also has spare nodes, which are no members until they join.
+        false => say!(language, "{live} nodes online", "{live} 个节点在线"),
+    };
+    let mut text = format!("{title}\n{about}\n{link}\n\n{size}\n");
     let property = |property: &OverlayPropertyStatus| {
         let status = property.status.title().say(language).to_owned();
         vec![property.title.clone(), status, property.why.clone()]

@@ -1,9 +1,11 @@
-//! Finds the nodes that the picture of an overlay's counterexample emphasizes.
+//! Finds the nodes and the bucket that the picture of an overlay's counterexample emphasizes.
 
 use crate::OpenRun;
-use bivalent_engine::run::IdSpace;
+use bivalent_engine::run::{IdSpace, ProtocolText};
+use bivalent_engine::sim::ProcessId;
 use bivalent_wire::VerdictStatus;
 use bivalent_wire::figure::replace_numbered;
+use bivalent_wire::identifiers::{IdSpaceView, PeerPointer, PointerKind};
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::Language;
 use std::cell::RefCell;
@@ -11,10 +13,17 @@ use std::cell::RefCell;
 /// The number of steps for which a violation is emphasized. Its verdict stays, but the nodes move on.
 const EMPHASIZED_STEPS: u32 = 40;
 
+/// The exchange of a contact in a node's bucket.
+struct Replacement {
+    node: ProcessId,
+    old: PeerPointer,
+    new: PeerPointer,
+}
+
 impl OpenRun {
-    /// Returns the nodes that the verdicts of recent violations refer to. Any later intervention
-    /// ends the emphasis, except a lookup, which may show the harm.
-    pub(crate) fn cited_nodes(&self, space: &IdSpace) -> Vec<u32> {
+    /// Returns the properties that were violated recently, each with its step. Any later
+    /// intervention ends the emphasis, except a lookup, which may show the harm.
+    fn recent_violations(&self, space: &IdSpace) -> Vec<(&'static str, u32)> {
         let run = self.tree.current_run();
         let now = run.step();
         let intervention = self.scenario().interventions.iter().rfind(|intervention| {
@@ -22,18 +31,26 @@ impl OpenRun {
         });
         let first = intervention.map_or(0, |intervention| intervention.step);
         let recent = first.max(now.saturating_sub(EMPHASIZED_STEPS))..=now;
-        let is_recent = |name: &str, timeline: &[(u32, VerdictStatus)]| {
-            !is_assumption(name)
-                && timeline.iter().any(|(step, status)| {
-                    *status == VerdictStatus::Violated && recent.contains(step)
-                })
-        };
-        if !run.verdict_timelines().any(|(name, timeline)| is_recent(name, timeline)) {
+
+        let mut violations = Vec::new();
+        for (name, timeline) in run.verdict_timelines().filter(|(name, _)| !is_assumption(name)) {
+            let violation = timeline
+                .iter()
+                .find(|(step, status)| *status == VerdictStatus::Violated && recent.contains(step));
+            violations.extend(violation.map(|(step, _)| (name, *step)));
+        }
+        violations
+    }
+
+    /// Returns the nodes that the verdicts of recent violations refer to.
+    pub(crate) fn cited_nodes(&self, space: &IdSpace) -> Vec<u32> {
+        let violations = self.recent_violations(space);
+        if violations.is_empty() {
             return Vec::new();
         }
         let cited = RefCell::new(Vec::new());
-        for mut property in run.properties(Language::English) {
-            if is_recent(property.name, property.timeline) {
+        for mut property in self.tree.current_run().properties(Language::English) {
+            if violations.iter().any(|(name, _)| *name == property.name) {
                 // Until names are applied, a verdict refers to each node by a placeholder.
                 replace_numbered("p", &mut property.verdict.why, &|process| {
                     let mut cited = cited.borrow_mut();
@@ -45,5 +62,42 @@ impl OpenRun {
             }
         }
         cited.into_inner()
+    }
+
+    /// Marks the contact that a node replaced in the step of a recent violation, if there is one.
+    pub(crate) fn mark_eviction(&self, space: &IdSpace, view: &mut IdSpaceView) {
+        // Only a tree has buckets, and comparing them takes a replay.
+        if !space.is_tree {
+            return;
+        }
+        let mut violations = self.recent_violations(space).into_iter();
+        let replacement = violations.find_map(|(_, step)| self.replacement(space, step));
+        let Some(Replacement { node, old, new }) = replacement else { return };
+
+        let peer = &mut view.nodes[node.0 as usize];
+        peer.pointers.push(PeerPointer { kind: PointerKind::Evicted, ..old });
+        for cell in peer.tables.iter_mut().flat_map(|table| &mut table.rows).flatten() {
+            // The entries that a lookup would use draw the eye to another bucket.
+            cell.is_used = false;
+            if cell.node == Some(new.to) {
+                cell.correction = Some(ProcessId(old.to).to_string());
+            }
+        }
+    }
+
+    /// Returns the change of a bucket in which one contact took the place of another in a step.
+    fn replacement(&self, space: &IdSpace, step: u32) -> Option<Replacement> {
+        let run = self.tree.current_run();
+        let node = run.log().step_record(step)?.event.process()?;
+        let contacts = |step| {
+            let state = run.engine_at(step);
+            let mut view = self.protocol().overlay(space, &state, None, Language::English);
+            view.nodes.swap_remove(node.0 as usize).pointers
+        };
+        let (before, after) = (contacts(step.checked_sub(1)?), contacts(step));
+
+        let old = *before.iter().find(|it| !after.contains(it))?;
+        let new = *after.iter().find(|it| it.index == old.index && !before.contains(it))?;
+        Some(Replacement { node, old, new })
     }
 }

@@ -17,13 +17,22 @@ impl OpenRun {
         let now = self.current_step();
         let oldest = now.saturating_sub(MAX_LOOKUP_STEPS);
         let Some(lookup) = lookup else { return oldest..=now };
-        let previous =
-            self.scenario().interventions.iter().rfind(|earlier| earlier.step < lookup.step);
+
+        // Others may find the new node only after some maintenance, as in Chord.
+        let earlier = self.scenario().interventions.iter().take_while(|it| it.step < lookup.step);
+        let previous = earlier.filter(|it| !self.is_maintenance(space, &it.action)).last();
         let tested = previous.filter(|previous| {
             self.is_accepted(previous.step)
                 && asked_to_join(&previous.action).is_some_and(|p| space.id(p) == lookup.key)
         });
         tested.map_or(lookup.step + 1, |join| join.step.max(oldest))..=now
+    }
+
+    /// True if an action is a request that neither names a key nor changes the membership.
+    fn is_maintenance(&self, space: &IdSpace, action: &Action) -> bool {
+        let Action::Input(_, request) = action else { return false };
+        let changes_membership = request == "leave" || asked_to_join(action).is_some();
+        !changes_membership && self.requested_key(space, action).is_none()
     }
 
     /// Returns the node that was asked to join last, unless a lookup has taken its place.

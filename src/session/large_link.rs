@@ -2,13 +2,23 @@
 
 use crate::OpenRun;
 use bivalent_engine::run::{IdSpace, Intervention};
-use bivalent_engine::sim::{Action, ProcessId};
+use bivalent_engine::sim::{Action, KeyedRng, ProcessId, RngStream};
 use bivalent_wire::fragment::{self, LinkEncoding};
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::overlay_size::SHARED_BUGS;
 
 /// The parameters whose suitable values do not depend on the number of nodes.
 const SHARED: [&str; 2] = ["b", "alpha"];
+
+/// Keys the random digits of [`padded`].
+const PADDING: u64 = 0x7061;
+
+/// Extends an identifier to 32 bits with random digits. With zeros, it would lie on the border of a
+/// prefix, and its owner might share few digits with it.
+fn padded(space: &IdSpace, id: u32, seed: u64) -> u32 {
+    let random = KeyedRng::keyed(seed, RngStream::Workload, id, PADDING).next_u32();
+    space.key_ref(id).0 | random.unbounded_shr(space.format.bits)
+}
 
 /// A join or a departure.
 #[derive(Clone, Copy)]
@@ -45,7 +55,7 @@ impl OpenRun {
         let (past, future) = all.split_at(all.partition_point(|it| it.step <= self.current_step()));
         let nearest_first = || past.iter().rev().chain(future);
         let id = |node: ProcessId| space.ids.get(node.0 as usize).copied();
-        let hexadecimal = |id: u32| format!("{:08x}", space.key_ref(id).0);
+        let hexadecimal = |id: u32| format!("{:08x}", padded(space, id, scenario.seed));
 
         let event = nearest_first().find_map(membership_event);
         let join_step = event.filter(|event| event.is_join).map_or(0, |join| join.step);
@@ -62,7 +72,8 @@ impl OpenRun {
             fields.extend(place.map(|place| format!("{field}={}", hexadecimal(place))));
         }
         if let Some((origin, key)) = lookup {
-            fields.push(format!("lookup={}.{}", hexadecimal(origin), hexadecimal(key)));
+            // The lookup starts at the next node, which padding could move beyond the prefix.
+            fields.push(format!("lookup={:08x}.{}", space.key_ref(origin).0, hexadecimal(key)));
         }
         fragment::write(LinkEncoding::Readable, scenario.protocol, &fields)
     }

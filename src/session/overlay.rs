@@ -1,10 +1,11 @@
 //! The identifier space of an overlay that runs on the common engine: its view, and changes to its nodes.
 
 use crate::OpenRun;
+use crate::join::asked_to_join;
 use bivalent_engine::run::{
     BranchCause, IdSpace, Parameter, Protocol, ProtocolText, RunError, Scenario,
 };
-use bivalent_engine::sim::ProcessId;
+use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
 use bivalent_protocols::parts::ID_SPACES;
 use bivalent_wire::identifiers::{IdSpaceView, LookupStatus};
 use bivalent_wire::words::Language;
@@ -44,6 +45,7 @@ impl OpenRun {
             view.route = self.explain_route(space, request, lookup, language);
         }
         view.cited = self.cited_nodes(space);
+        self.mark_eviction(space, &mut view);
         view.newcomer = self.newcomer(space, request);
         if view.cited.is_empty() && view.digit_bits.is_some() {
             // A lookup that misses the new node matters more than its join.
@@ -57,6 +59,33 @@ impl OpenRun {
         view.spread = self.spread(language);
         view.large_link = self.large_link(space, &view);
         IdSpaceView { format: space.format, is_tree: space.is_tree, lookup, ..view }
+    }
+
+    /// Returns the protocol's warnings about the settings. Some bugs of overlays need joining
+    /// nodes, and a member that joins again during the run counts as one.
+    pub(crate) fn settings_warnings(&self, language: Language) -> Vec<String> {
+        let Scenario { settings, processes, interventions, .. } = self.scenario();
+        let warnings = |settings| self.protocol().warnings(settings, *processes, language);
+        let Some(space) = self.id_space() else { return warnings(settings) };
+
+        let mut joining: ProcessSet = (space.members..*processes).map(ProcessId).collect();
+        for intervention in interventions {
+            let node = match &intervention.action {
+                Action::Recover(node, _) => Some(*node),
+                action => asked_to_join(action),
+            };
+            // A link may name a process that does not exist.
+            if let Some(node) = node.filter(|node| node.0 < *processes) {
+                joining.insert(node);
+            }
+        }
+
+        let ids: Vec<String> = joining.iter().map(|p| space.format.write(space.id(p))).collect();
+        let mut with_rejoins = settings.clone();
+        match with_rejoins.set(IdSpace::JOINS.name, &ids.join(",")) {
+            Ok(()) => warnings(&with_rejoins),
+            Err(_) => warnings(settings),
+        }
     }
 
     /// True if the current branch descends from an empty run that new identifiers have started.
@@ -203,6 +232,18 @@ mod tests {
         assert!(view.name(4) == "N45" && view.overlay.unwrap().nodes[4].is_member);
         let error = run.set_parameter(ADD_NODE, "45").unwrap_err().to_string();
         assert!(error.contains("two nodes have the identifier 45"), "{error}");
+    }
+
+    #[test]
+    fn bug_asks_for_a_join_only_if_no_node_joins_again() {
+        for bug in ["pastry?n=8&bug=announce", "chord?n=8&bug=blind"] {
+            for (actions, count) in
+                [("crash.6", 1), ("crash.6;recover.6", 0), ("ask.6.leave;30:ask.6.join", 0)]
+            {
+                let run = open_url(&format!("#v1/{bug}&do={actions}")).unwrap();
+                assert_eq!(run.settings_warnings(English).len(), count, "{bug} {actions}");
+            }
+        }
     }
 
     #[test]

@@ -102,3 +102,9 @@ fn unpromised_properties_are_searched_only_on_request() {
         assert!(text(&output.stdout).contains(reason), "{}", text(&output.stdout));
     }
 }
+
+#[test]
+fn one_hop_does_not_count_its_spare_nodes() {
+    let printed = text(&bivalent(&["run", "#v1/one-hop?nodes=1000"]).stdout);
+    assert!(printed.contains("\n1,000 nodes online\n"), "{printed}");
+}

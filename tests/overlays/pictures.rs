@@ -2,7 +2,7 @@
 
 use bivalent::draw::{
     PreviousFrame, Selection, Size, StageHighlights, StageLayout, StageScene, StageViewport,
-    SvgElement, draw_links, draw_process,
+    SvgElement, draw_links, draw_process, draw_routing_table,
 };
 use bivalent::export::Film;
 use bivalent::session::{Link, open_at_link_step};
@@ -12,6 +12,8 @@ use bivalent::words::Language::English;
 
 const PASTRY: &str = "pastry?ids=0010,0210,1020,1300,2001,2130,2210,2302,2320,2331,3110,3300";
 const ONE_HOP: &str = "one-hop?slices=3&units=2&ids=1,4,7,9,12,15,17,20,23,25,28,31,33,36,39,41,44,47,49,52,55,57,60,63";
+const KADEMLIA: &str =
+    "kademlia?ids=0000,0001,0010,0100,0101,0110,1000,1001,1010,1011,1101,1110&joins=1111";
 const DESK: Size = Size::new(600.0, 560.0);
 const PHONE: Size = Size::new(374.0, 320.0);
 /// The page lays out once before it knows its size.
@@ -267,4 +269,28 @@ fn table_of_a_join_fits_beside_the_ring_of_a_figure() {
     let svg = film.frame(film.poster, ColourTheme::Light).svg;
     // Columns that do not fit continue below, and repeat the headings of the rows.
     assert_eq!(svg.matches(">row 3<").count(), 1);
+}
+
+#[test]
+fn new_node_stays_labelled_during_the_lookup_that_tests_it() {
+    let chord = "chord?ids=1,8,14,21,32,38,42,48,51,56&joins=26&do=ask.1.lookup.54;9:ask.10.join;\
+        12:ask.10.stabilize;16:ask.3.stabilize;22:ask.0.lookup";
+    assert_shows(&format!("{chord}.26&at=27"), &["N26 joined"]);
+    let kademlia = format!("{KADEMLIA}&do=ask.4.lookup.1011;25:ask.12.join;60:ask.5.lookup.1111");
+    assert_shows(&format!("{kademlia}&at=66"), &["1111 joined"]);
+
+    let other_key = view(&format!("{chord}.40&at=27"));
+    assert_eq!(other_key.overlay.expect("it is an overlay").newcomer, None);
+}
+
+#[test]
+fn eviction_shows_its_bucket_in_the_tree_and_in_the_table() {
+    let link = format!("{KADEMLIA}&bug=evicts-live&do=ask.0.put.1111;next.0-1&at=2");
+    assert_shows(&link, &["bucket 0xxx of 1110", "evicted"]);
+
+    let table = draw_routing_table(&view(&link), DESK.width, English).expect("it has a table");
+    let mut texts = Vec::new();
+    collect_texts(&table.element, &mut texts);
+    assert!(texts[0].starts_with("1110: "), "{texts:?}");
+    assert!(texts.iter().any(|it| it == "0000, not 0100"), "{texts:?}");
 }

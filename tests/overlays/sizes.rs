@@ -59,7 +59,9 @@ fn link_to_a_large_overlay_keeps_the_lookup_but_not_the_table_sizes() {
         assert!(view.link.contains(settings), "{}", view.link);
         let route = view.route.expect(small);
         let first_digit = large.outline().ids[route.from as usize] >> 28;
-        assert_eq!((first_digit, route.key.as_str(), route.right), (6, "d4", true), "{small}");
+        // The keys have six or eight bits, and random ones follow.
+        assert_eq!((first_digit, route.at >> 26, route.right), (6, 0xd4 >> 2, true), "{small}");
+        assert_ne!(route.at << 8, 0, "{small}");
     }
 }
 
@@ -160,15 +162,35 @@ fn known_field_is_not_called_truncation() {
     }
 }
 
+/// True if the ring of a large overlay has an element of a class, in a square of this side.
+fn ring_has(large: &OverlaySession, side: f64, class: &str) -> bool {
+    fn has(element: &SvgElement, class: &str) -> bool {
+        element.attributes.iter().any(|it| it.1 == class)
+            || element.children.iter().any(|child| has(child, class))
+    }
+    let (view, outline) = (large.view(English), large.outline());
+    has(&draw_large_ring(&view, &outline, Size::new(side, side), English), class)
+}
+
 #[test]
 fn list_of_hops_does_not_cover_the_ring_of_a_phone() {
-    fn has_list(element: &SvgElement) -> bool {
-        element.attributes.iter().any(|it| it.1 == "id-ladder")
-            || element.children.iter().any(has_list)
+    for (small, phone) in [
+        ("kademlia?bits=4&ids=0101,1000&do=ask.0.lookup.1011", 300.0),
+        ("pastry?ids=0210,2331&do=ask.0.lookup.2332", 370.0),
+    ] {
+        let large = enlarged(small, 2000);
+        assert_eq!(
+            [700.0, phone].map(|side| ring_has(&large, side, "id-ladder")),
+            [true, false],
+            "{small}"
+        );
     }
-    let large = enlarged("kademlia?bits=4&ids=0101,1000&do=ask.0.lookup.1011", 2000);
-    let (view, outline) = (large.view(English), large.outline());
-    let is_listed =
-        |side| has_list(&draw_large_ring(&view, &outline, Size::new(side, side), English));
-    assert_eq!([700.0, 300.0].map(is_listed), [true, false]);
+}
+
+#[test]
+fn large_ring_labels_the_crash_that_it_carried_over() {
+    let large = enlarged("pastry?ids=0210,2331,3110&do=crash.1;ask.0.lookup.2332", 2000);
+    for side in [700.0, 370.0] {
+        assert!(ring_has(&large, side, "id-pill id-lost"), "{side}");
+    }
 }

@@ -6,7 +6,7 @@ use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::path::line_path;
 use crate::scene::text::{bold_width, capitalized};
 use crate::scene::wrap::wrap_text;
-use bivalent_wire::identifiers::{LookupStatus, PeerCell, PeerTable};
+use bivalent_wire::identifiers::{IdSpaceView, LookupStatus, PeerCell, PeerTable};
 use bivalent_wire::words::Language;
 use bivalent_wire::{RunView, say};
 
@@ -16,16 +16,20 @@ const CELL_PADDING: f64 = 8.0;
 /// The most by which a column is widened to fill the picture.
 const MAX_SPARE_WIDTH: f64 = 44.0;
 
-/// A longer table shows only the rows around the entry that a lookup uses.
+/// A longer table shows only the rows around the entry that a lookup uses, or else a stale one.
 const MAX_ROWS: usize = 12;
 
-/// Returns the node whose table a figure shows: one that joins, or else the sender of a lookup's
-/// latest hop, or its origin once it has ended.
+/// Returns the node whose table a figure shows: one that evicts a contact or joins, or else the
+/// sender of a lookup's latest hop, or its origin once it has ended.
 pub fn routing_node(run: &RunView) -> u32 {
-    if let Some(join) = run.overlay.as_ref().and_then(|space| space.join.as_ref()) {
+    let space = run.overlay.as_ref();
+    if let Some(eviction) = space.and_then(IdSpaceView::eviction) {
+        return eviction.node;
+    }
+    if let Some(join) = space.and_then(|space| space.join.as_ref()) {
         return join.node;
     }
-    let Some(lookup) = run.overlay.as_ref().and_then(|space| space.lookup.as_ref()) else {
+    let Some(lookup) = space.and_then(|space| space.lookup.as_ref()) else {
         return run.processes.iter().find(|node| !node.status.is_down()).map_or(0, |node| node.id);
     };
     let latest = lookup.hops.last().filter(|_| lookup.status == LookupStatus::Running);
@@ -63,8 +67,9 @@ fn is_used(row: &[PeerCell]) -> bool {
 
 /// Returns the headings and the rows, with their corrections.
 fn shown_rows(table: &PeerTable, language: Language) -> Vec<Vec<PeerCell>> {
-    let used = table.rows.iter().position(|row| is_used(row)).unwrap_or(0);
-    let end = (used + MAX_ROWS / 2).max(MAX_ROWS).min(table.rows.len());
+    let used = table.rows.iter().position(|row| is_used(row));
+    let stale = table.rows.iter().position(|row| row.iter().any(|cell| cell.correction.is_some()));
+    let end = (used.or(stale).unwrap_or(0) + MAX_ROWS / 2).max(MAX_ROWS).min(table.rows.len());
     let start = end.saturating_sub(MAX_ROWS);
     let ellipsis = || vec![PeerCell::heading("…")];
     let mut rows: Vec<Vec<PeerCell>> = vec![table.columns.iter().map(PeerCell::heading).collect()];

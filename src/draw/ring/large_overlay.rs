@@ -1,6 +1,6 @@
 //! Draws a large overlay with the parts that small ones use.
 
-use crate::scene::element::{SvgElement, path_element};
+use crate::scene::element::{SvgElement, circle_element, path_element};
 use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::ring_parts::{Hop, Line, NodeName, Prefixes, RingPainter, distance};
 use crate::scene::shape::Primitive;
@@ -20,6 +20,8 @@ const MAX_NAMED_NODES: usize = 64;
 const MIN_NAMED_HOP: f64 = 40.0;
 /// A longer route is not listed inside the ring.
 const MAX_LISTED_HOPS: usize = 8;
+/// More crashes than these are not labelled.
+const MAX_LABELLED_CRASHES: u64 = 3;
 /// Browsers draw larger arcs inexactly, so a ring that is magnified beyond this has no regions.
 const MAX_REGION_RADIUS: f64 = 100_000.0;
 
@@ -131,6 +133,7 @@ impl LargeOverlay<'_> {
             None => {}
         }
         self.hierarchy(&mut pen);
+        self.crashes(&mut pen);
         self.routing_entries(&mut pen);
         let mut named =
             route.map(|(route, hops)| self.route(&mut pen, route, hops)).unwrap_or_default();
@@ -172,6 +175,26 @@ impl LargeOverlay<'_> {
             }
         }
         path_element(class, path)
+    }
+
+    /// Labels a few crashed nodes, which would be invisible in a crowd.
+    fn crashes(&self, pen: &mut RingPainter) {
+        let is_crowded = self.visible.len() > MAX_NAMED_NODES;
+        let are_few = (1..=MAX_LABELLED_CRASHES).contains(&self.view.silent());
+        // One-Hop labels the node of its event itself.
+        if !is_crowded || !are_few || !self.view.arcs.is_empty() {
+            return;
+        }
+        let text = say!(self.language, "crashed", "已崩溃");
+        for node in self.visible.iter().filter(|node| !self.view.is_up(**node)) {
+            let at = (self.position)(*node);
+            // The route needs the inside of the ring.
+            let outside =
+                pen.near(at, &[pen.rim, pen.node_radius + 8.0], RingPainter::pill_half(&text));
+            pen.pill("id-lost", &text, &outside, at);
+            // The result of a lookup is often at the same spot, so this circle is wider.
+            pen.arrows.push(circle_element("id-subject", pen.node_radius + 7.0).translated_to(at));
+        }
     }
 
     /// Marks a node's routing entries. Its neighbours on the ring and in the plane get no arrows.
@@ -221,7 +244,12 @@ impl LargeOverlay<'_> {
             say!(language, "key", "键"),
             names.marked_key(&route.key, route.matched(count)),
         ));
-        pen.ladder(pen.point(f64::from(route.at) / FULL_TURN, 0.0), &rows)
+
+        let mut arrows = Vec::new();
+        for hop in &route.hops {
+            arrows.extend(pen.across(at(hop.from), at(hop.to), true).areas());
+        }
+        pen.ladder(f64::from(route.at) / FULL_TURN, &rows, &arrows)
     }
 
     /// Draws the first hops of a lookup, and returns the nodes on them.

@@ -101,9 +101,10 @@ pub(super) fn explained_hop(
             route.hops.iter().find(|hop| hop.to == node).map_or(route.shared, |hop| hop.shared);
         names.marked(node, route.bits.map_or(0, |_| shared))
     };
-    let table = match hop.rule.as_str() {
-        "bucket" => Some(xor_distances(language, names, route, hop)),
-        _ => route.tables.get(index).filter(|table| !table.rows.is_empty()).cloned(),
+    let is_by_xor = hop.rule == "bucket";
+    let table = match is_by_xor {
+        true => Some(xor_distances(language, names, route, hop)),
+        false => route.tables.get(index).filter(|table| !table.rows.is_empty()).cloned(),
     };
     let renderer = TableRenderer {
         language,
@@ -114,11 +115,16 @@ pub(super) fn explained_hop(
         onnode: None,
     };
     let units = (hop.distance + 500) / 1000;
+    let distance = match is_by_xor {
+        // The distance in the plane would be mistaken for the XOR distance beside it.
+        true => String::new(),
+        false => say!(language, "distance {units}", "距离 {units}"),
+    };
     RouteHop {
         number: index + 1,
         ends: [hop.from, hop.to].map(marked),
         rule: route.rule_title(hop, language),
-        distance: say!(language, "distance {units}", "距离 {units}"),
+        distance,
         why: hop.why.clone(),
         table: table.map(|table| renderer.render(&table)).unwrap_or_default(),
         is_open: true,

@@ -38,6 +38,8 @@ pub fn route_panel(
     let has_names = space.nodes.iter().any(|node| node.is_named);
     let has_slices = space.hierarchy().is_some();
     let route = match (&space.join, &space.lookup) {
+        // The bucket explains an eviction, and the lookup that caused it does not.
+        _ if space.eviction().is_some() => None,
         (Some(join), _) => Some(panel.join(join)),
         (_, lookup) => lookup.as_ref().map(|lookup| panel.lookup(lookup)),
     };

@@ -112,7 +112,8 @@ pub struct IdSpaceView {
     /// The latest join, if it is routed like a lookup and no lookup has started since.
     #[serde(default)]
     pub join: Option<JoinView>,
-    /// The process that was asked to join last, if no lookup has started since.
+    /// The process that was asked to join last, if no lookup has started since, except one of its
+    /// own identifier.
     #[serde(default)]
     pub newcomer: Option<u32>,
     /// The processes that the verdicts of recently violated properties cite.
@@ -201,6 +202,8 @@ pub enum PointerKind {
     Row,
     /// A contact in a bucket.
     Contact,
+    /// A contact that the node replaced in the step of a recent violation.
+    Evicted,
 }
 
 /// A part of the ring. It extends to the next region of the same level.

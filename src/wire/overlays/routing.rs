@@ -1,7 +1,7 @@
 //! The paths of messages in a small overlay: the hops of a lookup or a join, and the spread of a
 //! membership event.
 
-use crate::identifiers::{IdSpaceView, LookupTrace, PeerTable};
+use crate::identifiers::{IdSpaceView, LookupTrace, PeerTable, PointerKind};
 use crate::phrase;
 use crate::words::Phrase;
 use serde::{Deserialize, Serialize};
@@ -143,7 +143,23 @@ impl TrailStage {
     }
 }
 
+/// The loss of a contact from a bucket, by process numbers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Eviction {
+    /// The owner of the bucket.
+    pub node: u32,
+    pub contact: u32,
+}
+
 impl IdSpaceView {
+    /// Returns the eviction that a recent violation is about.
+    pub fn eviction(&self) -> Option<Eviction> {
+        (0..).zip(&self.nodes).find_map(|(node, peer)| {
+            let evicted = peer.pointers.iter().find(|it| it.kind == PointerKind::Evicted)?;
+            Some(Eviction { node, contact: evicted.to })
+        })
+    }
+
     /// Returns the latest lookup, unless a join has taken its place in the pictures.
     pub fn shown_lookup(&self) -> Option<&LookupTrace> {
         self.lookup.as_ref().filter(|_| self.join.is_none())
@@ -164,7 +180,8 @@ impl IdSpaceView {
     pub fn main_node(&self) -> Option<u32> {
         let joining = self.join.as_ref().map(|join| join.node).or(self.newcomer);
         let origin = self.lookup.as_ref().map(|lookup| lookup.origin);
-        self.cited.first().copied().or(joining).or(origin)
+        let evicting = self.eviction().map(|eviction| eviction.node);
+        evicting.or(self.cited.first().copied()).or(joining).or(origin)
     }
 
     /// Returns the number of leading digits that an identifier shares with the route's destination,

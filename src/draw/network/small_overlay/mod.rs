@@ -72,6 +72,12 @@ fn draw_fixed_parts(
     }
     painter.slow_nodes();
     painter.partition_sides(&mut looks);
+    if let Some(node) = painter.announced_newcomer() {
+        painter.newcomer(node);
+    }
+    if let Some(eviction) = space.eviction() {
+        painter.eviction(eviction);
+    }
     painter.stored_keys();
     if let Some(lookup) = space.shown_lookup() {
         painter.key_marker(lookup.key, space.matched_digits(), "id-sought");

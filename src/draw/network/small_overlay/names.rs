@@ -132,9 +132,9 @@ impl Painter<'_> {
     /// Returns a remark that stands above a member's name if there is room.
     fn role_note(&self, process: &ProcessView) -> Option<String> {
         let (space, language) = (self.space, self.language);
-        if space.join.as_ref().map(|join| join.node).or(space.newcomer) == Some(process.id)
-            && space.cited.is_empty()
-        {
+        let newcomer = space.join.as_ref().map(|join| join.node).or(space.newcomer);
+        let is_announced = self.announced_newcomer().is_some();
+        if newcomer == Some(process.id) && !is_announced && space.cited.is_empty() {
             return Some(say!(language, "new", "新节点"));
         }
         if self.pen.is_compact() && !space.cited.contains(&process.id) {

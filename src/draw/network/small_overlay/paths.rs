@@ -82,6 +82,37 @@ impl<'a> Painter<'a> {
         self.pen.encircle("id-result", point(join.node));
     }
 
+    /// Returns the node that has just joined, unless its route, the spread of its join or a
+    /// violation is drawn.
+    pub(super) fn announced_newcomer(&self) -> Option<usize> {
+        let space = self.space;
+        if space.join.is_some() || space.spread.is_some() || !space.cited.is_empty() {
+            return None;
+        }
+        let node = space.newcomer? as usize;
+        (space.nodes[node].is_member && self.is_up(node)).then_some(node)
+    }
+
+    /// Says beside a node that it has joined.
+    pub(super) fn newcomer(&mut self, node: usize) {
+        let (name, at) = (self.name(node), self.picture.points[node]);
+        let text = say!(self.language, "{name} joined", "{name} 已加入");
+        let half = RingPainter::pill_half(&text);
+
+        let gaps = [12.0, 28.0, 44.0, 60.0].map(|gap| -self.pen.node_radius - gap);
+        let mut centres = self.pen.near(at, &gaps, half);
+        // The arrows of a tree are in its lanes.
+        if !self.space.is_tree {
+            let arrows = self.arrow_areas();
+            centres.retain(|centre| {
+                let area = Rect::from_centre(*centre, half.width, half.height);
+                !arrows.iter().any(|arrow| arrow.intersects(&area))
+            });
+        }
+        self.pen.pill("id-supply", &text, &centres, at);
+        self.pen.encircle("id-selected", at);
+    }
+
     /// Draws the hops of the latest lookup, and circles around its result and the true owner.
     pub(super) fn lookup(&mut self) {
         let (space, points) = (self.space, &self.picture.points);

@@ -124,8 +124,9 @@ impl<'a> Painter<'a> {
     /// Draws the fingers, routing table or bucket contacts of the selected node.
     pub(super) fn routing_entries(&mut self) {
         let Some(node) = self.selected else { return };
-        let is_entry =
-            |it: &&PeerPointer| !matches!(it.kind, PointerKind::Successor | PointerKind::Leaf);
+        let is_entry = |it: &&PeerPointer| {
+            matches!(it.kind, PointerKind::Finger | PointerKind::Row | PointerKind::Contact)
+        };
         let entries: Vec<&PeerPointer> = self.pointers(node).filter(is_entry).collect();
         for to in (0..self.space.nodes.len()).filter(|to| *to != node) {
             let same: Vec<_> = entries.iter().filter(|it| it.to as usize == to).collect();

@@ -8,6 +8,8 @@ use crate::scene::geometry::{Point, Size, lerp};
 use crate::scene::path::line_path;
 use crate::scene::ring_parts::{RingPainter, distance};
 use crate::scene::shape::Primitive;
+use bivalent_wire::routing::Eviction;
+use bivalent_wire::say;
 
 /// An edge is labelled with its bit only if it is at least this long.
 const MIN_LABELLED_EDGE: f64 = 26.0;
@@ -38,10 +40,11 @@ impl Painter<'_> {
     }
 
     pub(super) fn tree(&mut self) {
-        let selected = self.selected.map(|node| self.space.nodes[node].id);
-        if let Some(id) = selected {
-            self.buckets(id);
+        if let Some(node) = self.selected {
+            self.buckets(self.space.nodes[node].id);
         }
+        let evicting = self.space.eviction().map(|eviction| eviction.node as usize);
+        let owner = self.selected.or(evicting).map(|node| self.space.nodes[node].id);
         let bits = self.space.format.bits;
         let (mut edges, mut path) = (String::new(), String::new());
         let mut level = vec![(0, self.layout.origin)];
@@ -49,7 +52,7 @@ impl Painter<'_> {
             for (parent, from) in std::mem::take(&mut level) {
                 for prefix in [2 * parent, 2 * parent + 1] {
                     let Some(to) = self.vertex(prefix, depth) else { continue };
-                    let is_chosen = selected
+                    let is_chosen = owner
                         .or(self.space.destination())
                         .is_some_and(|id| id >> (bits - depth) == prefix);
                     *if is_chosen { &mut path } else { &mut edges } += &line_path(from, to);
@@ -64,7 +67,7 @@ impl Painter<'_> {
         }
         self.pen.shapes.push(path_element("id-edges", edges));
         self.pen.shapes.push(
-            path_element("id-edges id-own", path).with_class_if(selected.is_none(), "id-to-key"),
+            path_element("id-edges id-own", path).with_class_if(owner.is_none(), "id-to-key"),
         );
         self.pen.shapes.push(circle_element("id-root", 4.0).translated_to(self.layout.origin));
         for (node, at) in self.picture.points.iter().enumerate() {
@@ -75,27 +78,26 @@ impl Painter<'_> {
         }
     }
 
+    /// Shades the bucket that has lost a contact, and labels both.
+    pub(super) fn eviction(&mut self, Eviction { node, contact }: Eviction) {
+        let (node, contact, language) = (node as usize, contact as usize, self.language);
+        let (space, at) = (self.space, self.picture.points[contact]);
+        self.pen.pill("id-lost", &say!(language, "evicted", "被替换"), &[], at);
+
+        let id = space.nodes[contact].id;
+        let depth = space.format.bits - (id ^ space.nodes[node].id).ilog2();
+        let prefix = id >> (space.format.bits - depth);
+        let Some(top) = self.shade_bucket(prefix, depth) else { return };
+        let (owner, bucket) = (self.name(node), self.bucket_name(prefix, depth));
+        let text = say!(language, "bucket {bucket} of {owner}", "{owner} 的 k 桶 {bucket}");
+        self.pen.pill("", &text, &[top], top);
+    }
+
     /// Shades the subtrees that branch off the path to `id`. Each is one of that node's buckets.
     fn buckets(&mut self, id: u32) {
-        let (layout, bits) = (self.layout, self.space.format.bits);
-        let margin = 0.42 / self.space.nodes.len() as f64;
-        let outside = self.picture.viewport.radius + 4.0;
-        for depth in 1..=layout.depth {
-            let prefix = (id >> (bits - depth)) ^ 1;
-            let (Some((first, last)), Some(top)) =
-                (self.span(prefix, depth), self.vertex(prefix, depth))
-            else {
-                continue;
-            };
-            let (first, last) = (first - margin, last + margin);
-            let mut corners = vec![layout.point(first, outside), layout.point(last, outside)];
-            corners.push(layout.point(last, -outside));
-            corners.extend((depth < layout.depth).then_some(top));
-            corners.push(layout.point(first, -outside));
-            self.pen.shapes.push(shape_element(&Primitive::Polygon(corners), "id-bucket"));
-            let rest =
-                if bits > 8 { "…".to_owned() } else { "x".repeat((bits - depth) as usize) };
-            let name = format!("{prefix:0width$b}{rest}", width = depth as usize);
+        for depth in 1..=self.layout.depth {
+            let prefix = (id >> (self.space.format.bits - depth)) ^ 1;
+            let Some(top) = self.shade_bucket(prefix, depth) else { continue };
             let beside = |_: &RingPainter, half: Size| {
                 let (x, y) = (half.width + 7.0, half.height + 2.0);
                 vec![
@@ -104,9 +106,32 @@ impl Painter<'_> {
                     Point::new(top.x, top.y + 2.0 * y),
                 ]
             };
-            if depth < layout.depth {
-                self.pen.label("id-chosen", &[name], &beside);
+            if depth < self.layout.depth {
+                self.pen.label("id-chosen", &[self.bucket_name(prefix, depth)], &beside);
             }
         }
+    }
+
+    /// Shades the subtree below a vertex, and returns the vertex, if any node is below it.
+    fn shade_bucket(&mut self, prefix: u32, depth: u32) -> Option<Point> {
+        let layout = self.layout;
+        let ((first, last), top) = (self.span(prefix, depth)?, self.vertex(prefix, depth)?);
+        let margin = 0.42 / self.space.nodes.len() as f64;
+        let (first, last) = (first - margin, last + margin);
+        let outside = self.picture.viewport.radius + 4.0;
+
+        let mut corners = vec![layout.point(first, outside), layout.point(last, outside)];
+        corners.push(layout.point(last, -outside));
+        corners.extend((depth < layout.depth).then_some(top));
+        corners.push(layout.point(first, -outside));
+        self.pen.shapes.push(shape_element(&Primitive::Polygon(corners), "id-bucket"));
+        Some(top)
+    }
+
+    /// Returns the identifiers below a vertex, such as `01xx`.
+    fn bucket_name(&self, prefix: u32, depth: u32) -> String {
+        let bits = self.space.format.bits;
+        let rest = if bits > 8 { "…".to_owned() } else { "x".repeat((bits - depth) as usize) };
+        format!("{prefix:0width$b}{rest}", width = depth as usize)
     }
 }

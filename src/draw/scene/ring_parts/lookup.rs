@@ -5,7 +5,7 @@ use super::{Line, NodeName, RingPainter, distance, towards};
 use crate::scene::element::{
     circle_element, group_element, path_element, rect_element, text_element,
 };
-use crate::scene::geometry::{Point, Rect, Size};
+use crate::scene::geometry::{Point, Rect, Size, vector_length};
 use bivalent_wire::routing::Transit;
 
 const DIAMOND: &str = "M0-6L6 0L0 6L-6 0z";
@@ -14,8 +14,12 @@ const MIN_LABELLED_HOP: f64 = 100.0;
 /// The height of a row of [`RingPainter::ladder`], and the width of its headings.
 const LADDER_PITCH: f64 = 18.0;
 const LADDER_INDENT: f64 = 46.0;
-/// The room between a ladder and the ring.
-const LADDER_MARGIN: f64 = 24.0;
+/// The room between a ladder's corners and the ring.
+const LADDER_MARGIN: f64 = 12.0;
+/// The room between a ladder and an arrow, for half of the arrow's label.
+const LADDER_CLEARANCE: f64 = 10.0;
+/// The directions in which a ladder may lie from the centre, in turns from the key, the best first.
+const LADDER_TURNS: [f64; 8] = [0.5, 0.375, 0.625, 0.25, 0.75, 0.125, 0.875, 0.0];
 
 pub struct Hop {
     pub ends: (Point, Point),
@@ -51,24 +55,32 @@ impl RingPainter {
         self.arrows.push(arrow.with_class_if(transit == Transit::InFlight, "id-in-flight"));
     }
 
-    /// Lists a route's names below each other, across the centre from its key. This shows the growing
-    /// prefix of hops that are too short to see. Each name's note is its heading. Returns false if
-    /// there is no room.
-    pub fn ladder(&mut self, key: Point, names: &[NodeName]) -> bool {
+    /// Lists a route's names below each other, inside the ring and away from the angle of its `key`.
+    /// This shows the growing prefix of hops that are too short to see. Each name's note is its
+    /// heading. Returns false if there is no room beside the route's `arrows`.
+    pub fn ladder(&mut self, key: f64, names: &[NodeName], arrows: &[Rect]) -> bool {
         let bare = |name: &NodeName| NodeName { note: None, ..name.clone() };
         let widest = names.iter().map(|name| bare(name).half().width).fold(0.0, f64::max);
         let half = Size::new(
             widest + LADDER_INDENT / 2.0 + 6.0,
             names.len() as f64 * LADDER_PITCH / 2.0 + 5.0,
         );
-        // A box as wide as the ring would hide the route that it explains.
-        if half.width + LADDER_MARGIN > self.radius {
+        let room = self.radius - vector_length(Point::new(half.width, half.height)) - LADDER_MARGIN;
+        if room < 0.0 {
             return false;
         }
-        let room = self.radius - half.width.max(half.height) - LADDER_MARGIN;
-        let away = room.clamp(0.0, self.radius * 0.45);
-        let centre = towards(self.centre, key, -away);
-        let Some(area) = self.reserve(half, &[centre]) else { return false };
+
+        let mut centres = Vec::new();
+        for away in [room.min(self.radius * 0.45), room] {
+            centres.extend(LADDER_TURNS.map(|turn| self.point(key + turn, away - self.radius)));
+        }
+        centres.retain(|centre| {
+            let area =
+                Rect::from_centre(*centre, half.width, half.height).grown_by(LADDER_CLEARANCE);
+            !arrows.iter().any(|arrow| arrow.intersects(&area))
+        });
+        let Some(area) = self.reserve(half, &centres) else { return false };
+
         self.labels.push(rect_element("id-ladder", area, 6.0));
         for (row, name) in (0..).zip(names) {
             let y = area.min.y + 5.0 + (f64::from(row) + 0.5) * LADDER_PITCH;

@@ -42,6 +42,7 @@ impl Narrator<'_> {
         let second = run.screen.pictures.get(1).copied().filter(|view| view.is_available(run));
         let is_long = run.step > MAX_GLANCED_STEPS;
         match &run.overlay {
+            Some(space) if space.eviction().is_some() => with_network(ViewKind::Inspector),
             Some(space) if space.destination().is_some() && !has_fault => {
                 with_network(ViewKind::Inspector)
             }
