@@ -277,6 +277,14 @@ fn run_that_never_terminates_names_its_own_reason() {
 
 #[test]
 #[ignore = "slow"]
+fn stall_at_an_unfilled_gap_names_the_gap() {
+    let mut all = findings("pbft?n=6&clients=2&bug=no-null", 20_000);
+    let found = all.find(Counterexample::is_conclusive).expect("a run stalls");
+    assert!(found.cause.starts_with("A new view left sequence number"), "{}", found.cause);
+}
+
+#[test]
+#[ignore = "slow"]
 fn pbft_livelocks_while_each_primary_is_delayed() {
     let found = nontermination("pbft", 0).expect("the views keep changing");
     assert_eq!(found.kind, FindingKind::ReplayedLoop);

@@ -82,6 +82,27 @@ fn counterexample_has_three_processes_and_plays_on_until_agreement_fails() {
 }
 
 #[test]
+fn finding_without_a_recognized_cause_names_the_injected_bug() {
+    let cause = |link: &str| shown(&open(link).expect("it opens")).finding.cause;
+
+    let with_evidence = cause("#v1/register?n=3&bug=no-wait");
+    assert!(with_evidence.starts_with("Injected bug: writes do not wait"), "{with_evidence}");
+    assert!(with_evidence.contains("read 0"), "{with_evidence}");
+
+    // The headline already names both decisions.
+    let alone = cause("#v1/ben-or?n=3&bug=one-is-enough");
+    assert_eq!(alone, "Injected bug: one vote is enough to decide.");
+
+    let stall = cause("#v1/ben-or?bug=no-coin");
+    assert!(stall.starts_with("Injected bug: no coin flips"), "{stall}");
+    assert!(stall.contains("neither value gets enough votes"), "{stall}");
+
+    let recognized = cause("#v1/register?n=3&bug=own-copy");
+    assert!(recognized.contains("read only its own replica"), "{recognized}");
+    assert!(!recognized.contains("Injected bug"), "{recognized}");
+}
+
+#[test]
 fn values_that_a_search_makes_up_are_letters_or_small() {
     for (link, request) in [
         ("paxos?n=3&proposers=0&learn=off&bug=ignore-votes", "propose.X"),

@@ -107,7 +107,7 @@ impl SearchReport {
             let (first, rest) = told.split_at(first_sentence(told).len());
             text += &(line(first) + &line(rest.trim()));
         } else if evidence.prior.is_none() || finding.is_some() {
-            text += &result_table::format_summary(&self.summarize(run, evidence, language));
+            text += &result_table::format_summary(&self.summarize(run, language));
         }
         text += &cause::format_key_lines(evidence.violation.as_ref(), language);
         if let Some(table) = self.status.table.as_ref().filter(|_| arguments.details) {
@@ -126,16 +126,13 @@ impl SearchReport {
         text
     }
 
-    fn summarize(&self, run: &Session, evidence: &Evidence, language: Language) -> SearchSummary {
+    fn summarize(&self, run: &mut Session, language: Language) -> SearchSummary {
         let ExplorationStatus { finding, table, simulated, is_stuck, .. } = &self.status;
         match (&self.summary, finding.as_deref(), table) {
             (Some(summary), ..) => summary.clone(),
-            (_, Some(found), _) => match &evidence.violation {
-                Some(violation) => {
-                    SearchSummary::of_finding(&found.clone().with_cause(violation, language))
-                }
-                None => SearchSummary::of_finding(found),
-            },
+            (_, Some(found), _) => SearchSummary::of_finding(
+                &found.clone().explained_by(&run.view(language), language),
+            ),
             _ if *is_stuck => SearchSummary::stuck(language),
             (.., Some(table)) => SearchSummary::of_table(
                 table,

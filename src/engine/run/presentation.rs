@@ -471,6 +471,12 @@ pub trait ProtocolText: Protocol {
         None
     }
 
+    /// Says in a sentence how an injected bug keeps a run from progressing. The state is that of a
+    /// run that has long stalled, but would not have without the bug.
+    fn explain_stall(&self, _: &dyn GlobalState<Self::Process>, _: Language) -> Option<String> {
+        None
+    }
+
     /// Says in a sentence why the processes decided as they did, if a fault explains it.
     fn explain_decision(&self, _: &dyn GlobalState<Self::Process>, _: Language) -> Option<String> {
         None

@@ -84,7 +84,7 @@ impl Driver<'_> {
     /// Returns a row for each property of the run. Searches for the goals of reachability properties.
     pub(super) fn property_rows(&self, evidence: Evidence, language: Language) -> Vec<PropertyRow> {
         let monitors = self.run.tree().current_run().state().monitors().iter();
-        let is_dormant = !self.dormant_bug_warnings(language).is_empty();
+        let dormant = self.dormant_bug_warnings(language).join(language.gap());
         let reads_clocks = self.system_model().reads_clocks;
         let vacuous = self.vacuous_conclusion(evidence);
         let conclude = |monitor: &dyn Monitor<AnyProcess>| {
@@ -104,14 +104,18 @@ impl Driver<'_> {
                 (Holds | NotProved, _) | (Refuted, Some(UNREACHED)) if reads_clocks => {
                     (NotProved, Some(STILL_CLOCKS))
                 }
-                (Holds, _) if is_dormant => (NotProved, Some(DORMANT_BUG)),
+                (Holds, _) if !dormant.is_empty() => (NotProved, Some(DORMANT_BUG)),
                 (Holds, _) if self.is_static_overlay() => (NotChecked, Some(STATIC_OVERLAY)),
                 (Holds | Reached, _) if is_unlike_python => (NotProved, Some(UNLIKE_PYTHON)),
                 (Holds, _) if let Some(conclusion) = vacuous => conclusion,
                 other => other,
             };
-            // The editor has not run the steps of the search, and so may lack their warning.
-            let detail = difference.as_deref().filter(|_| note == Some(UNLIKE_PYTHON));
+            let detail = match note {
+                // The editor has not run the steps of the search, and so may lack their warning.
+                Some(UNLIKE_PYTHON) => difference.as_deref(),
+                Some(DORMANT_BUG) => Some(dormant.as_str()),
+                _ => None,
+            };
             let sentences: Vec<_> =
                 note.map(|it| it.say(language)).into_iter().chain(detail).collect();
             PropertyRow {

@@ -104,14 +104,11 @@ fn is_violation(finding: &Counterexample, run: &OpenRun) -> bool {
         })
 }
 
-/// Gives a finding the headline and the cause of the violation with which `run` ends.
+/// Gives a finding the headline and the cause that its replay `run` shows.
 pub(super) fn with_cause(
     finding: Counterexample,
     run: &mut OpenRun,
     language: Language,
 ) -> Counterexample {
-    match run.view(language).script.violation {
-        Some(violation) => finding.with_cause(&violation, language),
-        None => finding,
-    }
+    finding.explained_by(&run.view(language), language)
 }

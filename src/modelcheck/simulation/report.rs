@@ -1,11 +1,11 @@
 //! The results of a simulation as text.
 
 use super::assumptions::Broken;
-use super::recovery::STALL_STEPS;
+use super::recovery::{RECOVERY_STEPS, STALL_STEPS};
 use super::run::Run;
 use super::{Ending, Finding, Simulation, replay};
 use crate::flp::LOOP_REPETITIONS;
-use bivalent_engine::run::{Protocol, describe_action};
+use bivalent_engine::run::{Protocol, ProtocolText, describe_action};
 use bivalent_engine::sim::{Action, ProcessSet, ProcessStatus};
 use bivalent_session::blocked_reason;
 use bivalent_session::describe::event_view;
@@ -111,7 +111,9 @@ impl Simulation<'_> {
         let assumption = broken_assumption
             .as_ref()
             .map(|it| say!(language, "The algorithm assumes that {it}.", "该算法假设{it}。"));
-        let cause = self.describe_cause(finding, language);
+        let is_stalled_by_bug = kind == FindingKind::Stall && is_rule_at_fault;
+        let effect = is_stalled_by_bug.then(|| self.describe_stall(run, language)).flatten();
+        let cause = effect.unwrap_or_else(|| self.describe_cause(finding, language));
         let evidence = describe_evidence(finding, language).unwrap_or_default();
         let why = join_sentences(&[&cause, &assumption.unwrap_or_default(), &evidence], language);
         // A run without a proposed value has stalled before any adversary is tried.
@@ -146,6 +148,14 @@ impl Simulation<'_> {
             background: background.to_owned(),
             ..Counterexample::default()
         }
+    }
+
+    /// Says how the injected bug stalls the run, if the protocol recognizes it.
+    fn describe_stall(&self, run: &Run, language: Language) -> Option<String> {
+        // The counterexample may end before the processes have reacted to its last fault.
+        let mut late = run.clone();
+        late.run(RECOVERY_STEPS);
+        self.open.protocol().explain_stall(late.engine(), language)
     }
 
     /// Says why the run fails, in the protocol's terms.

@@ -341,6 +341,10 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explain_blocking(&TypedState(all), waiting, language),)* }
             }
 
+            fn explain_stall(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<String> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explain_stall(&TypedState(all), language),)* }
+            }
+
             fn explain_decision(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<String> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explain_decision(&TypedState(all), language),)* }
             }

@@ -22,6 +22,7 @@
 //! Each injected bug omits one rule. `no-coin` is a deterministic protocol, to which the FLP theorem
 //! applies.
 
+mod causes;
 pub mod messages;
 mod picture;
 pub mod process;
@@ -268,6 +269,14 @@ impl ProtocolText for BenOr {
 
     fn goal(&self, _: &Scenario, all: &dyn GlobalState<Self::Process>) -> Goal {
         Goal::new(Purpose::Decision).with_quorum(Consensus::quorum_size(all), all.processes())
+    }
+
+    fn explain_stall(
+        &self,
+        all: &dyn GlobalState<Self::Process>,
+        language: Language,
+    ) -> Option<String> {
+        causes::explain_stall(all, language)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -2,12 +2,12 @@
 
 use crate::peers::causes::{state, survivor};
 use crate::peers::{Output, PeerProcess, name};
-use bivalent_engine::run::{Cause, Trace, Transfer};
+use bivalent_engine::run::{Cause, Trace, Transfer, Trigger};
 use bivalent_engine::sim::{Process, ProcessId};
 use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{Bug, ChordNode, Message};
-use bivalent_wire::say;
 use bivalent_wire::words::Language;
+use bivalent_wire::{phrase, say};
 
 type Run<'a> = Trace<'a, PeerProcess<ChordNode>>;
 type Received<'a> = Transfer<'a, <PeerProcess<ChordNode> as Process>::Message>;
@@ -63,6 +63,7 @@ fn mistake(run: &Run<'_>, received: &Received<'_>, language: Language) -> Option
         (Message::Neighbours(Some(closer), _), _)
             if *closer == new.0 && new != from && !is_live(closer) =>
         {
+            let departure = describe_departure(run, new, step, language).unwrap_or_default();
             Some(Cause::new(
                 say!(
                     language,
@@ -71,8 +72,8 @@ fn mistake(run: &Run<'_>, received: &Received<'_>, language: Language) -> Option
                 ),
                 say!(
                     language,
-                    "{from} named {new} as its predecessor, and {node} gave up another entry of its list for it. The corrected rule first asks {new}.",
-                    "{from} 说自己的前驱是 {new}，{node} 便为它放弃了列表中的另一项。修正后的规则会先询问 {new}。"
+                    "{from} named {new}{departure} as its predecessor, and {node} gave up another entry of its list for it. The corrected rule first asks {new}.",
+                    "{from} 说自己的前驱是 {new}{departure}，{node} 便为它放弃了列表中的另一项。修正后的规则会先询问 {new}。"
                 ),
             ))
         }
@@ -103,6 +104,28 @@ fn mistake(run: &Run<'_>, received: &Received<'_>, language: Language) -> Option
         }
         _ => None,
     }
+}
+
+/// Says whether a node crashed or left, before `step` or after it, as a clause that follows its name.
+fn describe_departure(
+    run: &Run<'_>,
+    node: ProcessId,
+    step: u32,
+    language: Language,
+) -> Option<&'static str> {
+    let mut own_steps = run.steps.iter().rev().filter(|it| it.process == node);
+    let clause = own_steps.find_map(|it| {
+        let has_crashed = matches!(it.trigger, Trigger::Crash);
+        let has_left = it.outputs.contains(&&Output::Left);
+        match it.number < step {
+            true if has_crashed => Some(phrase!(", which had crashed,", "（它已经崩溃）")),
+            true if has_left => Some(phrase!(", which had left,", "（它已经离开）")),
+            false if has_crashed => Some(phrase!(", which later crashed,", "（它后来崩溃了）")),
+            false if has_left => Some(phrase!(", which later left,", "（它后来离开了）")),
+            _ => None,
+        }
+    })?;
+    Some(clause.say(language))
 }
 
 /// Returns the timeouts that removed a live member from a successor list.

@@ -584,6 +584,14 @@ impl ProtocolText for Pbft {
         fixed.say(language).to_owned()
     }
 
+    fn explain_stall(
+        &self,
+        all: &dyn GlobalState<Self::Process>,
+        language: Language,
+    ) -> Option<String> {
+        super::causes::explain_stall(all, language)
+    }
+
     fn find_cause<'a>(
         &self,
         trace: impl FnOnce() -> Trace<'a, Self::Process>,

@@ -24,4 +24,5 @@ pub(crate) mod roles;
 pub(crate) mod rounds;
 pub mod screen;
 pub mod service;
+pub(crate) mod stale_read;
 pub(crate) mod versions;

@@ -1,11 +1,11 @@
 //! The result of a search in two lines: its outcome, and then its cause or its reach.
 
 use super::schedule::UNLIMITED;
-use crate::property::{NO_ERRORS, as_noun};
+use crate::property::{AGREEMENT, NO_ERRORS, as_noun};
 use crate::words::{Language, Phrase, first_sentence, group_digits, join_sentences, list, one_of};
 use crate::{
-    Counterexample, Coverage, FaultBudget, LossBound, PropertyResult, PropertyRow, ResultTable,
-    SearchScope, SimulatedRuns, ViolationView, phrase, say,
+    Counterexample, Coverage, FaultBudget, FindingKind, LossBound, PropertyResult, PropertyRow,
+    ResultTable, RunView, SearchScope, SimulatedRuns, ViolationView, phrase, say,
 };
 
 const NO_PROOF: Phrase =
@@ -109,11 +109,39 @@ impl SearchSummary {
 }
 
 impl Counterexample {
-    /// Takes the headline and the cause from the violation of its replay. A violation that precedes
-    /// the counterexample is not its own.
-    pub fn with_cause(self, violation: &ViolationView, language: Language) -> Self {
+    /// Takes the headline and the cause from the view of its replay. If the protocol recognizes no
+    /// cause, the injected bug that is at fault stands in for it.
+    pub fn explained_by(self, replay: &RunView, language: Language) -> Self {
+        let violation = replay.script.violation.as_ref().filter(|it| self.ends_in(it));
+        let finding = match violation {
+            Some(violation) => self.with_cause(violation, language),
+            None => self,
+        };
+
+        let has_cause = violation.is_some_and(|it| it.cause.is_some());
+        // The adversary's delays keep the correct algorithm from deciding too.
+        let is_due_to_bug = finding.is_rule_at_fault && finding.kind != FindingKind::ReplayedLoop;
+        if has_cause || !is_due_to_bug {
+            return finding;
+        }
+
+        let bugs = replay.broken_rules.iter().map(|bug| bug.title.as_str());
+        let bugs: Vec<_> = bugs.map(|bug| say!(language, "{bug}.", "{bug}。")).collect();
+        let repeats_headline = violation.is_some_and(|it| has_only_decisions(it, replay));
+        let evidence = if repeats_headline { "" } else { &finding.cause };
+        Self { cause: join_sentences(&[&bugs.join(language.gap()), evidence], language), ..finding }
+    }
+
+    /// True if the violation is this counterexample's own, and does not precede it.
+    fn ends_in(&self, violation: &ViolationView) -> bool {
         let start = self.last_step.saturating_sub(self.steps);
-        if self.is_liveness || start > 0 && violation.step <= start {
+        let is_earlier = start > 0 && violation.step <= start;
+        !self.is_liveness && !is_earlier
+    }
+
+    /// Takes the headline and the cause from the violation of its replay, if that is its own.
+    pub fn with_cause(self, violation: &ViolationView, language: Language) -> Self {
+        if !self.ends_in(violation) {
             return self;
         }
         let ViolationView { title, explanation, data_flow, .. } = violation;
@@ -127,6 +155,13 @@ impl Counterexample {
             ..self
         }
     }
+}
+
+/// True if the only evidence of a violation is the two decisions that its title names.
+fn has_only_decisions(violation: &ViolationView, replay: &RunView) -> bool {
+    let Some(agreement) = replay.lanes.iter().find(|it| it.name == AGREEMENT) else { return false };
+    let decides_once = replay.processes.iter().any(|it| it.decided.is_some());
+    decides_once && matches!(agreement.witness[..], [_, second] if second == violation.step)
 }
 
 /// Returns a row that keeps the others from counting as a proof.
