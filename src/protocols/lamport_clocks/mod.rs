@@ -19,6 +19,7 @@
 //! There are two injected bugs: `no-jump` sets the clock to at least Tm instead of above it, and
 //! `no-tick` omits IR1. The monitor computes its own vector clocks and detects both.
 
+mod causes;
 pub mod messages;
 pub mod process;
 #[cfg(test)]
@@ -153,6 +154,14 @@ impl Protocol for LamportClocks {
 }
 
 impl ProtocolText for LamportClocks {
+    fn find_cause<'a>(
+        &self,
+        trace: impl FnOnce() -> bivalent_engine::run::Trace<'a, Self::Process>,
+        language: Language,
+    ) -> Option<bivalent_engine::run::Cause> {
+        causes::find(&trace(), language)
+    }
+
     fn process_summary(
         &self,
         process: &LamportProcess,

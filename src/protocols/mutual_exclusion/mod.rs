@@ -26,6 +26,7 @@
 //! `scheduler`, p0 grants requests in arrival order: the paper's example of how arrival order
 //! differs from happened-before.
 
+mod causes;
 pub mod messages;
 mod picture;
 pub mod process;
@@ -239,6 +240,14 @@ impl Protocol for MutualExclusion {
 }
 
 impl ProtocolText for MutualExclusion {
+    fn find_cause<'a>(
+        &self,
+        trace: impl FnOnce() -> bivalent_engine::run::Trace<'a, Self::Process>,
+        language: Language,
+    ) -> Option<bivalent_engine::run::Cause> {
+        causes::find(&trace(), language)
+    }
+
     fn process_summary(
         &self,
         it: &MutexProcess,

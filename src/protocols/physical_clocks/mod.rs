@@ -16,6 +16,7 @@
 //! every process has heard from every other, directly or indirectly. Here the processes form a line
 //! with the fastest clock at one end, which approaches the bound.
 
+mod causes;
 pub mod messages;
 mod picture;
 pub mod process;
@@ -163,6 +164,14 @@ fn signed(by: i64) -> String {
 }
 
 impl ProtocolText for PhysicalClocks {
+    fn find_cause<'a>(
+        &self,
+        trace: impl FnOnce() -> bivalent_engine::run::Trace<'a, Self::Process>,
+        language: Language,
+    ) -> Option<bivalent_engine::run::Cause> {
+        causes::find(&trace(), language)
+    }
+
     fn process_summary(
         &self,
         it: &Node,

@@ -19,6 +19,7 @@
 //! would require agreement on the new primary, which is what [`paxos`](super::paxos) and
 //! [`pbft`](super::pbft) provide.
 
+mod causes;
 pub mod messages;
 mod picture;
 pub mod process;
@@ -160,6 +161,14 @@ fn store_entries(state: &VersionedStore) -> Vec<StateEntry> {
 }
 
 impl ProtocolText for PrimaryBackup {
+    fn find_cause<'a>(
+        &self,
+        trace: impl FnOnce() -> bivalent_engine::run::Trace<'a, Self::Process>,
+        language: Language,
+    ) -> Option<bivalent_engine::run::Cause> {
+        causes::find(&trace(), language)
+    }
+
     fn process_summary(
         &self,
         member: &PrimaryBackupProcess,

@@ -29,6 +29,7 @@
 //! * `shared-number`: two writes can have the same version number, so replicas can diverge
 //!   permanently.
 
+mod causes;
 pub mod messages;
 mod picture;
 pub mod process;
@@ -211,6 +212,14 @@ fn describe_operation(
 }
 
 impl ProtocolText for Register {
+    fn find_cause<'a>(
+        &self,
+        trace: impl FnOnce() -> bivalent_engine::run::Trace<'a, Self::Process>,
+        language: Language,
+    ) -> Option<bivalent_engine::run::Cause> {
+        causes::find(&trace(), language)
+    }
+
     fn process_summary(
         &self,
         member: &AbdProcess,
