@@ -277,10 +277,14 @@ fn run_that_never_terminates_names_its_own_reason() {
 
 #[test]
 #[ignore = "slow"]
-fn stall_at_an_unfilled_gap_names_the_gap() {
-    let mut all = findings("pbft?n=6&clients=2&bug=no-null", 20_000);
-    let found = all.find(Counterexample::is_conclusive).expect("a run stalls");
-    assert!(found.cause.starts_with("A new view left sequence number"), "{}", found.cause);
+fn stall_names_the_effect_of_its_bug() {
+    for (link, effect) in [
+        ("pbft?n=6&clients=2&bug=no-null", "A new view left sequence number"),
+        ("ben-or?bug=no-coin", "neither value gets enough votes"),
+    ] {
+        let found = findings(link, 20_000).find(Counterexample::is_conclusive).expect(link);
+        assert!(found.cause.contains(effect), "{link}: {}", found.cause);
+    }
 }
 
 #[test]

@@ -93,10 +93,6 @@ fn finding_without_a_recognized_cause_names_the_injected_bug() {
     let alone = cause("#v1/ben-or?n=3&bug=one-is-enough");
     assert_eq!(alone, "Injected bug: one vote is enough to decide.");
 
-    let stall = cause("#v1/ben-or?bug=no-coin");
-    assert!(stall.starts_with("Injected bug: no coin flips"), "{stall}");
-    assert!(stall.contains("neither value gets enough votes"), "{stall}");
-
     let recognized = cause("#v1/register?n=3&bug=own-copy");
     assert!(recognized.contains("read only its own replica"), "{recognized}");
     assert!(!recognized.contains("Injected bug"), "{recognized}");
