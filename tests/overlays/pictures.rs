@@ -288,9 +288,11 @@ fn eviction_shows_its_bucket_in_the_tree_and_in_the_table() {
     let link = format!("{KADEMLIA}&bug=evicts-live&do=ask.0.put.1111;next.0-1&at=2");
     assert_shows(&link, &["bucket 0xxx of 1110", "evicted"]);
 
-    let table = draw_routing_table(&view(&link), DESK.width, English).expect("it has a table");
-    let mut texts = Vec::new();
-    collect_texts(&table.element, &mut texts);
-    assert!(texts[0].starts_with("1110: "), "{texts:?}");
-    assert!(texts.iter().any(|it| it == "0000, not 0100"), "{texts:?}");
+    for (width, correction) in [(DESK.width, "0000, not 0100"), (280.0, "not 0100")] {
+        let table = draw_routing_table(&view(&link), width, English).expect("it has a table");
+        let mut texts = Vec::new();
+        collect_texts(&table.element, &mut texts);
+        assert!(texts[0].starts_with("1110: "), "{texts:?}");
+        assert!(texts.iter().any(|it| it == correction), "{texts:?}");
+    }
 }

@@ -52,7 +52,11 @@ pub fn draw_routing_table(run: &RunView, width: f64, language: Language) -> Opti
         let at = Point::new(width / 2.0, painter.bottom - 6.0);
         painter.parts.push(text_element("group-title", at, line));
     }
-    let rows = shown_rows(table, language);
+    let rows = shown_rows(table);
+    let [beside, below] = [corrected_beside(&rows, language), corrected_below(&rows, language)];
+    // A column that continues below the table is hard to match with its rows.
+    let is_below_narrower = blocks(&below, width).len() < blocks(&beside, width).len();
+    let rows = if is_below_narrower { below } else { beside };
     for columns in blocks(&rows, width) {
         painter.block(&rows, &columns, width);
     }
@@ -65,10 +69,14 @@ fn is_used(row: &[PeerCell]) -> bool {
     row.iter().any(|cell| cell.is_used)
 }
 
-/// Returns the headings and the rows, with their corrections.
-fn shown_rows(table: &PeerTable, language: Language) -> Vec<Vec<PeerCell>> {
+fn is_stale(row: &[PeerCell]) -> bool {
+    row.iter().any(|cell| cell.correction.is_some())
+}
+
+/// Returns the headings and the rows.
+fn shown_rows(table: &PeerTable) -> Vec<Vec<PeerCell>> {
     let used = table.rows.iter().position(|row| is_used(row));
-    let stale = table.rows.iter().position(|row| row.iter().any(|cell| cell.correction.is_some()));
+    let stale = table.rows.iter().position(|row| is_stale(row));
     let end = (used.or(stale).unwrap_or(0) + MAX_ROWS / 2).max(MAX_ROWS).min(table.rows.len());
     let start = end.saturating_sub(MAX_ROWS);
     let ellipsis = || vec![PeerCell::heading("…")];
@@ -77,12 +85,37 @@ fn shown_rows(table: &PeerTable, language: Language) -> Vec<Vec<PeerCell>> {
     rows.extend_from_slice(&table.rows[start..end]);
     rows.extend((end < table.rows.len()).then(ellipsis));
     rows.retain(|row| !row.is_empty());
+    rows
+}
+
+/// Returns the rows with each correction in the cell of its entry.
+fn corrected_beside(rows: &[Vec<PeerCell>], language: Language) -> Vec<Vec<PeerCell>> {
+    let mut rows = rows.to_vec();
     for cell in rows.iter_mut().flatten() {
         if let Some(correct) = &cell.correction {
             cell.text += &say!(language, ", not {correct}", "，应为 {correct}");
         }
     }
     rows
+}
+
+/// Returns the rows with each correction below its entry, in an additional row.
+fn corrected_below(rows: &[Vec<PeerCell>], language: Language) -> Vec<Vec<PeerCell>> {
+    let correction = |cell: &PeerCell| {
+        let text = match &cell.correction {
+            Some(correct) => say!(language, "not {correct}", "应为 {correct}"),
+            None => String::new(),
+        };
+        PeerCell { text, node: None, is_used: false, ..cell.clone() }
+    };
+    let mut corrected = Vec::new();
+    for row in rows {
+        corrected.push(row.clone());
+        if is_stale(row) {
+            corrected.push(row.iter().map(correction).collect());
+        }
+    }
+    corrected
 }
 
 #[derive(Clone, Copy)]

@@ -20,6 +20,8 @@ const MAX_NAMED_NODES: usize = 64;
 const MIN_NAMED_HOP: f64 = 40.0;
 /// A longer route is not listed inside the ring.
 const MAX_LISTED_HOPS: usize = 8;
+/// The room between an arrow of a route and other labels than its own.
+const ARROW_CLEARANCE: f64 = 8.0;
 /// More crashes than these are not labelled.
 const MAX_LABELLED_CRASHES: u64 = 3;
 /// Browsers draw larger arcs inexactly, so a ring that is magnified beyond this has no regions.
@@ -189,8 +191,8 @@ impl LargeOverlay<'_> {
         for node in self.visible.iter().filter(|node| !self.view.is_up(**node)) {
             let at = (self.position)(*node);
             // The route needs the inside of the ring.
-            let outside =
-                pen.near(at, &[pen.rim, pen.node_radius + 8.0], RingPainter::pill_half(&text));
+            let gaps = [pen.rim, pen.node_radius + 8.0];
+            let outside = pen.near(at, &gaps, RingPainter::pill_half(&text));
             pen.pill("id-lost", &text, &outside, at);
             // The result of a lookup is often at the same spot, so this circle is wider.
             pen.arrows.push(circle_element("id-subject", pen.node_radius + 7.0).translated_to(at));
@@ -220,6 +222,16 @@ impl LargeOverlay<'_> {
         }
     }
 
+    /// Returns areas along the arrows of a route, with room for their labels.
+    fn arrow_areas(&self, pen: &RingPainter, route: &RouteView) -> Vec<Rect> {
+        let mut areas = Vec::new();
+        for hop in &route.hops {
+            let line = pen.across((self.position)(hop.from), (self.position)(hop.to), true);
+            areas.extend(line.areas().map(|area| area.grown_by(ARROW_CLEARANCE)));
+        }
+        areas
+    }
+
     /// Lists the first hops of a route by prefixes, if some hops are too short to see. Returns true
     /// if it has done so.
     fn ladder(&self, pen: &mut RingPainter, route: &RouteView, count: usize) -> bool {
@@ -244,12 +256,7 @@ impl LargeOverlay<'_> {
             say!(language, "key", "键"),
             names.marked_key(&route.key, route.matched(count)),
         ));
-
-        let mut arrows = Vec::new();
-        for hop in &route.hops {
-            arrows.extend(pen.across(at(hop.from), at(hop.to), true).areas());
-        }
-        pen.ladder(f64::from(route.at) / FULL_TURN, &rows, &arrows)
+        pen.ladder(f64::from(route.at) / FULL_TURN, &rows)
     }
 
     /// Draws the first hops of a lookup, and returns the nodes on them.
@@ -257,6 +264,12 @@ impl LargeOverlay<'_> {
         let (names, language, at) = (self.outline.names(), self.language, self.position);
         let hops = &route.hops[..count.min(route.hops.len())];
         let marked = |digits| if route.bits.is_some() { digits } else { 0 };
+
+        // The list, the names and the key avoid the arrows. Only the hops' own labels lie on them.
+        let first_arrow = pen.taken.len();
+        pen.taken.extend(self.arrow_areas(pen, route));
+        let arrows = first_arrow..pen.taken.len();
+
         let has_ladder = self.ladder(pen, route, count);
         let mut named = Vec::new();
         for (node, shared) in
@@ -282,6 +295,8 @@ impl LargeOverlay<'_> {
             let name = NodeName { parts, note: Some(say!(language, "key", "键")) };
             pen.key("id-sought", pen.point(f64::from(route.at) / FULL_TURN, 0.0), &name);
         }
+
+        pen.taken.drain(arrows);
         pen.hops(hops.iter().map(|hop| Hop {
             ends: (at(hop.from), at(hop.to)),
             rule: match distance(at(hop.from), at(hop.to)) < MIN_NAMED_HOP {

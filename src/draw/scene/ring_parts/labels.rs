@@ -98,6 +98,12 @@ impl RingPainter {
             .collect()
     }
 
+    /// Returns the position of [`Self::beside`], and others above and below it.
+    pub fn stacked(&self, at: Point, gap: f64, half: Size) -> [Point; 7] {
+        let Point { x, y } = self.beside(at, gap, half);
+        [0.0, -22.0, 22.0, -40.0, 40.0, -58.0, 58.0].map(|down| Point::new(x, y + down))
+    }
+
     /// Writes lines of text at the first position where they cover nothing. `positions` gets half
     /// the size of the text, and returns candidates for its centre.
     pub fn label(
@@ -179,6 +185,7 @@ impl RingPainter {
         let side = (rim + half.width).copysign(at.x - self.centre.x);
         centres.extend([0.0, 7.0, -7.0].map(|down| Point::new(at.x + side, at.y + down)));
         centres.extend(self.near(at, &[inside, rim + 32.0, inside - 16.0, inside - 34.0], half));
+        centres.extend(self.stacked(at, inside - 16.0, half));
         let area = self.reserve(half, if is_needed { &centres } else { &centres[..1] })?;
         if area.distance_to(at) > (self.node_radius + 19.0).max(rim + 10.0) && is_needed {
             self.shapes.push(leader_line(at, area, self.node_radius));

@@ -16,8 +16,6 @@ const LADDER_PITCH: f64 = 18.0;
 const LADDER_INDENT: f64 = 46.0;
 /// The room between a ladder's corners and the ring.
 const LADDER_MARGIN: f64 = 12.0;
-/// The room between a ladder and an arrow, for half of the arrow's label.
-const LADDER_CLEARANCE: f64 = 10.0;
 /// The directions in which a ladder may lie from the centre, in turns from the key, the best first.
 const LADDER_TURNS: [f64; 8] = [0.5, 0.375, 0.625, 0.25, 0.75, 0.125, 0.875, 0.0];
 
@@ -57,8 +55,8 @@ impl RingPainter {
 
     /// Lists a route's names below each other, inside the ring and away from the angle of its `key`.
     /// This shows the growing prefix of hops that are too short to see. Each name's note is its
-    /// heading. Returns false if there is no room beside the route's `arrows`.
-    pub fn ladder(&mut self, key: f64, names: &[NodeName], arrows: &[Rect]) -> bool {
+    /// heading. Returns false if there is no room.
+    pub fn ladder(&mut self, key: f64, names: &[NodeName]) -> bool {
         let bare = |name: &NodeName| NodeName { note: None, ..name.clone() };
         let widest = names.iter().map(|name| bare(name).half().width).fold(0.0, f64::max);
         let half = Size::new(
@@ -74,11 +72,6 @@ impl RingPainter {
         for away in [room.min(self.radius * 0.45), room] {
             centres.extend(LADDER_TURNS.map(|turn| self.point(key + turn, away - self.radius)));
         }
-        centres.retain(|centre| {
-            let area =
-                Rect::from_centre(*centre, half.width, half.height).grown_by(LADDER_CLEARANCE);
-            !arrows.iter().any(|arrow| arrow.intersects(&area))
-        });
         let Some(area) = self.reserve(half, &centres) else { return false };
 
         self.labels.push(rect_element("id-ladder", area, 6.0));
@@ -127,6 +120,7 @@ impl RingPainter {
         centres.extend(
             [1.0, -1.0].map(|side| Point::new(mark.x + side * (half.width + 10.0), mark.y)),
         );
+        centres.extend(self.stacked(at, -self.node_radius - 18.0, half));
         centres
             .retain(|it| Rect::from_centre(*it, half.width, half.height).distance_to(mark) > 7.0);
         let Some(area) = self.reserve(half, &centres) else { return };
