@@ -215,7 +215,7 @@ export interface ActionOutcome {
   link: string;
   /** True if the outcome must not get a tick, because the program behaves differently in Python. */
   is_unproved: boolean;
-  /** For a stalled run: the setting with which the same run serves every process. */
+  /** The setting with which the same run neither stalls nor keeps losing its leader. */
   setting: OfferedSetting | null;
 }
 
@@ -871,6 +871,8 @@ export interface Ending {
   headline: string | null;
   /** The guarantees to compare, the most important first. */
   properties: Array<Lane>;
+  /** The name of the property that a run reports, if any has failed. */
+  failed_property: string | null;
 }
 
 /** An entry of a node's routing table. */
@@ -1519,7 +1521,10 @@ export interface IdSpaceView {
   route: Array<RoutedHop>;
   /** The latest join, if it is routed like a lookup and no lookup has started since. */
   join: JoinView | null;
-  /** The process that was asked to join last, if no lookup has started since. */
+  /**
+   * The process that was asked to join last, if no lookup has started since, except one of its
+   * own identifier.
+   */
   newcomer: number | null;
   /** The processes that the verdicts of recently violated properties cite. */
   cited: Array<number>;
@@ -2349,7 +2354,7 @@ export interface PhaseView {
 export type Play = { lesson: string } | { link: string };
 
 /** The table that a pointer comes from. */
-export type PointerKind = "successor" | "leaf" | "finger" | "row" | "contact";
+export type PointerKind = "successor" | "leaf" | "finger" | "row" | "contact" | "evicted";
 
 /** A draft of a task that the open run solves, offered to its author. */
 export interface Posed {
@@ -2972,7 +2977,10 @@ export interface Story {
   poster: number;
   /** The last step. */
   end: number;
-  /** The outcome, if the run shows it by its last step without further requests. */
+  /**
+   * The outcome, if the run shows it by its last step without further requests. If nothing was
+   * done to the run, what it has come to by then.
+   */
   outcome: ActionOutcome | null;
 }
 
@@ -3224,6 +3232,8 @@ export interface View {
   lanes: Array<Lane>;
   /** The names of up to three properties that are always shown. */
   main_properties: Array<string>;
+  /** The name of the property to report, if any is violated or has become impossible. */
+  failed_property: string | null;
   /** The processes by number. */
   processes: Array<ProcessView>;
   /** The messages in transit. Of very many, only the next to arrive and those that are held. */
@@ -3329,6 +3339,8 @@ export interface View {
    * interventions of its built-in scenario, or none.
    */
   outcome: ActionOutcome | null;
+  /** What a run without an outcome has come to: a failed property, or its result at its end. */
+  conclusion: ActionOutcome | null;
   /** The challenge, pictures and named actions of the simple screen. */
   screen: Screen;
   /** The identifiers, pointers and tables of the nodes, if the protocol is an overlay. */
@@ -3372,6 +3384,9 @@ export interface Violation {
   cause: string | null;
   /** An explanation of how the property came to be violated. */
   explanation: string;
+  /** The sentence about the violation, in the two parts that an outcome has. */
+  headline: string;
+  reason: string;
   /** The values and source lines behind the violation, if the protocol is a user's program. */
   data_flow: DataFlow | null;
 }

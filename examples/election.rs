@@ -8,12 +8,12 @@
 
 use bivalent::check::{Monitor, always_monitor, mutual_exclusion_violators};
 use bivalent::explore::{FaultCounts, ModelChecker, SearchStatus};
-use bivalent::phrase;
 use bivalent::run::{
     BuiltInScenario, Intervention, Protocol, ProtocolInfo, ProtocolSettings, Scenario, TimeMachine,
 };
 use bivalent::sim::{Context, Effects, Process, ProcessId, ProcessSet};
 use bivalent::wire::presentation::Presentation;
+use bivalent::{phrase, say};
 
 const PROCESSES: u32 = 3;
 const CANDIDATES: [ProcessId; 2] = [ProcessId(0), ProcessId(1)];
@@ -119,6 +119,7 @@ impl Protocol for Election {
             phrase!("at most one leader", "至多一个领导者"),
             |state| state.process.is_leader,
             mutual_exclusion_violators,
+            |who, language| say!(language, "{who} lead at once.", "{who} 同时是领导者。"),
         )]
     }
 

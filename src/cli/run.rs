@@ -150,7 +150,9 @@ fn summary(view: &RunView, language: Language) -> String {
         "{title} ({protocol})\n{rules}{link}\n\nstep {step}, {now}, digest {digest}\n{happened}\n",
         "{title}（{protocol}）\n{rules}{link}\n\n第 {step} 步，{now}，摘要 {digest}\n{happened}\n",
     );
-    text.extend(view.outcome.iter().map(|outcome| format_outcome(outcome, language)));
+    text.extend(
+        view.outcome.as_ref().or(view.conclusion.as_ref()).map(|it| format_outcome(it, language)),
+    );
     let properties: Vec<Vec<String>> =
         view.lanes.iter().map(|it| property_row(it, language)).collect();
     text += &format!("\n{}", text::align_columns(0, &properties));

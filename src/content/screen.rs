@@ -86,6 +86,7 @@ pub enum Moment {
     Possible,
     Start,
     Idle,
+    Chosen,
     Arrives(String),
 }
 

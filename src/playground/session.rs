@@ -336,6 +336,16 @@ impl Session {
         self.run.ending(language)
     }
 
+    /// Returns the name of the property to report among those that now have this verdict.
+    pub(crate) fn failed_property(&self, verdict: VerdictStatus) -> Option<&'static str> {
+        self.run.failed_property(verdict)
+    }
+
+    /// Returns the last step of the run's figure, unless the run ends earlier.
+    pub(crate) fn figure_end(&self) -> u32 {
+        bivalent_session::outcome::figure_end(self.link().scenario)
+    }
+
     /// Returns the result that the run reaches without further requests.
     pub(crate) fn result(&self) -> RunResult {
         self.run.result()

@@ -9,6 +9,7 @@ mod cited;
 mod event_counts;
 mod exempt;
 mod explain;
+mod failure;
 mod file;
 mod join;
 mod large_link;

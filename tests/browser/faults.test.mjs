@@ -18,16 +18,6 @@ test("a flipped bit is a fault, an error and a failure, one after the other", as
   assert.ok(fault <= error && error < failure, `steps ${fault}, ${error} and ${failure}`);
 });
 
-test("beside a violation it is told from which step on it could hardly be avoided", async (t) => {
-  const { open } = await chromium(t);
-  const page = await open("#v1/attempts?name=all-but-one&n=3&rule=all-but-one&values=odd-one-out&do=delay.0-2.300&at=9", { panels: "" });
-  await page.locator(".lane-head", { hasText: "agreement" }).click();
-  await page.getByRole("button", { name: "Was the violation avoidable?" }).click();
-  await page.getByText(/^From (step \d+ on|the very beginning), most other runs violate agreement/).waitFor();
-  const bars = await page.locator(".hindsight rect").evaluateAll((all) => all.map((bar) => Number(bar.getAttribute("height"))));
-  assert.equal(bars.at(-1), 100, "once it has happened every other run has it too");
-});
-
 test("how a process may fail is chosen in its menu, and what is forbidden then says why", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/paxos?n=3&at=4", { reducedMotion: "reduce" });

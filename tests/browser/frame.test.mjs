@@ -68,7 +68,7 @@ test("an injected bug stays in the row of actions until it is removed", async (t
 
 test("menus, reasons and other tabs neither move nor cover the network", async (t) => {
   const { open } = await chromium(t);
-  const link = "#v1/paxos?do=split.0-4;31:crash.3;recover.3.nothing;split.1-2;join;split.1-2&at=52";
+  const link = "?tab=play#v1/paxos?do=split.0-4;31:crash.3;recover.3.nothing;split.1-2;join;split.1-2&at=52";
   const page = await opened(open, link, FIRST_VISIT);
   const stage = () => page.locator(".stage-room").boundingBox();
   const before = await stage();

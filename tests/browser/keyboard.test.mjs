@@ -91,12 +91,10 @@ test("a story by keyboard alone", async (t) => {
     "the event's causes",
   );
 
-  // The same run without the crash.
+  // The branches.
   await page.keyboard.press("b");
   await dialog(page).waitFor();
-  await tabTo(page, ".branch .chip");
-  await page.keyboard.press("Enter");
-  await page.locator(".compared tr.differs").first().waitFor();
+  await tabTo(page, ".branch .row");
   await page.keyboard.press("Escape");
   await dialog(page).waitFor({ state: "detached" });
 

@@ -237,26 +237,7 @@ test("the run is taken to a decision, and to a value that changes", async (t) =>
   await says(page.locator(".toast p"), /ended before this happened/);
 });
 
-test("the same run without the crash, beside it", async (t) => {
-  const { open } = await chromium(t);
-  const page = await steppedTo(open, 10);
-  await crashed(page, 1);
-  await page.locator("h1").click();
-  await page.keyboard.press("Shift+ArrowRight");
-  await stepIs(page, 21);
-  await page.keyboard.press("b");
-  await page.getByRole("button", { name: "Replay without this intervention" }).click();
-  const compared = page.locator(".compared");
-  await says(compared, /Up to step 10 they are identical/);
-  await says(compared, /step 11[\s\S]*p1 crashes\./);
-  assert.equal(await compared.locator("thead th").count(), 2);
-  await accessible(page);
-  await compared.getByRole("button", { name: /^Go to where they diverge/ }).first().click();
-  await stepIs(page, 11);
-  await page.locator('[data-process="1"].status-up').waitFor();
-});
-
-test("two branches are drawn as a tree, and compared", async (t) => {
+test("two branches are drawn as a tree, and a click switches between them", async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 20);
   await page.keyboard.press("Home");
@@ -267,8 +248,6 @@ test("two branches are drawn as a tree, and compared", async (t) => {
   await page.getByRole("button", { name: "2 branches" }).click();
   await until(async () => (await page.locator(".tree-line").count()) === 2, "two lines");
   assert.equal(await page.locator(".tree-line.current").count(), 1);
-  for (const box of await page.getByLabel("compare").all()) await box.check();
-  await says(page.locator(".compared"), /They differ|Up to step 0/);
   await page.locator(".branch .row").first().click();
   await dialog(page).waitFor({ state: "detached" });
   await page.locator('[data-process="0"].status-up').waitFor();

@@ -3,11 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { explain } from "./frame.mjs";
-import { chromium, until } from "./support.mjs";
+import { chromium } from "./support.mjs";
 
 const still = { reducedMotion: "reduce" };
-const told = (page) => page.evaluate(() => document.querySelector(".undecided .told")?.textContent);
 const move = (page, name) => page.locator('.graph-panel[aria-busy="false"]').getByRole("button", { name });
 
 test("a move into a lane leaves one value, and an earlier configuration leads back", async (t) => {
@@ -31,13 +29,4 @@ test("the proof keeps them from deciding", async (t) => {
   await page.getByRole("button", { name: "Stop the adversary" }).click();
   const { processes } = await page.evaluate(() => globalThis.bivalent.view());
   assert.deepEqual(processes.map((it) => it.decided), [null, null, null]);
-});
-
-test("beside termination stands what would be decided if a process were slow", async (t) => {
-  const { open } = await chromium(t);
-  const page = await open("#v1/paxos?n=3&at=6", { panels: "" });
-  await explain(page, "termination");
-  await until(async () => (await told(page)) === "As things stand, they decide Y. That changes if p1 is slow.", "the outlook");
-  await page.getByRole("button", { name: /Slow from now on: p1/ }).click();
-  await page.locator('[data-process="1"].status-paused').waitFor();
 });

@@ -34,12 +34,23 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
             "paxos?n=3&do=crash.1;crash.2&fig-names=A,B,C",
             ": B and C crash, and no majority is left",
         ),
+        (
+            "pbft?do=turn.1-2.silent",
+            "Two of four replicas are Byzantine, and PBFT tolerates one: no quorum is left",
+        ),
         // The second crash and the drop are refused.
         ("commit?n=3&do=3:crash.0;crash.0;drop.0-9", "crashes, and p1 and p2 are blocked"),
     ] {
         let title = story(link, None).title;
         assert!(title.ends_with(ending), "{link}: {title}");
     }
+}
+
+#[test]
+fn a_title_repeats_no_clause() {
+    let link = "paxos?n=3&proposers=1&do=link.all.500.0.0;8:link.all.0.0.0&at=24";
+    let title = story(link, Some(24)).title;
+    assert_eq!(title.matches("links").count(), 1, "{title}");
 }
 
 #[test]
@@ -60,8 +71,8 @@ fn an_overlay_ends_with_what_its_picture_shows() {
         (CHORD, 8, "Chord: N2 starts a lookup of key 54, and the lookup finds N54"),
         (CHORD, 2, "Chord: N2 starts a lookup of key 54"),
         ("chord?n=24&do=ask.1.lookup.54;9:crash.5", 9, "Chord: N14 crashes"),
-        (PASTRY, 2, "Pastry: 2333 is asked to join"),
-        (PASTRY, 32, "Pastry: 2333 joins, and the new node copies its tables from 0210, 2001"),
+        (PASTRY, 2, "Pastry: node 2333 is asked to join"),
+        (PASTRY, 32, "Pastry: node 2333 joins, and the new node copies its tables from 0210, 2001"),
     ] {
         let story = story(link, Some(end));
         assert!(story.title.starts_with(title), "{}", story.title);
@@ -83,7 +94,7 @@ fn an_overlay_has_a_verdict_on_its_data_only_if_it_stores_some() {
 fn a_crash_in_an_overlay_is_not_lost_among_requests() {
     let link = "kademlia?n=16&bits=4&k=2&do=ask.5.put.1011;22:crash.11;ask.0.get.1011";
     let story = story(link, None);
-    assert!(story.title.starts_with("Kademlia: 1011 crashes, and "), "{}", story.title);
+    assert!(story.title.starts_with("Kademlia: node 1011 crashes, and "), "{}", story.title);
     assert!(story.captions[0].text.contains("put a value under key 1011"), "{:?}", story.captions);
 }
 
@@ -93,7 +104,7 @@ fn a_figure_has_its_story_and_shows_the_partition_before_it_heals() {
     assert_eq!((story.view, story.second_view), (ViewKind::Log, Some(ViewKind::Network)));
     assert_eq!(
         story.outcome.as_ref().expect("an outcome").headline,
-        "p3's entry 3 is overwritten."
+        "p3's command 3 is overwritten."
     );
     let film = Film::record(&format!("#v1/{PARTITION}"), English).expect("it plays");
     assert_eq!((&film.title, film.poster, film.frame_count()), (&story.title, 144, 191));
@@ -101,7 +112,7 @@ fn a_figure_has_its_story_and_shows_the_partition_before_it_heals() {
     for told in [
         "cuts off p3 and p4",
         "p2 takes over",
-        "cannot commit",
+        "is not committed",
         "partition heals",
         "is overwritten",
     ] {

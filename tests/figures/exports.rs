@@ -218,17 +218,16 @@ fn png(session: &mut Session, theme: ColourTheme, language: Language) -> Exporte
 #[test]
 fn png_export_matches_its_golden_digest() {
     let noted = format!("{CRASHED};9:它落后了，于是重来;12:π ≥ 3 🎉");
-    for (theme, language, golden) in [
-        (ColourTheme::Light, Language::English, "952e5be6c6654b23"),
-        (ColourTheme::Dark, Language::Chinese, "20b9271cf3d0e334"),
-    ] {
+    let looks = [(ColourTheme::Light, Language::English), (ColourTheme::Dark, Language::Chinese)];
+    let digests = looks.map(|(theme, language)| {
         let file = png(run(&noted, 12).as_mut(), theme, language);
-        let digest = Sha256::digest(file.content.bytes());
-        let digest: String = digest.iter().take(8).map(|byte| format!("{byte:02x}")).collect();
-        assert_eq!(digest, golden, "{}", file.name);
         let remark = file.remark.expect("the font has no pictures of feasts");
         assert!(remark.contains('1'), "{remark}");
-    }
+
+        let digest = Sha256::digest(file.content.bytes());
+        digest.iter().take(8).map(|byte| format!("{byte:02x}")).collect::<String>()
+    });
+    assert_eq!(digests, ["b9d908ca12965868", "20b9271cf3d0e334"]);
 }
 
 /// Checks all characters in one image, because parsing an SVG costs much more than looking up its

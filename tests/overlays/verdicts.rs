@@ -64,7 +64,7 @@ fn leaving_chord_node_is_replaced_by_its_message_in_transit() {
             &lost,
             "at-least-one-ring",
             Violated,
-            "step 2. The only successor of N8 is N24, which left at step 1.",
+            "The only successor of N8 is N24, which left at step 1.",
         );
         assert_verdict(&lost, "assumptions", Impossible, "Assumption broken at step 2.");
     }

@@ -113,8 +113,14 @@ fn time_runs_down_on_a_phone_or_if_labels_do_not_fit() {
 fn ballots_values_and_results_are_written_in_both_directions() {
     for width in [360.0, 700.0] {
         let paxos = draw(&load(PAXOS, English), width);
-        let words =
-            ["P 1", "A 1·X", "wants Y", "value in a message", "adopts X", "accepts X in ballot 5"];
+        let words = [
+            "promise 1",
+            "vote 1·X",
+            "wants Y",
+            "value in a message",
+            "adopts X",
+            "accepts X in ballot 5",
+        ];
         assert_eq!(words.map(|it| count(&paxos, it)), [3, 3, 1, 1, 1, 1], "{width}");
         let quorum = draw(&load(QUORUM, English), width);
         assert_eq!(
@@ -138,9 +144,9 @@ fn filters_hide_arrows_and_lines_but_keep_the_causal_order() {
     let picture =
         draw(&load(&format!("{PAXOS}&fig-hide=prepare,promise,accept,p1"), English), 700.0);
     assert!(picture.shapes.iter().all(|shape| shape.role != ShapeRole::Head));
-    assert_eq!(["p0", "p1", "P 1"].map(|it| count(&picture, it)), [1, 0, 2]);
+    assert_eq!(["p0", "p1", "promise 1"].map(|it| count(&picture, it)), [1, 0, 2]);
     assert!(
-        ["wants X", "P 1", "A 1·X", "P 5", "A 5·X"]
+        ["wants X", "promise 1", "vote 1·X", "promise 5", "vote 5·X"]
             .map(|it| time_of(&picture, it))
             .is_sorted_by(|a, b| a < b)
     );
@@ -173,7 +179,7 @@ fn every_band_has_its_caption_and_starts_after_the_previous_one() {
     for width in [360.0, 490.0, 1080.0] {
         let picture = draw(&run, width);
         assert!(run.0.notes.iter().all(|note| count(&picture, &note.text) == 1), "{width}");
-        assert!(["a", "A 1·X", "b", "c"].map(|it| time_of(&picture, it)).is_sorted(), "{width}");
+        assert!(["a", "vote 1·X", "b", "c"].map(|it| time_of(&picture, it)).is_sorted(), "{width}");
     }
 }
 

@@ -29,13 +29,17 @@ fn player(link: &str) -> String {
     }
 }
 
+/// The leader is cut off with a command, and the partition heals after the others have moved on.
+const OVERWRITE: &str =
+    "raft?do=34:split.3;ask.3.command.7;61:ask.0.command.8;109:join;ask.0.command.9&at=150";
+
 /// A run, the kind of its outcome, and a part of the sentence.
 const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("commit?n=3&do=3:crash.0", Blocked, "p1 and p2 voted yes and cannot decide without p0"),
     ("commit?n=3&do=3:crash.0&fig-names=Ann,Bo,Cy", Blocked, "Bo and Cy voted yes"),
     ("commit?n=3&do=3:drop.1-1", Survived, "p0 has no yes from p1"),
     ("paxos?proposers=1&do=3:crash.0", Blocked, "No value is proposed"),
-    ("paxos?proposers=1&do=3:crash.3;crash.4", Survived, "three of five are still a majority"),
+    ("paxos?proposers=1&do=3:crash.3;crash.4", Survived, "p0, p1 and p2 are still a majority"),
     ("paxos?proposers=1&do=3:crash.3;crash.4;crash.2;19:recover.2", Survived, "With p2 back"),
     ("paxos?proposers=1&do=4:split.3-4", Partial, "p3 and p4 are cut off from the majority"),
     ("paxos?proposers=1&do=move.2.1000.1000", Unchanged, "The majority did not wait for p2"),
@@ -50,13 +54,25 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
         "X to p1 and p2, but Y to p3. p4 gets an",
     ),
     ("pbft?n=6&clients=2&do=turn.0-1.collude", Violated, "The primary p0 equivocated"),
+    (
+        "pbft?do=turn.1-2.silent",
+        Blocked,
+        "Two of four replicas are Byzantine, and PBFT tolerates one.",
+    ),
+    ("pbft?n=6&clients=2&do=turn.0.starve", Survived, "p4 still waits"),
+    ("initially-dead?n=3&do=3:lag.1.800", Survived, "p0 waited for p1"),
+    ("commit?n=3&do=3:crash.0;12:recover.0", Survived, "found no commit in its log"),
+    (OVERWRITE, Survived, "command 7 is overwritten. It was never committed."),
+    ("register?n=3&operations=0&do=ask.0.write;crash.0", Survived, "p0's write was in progress"),
+    ("paxos?proposers=1&do=5:lag.0.2400&at=25", Stalled, "slow"),
+    ("physical-clocks?n=3&period=1000&apart=0&do=10:split.1;lag.1.2000", Safe, "The clocks drift"),
     ("initially-dead?do=crash.1", Blocked, "without hearing from p1"),
     ("primary-backup?operations=0&do=crash.0", Blocked, "no backup takes over"),
     ("primary-backup?n=3&operations=0&bug=own-copy&do=ask.0.write-a;drop.0-1", Violated, "p1"),
     ("mutex?n=3&do=10:crash.1", Blocked, "must hear from every process, including p1"),
     ("lamport?n=3&do=3:delay.0-1.70", Safe, "max(4, 1) + 1 = 5"),
     ("memory?protection=ecc&do=ask.1.flip.3", Safe, "The fault causes no error"),
-    ("chord?n=8&do=lag.3.900", Violated, "N25 owns the key but did not answer in time"),
+    ("chord?n=8&do=lag.3.900", Violated, "N19 wrongly suspected N25"),
 ];
 
 #[test]
@@ -152,4 +168,46 @@ fn a_program_that_differs_from_python_gets_no_tick() {
     let page = player(&link);
     let (_, frames) = page.rsplit_once("\"moments\":").expect("a track");
     assert!(frames.contains("[\"unknown\",") && !frames.contains("[\"holds\","));
+}
+
+#[test]
+fn a_slow_follower_that_deposes_leaders_is_named_and_pre_vote_is_offered() {
+    let outcome = open("raft?do=60:lag.1.600").outcome(English).expect("an outcome");
+    let text = outcome.text(English);
+    assert!(text.contains("p1 is slow, so it times out and deposes the leader"), "{text}");
+    assert!(!text.contains("not wait for"), "{text}");
+
+    let setting = outcome.setting.expect("an offer");
+    let calm = open(&format!("raft?{}=on&do=60:lag.1.600", setting.parameter));
+    assert!(!calm.outcome(English).expect("an outcome").text(English).contains("deposes"));
+}
+
+#[test]
+fn an_applied_entry_is_not_called_uncommitted() {
+    let link = "multi-paxos?schedule=async&commands=0&crashes=amnesia&do=ask.0.lead;next.0-1;\
+        next.0-2;next.1-1;next.2-1;ask.0.command.1;next.0-9;next.0-10;next.1-2;next.2-2;crash.1;\
+        recover.1;ask.4.lead;next.4-2;next.4-4;next.1-3;next.3-1;ask.4.command.2;next.4-11&at=19";
+    let page = player(link);
+    assert!(page.contains("is overwritten"));
+    assert!(!page.contains("never committed") && !page.contains("not committed"));
+}
+
+#[test]
+fn a_figure_without_at_plays_to_its_outcome_and_at_0_is_the_poster() {
+    let film = |link: &str| Film::record(&format!("#v1/{link}"), English).expect(link);
+    for link in ["commit?n=3&do=3:crash.0", "paxos?do=3:crash.2;crash.3;crash.4"] {
+        let outcome = open(link).outcome(English).expect("an outcome");
+        assert_eq!(film(link).frame_count(), outcome.step as usize + 1, "{link}");
+    }
+
+    let at_start = film("raft?logs=11123333/11123/11123333/11/1112333&at=0");
+    assert!(at_start.poster == 0 && at_start.frame_count() > 1);
+}
+
+#[test]
+fn a_run_without_faults_ends_on_its_result() {
+    let mut run = open("commit?n=3");
+    run.step(100);
+    let conclusion = run.view(English).conclusion.expect("the run has ended");
+    assert!(conclusion.headline.contains("commit"), "{conclusion:?}");
 }

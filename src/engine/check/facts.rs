@@ -21,14 +21,16 @@ type Fact<P, F> = fn(LocalState<'_, P>) -> F;
 
 /// Creates the monitor of an invariant over one value per process, which `fact` extracts.
 /// `violation` returns the processes whose values together violate the invariant, or an empty set
-/// while it holds.
+/// while it holds. `describe` says in a sentence what these processes do, given their names.
 pub fn always_monitor<P: Process, F: Clone + Default + Hash + Send + Sync + 'static>(
     name: &'static str,
     title: Phrase,
     fact: Fact<P, F>,
     violation: fn(&[F]) -> ProcessSet,
+    describe: fn(&str, Language) -> String,
 ) -> Box<dyn Monitor<P>> {
-    Box::new(Always { name, title, fact, violators: violation, facts: Vec::new(), violation: None })
+    let (violators, facts) = (violation, Vec::new());
+    Box::new(Always { name, title, fact, violators, describe, facts, violation: None })
 }
 
 /// Checks mutual exclusion, given one flag per process: returns the processes whose flag is set, if
@@ -44,6 +46,7 @@ struct Always<P: Process, F> {
     title: Phrase,
     fact: Fact<P, F>,
     violators: fn(&[F]) -> ProcessSet,
+    describe: fn(&str, Language) -> String,
     facts: Vec<F>,
     /// The first violation: its step, and the processes that caused it.
     violation: Option<(u32, ProcessSet)>,
@@ -82,13 +85,7 @@ impl<P: Process, F: Clone + Default + Hash + Send + Sync + 'static> Monitor<P> f
     fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let (why, witness) = match self.violation {
             Some((step, who)) => {
-                let who = list(language, who.iter());
-                let why = say!(
-                    language,
-                    "Violated at step {step} by {who}.",
-                    "在第 {step} 步被违反，涉及 {who}。"
-                );
-                (why, vec![step])
+                ((self.describe)(&list(language, who.iter()), language), vec![step])
             }
             None => (NEVER_VIOLATED.say(language).to_owned(), Vec::new()),
         };

@@ -5,7 +5,7 @@ use crate::sim::{
     GlobalState, LocalState, MessageId, Process, ProcessId, ProcessSet, SearchRequest, digest_of,
 };
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::words::{Clause, Language, Phrase, list};
 use bivalent_wire::{OperationView, TimeSeriesView, VerdictStatus};
 use bivalent_wire::{phrase, say};
 
@@ -123,6 +123,8 @@ pub struct SearchTraits {
     /// True if the algorithm does not promise the property, so that a search skips it unless it is
     /// [selected](Monitor::select).
     pub is_on_request: bool,
+    /// True if a violation is only a stage on the way to that of another property.
+    pub is_precursor: bool,
 }
 
 /// A runtime monitor of one property.
@@ -259,6 +261,18 @@ pub trait Monitor<P: Process>: Send + Sync {
 
     /// Returns the time series that the monitor checks, if any.
     fn time_series(&self, _: Language) -> Option<TimeSeriesView> {
+        None
+    }
+
+    /// Says which assumption of the algorithm the run has broken, and what the algorithm tolerates.
+    /// The clause names the algorithm.
+    fn broken_assumption(&self, _engine: &dyn GlobalState<P>, _: Language) -> Option<Clause> {
+        None
+    }
+
+    /// Returns the headline and the reason for a run that has no goal and no failure, if this
+    /// property has more to say than that it holds.
+    fn summary(&self, _engine: &dyn GlobalState<P>, _: Language) -> Option<(Clause, String)> {
         None
     }
 

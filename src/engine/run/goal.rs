@@ -10,22 +10,10 @@ pub enum Purpose {
     Properties,
     /// Every process decides a value.
     Decision,
-    /// A value is chosen, and every process learns it.
-    Choice,
-    /// Every process commits (value 1) or aborts (value 0).
-    Transaction,
-    /// Every process learns the leader.
-    Election,
     /// A leader commits commands to a replicated log.
     Log,
-    /// Replicas answer separate clients.
-    Replies,
-    /// Reads and writes return.
-    Register,
-    /// The commands of every process execute.
-    Commands,
-    /// A process that requests the resource gets it.
-    Lock,
+    /// Every request gets an answer.
+    Requests,
     /// A lookup reaches the owner of its key.
     Lookup,
 }
@@ -33,7 +21,7 @@ pub enum Purpose {
 impl Purpose {
     /// True if a run is over once every process has its result.
     pub fn decides_once(self) -> bool {
-        matches!(self, Self::Decision | Self::Choice | Self::Transaction | Self::Election)
+        self == Self::Decision
     }
 
     /// True if the protocol answers one request after another.
@@ -64,6 +52,24 @@ pub struct Goal {
     /// The fewest timeouts in a run in which a second leader replaces the first. Zero if the protocol
     /// never replaces a leader.
     pub leader_change_timeouts: u8,
+    /// The flag that keeps a slow process from deposing leaders.
+    pub calming_flag: Option<&'static str>,
+    /// True if separate clients make requests of their own accord.
+    pub has_clients: bool,
+    /// True if every request needs an answer from every process.
+    pub needs_everyone: bool,
+    /// True if the nodes of an overlay can find a new one only after a round of maintenance.
+    pub joins_need_maintenance: bool,
+    pub news: Option<News>,
+}
+
+/// The signs that a change of an overlay's membership is still being announced.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct News {
+    /// The property that is pending until every member knows.
+    pub property: &'static str,
+    /// The kinds of message that precede a change.
+    pub messages: &'static [&'static str],
 }
 
 impl Goal {
@@ -85,6 +91,11 @@ impl Goal {
 
     pub fn changing_leader_after(self, timeouts: u8) -> Self {
         Self { leader_change_timeouts: timeouts, ..self }
+    }
+
+    /// True for a service whose leader can be replaced.
+    pub fn replaces_leaders(self) -> bool {
+        self.purpose.is_service() && self.leader_change_timeouts > 0
     }
 
     /// Requires `size` of the first `servers` processes.

@@ -134,6 +134,9 @@ pub struct Parameter {
     /// For a flag that improves liveness: why a run stalls without it, as a sentence. An outcome
     /// gives this reason if the same run makes progress with the flag.
     pub stall_reason: Option<Phrase>,
+    /// True if the parameter gives the processes work. A lone proposer, for example, competes with
+    /// nobody, so a search with less than the default misses most bugs.
+    pub is_workload: bool,
 }
 
 /// An error for an unknown parameter or an invalid value.
@@ -262,6 +265,7 @@ impl Parameter {
             kind,
             default,
             stall_reason: None,
+            is_workload: false,
         }
     }
 
@@ -274,6 +278,7 @@ impl Parameter {
         );
         Self::new_number("operations", title, help, (0, 20), default)
             .in_group(ParameterGroup::Basics)
+            .giving_work()
     }
 
     /// The parameter for the pause between two operations that a process starts by itself.
@@ -292,6 +297,11 @@ impl Parameter {
     /// Puts the parameter into another group.
     pub const fn in_group(self, group: ParameterGroup) -> Self {
         Self { group, ..self }
+    }
+
+    /// Marks the parameter as part of the workload.
+    pub const fn giving_work(self) -> Self {
+        Self { is_workload: true, ..self }
     }
 
     /// Marks a flag as the cure for runs that stall for this reason.

@@ -460,6 +460,21 @@ pub trait ProtocolText: Protocol {
         Goal::default()
     }
 
+    /// Returns the protocol's phrases for that goal.
+    fn goal_text(&self) -> &'static dyn super::GoalText {
+        &super::UsualText
+    }
+
+    /// Works out in a sentence what a delivery does. `before` is the receiver before it.
+    fn explain_delivery(
+        &self,
+        _before: &Self::Process,
+        _: &Step<'_, Self::Process>,
+        _: Language,
+    ) -> Option<String> {
+        None
+    }
+
     /// Says in a sentence why no process of `waiting` can be served unless the user acts. `None`
     /// if one may be, or if the protocol has no words of its own for the reason.
     fn explain_blocking(

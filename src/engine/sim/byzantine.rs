@@ -8,9 +8,6 @@ use std::hash::{Hash, Hasher};
 /// The number of messages that a Byzantine process records for replay.
 const MAX_RECORDED_MESSAGES: usize = 200;
 
-/// The behaviour name that makes a Byzantine process follow its protocol again.
-pub const HONEST_BEHAVIOUR: &str = "honest";
-
 /// The extra state of a process that is or was Byzantine. Only a process without it is correct.
 #[derive(Clone, Debug)]
 pub struct ByzantineState<M> {

@@ -30,11 +30,11 @@ mod signature;
 mod system_model;
 
 pub use bivalent_wire::intervention::{
-    Action, CanvasPosition, CrashRetention, CrashSemantics, LinkQuality, LocalClock, MessageId,
-    ProcessId, RecoveredState, Recovery, Schedule, Time, TimerId,
+    Action, CanvasPosition, CrashRetention, CrashSemantics, HONEST_BEHAVIOUR, LinkQuality,
+    LocalClock, MessageId, ProcessId, RecoveredState, Recovery, Schedule, Time, TimerId,
 };
 pub use bivalent_wire::{FailureModel, ProcessStatus};
-pub use byzantine::{ByzantineState, ForgeError, HONEST_BEHAVIOUR, MessageField};
+pub use byzantine::{ByzantineState, ForgeError, MessageField};
 pub use configuration::{Configuration, MessageBuffer};
 pub use digest::{Digest, digest_of};
 pub use engine::{DeliveryState, Engine, EngineSettings, SimEnvironment};

@@ -14,10 +14,6 @@ use bivalent_wire::{Counterexample, FindingKind, say};
 /// The fewest servers that tolerate a crash. A Byzantine one needs one more.
 const FEWEST_SERVERS: u32 = 3;
 
-/// The parameters that give the processes work. A lone proposer, for example, competes with nobody,
-/// so a search with less than their defaults misses most bugs.
-const WORKLOAD: [&str; 4] = ["proposers", "operations", "requests", "turns"];
-
 /// The parameter for the initial values. If they are equal, there is nothing to disagree about.
 const VALUES: &str = "values";
 
@@ -106,7 +102,7 @@ impl Driver<'_> {
         for parameter in self.run.protocol().info().parameters {
             let count = parameter.default;
             // A default of all processes is no minimum.
-            let is_workload = WORKLOAD.contains(&parameter.name) && count <= FEWEST_SERVERS;
+            let is_workload = parameter.is_workload && count <= FEWEST_SERVERS;
             if is_workload && scenario.settings.get(parameter) < count {
                 scenario.set(parameter.name, &count.to_string()).ok()?;
                 let title = parameter.title.say(language);
@@ -134,9 +130,7 @@ impl Driver<'_> {
             let counts_processes =
                 matches!(parameter.kind, ParameterKind::Processes | ParameterKind::Text(_))
                     || parameter.name == TOLERATED_FAULTS;
-            counts_processes
-                && changed.contains(&parameter.name)
-                && !WORKLOAD.contains(&parameter.name)
+            counts_processes && changed.contains(&parameter.name) && !parameter.is_workload
         });
         let all = self.start().engine().configuration();
         let clients =

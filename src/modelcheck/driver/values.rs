@@ -4,7 +4,7 @@ use super::Driver;
 use crate::explore::CounterexampleTrace;
 use bivalent_engine::run::{Intervention, Protocol, ProtocolText};
 use bivalent_engine::sim::Action;
-use bivalent_protocols::paxos;
+use bivalent_wire::words::VALUE_LETTERS;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The smallest number that is worth replacing.
@@ -21,11 +21,12 @@ impl Driver<'_> {
     }
 
     fn renamed(&self, found: &CounterexampleTrace) -> Option<Vec<Intervention>> {
-        let has_letters = self.run.scenario().protocol == paxos::ABOUT.name;
+        let has_letters =
+            |verb: &str| self.run.protocol().parse_input(&format!("{verb}.X")).is_ok();
         let requested = found.trace.iter().filter_map(|one| request(&one.action));
         let made_up: BTreeSet<_> = requested
+            .filter(|(verb, value)| has_letters(verb) || *value >= LARGE)
             .map(|(_, value)| value)
-            .filter(|value| has_letters || *value >= LARGE)
             .collect();
         made_up.first()?;
         let used = self.values_in(&found.trace, found.property.0)?;
@@ -34,7 +35,8 @@ impl Driver<'_> {
         let rename = |one: &Intervention| {
             let (verb, value) = request(&one.action)?;
             let small = *names.get(&value)?;
-            let letter = paxos::letter_of(small).filter(|_| has_letters);
+            let letter =
+                VALUE_LETTERS.chars().nth(small as usize - 1).filter(|_| has_letters(verb));
             let text = format!("{verb}.{}", letter.map_or_else(|| small.to_string(), String::from));
             let Action::Input(p, _) = one.action else { return None };
             Some(Intervention { step: one.step, action: Action::Input(p, text) })

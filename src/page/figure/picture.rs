@@ -6,7 +6,7 @@ use crate::platform::files;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
 use crate::run::curve::TimeSeriesChart;
-use crate::run::diagram::Diagram;
+use crate::run::diagram::DiagramWithoutStops;
 use crate::run::graph::{GraphSearch, render_graph};
 use crate::run::quorums::render_quorums;
 use crate::run::replicated_log::{Grid, GridContent};
@@ -42,9 +42,12 @@ pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: View
                 if let Some(grid) = view.grid.clone() { <Grid content={GridContent::Own(grid, Vec::new())} /> }
             </div>
         },
-        ViewKind::Diagram | ViewKind::Phases => {
-            html! { <FigureDiagram state={state.clone()} view={view.clone()} has_phases={shown == ViewKind::Phases} /> }
-        }
+        ViewKind::Diagram | ViewKind::Phases => html! {
+            <DiagramWithoutStops {theme} view={view.clone()} log={state.log.clone()} has_phases={shown == ViewKind::Phases}
+                is_figure=true keeps_frame={state.figure.invitation.is_some() || state.figure.what_if.is_some()}
+                fork={state.figure.alternative().map(|it| it.what_if.fork)}
+                hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} />
+        },
         ViewKind::Quorums => render_quorums(view),
         ViewKind::History => html! { <HistoryPicture {theme} link={history_link(view)} /> },
         ViewKind::Program => view.program.as_ref().map(listing).unwrap_or_default(),
@@ -67,29 +70,6 @@ pub fn render_diagram(diagram: &DiagramPicture, step: u32) -> Html {
             <svg viewBox={format!("0 0 {width} {height}")}>{ shapes }</svg>
             if !diagram.messages.is_empty() { <ol class="hidden">{ for messages }</ol> }
         </>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct FigureDiagramProps {
-    state: PageState,
-    view: IdentityRc<RunView>,
-    has_phases: bool,
-}
-
-/// The diagram without the script's stops, whose letters differ from those of the captions.
-#[component]
-fn FigureDiagram(FigureDiagramProps { state, view, has_phases }: &FigureDiagramProps) -> Html {
-    let view = use_memo(view.clone(), |view| {
-        let mut view = (**view).clone();
-        view.script.stops.clear();
-        IdentityRc::new(view)
-    });
-    html! {
-        <Diagram theme={state.theme} view={(*view).clone()} log={state.log.clone()} {has_phases}
-            is_figure=true keeps_frame={state.figure.invitation.is_some() || state.figure.what_if.is_some()}
-            fork={state.figure.alternative().map(|it| it.what_if.fork)}
-            hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} />
     }
 }
 

@@ -4,26 +4,24 @@
 //! |---|---|
 //! | processes and messages in flight, with their context menus | `stage/`, `menu/`, `shortcuts` |
 //! | space-time diagram | `diagram/` |
-//! | playback, undo, branches, run until, notes | `timeline`, `branches/`, `until`, `note` |
-//! | the current event, verdicts, and whether a violation was avoidable | `status`, `properties`, `avoidability` |
+//! | playback, undo, branches, run until, notes | `timeline`, `branches`, `until`, `note` |
+//! | the current event and the verdicts | `status`, `properties` |
 //! | details of the selection | `inspector` |
 //! | past and pending events, message counts, a metric over time | `events`, `pending`, `matrix`, `curve` |
 //! | replicated logs, and one scenario under two protocols | `replicated_log/`, `side_by_side` |
 //! | the clients' operations | `client_history` |
 //! | the editor for a user's protocol, and its checks | `program/` |
 //! | the editor for a sequence diagram | `trace/` |
-//! | the graph of configurations, and the decision if a process is slow | `graph/`, `forecast` |
+//! | the graph of configurations | `graph/` |
 //! | the sentence, hints and screen-reader announcements | `narration`, `gestures`, `announcer` |
 //! | any of these views, by its kind | `panel` |
 
 pub mod announcer;
-mod avoidability;
 pub mod branches;
 pub mod client_history;
 pub mod curve;
 pub mod diagram;
 pub mod events;
-mod forecast;
 pub mod gestures;
 pub mod graph;
 pub mod inspector;

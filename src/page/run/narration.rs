@@ -1,12 +1,12 @@
 //! Chooses the one sentence about a run. During playback it changes only at a stop, an action or
 //! an outcome.
 
-use crate::components::sentence::{SentenceProps, Tone};
+use crate::components::sentence::SentenceProps;
 use crate::components::{icons, outcome_sentence};
 use crate::search::without_bug_sentence;
 use crate::state::PageState;
-use crate::state::outcome::{failed_property, failure_headline, reached_outcome};
-use bivalent_wire::{Outcome, RunView, StepNote, Stop, VerdictStatus};
+use crate::state::outcome::{failed_property, reached_outcome};
+use bivalent_wire::{Outcome, RunView, StepNote, Stop, StopKind};
 
 /// Returns the captions of the run's stops.
 pub fn stop_captions(view: &RunView) -> Vec<StepNote> {
@@ -36,26 +36,32 @@ pub fn narrate(state: &PageState, view: &RunView, captions: &[StepNote]) -> Sent
     let is_told =
         state.figure.is_story && captions.first().is_some_and(|first| first.step <= view.step);
     let latest = latest_remark(view, captions, is_free && !is_told);
-    let failed = failed_property(view).filter(|_| is_free && view.outcome.is_none());
-    if let Some(property) = failed {
-        let since = property.strip.last().map_or(0, |(step, _)| *step);
-        let is_violated = property.verdict == VerdictStatus::Violated;
-        let tone = if is_violated { Tone::Broken } else { Tone::Stuck };
-        let sentence = match latest.filter(|remark| remark.step >= since) {
-            Some(remark) => remark.sentence,
-            None => SentenceProps {
-                headline: failure_headline(property, state.language).into(),
-                ..plain(&property.why)
-            },
+    if let Some(conclusion) = view.conclusion.as_ref().filter(|_| is_free) {
+        let sentence = outcome_sentence(view, conclusion);
+        return match latest {
+            // An author's caption keeps its words, and takes the colour of a failure.
+            Some(remark) if remark.step >= conclusion.step && is_written(view, remark.step) => {
+                SentenceProps { tone: sentence.tone, ..remark.sentence }
+            }
+            _ => sentence,
         };
-        return SentenceProps { tone, ..sentence };
     }
+
+    // The description would only flash before the first caption of an opening.
+    let is_starting = view.screen.is_opening && state.playback.playing;
     match latest {
         Some(remark) => remark.sentence,
         None if view.step > 0 && !state.playback.playing => plain(&view.happened),
-        None if is_free => plain(&view.about),
+        None if is_free && !is_starting => plain(&view.about),
         None => SentenceProps::default(),
     }
+}
+
+/// True if an author has written the caption of a step, or it quotes the values of a program.
+fn is_written(view: &RunView, step: u32) -> bool {
+    let is_authors = |stop: &Stop| matches!(stop.kind, StopKind::Caption | StopKind::Note);
+    let mut stops = view.script.stops.iter().filter(|stop| stop.step == step);
+    stops.any(|stop| is_authors(stop) || view.program.is_some() && !stop.is_milestone)
 }
 
 fn plain(text: &str) -> SentenceProps {

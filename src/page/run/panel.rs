@@ -2,7 +2,7 @@
 
 use super::client_history::ClientHistory;
 use super::curve::TimeSeriesChart;
-use super::diagram::Diagram;
+use super::diagram::{Diagram, DiagramWithoutStops};
 use super::events::EventList;
 use super::graph::render_graph;
 use super::inspector::Inspector;
@@ -54,6 +54,10 @@ impl PanelRenderer<'_> {
                 None => Html::default(),
             },
             ViewKind::Quorums => render_quorums(&view),
+            ViewKind::Diagram | ViewKind::Phases if state.course.open_lesson.is_some() => html! {
+                <DiagramWithoutStops theme={state.theme} view={self.latest.clone()} log={state.log.clone()} {hovered_step} {highlight}
+                    focus={state.focus().steps} has_phases={panel == ViewKind::Phases} />
+            },
             ViewKind::Diagram | ViewKind::Phases => html! {
                 <Diagram theme={state.theme} view={self.latest.clone()} log={state.log.clone()} {hovered_step} {highlight}
                     focus={state.focus().steps} has_phases={panel == ViewKind::Phases} />

@@ -1,17 +1,15 @@
 //! The list of properties with their verdicts and explanations.
 
-use super::avoidability::Avoidability;
-use super::forecast::Forecast;
 use crate::components::{IconButton, VerdictStrip, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::state::outcome::failed_property;
-use crate::state::{IdentityRc, PropertyHighlight, SelectionAction, current_branch_id};
+use crate::state::{IdentityRc, PropertyHighlight, SelectionAction};
 use crate::texts;
 use bivalent_wire::figure::Figure;
-use bivalent_wire::property::{RING_INVARIANTS, TERMINATION};
+use bivalent_wire::property::RING_INVARIANTS;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
 use bivalent_wire::{phrase, say};
@@ -85,7 +83,7 @@ pub fn MainProperties(props: &MainPropertiesProps) -> Html {
         ring.iter().chain(&props.view.lanes).find(|property| property.name == *name)
     };
     let expanded = props.highlight.as_ref().filter(|highlight| highlight.is_expanded);
-    let reason = expanded.and_then(|it| Some(explanation(page, list, find(&it.property)?, it)));
+    let reason = expanded.and_then(|it| Some(explanation(page, find(&it.property)?, it)));
     let row = |property: &PropertyStatus| {
         let mut property = property.clone();
         property.is_unproved |= props.is_inconclusive;
@@ -141,7 +139,7 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
                 // The extra step gives a verdict that changed in the last step some width.
                 if *is_open { <VerdictStrip lane={property.clone()} steps={props.view.steps + 1} /> }
                 if let Some(highlight) = highlight {
-                    { explanation(page, props, property, highlight) }
+                    { explanation(page, property, highlight) }
                 } else if *is_open {
                     <p class="lane-why">{ glossary::text(page, &property.why) }</p>
                 }
@@ -257,10 +255,9 @@ fn entry(
     }
 }
 
-/// Explains why a property holds or is violated, with the steps that prove it and further analyses.
+/// Explains why a property holds or is violated, with the steps that prove it.
 fn explanation(
     page: &PageContext,
-    props: &PropertyListProps,
     property: &PropertyStatus,
     highlight: &PropertyHighlight,
 ) -> Html {
@@ -275,21 +272,8 @@ fn explanation(
             if let Some(history) = &property.history {
                 <p><a href={history.clone()}>{ HISTORY.say(page.language) }</a></p>
             }
-            if let Some(step) = violation_step(property) {
-                <Avoidability key={format!("{}-{step}", current_branch_id(&props.view))} property={property.name.clone()}
-                    title={property.title.clone()} {step} />
-            }
-            if property.name == TERMINATION && !bivalent_wire::has_graph(props.view.scenario.as_deref()) {
-                <Forecast view={props.view.clone()} />
-            }
         </div>
     }
-}
-
-/// Returns the step of the first violation, if the property is currently violated.
-fn violation_step(property: &PropertyStatus) -> Option<u32> {
-    let first = property.strip.iter().find(|(_, status)| *status == VerdictStatus::Violated);
-    first.filter(|_| property.verdict == VerdictStatus::Violated).map(|(step, _)| *step)
 }
 
 /// Buttons that seek to the steps that prove a verdict.

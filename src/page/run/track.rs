@@ -1,6 +1,5 @@
 //! The track of the timeline: a slider with the script's faults above it and its stops on it.
 
-use super::branches::strip::BranchStrip;
 use crate::components::{format_tenths, stop_class, timeline_slider_to};
 use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
@@ -143,7 +142,6 @@ pub fn Track(TrackProps { view, end, shows_script }: &TrackProps) -> Html {
     html! {
         <div class="track-room">
             <div class="rail" ref={node}>
-                if view.branches.len() > 1 { <BranchStrip view={view.clone()} end={*end} /> }
                 <svg class="rail-line" aria-hidden="true">
                     <path d={format!("M0 0H{}", format_tenths(width))} />
                     { line("played", 0, view.step) }

@@ -16,7 +16,7 @@ use crate::session::{SessionHandle, lesson};
 use crate::shell::run_layout::LayoutProps;
 use crate::state::ladder::{RUNGS, Rung};
 use crate::state::{Dialog, LayoutAction, PageState, Selection, SelectionAction, SideTab};
-use bivalent_wire::figure::{CaptionPause, Figure};
+use bivalent_wire::figure::Figure;
 use bivalent_wire::intervention::Action;
 use bivalent_wire::property::AGREEMENT;
 use bivalent_wire::words::Phrase;
@@ -50,7 +50,7 @@ pub fn HomePage(LayoutProps { state }: &LayoutProps) -> Html {
     let index = opened + usize::from(has_acted && RUNGS[opened].goal.is_empty());
     let rung = &RUNGS[index];
     let looping = rung.goal.is_empty() && !browser::prefers_reduced_motion();
-    let figure = Figure { looping, pause: CaptionPause::Seconds(0), ..Figure::default() };
+    let figure = Figure { looping, ..Figure::default() };
     let playback = use_figure_playback(&page.session, state, looping.then(|| Rc::new(figure)));
     let Some(view) = state.run_view() else { return html! { <main class="home" /> } };
 

@@ -6,6 +6,7 @@ use crate::components::sentence::{Sentence, SentenceProps};
 use crate::components::{IconButton, MoreViews, Tabs, icons, outcome_sentence};
 use crate::context::PageContext;
 use crate::course::proof_figure::{figure_caption, render_figure};
+use crate::figure::story::use_story;
 use crate::run::graph::GraphSearch;
 use crate::run::menu::floating::floating_menu;
 use crate::run::panel::PanelRenderer;
@@ -67,7 +68,11 @@ pub fn lesson_card(
         };
         card.pictures = picture(renderer.panel(active), false);
         card.warnings.clone_from(&view.warnings);
-        card.sentence = html! { <Sentence ..narrate(state, view, reading, &stops) /> };
+        let is_at_end = section.until == Some(view.step) && !view.script.is_changed;
+        card.sentence = match is_at_end && !reading.awaits_prediction() {
+            true => html! { <Ending key={view.link.clone()} view={view.clone()} /> },
+            false => html! { <Sentence ..narrate(state, view, reading, &stops) /> },
+        };
         if !state.layout.is_presenting() {
             card.track = track(page, state, view, reading, stops);
         }
@@ -132,6 +137,20 @@ fn property_names(view: &RunView, section: &LessonSection) -> Vec<String> {
         }
     }
     names
+}
+
+#[derive(PartialEq, Properties)]
+struct EndingProps {
+    view: IdentityRc<RunView>,
+}
+
+/// The result of a section's run at its last step, or no sentence if it has none.
+#[component]
+fn Ending(EndingProps { view }: &EndingProps) -> Html {
+    let story = use_story(Some(view.link.clone()), Some(view.step));
+    let outcome = story.as_ref().and_then(|story| story.outcome.as_ref());
+    let sentence = outcome.or(view.conclusion.as_ref()).map(|it| outcome_sentence(view, it));
+    html! { <Sentence ..sentence.filter(|_| story.is_some()).unwrap_or_default() /> }
 }
 
 /// Returns the outcome of the reader's action, or else the event of the current step. During

@@ -19,7 +19,7 @@ use crate::shell::actions::RunActions;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::PageState;
 use crate::texts;
-use bivalent_wire::figure::{CaptionPause, Figure};
+use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{RunView, phrase, say};
@@ -28,16 +28,17 @@ use yew::prelude::*;
 
 const START_OVER: Phrase = phrase!("Start over", "从头再来");
 
-/// Returns how an unchanged run plays: an opening in a loop, and a scenario once, with time to read.
+/// Returns how an unchanged run plays, with time to read: an opening in a loop, and a scenario once.
 fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
     let view = state.run_view().filter(|view| view.outcome.is_none() && !view.script.is_changed)?;
-    let to = Some(view.script.length).filter(|length| *length > 0 && state.search.is_none())?;
-    let mut figure = Figure { to: Some(to), ..Figure::default() };
-    if view.screen.is_opening {
-        figure.looping = !browser::prefers_reduced_motion();
-        figure.pause = CaptionPause::Seconds(0);
+    // An opening that never ends has no length, but its captions need their pauses too.
+    let to = Some(view.script.length).filter(|length| *length > 0);
+    if state.search.is_some() || to.is_none() && !view.screen.is_opening {
+        return None;
     }
-    Some(Rc::new(figure))
+
+    let looping = view.screen.is_opening && to.is_some() && !browser::prefers_reduced_motion();
+    Some(Rc::new(Figure { to, looping, ..Figure::default() }))
 }
 
 #[component]

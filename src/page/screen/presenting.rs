@@ -26,6 +26,8 @@ const STOP: Phrase = phrase!("Stop presenting", "结束演示");
 #[derive(Default)]
 struct Slide {
     title: Html,
+    /// The text that a lesson's question refers to.
+    premise: Html,
     /// The position in a lesson.
     place: String,
     body: Html,
@@ -52,6 +54,7 @@ pub fn Presentation(LayoutProps { state }: &LayoutProps) -> Html {
                 <IconButton icon={icons::restore()} label={STOP.say(page.language)} key_hint="Esc"
                     onclick={move |()| set_presentation_mode(&session, false)} />
             </div>
+            <>{ slide.premise }</>
             <div class="lecture-body">{ slide.body }</div>
             <div class="lecture-foot">{ slide.foot }</div>
         </main>
@@ -80,6 +83,9 @@ fn lesson_slide(
     Some(Slide {
         // A question may have several paragraphs, which `h1` cannot contain.
         title: html! { <div class="screen-title" role="heading" aria-level="1" tabindex="-1">{ title }</div> },
+        premise: html! {
+            if section.prediction.is_some() { <div class="lecture-premise">{ markup(&section.text) }</div> }
+        },
         place: say!(language, "{name}, {count}", "{name}，{count}"),
         body: lesson_card(page, state, reading, is_narrow),
         foot,

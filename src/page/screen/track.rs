@@ -81,7 +81,12 @@ fn place(
     let covered: f64 = pills.iter().map(|pill| pill.width + GAP).sum();
     if let Some(last) = actions.last().filter(|_| covered > width * MAX_COVERED) {
         let text = if actions.len() == 1 { last.target.clone() } else { actions.len().to_string() };
-        pills = vec![Pill::new(last.kind, text, x(last.step))];
+        let mut merged = Pill::new(last.kind, text, x(last.step));
+        // A long list of names would cover the buttons beside the track.
+        if merged.width > width {
+            merged = Pill::new(last.kind, String::new(), x(last.step));
+        }
+        pills = vec![merged];
     }
     let mut free_from = -RADIUS;
     for pill in &mut pills {

@@ -10,7 +10,7 @@ use crate::glossary;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::session::SessionHandle;
 use crate::session::search::replay_without_bug;
-use crate::state::outcome::{failed_property, failure_headline, reached_outcome};
+use crate::state::outcome::reached_outcome;
 use crate::state::{IdentityRc, LayoutAction, PageState, SideTab};
 use crate::texts;
 use bivalent_wire::words::Phrase;
@@ -47,8 +47,9 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
     let found = state.current_counterexample();
     let reached =
         reached_outcome(view).filter(|_| state.is_free_play() && !state.is_replay_without_bug());
-    let failure = failed_property(view).map(|it| (failure_headline(it, language), it.why.clone()));
-    let outcome = reached.map(|it| (it.headline.clone(), it.reason.clone())).or(failure);
+    // The title of a scenario stays unless its run has failed.
+    let failure = view.conclusion.as_ref().filter(|_| view.failed_property.is_some());
+    let outcome = reached.or(failure).map(|it| (it.headline.clone(), it.reason.clone()));
     let violation = script
         .violation
         .as_ref()

@@ -106,7 +106,6 @@ fn describe(search: &SearchState, grade: Option<Grade>, language: Language) -> S
         SearchStatus::Ended => summarize(search, language),
     };
     let tone = match conclusion {
-        _ if matches!(search.request.goal, SearchGoal::DecisionOtherThan(_)) => Tone::Open,
         Conclusion::Refuted => Tone::Broken,
         Conclusion::Suspected => Tone::Stuck,
         Conclusion::Verified => Tone::Survived,
@@ -156,9 +155,6 @@ fn describe_progress(search: &SearchState, language: Language) -> SentenceProps 
         }
         (SearchGoal::Nontermination, _) => {
             say!(language, "Searching for a run that never terminates…", "正在寻找永不终止的运行……")
-        }
-        (SearchGoal::DecisionOtherThan(_), _) => {
-            say!(language, "Searching for another decision…", "正在寻找其他决定……")
         }
     };
     let series = search.series.as_deref();

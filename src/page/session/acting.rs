@@ -3,6 +3,7 @@
 use super::SessionHandle;
 use crate::platform::browser;
 use crate::state::{PageAction, SelectionAction};
+use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::intervention::{Action, ProcessId, format_actions};
 use bivalent_wire::{Answer, Command, Move};
 
@@ -17,6 +18,12 @@ fn is_single_step(text: &str) -> bool {
         Action::SetBehaviour(_, behaviour) => behaviour == FORGED_BY_HAND,
         _ => false,
     })
+}
+
+/// Counts the interventions of a link.
+fn count_actions(link: &str) -> usize {
+    let Ok(link) = LinkFragment::read(link) else { return 0 };
+    link.fields().find(|(key, _)| *key == "do").map_or(0, |(_, all)| all.split(';').count())
 }
 
 impl SessionHandle {
@@ -85,9 +92,16 @@ impl SessionHandle {
         // A round of maintenance plays like a lookup, even if the run was paused.
         let is_upkeep = act.ends_with(".upkeep");
         let resumes = resumes && state.run_view().is_some_and(|view| view.quiescent || is_upkeep);
+        let task = state.course.open_lesson.as_ref().and_then(|it| it.section()?.task.as_ref());
+        let solution = task.filter(|_| !is_single_step(&act)).map(|task| task.solution.clone());
+
         let session = self.clone();
         self.send_request_then(self.edit_command(act), move |answer| {
-            if resumes && matches!(answer, Answer::View(view) if !view.quiescent) {
+            let Answer::View(view) = answer else { return };
+            // A task that takes several actions stays paused until the last of them.
+            let is_last_move = view.timed
+                && solution.is_some_and(|it| count_actions(&view.link) >= count_actions(&it));
+            if (resumes || is_last_move) && !view.quiescent {
                 browser::next_frame(move |_| session.play_from(None));
             }
         });

@@ -264,7 +264,6 @@ impl SessionHandle {
             }
             Answer::Ran { view, met } => self.continue_run_until(view, news, met),
             Answer::Events(events) => self.dispatch(PageAction::Events(events)),
-            Answer::Comparison(comparison) => self.dispatch(PageAction::SetComparison(comparison)),
             Answer::Matrix(matrix) => self.dispatch(PageAction::Matrix(matrix)),
             Answer::Overlay(answer) => self.handle_overlay_response(answer),
             Answer::Lab(lab) => self.show_history(lab),
@@ -302,6 +301,7 @@ impl SessionHandle {
             | Answer::Posed(_)
             | Answer::Outcome(_)
             | Answer::Mistakes(_)
+            | Answer::Comparison(_)
             | Answer::Nothing => {}
         }
         self.continue_seek(id);

@@ -5,13 +5,15 @@ use crate::platform::browser;
 use crate::platform::client::PendingRequest;
 use crate::state::outcome::reached_outcome;
 use crate::state::pacing::{Destination, OUTCOME_MS, PLAY_TO_MS, PacingDecision, Playback};
-use crate::state::{PageAction, PlaybackAction, PropertyHighlight, Selection, SelectionAction};
+use crate::state::{
+    PageAction, PageState, PlaybackAction, PropertyHighlight, Selection, SelectionAction,
+};
 use crate::texts;
 use bivalent_draw::{Playhead, StageMotion};
 use bivalent_wire::identifiers::LookupStatus;
 use bivalent_wire::{
-    Answer, Command, LogUpdate, Outcome, OutcomeKind, Response, RunView, StopCondition,
-    VerdictStatus,
+    Answer, Command, LogUpdate, Outcome, OutcomeKind, QuestionKind, Response, RunView,
+    StopCondition, VerdictStatus,
 };
 use std::rc::Rc;
 
@@ -40,6 +42,14 @@ fn keeps_running(view: &RunView) -> bool {
     view.screen.is_endless
         && view.script.is_changed
         && reached_outcome(view).is_some_and(has_survived)
+}
+
+/// True if the goal of the open exercise is the violation of a property that still holds.
+fn awaits_other_violation(state: &PageState, view: &RunView) -> bool {
+    let question = state.course.open_question.as_ref().map(|open| &open.question.asks);
+    let Some(QuestionKind::Task(task)) = question else { return false };
+    let mut intact = view.lanes.iter().filter(|it| it.verdict != VerdictStatus::Violated);
+    intact.any(|property| task.condition.contains(&format!("{} is violated", property.name)))
 }
 
 /// The state of playback and seeking.
@@ -403,7 +413,7 @@ impl SessionHandle {
         else {
             return;
         };
-        if !self.player.borrow().has_destination() {
+        if !self.player.borrow().has_destination() && !awaits_other_violation(&state, view) {
             self.pause();
         }
         // The sentence of a card, or of an outcome, already gives the reason.

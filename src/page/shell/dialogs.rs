@@ -116,10 +116,7 @@ fn title_and_content(
             let given = ShareTarget::from_page_state(state)?;
             (FIGURE_TITLE, html! { <FigureComposer {theme} {given} /> })
         }
-        Dialog::Branches => {
-            let comparison = state.comparison.clone();
-            (texts::BRANCHES_TITLE, html! { <Branches view={run?} {comparison} /> })
-        }
+        Dialog::Branches => (texts::BRANCHES_TITLE, html! { <Branches view={run?} /> }),
         Dialog::SideBySide => {
             run.map(|_| (side_by_side::COMPARISON_TITLE, html! { <ProtocolComparison /> }))?
         }

@@ -45,8 +45,7 @@ use bivalent_wire::overlay::OverlayAnswer;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
-    BranchComparison, BranchView, Command, EventBatch, Gallery, HistoryView, LogUpdate,
-    MessageMatrix, RunView,
+    BranchView, Command, EventBatch, Gallery, HistoryView, LogUpdate, MessageMatrix, RunView,
 };
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -93,8 +92,6 @@ pub struct PageState {
     pub shortcuts: bool,
     /// The results of checking which user actions are possible at the current step.
     pub refusals: ActionRejectionReasons,
-    /// The latest comparison of two branches of the run.
-    pub comparison: Option<IdentityRc<BranchComparison>>,
     /// The latest message counts by sender and receiver.
     pub matrix: Option<IdentityRc<MessageMatrix>>,
     /// The search for a counterexample, until the user leaves its run.
@@ -130,8 +127,6 @@ pub enum PageAction {
     Navigation(NavigationAction),
     /// Records for each user action why it is impossible, or `None` if it is possible.
     AddRefusals(Vec<(String, Option<String>)>),
-    /// Sets the comparison of two branches.
-    SetComparison(Box<BranchComparison>),
     /// Sets the message counts by sender and receiver.
     Matrix(MessageMatrix),
     /// Starts or updates a search, or closes it.
@@ -152,7 +147,6 @@ pub enum PageAction {
     Recover,
     /// Enables or disables single-key shortcuts.
     Shortcuts(bool),
-    ClearComparison,
     SetLanguage(Language),
     SetTheme(Theme),
 }
@@ -212,7 +206,6 @@ impl PageState {
             shortcuts: browser::load_local(SHORTCUTS_STORAGE_KEY)
                 .is_none_or(|saved| saved != "off"),
             refusals: BTreeMap::new(),
-            comparison: None,
             matrix: None,
             search: None,
             without_bug: None,
@@ -359,7 +352,7 @@ impl PageState {
 
     fn reset_selection(&mut self) {
         self.selection = SelectionState::default();
-        (self.comparison, self.matrix, self.search) = (None, None, None);
+        (self.matrix, self.search) = (None, None);
         self.without_bug = None;
     }
 }
@@ -432,9 +425,6 @@ impl Reducible for PageState {
                 state.document = Some(Document::History(IdentityRc::new(*lab)));
             }
             PageAction::AddRefusals(answers) => state.refusals.extend(answers),
-            PageAction::SetComparison(comparison) => {
-                state.comparison = Some(IdentityRc::new(*comparison))
-            }
             PageAction::Figure(action) => state.figure.apply(action),
             PageAction::Game(action) => state.game.apply(action),
             PageAction::Matrix(matrix) => state.matrix = Some(IdentityRc::new(matrix)),
@@ -448,7 +438,6 @@ impl Reducible for PageState {
             }
             PageAction::WithoutBug(branch) => state.without_bug = Some(branch),
             PageAction::Shortcuts(on) => state.shortcuts = on,
-            PageAction::ClearComparison => state.comparison = None,
             PageAction::Events(events) => state.add_events(events),
             PageAction::Catalog(gallery, catalog) => {
                 state.gallery = Some(IdentityRc::new(gallery));

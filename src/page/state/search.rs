@@ -2,7 +2,7 @@
 
 use super::{PageState, TaskSearch, current_branch_id};
 use bivalent_wire::search::series::SearchSeries;
-use bivalent_wire::{Counterexample, FaultBudget, IdentityRc, RunView, SearchTarget};
+use bivalent_wire::{Counterexample, FaultBudget, IdentityRc, RunView};
 
 /// The kind of run that a search looks for.
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -11,16 +11,6 @@ pub enum SearchGoal {
     Violation,
     /// A run that never terminates, also outside the liveness assumptions.
     Nontermination,
-    DecisionOtherThan(u32),
-}
-
-impl SearchGoal {
-    pub fn target(self) -> SearchTarget {
-        match self {
-            Self::Violation | Self::Nontermination => SearchTarget::Violation,
-            Self::DecisionOtherThan(value) => SearchTarget::DecisionOtherThan(value),
-        }
-    }
 }
 
 /// The parameters of a search.

@@ -20,7 +20,6 @@ mod text;
 pub use crate::notation::block::{ResolvedBlock, block_warnings, resolve_block, without_files};
 pub use crate::what_if::judge_fixes;
 pub use animation::export_animation;
-pub(crate) use figure::last_step;
 pub use figure::{
     ExportWarning, FigureFrame, Film, FilmError, WarningSubject, figure_warnings, run_warnings,
 };

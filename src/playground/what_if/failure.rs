@@ -2,7 +2,6 @@
 
 use crate::Session;
 use bivalent_wire::VerdictStatus;
-use bivalent_wire::property::is_assumption;
 
 /// Returns the name of a violated property or, failing that, of a liveness property that is false.
 pub fn property(run: &Session) -> Option<&'static str> {
@@ -10,10 +9,7 @@ pub fn property(run: &Session) -> Option<&'static str> {
 }
 
 pub fn violated(run: &Session) -> Option<&'static str> {
-    let mut statuses = run.machine().state().statuses();
-    let found =
-        statuses.find(|(name, status)| *status == VerdictStatus::Violated && !is_assumption(name));
-    found.map(|(name, _)| name)
+    run.failed_property(VerdictStatus::Violated)
 }
 
 /// Returns the liveness properties that are false.

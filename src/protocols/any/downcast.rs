@@ -7,7 +7,7 @@ use bivalent_engine::sim::{
     Envelope, GlobalState, LocalState, MessageId, Process, ProcessId, ProcessSet, SearchRequest,
     SimEnvironment,
 };
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Clause, Language, Phrase};
 use bivalent_wire::{OperationView, TimeSeriesView};
 
 /// Converts between the type-erased enums and the types of process `P`.
@@ -249,6 +249,22 @@ where
 
     fn history(&self) -> Vec<OperationView> {
         self.0.history()
+    }
+
+    fn broken_assumption(
+        &self,
+        engine: &dyn GlobalState<AnyProcess>,
+        language: Language,
+    ) -> Option<Clause> {
+        self.0.broken_assumption(&TypedState(engine), language)
+    }
+
+    fn summary(
+        &self,
+        engine: &dyn GlobalState<AnyProcess>,
+        language: Language,
+    ) -> Option<(Clause, String)> {
+        self.0.summary(&TypedState(engine), language)
     }
 
     fn time_series(&self, language: Language) -> Option<TimeSeriesView> {

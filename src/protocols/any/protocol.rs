@@ -337,6 +337,14 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).goal(scenario, &TypedState(all)),)* }
             }
 
+            fn goal_text(&self) -> &'static dyn bivalent_engine::run::GoalText {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).goal_text(),)* }
+            }
+
+            fn explain_delivery(&self, before: &AnyProcess, step: &Step<'_, AnyProcess>, language: Language) -> Option<String> {
+                match before { $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).explain_delivery(&it.process, &downcast_step(step), language),)* }
+            }
+
             fn explain_blocking(&self, all: &dyn GlobalState<AnyProcess>, waiting: ProcessSet, language: Language) -> Option<String> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explain_blocking(&TypedState(all), waiting, language),)* }
             }

@@ -149,7 +149,7 @@ const PROPOSERS: Parameter = Parameter::new_process_count(
     ),
     bivalent_engine::run::MAX_PROCESSES,
 )
-.in_group(ParameterGroup::Basics);
+.in_group(ParameterGroup::Basics).giving_work();
 
 const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 

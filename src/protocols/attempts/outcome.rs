@@ -71,11 +71,12 @@ pub(super) fn explain_decision(all: State<'_>, language: Language) -> Option<Str
                 && disk(p).proposed != Some(*value)
                 && !disk(p).received.values().any(|known| known == value)
         };
-        let (q, other) = all.ids().find_map(|q| Some((q, disk(q).decided.filter(is_unheard)?)))?;
+        let other = all.ids().find_map(|q| disk(q).decided.filter(is_unheard))?;
+        let who = list(language, all.ids().filter(|q| disk(*q).decided == Some(other)));
         Some(say!(
             language,
-            "{q} decided {other}, but {p} decided {own} without having heard of {other}.",
-            "{q} 决定了 {other}，而 {p} 还不知道有 {other}，就决定了 {own}。"
+            "{who} decided {other}, but {p} decided {own} without having heard of {other}.",
+            "{who} 决定了 {other}，而 {p} 还不知道有 {other}，就决定了 {own}。"
         ))
     })
 }

@@ -195,6 +195,7 @@ impl Overlay for ChordNode {
     const ABOUT: &'static ProtocolInfo = &ABOUT;
     const NODES: u32 = 6;
     const ANSWERS_WHILE_JOINING: bool = false;
+    const JOINS_NEED_MAINTENANCE: bool = true;
     const TASKS: &'static [(Task, InputSpec)] = &[
         (Task::Stabilize, STABILIZE),
         (Task::CopyList, COPY_LIST),

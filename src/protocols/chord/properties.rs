@@ -384,6 +384,10 @@ fn cut_link(facts: &Network, state: &dyn GlobalState<PeerProcess<ChordNode>>) ->
 /// transit can go stale, so those lists count too.
 fn broken_assumption(facts: &Network, in_transit: &[(Node, &Message)]) -> Option<Evidence> {
     if let Some(evidence) = stranded_member(facts) {
+        let evidence = evidence.against_assumption(phrase!(
+            "a node has lost all its successors, and Chord assumes that one survives",
+            "有节点失去了全部后继，而 Chord 假定至少有一个后继在线"
+        ));
         return Some(evidence.followed_by(phrase!(
             " Chord assumes that a node keeps a live successor when others crash or leave.",
             "Chord 假定其他节点的崩溃或离开不会让任何节点失去全部在线后继。"

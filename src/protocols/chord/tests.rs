@@ -157,7 +157,7 @@ fn broken_rings_stay_broken_and_the_corrected_rules_survive() {
 #[test]
 fn published_rules_lose_the_ring_in_six_steps() {
     let (status, why) = verdict(&play(&built_in("lost-ring")), "at-least-one-ring");
-    let expected = "Violated at step 6. The only successor of p0 is p1, which crashed at step 1.";
+    let expected = "The only successor of p0 is p1, which crashed at step 1.";
     assert!(status == Violated && why.starts_with(expected), "{why}");
 }
 

@@ -38,7 +38,7 @@ use bivalent_engine::run::{
     Survivor, Voice, option_names,
 };
 use bivalent_engine::run::{Cause, Trace};
-use bivalent_engine::run::{Goal, Purpose, Standing};
+use bivalent_engine::run::{Goal, GoalText, Purpose, Standing};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::MessageLabel;
 use bivalent_wire::ParameterGroup;
@@ -380,7 +380,11 @@ impl ProtocolText for TwoPhaseCommit {
     }
 
     fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Transaction)
+        Goal::new(Purpose::Decision)
+    }
+
+    fn goal_text(&self) -> &'static dyn GoalText {
+        &outcome::Transaction
     }
 
     fn explain_blocking(

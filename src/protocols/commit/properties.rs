@@ -9,7 +9,7 @@ use bivalent_engine::sim::{
 };
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS};
-use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::words::{Clause, Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
 pub fn logged_outcome(record: &LogRecord) -> Option<Outcome> {
@@ -354,6 +354,20 @@ impl Monitor<CommitProcess> for Assumptions {
         witness.compact_sort();
         witness.dedup();
         PropertyVerdict { status, why, witness }
+    }
+
+    fn broken_assumption(
+        &self,
+        _: &dyn GlobalState<CommitProcess>,
+        language: Language,
+    ) -> Option<Clause> {
+        (!self.heuristic.is_empty()).then(|| {
+            Clause::new(say!(
+                language,
+                "two-phase commit assumes that no operator intervenes, but one did",
+                "两阶段提交假定没有人工干预，而这里有操作员介入"
+            ))
+        })
     }
 
     fn depends_on_algorithm(&self) -> bool {

@@ -11,7 +11,7 @@ use bivalent_overlay::kademlia::node::{KademliaNode, Message, Output, Purpose, Q
 use bivalent_overlay::peer::Peer;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::{ASSUMPTIONS, RETRIEVABLE};
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Clause, Language, Phrase};
 use bivalent_wire::{phrase, say};
 
 pub const LIVE_CONTACTS: &str = "live-contacts";
@@ -476,6 +476,16 @@ impl Monitor<Process> for Assumptions {
             "崩溃、离开、加入或成为拜占庭节点的少于 k = {k} 个，发给其他节点的请求也没有超时。"
         );
         verdict(VerdictStatus::Holds, why, &[])
+    }
+
+    /// Leaves out the limit on changes, which concerns only stored values.
+    fn broken_assumption(
+        &self,
+        state: &dyn GlobalState<Process>,
+        language: Language,
+    ) -> Option<Clause> {
+        let (_, node, suspect) = self.suspicion?;
+        Some(peers::monitors::describe_suspicion((node, suspect), state, language))
     }
 
     fn fingerprint(&self) -> u128 {

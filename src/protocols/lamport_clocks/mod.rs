@@ -273,6 +273,26 @@ impl ProtocolText for LamportClocks {
         Some(stamped.0.clock)
     }
 
+    fn explain_delivery(
+        &self,
+        before: &LamportProcess,
+        step: &Step<'_, LamportProcess>,
+        language: Language,
+    ) -> Option<String> {
+        let (from, message) = step.received()?;
+        let (to, own, sent) = (step.process, self.logical_clock(before)?, message.timestamp);
+        let received = self.timestamp(step.outputs.first()?)?;
+
+        // An injected bug computes something else.
+        (received == own.max(sent) + 1).then(|| {
+            say!(
+                language,
+                "{from} sent the message at {sent}. {to} had reached {own}, so it receives it at max({own}, {sent}) + 1 = {received}.",
+                "{from} 在时刻 {sent} 发出消息。{to} 的时钟已到 {own}，所以接收时刻是 max({own}, {sent}) + 1 = {received}。"
+            )
+        })
+    }
+
     fn describe_reason(&self, reason: &messages::Reason, language: Language) -> String {
         match reason {
             messages::Reason::NoSuchProcess(to) => {

@@ -1,10 +1,10 @@
 //! Fault, error and failure, distinguished on a replicated bank balance.
 
-use bivalent_engine::check::{Monitor, PropertyVerdict};
+use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits};
 use bivalent_engine::sim::{GlobalState, LocalState, Process, ProcessId, ProcessStatus, digest_of};
 use bivalent_wire::VerdictStatus;
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Clause, Language, Phrase};
 use bivalent_wire::{phrase, say};
 
 /// An event of a replicated bank balance: a deposit, a flipped bit, a repair, or a state copied
@@ -199,6 +199,20 @@ impl<P: ReplicatedBalance> Monitor<P> for DependabilityMonitor {
 
     fn depends_on_algorithm(&self) -> bool {
         self.stage != FaultStage::Fault
+    }
+
+    fn search_traits(&self) -> SearchTraits {
+        SearchTraits { is_precursor: self.stage != FaultStage::Failure, ..SearchTraits::default() }
+    }
+
+    fn summary(&self, _: &dyn GlobalState<P>, language: Language) -> Option<(Clause, String)> {
+        let headline = match (self.fault, self.error) {
+            (_, Some(_)) => return None,
+            (Some(_), None) => say!(language, "the fault causes no error", "这个故障没有造成错误"),
+            // A crash is a fault too, so "no fault" would be wrong here.
+            (None, None) => say!(language, "every balance is correct", "各进程的余额都正确"),
+        };
+        Some((Clause::new(headline), self.fault(language)))
     }
 
     fn title(&self) -> Phrase {

@@ -28,6 +28,7 @@
 
 mod causes;
 pub mod messages;
+mod outcome;
 mod picture;
 pub mod process;
 mod properties;
@@ -42,9 +43,9 @@ use bivalent_engine::check::{
     mutual_exclusion_violators,
 };
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Goal, Guarantee, InputError, InputSpec, MessageComplexity,
-    MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings,
-    ProtocolText, Purpose, Scenario, StateEntry, option_names, quorum_progress,
+    BuiltInScenario, EnumOption, Goal, GoalText, Guarantee, InputError, InputSpec,
+    MessageComplexity, MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo,
+    ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, option_names, quorum_progress,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Time};
 use bivalent_wire::ParameterGroup;
@@ -105,7 +106,8 @@ const TURNS: Parameter = Parameter::new_number(
     (0, 20),
     2,
 )
-.in_group(ParameterGroup::Basics);
+.in_group(ParameterGroup::Basics)
+.giving_work();
 
 const HOLD_TIME: Parameter = Parameter::new_number(
     "stay",
@@ -218,6 +220,9 @@ impl Protocol for MutualExclusion {
                 exclusion,
                 |it| it.process.holds_resource() && !it.status.is_down(),
                 mutual_exclusion_violators,
+                |who, language| {
+                    say!(language, "{who} hold the resource at once.", "{who} 同时占有资源。")
+                },
             ),
             invariant_monitor::<_, GrantOrder>(),
             always_eventually_monitor(Liveness {
@@ -345,7 +350,11 @@ impl ProtocolText for MutualExclusion {
     }
 
     fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Lock).with_request("request")
+        Goal { needs_everyone: true, ..Goal::new(Purpose::Requests).with_request("request") }
+    }
+
+    fn goal_text(&self) -> &'static dyn GoalText {
+        &outcome::Lock
     }
 
     fn explain_blocking(

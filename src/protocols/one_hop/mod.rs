@@ -28,7 +28,7 @@ use crate::peers::{
 use crate::shared::labels;
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    Cause, EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary, ProtocolInfo,
+    Cause, EnumOption, IdSpace, InputSpec, News, Parameter, ProcessSummary, ProtocolInfo,
     ProtocolSettings, ScenarioSpec, Trace, option_names,
 };
 use bivalent_engine::run::{Role, Step};
@@ -149,6 +149,8 @@ fn describe_change(change: Change, language: Language) -> String {
 impl Overlay for OneHopNode {
     const ABOUT: &'static ProtocolInfo = &ABOUT;
     const NODES: u32 = 6;
+    const NEWS: Option<News> =
+        Some(News { property: COMPLETE_TABLES, messages: &["join", "redirect"] });
     const TASKS: &'static [(KeepAlive, InputSpec)] = &[(KeepAlive, KEEP_ALIVE)];
     const MAINTENANCE_KINDS: &'static [&'static str] = &["keep-alive", ACK.0];
     const SCENARIOS: &'static [ScenarioSpec] = crate::shared::content::one_hop::SCENARIOS;

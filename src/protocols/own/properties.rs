@@ -263,6 +263,7 @@ impl Monitor<ScriptProcess> for UserProperty {
                 _ => GoalKind::Recurring,
             },
             is_on_request: false,
+            is_precursor: false,
             reads_crashes: scope.reads.crashed && !self.is_eventual(),
             is_suspended_by_crashes: reaches_faulty && !scope.reads.crashed && self.is_eventual(),
             is_suspended_by_byzantine: reaches_faulty

@@ -132,6 +132,10 @@ fn crashed_side(facts: &Facts<PastryNode, Leaves>, _: &[(Node, &Message)]) -> Op
                 "{node} 在{side}一侧的叶节点都已崩溃，或未经通知就离开了：{crashed}。Pastry 假设相邻的故障节点少于 |L|/2 个。"
             )
         });
+        let evidence = evidence.against_assumption(phrase!(
+            "a node has lost all its leaves on one side, and Pastry assumes that one survives",
+            "有节点失去了一侧的全部叶节点，而 Pastry 假定至少有一个在线"
+        ));
         Some(evidence.with_steps(leaves.iter().filter_map(|it| Some(facts.departure(*it)?.step))))
     })
 }

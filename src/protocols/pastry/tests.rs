@@ -138,8 +138,9 @@ fn joining_node_takes_a_row_from_each_node_on_the_route() {
 fn races_violate_delivery_at_their_last_delivery_and_lupastry_does_not() {
     for (name, step) in [("announce", 3), ("timestamps", 11), ("probes", 14), ("leases", 31)] {
         let mut scenario = built_in(name);
-        let why = play(&scenario).properties(English).remove(0).verdict.why;
-        assert!(why.starts_with(&format!("Violated at step {step}.")), "{name}: {why}");
+        let verdict = play(&scenario).properties(English).remove(0).verdict;
+        let why = &verdict.why;
+        assert_eq!(verdict.witness.iter().max(), Some(&step), "{name}: {why}");
         assert_eq!(why.contains("two owners"), name != "timestamps", "{name}: {why}");
         scenario.set("bug", "none").expect("the option exists");
         scenario.at = 1000;

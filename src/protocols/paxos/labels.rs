@@ -30,7 +30,7 @@ pub fn of_step<'a>(
                 .map(|value| say!(language, "{value} is now chosen.", "至此 {value} 被选定。"));
             EventLabel {
                 sentence,
-                ..EventLabel::new(say!(language, "A {ballot}·{value}", "接受 {ballot}·{value}"))
+                ..EventLabel::new(say!(language, "vote {ballot}·{value}", "接受 {ballot}·{value}"))
             }
             .with_mark(value.0)
             .with_kind("vote")
@@ -59,7 +59,7 @@ pub fn of_step<'a>(
     });
     let answered = match step.messages().next() {
         Some(Message::Promise(ballot, _)) => Some(
-            EventLabel::new(say!(language, "P {ballot}", "承诺 {ballot}"))
+            EventLabel::new(say!(language, "promise {ballot}", "承诺 {ballot}"))
                 .with_kind("promise")
                 .with_meaning(say!(
                     language,

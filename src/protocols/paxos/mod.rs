@@ -44,6 +44,7 @@ pub mod bugs;
 mod causes;
 mod labels;
 pub mod messages;
+mod outcome;
 mod outlook;
 mod picture;
 pub mod process;
@@ -54,8 +55,6 @@ mod termination;
 #[cfg(test)]
 mod tests;
 mod values;
-
-pub use values::letter_of;
 
 use crate::shared::chosen::one_value_chosen;
 use crate::shared::phase_quorums::PhaseQuorums;
@@ -68,7 +67,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::run::{Cause, Scenario, Trace};
 use bivalent_engine::run::{Epoch, Role, Standing};
-use bivalent_engine::run::{Goal, Purpose, Step};
+use bivalent_engine::run::{Goal, GoalText, Purpose, Step};
 use bivalent_engine::sim::ProcessId;
 use bivalent_engine::sim::{GlobalState, ProcessSet};
 use bivalent_wire::presentation::{Presentation, ViewKind};
@@ -106,7 +105,8 @@ const PROPOSERS: Parameter = Parameter::new_process_count(
     phrase!("How many processes propose a value when they start.", "启动时有多少个进程提出值。",),
     2,
 )
-.in_group(ParameterGroup::Basics);
+.in_group(ParameterGroup::Basics)
+.giving_work();
 
 const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
@@ -545,9 +545,13 @@ impl ProtocolText for Paxos {
     }
 
     fn goal(&self, _: &Scenario, all: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Choice)
+        Goal::new(Purpose::Decision)
             .with_request("propose.Y")
             .with_quorum(Consensus::quorum_size(all), all.processes())
+    }
+
+    fn goal_text(&self) -> &'static dyn GoalText {
+        &outcome::Choice
     }
 
     fn explain_blocking(

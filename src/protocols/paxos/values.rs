@@ -12,11 +12,6 @@ pub fn of_letter(text: &str) -> Option<Value> {
     Some(Value(index as u32 + 1))
 }
 
-/// Returns the letter of a value, which counts from 1.
-pub fn letter_of(value: u32) -> Option<char> {
-    VALUE_LETTERS.chars().nth(value.checked_sub(1)? as usize)
-}
-
 /// Returns the names of the values, by number. The values from 1 to `configured` and those of a
 /// built-in scenario have letters, unless the user has typed them as numbers, in a request or in
 /// the notes.

@@ -84,6 +84,7 @@ pub mod forgery;
 pub mod messages;
 pub mod monitors;
 mod normal;
+mod outcome;
 mod picture;
 pub mod process;
 pub mod replica;
@@ -281,7 +282,8 @@ const REQUESTS: Parameter = Parameter::new_number(
     (0, 10_000),
     1,
 )
-.in_group(ParameterGroup::Basics);
+.in_group(ParameterGroup::Basics)
+.giving_work();
 
 const INTERVAL: Parameter = Parameter::new_number(
     "interval",

@@ -15,7 +15,7 @@ use super::views::{self, PHASE_LABELS};
 use bivalent_engine::check::{KEY_COUNT, KeyValueOperation, Value};
 use bivalent_engine::run::{self, MessageComplexity, ProcessSummary, ProtocolText, StateEntry};
 use bivalent_engine::run::{Cause, Trace};
-use bivalent_engine::run::{Goal, Purpose, Scenario, Step};
+use bivalent_engine::run::{Goal, GoalText, Purpose, Scenario, Step};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
 use bivalent_wire::{ArrowLabel, EventLabel};
@@ -529,11 +529,15 @@ impl ProtocolText for Pbft {
 
     fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
         let config = super::Config::new(scenario.processes, &scenario.settings);
-        Goal::new(Purpose::Replies)
+        Goal { has_clients: true, ..Goal::new(Purpose::Requests) }
             .with_request("put-a")
             .with_quorum(config.quorum, config.replicas)
             // The others join a view change once f + 1 replicas ask for it.
             .changing_leader_after(u8::try_from(config.weak_quorum()).unwrap_or(u8::MAX))
+    }
+
+    fn goal_text(&self) -> &'static dyn GoalText {
+        &super::outcome::Replies
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

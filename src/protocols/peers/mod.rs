@@ -36,8 +36,8 @@ pub use world::{World, reachable};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::Role;
 use bivalent_engine::run::{
-    Cause, IdSpace, InputSpec, KeyRef, LookupResult, NODE_COUNTS, ProcessSummary, ProtocolInfo,
-    ProtocolSettings, Scenario, ScenarioSpec, SettingError, Step, Trace,
+    Cause, IdSpace, InputSpec, KeyRef, LookupResult, NODE_COUNTS, News, ProcessSummary,
+    ProtocolInfo, ProtocolSettings, Scenario, ScenarioSpec, SettingError, Step, Trace,
 };
 use bivalent_engine::sim::{CrashModel, ProcessId, SearchRequest, SystemModel, TimerRole, Timing};
 use bivalent_overlay::Node;
@@ -165,6 +165,10 @@ pub trait Overlay: Peer {
     const HAS_STORAGE: bool = false;
     /// False if a node ignores requests until it has joined, so that they rightly time out.
     const ANSWERS_WHILE_JOINING: bool = true;
+    /// True if the other nodes can find a new one only after a round of maintenance.
+    const JOINS_NEED_MAINTENANCE: bool = false;
+    /// The signs that a change of membership is still being announced, if every node must learn it.
+    const NEWS: Option<News> = None;
     /// Every periodic task, with the request that runs it. The title is a verb phrase.
     const TASKS: &'static [(Self::Task, InputSpec)];
     /// The names of the message kinds that only maintain the overlay.

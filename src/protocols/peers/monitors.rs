@@ -12,7 +12,7 @@ use bivalent_overlay::peer::{Context, Data};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Clause, Language, Phrase};
 use std::sync::Arc;
 
 /// An explanation of why a condition is false. Its text is only written when it is shown.
@@ -21,12 +21,22 @@ pub struct Evidence {
     text: Arc<dyn Fn(Language) -> String + Send + Sync>,
     steps: Vec<u32>,
     lookup: Option<(Node, Id)>,
+    assumption: Option<BrokenAssumption>,
+}
+
+/// The short form of evidence against an assumption.
+#[derive(Clone, Copy)]
+enum BrokenAssumption {
+    /// The first node has suspected the second, which is up.
+    Suspicion(ProcessId, ProcessId),
+    /// A clause that says what has happened and what the overlay assumes.
+    Other(Phrase),
 }
 
 impl Evidence {
     /// Creates evidence from whole sentences that name the nodes involved.
     pub fn new(text: impl Fn(Language) -> String + Send + Sync + 'static) -> Self {
-        Self { text: Arc::new(text), steps: Vec::new(), lookup: None }
+        Self { text: Arc::new(text), steps: Vec::new(), lookup: None, assumption: None }
     }
 
     /// Adds earlier steps that contributed, such as crashes.
@@ -38,6 +48,11 @@ impl Evidence {
     /// Adds a lookup that shows the harm. A search appends it to its counterexample.
     pub fn with_lookup(self, origin: Node, key: Id) -> Self {
         Self { lookup: Some((origin, key)), ..self }
+    }
+
+    /// Adds a clause that says what has happened and what the overlay assumes.
+    pub fn against_assumption(self, clause: Phrase) -> Self {
+        Self { assumption: Some(BrokenAssumption::Other(clause)), ..self }
     }
 
     /// Appends a sentence. In English it must begin with a space.
@@ -293,7 +308,7 @@ impl Suspicions {
 }
 
 fn false_suspicion(node: ProcessId, suspect: ProcessId, is_early: bool) -> Evidence {
-    Evidence::new(move |language| match is_early {
+    let evidence = Evidence::new(move |language| match is_early {
         true => say!(
             language,
             "{node} suspects {suspect}, which is a member again, because a request from before its return has timed out.",
@@ -304,7 +319,33 @@ fn false_suspicion(node: ProcessId, suspect: ProcessId, is_early: bool) -> Evide
             "{node} suspects {suspect}, which is up. Only requests to crashed nodes may time out.",
             "{node} 怀疑 {suspect} 已崩溃，而它其实在线。只有发给已崩溃节点的请求才允许超时。"
         ),
-    })
+    });
+    Evidence { assumption: Some(BrokenAssumption::Suspicion(node, suspect)), ..evidence }
+}
+
+/// Says that `node` has had no timely answer from `suspect`, which was up.
+pub fn describe_suspicion<P: Overlay>(
+    (node, suspect): (ProcessId, ProcessId),
+    state: &dyn GlobalState<PeerProcess<P>>,
+    language: Language,
+) -> Clause {
+    let network = state.network();
+    let fact = match network.is_cut(node, suspect) || network.is_cut(suspect, node) {
+        true => say!(
+            language,
+            "a partition hides {suspect} from {node}",
+            "网络分区使 {node} 联系不上 {suspect}"
+        ),
+        false => {
+            say!(language, "{node} wrongly suspected {suspect}", "{node} 误判 {suspect} 已崩溃")
+        }
+    };
+    let overlay = P::ABOUT.title.say(language);
+    Clause::new(say!(
+        language,
+        "{fact}, and {overlay} assumes that live nodes answer in time",
+        "{fact}，而 {overlay} 假定在线节点都能及时应答"
+    ))
 }
 
 type InTransit<'a, P> = [(ProcessId, &'a <PeerProcess<P> as Process>::Message)];
@@ -514,12 +555,23 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
                     "前提从第 {step} 步起不成立。{text}"
                 )
             }
-            Some(step) => {
-                say!(language, "Violated at step {step}. {text}", "在第 {step} 步被违反。{text}")
-            }
-            None => text,
+            _ => text,
         };
         PropertyVerdict { status, why, witness: evidence.witness(step) }
+    }
+
+    fn broken_assumption(
+        &self,
+        state: &dyn GlobalState<PeerProcess<P>>,
+        language: Language,
+    ) -> Option<Clause> {
+        let (_, evidence) = self.violation.as_ref()?;
+        Some(match evidence.assumption? {
+            BrokenAssumption::Suspicion(node, suspect) => {
+                describe_suspicion((node, suspect), state, language)
+            }
+            BrokenAssumption::Other(clause) => Clause::new(clause.say(language)),
+        })
     }
 
     fn fingerprint(&self) -> u128 {

@@ -303,7 +303,8 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
     }
 
     fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Lookup).with_request(super::LOOKUP.name)
+        let goal = Goal::new(Purpose::Lookup).with_request(super::LOOKUP.name);
+        Goal { joins_need_maintenance: P::JOINS_NEED_MAINTENANCE, news: P::NEWS, ..goal }
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -7,7 +7,7 @@ use bivalent_engine::sim::{
     GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, Time, digest_of,
 };
 use bivalent_wire::TimeSeriesView;
-use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::words::{Clause, Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
@@ -272,6 +272,54 @@ impl Monitor<Node> for BoundedSkew {
             )
         };
         PropertyVerdict { status, why, witness: Vec::new() }
+    }
+
+    fn summary(&self, all: &dyn GlobalState<Node>, language: Language) -> Option<(Clause, String)> {
+        let (_, peak) = *self.curve.points.last()?;
+        let [skew, bound] = [peak, self.parameters.exact_bound()].map(|it| it.div_ceil(1000));
+        if self.bound_applies {
+            let worst = self.max_skew.div_ceil(1000);
+            return Some((
+                Clause::new(say!(
+                    language,
+                    "the clocks stay within {worst} ms",
+                    "各时钟相差不超过 {worst} 毫秒"
+                )),
+                say!(
+                    language,
+                    "The paper's bound is {bound} ms.",
+                    "论文给出的上界是 {bound} 毫秒。"
+                ),
+            ));
+        }
+
+        let running = all.ids().filter(|p| !all.state_of(*p).status.is_down()).count();
+        let is_cut = Self::links(all).any(|(p, q)| all.network().is_cut(p, q));
+        let headline = match () {
+            () if running < 2 => {
+                say!(language, "no two clocks are left to compare", "已经没有两个时钟可以比较")
+            }
+            // Across a cut link nothing corrects the drift, however small the skew still is.
+            () if is_cut || skew > bound => {
+                say!(language, "the clocks drift {skew} ms apart", "各时钟的偏差达到了 {skew} 毫秒")
+            }
+            () => {
+                say!(language, "the clocks are now {skew} ms apart", "各时钟现在相差 {skew} 毫秒")
+            }
+        };
+        let reason = match self.assumptions_hold(all) {
+            true => say!(
+                language,
+                "The bound of {bound} ms applies once each clock's time has reached every process.",
+                "等每个时钟的时间都传遍所有进程，{bound} 毫秒的上界才生效。"
+            ),
+            false => say!(
+                language,
+                "No bound applies while a process is down or cut off, messages are late, or a clock drifts too much.",
+                "只要有进程崩溃或被隔离、消息迟到、时钟漂移过大，就没有任何上界。"
+            ),
+        };
+        Some((Clause::new(headline), reason))
     }
 
     fn time_series(&self, language: Language) -> Option<TimeSeriesView> {

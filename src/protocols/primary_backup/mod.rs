@@ -21,6 +21,7 @@
 
 mod causes;
 pub mod messages;
+mod outcome;
 mod picture;
 pub mod process;
 mod termination;
@@ -37,7 +38,7 @@ use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Guarantee, InputError, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
 };
-use bivalent_engine::run::{Goal, Purpose, Standing};
+use bivalent_engine::run::{Goal, GoalText, Purpose, Standing};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::presentation::{Presentation, ViewKind};
@@ -240,7 +241,11 @@ impl ProtocolText for PrimaryBackup {
     }
 
     fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Register).with_request("write-a").with_read("read-a").never_giving_up()
+        Goal::new(Purpose::Requests).with_request("write-a").with_read("read-a").never_giving_up()
+    }
+
+    fn goal_text(&self) -> &'static dyn GoalText {
+        &outcome::Store
     }
 
     fn explain_blocking(

@@ -6,7 +6,7 @@ use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
 use bivalent_wire::phrase;
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Clause, Language, Phrase};
 use std::collections::BTreeMap;
 
 /// Checks that no leader is elected while another server holds a lease, and that no disk is lost.
@@ -91,6 +91,16 @@ impl Monitor<Server> for LeaseAssumptions {
         };
         let witness = self.violation.map(|(step, _)| step).into_iter().collect();
         PropertyVerdict { status: self.status(all), why, witness }
+    }
+
+    fn broken_assumption(&self, _: &dyn GlobalState<Server>, language: Language) -> Option<Clause> {
+        let (_, holder) = self.violation?;
+        let p = holder?;
+        Some(Clause::new(say!(
+            language,
+            "{p}'s lease outlasts its term, and Raft's leases assume accurate clocks",
+            "{p} 的租约在任期结束后仍未到期，而 Raft 的租约假定时钟准确"
+        )))
     }
 
     fn fingerprint(&self) -> u128 {

@@ -520,6 +520,7 @@ impl ProtocolText for Raft {
 
     fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
         let goal = Goal::new(Purpose::Log).with_request("command").changing_leader_after(2);
+        let goal = Goal { calming_flag: Some(super::settings::PRE_VOTE.name), ..goal };
         let members = super::settings::server_config(&scenario.settings).initial_members;
         // A change of membership changes the quorums.
         match scenario.count_requests(&["add", "remove", "replace"]) {

@@ -306,7 +306,7 @@ impl ProtocolText for Register {
 
     fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
         let replicas = scenario.settings.get(&REPLICAS).clamp(1, scenario.processes);
-        Goal::new(Purpose::Register)
+        Goal::new(Purpose::Requests)
             .with_request("write")
             .with_read("read")
             .never_giving_up()

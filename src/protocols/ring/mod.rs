@@ -18,6 +18,7 @@
 //! election then stalls until a process starts a new one.
 
 pub mod messages;
+mod outcome;
 mod picture;
 pub mod process;
 #[cfg(test)]
@@ -30,9 +31,9 @@ use bivalent_engine::check::{
     Liveness, Monitor, Value, always_monitor, eventually_monitor, mutual_exclusion_violators,
 };
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Goal, Guarantee, InputError, InputSpec, Milestone, Parameter,
-    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario,
-    StateEntry, option_names,
+    BuiltInScenario, EnumOption, Goal, GoalText, Guarantee, InputError, InputSpec, Milestone,
+    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
+    Scenario, StateEntry, option_names,
 };
 use bivalent_engine::run::{Role, Standing};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
@@ -163,6 +164,9 @@ impl Protocol for Ring {
                 one,
                 |it| it.process.is_elected(),
                 mutual_exclusion_violators,
+                |who, language| {
+                    say!(language, "{who} each claim to lead.", "{who} 都自认为是领导者。")
+                },
             ),
             eventually_monitor(Liveness {
                 name: TERMINATION,
@@ -257,7 +261,11 @@ impl ProtocolText for Ring {
     }
 
     fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Election).with_request("begin")
+        Goal::new(Purpose::Decision).with_request("begin")
+    }
+
+    fn goal_text(&self) -> &'static dyn GoalText {
+        &outcome::Election
     }
 
     fn explain_blocking(

@@ -54,6 +54,8 @@ pub enum Moment {
     Start,
     /// No request waits. A run that is stuck does not wait for this.
     Idle,
+    /// A value is chosen, and no process knows that yet.
+    Chosen,
     /// The next step delivers a message of this kind.
     Arrives(&'static str),
 }

@@ -19,6 +19,7 @@
 //! timestamps follow physical clocks that differ by less than the duration of a call.
 
 pub mod messages;
+mod outcome;
 mod picture;
 pub mod process;
 mod properties;
@@ -32,9 +33,10 @@ use bivalent_engine::check::{
     Liveness, Monitor, Value, always_eventually_monitor, consistency_monitors, invariant_monitor,
 };
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Goal, Guarantee, InputError, InputSpec, MessageComplexity,
-    MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings,
-    ProtocolText, Purpose, Scenario, StateEntry, Voice, option_names, quorum_progress,
+    BuiltInScenario, EnumOption, Goal, GoalText, Guarantee, InputError, InputSpec,
+    MessageComplexity, MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo,
+    ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, Voice, option_names,
+    quorum_progress,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::presentation::{Presentation, ViewKind};
@@ -359,7 +361,11 @@ impl ProtocolText for TotalOrder {
     }
 
     fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Commands).with_request("write")
+        Goal { needs_everyone: true, ..Goal::new(Purpose::Requests).with_request("write") }
+    }
+
+    fn goal_text(&self) -> &'static dyn GoalText {
+        &outcome::Commands
     }
 
     fn explain_blocking(

@@ -1,17 +1,18 @@
 //! An outcome as data: its kind, the step that shows it, and the trials behind it.
 
 use super::cursor::{Cursor, Tenure};
+use super::disruption::Disruption;
 use super::obstacle::{Obstacle, awaits_old_message};
 use super::request::{Request, RequestStatus, is_usual};
 use super::trial::{MAX_REQUESTS, Trial, budget};
 use super::{earlier, remedy};
+use crate::failure::Failure;
 use crate::{Link, OpenRun, open_at_start};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Intervention, Parameter, Protocol, Purpose};
-use bivalent_engine::sim::{Action, MessageId, Time};
+use bivalent_engine::sim::{Action, MessageId, ProcessSet, Time};
 use bivalent_wire::OutcomeKind;
 use bivalent_wire::identifiers::LookupStatus;
-use bivalent_wire::property::main_properties;
 use bivalent_wire::words::Language;
 
 /// The steps per process for which a run without progress is shown. In their second half, it
@@ -36,6 +37,10 @@ pub(super) struct Analysis {
     pub actions: Vec<Action>,
     /// The leader before the action.
     pub old_leader: Option<Tenure>,
+    /// The processes that waited before the action, and that it has crashed.
+    pub interrupted: ProcessSet,
+    /// True if the network had a fault before the action.
+    pub had_network_fault: bool,
     /// The run right after the action.
     pub start: Cursor,
     /// The run at the step that shows the outcome.
@@ -51,7 +56,8 @@ pub(super) struct Analysis {
     pub was_violated: bool,
     pub obstacle: Option<Obstacle>,
     pub remedy: Option<Vec<Action>>,
-    /// The flag with which a stalled run would serve all.
+    pub disruption: Option<Disruption>,
+    /// The flag with which a stalled run would serve all, or a disruption would not occur.
     pub setting: Option<&'static Parameter>,
     /// The step after which an action that came too late matters most.
     pub earlier: Option<u32>,
@@ -180,19 +186,17 @@ impl Analysis {
 
     /// Returns the leader that has replaced the one before the action.
     pub fn new_leader(&self) -> Option<Tenure> {
-        let old = self
-            .old_leader
-            .filter(|_| matches!(self.start.goal.purpose, Purpose::Log | Purpose::Replies))?;
+        let old = self.old_leader.filter(|_| self.start.goal.replaces_leaders())?;
         self.shown.leader().filter(|new| new.process != old.process && new.epoch > old.epoch)
     }
 
     /// Returns the microseconds by which the action delays the first decision or the answer.
-    pub fn delay_of_answer(&self) -> Option<i64> {
+    fn delay_of_answer(&self) -> Option<i64> {
         difference(self.trial.answer?.time, self.baseline.as_ref()?.answer?.time)
     }
 
     /// Returns the microseconds by which the action delays the last process.
-    pub fn delay_of_last(&self) -> Option<i64> {
+    fn delay_of_last(&self) -> Option<i64> {
         difference(self.served_time?, self.baseline.as_ref()?.cursor.now())
     }
 
@@ -208,11 +212,22 @@ impl Analysis {
         new.map(|(_, envelope)| envelope.id).filter(|id| id.from == *p).max()
     }
 
-    fn judge(actions: Vec<Action>, before: &Cursor, start: Cursor, trial: Trial) -> Self {
-        let mut analysis = Self {
+    /// Returns an analysis of one step, which does not look ahead.
+    pub fn of_step(now: Cursor) -> Self {
+        Self::unjudged(Vec::new(), &now, now.clone(), Trial::unplayed(&now, Request::default()))
+    }
+
+    fn unjudged(actions: Vec<Action>, before: &Cursor, start: Cursor, trial: Trial) -> Self {
+        let down = start.processes(|state| state.status.is_down());
+        let network = before.engine().network();
+        Self {
             kind: OutcomeKind::Survived,
             actions,
             old_leader: before.leader(),
+            interrupted: before.waiting().intersection(down),
+            had_network_fault: !network.cuts.is_empty()
+                || !before.engine().is_timed()
+                || !remedy::network_repairs(before.engine()).is_empty(),
             shown: start.following(&trial.cursor),
             start,
             trial,
@@ -222,15 +237,20 @@ impl Analysis {
             was_violated: false,
             obstacle: None,
             remedy: None,
+            disruption: None,
             setting: None,
             earlier: None,
             assumed: Vec::new(),
-        };
+        }
+    }
+
+    fn judge(actions: Vec<Action>, before: &Cursor, start: Cursor, trial: Trial) -> Self {
+        let mut analysis = Self::unjudged(actions, before, start, trial);
         let (trial, end) = (&analysis.trial, &analysis.trial.cursor);
         let has_goal = end.goal.purpose != Purpose::Properties
             || end.goal_monitors().any(|goal| goal.status(end.engine()) != VerdictStatus::Unknown);
         if trial.is_violated || trial.lookup_status() == Some(LookupStatus::Misdelivered) {
-            analysis.show_violation(before.violated());
+            analysis.show_violation(&before.violated());
         } else if end.unpromised_failure_since(before).is_some() {
             analysis.show_unpromised_failure(before);
         } else if !has_goal {
@@ -240,39 +260,39 @@ impl Analysis {
         } else {
             analysis.show_waiting();
         }
+        if analysis.kind != OutcomeKind::Violated {
+            analysis.disruption = Disruption::find(&analysis.start, &analysis.trial.cursor);
+        }
         analysis
     }
 
-    /// Shows the first new violation of a main property, or else the first violation.
-    fn show_violation(&mut self, mut known: Vec<usize>) {
-        let mut now = self.trial.cursor.clone();
+    /// Shows a new violation, or else one of those that were `known` before the action.
+    fn show_violation(&mut self, known: &[usize]) {
+        let end = &self.trial.cursor;
         self.kind = OutcomeKind::Violated;
-        self.shown = now.clone();
-        self.violated = now.violated().first().copied();
+        self.shown = end.clone();
         if self.trial.lookup_status() == Some(LookupStatus::Misdelivered) {
-            self.violated = None;
             return;
         }
-        let names: Vec<&str> = now.state.monitors().iter().map(|monitor| monitor.name()).collect();
-        let main = main_properties(&names, now.protocol().info().presentation.main_properties);
-        self.was_violated = true;
+
+        let mut now = end.clone();
+        let mut failures: Vec<Failure> = Vec::new();
         for _ in 0..STEPS_AFTER_VIOLATION {
-            for index in now.violated() {
-                let is_main = main.iter().any(|name| name == names[index]);
-                if known.contains(&index) || !is_main && !self.was_violated {
-                    continue;
-                }
-                known.push(index);
-                (self.violated, self.was_violated, self.shown) = (Some(index), false, now.clone());
-                // Without a goal, the last is the worst: a fault becomes an error, then a failure.
-                if is_main && now.goal.purpose != Purpose::Properties {
-                    return;
+            for property in now.violated() {
+                if failures.iter().all(|failure| failure.property != property) {
+                    failures.push(Failure { property, step: now.step() });
                 }
             }
             if !now.advance() {
-                return;
+                break;
             }
         }
+
+        let (old, new): (Vec<_>, _) = failures.iter().partition(|it| known.contains(&it.property));
+        self.was_violated = new.is_empty();
+        let failure = Failure::pick(&end.state, if self.was_violated { old } else { new }, None);
+        self.violated = failure.map(|failure| failure.property);
+        self.shown.seek(failure.map_or(0, |failure| failure.step));
     }
 
     /// Shows the failure of a property that the algorithm does not promise, after the last request.
@@ -309,9 +329,9 @@ impl Analysis {
     /// wait until `served_at`. Their view change would take many steps, and hide the failed attack.
     fn first_answer_despite_attack(&self, served_at: u32) -> Option<Cursor> {
         let action = self.action()?;
-        let is_attack = matches!(action, Action::SetBehaviour(..)) && !remedy::is_repair(action);
+        let is_attack = matches!(action, Action::SetBehaviour(..)) && !action.is_repair();
         let is_last = self.trial.cursor.last_planned_step() <= self.start.step();
-        if !is_attack || !is_last || self.start.goal.purpose != Purpose::Replies {
+        if !is_attack || !is_last || !self.start.goal.has_clients {
             return None;
         }
         let (waiting, mut now) = (self.start.waiting(), self.shown.clone());
@@ -365,9 +385,10 @@ impl Analysis {
                 self.trial.request.status == RequestStatus::Answered
                     && !matches!(self.obstacle, Some(Obstacle::TooFew(_) | Obstacle::Fragmented))
             }
-            purpose if purpose.decides_once() => end.decided_value().is_some(),
+            Purpose::Decision => end.decided_value().is_some(),
+            Purpose::Properties => false,
             // Where every process is needed, those who were served cannot be served again.
-            Purpose::Properties | Purpose::Lock | Purpose::Commands => false,
+            _ if end.goal.needs_everyone => false,
             _ => !waiting.is_empty() && !self.trial.served.without(end.waiting()).is_empty(),
         };
         self.kind = match self.obstacle {
@@ -385,9 +406,7 @@ impl Analysis {
         let running = before.running();
         before.goal.purpose.decides_once()
             && self.kind != OutcomeKind::Violated
-            && self
-                .action()
-                .is_some_and(|action| !remedy::is_repair(action) && !is_scheduling(action))
+            && self.action().is_some_and(|action| !action.is_repair() && !action.is_scheduling())
             && self.trial.last_progress == self.start.step()
             && self.trial.waiting().is_empty()
             && !running.is_empty()
@@ -398,7 +417,7 @@ impl Analysis {
     fn compare(&mut self, before: &Cursor, request: Request) {
         let Some(action) = self.action().cloned() else { return };
         let is_request = matches!(action, Action::Input(..)) && !before.goal.purpose.decides_once();
-        if is_request || remedy::is_repair(&action) || is_scheduling(&action) {
+        if is_request || action.is_repair() || action.is_scheduling() {
             return;
         }
         let baseline = Trial::run(before, request, budget(before.scenario.processes));
@@ -421,32 +440,45 @@ impl Analysis {
         }
     }
 
-    /// Returns a flag that is off, and with which the same interventions lead to no stall.
+    /// Returns a flag that is off, and with which the same interventions lead to no stall or no
+    /// disruption.
     fn find_setting(&self) -> Option<&'static Parameter> {
         let end = &self.trial.cursor;
-        // Whoever lacks a decision that others have is waiting for a message, and not for a ballot.
-        let has_decided = end.goal.purpose.decides_once() && end.decided_value().is_some();
         // Other timing draws other random losses, so a success could be luck.
         let network = end.engine().network();
-        let is_lossy = network.links.values().chain([&network.quality]).any(|it| it.loss > 0);
-        if self.kind != OutcomeKind::Stalled || has_decided || is_lossy {
+        if network.links.values().chain([&network.quality]).any(|it| it.loss > 0) {
             return None;
         }
+        // Whoever lacks a decision that others have is waiting for a message, and not for a ballot.
+        let has_decided = end.goal.purpose.decides_once() && end.decided_value().is_some();
+        let is_stalled = self.kind == OutcomeKind::Stalled && !has_decided;
 
-        let parameters = end.protocol().info().parameters;
-        let mut cures = parameters.iter().filter(|it| it.stall_reason.is_some());
-        cures.find(|flag| !end.scenario.settings.is_on(flag) && self.is_cured_by(flag))
+        end.protocol().info().parameters.iter().find(|flag| {
+            if self.disruption.is_some() && end.goal.calming_flag == Some(flag.name) {
+                self.retry_with(flag).is_some_and(|(start, trial)| {
+                    trial.answer.is_some() && Disruption::find(&start, &trial.cursor).is_none()
+                })
+            } else if is_stalled && flag.stall_reason.is_some() {
+                self.retry_with(flag).is_some_and(|(_, trial)| trial.served_at.is_some())
+            } else {
+                false
+            }
+        })
     }
 
-    fn is_cured_by(&self, flag: &Parameter) -> bool {
+    /// Repeats the run with a flag turned on. Returns the run after the action and its trial, unless
+    /// the flag is on already, the action becomes impossible, or a property fails.
+    fn retry_with(&self, flag: &Parameter) -> Option<(Cursor, Trial)> {
         let mut scenario = self.start.scenario_here();
-        if scenario.set(flag.name, "on").is_err() {
-            return false;
+        if scenario.settings.is_on(flag) {
+            return None;
         }
-        let Ok(run) = open_at_start(Link { scenario, checks: Vec::new() }) else { return false };
-        let Some(attempt) = Attempt::new(&run, &run.scenario().interventions) else { return false };
+        scenario.set(flag.name, "on").ok()?;
+        let run = open_at_start(Link { scenario, checks: Vec::new() }).ok()?;
+
+        let attempt = Attempt::new(&run, &run.scenario().interventions)?;
         let trial = attempt.trial.watched();
-        attempt.actions == self.actions && trial.served_at.is_some() && !trial.is_violated
+        (attempt.actions == self.actions && !trial.is_violated).then_some((attempt.after, trial))
     }
 
     fn find_remedy(&mut self) {
@@ -463,11 +495,6 @@ impl Analysis {
 fn added_requests(run: &OpenRun, trial: &Trial) -> Vec<Intervention> {
     let all = trial.cursor.scenario.interventions.iter();
     all.skip(run.scenario().interventions.len()).cloned().collect()
-}
-
-/// True if the action only picks the next of the events that could happen anyway.
-pub(super) fn is_scheduling(action: &Action) -> bool {
-    matches!(action, Action::Deliver(_) | Action::Fire(_) | Action::Choose(..))
 }
 
 /// Returns `ours - theirs` in microseconds, unless that is negligible.

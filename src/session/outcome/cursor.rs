@@ -55,8 +55,8 @@ pub(super) fn is_goal(monitor: &dyn Monitor<AnyProcess>, purpose: Purpose) -> bo
             monitor.is_goal_reached().is_some()
                 && monitor.search_traits().goal != GoalKind::Reachable
         }
-        _ if purpose.decides_once() => monitor.name() == TERMINATION,
-        _ => matches!(monitor.name(), TERMINATION | PROGRESS),
+        Purpose::Decision => monitor.name() == TERMINATION,
+        Purpose::Log | Purpose::Requests => matches!(monitor.name(), TERMINATION | PROGRESS),
     }
 }
 
@@ -187,6 +187,12 @@ impl Cursor {
     /// Returns the processes that are up and have never been Byzantine.
     pub fn running(&self) -> ProcessSet {
         self.processes(|state| state.status == ProcessStatus::Up && state.byzantine.is_none())
+    }
+
+    /// Returns the running processes whose messages have an extra delay.
+    pub fn slow(&self) -> ProcessSet {
+        let lagging: ProcessSet = self.engine().network().lags.keys().copied().collect();
+        lagging.intersection(self.running())
     }
 
     pub fn goal_monitors(&self) -> impl Iterator<Item = &dyn Monitor<AnyProcess>> {

@@ -4,11 +4,10 @@ use super::analysis::Analysis;
 use super::cursor::Cursor;
 use super::wording::{Wording, takeover};
 use crate::OpenRun;
-use crate::script::capitalize;
 use bivalent_engine::check::Value;
-use bivalent_engine::run::Purpose;
+use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::words::{Language, join_chinese, list, verbatim};
+use bivalent_wire::words::{Clause, Language, join_chinese, list, verbatim};
 use bivalent_wire::{OutcomeKind, say};
 
 /// The parts of a run's ending that a reader would call its result. Times are not among them.
@@ -26,7 +25,7 @@ impl RunResult {
     fn of(analysis: &Analysis) -> Self {
         let (kind, end) = (analysis.kind, &analysis.trial.cursor);
         let is_served = kind == OutcomeKind::Survived;
-        let has_leader = is_served && matches!(end.goal.purpose, Purpose::Log | Purpose::Replies);
+        let has_leader = is_served && end.goal.replaces_leaders();
         let lookup = analysis.trial.lookup.iter().filter(|_| is_served);
         Self {
             is_violated: kind == OutcomeKind::Violated,
@@ -56,28 +55,27 @@ impl OpenRun {
         let result = RunResult::of(&analysis);
         let is_fine = |result: &RunResult| !result.is_violated && !result.is_waiting;
         let are_both_fine = is_fine(original) && is_fine(&result);
+        let replaced = original.decided.filter(|_| self.protocol().goal_text().names_value());
+        let summary = || Wording::new(self, &analysis, language).clause();
         let clause = match result.leader {
             _ if result == *original => return None,
             _ if original.is_violated && is_fine(&result) => {
-                say!(language, "the violation does not occur", "性质不再被违反")
+                Clause::new(say!(language, "the violation does not occur", "性质不再被违反"))
             }
-            Some(leader) if are_both_fine => takeover(leader, language),
-            _ if are_both_fine && !result.route.is_empty() => {
+            _ if !are_both_fine => summary()?,
+            Some(leader) => takeover(leader, language),
+            None if !result.route.is_empty() => {
                 let route = list(language, &result.route);
-                say!(language, "the lookup goes through {route}", "查找改走 {route}")
+                Clause::new(say!(language, "the lookup goes through {route}", "查找改走 {route}"))
             }
-            _ if are_both_fine && result.decided.is_none() => return None,
-            _ if let Some(old) = original.decided.filter(|_| {
-                are_both_fine && matches!(self.goal().purpose, Purpose::Choice | Purpose::Decision)
-            }) =>
-            {
-                let new = Wording::new(self, &analysis, language).clause()?;
+            None if result.decided.is_none() => return None,
+            None if let Some(old) = replaced => {
                 let old = verbatim(self.value_name(old.0, language));
-                say!(language, "{new} instead of {old}", "{new}，而不是 {old}")
+                summary()?.followed_by(&say!(language, " instead of {old}", "，而不是 {old}"))
             }
-            _ => Wording::new(self, &analysis, language).clause()?,
+            None => summary()?,
         };
-        Some(self.with_names(join_chinese(&capitalize(&clause))))
+        Some(self.with_names(join_chinese(&clause.title())))
     }
 
     /// Analyzes how the run goes on after its last intervention.

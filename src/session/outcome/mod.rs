@@ -3,14 +3,20 @@
 //! It is a pure function of the scenario. A `trial` plays a copy of the run on, with a `request` if
 //! the protocol is a service. The `analysis` compares it with a trial without the action. If
 //! processes keep waiting, it looks for an `obstacle` and a `remedy`. If the action came too late,
-//! it looks for an `earlier` step. `wording` turns the result into a sentence. A `story` tells all
-//! actions with their outcome.
+//! it looks for an `earlier` step. `wording` turns the result into a sentence, and gives only reasons
+//! that `influence`, `disruption` and `overwrite` have read from the run.
+//!
+//! A run to which nothing was done has a `conclusion` instead. A `story` tells a whole run.
 
 mod analysis;
+mod conclusion;
 mod cursor;
 mod difference;
+mod disruption;
 mod earlier;
+mod influence;
 mod obstacle;
+mod overwrite;
 mod progress;
 mod remedy;
 mod request;
@@ -21,12 +27,12 @@ mod wording;
 pub use difference::RunResult;
 pub use remedy::{network_repairs, process_repairs};
 pub use request::request_targets;
-pub use story::story;
+pub use story::{figure_end, story};
 
 use crate::{Link, OpenRun, open_at_start};
 use analysis::Analysis;
 use bivalent_engine::run::{Goal, Intervention, ProtocolText, Scenario};
-use bivalent_engine::sim::ProcessSet;
+use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, join_chinese};
 use bivalent_wire::{Outcome, OutcomeKind, RunView, ShownClocks};
 use cursor::Cursor;
@@ -50,7 +56,8 @@ struct CacheEntry {
     scenario: Scenario,
     has_acted: bool,
     analysis: Option<Arc<Analysis>>,
-    worded: Option<(Language, Outcome)>,
+    /// The outcome, with its language and whether it was worded as rewound.
+    worded: Option<((Language, bool), Outcome)>,
 }
 
 /// The predictions of an outcome, for tests to check.
@@ -60,6 +67,8 @@ pub struct OutcomeClaims {
     pub waiting: ProcessSet,
     /// The last step that was looked at.
     pub horizon: u32,
+    /// The process that first decides or answers after the action, and the step in which it does.
+    pub answer: Option<(ProcessId, u32)>,
 }
 
 /// Says why a run is blocked after its last intervention, if it is.
@@ -76,11 +85,13 @@ impl OpenRun {
         let analysis = self.analysis()?;
         let mut entry = self.outcomes.entry.borrow_mut();
         let worded = &mut entry.as_mut()?.worded;
-        worded.take_if(|(known, _)| *known != language);
+        let performed = self.script.performed.get(&self.tree.current_branch().id);
+        let is_rewound = performed.is_some_and(|performed| performed.is_rewound);
+        worded.take_if(|(known, _)| *known != (language, is_rewound));
         let (_, outcome) = worded.get_or_insert_with(|| {
-            let mut outcome = Wording::new(self, &analysis, language).outcome();
+            let mut outcome = Wording::new(self, &analysis, language).outcome(is_rewound);
             self.names().apply(&mut outcome);
-            (language, outcome)
+            ((language, is_rewound), outcome)
         });
         Some(outcome.clone())
     }
@@ -101,7 +112,11 @@ impl OpenRun {
 
     pub fn outcome_claims(&self) -> Option<OutcomeClaims> {
         let trial = &self.analysis()?.trial;
-        Some(OutcomeClaims { waiting: trial.waiting(), horizon: trial.cursor.step() })
+        Some(OutcomeClaims {
+            waiting: trial.waiting(),
+            horizon: trial.cursor.step(),
+            answer: trial.answer.map(|answer| (answer.at.process, answer.step)),
+        })
     }
 
     /// True if the protocol reaches one decision, instead of serving requests.
@@ -115,13 +130,6 @@ impl OpenRun {
         !is_looking_up && Cursor::at(self, self.current_step()).waiting().is_empty()
     }
 
-    /// Says what the run has achieved by the current step, or why it is blocked there.
-    pub fn ending(&self, language: Language) -> Option<String> {
-        let now = self.trace().is_none().then(|| Cursor::at(self, self.current_step()))?;
-        let text = Wording::new(self, &Analysis::of_continuation(now), language).ending()?;
-        Some(self.with_names(join_chinese(&text)))
-    }
-
     /// Returns the step at which the run, without further requests, shows its outcome.
     pub fn ending_step(&self) -> u32 {
         match self.trace() {
@@ -132,10 +140,12 @@ impl OpenRun {
 
     /// Adds the outcome to a view, unless that would slow down the opening of a large run.
     pub(crate) fn add_outcome(&self, view: &mut RunView, language: Language) {
-        if !self.views_have_outcome() {
-            return;
+        if self.views_have_outcome() {
+            view.outcome = self.outcome(language);
         }
-        view.outcome = self.outcome(language);
+        if view.outcome.is_none() {
+            view.conclusion = self.conclusion_of_view(view, language);
+        }
         let reached = view.outcome.as_ref().filter(|outcome| outcome.is_shown_at(view.step));
         if reached.is_some_and(|outcome| {
             matches!(outcome.kind, OutcomeKind::Blocked | OutcomeKind::Partial)

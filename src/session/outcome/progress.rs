@@ -3,7 +3,7 @@
 use super::cursor::is_goal;
 use crate::OpenRun;
 use bivalent_engine::check::{Monitor, VerdictStatus};
-use bivalent_engine::run::Purpose;
+use bivalent_engine::run::{ProtocolText, Purpose};
 use bivalent_protocols::{AnyProcess, AnyProtocol, own};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{RunView, say};
@@ -21,7 +21,8 @@ impl OpenRun {
 
     /// Adds the progress of the pending goals to a view, and marks the unproved properties.
     pub(crate) fn add_progress(&self, view: &mut RunView, language: Language) {
-        let (purpose, is_unproved) = (self.goal().purpose, self.is_unproved());
+        let goal = self.goal();
+        let (purpose, is_unproved) = (goal.purpose, self.is_unproved());
         let decided = view.processes.iter().filter(|process| process.decided.is_some()).count();
         let n = view.processes.len();
         for (property, monitor) in
@@ -30,15 +31,11 @@ impl OpenRun {
             property.is_unproved = is_unproved;
             if property.verdict == VerdictStatus::Pending && is_goal(monitor.as_ref(), purpose) {
                 property.progress = match purpose {
-                    Purpose::Election => Some(say!(
-                        language,
-                        "{decided} of {n} know the leader",
-                        "{decided}/{n} 已知道领导者"
-                    )),
-                    _ if purpose.decides_once() => {
-                        Some(say!(language, "{decided} of {n} decided", "{decided}/{n} 已决定"))
+                    Purpose::Decision => {
+                        Some(self.protocol().goal_text().progress(decided, n, language))
                     }
-                    Purpose::Replies | Purpose::Register => self.answered_operations(language),
+                    // Where every process is needed, the reader should see who is held up.
+                    Purpose::Requests if !goal.needs_everyone => self.answered_operations(language),
                     _ => awaited_processes(monitor.as_ref(), language),
                 };
             }

@@ -42,22 +42,6 @@ pub fn process_repairs(engine: &Engine<AnyProcess>, disk: Option<RecoveredState>
     heal.into_iter().chain(revive).collect()
 }
 
-/// True if the action ends a fault.
-pub(super) fn is_repair(action: &Action) -> bool {
-    match action {
-        Action::Recover(..)
-        | Action::Resume(_)
-        | Action::Heal(..)
-        | Action::HealAll
-        | Action::Release(_)
-        | Action::SetSchedule(Schedule::Timed) => true,
-        Action::Lag(_, delay) | Action::Slow(_, delay) => delay.0 == 0,
-        Action::SetLink(_, quality) => *quality == LinkQuality::default(),
-        Action::SetBehaviour(_, behaviour) => behaviour == HONEST_BEHAVIOUR,
-        _ => false,
-    }
-}
-
 /// Returns actions that serve all who wait in `stuck` if applied `now`, and of which none is needless.
 pub(super) fn find(now: &Cursor, stuck: &Trial) -> Option<Vec<Action>> {
     let (engine, waiting) = (now.engine(), stuck.waiting());
@@ -71,8 +55,8 @@ pub(super) fn find(now: &Cursor, stuck: &Trial) -> Option<Vec<Action>> {
 
     let first: ProcessSet = waiting.iter().take(1).collect();
     let asked = match now.goal.purpose {
-        Purpose::Lookup | Purpose::Choice => vec![first],
-        purpose if purpose.decides_once() => vec![first, now.running()],
+        Purpose::Lookup => vec![first],
+        Purpose::Decision => vec![first, now.running()],
         _ => Vec::new(),
     };
     let mut candidates = vec![repairs.clone()];

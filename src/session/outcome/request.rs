@@ -3,6 +3,7 @@
 use super::cursor::{Cursor, Tenure};
 use super::remedy::network_repairs;
 use crate::OpenRun;
+use crate::join::asked_to_join;
 use bivalent_engine::run::{Goal, IdSpace, InputSpec, Protocol, ProtocolText, Purpose, RunState};
 use bivalent_engine::sim::{Action, Process, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
@@ -169,7 +170,7 @@ impl Request {
         });
         let due = Self { avoided: affected(action), reader, ..Self::due() };
         // At the start, the clients' own requests still have all their way to go.
-        let is_at_start = purpose == Purpose::Replies
+        let is_at_start = after.goal.has_clients
             && after.step() as usize == after.scenario.interventions.len()
             && after.now().0 == 0;
         match action {
@@ -217,12 +218,11 @@ impl Request {
             Some(last) if last.is_running() && after.running().contains(last.origin()) => {
                 Self::made(after, last.origin(), last.trace.key)
             }
-            // Until Chord has stabilized, a new node can find the others, but they cannot find it.
-            _ if let Action::Input(p, request) = action
-                && request.starts_with("join")
-                && inputs.iter().any(|input| input.name == "stabilize") =>
+            // Until then a new node can find the others, but they cannot find it.
+            _ if let Some(p) =
+                asked_to_join(action).filter(|_| after.goal.joins_need_maintenance) =>
             {
-                let key = space.format.after(space.id(*p), 1);
+                let key = space.format.after(space.id(p), 1);
                 Self { key, first_asked: p.0, avoided: ProcessSet::default(), ..due }
             }
             Some(last) if node.is_none_or(|p| last.involves(p)) => {

@@ -30,8 +30,7 @@ pub(super) struct Answer {
     pub time: Time,
     /// The value that was decided or read.
     pub value: Option<Value>,
-    /// The processes with which the answering one still had earlier messages in flight.
-    pub unawaited: ProcessSet,
+    pub step: u32,
 }
 
 #[derive(Clone)]
@@ -47,6 +46,10 @@ pub(super) struct Trial {
     pub last_progress: u32,
     /// The processes that were served since the last request or action.
     pub served: ProcessSet,
+    /// The step at which each process was first served, in order.
+    pub service_steps: Vec<(ProcessId, u32)>,
+    /// The last request that the trial has added: its process and its step.
+    pub test: Option<(ProcessId, u32)>,
     /// True if a property has failed.
     pub is_violated: bool,
     /// The processes that have waited without interruption.
@@ -58,9 +61,9 @@ pub(super) struct Trial {
 }
 
 impl Trial {
-    /// Plays the remaining random faults, and then up to `steps` steps until all are served.
-    pub fn run(start: &Cursor, request: Request, steps: u32) -> Self {
-        let mut trial = Self {
+    /// Creates a trial that has taken no step.
+    pub fn unplayed(start: &Cursor, request: Request) -> Self {
+        Self {
             cursor: start.clone(),
             request,
             answer: None,
@@ -68,12 +71,19 @@ impl Trial {
             served_at: None,
             last_progress: 0,
             served: ProcessSet::default(),
+            service_steps: Vec::new(),
+            test: None,
             is_violated: !start.violated().is_empty(),
             unserved: ProcessSet::default(),
             requests_left: MAX_REQUESTS,
             is_undecided: false,
             space: id_space(start),
-        };
+        }
+    }
+
+    /// Plays the remaining random faults, and then up to `steps` steps until all are served.
+    pub fn run(start: &Cursor, request: Request, steps: u32) -> Self {
+        let mut trial = Self::unplayed(start, request);
         while trial.cursor.step() < start.last_planned_step() && trial.advance() {}
         let now = &trial.cursor;
         trial.is_undecided = now.goal.purpose.decides_once()
@@ -171,6 +181,11 @@ impl Trial {
         let (waiting, running) = (self.cursor.waiting(), self.cursor.running());
         let served = self.unserved.without(waiting).intersection(running);
         self.unserved = self.unserved.intersection(waiting);
+        for p in served.iter() {
+            if self.service_steps.iter().all(|(known, _)| *known != p) {
+                self.service_steps.push((p, self.cursor.step()));
+            }
+        }
         if let Some(p) = served.iter().next() {
             self.served = self.served.union(served);
             self.last_progress = self.cursor.step();
@@ -216,21 +231,9 @@ impl Trial {
     }
 
     fn note_answer(&mut self, p: ProcessId) {
-        let (engine, time) = (self.cursor.engine(), self.cursor.now());
-        let earlier = engine
-            .configuration()
-            .buffer
-            .iter()
-            .filter(|(key, _)| engine.delivery_state(*key).sent < time);
-        let links = earlier.map(|(_, envelope)| [envelope.id.from, envelope.to]);
-        let unawaited =
-            links.filter(|ends| ends.contains(&p)).flatten().filter(|q| *q != p).collect();
-        self.answer = Some(Answer {
-            at: self.cursor.tenure(p),
-            time,
-            value: self.cursor.effects.value,
-            unawaited,
-        });
+        let now = &self.cursor;
+        let (time, step, value) = (now.now(), now.step(), now.effects.value);
+        self.answer = Some(Answer { at: now.tenure(p), time, value, step });
     }
 
     /// Makes the request if its time has come. Returns true if it was made.
@@ -256,6 +259,7 @@ impl Trial {
             return false;
         };
         self.requests_left -= 1;
+        self.test = Some((p, next.step()));
         self.request.status = RequestStatus::Made(next.tenure(p));
         self.is_violated = !next.violated().is_empty();
         (self.served, self.last_progress) = (ProcessSet::default(), next.step());

@@ -2,12 +2,12 @@
 
 use super::draft::Draft;
 use super::{PerformError, is_request};
-use crate::OpenRun;
+use crate::{OpenRun, process_summaries};
 use bivalent_engine::run::{BranchCause, IdSpace, Protocol, RunError, Scenario, ScenarioError};
 use bivalent_engine::sim::Action;
 use bivalent_protocols::shared::screen::{ButtonSpec, Moment};
 use bivalent_wire::identifiers::ADD_NODE;
-use bivalent_wire::property::COMPLETE_TABLES;
+use bivalent_wire::words::Language;
 use bivalent_wire::{ActionKind, CLIENTS, VerdictStatus};
 
 /// The number of steps for which a button waits for its moment, per process.
@@ -25,6 +25,7 @@ impl OpenRun {
         match moment {
             Moment::Possible | Moment::Start => true,
             Moment::Idle => self.is_settled() && !self.is_event_spreading(),
+            Moment::Chosen => self.has_just_chosen(),
             Moment::Arrives(kind) => {
                 let next = self.tree.current_run().preview_next().and_then(|next| next.message);
                 self.messages_in_flight(Some(kind)).any(|(message, _)| Some(message) == next)
@@ -32,15 +33,21 @@ impl OpenRun {
         }
     }
 
-    /// True if some member of One-Hop has yet to learn of a join or a crash.
+    /// True if some member of an overlay has yet to learn of a join or a crash.
     fn is_event_spreading(&self) -> bool {
+        let Some(news) = self.goal().news else { return false };
+        let mut statuses = self.tree.current_run().state().statuses();
+        let is_in_flight = |kind: &&str| self.messages_in_flight(Some(kind)).next().is_some();
+        statuses.any(|it| it == (news.property, VerdictStatus::Pending))
+            || news.messages.iter().any(is_in_flight)
+    }
+
+    /// True if a value is chosen, and no process has decided it.
+    fn has_just_chosen(&self) -> bool {
         let state = self.tree.current_run().state();
-        let mut monitors = state.monitors().iter();
-        monitors.find(|monitor| monitor.name() == COMPLETE_TABLES).is_some_and(|tables| {
-            tables.status(state.engine()) == VerdictStatus::Pending
-                || self.messages_in_flight(Some("join")).next().is_some()
-                || self.messages_in_flight(Some("redirect")).next().is_some()
-        })
+        let all = state.engine().configuration();
+        let summaries = process_summaries(self.protocol(), all, Language::English);
+        state.locked_value().is_some() && summaries.iter().all(|it| it.decided.is_none())
     }
 
     /// Plays on until `is_reached` holds. If it does not, stays at this step and returns false.
@@ -141,9 +148,15 @@ impl Draft {
     /// If the moment never comes, the button acts as soon as it can.
     fn go_to_moment(&mut self, button: &ButtonSpec, action: &str) -> Result<(), RunError> {
         let is_ready = |run: &OpenRun| run.is_at(button.moment) && run.fill(action, "").is_ok();
-        if self.is_replayed || button.kind == ActionKind::Repair || !self.run.decides_once() {
+        let is_in_time = |run: &OpenRun| button.moment == Moment::Chosen || !run.has_chosen();
+
+        // A run that will choose nothing must keep its course, since a new proposal may revive it.
+        let awaits_choice = button.moment == Moment::Chosen && !self.run.has_chosen();
+        let may_rewind =
+            !self.is_replayed && button.kind != ActionKind::Repair && self.run.decides_once();
+        if awaits_choice || !may_rewind {
             self.run.play_until(is_ready);
-        } else if !self.run.play_until(|run| is_ready(run) && !run.has_chosen()) {
+        } else if !self.run.play_until(|run| is_ready(run) && is_in_time(run)) {
             *self = self.replayed(self.run.scenario().clone())?;
             self.run.play_until(is_ready);
         }

@@ -48,6 +48,8 @@ pub(crate) struct Performed {
     pub(crate) added_requests: Vec<Intervention>,
     /// The step of the action, if the run was rewound for it.
     pub(crate) replayed_at: Option<u32>,
+    /// True if that took back steps which the user had seen.
+    pub(crate) is_rewound: bool,
     /// True if the later interventions of the user's own run were kept.
     pub(crate) keeps_script: bool,
     /// True for a new run with another number of processes.
@@ -150,6 +152,9 @@ impl OpenRun {
             performed.added_requests.extend(requests);
         }
         performed.replayed_at = is_replayed.then(|| run.current_step());
+        let has_started = self.tree.current_run().engine().now().0 > 0;
+        performed.is_rewound =
+            is_replayed && has_started && run.current_step() <= self.current_step();
         self.tree.branch_to(scenario, cause, run.current_step())?;
         self.script.performed.insert(self.tree.current_branch().id, performed);
         Ok(())

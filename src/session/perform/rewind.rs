@@ -4,11 +4,10 @@ use super::draft::Draft;
 use super::is_request;
 use crate::OpenRun;
 use crate::run::parse_actions;
-use crate::view::screen::action_kind;
 use bivalent_engine::run::{Intervention, RunError, Scenario};
 use bivalent_engine::sim::{Action, GlobalState};
 use bivalent_wire::words::Language;
-use bivalent_wire::{ActionKind, OutcomeKind, ProcessStatus, Proposal};
+use bivalent_wire::{OutcomeKind, ProcessStatus, Proposal};
 
 /// The maximum number of messages that a process sends to itself before the first messages leave.
 const MAX_LOCAL_MESSAGES: u32 = 4;
@@ -91,8 +90,7 @@ impl Draft {
     /// Moves the action that was just applied to the step that its outcome proposes. If it does no
     /// harm there, or more from the first messages on, it applies from those.
     pub(super) fn rewound(self) -> Result<Self, RunError> {
-        let is_repair = |action| action_kind(action) == Some(ActionKind::Repair);
-        if self.applied.iter().any(is_repair) || self.run.harm() > Harm::None {
+        if self.applied.iter().any(Action::is_repair) || self.run.harm() > Harm::None {
             return Ok(self);
         }
         let proposal = self.run.outcome(Language::English).and_then(|outcome| outcome.earlier);

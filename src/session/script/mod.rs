@@ -8,6 +8,7 @@ mod violation;
 mod what_ifs;
 
 use crate::OpenRun;
+use crate::failure::Failure;
 use crate::perform::Performed;
 use bivalent_engine::run::{
     BranchCause, Caption, Intervention, Protocol, ProtocolText, Scenario, TimeMachine, WhatIfSpec,
@@ -19,8 +20,7 @@ use bivalent_wire::words::Language;
 use bivalent_wire::{Focus, GridView, ScriptView, Stop, StopKind};
 use milestones::Milestones;
 use std::collections::BTreeMap;
-pub(crate) use stops::{capitalize, is_refused};
-use violation::Violation;
+pub(crate) use stops::is_refused;
 
 /// The maximum number of steps that are replayed to find stops and causes.
 const MAX_REPLAYED_STEPS: u32 = 2000;
@@ -29,7 +29,7 @@ const MAX_REPLAYED_STEPS: u32 = 2000;
 const NOTE_TITLE_CHARS: usize = 24;
 
 /// The branch, language and known violation for which a script was computed.
-type CacheKey = (u32, Language, Option<Violation>);
+type CacheKey = (u32, Language, Option<Failure>);
 
 /// The planned part of a run, as opposed to the user's own interventions.
 pub(crate) struct Script {
@@ -133,7 +133,7 @@ impl OpenRun {
         language: Language,
     ) -> ScriptView {
         let branch = self.tree.current_branch().id;
-        let known = Violation::find(self.tree.current_run(), self.last_own_step());
+        let known = self.violation_in(self.tree.current_run());
         let key = (branch, language, known);
         let cached = self.script.cached.take().filter(|(cached, _)| *cached == key);
         let mut view = cached.map_or_else(|| self.plan(known, language), |(_, view)| view);
@@ -178,14 +178,18 @@ impl OpenRun {
     }
 
     /// Returns the step of the last intervention, unless it is scripted.
-    fn last_own_step(&self) -> Option<u32> {
+    pub(crate) fn last_own_step(&self) -> Option<u32> {
         let last = self.scenario().interventions.last()?;
         let is_scripted = self.script.contains(&last.action)
             && self.scenario().interventions.iter().all(|one| self.script.contains(&one.action));
         (!is_scripted).then_some(last.step)
     }
 
-    fn plan(&self, known: Option<Violation>, language: Language) -> ScriptView {
+    fn violation_in(&self, machine: &TimeMachine<AnyProtocol>) -> Option<Failure> {
+        Failure::pick(machine.state(), Failure::violations(machine), self.last_own_step())
+    }
+
+    fn plan(&self, known: Option<Failure>, language: Language) -> ScriptView {
         let scenario = self.scenario();
         let scripted = scenario.interventions.iter().rfind(|it| self.script.contains(&it.action));
         let length = match self.script.length {
@@ -219,7 +223,7 @@ impl OpenRun {
         view.faults.retain(|fault| !stops::is_refused(&machine, fault.step));
 
         let last_own = self.last_own_step();
-        let violation = Violation::find(&machine, last_own);
+        let violation = self.violation_in(&machine);
         let violated_at = violation.map(|it| it.step);
         let is_own = last_own.is_some() || original.is_none() && scenario.interventions.is_empty();
         view.is_counterexample = is_own && violated_at >= last_own.or(Some(1));
@@ -229,7 +233,8 @@ impl OpenRun {
         }
         let mut key_steps = Vec::new();
         if let Some(violation) = violation {
-            let (explained, steps) = violation.explain(&mut machine, language);
+            let (mut explained, steps) = violation.explain(&mut machine, language);
+            self.word_violation(violation, &mut explained, language);
             (view.violation, key_steps) = (Some(explained), steps);
         }
         let has_cause = view.violation.as_ref().is_some_and(|it| it.cause.is_some());
@@ -253,6 +258,7 @@ impl OpenRun {
         for stop in all {
             stops::insert(&mut view.stops, stops::complete(stop, &machine, language));
         }
+        stops::end_on_violation(&mut view, language);
         view
     }
 

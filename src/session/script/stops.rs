@@ -2,10 +2,10 @@
 
 use crate::describe;
 use bivalent_engine::run::{Intervention, Protocol, Scenario, TimeMachine, describe_action};
-use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR};
+use bivalent_engine::sim::{Action, Event};
 use bivalent_protocols::AnyProtocol;
-use bivalent_wire::words::Language;
-use bivalent_wire::{FaultKind, ScriptView, ScriptedFault, Stop, StopKind, say};
+use bivalent_wire::words::{Language, capitalize, join_sentences};
+use bivalent_wire::{ScriptView, ScriptedFault, Stop, StopKind, say};
 
 /// The maximum number of faults that a view lists.
 const MAX_FAULTS: usize = 40;
@@ -13,39 +13,13 @@ const MAX_FAULTS: usize = 40;
 /// The maximum number of stops that are derived from faults.
 const MAX_FAULT_STOPS: usize = 6;
 
-fn fault_kind(action: &Action) -> Option<FaultKind> {
-    Some(match action {
-        Action::Crash(_) | Action::CrashDuring(..) | Action::Pause(_) => FaultKind::Crash,
-        Action::Recover(..) | Action::Resume(_) | Action::Heal(..) | Action::HealAll => {
-            FaultKind::Repair
-        }
-        Action::SetBehaviour(_, behaviour) if behaviour == HONEST_BEHAVIOUR => FaultKind::Repair,
-        Action::SetBehaviour(..) | Action::Forge(..) | Action::Replay(..) | Action::Send(..) => {
-            FaultKind::Byzantine
-        }
-        Action::Lag(_, by) if by.0 == 0 => FaultKind::Repair,
-        Action::Cut(..)
-        | Action::Lag(..)
-        | Action::Partition(_)
-        | Action::Mute(_)
-        | Action::Deafen(_)
-        | Action::SetLink(..)
-        | Action::Slow(..)
-        | Action::Drop(_)
-        | Action::Duplicate(_)
-        | Action::Delay(..)
-        | Action::Hold(_) => FaultKind::Network,
-        _ => return None,
-    })
-}
-
 pub(super) fn faults(
     protocol: &AnyProtocol,
     scenario: &Scenario,
     language: Language,
 ) -> Vec<ScriptedFault> {
     let fault = |Intervention { step, action }: &Intervention| {
-        let kind = fault_kind(action)?;
+        let kind = action.fault_kind()?;
         let action = action.clone().try_map_input(|input| protocol.parse_input(&input)).ok()?;
         let named = |id| describe::message_text_from_id(id, language);
         let title = describe_action(protocol, &action, &named, language);
@@ -98,14 +72,16 @@ pub(super) fn complete(
     stop
 }
 
-/// Capitalizes a title, unless it starts with the name of a process.
-pub(crate) fn capitalize(title: &str) -> String {
-    let mut title = title.to_owned();
-    let is_name = title.as_bytes().get(1).is_some_and(u8::is_ascii_digit);
-    if let Some(first) = title.get_mut(..1).filter(|_| !is_name) {
-        first.make_ascii_uppercase();
+/// Gives the last key step of a violation its sentence, in place of a line of the event log.
+pub(super) fn end_on_violation(script: &mut ScriptView, language: Language) {
+    // A program's key steps quote its values, which say more than the name of its property.
+    let Some(violation) = script.violation.as_ref().filter(|it| it.data_flow.is_none()) else {
+        return;
+    };
+    let last = script.stops.iter_mut().find(|stop| stop.step == violation.step);
+    if let Some(stop) = last.filter(|stop| stop.kind != StopKind::Caption) {
+        stop.caption = join_sentences(&[&violation.headline, &violation.reason], language);
     }
-    title
 }
 
 /// Inserts a stop in the order of steps, unless its step already has one.

@@ -1,41 +1,20 @@
 //! Finds the violation of a run and asks the protocol for its cause.
 
 use super::stops;
-use bivalent_engine::check::VerdictStatus;
+use crate::failure::Failure;
 use bivalent_engine::run::{
     KeyStep, LoggedEffect, ProtocolText, Restarts, TimeMachine, Trace, Transfer,
 };
 use bivalent_engine::sim::{Action, Event, ProcessId};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_wire::property::{AGREEMENT, describe_violation};
-use bivalent_wire::words::{Language, verbatim};
+use bivalent_wire::words::{Language, capitalize, verbatim};
 use bivalent_wire::{Stop, StopKind, ViolationView, say};
 
 /// The maximum number of a verdict's witness steps that become stops.
 const MAX_WITNESS_STOPS: usize = 4;
 
-/// The step at which a property becomes violated.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct Violation {
-    pub(super) step: u32,
-    /// The index of the property.
-    property: usize,
-}
-
-impl Violation {
-    /// Returns the violation at step `preferred` if there is one, and otherwise the first. The
-    /// properties that the algorithm promises take priority.
-    pub(super) fn find(machine: &TimeMachine<AnyProtocol>, preferred: Option<u32>) -> Option<Self> {
-        let all =
-            machine.verdict_timelines().enumerate().filter_map(|(property, (_, timeline))| {
-                let (step, _) = timeline.iter().find(|(_, it)| *it == VerdictStatus::Violated)?;
-                Some(Self { step: *step, property })
-            });
-        let is_unpromised =
-            |it: &Self| machine.state().monitors()[it.property].search_traits().is_on_request;
-        all.min_by_key(|it| (is_unpromised(it), Some(it.step) != preferred, it.step))
-    }
-
+impl Failure {
     /// Describes the violation, and returns the steps that show it.
     pub(super) fn explain(
         self,
@@ -46,7 +25,7 @@ impl Violation {
         let states = replay_states(machine, step);
         let machine = &*machine;
         let property = machine.properties(language).swap_remove(self.property);
-        let name = stops::capitalize(property.title.say(language));
+        let name = capitalize(property.title.say(language));
         let cause = machine
             .protocol()
             .find_cause(|| trace(machine, property.name, &states), language)
@@ -59,7 +38,7 @@ impl Violation {
             }
         };
         let happened = describe_violation(property.name, property.title.say(language), language);
-        let title = stops::capitalize(&happened);
+        let title = capitalize(&happened);
         shown.push(Stop { caption: property.verdict.why.clone(), ..stops::event(step, title) });
         let decisions = (property.name == AGREEMENT).then(|| describe_decisions(machine, language));
         let title = decisions.flatten().unwrap_or_else(|| verbatim(happened));

@@ -38,7 +38,7 @@ use bivalent_wire::words::{Language, LocalizedError, Phrase, verbatim};
 use bivalent_wire::{FLP_LESSON, FLP_TITLE, has_graph};
 use bivalent_wire::{
     InputView, LinkQualityView, MessageView, NetworkLinkView, NextStep, OperationView, ProcessView,
-    PropertyStatus, RunView, StateField, StepNote, TimerView,
+    PropertyStatus, RunView, StateField, StepNote, TimerView, VerdictStatus,
 };
 use parameters::parameter_views;
 use std::collections::BTreeSet;
@@ -77,6 +77,8 @@ impl OpenRun {
         if stage.overlay.as_ref().is_some_and(|space| space.keys.is_empty()) {
             main_properties.retain(|name| name != RETRIEVABLE);
         }
+        let failed = self.failed_property(VerdictStatus::Violated);
+        let failed = failed.or_else(|| self.failed_property(VerdictStatus::Impossible));
         let mut view = RunView {
             protocol: self.protocol().info().name.to_owned(),
             algorithm: self.protocol().info().title.say(language).to_owned(),
@@ -98,6 +100,7 @@ impl OpenRun {
             digest: format!("{:016x}", engine.digest()),
             lanes: property_statuses(machine, language),
             main_properties,
+            failed_property: failed.map(str::to_owned),
             operations: latest_operations(self.protocol(), machine),
             // An opening that waits for its first request is no drawing.
             by_hand: self.tree.is_manual() && self.scenario().name.as_deref() != Some(OPENING),
@@ -332,8 +335,7 @@ impl OpenRun {
         let differs = machine
             .digest_mismatch()
             .map(|mismatch| digest_mismatch_warning(machine, mismatch, language));
-        let Scenario { settings, processes, .. } = self.scenario();
-        let about_settings = self.protocol().warnings(settings, *processes, language);
+        let about_settings = self.settings_warnings(language);
         let refused = self.scenario().interventions.iter().filter_map(|intervention| {
             let step = intervention.step;
             match &machine.log().step_record(step)?.event {

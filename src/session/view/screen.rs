@@ -1,13 +1,13 @@
 //! Builds the view of an algorithm's first screen.
 
 use super::describe;
-use crate::script::{capitalize, is_refused};
+use crate::script::is_refused;
 use crate::{OpenRun, built_in_link_at};
 use bivalent_engine::run::{Intervention, LoggedEffect, Protocol, describe_action};
-use bivalent_engine::sim::{Action, HONEST_BEHAVIOUR, ProcessId, Time};
+use bivalent_engine::sim::{Action, ProcessId};
 use bivalent_protocols::shared::screen::{ButtonSpec, OPENING};
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, capitalize};
 use bivalent_wire::{
     ActionButton, ActionKind, FLP_LINK, FLP_NAME, ScreenView, UserAction, has_graph, phrase, say,
 };
@@ -85,8 +85,7 @@ impl OpenRun {
         };
         let describe = |Intervention { step, action }: &Intervention| {
             let protocol = self.protocol();
-            let kind =
-                action_kind(action).filter(|_| !is_refused(self.tree.current_run(), *step))?;
+            let kind = action.kind().filter(|_| !is_refused(self.tree.current_run(), *step))?;
             let key = self.id_space().and_then(|ids| self.requested_key(&ids, action));
             let typed = action.clone().try_map_input(|input| protocol.parse_input(&input)).ok()?;
             let named = |id| describe::message_text_from_id(id, language);
@@ -180,39 +179,4 @@ fn is_one_round(first: &Intervention, next: &Intervention) -> bool {
 pub(crate) fn is_one_drag(one: &Intervention, next: &Intervention) -> bool {
     one.step + 1 == next.step
         && matches!((&one.action, &next.action), (Action::Move(p, _), Action::Lag(q, _)) if p == q)
-}
-
-/// Classifies an action. Returns `None` for one that only chooses the next event.
-pub(crate) fn action_kind(action: &Action) -> Option<ActionKind> {
-    Some(match action {
-        Action::Deliver(_) | Action::Fire(_) | Action::Choose(..) => return None,
-        Action::Crash(_) | Action::CrashDuring(..) | Action::Pause(_) => ActionKind::Crash,
-        Action::Recover(..)
-        | Action::Resume(_)
-        | Action::Heal(..)
-        | Action::HealAll
-        | Action::Release(_)
-        | Action::Lag(_, Time(0))
-        | Action::Slow(_, Time(0)) => ActionKind::Repair,
-        Action::SetBehaviour(_, behaviour) if behaviour == HONEST_BEHAVIOUR => ActionKind::Repair,
-        Action::SetBehaviour(..) | Action::Forge(..) | Action::Replay(..) | Action::Send(..) => {
-            ActionKind::Byzantine
-        }
-        Action::Drop(_) => ActionKind::Drop,
-        Action::Delay(..)
-        | Action::Hold(_)
-        | Action::Hurry(..)
-        | Action::Duplicate(_)
-        | Action::Slow(..) => ActionKind::Delay,
-        Action::Move(..) | Action::Lag(..) => ActionKind::Move,
-        Action::Cut(..) | Action::Partition(_) | Action::Mute(_) | Action::Deafen(_) => {
-            ActionKind::Partition
-        }
-        Action::Input(..) => ActionKind::Request,
-        Action::SetClock(..)
-        | Action::SetLink(..)
-        | Action::SetSchedule(_)
-        | Action::SetCrashSemantics(_)
-        | Action::SetFailures(..) => ActionKind::Setting,
-    })
 }

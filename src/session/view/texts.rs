@@ -86,8 +86,8 @@ macro_rules! texts {
 
 texts! {
     RunView [title about happened warnings lanes processes messages branches ledger grid account curve script overlay
-        broken_rules parameters outcome screen losses value_bands]
-        protocol algorithm opens main_properties actions lesson beside scenario program step steps
+        broken_rules parameters outcome conclusion screen losses value_bands]
+        protocol algorithm opens main_properties failed_property actions lesson beside scenario program step steps
         trace outline target now coming timed quiescent digest under_way topology cuts quality links by_hand
         edge_lag clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule
         schedule_title crashes crashes_title kinds values conducts tolerated has_history quorum_attack operations phases;
@@ -125,7 +125,7 @@ texts! {
     ActionButton [label] name kind;
     UserAction [target text] step kind is_replayed;
     ScriptedFault [title] step kind;
-    ViolationView [title cause explanation data_flow] step property;
+    ViolationView [title cause explanation headline reason data_flow] step property;
     DataFlow [lines check variables];
     KeyLine [text] step line code;
     ReadVariable [name] value part written;

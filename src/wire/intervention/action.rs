@@ -6,6 +6,9 @@ use super::{
 };
 use crate::FailureModel;
 
+/// The behaviour name that makes a Byzantine process follow its protocol again.
+pub const HONEST_BEHAVIOUR: &str = "honest";
+
 /// An event that the user injects into a run, such as a crash, a dropped message or a client
 /// request.
 ///

@@ -4,11 +4,12 @@
 mod action;
 mod clock;
 mod ids;
+mod kind;
 mod network;
 mod semantics;
 mod syntax;
 
-pub use action::Action;
+pub use action::{Action, HONEST_BEHAVIOUR};
 pub use clock::{LocalClock, Time};
 pub use ids::{MessageId, ProcessId, TimerId};
 pub use network::{CanvasPosition, LinkQuality};

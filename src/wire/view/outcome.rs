@@ -52,7 +52,7 @@ pub struct Outcome {
     /// True if the outcome must not get a tick, because the program behaves differently in Python.
     #[serde(default)]
     pub is_unproved: bool,
-    /// For a stalled run: the setting with which the same run serves every process.
+    /// The setting with which the same run neither stalls nor keeps losing its leader.
     #[serde(default)]
     pub setting: Option<OfferedSetting>,
 }

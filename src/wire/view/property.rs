@@ -63,7 +63,9 @@ pub fn is_assumption(property: &str) -> bool {
 }
 
 /// The properties whose English titles can be clauses, such as "no starvation".
-const CLAUSES: [&str; 10] = [
+const CLAUSES: [&str; 12] = [
+    "forward",
+    "live-contacts",
     ONE_CHOSEN,
     PROGRESS,
     "one-leader",
@@ -109,6 +111,8 @@ pub fn describe_violation(name: &str, title: &str, language: Language) -> String
         AT_LEAST_ONE_RING => say!(language, "the ring is broken", "环断开了"),
         AT_MOST_ONE_RING => say!(language, "the ring splits", "环分裂了"),
         "exactly-once" => say!(language, "a request is executed twice", "一个请求执行了两次"),
+        "forward" => say!(language, "a clock runs backwards", "有时钟倒退了"),
+        "live-contacts" => say!(language, "a live contact is evicted", "在线的联系人被逐出"),
         _ => {
             let subject = as_noun(name, title, language);
             say!(language, "{subject} is violated", "违反{subject}")

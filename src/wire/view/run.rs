@@ -70,6 +70,9 @@ pub struct RunView {
     /// The names of up to three properties that are always shown.
     #[serde(default)]
     pub main_properties: Vec<String>,
+    /// The name of the property to report, if any is violated or has become impossible.
+    #[serde(default)]
+    pub failed_property: Option<String>,
     /// The processes by number.
     pub processes: Vec<ProcessView>,
     /// The messages in transit. Of very many, only the next to arrive and those that are held.
@@ -170,6 +173,9 @@ pub struct RunView {
     /// interventions of its built-in scenario, or none.
     #[serde(default)]
     pub outcome: Option<Outcome>,
+    /// What a run without an outcome has come to: a failed property, or its result at its end.
+    #[serde(default)]
+    pub conclusion: Option<Outcome>,
     /// The challenge, pictures and named actions of the simple screen.
     #[serde(default)]
     pub screen: ScreenView,

@@ -158,6 +158,11 @@ pub struct ViolationView {
     pub cause: Option<String>,
     /// An explanation of how the property came to be violated.
     pub explanation: String,
+    /// The sentence about the violation, in the two parts that an outcome has.
+    #[serde(default)]
+    pub headline: String,
+    #[serde(default)]
+    pub reason: String,
     /// The values and source lines behind the violation, if the protocol is a user's program.
     #[serde(default)]
     pub data_flow: Option<DataFlow>,

@@ -26,7 +26,8 @@ pub struct Story {
     pub poster: u32,
     /// The last step.
     pub end: u32,
-    /// The outcome, if the run shows it by its last step without further requests.
+    /// The outcome, if the run shows it by its last step without further requests. If nothing was
+    /// done to the run, what it has come to by then.
     pub outcome: Option<Outcome>,
 }
 

@@ -99,7 +99,7 @@ const DROP_HELP: Phrase =
 /// The zoom factor of one button press.
 const ZOOM_STEP: f64 = 1.4;
 
-#[derive(PartialEq, Properties)]
+#[derive(Clone, PartialEq, Properties)]
 pub struct DiagramProps {
     pub theme: Theme,
     pub view: IdentityRc<RunView>,
@@ -126,6 +126,17 @@ pub struct DiagramProps {
     /// The last step that the run shares with its original. Steps up to it are dimmed.
     #[prop_or_default]
     pub fork: Option<u32>,
+}
+
+/// The diagram without the script's stops, for a figure or a lesson, whose track has its own letters.
+#[component]
+pub fn DiagramWithoutStops(props: &DiagramProps) -> Html {
+    let view = use_memo(props.view.clone(), |view| {
+        let mut view = (**view).clone();
+        view.script.stops.clear();
+        IdentityRc::new(view)
+    });
+    html! { <Diagram view={(*view).clone()} ..props.clone() /> }
 }
 
 #[component]

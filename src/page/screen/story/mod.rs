@@ -77,7 +77,9 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     let can_act = state.fits_simple_screen() && state.is_free_play();
     let picture = |view| {
         let content = html! { <StoryPicture state={state.clone()} figure={figure.clone()} {view} bands={bands.clone()} {frame} /> };
-        card::picture(content, !can_act)
+        // An inert diagram would hide its list of messages from screen readers.
+        let lists_messages = matches!(view, ViewKind::Diagram | ViewKind::Phases);
+        card::picture(content, !can_act && !lists_messages)
     };
     let has_route = state.run_view().is_some_and(|run| run.overlay.is_some())
         && state.open_figure().view.is_none();

@@ -138,8 +138,7 @@ fn show_finding(
         }
         showing.dispatch(PageAction::ResetSelection);
         let Answer::View(view) = answer else { return };
-        let is_played = showing.state().is_simple()
-            || matches!(search.request.goal, SearchGoal::DecisionOtherThan(_));
+        let is_played = showing.state().is_simple();
         let status = SearchStatus::Shown {
             branch: current_branch_id(view),
             finding: IdentityRc::new(finding),

@@ -14,7 +14,7 @@ use bivalent_wire::search::series::{
     Job, SearchPlan, SearchSeries, SearchSystem, ShownFinding, SystemKind,
 };
 use bivalent_wire::words::{Phrase, join_sentences};
-use bivalent_wire::{Answer, Command, Request, Response, SearchAssumptions, phrase};
+use bivalent_wire::{Answer, Command, Request, Response, SearchAssumptions, SearchTarget, phrase};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
@@ -182,19 +182,19 @@ impl Pool {
             plan.systems.iter_mut().for_each(|system| system.proof = None);
             plan.prepared = None;
         }
-        // A lesson, a task and the question about another decision refer to the open run.
-        if self.session.state().script().is_none()
-            || matches!(goal, SearchGoal::DecisionOtherThan(_))
-        {
+        // A lesson and a task refer to the open run.
+        if self.session.state().script().is_none() {
             (plan.systems, plan.prepared) = (vec![self.own_system()], None);
         }
         let portfolio = match (goal, task) {
             (SearchGoal::Nontermination, _) => {
                 SearchPortfolio::simulation_only(*limits).with_max_searches(MIN_SIMULATED_ROUNDS)
             }
-            (_, Some(task)) => SearchPortfolio::new(goal.target(), Some(task.faults))
+            (_, Some(task)) => SearchPortfolio::new(SearchTarget::Violation, Some(task.faults))
                 .with_max_searches(SEARCHES_PER_TASK_CHECK),
-            (_, None) => SearchPortfolio::new(goal.target(), *limits).with_simulated_rounds(),
+            (_, None) => {
+                SearchPortfolio::new(SearchTarget::Violation, *limits).with_simulated_rounds()
+            }
         };
         SearchSeries::new(plan, &portfolio)
     }
@@ -250,7 +250,7 @@ impl Pool {
                 worker.open(&series.plan().systems[job.system], &self.request);
             }
             worker.job = Some(job);
-            worker.send(Command::Search { sought: self.request.goal.target(), round: job.round });
+            worker.send(Command::Search { sought: SearchTarget::Violation, round: job.round });
         }
         if series.is_over() {
             self.conclude();

@@ -4,7 +4,7 @@
 use crate::{Document, recent_events};
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, LocalizedError, list};
+use bivalent_wire::words::{Language, LocalizedError, join_sentences};
 use bivalent_wire::{PropertyStatus, RunOutcomeView, RunView};
 use std::collections::BTreeSet;
 
@@ -28,31 +28,25 @@ pub fn outcome(
     let end = at.saturating_add(MAX_STEPS_AHEAD);
     run.seek(until.unwrap_or(end).clamp(at, end));
     let view = run.view_without_outcome(language);
+    let ending = run.ending(language).unwrap_or_default();
     let events = recent_events(run, u32::MAX, language);
     let first = events.iter().find(|event| event.decided.is_some()).and_then(|event| event.process);
     let values: BTreeSet<u32> = view.processes.iter().filter_map(|it| it.decided).collect();
     let decided = values.first().filter(|_| values.len() == 1).map(|value| view.value_name(*value));
     Ok(RunOutcomeView {
         step: view.step,
-        told: describe(&view, language),
+        told: describe(ending, &view, language),
         decided,
         first: first.map(|p| view.name(p)),
     })
 }
 
-fn describe(view: &RunView, language: Language) -> String {
-    let values: BTreeSet<u32> = view.processes.iter().filter_map(|it| it.decided).collect();
-    let decided = values.into_iter().map(|value| {
-        let who = view.processes.iter().filter(|it| it.decided == Some(value)).map(|it| &it.name);
-        let who = list(language, who);
-        let value = view.value_name(value);
-        say!(language, "{who} decided {value}. ", "{who} 决定了 {value}。")
-    });
-    let properties = view.lanes.iter().map(|PropertyStatus { title, verdict_title, .. }| {
-        say!(language, "{title}: {verdict_title}. ", "{title}：{verdict_title}。")
-    });
-    let text: String = decided.chain(properties).collect();
-    text.trim_end().to_owned()
+/// Lists the verdicts after the run's ending.
+fn describe(ending: String, view: &RunView, language: Language) -> String {
+    view.lanes.iter().fold(ending, |text, PropertyStatus { title, verdict_title, .. }| {
+        let verdict = say!(language, "{title}: {verdict_title}.", "{title}：{verdict_title}。");
+        join_sentences(&[&text, &verdict], language)
+    })
 }
 
 #[cfg(test)]

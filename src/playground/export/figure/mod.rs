@@ -17,7 +17,6 @@ mod style;
 mod warnings;
 mod what_if;
 
-pub(crate) use record::last_step;
 pub use report::render_report;
 pub use warnings::{ExportWarning, WarningSubject, figure_warnings, run_warnings};
 

@@ -9,7 +9,8 @@ use bivalent_draw::{PictureOptions, draw_large_ring, is_tampered_with};
 use bivalent_engine::check::PropertyVerdict;
 use bivalent_overlay::open::OverlaySession;
 use bivalent_session::outcome::story;
-use bivalent_wire::figure::{DEFAULT_STEPS, Figure, FigureViews};
+use bivalent_wire::figure::{Figure, FigureViews};
+use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::node_names::NodeNames;
 use bivalent_wire::overlay::{OverlayView, RouteView};
 use bivalent_wire::presentation::ViewKind;
@@ -53,6 +54,14 @@ pub fn record(
     let fork = what_if.filter(|it| it.fix.is_none()).map(|alternative| alternative.what_if.fork);
     let mut figure = Figure::of_link(link);
     let mut document = Document::open(link)?;
+    // A link that opens at step 0 asks for that picture. It is no end, since nothing would play.
+    if let Ok(run) = document.run(language)
+        && figure.poster.is_none()
+        && opens_at_start(link)
+    {
+        figure.poster = Some(0);
+        run.set_figure(figure.clone());
+    }
     // The same figure gets the same file name, however its link is written.
     let digest = Sha256::new()
         .chain_update(document.link(bivalent_wire::fragment::LinkEncoding::Readable))
@@ -61,7 +70,7 @@ pub fn record(
     let is_run = matches!(document, Document::Run(_));
     let mut recording = match &mut document {
         Document::Run(session) => {
-            let end = last_step(session, &figure, language);
+            let end = session.figure_end();
             let story =
                 story(session.link().scenario, Some(end), language).map_err(OpenError::from)?;
             figure = story.complete(figure);
@@ -81,6 +90,11 @@ pub fn record(
     let name = format!("{}-{:02x}{:02x}{:02x}", recording.subject, digest[0], digest[1], digest[2]);
     let code = code::lines(link, what_if.map(|alternative| &alternative.what_if), language);
     Ok(Film { name, is_run, code, ..film(recording, &figure, language) })
+}
+
+/// True if the link has the field `at=0`, which its scenario cannot tell from a missing one.
+fn opens_at_start(link: &str) -> bool {
+    LinkFragment::read(link).is_ok_and(|link| link.fields().any(|field| field == ("at", "0")))
 }
 
 /// The verdict on each property, with the property's name.
@@ -197,25 +211,6 @@ fn check_properties(figure: &Figure, properties: &[PropertyStatus]) -> Result<()
         Some(name) => Err(FilmError::Property { name: clip(name), known: known.join(", ") }),
         None => Ok(()),
     }
-}
-
-/// Returns the last step of a figure, unless its run ends earlier.
-pub fn last_step(session: &mut Session, figure: &Figure, language: Language) -> u32 {
-    if let Some(to) = figure.to {
-        return to;
-    }
-    let scenario = session.link().scenario;
-    let noted = scenario.notes.keys().copied().chain(figure.poster).max().unwrap_or(0);
-    let from = figure.from.unwrap_or(0);
-    if scenario.at > from {
-        return scenario.at.max(noted);
-    }
-    let scripted = scenario.interventions.last().map_or(0, |last| last.step);
-    let end = match session.view_without_outcome(language).script.length {
-        length if length > from => length,
-        _ => from.max(scripted) + DEFAULT_STEPS,
-    };
-    end.max(noted)
 }
 
 fn record_run(

@@ -1,6 +1,5 @@
 //! Collects the warnings that an author should see before publishing a run or its figure.
 
-use super::record::last_step;
 use crate::{Document, what_if};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::LinkFragment;
@@ -58,7 +57,7 @@ pub fn figure_warnings(link: &str, at: Option<u32>, language: Language) -> Vec<E
         session.seek(step);
     }
     let scenario = session.link().scenario;
-    let end = last_step(&mut session, &Figure::of_link(link), language);
+    let end = session.figure_end();
     // The figure links to its run, which may be longer.
     let run_end = match scenario.at {
         0 => scenario.interventions.last().map_or(0, |last| last.step),

@@ -12,7 +12,6 @@ pub use search::find_counterexample;
 pub(super) use wording::{attribute_to_author, describe};
 
 use super::{cannot_play, failure, read};
-use crate::export::last_step;
 use crate::{Link, Session, open_at_link_step, open_at_start};
 use bivalent_engine::run::Scenario;
 use bivalent_engine::sim::digest_of;
@@ -100,9 +99,8 @@ pub(super) fn judge(
     }
 
     let open = |link| open_at_link_step(link).map_err(|error| explain(error.explain(language)));
-    let figure = original.scenario.figure.clone();
     let mut original = open(original)?;
-    let end = last_step(&mut original, &figure, language);
+    let end = original.figure_end();
     original.seek(end);
     let failed = OriginalFailure::of(&original);
 

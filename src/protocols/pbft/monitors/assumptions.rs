@@ -7,7 +7,7 @@ use bivalent_engine::sim::{
     GlobalState, ProcessId, ProcessSet, ProcessStatus, Schedule, Time, digest_of,
 };
 use bivalent_wire::property::ASSUMPTIONS;
-use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::words::{Clause, Language, Phrase, agreeing, list, spell_count};
 use bivalent_wire::{phrase, say};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -279,6 +279,38 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
         );
         let status = Monitor::<P>::status(self, engine);
         PropertyVerdict { status, why: why + &about, witness: self.steps.clone() }
+    }
+
+    fn broken_assumption(&self, engine: &dyn GlobalState<P>, language: Language) -> Option<Clause> {
+        let FaultTolerance { replicas, faults, .. } = tolerance(engine);
+        let [n, f] = [replicas, faults].map(|count| spell_count(count, language));
+        if replicas <= 3 * faults {
+            let needed = spell_count(3 * faults + 1, language);
+            return Some(Clause::new(say!(
+                language,
+                "PBFT needs {needed} replicas to tolerate {f}, and has {n}",
+                "PBFT 要容忍 {f} 个故障副本，需要 {needed} 个副本，而这里只有 {n} 个"
+            )));
+        }
+
+        let faulty = &self.faulty;
+        let lying = faulty.untrusted.iter().filter(|p| engine.state_of(*p).behaviour.is_some());
+        let lying = lying.count() as u32;
+        let failed = faulty.all().without(faulty.isolated).len();
+        let (count, kind) = match () {
+            () if lying > faults => (lying, phrase!("Byzantine", "是拜占庭节点")),
+            () if failed > faults => (failed, phrase!("faulty", "出了故障")),
+            () => (faulty.all().len(), phrase!("faulty or out of reach", "出了故障或无法及时联系")),
+        };
+        let (is, kind) = (agreeing(count, "is", "are"), kind.say(language));
+        (count > faults).then(|| {
+            let count = spell_count(count, language);
+            Clause::new(say!(
+                language,
+                "{count} of {n} replicas {is} {kind}, and PBFT tolerates {f}",
+                "{n} 个副本中有 {count} 个{kind}，而 PBFT 只能容忍 {f} 个"
+            ))
+        })
     }
 
     fn fingerprint(&self) -> u128 {

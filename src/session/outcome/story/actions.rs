@@ -3,7 +3,7 @@
 use crate::OpenRun;
 use crate::join::asked_to_join;
 use crate::view::describe::describe_intervention;
-use crate::view::screen::{action_kind, is_one_drag};
+use crate::view::screen::is_one_drag;
 use bivalent_engine::run::{Intervention, ProtocolText};
 use bivalent_engine::sim::{Action, Event};
 use bivalent_wire::words::{Language, list as join_names};
@@ -52,7 +52,7 @@ pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
     let (log, all) = (run.tree.current_run().log(), &run.scenario().interventions);
     let mut is_partitioned = false;
     let tell = |(index, done): (usize, &Intervention)| {
-        let (step, kind) = (done.step, action_kind(&done.action)?);
+        let (step, kind) = (done.step, done.action.kind()?);
         let Event::Intervention(typed) = &log.step_record(step)?.event else { return None };
         let is_scripted =
             kind == ActionKind::Request && run.script.built_in_interventions().contains(done);

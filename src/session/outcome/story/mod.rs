@@ -1,23 +1,27 @@
-//! Derives a run's title, stops, view and poster from its interventions and their outcome.
+//! Narrates a run: its title, stops, last step, view and sentence.
 //!
 //! `actions` lists what was done, `turns` finds what followed on the way, `title` puts both in one
-//! sentence, and `picture` chooses how to show them. `overlay` adds results that no outcome covers.
+//! sentence, `end` chooses the last step, and `picture` how to show it all. `overlay` adds results
+//! that no outcome covers.
 
 mod actions;
+mod end;
 mod overlay;
 mod picture;
 mod title;
 mod turns;
 
-use super::analysis::{Analysis, is_scheduling};
+pub use end::figure_end;
+
+use super::analysis::Analysis;
 use super::cursor::Cursor;
 use super::wording::{Wording, takeover};
-use crate::script::capitalize;
 use crate::{Link, LoadError, OpenRun, open_at_link_step};
 use actions::ToldAction;
 use bivalent_engine::run::{Goal, Scenario};
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::words::{Language, join_chinese};
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::{Clause, Language, join_chinese, join_sentences};
 use bivalent_wire::{OutcomeKind, RunView, ScriptView, Stop, StopKind, Story, say};
 use turns::Turns;
 
@@ -33,10 +37,11 @@ const MAX_LISTED_ACTIONS: usize = 4;
 /// Returns an error if the scenario contains an input that the protocol does not accept.
 pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result<Story, LoadError> {
     let open = |scenario| open_at_link_step(Link { scenario, checks: Vec::new() });
-    let last_action = scenario.interventions.last().map_or(0, |last| last.step);
+    let last_action = end::last_action(&scenario);
     let at = end.unwrap_or(scenario.at.max(last_action));
     let mut run = open(Scenario { at, ..scenario.clone() })?;
     let mut view = run.view(language);
+
     if at < last_action && Story::has_actions(&view) {
         // A story does not give away what is done after its end.
         let mut shown = Scenario { at, ..scenario.clone() };
@@ -44,41 +49,49 @@ pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result
         run = open(shown)?;
         view = run.view(language);
     }
-    let is_counterexample = view.script.ends_counterexample(at) && is_scheduled(&scenario);
-    let mut story = match Story::has_actions(&view) || is_counterexample {
-        true => {
-            let analysis = view.outcome.as_ref().and_then(|_| run.analysis_without_requests());
-            if let Some(analysis) =
-                analysis.as_ref().filter(|_| end.is_none() && !is_counterexample)
-            {
-                run.seek(at.max(analysis.shown.step()));
-                view = run.view(language);
-            }
-            Narrator::new(&mut run, &view, analysis.as_deref(), language).story()
-        }
-        false => scripted_story(&view),
+    let is_told = Story::has_actions(&view) || end::ends_counterexample(&scenario, &view);
+    if end.is_none() && (is_told || scenario.at == 0) {
+        run.seek(end::open_end(&run, &view));
+        view = run.view(language);
+    }
+
+    let mut story = if is_told {
+        let analysis = view.outcome.as_ref().and_then(|_| run.analysis_without_requests());
+        Narrator::new(&mut run, &view, analysis.as_deref(), language).story()
+    } else {
+        scripted_story(&run, &view, language)
     };
     defer_to_author(&mut story, &scenario, &view);
     Ok(story)
 }
 
-/// True if the order of events makes the run, as in one that a search has found.
-fn is_scheduled(scenario: &Scenario) -> bool {
-    let all = &scenario.interventions;
-    all.is_empty() || all.iter().any(|done| is_scheduling(&done.action))
-}
-
 /// Returns the story of a run to which nothing was done: its scenario's, if it has one.
-fn scripted_story(view: &RunView) -> Story {
+fn scripted_story(run: &OpenRun, view: &RunView, language: Language) -> Story {
+    let mut stops: Vec<Stop> = view.script.captioned_stops().cloned().collect();
+
+    // The picture of quorums shows their sizes, and no result.
+    let shows_run = run.scenario().figure.view != Some(ViewKind::Quorums);
+    let outcome = run.conclusion(view, language).filter(|_| shows_run);
+
+    // Without a caption, the run would end on a line of the event log.
+    let has_caption = stops.iter().any(|stop| stop.step <= view.step);
+    if let Some(outcome) = outcome.as_ref().filter(|_| !has_caption) {
+        let (title, caption) = (outcome.headline.clone(), outcome.text(language));
+        let stop =
+            Stop { step: view.step, kind: StopKind::Event, title, caption, ..Stop::default() };
+        stops.insert(0, stop);
+    }
+
     let views = picture::usual_views(view);
     Story {
         title: view.title.clone(),
         bugs: view.broken_rules.clone(),
-        stops: view.script.captioned_stops().cloned().collect(),
+        stops,
         view: views.first,
         second_view: views.second,
         poster: view.step,
         end: view.step,
+        outcome: outcome.filter(|_| !has_caption),
         ..Story::default()
     }
 }
@@ -121,6 +134,7 @@ struct Narrator<'a> {
     turns: Turns,
     /// The outcome, if the story reaches it.
     analysis: Option<&'a Analysis>,
+    wording: Option<Wording<'a>>,
     language: Language,
 }
 
@@ -133,9 +147,11 @@ impl<'a> Narrator<'a> {
     ) -> Self {
         let mut script = run.script_view(None, language);
         script.violation.take_if(|violation| violation.step > view.step);
+        let run = &*run;
         let actions = actions::list(run, language);
         let first_fault = actions.iter().find(|action| action.is_fault());
-        let turns = first_fault.map(|fault| Turns::find(Cursor::at(run, fault.step - 1), run));
+        let turns =
+            first_fault.map(|fault| Turns::find(Cursor::at(run, fault.step - 1), run, language));
         let analysis = analysis.filter(|analysis| analysis.is_evident_at(view.step));
         Self {
             goal: run.goal(),
@@ -147,13 +163,14 @@ impl<'a> Narrator<'a> {
             actions,
             turns: turns.unwrap_or_default(),
             analysis,
+            wording: analysis.map(|analysis| Wording::new(run, analysis, language)),
             language,
         }
     }
 
     fn story(&self) -> Story {
         let views = self.views();
-        let outcome = self.wording().filter(Wording::has_result).map(|wording| wording.outcome());
+        let wording = self.wording.as_ref().filter(|wording| wording.has_result());
         let mut story = Story {
             title: join_chinese(&self.title()),
             about: self.about(),
@@ -161,28 +178,21 @@ impl<'a> Narrator<'a> {
             second_view: views.second,
             poster: self.poster(self.run.scenario().figure.views().unwrap_or(views)),
             end: self.view.step,
-            outcome,
+            outcome: wording.map(|wording| wording.outcome(false)),
             ..Story::default()
         };
+
         let mut stops = if self.is_counterexample() { self.key_steps() } else { self.course() };
-        if let Some(outcome) = &mut story.outcome {
+        if let Some((outcome, wording)) = story.outcome.as_mut().zip(wording) {
             outcome.step = outcome.step.min(story.end);
-            if let Some(turns::Overwrite { step, process, index, .. }) = self.final_overwrite() {
-                outcome.step = step;
-                outcome.headline = say!(
-                    self.language,
-                    "{process}'s entry {index} is overwritten.",
-                    "{process} 的条目 {index} 被覆盖了。"
-                );
-                outcome.reason = say!(
-                    self.language,
-                    "That is safe, because it was never committed.",
-                    "它从未提交，所以这是安全的。"
-                );
-            } else if !self.is_counterexample() {
-                let title = outcome.headline.trim_end_matches(['.', '。']);
+            if !self.is_counterexample() {
+                // The outcome already has the cause of a violation.
+                stops.retain(|stop| stop.step != outcome.step || stop.kind != StopKind::Cause);
                 let caption = outcome.text(self.language);
-                stops.push(Stop { caption, ..self.stop(outcome.step, title) });
+                stops.push(Stop {
+                    caption,
+                    ..self.stop(outcome.step, &wording.sentence().headline)
+                });
             }
         }
         stops.extend(self.overlay_result().map(|clause| self.stop(story.end, &clause)));
@@ -191,23 +201,12 @@ impl<'a> Narrator<'a> {
         story
     }
 
-    /// Returns the overwritten entry, if that is all that comes of the last action.
-    fn final_overwrite(&self) -> Option<turns::Overwrite> {
-        let last_action = self.actions.last()?.step;
-        let is_served = self.kind() == Some(OutcomeKind::Survived);
-        self.turns.overwrite.filter(|overwrite| is_served && overwrite.step > last_action)
-    }
-
-    fn wording(&self) -> Option<Wording<'a>> {
-        Some(Wording::new(self.run, self.analysis?, self.language))
-    }
-
     /// True if the violation comes of an order of events, which its key steps explain better than
     /// the actions do.
     fn is_counterexample(&self) -> bool {
         self.script.violation.is_some()
             && self.script.is_counterexample
-            && is_scheduled(self.run.scenario())
+            && end::is_scheduled(self.run.scenario())
     }
 
     fn kind(&self) -> Option<OutcomeKind> {
@@ -223,7 +222,7 @@ impl<'a> Narrator<'a> {
         }
         if !self.omits_actions() {
             let setting = self.changed_setting().filter(|_| !self.actions.is_empty());
-            return setting.map(|clause| self.sentence(&clause));
+            return setting.map(|clause| clause.sentence(self.language));
         }
         let disturbances: Vec<_> =
             self.actions.iter().filter(|told| !self.is_workload(told)).collect();
@@ -238,7 +237,7 @@ impl<'a> Narrator<'a> {
         let last = self.script.violation.as_ref().map(|violation| violation.step);
         let shorten = |stop: &Stop| match stop.kind {
             StopKind::Event | StopKind::Cause if Some(stop.step) != last => {
-                self.stop(stop.step, &stop.title)
+                self.stop(stop.step, &Clause::starting_with_name(stop.title.clone()))
             }
             _ => stop.clone(),
         };
@@ -272,54 +271,45 @@ impl<'a> Narrator<'a> {
             let (first, last) = (&gesture[0], &gesture[gesture.len() - 1]);
             if captioned < Some(last.step) {
                 let caption = self.sentences(&gesture.iter().collect::<Vec<_>>());
-                let title = if gesture.len() == 1 { &first.clause } else { &caption };
-                stops.push(Stop { caption: caption.clone(), ..self.stop(last.step, title) });
+                let stop = self.stop(last.step, &Clause::new(&first.clause));
+                let title = if gesture.len() == 1 { stop.title.clone() } else { caption.clone() };
+                stops.push(Stop { title, caption, ..stop });
             }
         }
         stops.extend(self.divergence());
-        stops.extend(self.overwriting());
+
+        let is_in_outcome = self.wording.as_ref().is_some_and(|it| it.overwrite().is_some());
+        let is_failure = matches!(self.kind(), Some(OutcomeKind::Violated | OutcomeKind::Blocked));
+        if !is_in_outcome || is_failure {
+            stops.extend(self.overwriting());
+        }
         stops
     }
 
-    /// Returns the stop that shows an entry before a repair lets the leader overwrite it.
+    /// Returns the stop that shows a command before a repair lets the leader overwrite it.
     fn divergence(&self) -> Option<Stop> {
-        let turns::Overwrite { step, process, index, command } = self.turns.overwrite?;
-        let repair = self.actions.iter().rfind(|told| told.is_repair() && told.step < step)?;
-        let clause = say!(
-            self.language,
-            "{process} holds entry {index}, but cannot commit it",
-            "{process} 持有条目 {index}，却无法提交"
-        );
-        let is_held =
-            turns::command_at(&Cursor::at(self.run, repair.step - 1), process, index) == command;
-        (is_held && self.script.violation.is_none()).then(|| self.stop(repair.step - 1, &clause))
+        let overwrite = self.turns.overwrite.as_ref().filter(|it| it.was_never_committed)?;
+        let repair =
+            self.actions.iter().rfind(|told| told.is_repair() && told.step < overwrite.step)?;
+        let step = repair.step - 1;
+
+        let name = overwrite.name(self.language);
+        let holds =
+            say!(self.language, "holds {name}, which is not committed", "持有{name}，但还没有提交");
+        let clause = Clause::about(overwrite.process, holds);
+        overwrite.is_held(&Cursor::at(self.run, step)).then(|| self.stop(step, &clause))
     }
 
     fn overwriting(&self) -> Option<Stop> {
-        let turns::Overwrite { step, process, index, .. } = self.turns.overwrite?;
-        let clause = match self.script.violation {
-            Some(_) => say!(
-                self.language,
-                "{process}'s entry {index} is overwritten",
-                "{process} 的条目 {index} 被覆盖"
-            ),
-            None => say!(
-                self.language,
-                "{process}'s entry {index} was never committed, and is overwritten",
-                "{process} 的条目 {index} 从未提交，因而被覆盖"
-            ),
-        };
-        Some(self.stop(step, &clause))
+        let (language, overwrite) = (self.language, self.turns.overwrite.as_ref()?);
+        let stop = self.stop(overwrite.step, &overwrite.clause(language));
+        let excuse = overwrite.excuse(language).unwrap_or_default();
+        Some(Stop { caption: join_sentences(&[&stop.caption, &excuse], language), ..stop })
     }
 
-    fn stop(&self, step: u32, clause: &str) -> Stop {
-        let (title, caption) = (capitalize(clause), self.sentence(clause));
+    fn stop(&self, step: u32, clause: &Clause) -> Stop {
+        let (title, caption) = (clause.title(), clause.sentence(self.language));
         Stop { step, kind: StopKind::Event, title, caption, ..Stop::default() }
-    }
-
-    fn sentence(&self, clause: &str) -> String {
-        let clause = capitalize(clause);
-        say!(self.language, "{clause}.", "{clause}。")
     }
 
     /// Writes a sentence for each of the first actions, and counts the others.
@@ -327,7 +317,8 @@ impl<'a> Narrator<'a> {
         let is_short = actions.len() <= MAX_LISTED_ACTIONS;
         let (listed, rest) =
             actions.split_at(if is_short { actions.len() } else { MAX_LISTED_ACTIONS - 1 });
-        let mut all: Vec<String> = listed.iter().map(|told| self.sentence(&told.clause)).collect();
+        let mut all: Vec<String> =
+            listed.iter().map(|told| Clause::new(&told.clause).sentence(self.language)).collect();
         if let count @ 1.. = rest.len() {
             all.push(say!(
                 self.language,

@@ -8,20 +8,21 @@ use crate::outcome::wording::Wording;
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::identifiers::{IdSpaceView, LookupStatus};
 use bivalent_wire::say;
-use bivalent_wire::words::list;
+use bivalent_wire::words::{Clause, list};
 
 impl Narrator<'_> {
     /// True if the story has an outcome or a violation to end with.
     pub(super) fn has_verdict(&self) -> bool {
-        self.script.violation.is_some() || self.wording().as_ref().is_some_and(Wording::has_result)
+        self.script.violation.is_some() || self.wording.as_ref().is_some_and(Wording::has_result)
     }
 
     /// Returns a clause about what the overlay has achieved by the last step, if no verdict says so.
-    pub(super) fn overlay_result(&self) -> Option<String> {
+    pub(super) fn overlay_result(&self) -> Option<Clause> {
         let space = self.view.overlay.as_ref().filter(|_| !self.has_verdict())?;
         self.finished_lookup(space)
             .or_else(|| self.finished_spread(space))
             .or_else(|| self.finished_join(space))
+            .map(Clause::new)
     }
 
     /// Tells of a lookup that ended after the last action.

@@ -76,7 +76,7 @@ impl Narrator<'_> {
             return outcome;
         }
         let mut repairs = self.actions.iter().filter(|told| told.is_repair()).map(|told| told.step);
-        let erasing = match (self.turns.overwrite, self.turns.leader) {
+        let erasing = match (&self.turns.overwrite, self.turns.leader) {
             (Some(overwrite), _) => {
                 repairs.rfind(|step| *step < overwrite.step).or(Some(overwrite.step))
             }

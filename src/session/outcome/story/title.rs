@@ -4,10 +4,10 @@ use super::Narrator;
 use super::actions::ToldAction;
 use crate::join::asked_to_join;
 use crate::outcome::request::is_usual;
-use crate::outcome::wording::{agreeing, takeover, uncapitalized};
+use crate::outcome::wording::{Wording, takeover};
 use crate::view::roles::role;
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
-use bivalent_wire::words::{Language, list, verbatim};
+use bivalent_wire::words::{Clause, Language, agreeing, list, verbatim};
 use bivalent_wire::{ActionKind, OutcomeKind, RoleKind, say};
 
 /// The maximum number of clauses about actions. More actions are only counted.
@@ -74,28 +74,54 @@ impl<'a> Group<'a> {
 impl Narrator<'_> {
     pub(super) fn title(&self) -> String {
         let (language, subject) = (self.language, self.subject());
+        let result = self.overlay_result().or_else(|| self.result());
+        if let Some((assumption, result)) = self.broken_assumption().zip(result.as_ref()) {
+            // The assumption names the algorithm, but not its injected bugs.
+            let first = assumption.title();
+            return match self.view.broken_rules.is_empty() {
+                true => say!(language, "{first}: {result}", "{first}：{result}"),
+                false => say!(
+                    language,
+                    "{subject}: {assumption}; {result}",
+                    "{subject}：{assumption}；{result}"
+                ),
+            };
+        }
+
+        let causes = self.causes();
+        let comma = say!(language, ", ", "，");
+        let cause = causes.iter().map(Clause::to_string).collect::<Vec<_>>().join(&comma);
         let is_harmless =
             matches!(self.kind(), Some(OutcomeKind::TooLate | OutcomeKind::Unchanged));
-        let result = self.overlay_result().or_else(|| self.result());
-        let sentence = match (self.cause(result.is_some()), result) {
-            (Some(cause), Some(result)) if is_harmless => {
+        let sentence = match (&causes[..], result) {
+            ([], None) => return subject,
+            ([], Some(result)) => result.to_string(),
+            ([first, second], None) => say!(language, "{first}, and {second}", "{first}，{second}"),
+            (_, None) => cause,
+            (_, Some(result)) if is_harmless => {
                 say!(language, "{cause}, but {result}", "{cause}，但{result}")
             }
-            (Some(cause), Some(result)) => {
-                let result = without_repeated_subject(&cause, &result);
+            ([only], Some(result)) => {
+                let result = result.after(only);
                 say!(language, "{cause}, and {result}", "{cause}，{result}")
             }
-            (Some(clause), None) | (None, Some(clause)) => clause,
-            (None, None) => return subject,
+            (_, Some(result)) => say!(language, "{cause}, and {result}", "{cause}，{result}"),
         };
         say!(language, "{subject}: {sentence}", "{subject}：{sentence}")
     }
 
-    /// True if the title leaves out a repair, or only counts the actions.
+    /// Returns the assumption that the run has broken, which the title states in place of the actions.
+    fn broken_assumption(&self) -> Option<Clause> {
+        self.wording.as_ref().filter(|it| it.has_result()).and_then(Wording::broken_assumption)
+    }
+
+    /// True if the title leaves out actions, or only counts them.
     pub(super) fn omits_actions(&self) -> bool {
         let is_omitted = |told: &ToldAction| told.is_repair() && self.group_of(told).is_none();
         let groups = self.groups().len();
-        groups > MAX_CLAUSES || groups > 0 && self.actions.iter().any(is_omitted)
+        groups > MAX_CLAUSES
+            || groups > 0 && self.actions.iter().any(is_omitted)
+            || self.broken_assumption().is_some()
     }
 
     /// Names the algorithm with its injected bugs, so that nobody takes them for its own.
@@ -113,14 +139,17 @@ impl Narrator<'_> {
         say!(language, "{algorithm} with {injected} ({bugs})", "{algorithm}（注入的缺陷：{bugs}）")
     }
 
-    /// Says what was done. Without a result, its last clause ends the sentence.
-    fn cause(&self, has_result: bool) -> Option<String> {
+    /// Says what was done, in up to two clauses.
+    fn causes(&self) -> Vec<Clause> {
         let language = self.language;
         if self.is_counterexample() {
-            let cause = self.script.violation.as_ref()?.cause.as_deref().map(uncapitalized);
-            return cause.filter(|_| self.view.broken_rules.is_empty());
+            let cause = self.script.violation.as_ref().and_then(|it| it.cause.as_deref());
+            let cause = cause.filter(|_| self.view.broken_rules.is_empty());
+            return cause.map(from_heading).into_iter().collect();
         }
-        let clauses = match &self.groups()[..] {
+
+        let has_only_requests = self.actions.iter().all(ToldAction::is_request);
+        match &self.groups()[..] {
             [] => {
                 let repair = || self.actions.first().map(|told| brief(told, language));
                 self.requests()
@@ -133,51 +162,54 @@ impl Narrator<'_> {
                 if (crash.verb, restart.verb) == (Verb::Crash, Verb::Restart)
                     && (crash.processes, crash.count) == (restart.processes, restart.count) =>
             {
-                let crashes = self.clause(crash);
                 let restarts = agreeing(crash.processes.len(), "restarts", "restart");
-                vec![say!(language, "{crashes} and {restarts}", "{crashes}后重启")]
+                vec![self.clause(crash).followed_by(&say!(language, " and {restarts}", "后重启"))]
             }
             groups if groups.len() <= MAX_CLAUSES => {
-                groups.iter().map(|group| self.clause(group)).collect()
+                let mut clauses: Vec<_> = groups.iter().map(|group| self.clause(group)).collect();
+                // A brief clause leaves out the details in which two actions differ.
+                clauses.dedup();
+                clauses
             }
-            [first, ..]
-                if self.actions.iter().all(ToldAction::is_request)
-                    && self.view.overlay.is_some() =>
-            {
+            [first, ..] if has_only_requests && self.view.overlay.is_some() => {
                 vec![self.clause(first)]
             }
-            groups => {
-                let count = self.actions.iter().filter(|told| !self.is_workload(told)).count()
-                    as u32
-                    - groups[0].count;
+            [first, ..] => {
+                let all = self.actions.iter().filter(|told| !self.is_workload(told)).count();
+                let count = all as u32 - first.count;
                 let rest = say!(language, "{count} more actions follow", "又经过 {count} 次干预");
-                vec![self.clause(&groups[0]), rest]
+                vec![self.clause(first), Clause::new(rest)]
             }
-        };
-        let separator =
-            if has_result { say!(language, ", ", "，") } else { say!(language, ", and ", "，") };
-        Some(clauses.join(&separator)).filter(|text| !text.is_empty())
+        }
     }
 
     /// Says what came of it.
-    fn result(&self) -> Option<String> {
+    fn result(&self) -> Option<Clause> {
         let language = self.language;
-        let violation = self.script.violation.as_ref().map(|violation| violation.title.clone());
-        let outcome = self.wording().and_then(|wording| wording.clause());
+        let violation = self.script.violation.as_ref().map(|it| Clause::new(&it.title));
+        let outcome = || self.wording.as_ref().and_then(Wording::clause);
+        let disruption = self.analysis.and_then(|analysis| analysis.disruption);
+
         match self.kind() {
             _ if self.is_counterexample() => violation,
-            Some(OutcomeKind::Violated | OutcomeKind::Blocked) => outcome.or(violation),
-            _ if let Some(overwrite) = self.turns.overwrite => {
-                let is_subject =
-                    matches!(&self.groups()[..], [only] if self.leader_in(only).is_some());
+            Some(OutcomeKind::Violated | OutcomeKind::Blocked) => outcome().or(violation),
+            _ if let Some(disruption) = disruption => {
+                let deposes = say!(language, "deposes the leader", "迫使领导者退位");
+                Some(Clause::about(disruption.process, deposes))
+            }
+            _ if let Some(overwrite) = &self.turns.overwrite => {
                 let p = overwrite.process;
-                Some(match is_subject && self.turns.has_overwritten_leader() {
+                let is_subject = Some(p) == self.turns.old_leader
+                    && matches!(&self.groups()[..], [only] if self.leader_in(only).is_some());
+                Some(Clause::new(match is_subject {
                     true => say!(language, "its entry is overwritten", "它的日志条目被覆盖"),
                     false => say!(language, "{p}'s entry is overwritten", "{p} 的日志条目被覆盖"),
-                })
+                }))
             }
-            Some(OutcomeKind::Unchanged) => outcome,
-            _ => self.turns.leader.map(|leader| takeover(leader.process, language)).or(outcome),
+            Some(OutcomeKind::Unchanged) => outcome(),
+            _ => {
+                self.turns.leader.map(|leader| takeover(leader.process, language)).or_else(outcome)
+            }
         }
     }
 
@@ -208,17 +240,19 @@ impl Narrator<'_> {
         groups
     }
 
-    fn requests(&self) -> Option<String> {
+    fn requests(&self) -> Option<Clause> {
         let mut requests = self.actions.iter().filter(|told| told.is_request());
         let first = requests.next()?;
         Some(match 1 + requests.count() {
-            1 => uncapitalized(&first.clause),
-            count => say!(self.language, "{count} requests are made", "发出 {count} 个请求"),
+            1 => from_heading(&first.clause),
+            count => {
+                Clause::new(say!(self.language, "{count} requests are made", "发出 {count} 个请求"))
+            }
         })
     }
 
     /// Names a parameter in which the run differs from the first screen that it began as.
-    pub(super) fn changed_setting(&self) -> Option<String> {
+    pub(super) fn changed_setting(&self) -> Option<Clause> {
         let opening = self
             .run
             .original_opening()
@@ -235,7 +269,11 @@ impl Narrator<'_> {
         }
         let (title, value) =
             (&parameter.title, option.map_or(&parameter.value, |(_, title)| title));
-        Some(say!(self.language, "“{title}” is set to “{value}”", "“{title}”设为“{value}”"))
+        Some(Clause::new(say!(
+            self.language,
+            "“{title}” is set to “{value}”",
+            "“{title}”设为“{value}”"
+        )))
     }
 
     /// Returns the protocol's word for the leader, if the group's only action hits it alone or
@@ -246,85 +284,104 @@ impl Narrator<'_> {
         if group.count > 1 || size > 1 && !is_minority {
             return None;
         }
-        let before = self.run.tree.current_run().engine_at(group.first.step - 1);
-        let roles = self
-            .run
-            .scenario()
-            .ids()
-            .filter_map(|p| Some((p, role(self.run.protocol(), &before, p, self.language)?)));
-        let mut leaders = roles.filter(|(_, role)| role.kind == RoleKind::Leader);
-        let (p, role) = leaders.next()?;
-        (group.processes.contains(p) && leaders.next().is_none()).then_some(role.title)
+
+        // After an earlier fault, "the leader" may be another process than at the start.
+        let (p, title) = self.only_leader_before(group.first.step)?;
+        let (first, _) = self.only_leader_before(self.groups().first()?.first.step)?;
+        (p == first && group.processes.contains(p)).then_some(title)
     }
 
-    fn clause(&self, group: &Group<'_>) -> String {
+    fn only_leader_before(&self, step: u32) -> Option<(ProcessId, String)> {
+        let (protocol, before) =
+            (self.run.protocol(), self.run.tree.current_run().engine_at(step - 1));
+        let with_role = |p| Some((p, role(protocol, &before, p, self.language)?));
+
+        let roles = self.run.scenario().ids().filter_map(with_role);
+        let mut leaders = roles.filter(|(_, role)| role.kind == RoleKind::Leader);
+        let (p, role) = leaders.next()?;
+        leaders.next().is_none().then_some((p, role.title))
+    }
+
+    fn clause(&self, group: &Group<'_>) -> Clause {
         let (language, count) = (self.language, group.count);
-        let (who, size) = match (self.leader_in(group), group.processes.len()) {
-            (Some(leader), _) => (say!(language, "the {leader}", "{leader}"), 1),
-            (None, size @ ..=MAX_NAMED) => (list(language, group.processes.iter()), size),
-            (None, size) if self.view.overlay.is_some() => {
-                (say!(language, "{size} nodes", "{size} 个节点"), size)
-            }
-            (None, size) => (say!(language, "{size} processes", "{size} 个进程"), size),
-        };
+        let leader = self.leader_in(group);
+        let size = if leader.is_some() { 1 } else { group.processes.len() };
         let (is, s, es) =
             (agreeing(size, "is", "are"), agreeing(size, "s", ""), agreeing(size, "es", ""));
+        let is_member = |p: ProcessId| {
+            self.view.overlay.as_ref().is_some_and(|space| space.nodes[p.0 as usize].is_member)
+        };
+
+        let predicate = match group.verb {
+            Verb::Join if group.processes.iter().all(is_member) => {
+                say!(language, "join{s}", "加入")
+            }
+            Verb::Join => say!(language, "{is} asked to join", "请求加入"),
+            Verb::Crash => say!(language, "crash{es}", "崩溃"),
+            Verb::Restart => say!(language, "restart{s}", "重启"),
+            Verb::Pause => say!(language, "{is} paused", "暂停"),
+            Verb::Isolate if count == 1 => say!(language, "{is} cut off", "被隔离"),
+            Verb::Slow => say!(language, "{is} slow", "变慢"),
+            Verb::Move => say!(language, "{is} moved", "被移动"),
+            Verb::Lie => say!(language, "turn{s} Byzantine", "成为拜占庭节点"),
+            _ => return self.about_network(group),
+        };
+        match leader {
+            Some(leader) => {
+                Clause::new(say!(language, "the {leader} {predicate}", "{leader}{predicate}"))
+            }
+            None => self.about_processes(group.processes, predicate),
+        }
+    }
+
+    fn about_processes(&self, group: ProcessSet, predicate: String) -> Clause {
+        let (language, size) = (self.language, group.len());
+        let (names, nodes) = (list(language, group.iter()), agreeing(size, "node", "nodes"));
+        // "1000 crashes" would read as a count.
+        let is_number =
+            |p: ProcessId| self.view.name(p.0).starts_with(|c: char| c.is_ascii_digit());
+
+        let who = match group.iter().next() {
+            _ if size > MAX_NAMED && self.view.overlay.is_some() => {
+                say!(language, "{size} nodes", "{size} 个节点")
+            }
+            _ if size > MAX_NAMED => say!(language, "{size} processes", "{size} 个进程"),
+            Some(p) if is_number(p) => say!(language, "{nodes} {names}", "节点 {names}"),
+            Some(p) if size == 1 => return Clause::about(p, predicate),
+            _ => names,
+        };
+        Clause::new(format!("{who} {predicate}"))
+    }
+
+    /// Describes the actions that have no process as their subject.
+    fn about_network(&self, group: &Group<'_>) -> Clause {
+        let (language, count) = (self.language, group.count);
         let messages = match count {
             1 => say!(language, "a message is", "一条消息"),
             _ => say!(language, "{count} messages are", "{count} 条消息"),
         };
-        let is_member = |p: ProcessId| {
-            self.view.overlay.as_ref().is_some_and(|space| space.nodes[p.0 as usize].is_member)
-        };
-        match group.verb {
-            Verb::Join if group.processes.iter().all(is_member) => {
-                say!(language, "{who} join{s}", "{who} 加入")
-            }
-            Verb::Join => say!(language, "{who} {is} asked to join", "{who} 请求加入"),
-            Verb::Crash => say!(language, "{who} crash{es}", "{who} 崩溃"),
-            Verb::Restart => say!(language, "{who} restart{s}", "{who} 重启"),
-            Verb::Pause => say!(language, "{who} {is} paused", "{who} 暂停"),
-            Verb::Isolate if count > 1 => {
+        Clause::new(match group.verb {
+            Verb::Isolate => {
                 say!(
                     language,
                     "the network is partitioned {count} times",
                     "发生 {count} 次网络分区"
                 )
             }
-            Verb::Isolate => say!(language, "{who} {is} cut off", "{who} 被隔离"),
-            Verb::Slow => say!(language, "{who} {is} slow", "{who} 变慢"),
-            Verb::Move => say!(language, "{who} {is} moved", "{who} 被移动"),
-            Verb::Lie => say!(language, "{who} turn{s} Byzantine", "{who} 成为拜占庭节点"),
             Verb::Cut if count > 1 => say!(language, "{count} links are cut", "{count} 条链路中断"),
             Verb::Drop if count > 1 => say!(language, "{messages} lost", "{messages}丢失"),
             Verb::Delay => say!(language, "{messages} delayed", "{messages}被延迟"),
             Verb::Duplicate => say!(language, "{messages} duplicated", "{messages}被重复发送"),
-            Verb::Cut | Verb::Drop | Verb::Other => brief(group.first, language),
-        }
-    }
-}
-
-/// Drops the process with which `result` begins, if it is the only one in `cause` and begins that too.
-fn without_repeated_subject<'a>(cause: &str, result: &'a str) -> &'a str {
-    let is_process =
-        |word: &&str| word.strip_prefix('p').is_some_and(|id| id.starts_with(char::is_numeric));
-    let count = |clause: &str| clause.split([' ', '、', '，']).filter(is_process).count();
-    let Some((subject, rest)) = result.split_once(' ') else { return result };
-    let is_shared = is_process(&subject)
-        && !subject.ends_with("'s")
-        && cause.split(' ').next() == Some(subject);
-    if is_shared && count(cause) == 1 && count(result) == 1 && !cause.contains([',', '，']) {
-        rest
-    } else {
-        result
+            _ => return brief(group.first, language),
+        })
     }
 }
 
 /// Describes an action without the details that a title has no room for.
-fn brief(told: &ToldAction, language: Language) -> String {
-    match told.action {
+fn brief(told: &ToldAction, language: Language) -> Clause {
+    Clause::new(match told.action {
         Action::CrashDuring(p, _) => {
-            say!(language, "{p} is set to crash mid-step", "让 {p} 中途崩溃")
+            return Clause::about(p, say!(language, "is set to crash mid-step", "将中途崩溃"));
         }
         Action::Slow(..) if told.is_repair() => {
             say!(language, "messages are timely", "消息按时送达")
@@ -332,9 +389,22 @@ fn brief(told: &ToldAction, language: Language) -> String {
         Action::Slow(None, _) => say!(language, "all messages become late", "所有消息都晚到"),
         Action::Slow(..) => say!(language, "a link becomes slow", "一条链路变慢"),
         Action::SetClock(p, _) => say!(language, "{p}'s clock is changed", "{p} 的时钟被改动"),
-        Action::SetLink(..) => {
-            say!(language, "the network's fault rates change", "网络的故障率改变")
+        Action::SetLink(..) if told.is_repair() => {
+            say!(language, "links are reliable", "链路恢复可靠")
         }
-        _ => uncapitalized(&told.clause),
+        Action::SetLink(..) => say!(language, "links become unreliable", "链路变得不可靠"),
+        _ => return from_heading(&told.clause),
+    })
+}
+
+/// Makes a clause of a protocol's heading for a cause or a request. Its first letter is lowered,
+/// unless the first word is a symbol such as `X` or `ID`.
+fn from_heading(heading: &str) -> Clause {
+    let mut text = heading.to_owned();
+    let is_word =
+        text.starts_with("A ") || text.as_bytes().get(1).is_some_and(u8::is_ascii_lowercase);
+    if let Some(first) = text.get_mut(..1).filter(|_| is_word) {
+        first.make_ascii_lowercase();
     }
+    Clause::new(text)
 }

@@ -2,14 +2,10 @@
 
 use crate::OpenRun;
 use crate::outcome::cursor::{Cursor, Tenure};
-use bivalent_engine::run::{ProtocolText, Purpose};
+use crate::outcome::overwrite::{MAX_PROCESS_STEPS, Overwrite};
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::ReplicatedLogView;
 use bivalent_wire::words::Language;
 use std::sync::Arc;
-
-/// The number of steps after the first fault that are searched, times the number of processes.
-const MAX_PROCESS_STEPS: u32 = 10_000;
 
 #[derive(Default)]
 pub(super) struct Turns {
@@ -27,74 +23,29 @@ pub(super) struct Takeover {
     pub process: ProcessId,
 }
 
-#[derive(Clone, Copy)]
-pub(super) struct Overwrite {
-    pub step: u32,
-    pub process: ProcessId,
-    pub index: u32,
-    pub command: Option<u32>,
-}
-
 impl Turns {
     /// Follows `run` from `now` to its current step.
-    pub fn find(mut now: Cursor, run: &OpenRun) -> Self {
-        if !matches!(now.goal.purpose, Purpose::Log | Purpose::Replies) {
+    pub fn find(mut now: Cursor, run: &OpenRun, language: Language) -> Self {
+        if !now.goal.replaces_leaders() {
             return Self::default();
         }
         now.scenario = Arc::new(run.scenario().clone());
+        let overwrite = Overwrite::find(run, now.clone(), run.current_step(), language);
+
         let end = run.current_step().min(now.step() + MAX_PROCESS_STEPS / now.scenario.processes);
-        let logs = |now: &Cursor| {
-            let can_diverge = now.goal.purpose == Purpose::Log;
-            can_diverge.then(|| now.protocol().replicated_log(now.engine(), Language::English))?
-        };
-        let (mut leader, mut before) = (now.leader(), logs(&now));
-        let mut turns = Self { old_leader: leader.map(|old| old.process), ..Self::default() };
+        let mut leader = now.leader();
+        let old_leader = leader.map(|old| old.process);
+        let mut takeover = None;
         while now.step() < end && now.advance() {
-            let step = now.step();
             let is_newer = |new: &Tenure| leader.is_none_or(|old| new.epoch > old.epoch);
             if let Some(new) = now.leader().filter(is_newer)
                 && leader.replace(new).is_some_and(|old| old.process != new.process)
             {
-                turns.leader = Some(Takeover { step, process: new.process });
-            }
-            if !turns.has_overwritten_leader() {
-                let after = logs(&now);
-                let found =
-                    before.zip(after.as_ref()).and_then(|(old, new)| overwrite(&old, new, step));
-                let of_leader = found.filter(|found| Some(found.process) == turns.old_leader);
-                turns.overwrite = of_leader.or(turns.overwrite).or(found);
-                before = after;
+                takeover = Some(Takeover { step: now.step(), process: new.process });
             }
         }
+
         let last = Cursor::at(run, run.current_step()).leader().map(|last| last.process);
-        turns.leader.take_if(|new| Some(new.process) != last);
-        turns
+        Self { old_leader, leader: takeover.filter(|new| Some(new.process) == last), overwrite }
     }
-
-    pub fn has_overwritten_leader(&self) -> bool {
-        self.overwrite.is_some_and(|overwrite| Some(overwrite.process) == self.old_leader)
-    }
-}
-
-/// Returns the command that a replica has at a log index.
-pub(super) fn command_at(now: &Cursor, process: ProcessId, index: u32) -> Option<u32> {
-    let logs = now.protocol().replicated_log(now.engine(), Language::English)?;
-    let replica = logs.holders.iter().position(|replica| replica.process == process.0)?;
-    logs.rows.iter().find(|row| row.place == index)?.cells.get(replica)?.mark
-}
-
-/// Returns a command whose place another entry has taken.
-fn overwrite(old: &ReplicatedLogView, new: &ReplicatedLogView, step: u32) -> Option<Overwrite> {
-    old.rows.iter().find_map(|before| {
-        let after = new.rows.iter().find(|row| row.place == before.place)?;
-        let mut cells = before.cells.iter().zip(&after.cells);
-        let replica = cells
-            .position(|(was, is)| was.mark.is_some() && is.what.is_some() && was.mark != is.mark)?;
-        Some(Overwrite {
-            step,
-            process: ProcessId(old.holders.get(replica)?.process),
-            index: before.place,
-            command: before.cells[replica].mark,
-        })
-    })
 }

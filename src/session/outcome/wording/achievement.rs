@@ -1,125 +1,85 @@
 //! The phrases for a protocol's progress: `X is chosen`, `p0 commits the command`.
 
-use super::{Wording, agreeing, capitalized};
+use super::{Sentence, Wording};
 use crate::outcome::request::Lookup;
 use bivalent_engine::check::{Value, VerdictStatus};
-use bivalent_engine::run::{ProtocolText, Purpose};
+use bivalent_engine::run::{Answer, Decision, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
-use bivalent_wire::identifiers::LookupStatus;
 use bivalent_wire::property::as_noun;
-use bivalent_wire::say;
-use bivalent_wire::words::{list, verbatim};
-
-const ABORT: Value = Value(0);
+use bivalent_wire::words::{Clause, agreeing, list, verbatim};
+use bivalent_wire::{OutcomeKind, say};
 
 impl Wording<'_> {
-    /// Says in a clause what the run has achieved, and whether it did so despite a fault.
-    pub(super) fn achievement(&self, is_despite_fault: bool) -> String {
-        let language = self.language;
+    /// Says what the run has achieved, and whether it did so despite a fault.
+    pub(super) fn achievement(&self, is_despite_fault: bool) -> Clause {
+        let (language, trial) = (self.language, &self.analysis.trial);
         let anyway =
             if is_despite_fault { say!(language, " anyway", "仍然") } else { String::new() };
-        let answer = self.analysis.trial.answer;
-        let owner = self.analysis.trial.lookup.as_ref().and_then(|lookup| lookup.trace.owner);
-        if let Some(p) = owner.map(ProcessId) {
-            return say!(language, "The lookup finds {p}{anyway}", "查找{anyway}找到了 {p}");
+
+        if let Some(owner) = trial.lookup.as_ref().and_then(|lookup| lookup.trace.owner) {
+            let (lookup, p) = (self.the_lookup(), ProcessId(owner));
+            return Clause::new(say!(
+                language,
+                "{lookup} finds {p}{anyway}",
+                "{lookup}{anyway}找到了 {p}"
+            ));
         }
-        match (self.purpose, answer.map(|answer| answer.at.process)) {
-            (purpose, _) if purpose.decides_once() => self.decision(&anyway),
+        let answer = trial.answer.map(|answer| Answer {
+            process: answer.at.process,
+            value: answer.value,
+            is_test: trial.test.is_some(),
+        });
+        match (self.purpose, answer) {
+            (Purpose::Decision, _) => match self.now.decided_value() {
+                Some(value) => self.text.decision(&self.decision(value), &anyway, language),
+                None => Clause::new(say!(language, "a decision was made", "决定已经做出")),
+            },
             (Purpose::Properties, _) => self.goals_hold(&anyway),
-            (Purpose::Log, Some(p)) if self.analysis.trial.request.is_passive => {
-                say!(language, "{p} commits its log", "{p} 提交了日志")
+            (Purpose::Log, Some(answer)) => self.commit(&answer, &anyway),
+            (Purpose::Requests, Some(answer)) => self.text.answer(&answer, &anyway, language),
+            _ if trial.served.is_empty() => {
+                Clause::new(say!(language, "no request is waiting", "没有请求在等待"))
             }
-            (Purpose::Log, Some(p)) => {
-                say!(language, "{p} commits the command{anyway}", "{p} {anyway}提交了命令")
-            }
-            (Purpose::Replies, Some(_)) => {
-                say!(language, "The client gets its answer{anyway}", "客户端{anyway}得到了应答")
-            }
-            (Purpose::Register, Some(p)) => match answer.and_then(|answer| answer.value) {
-                Some(value) => say!(language, "{p} reads {value}", "{p} 读到了 {value}"),
-                None => {
-                    say!(language, "{p}'s write completes{anyway}", "{p} 的写操作{anyway}完成了")
-                }
-            },
-            (Purpose::Commands, Some(p)) => {
-                say!(language, "{p}'s command executes{anyway}", "{p} 的命令{anyway}得到了执行")
-            }
-            (Purpose::Lock, Some(p)) => {
-                say!(language, "{p} gets the resource{anyway}", "{p} {anyway}获得了资源")
-            }
-            _ if self.analysis.trial.served.is_empty() => {
-                say!(language, "No request is waiting", "没有请求在等待")
-            }
-            (purpose, _) => {
-                let served = self.analysis.trial.served;
-                let (who, gets) = (self.names(served), agreeing(served.len(), "gets", "get"));
-                match purpose {
-                    Purpose::Lock => say!(
-                        language,
-                        "{who} {gets} the resource{anyway}",
-                        "{who} {anyway}获得了资源"
-                    ),
-                    Purpose::Commands => say!(
-                        language,
-                        "The pending commands execute{anyway}",
-                        "等待中的命令{anyway}得到了执行"
-                    ),
-                    _ => {
-                        say!(language, "{who} {gets} an answer{anyway}", "{who} {anyway}得到了应答")
-                    }
-                }
-            }
+            _ => self.text.answers(trial.served, &anyway, language),
         }
     }
 
-    fn decision(&self, anyway: &str) -> String {
-        let (language, now) = (self.language, self.now);
-        let Some(value) = now.decided_value() else {
-            return say!(language, "A decision was made", "决定已经做出");
+    fn commit(&self, answer: &Answer, anyway: &str) -> Clause {
+        let language = self.language;
+        let predicate = if self.analysis.trial.request.is_passive {
+            say!(language, "commits its log", "提交了日志")
+        } else if answer.is_test {
+            say!(language, "commits a test command{anyway}", "{anyway}提交了测试命令")
+        } else {
+            say!(language, "commits the command{anyway}", "{anyway}提交了命令")
         };
-        let name = self.value(value);
-        let the_value = if name == value.0.to_string() { "The value " } else { "" };
-        match self.purpose {
-            Purpose::Choice => {
-                say!(language, "{the_value}{name} is chosen{anyway}", "{anyway}选定了 {name}")
-            }
-            Purpose::Transaction if value == ABORT => {
-                say!(language, "The transaction aborts", "事务中止了")
-            }
-            Purpose::Transaction => {
-                say!(language, "The transaction commits{anyway}", "事务{anyway}提交了")
-            }
-            Purpose::Election => match now.scenario.ids().find(|p| now.leads(*p)) {
-                Some(p) => say!(language, "{p} is elected{anyway}", "{p} {anyway}当选"),
-                None => say!(language, "ID {name} is elected", "编号 {name} 当选"),
-            },
-            _ => say!(language, "{the_value}{name} is decided{anyway}", "{anyway}决定了 {name}"),
-        }
+        Clause::about(answer.process, predicate)
     }
 
-    fn goals_hold(&self, anyway: &str) -> String {
+    pub(super) fn decision(&self, value: Value) -> Decision {
+        let name = verbatim(self.run.value_name(value.0, self.language));
+        Decision { value, name, leader: self.now.scenario.ids().find(|p| self.now.leads(*p)) }
+    }
+
+    fn goals_hold(&self, anyway: &str) -> Clause {
         let (count, goals) = self.goals_with(VerdictStatus::Holds);
         let holds = agreeing(count, "holds", "hold");
-        match count == 0 || self.run.is_unproved() {
+        Clause::new(match count == 0 || self.run.is_unproved() {
             true => {
-                say!(self.language, "No running process is waiting", "运行中的进程都没有在等待")
+                say!(self.language, "no running process is waiting", "运行中的进程都没有在等待")
             }
             false => say!(self.language, "{goals} {holds}{anyway}", "{goals}{anyway}成立"),
-        }
+        })
     }
 
-    /// Counts and lists the goals with this status, for the start of a sentence.
+    /// Counts and lists the goals with this status.
     pub(super) fn goals_with(&self, status: VerdictStatus) -> (u32, String) {
         let goals =
             self.now.goal_monitors().filter(|goal| goal.status(self.now.engine()) == status);
         let nouns: Vec<String> = goals
             .map(|goal| as_noun(goal.name(), goal.title().say(self.language), self.language))
             .collect();
-        (nouns.len() as u32, verbatim(capitalized(&list(self.language, &nouns))))
-    }
-
-    pub(super) fn value(&self, value: Value) -> String {
-        verbatim(self.run.value_name(value.0, self.language))
+        (nouns.len() as u32, verbatim(list(self.language, &nouns)))
     }
 
     /// Returns each value that a correct process has decided, with those who have.
@@ -136,55 +96,80 @@ impl Wording<'_> {
     }
 
     /// Says who has decided what.
-    pub(super) fn decisions(&self) -> Option<String> {
+    pub(super) fn decisions(&self) -> Option<Clause> {
         let language = self.language;
         let clause = |(value, group): (Value, ProcessSet)| {
             let who = match group.len() == self.now.scenario.processes {
-                true => say!(language, "Every process", "所有进程都"),
+                true => say!(language, "every process", "所有进程都"),
                 false => self.names(group),
             };
-            let name = self.value(value);
-            match self.purpose {
-                Purpose::Transaction if value == ABORT => {
-                    say!(language, "{who} aborted", "{who} 已中止")
-                }
-                Purpose::Transaction => say!(language, "{who} committed", "{who} 已提交"),
-                Purpose::Election => say!(
-                    language,
-                    "{who} accepted ID {name} as leader",
-                    "{who} 承认编号 {name} 是领导者"
-                ),
-                _ => say!(language, "{who} decided {name}", "{who} 决定了 {name}"),
-            }
+            self.text.deciders(&who, &self.decision(value), language)
         };
         let clauses: Vec<String> = self.deciders().into_iter().map(clause).collect();
-        (!clauses.is_empty())
-            .then(|| self.full_stop(&clauses.join(&say!(language, ", but ", "，而 "))))
+        match &clauses[..] {
+            [] => None,
+            [one, other] => {
+                Some(Clause::new(say!(language, "{one}, but {other}", "{one}，而 {other}")))
+            }
+            all => Some(Clause::new(all.join(&say!(language, ", ", "，")))),
+        }
     }
 
-    /// Describes the route, the log or the decisions of a run that may still go on.
-    pub(super) fn achieved_so_far(&self) -> Option<String> {
-        let (language, now) = (self.language, self.now);
-        if let Some(Lookup { trace, .. }) = Lookup::at(now) {
-            let owner = ProcessId(trace.owner.filter(|_| trace.status == LookupStatus::Correct)?);
-            let route = list(language, trace.hops.iter().map(|(_, to)| ProcessId(*to)));
-            return (!trace.hops.is_empty()).then(|| {
-                say!(
-                    language,
-                    "The lookup visits {route}, and finds {owner}.",
-                    "查找经过 {route}，找到了 {owner}。"
-                )
-            });
-        }
-        let Some(log) = now.protocol().replicated_log(now.engine(), language) else {
-            return self.decisions();
+    /// Describes what a run that may still go on has achieved. The kind is `Safe` if that is only
+    /// the absence of a failure.
+    pub(super) fn achieved_so_far(&self) -> Option<(OutcomeKind, Sentence)> {
+        let is_waiting = !self.now.waiting().is_empty();
+        let achieved = match Lookup::at(self.now) {
+            Some(lookup) => Some(self.finished_lookup(&lookup)?),
+            None => self.state_of_log().or_else(|| self.decisions()),
         };
+        if let Some(headline) = achieved {
+            // A service nearly always has a request under way.
+            let is_unfinished = is_waiting && self.purpose.decides_once();
+            let kind = if is_unfinished { OutcomeKind::Stalled } else { OutcomeKind::Survived };
+            return Some((kind, Sentence { headline, reason: String::new() }));
+        }
+
+        if is_waiting || !self.now.violated().is_empty() || self.now.state.monitors().is_empty() {
+            return None;
+        }
+        let sentence = self.summary_of_property().unwrap_or_else(|| Sentence {
+            headline: self.completed_operations().unwrap_or_else(|| self.no_violation()),
+            reason: String::new(),
+        });
+        Some((OutcomeKind::Safe, sentence))
+    }
+
+    fn state_of_log(&self) -> Option<Clause> {
+        let (language, now) = (self.language, self.now);
+        let log = now.protocol().replicated_log(now.engine(), language)?;
         let count = log.holders.iter().map(|replica| replica.commit_index).max()?;
-        let leader = now.leader().map(|leader| leader.process);
-        let leads = leader.map(|p| say!(language, "{p} leads.", "{p} 是领导者。"));
-        Some(self.join([
-            leads,
-            Some(say!(language, "Committed entries: {count}.", "已提交 {count} 个条目。")),
-        ]))
+
+        let entries = agreeing(count, "entry is", "entries are");
+        let committed = match count {
+            0 => say!(language, "no entry is committed", "还没有条目提交"),
+            _ => say!(language, "{count} {entries} committed", "已提交 {count} 个条目"),
+        };
+        let role = now.protocol().info().presentation.leader.map(|role| role.say(language));
+        Some(Clause::new(match now.leader().map(|leader| leader.process).zip(role) {
+            Some((p, role)) => {
+                say!(language, "{p} is the {role}, and {committed}", "{p} 是{role}，{committed}")
+            }
+            None => committed,
+        }))
+    }
+
+    fn completed_operations(&self) -> Option<Clause> {
+        let mut histories = self.now.state.monitors().iter().map(|monitor| monitor.history());
+        let history = histories.find(|history| !history.is_empty())?;
+        let count = history.iter().filter(|operation| operation.end.is_some()).count() as u32;
+        let have = agreeing(count, "operation has", "operations have");
+        (count > 0).then(|| {
+            Clause::new(say!(
+                self.language,
+                "{count} {have} completed, and no property is violated",
+                "已完成 {count} 个操作，没有违反任何性质"
+            ))
+        })
     }
 }

@@ -12,7 +12,7 @@ impl Wording<'_> {
     /// Describes the first step since the action in which a Byzantine process sent conflicting values.
     pub(super) fn equivocation(&self) -> Option<String> {
         let byzantine = self.now.processes(|state| state.behaviour().is_some());
-        let replay = (!byzantine.is_empty()).then(|| self.now.replay())??;
+        let replay = (!byzantine.is_empty()).then(|| self.replay())??;
         let (protocol, log) = (self.now.protocol(), replay.tree.current_run().log());
         let is_server =
             |p: ProcessId| self.now.goal.quorum.is_none_or(|quorum| quorum.servers.contains(p));

@@ -1,25 +1,29 @@
-//! Words an outcome as a headline and a reason, in the protocol's own terms.
+//! Words an outcome as a headline and a reason.
+//!
+//! The protocol's [`GoalText`] has its own phrases. A reason is given only if the run supports it.
 
 mod achievement;
+mod context;
 mod equivocation;
+mod lookup;
 mod proposal;
+mod quorum;
 mod safety;
 mod served;
 mod summary;
 mod waiting;
 
-pub(super) use summary::{takeover, uncapitalized};
+pub(super) use summary::takeover;
 
 use super::analysis::Analysis;
 use super::cursor::Cursor;
+use super::overwrite::Overwrite;
 use crate::{OpenRun, link_of};
-use bivalent_engine::run::{Purpose, Quorum};
+use bivalent_engine::run::{GoalText, ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessSet;
-use bivalent_wire::words::{Language, join_chinese, list};
+use bivalent_wire::words::{Clause, Language, join_chinese, list, spell_count};
 use bivalent_wire::{Outcome, OutcomeKind, say};
-
-const NUMBER_WORDS: [&str; 10] =
-    ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+use std::cell::OnceCell;
 
 /// The duration from which seconds are used, in milliseconds.
 const MIN_SECONDS_MS: u64 = 2000;
@@ -27,9 +31,10 @@ const MIN_SECONDS_MS: u64 = 2000;
 /// The lengths of a look-ahead that are given as times: from a millisecond to ten minutes.
 const READABLE_MICROSECONDS: std::ops::Range<u64> = 1000..600_000_000;
 
-struct Sentence {
-    headline: String,
-    reason: String,
+pub(super) struct Sentence {
+    pub headline: Clause,
+    /// Any number of whole sentences.
+    pub reason: String,
 }
 
 pub(super) struct Wording<'a> {
@@ -38,25 +43,31 @@ pub(super) struct Wording<'a> {
     /// The run at the step that is described.
     now: &'a Cursor,
     purpose: Purpose,
+    text: &'static dyn GoalText,
     language: Language,
+    replay: OnceCell<Option<Box<OpenRun>>>,
+    overwrite: OnceCell<Option<Overwrite>>,
 }
 
 impl<'a> Wording<'a> {
     pub fn new(run: &'a OpenRun, analysis: &'a Analysis, language: Language) -> Self {
         let now = &analysis.shown;
-        Self { run, analysis, now, purpose: now.goal.purpose, language }
+        let (purpose, text) = (now.goal.purpose, run.protocol().goal_text());
+        let (replay, overwrite) = Default::default();
+        Self { run, analysis, now, purpose, text, language, replay, overwrite }
+    }
+
+    /// Returns the wording for another step of the same analysis.
+    fn at(&self, now: &'a Cursor) -> Self {
+        Self { now, ..Self::new(self.run, self.analysis, self.language) }
     }
 
     /// Returns the outcome, without the names of processes and values.
-    pub fn outcome(&self) -> Outcome {
+    pub fn outcome(&self, is_rewound: bool) -> Outcome {
         let Analysis { kind, assumed, .. } = self.analysis;
-        let Sentence { headline, reason } = self.sentence();
-        let assumption = (!assumed.is_empty()).then(|| match self.purpose {
-            Purpose::Lookup => {
-                say!(self.language, "This assumes a new lookup.", "这里假设再发起一次查找。")
-            }
-            _ => say!(self.language, "This assumes a new request.", "这里假设又来了一个请求。"),
-        });
+        let Sentence { headline, reason } = self.with_assumption(self.sentence());
+        let headline = if is_rewound { self.with_condition(headline) } else { headline };
+
         let is_unproved = self.run.is_unproved();
         let doubt = is_unproved.then(|| {
             say!(
@@ -65,11 +76,13 @@ impl<'a> Wording<'a> {
                 "这个程序在 Python 中的行为可能不同。"
             )
         });
+        let reason = [Some(reason), self.interrupted_request(), self.added_request(), doubt];
+
         let requests: Vec<String> = assumed.iter().map(ToString::to_string).collect();
         Outcome {
             kind: *kind,
-            headline: join_chinese(&headline),
-            reason: join_chinese(&self.join([Some(reason), assumption, doubt])),
+            headline: join_chinese(&headline.sentence(self.language)),
+            reason: join_chinese(&self.join(reason)),
             step: self.analysis.step(),
             remedy: self.remedy(),
             earlier: self.earlier(),
@@ -81,16 +94,24 @@ impl<'a> Wording<'a> {
     }
 
     /// Describes the step at which the analysis starts: why it is stuck, or else what it has achieved.
-    pub fn ending(&self) -> Option<String> {
-        let Analysis { start, trial, obstacle, .. } = self.analysis;
-        if obstacle.is_some() && trial.last_progress == start.step() {
-            let Sentence { headline, reason } = self.sentence();
-            return Some(self.join([Some(headline), Some(reason)]));
-        }
-        Self { now: start, ..*self }.achieved_so_far()
+    pub fn result_at_start(&self) -> Option<Outcome> {
+        let Analysis { start, trial, obstacle, kind, .. } = self.analysis;
+        let is_stuck = obstacle.is_some() && trial.last_progress == start.step();
+        let (kind, Sentence { headline, reason }) = match is_stuck {
+            true => (*kind, self.with_assumption(self.sentence())),
+            false => self.at(start).achieved_so_far()?,
+        };
+        Some(Outcome {
+            kind,
+            headline: join_chinese(&headline.sentence(self.language)),
+            reason: join_chinese(&reason),
+            step: start.step(),
+            is_unproved: self.run.is_unproved(),
+            ..Outcome::default()
+        })
     }
 
-    fn sentence(&self) -> Sentence {
+    pub fn sentence(&self) -> Sentence {
         match self.analysis.kind {
             OutcomeKind::Violated => self.violated(),
             OutcomeKind::Safe => self.safe(),
@@ -103,63 +124,51 @@ impl<'a> Wording<'a> {
         }
     }
 
+    /// Returns the run up to the step that is described, with its log.
+    fn replay(&self) -> Option<&OpenRun> {
+        self.replay.get_or_init(|| self.now.replay()).as_deref()
+    }
+
+    /// Returns the command that is overwritten between the action and the step that is described.
+    pub fn overwrite(&self) -> Option<&Overwrite> {
+        let find = || {
+            let start = self.analysis.start.following(self.now);
+            Overwrite::find(self.run, start, self.now.step(), self.language)
+        };
+        self.overwrite.get_or_init(find).as_ref()
+    }
+
     fn join(&self, sentences: impl IntoIterator<Item = Option<String>>) -> String {
         let present = sentences.into_iter().flatten().filter(|text| !text.is_empty());
         present.collect::<Vec<_>>().join(self.language.gap())
-    }
-
-    fn full_stop(&self, clause: &str) -> String {
-        say!(self.language, "{clause}.", "{clause}。")
     }
 
     fn names(&self, group: ProcessSet) -> String {
         list(self.language, group.iter())
     }
 
-    /// Writes a count, as a word if English does so.
     fn number(&self, count: u32) -> String {
-        let word = NUMBER_WORDS.get(count as usize).filter(|_| self.language == Language::English);
-        word.map_or_else(|| count.to_string(), |word| (*word).to_owned())
+        spell_count(count, self.language)
     }
 
-    /// Writes a duration, rounded down.
-    fn duration(&self, microseconds: u64) -> String {
-        match microseconds / 1000 {
-            ms @ ..MIN_SECONDS_MS => say!(self.language, "{ms} ms", "{ms} 毫秒"),
-            ms => {
-                let seconds = ms / 1000;
-                say!(self.language, "{seconds} s", "{seconds} 秒")
-            }
-        }
-    }
-
-    /// Writes the distance from the action to the end of the look-ahead.
+    /// Writes the distance from the action to the end of the look-ahead, rounded down.
     fn horizon(&self) -> String {
         let (start, end) = (&self.analysis.start, &self.analysis.trial.cursor);
         let (steps, microseconds) = (end.step() - start.step(), end.now().since(start.now()).0);
+        let (ms, seconds) = (microseconds / 1000, microseconds / 1_000_000);
+
         // Timeouts that keep doubling give times that mean nothing to a reader.
-        match end.engine().is_timed() && READABLE_MICROSECONDS.contains(&microseconds) {
-            true => self.duration(microseconds),
-            false => say!(self.language, "{steps} steps", "{steps} 步"),
+        if !end.engine().is_timed() || !READABLE_MICROSECONDS.contains(&microseconds) {
+            say!(self.language, "{steps} steps", "{steps} 步")
+        } else if ms < MIN_SECONDS_MS {
+            say!(self.language, "{ms} ms", "{ms} 毫秒")
+        } else {
+            say!(self.language, "{seconds} s", "{seconds} 秒")
         }
     }
 
     /// Returns the protocol's word for its quorum.
-    fn quorum_word(&self) -> String {
-        let is_majority = |Quorum { servers, size }| size == servers.len() / 2 + 1;
-        match self.purpose != Purpose::Replies && self.now.goal.quorum.is_some_and(is_majority) {
-            true => say!(self.language, "majority", "多数派"),
-            false => say!(self.language, "quorum", "法定人数"),
-        }
+    fn quorum_word(&self) -> &'static str {
+        self.now.goal.quorum.map_or("", |quorum| self.text.quorum(quorum).say(self.language))
     }
-}
-
-/// Returns the form of an English word that agrees with a count.
-pub(super) fn agreeing<'a>(count: u32, singular: &'a str, plural: &'a str) -> &'a str {
-    if count == 1 { singular } else { plural }
-}
-
-fn capitalized(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }

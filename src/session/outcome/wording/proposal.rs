@@ -1,9 +1,10 @@
 //! The labels of the buttons that an outcome offers.
 
-use super::{Wording, capitalized};
+use super::Wording;
 use crate::outcome::request::affected;
 use bivalent_engine::run::{Purpose, format_actions};
 use bivalent_engine::sim::{Action, ProcessSet};
+use bivalent_wire::words::capitalize;
 use bivalent_wire::{OfferedSetting, Proposal, say};
 use std::mem::discriminant;
 
@@ -13,7 +14,7 @@ impl Wording<'_> {
         let kinds = parts.chunk_by(|one, next| discriminant(one) == discriminant(next));
         let mut clauses: Vec<String> = kinds.map(|alike| self.repair(alike)).collect();
         clauses.dedup();
-        let label = capitalized(&clauses.join(&say!(self.language, ", then ", "，再")));
+        let label = capitalize(&clauses.join(&say!(self.language, ", then ", "，再")));
         Some(Proposal { label, act: format_actions(parts), step: self.analysis.step() })
     }
 
@@ -42,14 +43,8 @@ impl Wording<'_> {
                 say!(language, "make {who} honest", "让 {who} 遵守协议")
             }
             (Action::SetLink(..), _) => say!(language, "make the links reliable", "让链路恢复可靠"),
-            (Action::Input(..), Purpose::Choice) => {
-                say!(language, "let {who} propose", "让 {who} 提议")
-            }
-            (Action::Input(..), Purpose::Election) => {
-                say!(language, "let {who} start an election", "让 {who} 发起选举")
-            }
             (Action::Input(..), Purpose::Lookup) => say!(language, "repeat the lookup", "重新查找"),
-            (Action::Input(..), _) => say!(language, "let {who} resend", "让 {who} 重发"),
+            (Action::Input(..), _) => self.text.retry(&who, language),
             _ => say!(language, "make messages timely", "让消息及时送达"),
         }
     }

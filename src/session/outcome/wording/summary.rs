@@ -1,9 +1,9 @@
 //! Words an outcome as part of a sentence, for a title or an offer.
 
-use super::{Wording, agreeing};
+use super::Wording;
 use crate::outcome::obstacle::Obstacle;
-use bivalent_engine::sim::ProcessId;
-use bivalent_wire::words::Language;
+use bivalent_engine::sim::{ProcessId, ProcessSet};
+use bivalent_wire::words::{Clause, Language, agreeing};
 use bivalent_wire::{OutcomeKind, say};
 
 /// The maximum number of blocked processes that are named.
@@ -18,38 +18,45 @@ impl Wording<'_> {
     }
 
     /// Returns the outcome as a clause: `p1 and p2 are blocked`.
-    pub fn clause(&self) -> Option<String> {
-        let (language, trial) = (self.language, &self.analysis.trial);
-        let waiting = trial.waiting();
-        let (who, is) = (self.names(waiting), agreeing(waiting.len(), "is", "are"));
+    pub fn clause(&self) -> Option<Clause> {
+        let (language, waiting) = (self.language, self.analysis.trial.waiting());
         let is_few = (1..=MAX_NAMED).contains(&waiting.len());
+        let is = agreeing(waiting.len(), "is", "are");
         let is_only_action = self.run.scenario().interventions.len() == self.analysis.actions.len();
-        let text = match (self.analysis.kind, &self.analysis.obstacle) {
+
+        Some(match (self.analysis.kind, &self.analysis.obstacle) {
             _ if !self.has_result() => return None,
             (_, Some(Obstacle::LostLookup)) => self.sentence().headline,
             (OutcomeKind::Blocked, Some(Obstacle::TooFew(_) | Obstacle::Fragmented)) => {
                 let quorum = self.quorum_word();
-                say!(language, "no {quorum} is left", "再也凑不齐{quorum}")
+                Clause::new(say!(language, "no {quorum} is left", "再也凑不齐{quorum}"))
             }
             (OutcomeKind::Blocked | OutcomeKind::Partial, _) if is_few => {
-                say!(language, "{who} {is} blocked", "{who} 陷入阻塞")
+                self.about_group(waiting, say!(language, "{is} blocked", "陷入阻塞"))
             }
-            (OutcomeKind::Blocked, _) => say!(language, "the system is blocked", "系统陷入阻塞"),
+            (OutcomeKind::Blocked, _) => {
+                Clause::new(say!(language, "the system is blocked", "系统陷入阻塞"))
+            }
             (OutcomeKind::Stalled, _) if is_few => {
-                say!(language, "{who} {is} still waiting", "{who} 仍在等待")
+                self.about_group(waiting, say!(language, "{is} still waiting", "仍在等待"))
             }
-            (OutcomeKind::Stalled, _) => say!(language, "the wait goes on", "迟迟没有结果"),
+            (OutcomeKind::Stalled, _) => {
+                Clause::new(say!(language, "the wait goes on", "迟迟没有结果"))
+            }
             (OutcomeKind::TooLate, _) if is_only_action => {
-                say!(language, "the decision is already made", "决定已经做出")
+                Clause::new(say!(language, "the decision is already made", "决定已经做出"))
             }
             (OutcomeKind::TooLate | OutcomeKind::Unchanged, _) => self.achievement(true),
             (OutcomeKind::Survived, _) if self.is_byzantine() => self.achievement(true),
             _ => self.sentence().headline,
-        };
-        let text = text.trim_end_matches(['.', '。']);
-        let decided = self.now.decided_value().map(|value| self.value(value) + " ");
-        let starts_with_name = decided.is_some_and(|name| text.starts_with(&name));
-        Some(if starts_with_name { text.to_owned() } else { uncapitalized(text) })
+        })
+    }
+
+    fn about_group(&self, group: ProcessSet, predicate: String) -> Clause {
+        match group.iter().next().filter(|_| group.len() == 1) {
+            Some(p) => Clause::about(p, predicate),
+            None => Clause::new(format!("{} {predicate}", self.names(group))),
+        }
     }
 
     fn is_byzantine(&self) -> bool {
@@ -57,17 +64,6 @@ impl Wording<'_> {
     }
 }
 
-pub fn takeover(p: ProcessId, language: Language) -> String {
-    say!(language, "{p} takes over", "由 {p} 接任")
-}
-
-/// Lowers the first letter of a sentence, unless its first word is a symbol such as `X` or `ID`.
-pub fn uncapitalized(sentence: &str) -> String {
-    let mut text = sentence.to_owned();
-    let is_word =
-        text.starts_with("A ") || text.as_bytes().get(1).is_some_and(u8::is_ascii_lowercase);
-    if let Some(first) = text.get_mut(..1).filter(|_| is_word) {
-        first.make_ascii_lowercase();
-    }
-    text
+pub fn takeover(p: ProcessId, language: Language) -> Clause {
+    Clause::new(say!(language, "{p} takes over", "由 {p} 接任"))
 }

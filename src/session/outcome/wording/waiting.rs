@@ -1,47 +1,69 @@
 //! The sentences for runs in which processes keep waiting.
 
-use super::{Sentence, Wording, agreeing};
-use crate::outcome::obstacle::Obstacle;
-use bivalent_engine::check::VerdictStatus;
+use super::{Sentence, Wording};
+use crate::outcome::obstacle::{Obstacle, connected_groups};
+use crate::outcome::request::RequestStatus;
+use bivalent_engine::check::{VerdictStatus, link_works};
 use bivalent_engine::run::{ProtocolText, Purpose, Quorum};
 use bivalent_engine::sim::ProcessSet;
-use bivalent_wire::say;
+use bivalent_wire::words::{Clause, agreeing, capitalize};
+use bivalent_wire::{phrase, say};
 
 impl Wording<'_> {
     pub(super) fn blocked(&self) -> Sentence {
-        let (language, quorum) = (self.language, self.quorum_word());
+        let (language, quorum, lookup) = (self.language, self.quorum_word(), self.the_lookup());
         let headline = match self.analysis.obstacle {
             Some(Obstacle::TooFew(_) | Obstacle::Fragmented) => {
-                say!(language, "Blocked: no {quorum}.", "阻塞：凑不齐{quorum}。")
+                say!(language, "blocked: no {quorum}", "阻塞：凑不齐{quorum}")
             }
-            Some(Obstacle::LostLookup) => say!(language, "The lookup fails.", "查找失败了。"),
-            _ => say!(language, "Blocked.", "阻塞了。"),
+            Some(Obstacle::LostLookup) => say!(language, "{lookup} fails", "{lookup}失败了"),
+            _ => say!(language, "blocked", "阻塞了"),
         };
-        Sentence { headline, reason: self.obstacle().unwrap_or_default() }
+        Sentence { headline: Clause::new(headline), reason: self.obstacle().unwrap_or_default() }
     }
 
     pub(super) fn partial(&self) -> Sentence {
         let (language, achievement) = (self.language, self.achievement(false));
+        let obstacle = self.out_of_earshot().or_else(|| self.obstacle());
+        let reason = self.join([obstacle, self.disruption(), self.overwriting()]);
         if let Some(headline) = self.takeover() {
-            return Sentence {
-                headline,
-                reason: self.join([Some(self.full_stop(&achievement)), self.obstacle()]),
-            };
+            let reason = self.join([Some(achievement.sentence(language)), Some(reason)]);
+            return Sentence { headline, reason };
         }
+
         let headline = match self.purpose {
-            purpose if purpose.decides_once() => say!(
+            Purpose::Decision => achievement.followed_by(&say!(
                 language,
-                "{achievement}, but not all know it.",
-                "{achievement}，但还有进程不知道。"
-            ),
-            Purpose::Log => say!(
+                ", but not all know it",
+                "，但还有进程不知道"
+            )),
+            Purpose::Log => achievement.followed_by(&say!(
                 language,
-                "{achievement}, but not all can follow.",
-                "{achievement}，但有进程跟不上。"
-            ),
-            _ => say!(language, "Only some get an answer.", "只有部分进程得到应答。"),
+                ", but not all can follow",
+                "，但有进程跟不上"
+            )),
+            _ => Clause::new(say!(language, "only some get an answer", "只有部分进程得到应答")),
         };
-        Sentence { headline, reason: self.obstacle().unwrap_or_default() }
+        Sentence { headline, reason }
+    }
+
+    /// Says that no process which knows the decision can tell it. Learning it needs no quorum.
+    fn out_of_earshot(&self) -> Option<String> {
+        let (now, waiting) = (self.now, self.analysis.trial.waiting());
+        let lacks_quorum =
+            matches!(self.analysis.obstacle, Some(Obstacle::TooFew(_) | Obstacle::Fragmented));
+        let can_tell = |p| waiting.iter().any(|q| link_works(now.engine(), p, q));
+        let mut informed = now.running().iter().filter(|p| now.decision(*p).is_some());
+        if !self.purpose.decides_once() || !lacks_quorum || informed.any(can_tell) {
+            return None;
+        }
+
+        let (who, s) = (self.names(waiting), agreeing(waiting.len(), "s", ""));
+        Some(say!(
+            self.language,
+            "{who} hear{s} from no process that knows it.",
+            "{who} 收不到任何知情进程的消息。"
+        ))
     }
 
     pub(super) fn stalled(&self) -> Sentence {
@@ -50,80 +72,137 @@ impl Wording<'_> {
             true => self.now.decided_value().is_some(),
             false => trial.answer.is_some(),
         };
-        if let Some((headline, reason)) =
-            self.takeover().zip(self.mistaken_for_crashed()).filter(|_| is_partly_served)
-            && self.analysis.setting.is_none()
-        {
-            return Sentence { headline, reason };
-        }
+        let is_leaderless = self.purpose == Purpose::Log
+            && trial.request.status == RequestStatus::Due
+            && trial.cursor.leader().is_none();
+
+        let takeover = self.takeover().filter(|_| is_partly_served);
+        let mistake = self.mistaken_for_crashed().filter(|_| takeover.is_some());
         let headline = match self.purpose {
-            _ if is_partly_served => self.full_stop(&self.achievement(false)),
-            purpose if purpose.decides_once() => {
-                say!(language, "No decision yet.", "还没有做出决定。")
+            _ if is_partly_served => takeover.unwrap_or_else(|| self.achievement(false)),
+            Purpose::Decision => Clause::new(say!(language, "no decision yet", "还没有做出决定")),
+            Purpose::Log if is_leaderless => {
+                Clause::new(say!(language, "no leader yet", "还没有选出领导者"))
             }
-            Purpose::Log => say!(language, "No commit yet.", "还没能提交。"),
-            Purpose::Properties => say!(language, "Not yet.", "目标尚未达到。"),
-            _ => say!(language, "No answer yet.", "还没有得到应答。"),
+            Purpose::Log => Clause::new(say!(language, "no commit yet", "还没能提交")),
+            Purpose::Properties => Clause::new(say!(language, "not yet", "目标尚未达到")),
+            _ => Clause::new(say!(language, "no answer yet", "还没有得到应答")),
         };
-        if let Some(reason) = self.analysis.setting.and_then(|flag| flag.stall_reason) {
-            return Sentence { headline, reason: reason.say(language).to_owned() };
+
+        let cure = self.analysis.setting.and_then(|flag| flag.stall_reason);
+        let cure = cure.map(|reason| reason.say(language).to_owned());
+        let is_explained =
+            mistake.is_some() || cure.is_some() || self.analysis.disruption.is_some();
+        let slowness = match is_partly_served {
+            _ if mistake.is_some() || self.analysis.disruption.is_some() => None,
+            true => self.not_awaited(),
+            false => self.slowness(),
+        };
+        let cut_off = self.cut_off_among_waiting();
+        let is_open = slowness.is_none() && cut_off.is_none() && self.broken_assumption().is_none();
+        let wait = (!is_explained).then(|| self.wait(is_partly_served, is_leaderless, is_open));
+
+        let reason =
+            [mistake, self.disruption(), cut_off, slowness, cure, wait, self.overwriting()];
+        Sentence { headline, reason: self.join(reason) }
+    }
+
+    /// Names the slow processes of a run that serves nobody, and says if no quorum avoids them.
+    fn slowness(&self) -> Option<String> {
+        let (language, slow) = (self.language, self.now.slow());
+        let (who, is) = (self.names(slow), agreeing(slow.len(), "is", "are"));
+        if slow.is_empty() {
+            return None;
         }
+
+        let groups = connected_groups(self.now);
+        let is_needed = self.now.goal.quorum.is_some_and(|Quorum { servers, size }| {
+            groups.iter().all(|group| group.intersection(servers).without(slow).len() < size)
+        });
+        let quorum = self.quorum_word();
+        Some(match is_needed {
+            true => say!(
+                language,
+                "There is no {quorum} without {who}, which {is} slow.",
+                "少了 {who} 就凑不齐{quorum}，而 {who} 很慢。"
+            ),
+            false => say!(language, "{who} {is} slow.", "{who} 很慢。"),
+        })
+    }
+
+    /// Names the waiting processes that reach no quorum, while others do.
+    fn cut_off_among_waiting(&self) -> Option<String> {
+        let Quorum { servers, size } = self.now.goal.quorum?;
+        let groups = connected_groups(self.now).into_iter();
+        let connected = groups.filter(|group| group.intersection(servers).len() >= size);
+        let connected = connected.reduce(ProcessSet::union)?;
+
+        let cut_off = self.analysis.trial.waiting().without(connected);
+        (!cut_off.is_empty()).then(|| self.cut_off(cut_off))
+    }
+
+    fn cut_off(&self, group: ProcessSet) -> String {
+        let (who, is) = (self.names(group), agreeing(group.len(), "is", "are"));
+        let quorum = self.quorum_word();
+        say!(
+            self.language,
+            "{who} {is} cut off from the {quorum}.",
+            "{who} 能联系到的进程凑不齐{quorum}。"
+        )
+    }
+
+    /// Says who still waits at the end of the look-ahead. `is_open` is true if nothing hints at why.
+    fn wait(&self, is_partly_served: bool, is_leaderless: bool, is_open: bool) -> String {
+        let (language, trial) = (self.language, &self.analysis.trial);
         let (waiting, horizon) = (trial.waiting(), self.horizon());
         let (who, is) = (self.names(waiting), agreeing(waiting.len(), "is", "are"));
-        let (count, goals) =
-            Self { now: &trial.cursor, ..*self }.goals_with(VerdictStatus::Pending);
-        let does = agreeing(count, "does", "do");
+        let (count, goals) = self.at(&trial.cursor).goals_with(VerdictStatus::Pending);
         let late_ms = self.now.engine().network().extra_latency.0 / 1000;
-        let reason = match self.purpose {
-            Purpose::Properties if count > 0 => say!(
-                language,
-                "{goals} still {does} not hold after {horizon}.",
-                "{horizon}之后，{goals}仍不成立。"
-            ),
-            _ if is_partly_served
-                && !waiting.is_empty()
-                && waiting.without(self.slow_processes()).is_empty() =>
-            {
-                say!(
+
+        let wait = match self.purpose {
+            Purpose::Properties if count > 0 => {
+                let (goals, does) = (capitalize(&goals), agreeing(count, "does", "do"));
+                return say!(
                     language,
-                    "The others do not wait for {who}, which {is} slow and still behind after {horizon}.",
-                    "其他进程不等 {who}；{who} 太慢，{horizon}之后仍没有跟上。"
-                )
+                    "{goals} still {does} not hold after {horizon}.",
+                    "{horizon}之后，{goals}仍不成立。"
+                );
             }
-            _ if self.purpose.decides_once() && !is_partly_served && late_ms > 0 => say!(
-                language,
-                "With messages {late_ms} ms late, they still have none after {horizon}.",
-                "消息都晚到 {late_ms} 毫秒，{horizon}之后仍没有结果。"
-            ),
-            _ if self.purpose.decides_once() && waiting.len() == self.now.scenario.processes => {
-                say!(
+            Purpose::Decision if !is_partly_served && late_ms > 0 => {
+                return say!(
                     language,
-                    "They keep trying, and still have none after {horizon}.",
-                    "各进程一直在尝试，{horizon}之后仍没有结果。"
-                )
+                    "With messages {late_ms} ms late, they still have none after {horizon}.",
+                    "消息都晚到 {late_ms} 毫秒，{horizon}之后仍没有结果。"
+                );
+            }
+            Purpose::Decision if waiting.len() == self.now.scenario.processes => {
+                return say!(
+                    language,
+                    "They still have none after {horizon}.",
+                    "{horizon}之后仍没有结果。"
+                );
+            }
+            Purpose::Log if is_leaderless => {
+                say!(language, "No server leads after {horizon}.", "{horizon}之后仍没有领导者。")
             }
             _ if waiting.is_empty() || self.purpose == Purpose::Log && !is_partly_served => {
-                say!(
-                    language,
-                    "The request still waits after {horizon}. The run may only be slow.",
-                    "{horizon}之后请求仍在等待，也许只是慢。"
-                )
+                say!(language, "The wait goes on after {horizon}.", "{horizon}之后仍在等待。")
             }
             _ => say!(
                 language,
-                "{who} {is} still waiting after {horizon}. The run may only be slow.",
-                "{horizon}之后 {who} 仍在等待，也许只是慢。"
+                "{who} {is} still waiting after {horizon}.",
+                "{horizon}之后 {who} 仍在等待。"
             ),
         };
-        Sentence { headline, reason }
+        let doubt = is_open.then(|| say!(language, "The run may only be slow.", "也许只是慢。"));
+        self.join([Some(wait), doubt])
     }
 
     /// Says why the waiting processes cannot be served, if there is a reason.
     pub(in crate::outcome) fn obstacle(&self) -> Option<String> {
         let (language, now, waiting) = (self.language, self.now, self.analysis.trial.waiting());
         let (who, quorum) = (self.names(waiting), self.quorum_word());
-        let (is, waits) =
-            (agreeing(waiting.len(), "is", "are"), agreeing(waiting.len(), "waits", "wait"));
+        let waits = agreeing(waiting.len(), "waits", "wait");
         Some(match self.analysis.obstacle.as_ref()? {
             Obstacle::NoProcess => {
                 say!(language, "No correct process is running.", "已经没有正确的进程在运行。")
@@ -142,11 +221,7 @@ impl Wording<'_> {
                     "{quorum}需要 {size} 个进程，而能互相通信的不足 {size} 个。"
                 )
             }
-            Obstacle::CutOff => say!(
-                language,
-                "{who} {is} cut off from the {quorum}.",
-                "{who} 能联系到的进程凑不齐{quorum}。"
-            ),
+            Obstacle::CutOff => self.cut_off(waiting),
             Obstacle::OfProtocol => {
                 now.protocol().explain_blocking(now.engine(), waiting, language)?
             }
@@ -183,29 +258,14 @@ impl Wording<'_> {
         })
     }
 
-    fn too_few(&self, quorum: Quorum, count: u32) -> String {
-        let [size, n, up] =
-            [quorum.size, quorum.servers.len(), count].map(|count| self.number(count));
-        let (only, is) = (if count == 0 { "" } else { "only " }, agreeing(count, "is", "are"));
-        let language = self.language;
-        let task = match self.purpose {
-            Purpose::Replies => {
-                return say!(
-                    language,
-                    "A request needs {size} of {n} replicas, but {only}{up} {is} responding.",
-                    "处理请求需要 {n} 个副本中的 {size} 个，而只有 {up} 个在响应。"
-                );
-            }
-            Purpose::Choice => say!(language, "A ballot", "每一轮"),
-            Purpose::Log => say!(language, "A commit", "提交"),
-            Purpose::Register => say!(language, "An operation", "读写"),
-            _ => say!(language, "A decision", "做出决定"),
+    fn too_few(&self, quorum: Quorum, up: u32) -> String {
+        let usual = match self.purpose {
+            Purpose::Log => phrase!("A commit", "提交"),
+            Purpose::Requests => phrase!("An operation", "读写"),
+            _ => phrase!("A decision", "做出决定"),
         };
-        say!(
-            language,
-            "{task} needs {size} of {n}, but {only}{up} {is} running.",
-            "{task}需要 {n} 个进程中的 {size} 个，而只有 {up} 个在运行。"
-        )
+        let task = self.text.task().unwrap_or(usual).say(self.language);
+        self.text.shortage(task, quorum, up, self.language)
     }
 
     fn silence(&self, waiting: ProcessSet) -> String {
@@ -213,7 +273,7 @@ impl Wording<'_> {
         let (who, waits) = (self.names(waiting), agreeing(waiting.len(), "waits", "wait"));
         let (count, goals) = self.goals_with(VerdictStatus::Pending);
         if self.purpose == Purpose::Properties && count > 0 {
-            let does = agreeing(count, "does", "do");
+            let (goals, does) = (capitalize(&goals), agreeing(count, "does", "do"));
             say!(
                 language,
                 "{goals} {does} not hold, and nothing more happens.",

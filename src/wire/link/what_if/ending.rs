@@ -19,6 +19,9 @@ pub struct Ending {
     pub headline: Option<String>,
     /// The guarantees to compare, the most important first.
     pub properties: Vec<PropertyStatus>,
+    /// The name of the property that a run reports, if any has failed.
+    #[serde(default)]
+    pub failed_property: Option<String>,
 }
 
 /// One row of a comparison.
@@ -62,7 +65,8 @@ impl Ending {
         let last = run.script.stops.iter().rfind(|stop| stop.kind == StopKind::Caption);
         let last = last.filter(|stop| stop.step <= run.step && !run.script.what_ifs.is_empty());
         let headline = last.map(|stop| stop.title.clone() + &say!(language, ".", "。"));
-        Self { summary, headline, properties: shown_first(guarantees.collect(), shown) }
+        let properties = shown_first(guarantees.collect(), shown);
+        Self { summary, headline, properties, failed_property: run.failed_property.clone() }
     }
 
     pub fn of_history(history: &HistoryView, figure: &Figure) -> Self {
@@ -87,8 +91,9 @@ impl Ending {
         let pairs = self.properties.iter().filter_map(|it| Some((it, other.property(&it.name)?)));
         let compared = pairs.min_by_key(|(ours, theirs)| {
             let fails = is_violated(ours) || is_violated(theirs);
-            let is_disagreement = fails && ours.name == AGREEMENT;
-            (ours.verdict == theirs.verdict, !fails, !is_disagreement)
+            let is_reported =
+                [self, other].iter().any(|it| it.failed_property.as_ref() == Some(&ours.name));
+            (ours.verdict == theirs.verdict, !fails, !is_reported)
         });
         [self, other].map(|ending| {
             let property = compared.and_then(|(it, _)| ending.property(&it.name));

@@ -1,0 +1,71 @@
+//! Picks the property to report when several have failed.
+
+use crate::OpenRun;
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{Protocol, RunState, TimeMachine};
+use bivalent_protocols::AnyProtocol;
+use bivalent_wire::property::{is_assumption, main_properties};
+
+/// A property that has failed, and the step at which it did.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Failure {
+    /// The index of the property's monitor.
+    pub property: usize,
+    pub step: u32,
+}
+
+impl Failure {
+    /// Picks the failure to report. A counterexample ends at the step `preferred`.
+    pub fn pick(
+        state: &RunState<AnyProtocol>,
+        failures: impl IntoIterator<Item = Self>,
+        preferred: Option<u32>,
+    ) -> Option<Self> {
+        let monitors = state.monitors();
+        let names: Vec<&str> = monitors.iter().map(|monitor| monitor.name()).collect();
+        let main = main_properties(&names, state.protocol().info().presentation.main_properties);
+
+        let guarantees = failures.into_iter().filter(|it| !is_assumption(names[it.property]));
+        guarantees.min_by_key(|failure| {
+            let monitor = &monitors[failure.property];
+            let traits = monitor.search_traits();
+            let is_injected = !monitor.depends_on_algorithm();
+            let is_minor = main.iter().all(|name| name != monitor.name());
+            (
+                traits.is_on_request,
+                is_injected,
+                traits.is_precursor,
+                Some(failure.step) != preferred,
+                is_minor,
+                failure.step,
+            )
+        })
+    }
+
+    /// Returns the first violation of each property in the steps that were simulated.
+    pub fn violations(machine: &TimeMachine<AnyProtocol>) -> impl Iterator<Item = Self> {
+        machine.verdict_timelines().enumerate().filter_map(|(property, (_, timeline))| {
+            let (step, _) = timeline.iter().find(|(_, it)| *it == VerdictStatus::Violated)?;
+            Some(Self { property, step: *step })
+        })
+    }
+}
+
+impl OpenRun {
+    /// Returns the failure to report among the properties that now have this verdict.
+    pub(crate) fn failure(&self, verdict: VerdictStatus) -> Option<Failure> {
+        let (machine, now) = (self.tree.current_run(), self.current_step());
+        let failures =
+            machine.verdict_timelines().enumerate().filter_map(|(property, (_, all))| {
+                let &(step, status) = all.iter().rfind(|(step, _)| *step <= now)?;
+                (status == verdict).then_some(Failure { property, step })
+            });
+        Failure::pick(machine.state(), failures, self.last_own_step())
+    }
+
+    /// Returns the name of the property to report among those that now have this verdict.
+    pub fn failed_property(&self, verdict: VerdictStatus) -> Option<&'static str> {
+        let failure = self.failure(verdict)?;
+        Some(self.tree.current_run().state().monitors()[failure.property].name())
+    }
+}

@@ -1,0 +1,100 @@
+//! Says what a run has come to at one step, without reference to an action.
+
+use super::MAX_EAGER_PROCESSES;
+use super::analysis::Analysis;
+use super::cursor::Cursor;
+use super::wording::Wording;
+use crate::OpenRun;
+use crate::failure::Failure;
+use bivalent_wire::property::{as_noun, describe_violation};
+use bivalent_wire::words::{Clause, Language, join_chinese};
+use bivalent_wire::{Outcome, OutcomeKind, RunView, StopKind, VerdictStatus, ViolationView, say};
+
+impl OpenRun {
+    /// Says what the run has achieved by the current step, or why it is blocked there, for a
+    /// comparison with another run. `None` if its verdicts say as much.
+    pub fn ending(&self, language: Language) -> Option<String> {
+        let result = self.result_here(language).filter(|it| it.kind != OutcomeKind::Safe)?;
+        Some(self.with_names(result.text(language)))
+    }
+
+    /// Returns the conclusion that a view shows. It spares the look ahead before the run's end.
+    pub(super) fn conclusion_of_view(&self, view: &RunView, language: Language) -> Option<Outcome> {
+        let script = &view.script;
+        let is_written = |kind| matches!(kind, StopKind::Caption | StopKind::Note);
+        let is_captioned = script.stops.iter().any(|stop| is_written(stop.kind));
+        let is_last = view.quiescent || script.length > 0 && view.step == script.length;
+        let is_small = self.scenario().processes <= MAX_EAGER_PROCESSES;
+
+        match is_last && is_small && !is_captioned {
+            true => self.conclusion(view, language),
+            false => self.failure_of(view, language),
+        }
+    }
+
+    /// Says what the run of `view` has come to: a violation, an obstacle, or what it has achieved.
+    pub(super) fn conclusion(&self, view: &RunView, language: Language) -> Option<Outcome> {
+        let failure = self.failure_of(view, language);
+        if failure.as_ref().is_some_and(|failure| failure.kind == OutcomeKind::Violated) {
+            return failure;
+        }
+
+        // An obstacle says in the protocol's terms why a property has become impossible.
+        let result = self.result_here(language).filter(|_| view.step > 0);
+        let is_obstacle = |result: &Outcome| result.kind == OutcomeKind::Blocked;
+        let Some(mut result) = result.filter(|it| failure.is_none() || is_obstacle(it)) else {
+            return failure;
+        };
+        self.names().apply(&mut result);
+        Some(result)
+    }
+
+    /// Returns the obstacle or the achievement at the current step, without names.
+    fn result_here(&self, language: Language) -> Option<Outcome> {
+        // The events of a trace are its author's, and have no result.
+        let now = self.trace().is_none().then(|| Cursor::at(self, self.current_step()))?;
+        Wording::new(self, &Analysis::of_continuation(now), language).result_at_start()
+    }
+
+    /// Returns the sentence about the failed property of a view.
+    fn failure_of(&self, view: &RunView, language: Language) -> Option<Outcome> {
+        let failure = self.failure(VerdictStatus::Violated);
+        let failure = failure.or_else(|| self.failure(VerdictStatus::Impossible))?;
+        let property = view.lanes.get(failure.property)?;
+        let explained = view.script.violation.as_ref().filter(|it| it.step <= view.step);
+
+        let (kind, clause) = match property.verdict {
+            VerdictStatus::Violated => {
+                let clause = describe_violation(&property.name, &property.title, language);
+                (OutcomeKind::Violated, clause)
+            }
+            _ => {
+                let title = as_noun(&property.name, &property.title, language);
+                (
+                    OutcomeKind::Blocked,
+                    say!(language, "now {title} is impossible", "{title}已无法实现"),
+                )
+            }
+        };
+        // A very long run has no explained violation, since that takes a replay.
+        let (headline, reason, step) = match explained {
+            Some(it) => (it.headline.clone(), it.reason.clone(), it.step),
+            None => (Clause::new(clause).sentence(language), property.why.clone(), failure.step),
+        };
+        Some(Outcome { kind, headline, reason, step, ..Outcome::default() })
+    }
+
+    /// Adds the sentence to the view of a violation, which may lie ahead of the current step.
+    pub(crate) fn word_violation(
+        &self,
+        failure: Failure,
+        view: &mut ViolationView,
+        language: Language,
+    ) {
+        let analysis = Analysis::of_step(Cursor::at(self, failure.step));
+        let wording = Wording::new(self, &analysis, language);
+        let sentence = wording.with_assumption(wording.violation(failure.property, Some(view)));
+        view.headline = join_chinese(&sentence.headline.sentence(language));
+        view.reason = join_chinese(&sentence.reason);
+    }
+}

@@ -1,0 +1,54 @@
+//! Finds a slow process whose timeouts depose leaders.
+
+use super::cursor::Cursor;
+use bivalent_engine::run::{Epoch, Purpose};
+use bivalent_engine::sim::ProcessId;
+use std::collections::BTreeMap;
+
+#[derive(Clone, Copy)]
+pub(super) struct Disruption {
+    pub process: ProcessId,
+    /// The number of times that a leader steps down for a term or ballot which the process began.
+    pub count: u32,
+}
+
+impl Disruption {
+    /// Follows a run from `start` to `end`, and returns the slow process that deposes most leaders.
+    pub fn find(start: &Cursor, end: &Cursor) -> Option<Self> {
+        let slow = end.slow();
+        if end.goal.purpose != Purpose::Log || slow.is_empty() {
+            return None;
+        }
+
+        let mut now = start.following(end);
+        let mut founders: BTreeMap<Epoch, Option<ProcessId>> = BTreeMap::new();
+        let mut counts: BTreeMap<ProcessId, u32> = BTreeMap::new();
+        // Of the epochs that exist already, only one that a single process has reveals its founder.
+        for p in now.running().iter() {
+            let Some(epoch) = now.standing(p).epoch else { continue };
+            founders.entry(epoch).and_modify(|founder| *founder = None).or_insert(Some(p));
+        }
+
+        let mut leader = now.leader();
+        while now.step() < end.step() && now.advance() {
+            for p in now.running().iter() {
+                let Some(epoch) = now.standing(p).epoch else { continue };
+                founders.entry(epoch).or_insert(Some(p));
+            }
+
+            let deposed = leader.filter(|old| !now.leads(old.process));
+            if let Some(old) = deposed
+                && let Some(epoch) = now.standing(old.process).epoch
+                && Some(epoch) > old.epoch
+                && let Some(&Some(founder)) = founders.get(&epoch)
+                && slow.contains(founder)
+                && founder != old.process
+            {
+                *counts.entry(founder).or_default() += 1;
+            }
+            leader = now.leader();
+        }
+        let (process, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
+        Some(Self { process, count })
+    }
+}

@@ -1,0 +1,156 @@
+//! The parts of a sentence that say under which conditions it holds.
+
+use super::{Sentence, Wording};
+use crate::outcome::cursor::Cursor;
+use crate::outcome::request::affected;
+use bivalent_engine::run::{Protocol, Purpose};
+use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
+use bivalent_wire::words::{Clause, agreeing};
+use bivalent_wire::{OperationKind, OutcomeKind, say};
+
+impl Wording<'_> {
+    /// Puts a broken assumption before all other reasons.
+    pub fn with_assumption(&self, Sentence { headline, reason }: Sentence) -> Sentence {
+        let assumption = self.broken_assumption().map(|it| it.sentence(self.language));
+        Sentence { headline, reason: self.join([assumption, Some(reason)]) }
+    }
+
+    /// Says which assumption of the algorithm the run has broken.
+    pub fn broken_assumption(&self) -> Option<Clause> {
+        // An overlay keeps a record of every suspicion, long after it has recovered from it.
+        let has_lookup_succeeded = self.purpose == Purpose::Lookup
+            && self.analysis.trial.answer.is_some()
+            && self.analysis.kind != OutcomeKind::Violated;
+        // An injected bug may be the cause, and an assumption would then excuse it.
+        let may_be_bug = self.now.scenario.settings.has_bug() && !self.now.violated().is_empty();
+        if has_lookup_succeeded || may_be_bug {
+            return None;
+        }
+
+        // If the action hides a node too, an earlier suspicion may have no part in the lookup.
+        let hides_node =
+            matches!(self.analysis.action(), Some(Action::Partition(_) | Action::Lag(..)));
+        let is_unrelated = self.purpose == Purpose::Lookup
+            && hides_node
+            && self.now.violated().is_empty()
+            && self.assumption_at(&self.analysis.start).is_some();
+        self.assumption_at(self.now).filter(|_| !is_unrelated).or_else(|| self.lost_disks())
+    }
+
+    fn assumption_at(&self, cursor: &Cursor) -> Option<Clause> {
+        let mut monitors = cursor.state.monitors().iter();
+        monitors.find_map(|monitor| monitor.broken_assumption(cursor.engine(), self.language))
+    }
+
+    fn lost_disks(&self) -> Option<Clause> {
+        let engine = self.now.engine();
+        // Overlays keep nothing on disk, a program states its own assumptions, and a Byzantine
+        // protocol counts such a replica as faulty.
+        let relies_on_disks = !matches!(self.purpose, Purpose::Lookup | Purpose::Properties)
+            && self.run.scenario().settings.offers_bugs()
+            && !self.now.goal.has_clients;
+        let lost: ProcessSet = engine.storage_losses().iter().map(|(_, p)| *p).collect();
+        if !relies_on_disks || lost.is_empty() {
+            return None;
+        }
+
+        let (who, disk) = (self.names(lost), agreeing(lost.len(), "its disk", "their disks"));
+        let algorithm = self.now.protocol().info().title.say(self.language);
+        Some(Clause::new(say!(
+            self.language,
+            "{who} lost {disk}, and {algorithm} assumes that disks survive",
+            "{who} 丢失了磁盘数据，而 {algorithm} 假定磁盘数据不会丢失"
+        )))
+    }
+
+    /// Begins a headline with the condition of a rewound run, so that it does not seem to overturn
+    /// the result which the user has just seen.
+    pub(super) fn with_condition(&self, headline: Clause) -> Clause {
+        let language = self.language;
+        let is_undecided = self.purpose.decides_once() && self.now.decided_value().is_none();
+        let result = match self.analysis.kind {
+            OutcomeKind::Stalled if is_undecided => {
+                Some(Clause::new(say!(language, "there is no decision yet", "迟迟没有决定")))
+            }
+            // These headlines are no whole clauses.
+            OutcomeKind::Blocked | OutcomeKind::Stalled | OutcomeKind::TooLate => self.clause(),
+            _ => None,
+        };
+        let result = result.unwrap_or(headline);
+
+        // Other protocols are replayed only to change a setting, which is no matter of timing.
+        let action = self.analysis.action().filter(|_| self.purpose.decides_once());
+        Clause::new(match action.map(|action| self.condition(action)) {
+            Some(condition) => {
+                say!(
+                    language,
+                    "if {condition} earlier, {result}",
+                    "如果在更早的时候 {condition}，则 {result}"
+                )
+            }
+            None => say!(language, "in a new run, {result}", "重新运行一次，{result}"),
+        })
+    }
+
+    fn condition(&self, action: &Action) -> String {
+        let (language, group) = (self.language, affected(action));
+        let who = self.names(group);
+        let (is, s) = (agreeing(group.len(), "is", "are"), agreeing(group.len(), "s", ""));
+        match action {
+            _ if action.is_repair() => say!(language, "the fault ends", "故障就已消除"),
+            Action::Crash(_) | Action::CrashDuring(..) => {
+                say!(language, "{who} crashes", "{who} 崩溃")
+            }
+            Action::Pause(_) => say!(language, "{who} pauses", "{who} 暂停"),
+            Action::Partition(_) => say!(language, "{who} {is} cut off", "{who} 被隔离"),
+            Action::Lag(..) => say!(language, "{who} slows down", "{who} 变慢"),
+            Action::Move(..) => say!(language, "{who} moves", "{who} 移动"),
+            Action::SetBehaviour(..) => {
+                say!(language, "{who} turn{s} Byzantine", "{who} 成为拜占庭节点")
+            }
+            Action::Input(p, _) => self.text.request(*p, language),
+            Action::Drop(_) => say!(language, "a message is lost", "有消息丢失"),
+            Action::Slow(..) => say!(language, "messages slow down", "消息变慢"),
+            _ => say!(language, "this happens", "发生这件事"),
+        }
+    }
+
+    /// Names a request that was added to test a service, unless the headline does.
+    pub(super) fn added_request(&self) -> Option<String> {
+        let (language, trial) = (self.language, &self.analysis.trial);
+        if !self.analysis.assumed.is_empty() {
+            return Some(match self.purpose {
+                Purpose::Lookup => {
+                    say!(language, "This assumes a new lookup.", "这里假设再发起一次查找。")
+                }
+                _ => say!(language, "This assumes a new request.", "这里假设又来了一个请求。"),
+            });
+        }
+
+        let (p, _) = trial.test?;
+        let is_waiting = trial.answer.is_none() && trial.lookup.is_none();
+        (is_waiting && trial.waiting().contains(p)).then(|| {
+            say!(language, "{p}'s request was added as a test.", "{p} 的请求是为了测试而添加的。")
+        })
+    }
+
+    /// Says that the action has crashed a process in the middle of a read or a write.
+    pub(super) fn interrupted_request(&self) -> Option<String> {
+        let p = self.analysis.interrupted.iter().next()?;
+        let histories = self.now.state.monitors().iter().map(|monitor| monitor.history());
+        let last = histories.flatten().rfind(|it| ProcessId(it.client) == p)?;
+        if self.purpose != Purpose::Requests || last.end.is_some() {
+            return None;
+        }
+
+        let operation = match last.deed {
+            OperationKind::Read => say!(self.language, "read", "读操作"),
+            _ => say!(self.language, "write", "写操作"),
+        };
+        Some(say!(
+            self.language,
+            "{p}'s {operation} was in progress, and does not complete.",
+            "{p} 崩溃时正在进行的{operation}没有完成。"
+        ))
+    }
+}

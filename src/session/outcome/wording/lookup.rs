@@ -1,0 +1,105 @@
+//! The sentences about a lookup in an overlay.
+
+use super::{Sentence, Wording};
+use crate::outcome::obstacle::connected_groups;
+use crate::outcome::request::{Lookup, id_space};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::identifiers::LookupStatus;
+use bivalent_wire::say;
+use bivalent_wire::words::{Clause, list};
+
+impl Wording<'_> {
+    /// Names the lookup, and says if it was added as a test.
+    pub(super) fn the_lookup(&self) -> String {
+        match self.analysis.trial.test {
+            Some(_) => say!(self.language, "a test lookup", "测试查找"),
+            None => say!(self.language, "the lookup", "查找"),
+        }
+    }
+
+    pub(super) fn misdelivered(&self) -> Sentence {
+        let (language, lookup) = (self.language, self.the_lookup());
+        let reason = self.analysis.trial.lookup.as_ref().and_then(|Lookup { trace, .. }| {
+            let (found, owner) = (ProcessId(trace.owner?), ProcessId(trace.true_owner?));
+            Some(say!(
+                language,
+                "It returns {found}, but the key belongs to {owner}.",
+                "查找返回了 {found}，而这个键属于 {owner}。"
+            ))
+        });
+        let headline = say!(language, "{lookup} finds the wrong node", "{lookup}找错了节点");
+        Sentence { headline: Clause::new(headline), reason: reason.unwrap_or_default() }
+    }
+
+    /// Says that the node which the picture shows as new has joined.
+    pub(super) fn join_of_newcomer(&self) -> Option<String> {
+        let (space, language) = (id_space(self.now)?, self.language);
+        let view = self.replay()?.overlay_view(&space, language);
+        let p = ProcessId(view.newcomer.filter(|p| view.nodes[*p as usize].is_member)?);
+
+        let Some(join) = view.join.filter(|join| join.node == p.0) else {
+            return Some(say!(language, "{p} has joined.", "{p} 已加入。"));
+        };
+        let suppliers = list(language, join.suppliers.iter().map(|it| ProcessId(it.node)));
+        Some(say!(
+            language,
+            "{p} has joined, and copied its tables from {suppliers}.",
+            "{p} 已加入，它的路由状态复制自 {suppliers}。"
+        ))
+    }
+
+    pub(super) fn route(&self) -> Option<String> {
+        let Lookup { trace, missed } = self.analysis.trial.lookup.as_ref()?;
+        let (language, origin) = (self.language, ProcessId(trace.origin));
+
+        let baseline = self.analysis.baseline.as_ref().and_then(|it| it.lookup.as_ref());
+        let former = baseline.and_then(|it| it.trace.owner).filter(|it| Some(*it) != trace.owner);
+        if let Some(p) = former.map(ProcessId).filter(|p| !self.now.running().contains(*p)) {
+            return Some(say!(
+                language,
+                "It answers for the key in place of {p}.",
+                "它接替 {p} 负责这个键。"
+            ));
+        }
+
+        let route = list(language, trace.hops.iter().map(|(_, to)| ProcessId(*to)));
+        let way = match trace.hops.len() {
+            0 => say!(language, "{origin} knew the answer itself.", "{origin} 自己就知道答案。"),
+            1 => say!(language, "It took one hop from {origin}.", "从 {origin} 出发，只用了一跳。"),
+            _ => say!(
+                language,
+                "From {origin} it went to {route}.",
+                "它从 {origin} 出发，经过了 {route}。"
+            ),
+        };
+
+        // A request to a healthy node may simply be in flight when the lookup ends.
+        let connected = connected_groups(self.now).into_iter().find(|it| it.contains(origin));
+        let silent = missed.without(connected.unwrap_or_default().without(self.now.slow()));
+        let whom = self.names(silent);
+        let silence = (!silent.is_empty())
+            .then(|| say!(language, "{whom} did not answer.", "{whom} 没有应答。"));
+        Some(self.join([Some(way), silence]))
+    }
+
+    /// Describes a lookup that has found the right node.
+    pub(super) fn finished_lookup(&self, Lookup { trace, .. }: &Lookup) -> Option<Clause> {
+        let owner = ProcessId(trace.owner.filter(|_| trace.status == LookupStatus::Correct)?);
+        let route = list(self.language, trace.hops.iter().map(|(_, to)| ProcessId(*to)));
+        Some(Clause::new(match trace.hops[..] {
+            [] => return None,
+            [(_, to)] if to == owner.0 => {
+                say!(
+                    self.language,
+                    "the lookup finds {owner} in one hop",
+                    "查找只用一跳就找到了 {owner}"
+                )
+            }
+            _ => say!(
+                self.language,
+                "the lookup visits {route}, and finds {owner}",
+                "查找经过 {route}，找到了 {owner}"
+            ),
+        }))
+    }
+}
