@@ -5,7 +5,8 @@
 //! many possible futures where a property is reported as impossible, guaranteed or not yet
 //! satisfied. `reasons` tests the claims from which verdicts argue, `statements` checks what an
 //! explanation says about the processes it names, and `sentences` checks the generated text.
-//! `outcomes` checks what is said to come of the last action.
+//! `outcomes` checks what is said to come of the last action and the run's story, whose claims
+//! `narration` reads back.
 //!
 //! Protocols come from the registry, so a new one is fuzzed without changes here. A failing run is
 //! shrunk and reported as an ordinary scenario.
@@ -13,6 +14,7 @@
 mod budget;
 mod interventions;
 mod liveness;
+mod narration;
 mod outcomes;
 mod reasons;
 mod safety;
@@ -260,7 +262,8 @@ fn check_run<P: Protocol + ProtocolText>(
                     )?;
                 }
                 sentences::check_page_texts(scenario)?;
-                outcomes::check_outcome(scenario, budget)
+                outcomes::check_outcome(scenario, budget)?;
+                outcomes::check_story(scenario, budget)
             };
             return end().map_err(|halt| (step, halt));
         }

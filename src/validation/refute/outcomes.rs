@@ -1,17 +1,19 @@
 //! Checks the outcome of a run's last action: its sentence against a fresh replay, a blocked run
-//! against a much longer one, and the remedy by applying it.
+//! against a much longer one, and the remedy by applying it. Checks the title and the captions of
+//! the run's story in the same way.
 
 use super::budget::Budget;
+use super::narration::Facts;
 use super::{CheckAborted, FalseClaim, sentences};
 use bivalent_engine::run::{Goal, ProtocolText, Purpose, RunState, Scenario};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
-use bivalent_session::outcome::OutcomeClaims;
+use bivalent_session::outcome::{OutcomeClaims, story};
 use bivalent_session::{Link, OpenRun, open_at_link_step};
 use bivalent_wire::identifiers::LookupStatus;
 use bivalent_wire::property::{NO_FAULT, PROGRESS, TERMINATION, is_assumption};
 use bivalent_wire::words::Language::{Chinese, English};
-use bivalent_wire::{Outcome, OutcomeKind, ProcessView, RunView, StopCondition, VerdictStatus};
+use bivalent_wire::{Outcome, OutcomeKind, ProcessView, RunView, VerdictStatus};
 
 /// The factor by which a blocked run is continued beyond the look-ahead.
 const LONGER: u32 = 50;
@@ -27,9 +29,6 @@ const MAX_MEAN_WORK: usize = 200;
 
 /// The steps that computing an outcome is charged.
 const OUTCOME_STEPS: u32 = 5000;
-
-const NUMBER_WORDS: [&str; 10] =
-    ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
 /// An outcome, with a fresh replay up to the step that shows it.
 struct Replay {
@@ -58,6 +57,43 @@ pub fn check_outcome(scenario: &Scenario, budget: &Budget<'_>) -> Result<(), Che
         replay.check_stays_blocked(budget)?;
     }
     Ok(())
+}
+
+/// Checks the title of a run's story at its last step, and each caption at its own.
+pub fn check_story(scenario: &Scenario, budget: &Budget<'_>) -> Result<(), CheckAborted> {
+    budget.spend(OUTCOME_STEPS)?;
+    let told = story(scenario.clone(), None, English).ok();
+    let Some((told, mut run)) = told.zip(open(scenario.clone())) else { return Ok(()) };
+    let goal = run.protocol().goal(run.scenario(), run.tree().current_run().engine());
+    let horizon = run.outcome_claims().map_or(0, |claims| claims.horizon);
+    extend_log(&mut run, horizon.max(told.end));
+
+    let captions = told.stops.iter().map(|stop| (stop.step, &stop.caption, "a caption"));
+    for (step, text, claim) in captions.chain([(told.end, &told.title, "a title")]) {
+        run.seek(step);
+        let view = run.view_without_outcome(English);
+        let is_violated = view.script.violation.as_ref().is_some_and(|it| it.step <= told.end);
+        let checked = if is_violated { assumption_in(text) } else { text };
+
+        let facts = Facts { run: &run, view: &view, goal, answer: None, has_added_request: None };
+        if let Some(flaw) = sentences::gap(text).or_else(|| facts.false_claim(checked)) {
+            let description = format!("step {step} differs at `{flaw}`: {text}");
+            return Err(FalseClaim { claim, description }.into());
+        }
+    }
+    Ok(())
+}
+
+/// Returns the first sentence of a text about a violation, if it counts faults against a limit.
+fn assumption_in(text: &str) -> &str {
+    text.split(['.', ':']).next().filter(|first| first.contains("tolerates")).unwrap_or_default()
+}
+
+/// Computes the log up to step `end`, and stays at the current step.
+fn extend_log(run: &mut OpenRun, end: u32) {
+    let step = run.current_step();
+    run.seek(end.max(step));
+    run.seek(step);
 }
 
 impl Replay {
@@ -161,107 +197,26 @@ impl Replay {
         }
     }
 
-    /// Reads the names, values, counts and times back from the English sentence.
-    fn check_sentence(&self) -> Result<(), FalseClaim> {
-        // Verdicts word the reasons of violations, and are checked elsewhere.
-        if self.outcome.kind == OutcomeKind::Violated {
-            return Ok(());
-        }
-        let (text, view) = (self.outcome.text(English), &self.view);
-        let words: Vec<&str> =
-            text.split([' ', ',', '.']).filter(|word| !word.is_empty()).collect();
-        let is = |name: &str, test: &dyn Fn(&ProcessView) -> bool| {
-            view.processes.iter().any(|process| process.name == name && test(process))
+    fn check_sentence(&mut self) -> Result<(), FalseClaim> {
+        let text = match self.outcome.kind {
+            // Verdicts word the reasons of violations, and are checked elsewhere.
+            OutcomeKind::Violated => assumption_in(&self.outcome.reason).to_owned(),
+            _ => self.outcome.text(English),
         };
-        let has_decided = |process: &ProcessView, value: &str| {
-            process.decided.is_some_and(|decided| view.value_name(decided) == value)
-        };
-        let is_server = |process: &&ProcessView| {
-            self.goal.quorum.is_some_and(|quorum| quorum.servers.contains(ProcessId(process.id)))
-        };
-        let servers_up = self.running().filter(is_server).count();
-        let number =
-            |word: &str| NUMBER_WORDS.iter().position(|known| *known == word).or(word.parse().ok());
-        let owner = view.overlay.as_ref().and_then(|overlay| overlay.lookup.as_ref()?.owner);
-        for start in 0..words.len() {
-            let is_true = match words[start..] {
-                ["Nothing", "is", "decided", ..] => {
-                    self.running().all(|process| process.decided.is_none())
-                }
-                [value, "is", "decided" | "chosen", ..] => {
-                    self.running().any(|process| has_decided(process, value))
-                }
-                ["had", "already", "decided", value, ..] => {
-                    self.running().all(|process| has_decided(process, value))
-                }
-                ["transaction", "commits", ..] => {
-                    self.running().any(|process| has_decided(process, "commit"))
-                }
-                ["transaction", "aborts", ..] => {
-                    self.running().any(|process| has_decided(process, "abort"))
-                }
-                [name, "is", "the", "new", ..] => is(name, &ProcessView::is_leader),
-                [name, "is" | "are", "down", ..] if name != "it" => {
-                    is(name, &|process| process.status.is_down())
-                }
-                [name, "is" | "are", "paused", ..] => {
-                    is(name, &|process| process.status == ProcessStatus::Paused)
-                }
-                [name, "is" | "are", "Byzantine", ..] => is(name, &|process| process.traitor),
-                [name, "is" | "was", "only", "slow", ..] => {
-                    is(name, &|process| process.lag > 0 && !process.status.is_down())
-                }
-                [name, "voted", "yes", ..] => is(name, &|process| process.decided.is_none()),
-                ["lookup", "finds", name, ..] => is(name, &|process| Some(process.id) == owner),
-                ["only", count, "is" | "are", "running", ..] => number(count) == Some(servers_up),
-                [count, "of", _, "are", "still", ..] => {
-                    number(count).is_some_and(|count| count <= servers_up)
-                }
-                [verb @ ("costs" | "saves"), time, "ms", ..]
-                    if self.goal.purpose.decides_once() =>
-                {
-                    let sign = if verb == "costs" { 1 } else { -1 };
-                    self.delay_of_decision()
-                        .is_none_or(|delay| time.parse() == Ok(sign * delay / 1000))
-                }
-                _ => true,
-            };
-            self.require(
-                is_true,
-                "an outcome's sentence",
-                &format!("the replay differs at `{}`", words[start..].join(" ")),
-            )?;
-        }
-        Ok(())
-    }
+        let mut later = self.run.scenario().interventions.iter();
+        let has_added_request = later
+            .any(|done| done.step >= self.action_step && matches!(done.action, Action::Input(..)));
 
-    /// Returns the microseconds by which the last intervention delays the first decision, unless a
-    /// crash may erase one.
-    fn delay_of_decision(&self) -> Option<i64> {
-        let with = Scenario { at: 0, ..self.run.scenario().clone() };
-        let is_simple = |action: &Action| {
-            !matches!(
-                action,
-                Action::Recover(..)
-                    | Action::CrashDuring(..)
-                    | Action::Lag(..)
-                    | Action::SetBehaviour(..)
-            )
+        extend_log(&mut self.run, self.claims.horizon);
+        let facts = Facts {
+            run: &self.run,
+            view: &self.view,
+            goal: self.goal,
+            answer: self.claims.answer,
+            has_added_request: Some(has_added_request),
         };
-        if with.storm > 0
-            || with.settings.has_bug()
-            || !with.interventions.iter().all(|done| is_simple(&done.action))
-        {
-            return None;
-        }
-        let mut without = with.clone();
-        without.interventions.pop();
-        let time = |scenario| {
-            let mut run = open(scenario)?;
-            let has_decided = run.run_until(&StopCondition::Decision, OUTCOME_STEPS, English);
-            has_decided.then(|| run.tree().current_run().engine().now().0 as i64)
-        };
-        Some(time(with)? - time(without)?)
+        let truth = facts.false_claim(&text).map(|rest| format!("the replay differs at `{rest}`"));
+        self.require(truth.is_none(), "an outcome's sentence", &truth.unwrap_or_default())
     }
 
     fn check_remedy(&self) -> Result<(), FalseClaim> {
@@ -306,7 +261,7 @@ impl Replay {
     }
 
     fn check_stays_blocked(&mut self, budget: &Budget<'_>) -> Result<(), CheckAborted> {
-        let OutcomeClaims { waiting, horizon } = self.claims;
+        let OutcomeClaims { waiting, horizon, .. } = self.claims;
         let steps = LONGER * (horizon - self.action_step).max(1);
         self.run.seek(horizon);
         if self.goal.purpose == Purpose::Lookup {
@@ -360,7 +315,7 @@ impl Replay {
     }
 }
 
-fn waiting_in(state: &RunState<AnyProtocol>) -> ProcessSet {
+pub(super) fn waiting_in(state: &RunState<AnyProtocol>) -> ProcessSet {
     let goal =
         state.monitors().iter().find(|monitor| matches!(monitor.name(), TERMINATION | PROGRESS));
     goal.map(|goal| goal.waiting_processes()).unwrap_or_default()

@@ -1,13 +1,15 @@
 //! Tests that the fuzzer's oracles refute false verdicts and explanations and accept true ones.
 
 use super::liveness::{LivenessOracle, with_single_monitor};
+use super::narration::Facts;
 use super::statements::{StatementChecker, check_predictions};
 use super::{Budget, CheckAborted, FalseClaim};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
-use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
+use bivalent_engine::run::{Protocol, ProtocolText, Scenario, TimeMachine};
 use bivalent_engine::sim::{GlobalState, KeyedRng, LocalState, ProcessId, RngStream};
 use bivalent_playground::Link;
 use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_session::open_at_link_step;
 use bivalent_wire::words::{Language, Phrase};
 
 fn budget() -> Budget<'static> {
@@ -172,4 +174,44 @@ fn check_ends_when_its_budget_is_spent() {
     let check = |budget| super::check_run(machine.protocol(), &scenario, &budget);
     assert_eq!(check(Budget::with_steps(1000, &|| false)), Err((100, CheckAborted::OverBudget)));
     assert_eq!(check(budget()), Ok(()));
+}
+
+/// Returns the first false claim of `text`, read as the outcome of a link.
+fn false_claim(link: &str, text: &str) -> Option<String> {
+    let original = open_at_link_step(Link::read(link).expect("a valid link")).expect("it opens");
+    let outcome = original.outcome(Language::English).expect("an outcome");
+    let mut run = open_at_link_step(Link::read(&outcome.link).expect("a link")).expect("it opens");
+
+    let view = run.view_without_outcome(Language::English);
+    let goal = run.protocol().goal(run.scenario(), run.tree().current_run().engine());
+    let answer = original.outcome_claims().and_then(|claims| claims.answer);
+    Facts { run: &run, view: &view, goal, answer, has_added_request: Some(false) }.false_claim(text)
+}
+
+#[test]
+fn reasons_of_an_outcome_are_checked_against_the_log() {
+    const CRASHES: &str = "#v1/paxos?proposers=1&do=3:crash.3;crash.4";
+    const SLOW: &str = "#v1/commit?n=3&do=lag.1.20";
+    const SILENT: &str = "#v1/pbft?do=turn.1-2.silent";
+    for (link, text, is_true) in [
+        (CRASHES, "p3 and p4 are down, but p0, p1 and p2 are still a majority.", true),
+        (CRASHES, "p2 and p4 are down.", false),
+        (CRASHES, "p0, p1 and p3 are still a majority.", false),
+        (CRASHES, "p0 and p1 are still a majority.", false),
+        (CRASHES, "The majority did not wait for p3 and p4.", true),
+        (CRASHES, "The majority did not wait for p2.", false),
+        (CRASHES, "p1 is slow, so it times out and deposes the leader.", false),
+        (CRASHES, "p0 commits a test command.", false),
+        (SLOW, "p0 waited for p1, which is slow but not down.", true),
+        (SLOW, "The majority did not wait for p1.", false),
+        (SILENT, "Two of four replicas are Byzantine, and PBFT tolerates one.", true),
+        (SILENT, "Three of four replicas are Byzantine, and PBFT tolerates one.", false),
+    ] {
+        assert_eq!(false_claim(link, text).is_none(), is_true, "{text}");
+    }
+
+    let committed = "#v1/raft?do=60:ask.3.command.7;120:crash.0";
+    assert!(
+        false_claim(committed, "p3's command 7 is overwritten. It was never committed.").is_some()
+    );
 }
