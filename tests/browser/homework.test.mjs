@@ -57,7 +57,7 @@ test("on a phone, a key moves to a node that joins through a chosen contact", as
   await page.locator(".card .lane-title", { hasText: "retrievable data" }).waitFor();
   await request(page, "Join", "N1", "7");
   await page.waitForURL(/join-via\.1/);
-  await sentence(page, "The lookup finds");
+  await sentence(page, "A test lookup finds");
   await button(page, "Stabilize").click();
   await sentence(page, "finds N");
   await button(page, "Tables").click();

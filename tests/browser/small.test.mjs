@@ -90,7 +90,7 @@ for (const viewport of SIZES.slice(0, 2)) {
 
   test(`a long reason covers no process (${viewport.width} px)`, async (t) => {
     const { open } = await chromium(t);
-    const link = "#v1/paxos?do=split.0-4;31:crash.3;recover.3.nothing;split.1-2;join;split.1-2&at=52";
+    const link = "?tab=play#v1/paxos?do=split.0-4;31:crash.3;recover.3.nothing;split.1-2;join;split.1-2&at=52";
     const page = await opened(open, link, options);
     await page.getByRole("button", { name: "agreement" }).tap();
     await page.locator(".lane-why", { hasText: "lost its disk" }).waitFor();
