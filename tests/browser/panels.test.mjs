@@ -3,7 +3,6 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
 import { showView, useTool } from "./frame.mjs";
 import {
   PAXOS, act, closed, crashed, dialog, fragment, handle, inPlace, menu, opened, phone, rewritten, step, stepIs,

@@ -193,6 +193,14 @@ fn an_applied_entry_is_not_called_uncommitted() {
 }
 
 #[test]
+fn a_command_that_commits_at_another_index_is_not_called_uncommitted() {
+    let link = "multi-paxos?n=8&seed=1170596564&crashes=stop.lost.lost.lost&storm=12&backoff=on\
+        &do=ask.4.lead&at=3";
+    let text = open(link).outcome(English).expect("an outcome").text(English);
+    assert!(text.contains("is overwritten") && !text.contains("never committed"), "{text}");
+}
+
+#[test]
 fn a_figure_without_at_plays_to_its_outcome_and_at_0_is_the_poster() {
     let film = |link: &str| Film::record(&format!("#v1/{link}"), English).expect(link);
     for link in ["commit?n=3&do=3:crash.0", "paxos?do=3:crash.2;crash.3;crash.4"] {

@@ -19,7 +19,7 @@ pub(super) struct Overwrite {
     pub command: u32,
     /// The entry as the log writes it, unless that is just the command's number.
     label: Option<String>,
-    /// True if the logs of all earlier steps show that the command was not committed at its index.
+    /// True if the logs of all steps that were followed show that the command was not committed.
     pub was_never_committed: bool,
 }
 
@@ -48,7 +48,8 @@ impl Overwrite {
         }
 
         let first = first?;
-        let was_never_committed = first.was_never_committed_in(Cursor::at(run, 0).following(&now));
+        let start = Cursor::at(run, 0).following(&now);
+        let was_never_committed = first.was_never_committed_in(start, end);
         Some(Self { was_never_committed, ..first })
     }
 
@@ -74,30 +75,38 @@ impl Overwrite {
         })
     }
 
-    fn was_never_committed_in(&self, mut now: Cursor) -> bool {
+    fn was_never_committed_in(&self, mut now: Cursor, end: u32) -> bool {
         if self.step > MAX_PROCESS_STEPS / now.scenario.processes {
             return false;
         }
-        while now.step() < self.step {
-            let is_doubtful =
-                logs(&now, Language::English).is_none_or(|it| self.may_be_committed(&it));
-            if is_doubtful || !now.advance() {
+        loop {
+            let Some(logs) = logs(&now, Language::English) else { return false };
+            let is_hidden = now.step() < self.step && self.may_be_in_hidden_row(&logs);
+            if is_hidden || self.may_be_committed(&logs) {
                 return false;
             }
+            if now.step() >= end || !now.advance() {
+                return true;
+            }
         }
-        true
     }
 
-    fn may_be_committed(&self, logs: &ReplicatedLogView) -> bool {
-        // The view leaves out old rows, so a commit index is all that is known of them.
-        let Some(row) = logs.rows.iter().find(|row| row.place == self.index) else {
-            return logs.holders.iter().any(|replica| replica.commit_index >= self.index);
-        };
-        let copies: Vec<_> = row.cells.iter().filter(|it| it.mark == Some(self.command)).collect();
+    /// True if the view leaves out the row as an old one, of which only a commit index is known.
+    fn may_be_in_hidden_row(&self, logs: &ReplicatedLogView) -> bool {
+        let is_shown = logs.rows.iter().any(|row| row.place == self.index);
+        !is_shown && logs.holders.iter().any(|replica| replica.commit_index >= self.index)
+    }
 
-        // In Multi-Paxos, a majority chooses a command before any replica knows that.
-        let is_on_majority = 2 * copies.len() > row.cells.len();
-        is_on_majority || copies.iter().any(|copy| copy.stage as usize == logs.stages.len())
+    /// Looks at every index, because a command that is repeated may commit at another one.
+    fn may_be_committed(&self, logs: &ReplicatedLogView) -> bool {
+        logs.rows.iter().any(|row| {
+            let copies: Vec<_> =
+                row.cells.iter().filter(|it| it.mark == Some(self.command)).collect();
+
+            // In Multi-Paxos, a majority chooses a command before any replica knows that.
+            let is_on_majority = 2 * copies.len() > row.cells.len();
+            is_on_majority || copies.iter().any(|copy| copy.stage as usize == logs.stages.len())
+        })
     }
 
     /// True if the replica holds the command at the step of `now`.
