@@ -22,24 +22,41 @@ impl Failure {
         preferred: Option<u32>,
     ) -> Option<Self> {
         let monitors = state.monitors();
-        let names: Vec<&str> = monitors.iter().map(|monitor| monitor.name()).collect();
-        let main = main_properties(&names, state.protocol().info().presentation.main_properties);
-
-        let guarantees = failures.into_iter().filter(|it| !is_assumption(names[it.property]));
+        let guarantees =
+            failures.into_iter().filter(|it| !is_assumption(monitors[it.property].name()));
         guarantees.min_by_key(|failure| {
             let monitor = &monitors[failure.property];
             let traits = monitor.search_traits();
             let is_injected = !monitor.depends_on_algorithm();
-            let is_minor = main.iter().all(|name| name != monitor.name());
             (
                 traits.is_on_request,
                 is_injected,
                 traits.is_precursor,
                 Some(failure.step) != preferred,
-                is_minor,
+                failure.is_minor(state),
                 failure.step,
             )
         })
+    }
+
+    /// True if the simple screen shows the property only when it fails.
+    fn is_minor(self, state: &RunState<AnyProtocol>) -> bool {
+        let names: Vec<&str> = state.monitors().iter().map(|monitor| monitor.name()).collect();
+        let main = main_properties(&names, state.protocol().info().presentation.main_properties);
+        main.iter().all(|name| name != names[self.property])
+    }
+
+    /// Returns an earlier violation of a minor property. It is closer to the fault, so its cause
+    /// is more precise.
+    pub fn forerunner(self, machine: &TimeMachine<AnyProtocol>) -> Option<Self> {
+        let state = machine.state();
+        let earlier = Self::violations(machine).filter(|it| it.step < self.step);
+        let first = Self::pick(state, earlier.filter(|it| it.is_minor(state)), None)?;
+
+        let monitor = &state.monitors()[first.property];
+        let is_consequence =
+            monitor.depends_on_algorithm() && !monitor.search_traits().is_precursor;
+        is_consequence.then_some(first)
     }
 
     /// Returns the first violation of each property in the steps that were simulated.

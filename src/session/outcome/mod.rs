@@ -67,6 +67,8 @@ pub struct OutcomeClaims {
     pub waiting: ProcessSet,
     /// The last step that was looked at.
     pub horizon: u32,
+    /// The same for the run's story, which assumes no further request.
+    pub story_horizon: u32,
     /// The process that first decides or answers after the action, and the step in which it does.
     pub answer: Option<(ProcessId, u32)>,
 }
@@ -115,6 +117,7 @@ impl OpenRun {
         Some(OutcomeClaims {
             waiting: trial.waiting(),
             horizon: trial.cursor.step(),
+            story_horizon: self.analysis_without_requests()?.trial.cursor.step(),
             answer: trial.answer.map(|answer| (answer.at.process, answer.step)),
         })
     }

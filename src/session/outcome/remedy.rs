@@ -85,7 +85,8 @@ pub(super) fn find(now: &Cursor, stuck: &Trial) -> Option<Vec<Action>> {
 
 /// True if the actions serve all of `waiting`, and no property fails afterwards.
 pub(super) fn works(now: &Cursor, parts: &[Action], waiting: ProcessSet) -> bool {
-    try_out(now, parts).is_some_and(|trial| serves(&trial.watched(), waiting))
+    let Some(trial) = try_out(now, parts).map(Trial::watched) else { return false };
+    serves(&trial, waiting) && trial.cursor.unpromised_failure_since(now).is_none()
 }
 
 fn try_out(now: &Cursor, parts: &[Action]) -> Option<Trial> {

@@ -3,7 +3,7 @@
 use super::stops;
 use crate::failure::Failure;
 use bivalent_engine::run::{
-    KeyStep, LoggedEffect, ProtocolText, Restarts, TimeMachine, Trace, Transfer,
+    Cause, KeyStep, LoggedEffect, ProtocolText, Restarts, TimeMachine, Trace, Transfer,
 };
 use bivalent_engine::sim::{Action, Event, ProcessId};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
@@ -22,14 +22,13 @@ impl Failure {
         language: Language,
     ) -> (ViolationView, Vec<Stop>) {
         let step = self.step;
-        let states = replay_states(machine, step);
+        let earlier = self.forerunner(machine).and_then(|first| first.cause(machine, language));
+        let cause = earlier.or_else(|| self.cause(machine, language));
+
+        machine.seek(step);
         let machine = &*machine;
         let property = machine.properties(language).swap_remove(self.property);
         let name = capitalize(property.title.say(language));
-        let cause = machine
-            .protocol()
-            .find_cause(|| trace(machine, property.name, &states), language)
-            .filter(|_| machine.state().promises(property.name));
         let mut shown: Vec<Stop> = match &cause {
             Some(cause) => cause.steps.iter().map(key_step).collect(),
             None => {
@@ -52,6 +51,16 @@ impl Failure {
             }
         }
         (view, shown)
+    }
+
+    /// Asks the protocol for the cause, if it promises the property.
+    fn cause(self, machine: &mut TimeMachine<AnyProtocol>, language: Language) -> Option<Cause> {
+        let states = replay_states(machine, self.step);
+        let name = machine.state().monitors()[self.property].name();
+        if !machine.state().promises(name) {
+            return None;
+        }
+        machine.protocol().find_cause(|| trace(machine, name, &states), language)
     }
 }
 

@@ -65,7 +65,7 @@ pub fn check_story(scenario: &Scenario, budget: &Budget<'_>) -> Result<(), Check
     let told = story(scenario.clone(), None, English).ok();
     let Some((told, mut run)) = told.zip(open(scenario.clone())) else { return Ok(()) };
     let goal = run.protocol().goal(run.scenario(), run.tree().current_run().engine());
-    let horizon = run.outcome_claims().map_or(0, |claims| claims.horizon);
+    let horizon = run.outcome_claims().map_or(0, |claims| claims.story_horizon);
     extend_log(&mut run, horizon.max(told.end));
 
     let captions = told.stops.iter().map(|stop| (stop.step, &stop.caption, "a caption"));

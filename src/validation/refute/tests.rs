@@ -2,6 +2,7 @@
 
 use super::liveness::{LivenessOracle, with_single_monitor};
 use super::narration::Facts;
+use super::outcomes::{check_outcome, check_story};
 use super::statements::{StatementChecker, check_predictions};
 use super::{Budget, CheckAborted, FalseClaim};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
@@ -214,4 +215,19 @@ fn reasons_of_an_outcome_are_checked_against_the_log() {
     assert!(
         false_claim(committed, "p3's command 7 is overwritten. It was never committed.").is_some()
     );
+}
+
+#[test]
+fn remedies_and_counts_of_outcomes_and_stories_hold() {
+    // A timely schedule ends this lookup at the wrong node, so it is no remedy.
+    const MISLED: &str = "#v1/chord?n=5&schedule=async&do=2:ask.0.lookup.2;7:ask.3.lookup.8&at=7";
+    // The story follows this run further than its outcome, which assumes a request.
+    const DEPOSED: &str = "#v1/raft?seed=12292544&crashes=stop.lost.kept.lost&jitter=0&storm=3\
+        &do=split.2;fire.4-1;20:crashes.stable.lost.kept.lost;40:lag.4.385&at=44";
+
+    for link in [MISLED, DEPOSED] {
+        let scenario = Link::read(link).expect("a valid link").scenario;
+        assert!(check_outcome(&scenario, &budget()).is_ok(), "{link}");
+        assert!(check_story(&scenario, &budget()).is_ok(), "{link}");
+    }
 }
