@@ -15,7 +15,7 @@
 export function smallEngineFor({ engines, overlays }, search, link) {
   const query = new URLSearchParams(search);
   // Only the full engine checks tasks. The encoded text of a task starts with "I".
-  if (query.has("exercise") || /[?&]ask=I/.test(link)) return undefined;
+  if ((query.has("exercise") && link === "") || /[?&]ask=I/.test(link)) return undefined;
   const name = query.get("lesson") ?? query.get("algorithm") ?? /^#v1\/([\w-]+)/.exec(link)?.[1] ?? link;
   // The common cases of `LinkFragment::is_large_overlay`.
   if (overlays.includes(name) && link.startsWith("#v1/") && !/[?&](n|ids|bits|joins|upkeep|at)=|[=;:]ask\./.test(link)) return "overlays";

@@ -58,8 +58,7 @@ impl Content for Entry {
 /// Returns the first fault in these files.
 pub fn algorithm_to_rust(folder: &Path, name: &str) -> Result<String, Error> {
     let listing = read::<Entry>(&folder.join("catalog.toml"))?.to_rust();
-    let path = folder.join("exercises.toml");
-    let exercises = if path.exists() { read(&path)? } else { Exercises::default() }.to_rust();
+    let exercises = Exercises::of_folder(folder)?.to_rust();
     Ok(format!(
         "AlgorithmContent {{ folder: {name:?}, listing: {listing}, exercises: {exercises} }}"
     ))

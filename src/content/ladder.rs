@@ -1,77 +1,39 @@
-//! The format of the home page's puzzles.
+//! The format of `ladders.toml`: the order of the challenges.
 
-use crate::file::{Content, Text};
-use crate::rust::{option, slice};
+use crate::file::{Content, check_names};
+use crate::rust::slice;
 use serde::Deserialize;
 
-/// The file of puzzles. It becomes a `&[Rung]`.
+/// The file of ladders. It becomes a `&[LadderSpec]`.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Ladder {
-    #[serde(rename = "rung")]
-    all: Vec<Rung>,
-}
-
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields, rename_all = "kebab-case")]
-struct Rung {
-    label: Text,
-    link: String,
-    #[serde(default)]
-    goal: Vec<Goal>,
-    #[serde(default)]
-    one_crash: bool,
-    #[serde(default)]
-    solutions: Vec<String>,
-    open: RungText,
-    solved: Option<RungText>,
-    next: Text,
-}
-
-/// The variants of `OutcomeKind` that can solve a puzzle.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "lowercase")]
-enum Goal {
-    Violated,
-    Blocked,
-    Partial,
-    Survived,
+pub struct Ladders {
+    #[serde(rename = "ladder")]
+    all: Vec<Ladder>,
 }
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct RungText {
-    title: Text,
-    accent: Text,
-    text: Text,
+struct Ladder {
+    name: String,
+    challenges: Vec<String>,
 }
 
-impl RungText {
-    fn to_rust(&self) -> String {
-        let Self { title, accent, text } = self;
-        format!("RungText {{ title: {title}, accent: {accent}, text: {text} }}")
-    }
-}
-
-impl Content for Ladder {
+impl Content for Ladders {
     fn validate(&self) -> Result<(), String> {
-        let mut puzzles = self.all.iter().filter(|rung| !rung.goal.is_empty());
-        match puzzles.find(|rung| rung.solutions.is_empty() || rung.solved.is_none()) {
-            Some(rung) => Err(format!("`{}` needs `solutions` and `solved`", rung.label.en.0)),
-            None => Ok(()),
+        check_names(self.all.iter().map(|ladder| &ladder.name))?;
+        for Ladder { name, challenges } in &self.all {
+            if challenges.is_empty() {
+                return Err(format!("the ladder `{name}` has no challenge"));
+            }
+            check_names(challenges)?;
         }
+        Ok(())
     }
 
     fn to_rust(&self) -> String {
-        slice(self.all.iter().map(|rung| {
-            let Rung { label, link, one_crash, solutions, next, .. } = rung;
-            let goal = slice(rung.goal.iter().map(|kind| format!("OutcomeKind::{kind:?}")));
-            let open = rung.open.to_rust();
-            let solved = option(rung.solved.as_ref().map(RungText::to_rust));
-            format!(
-                "Rung {{ label: {label}, link: {link:?}, goal: {goal}, needs_one_crash: {one_crash}, \
-                 solutions: &{solutions:?}, open: {open}, solved: {solved}, next: {next} }}"
-            )
+        slice(self.all.iter().map(|Ladder { name, challenges }| {
+            format!("LadderSpec {{ name: {name:?}, challenges: &{challenges:?} }}")
         }))
     }
 }

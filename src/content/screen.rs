@@ -5,11 +5,10 @@ use crate::rust::slice;
 use crate::scenarios::{Run, Settings, Stop, View, check_steps};
 use serde::Deserialize;
 
-/// A first screen. It becomes a `ScreenSpec`.
+/// A first screen. It becomes a `ScreenSpec`, which refers to the `CHALLENGES` of its folder.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Screen {
-    pub challenge: Text,
     pub pictures: Vec<View>,
     #[serde(default)]
     pub wide: bool,
@@ -18,8 +17,6 @@ pub struct Screen {
     pub opening: Opening,
     #[serde(rename = "button")]
     pub buttons: Vec<Button>,
-    #[serde(default, rename = "follow-up")]
-    pub follow_ups: Vec<Button>,
 }
 
 /// The title of the runs that satisfy a guard.
@@ -48,9 +45,11 @@ pub struct Opening {
 
 /// A named action. It becomes a `ButtonSpec`.
 #[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Button {
     pub name: String,
+    /// The name of the next button, whose place this one takes while its guard holds.
+    pub instead_of: Option<String>,
     pub label: Text,
     pub kind: Kind,
     #[serde(default, rename = "if")]
@@ -91,13 +90,18 @@ pub enum Moment {
 }
 
 impl Button {
+    fn place(&self) -> &String {
+        self.instead_of.as_ref().unwrap_or(&self.name)
+    }
+
     fn to_rust(&self) -> String {
         let Self { name, label, kind, when, .. } = self;
+        let place = self.place();
         let (guard, settings, actions) = (&self.guard.0, &self.settings.0, &self.actions.0);
         format!(
-            "ButtonSpec {{ name: {name:?}, label: {label}, kind: ActionKind::{kind:?}, \
-             guard: &{guard:?}, settings: &{settings:?}, moment: Moment::{when:?}, \
-             actions: {actions:?} }}"
+            "ButtonSpec {{ name: {name:?}, place: {place:?}, label: {label}, \
+             kind: ActionKind::{kind:?}, guard: &{guard:?}, settings: &{settings:?}, \
+             moment: Moment::{when:?}, actions: {actions:?} }}"
         )
     }
 }
@@ -111,19 +115,19 @@ impl Content for Screen {
             return Err("the last promise must have no `if`".to_owned());
         }
         let mut names = Vec::new();
-        for variants in self.buttons.chunk_by(|one, next| one.name == next.name) {
+        for variants in self.buttons.chunk_by(|one, next| one.place() == next.place()) {
             let Button { name, guard, .. } = &variants[variants.len() - 1];
             if !guard.0.is_empty() {
                 return Err(format!("the last button named `{name}` must have no `if`"));
             }
             names.push(name);
         }
-        check_names(names.into_iter().chain(self.follow_ups.iter().map(|button| &button.name)))?;
+        check_names(names)?;
         check_steps("stop", self.opening.stops.iter().map(|stop| stop.step), self.opening.until)
     }
 
     fn to_rust(&self) -> String {
-        let Self { challenge, wide, .. } = self;
+        let wide = self.wide;
         let Opening { settings, requests, until, endless, stops } = &self.opening;
         let settings = settings.0.iter().collect();
         let opening = Run { settings, interventions: &requests.0, until: *until }.to_rust();
@@ -133,11 +137,10 @@ impl Content for Screen {
             format!("Promise {{ guard: &{:?}, text: {text} }}", guard.0)
         }));
         let buttons = slice(self.buttons.iter().map(Button::to_rust));
-        let follow_ups = slice(self.follow_ups.iter().map(Button::to_rust));
         format!(
-            "ScreenSpec {{ promises: {promises}, challenge: {challenge}, pictures: {pictures}, \
+            "ScreenSpec {{ promises: {promises}, challenges: CHALLENGES, pictures: {pictures}, \
              is_wide: {wide}, opening: {opening}, is_endless: {endless}, captions: {captions}, \
-             buttons: {buttons}, follow_ups: {follow_ups} }}"
+             buttons: {buttons} }}"
         )
     }
 }

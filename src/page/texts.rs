@@ -179,3 +179,6 @@ pub fn format_character_count(language: Language, characters: usize) -> String {
 pub fn maximize_button_label(language: Language, title: &str) -> String {
     say!(language, "Maximize {title}", "最大化{title}")
 }
+
+pub const SOLVED: Phrase = phrase!("Solved.", "挑战成功。");
+pub const NOT_YET: Phrase = phrase!("Not yet.", "还没成功。");

@@ -7,7 +7,7 @@
 use crate::worker::{NOT_LINKED, Worker};
 use bivalent_wire::overlay::OverlayCommand;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Answer, Command, Request, Response, say};
+use bivalent_wire::{Answer, Command, HOME_LADDER, Request, Response, say};
 use serde::{Deserialize, Serialize};
 
 /// The state of a small engine when it meets a command that it cannot execute.
@@ -20,11 +20,14 @@ pub struct Handover {
 }
 
 impl Handover {
-    /// Returns the link that the next command opens, if it opens one. Another small engine may be
-    /// able to do that.
+    /// Returns the link or the algorithm that the next command opens, if it opens one. Another small
+    /// engine may be able to do that.
     pub fn link(&self) -> Option<&str> {
         match &self.next {
             Command::Open { link } | Command::Mend { link } => Some(link),
+            // The table of engines has the algorithms' names, and the empty one for the home page.
+            Command::Challenge { ladder, .. } if ladder == HOME_LADDER => Some(""),
+            Command::Challenge { ladder, .. } => Some(ladder),
             Command::Restore { kept } => kept.split_whitespace().find(|it| it.starts_with("#v1")),
             _ => None,
         }

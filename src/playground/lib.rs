@@ -28,7 +28,7 @@ pub use bivalent_modelcheck::{
 };
 pub use bivalent_session::{Link, LinkError, RunFileError, SavedTreeError, link_of};
 pub use course::condition::{Condition, ConditionError, ConditionFacts};
-pub use course::{exercises, lesson, task};
+pub use course::{challenge, exercises, lesson, task};
 pub use error::OpenError;
 #[cfg(feature = "cli")]
 pub use gallery::failure_tables;

@@ -1,5 +1,6 @@
 //! The public interface of a run: opening, stepping, inspecting and model checking.
 
+use crate::challenge::Challenge;
 use crate::error::OpenError;
 use bivalent_draw::Timestamps;
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
@@ -12,7 +13,7 @@ use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::diagram::trace::Trace;
 use bivalent_session::TracePart;
 use bivalent_session::outcome::RunResult;
-use bivalent_session::{Link, LoadError, OpenRun, PerformError};
+use bivalent_session::{Link, LoadError, OpenRun, PerformError, Timing};
 use bivalent_wire::ShownClocks;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::search::series::{SearchPlan, ShownFinding};
@@ -33,6 +34,7 @@ pub struct Session {
     exploration: Option<ExhaustiveSearch>,
     /// The searches behind [`Session::graph`]. `None` until its first call.
     graph: Option<Box<flp::GraphSearch>>,
+    challenge: Option<Challenge>,
 }
 
 fn session(run: Result<Box<OpenRun>, LoadError>) -> Result<Box<Session>, OpenError> {
@@ -41,6 +43,7 @@ fn session(run: Result<Box<OpenRun>, LoadError>) -> Result<Box<Session>, OpenErr
         assumed: SearchAssumptions::default(),
         exploration: None,
         graph: None,
+        challenge: None,
     }))
 }
 
@@ -198,7 +201,13 @@ impl Session {
         language: Language,
     ) -> Result<(), String> {
         self.exploration = None;
-        self.run.perform(action, rewinds).map_err(|error| match error {
+        let challenge = self.challenge().filter(|it| it.applies_to(self.run.scenario()));
+        let timing = match rewinds {
+            true if challenge.is_some_and(|it| it.spec().waits) => Timing::Forward,
+            true => Timing::Rewind,
+            false => Timing::Insert,
+        };
+        self.run.perform(action, timing).map_err(|error| match error {
             PerformError::Run(error) => self.explain(&error, language),
             PerformError::Unavailable(reason) => reason.say(language).to_owned(),
         })
@@ -272,8 +281,17 @@ impl Session {
 
     /// Opens another scenario of the same protocol as a new branch.
     pub(crate) fn fork(&mut self, scenario: Scenario) -> Result<(), RunError> {
-        self.exploration = None;
+        // A counterexample that the search has found is not the user's solution.
+        (self.exploration, self.challenge) = (None, None);
         self.run.fork(scenario)
+    }
+
+    pub(crate) fn set_challenge(&mut self, challenge: Challenge) {
+        self.challenge = Some(challenge);
+    }
+
+    pub(crate) fn challenge(&self) -> Option<&Challenge> {
+        self.challenge.as_ref()
     }
 
     /// Sets the figure. Its captions replace the notes.
@@ -318,7 +336,11 @@ impl Session {
 
     /// Returns the data that the page shows for the current step.
     pub fn view(&mut self, language: Language) -> RunView {
-        self.run.view(language)
+        let mut view = self.run.view(language);
+        if let Some(challenge) = &mut self.challenge {
+            challenge.add_to(&mut view, &self.run, language);
+        }
+        view
     }
 
     /// Returns [`Session::view`] without the outcome, which takes a look ahead.

@@ -4,8 +4,9 @@
 //! Its responses depend only on the requests, so it is tested natively. The transport (the
 //! browser's `postMessage`) lives elsewhere.
 
+use crate::challenge::Challenge;
 use crate::export::{Rasterizer, export, export_history, export_overlay, link_svg, session_svg};
-use crate::parts::OVERLAYS;
+use crate::parts::{OVERLAYS, RUNS};
 use crate::{
     Condition, Document, Link, OpenError, Session, failure_table_row, gallery, task, what_if,
 };
@@ -181,6 +182,10 @@ impl Worker {
             Command::Open { link } => self.replace_opened(Document::open(&link)),
             Command::Mend { link } => self.replace_opened(Document::mend(&link)),
             Command::Restore { kept } => self.replace_opened(Document::restore(&kept)),
+            Command::Challenge { ladder, index, link } => {
+                self.open_challenge(&ladder, index, link.as_deref())
+            }
+            Command::Solve => self.solve(),
 
             Command::Look => self.view(),
             Command::Undo => {
@@ -286,6 +291,26 @@ impl Worker {
             | Command::WhatIf(WhatIfCommand::Record { .. })
             | Command::At { .. } => Err(NOT_LINKED.to_owned()),
         }
+    }
+
+    fn open_challenge(
+        &mut self,
+        ladder: &str,
+        index: u32,
+        link: Option<&str>,
+    ) -> Result<Answer, String> {
+        let Some(challenge) = Challenge::find(ladder, index) else {
+            return Err(say!(self.language, "there is no such challenge", "没有这个挑战"));
+        };
+        self.replace_opened(RUNS.require(challenge).open(link).map(Document::Run))
+    }
+
+    fn solve(&mut self) -> Result<Answer, String> {
+        let language = self.language;
+        let Some(challenge) = self.run()?.challenge().cloned() else {
+            return Err(say!(language, "no challenge is open", "尚未打开任何挑战"));
+        };
+        self.replace_opened(Ok(Document::Run(challenge.solved(language)?)))
     }
 
     fn fork(&mut self, link: &str) -> Result<Answer, String> {

@@ -2,12 +2,15 @@
 
 use bivalent_content::cases::cases_to_rust;
 use bivalent_content::catalog::{Groups, algorithm_to_rust};
+use bivalent_content::exercises::Exercises;
+use bivalent_content::ladder::Ladders;
 use bivalent_content::scenarios::Scenarios;
 use bivalent_content::screen::Screen;
 use bivalent_content::{Content, folders_with, generate, read, translate};
 
 fn main() {
     translate::<Groups>("programs/groups.toml", "case_groups.rs");
+    translate::<Ladders>("ladders.toml", "ladders.rs");
     generate("programs", "cases.rs", cases_to_rust);
     generate("", "content.rs", |root| {
         let mut source = String::new();
@@ -16,7 +19,13 @@ fn main() {
             let scenarios = read::<Scenarios>(&folder.join("scenarios.toml"))?.to_rust();
             let algorithm = algorithm_to_rust(&folder, &format!("src/protocols/{name}"))?;
             let screen = match folder.join("screen.toml") {
-                path if path.exists() => format!("Some({})", read::<Screen>(&path)?.to_rust()),
+                path if path.exists() => {
+                    let challenges = Exercises::of_folder(&folder)?.challenges_to_rust();
+                    let screen = read::<Screen>(&path)?.to_rust();
+                    format!(
+                        "{{ const CHALLENGES: &[ChallengeSpec] = {challenges}; Some({screen}) }}"
+                    )
+                }
                 _ => "None".to_owned(),
             };
             source += &format!(

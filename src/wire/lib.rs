@@ -66,6 +66,7 @@ pub use text::notation;
 pub use text::words;
 pub use view::annotation::{ArrowLabel, BarChange, BarTone, EventLabel, LabelTone, PhaseView};
 pub use view::branches::{BranchComparison, BranchView, ComparedBranch, CounterpartRun, StepNote};
+pub use view::challenge::{ChallengeVerdict, ChallengeView, HOME_LADDER, Ladder, LadderStep};
 pub use view::curve::{Series, TimeSeriesView};
 pub use view::events::{
     EventBatch, EventMessage, EventView, MessageComplexityView, MessageMatrix, MessageMatrixCell,

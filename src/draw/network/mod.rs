@@ -56,8 +56,8 @@ pub struct StageHighlights {
     pub hovered: Option<u32>,
     /// The processes whose steps show why the highlighted property holds or is violated.
     pub witnesses: BTreeSet<u32>,
-    /// The processes and messages that a hint points to.
-    pub hinted: Vec<Selection>,
+    /// The process or message that a hint points to.
+    pub hinted: Option<Selection>,
     /// While the user draws a partition line: the processes that it cuts off.
     pub cut_off: Option<Vec<u32>>,
     /// The network link that is in the keyboard's tab order.
@@ -66,7 +66,7 @@ pub struct StageHighlights {
 
 impl StageHighlights {
     fn hints_at_process(&self, id: u32) -> bool {
-        self.hinted.contains(&Selection::Process(id))
+        self.hinted == Some(Selection::Process(id))
     }
 
     /// Returns whether a process is (selected, hovered, in `witnesses`, cut off by the partition

@@ -150,7 +150,7 @@ fn token_group(scene: &StageScene<'_>, message: &MessageView, at: Point) -> SvgE
         .with_class_if(message.held, "held")
         .with_class_if(message.is_delayed, "delayed")
         .with_class_if(
-            scene.highlights.hinted.contains(&Selection::Message(message.id.clone())),
+            scene.highlights.hinted == Some(Selection::Message(message.id.clone())),
             "hinted",
         )
         .with_class_if(message.forged, "forged")

@@ -16,6 +16,13 @@ pub fn done() -> Html {
     stroked_icon("M3.5 10.5l4.5 4.5 8.5-10")
 }
 
+/// The outline of the star of a solved challenge.
+pub const STAR: &str = "M10 2.5l2.3 4.8 5.2.7-3.8 3.6.9 5.2-4.6-2.5-4.6 2.5.9-5.2L2.5 8l5.2-.7z";
+
+pub fn star() -> Html {
+    html! { <svg class="star" viewBox="0 0 20 20" aria-hidden="true" focusable="false"><path d={STAR} /></svg> }
+}
+
 /// A padlock icon, for signed content.
 pub fn padlock() -> Html {
     stroked_icon("M5 9h10v8H5zM7 9V6a3 3 0 0 1 6 0v3M10 12v2")

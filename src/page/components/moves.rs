@@ -36,17 +36,19 @@ fn move_button(session: &SessionHandle, class: &'static str, content: Html, acti
     session_button(session, class, content, move |session| session.perform(action.clone()))
 }
 
-fn named_button(session: &SessionHandle, class: &'static str, button: &ActionButton) -> Html {
-    let content = labelled(icons::action(button.kind), &button.label);
-    move_button(session, class, content, Move::Button(button.name.clone()))
-}
-
 /// Renders the algorithm's named actions.
 pub fn named_buttons(session: &SessionHandle, view: &RunView) -> Html {
-    view.screen.buttons.iter().map(|button| named_button(session, "button move", button)).collect()
+    let state = session.state();
+    let render = |button: &ActionButton| {
+        let action = Move::Button(button.name.clone());
+        let is_hinted = state.hinted_move() == Some(&action);
+        let class = if is_hinted { "button move hinted" } else { "button move" };
+        move_button(session, class, labelled(icons::action(button.kind), &button.label), action)
+    };
+    view.screen.buttons.iter().map(render).collect()
 }
 
-/// Renders the button of an outcome: its setting or remedy, or else the next thing to try.
+/// Renders the button of an outcome: its setting or remedy, or else a way to look at it again.
 pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome) -> Html {
     const CLASS: &str = "button primary";
     let language = session.state().language;
@@ -70,7 +72,7 @@ pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome
             let undo = |session: &SessionHandle| session.execute_command(Command::Undo);
             session_button(session, CLASS, texts::UNDO_LABEL.say(language).into(), undo)
         }
-        _ => view.screen.next.iter().map(|next| named_button(session, CLASS, next)).collect(),
+        _ => Html::default(),
     }
 }
 

@@ -2,7 +2,9 @@
 
 use super::{icons, with_code};
 use crate::context::use_page_context;
+use crate::texts::{NOT_YET, SOLVED};
 use bivalent_wire::VerdictStatus;
+use bivalent_wire::words::Language;
 use yew::prelude::*;
 
 /// The colour and the default icon of a [`Sentence`].
@@ -15,6 +17,9 @@ pub enum Tone {
     Broken,
     /// A result that is neither good nor bad.
     Open,
+    /// The verdicts of a challenge or a task, which are about the user and not about a property.
+    Missed,
+    Solved,
 }
 
 impl Tone {
@@ -25,12 +30,15 @@ impl Tone {
             Self::Stuck => "is-stuck",
             Self::Broken => "is-broken",
             Self::Open => "is-open",
+            Self::Missed => "is-missed",
+            Self::Solved => "is-solved",
         }
     }
 
     fn icon(self) -> Option<Html> {
         Some(icons::verdict(match self {
             Self::Watching => return None,
+            Self::Missed | Self::Solved => return Some(icons::star()),
             Self::Survived => VerdictStatus::Holds,
             Self::Stuck => VerdictStatus::Impossible,
             Self::Broken => VerdictStatus::Violated,
@@ -46,10 +54,19 @@ pub struct SentenceProps {
     /// A letter or an icon that replaces the tone's icon.
     #[prop_or_default]
     pub mark: Option<Html>,
+    /// The answer to a challenge, before the headline.
+    #[prop_or_default]
+    pub answer: AttrValue,
     #[prop_or_default]
     pub headline: AttrValue,
+    /// True if the headline of a miss reports a failed property.
+    #[prop_or_default]
+    pub is_failure: bool,
     #[prop_or_default]
     pub text: AttrValue,
+    /// True if the text is a hint.
+    #[prop_or_default]
+    pub is_hint: bool,
     /// True if the text is a second, smaller line.
     #[prop_or_default]
     pub is_stacked: bool,
@@ -58,15 +75,30 @@ pub struct SentenceProps {
     pub children: Html,
 }
 
+impl SentenceProps {
+    /// Makes this the sentence of a win or a miss.
+    pub fn judged(self, is_solved: bool, language: Language) -> Self {
+        let (tone, answer) =
+            if is_solved { (Tone::Solved, SOLVED) } else { (Tone::Missed, NOT_YET) };
+        Self { tone, mark: None, answer: answer.say(language).into(), is_stacked: true, ..self }
+    }
+}
+
 #[component]
 pub fn Sentence(props: &SentenceProps) -> Html {
     let page = &use_page_context();
     let mark = props.mark.clone().or_else(|| props.tone.icon());
     let gap = if props.headline.is_empty() { "" } else { page.language.gap() };
+    let headline = match props.answer.is_empty() {
+        true => html! { &props.headline },
+        false => html! {
+            <>{ &props.answer }{ gap }<span class={classes!(props.is_failure.then_some("is-failing"))}>{ &props.headline }</span></>
+        },
+    };
     html! {
         <div class={classes!("sentence", props.tone.class(), props.is_stacked.then_some("is-stacked"))}>
             <span class="sentence-mark" aria-hidden="true">{ mark.unwrap_or_default() }</span>
-            <p tabindex="0"><b>{ &props.headline }</b>{ gap }<span>{ with_code(&props.text) }</span></p>
+            <p tabindex="0"><b>{ headline }</b>{ gap }<span class={classes!(props.is_hint.then_some("is-hint"))}>{ with_code(&props.text) }</span></p>
             <div class="sentence-buttons">{ props.children.clone() }</div>
         </div>
     }

@@ -104,6 +104,13 @@ pub fn load_session(key: &str) -> Option<String> {
     session_storage()?.get_item(key).ok()?
 }
 
+/// Removes `key` from this tab's `sessionStorage`, and returns its value.
+pub fn take_session(key: &str) -> Option<String> {
+    let value = load_session(key)?;
+    session_storage()?.remove_item(key).ok()?;
+    Some(value)
+}
+
 /// Writes `value` to this tab's `sessionStorage`, ignoring failure.
 pub fn save_session(key: &str, value: &str) {
     if let Some(storage) = session_storage() {

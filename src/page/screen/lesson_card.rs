@@ -2,7 +2,7 @@
 
 use super::card::{Card, VIEWS, picture, search_or};
 use super::track::{Track, play_toggle, undo_button};
-use crate::components::sentence::{Sentence, SentenceProps};
+use crate::components::sentence::{Sentence, SentenceProps, Tone};
 use crate::components::{IconButton, MoreViews, Tabs, icons, outcome_sentence};
 use crate::context::PageContext;
 use crate::course::proof_figure::{figure_caption, render_figure};
@@ -166,7 +166,13 @@ fn narrate(
     if let Some(outcome) =
         reached_outcome(view).filter(|outcome| can_judge && outcome.assumed.is_none())
     {
-        return outcome_sentence(view, outcome);
+        let sentence = outcome_sentence(view, outcome);
+        if reading.section().is_none_or(|section| section.task.is_none()) {
+            return sentence;
+        }
+        let is_failure = matches!(sentence.tone, Tone::Broken | Tone::Stuck);
+        let sentence = SentenceProps { is_failure, ..sentence };
+        return sentence.judged(reading.progress.is_solved, state.language);
     }
     let actions = view.screen.acted.iter().map(|action| action.step);
     let latest = stops.iter().copied().chain(actions).filter(|step| *step <= view.step).max();

@@ -76,7 +76,7 @@ pub fn bug_menu(page: &PageContext, close: &Callback<()>) -> Html {
         item(&bug.title, injected == Some(bug), open)
     };
     let (session, name) = (page.session.clone(), protocol(state).to_owned());
-    let remove = close.reform(move |_| session.go_to_algorithm(&name));
+    let remove = close.reform(move |_| session.go_to_free_play(&name));
     html! {
         <>
             <p>{ ABOUT_BUGS.say(page.language) }</p>

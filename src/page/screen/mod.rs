@@ -4,6 +4,7 @@
 //! parts, and an embed shows the card alone.
 
 pub mod card;
+mod challenge;
 mod header;
 mod home;
 mod lesson;

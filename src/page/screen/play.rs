@@ -1,6 +1,7 @@
-//! An algorithm's first screen, which also shows its scenarios and its bugs.
+//! An algorithm's first screen, with a challenge or in free play. It also shows scenarios and bugs.
 
 use super::card::{RunCard, sentence};
+use super::challenge::{ChallengeBar, Steps, introduction};
 use super::heading;
 use super::menus::injected_bug;
 use super::overlay;
@@ -30,6 +31,9 @@ const START_OVER: Phrase = phrase!("Start over", "从头再来");
 
 /// Returns how an unchanged run plays, with time to read: an opening in a loop, and a scenario once.
 fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
+    if state.open_challenge().is_some_and(|challenge| challenge.waits) {
+        return introduction(state);
+    }
     let view = state.run_view().filter(|view| view.outcome.is_none() && !view.script.is_changed)?;
     // An opening that never ends has no length, but its captions need their pauses too.
     let to = Some(view.script.length).filter(|length| *length > 0);
@@ -51,20 +55,27 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
     let Some(view) = state.run_view() else { return Html::default() };
     let is_game = view.opens.0 == ViewKind::Game;
     let captions = stop_captions(view);
+    let challenge = state.open_challenge().map(|challenge| challenge.index as usize);
     let (restarting, opening) = (session.clone(), view.screen.opening.clone());
+    let start_over = move |()| match challenge {
+        Some(index) => restarting.go_to_challenge(index),
+        None => restarting.navigate_to(&opening, !is_game),
+    };
     let track = html! {
         <>
             { play_button(&playback, language) }
             { run_track(session, view, 0..=last_step(view), &captions) }
             { undo_button(session, view, language) }
-            <IconButton icon={icons::skip_to_start()} label={START_OVER.say(language)} worded=true
-                onclick={move |()| restarting.navigate_to(&opening, !is_game)} />
+            <IconButton icon={icons::skip_to_start()} label={START_OVER.say(language)} worded=true onclick={start_over} />
         </>
     };
-    let sentence = sentence(session, view, &captions, true);
+    let sentence = match challenge {
+        Some(_) => html! { <ChallengeBar state={state.clone()} /> },
+        None => sentence(session, view, &captions, true),
+    };
     html! {
         <main class="screen">
-            { title(page, state, view) }
+            <div class="screen-head">{ title(page, state, view) }<Steps state={state.clone()} /></div>
             <RunCard state={state.clone()} view={view.clone()} pictures={overlay::pictures(view, *shows_tables, is_narrow)} {sentence} {track} />
             if is_game {
                 { game_actions(page, state, view, Html::default()) }
@@ -76,9 +87,12 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
     }
 }
 
-/// Renders the injected bug, else the scenario's title, else the algorithm's challenge.
+/// Renders the challenge, else the injected bug, else the scenario's title, else the promise.
 pub(super) fn title(page: &PageContext, state: &PageState, view: &RunView) -> Html {
     let (language, screen, algorithm) = (page.language, &view.screen, &view.algorithm);
+    if let Some(challenge) = state.open_challenge() {
+        return heading(&challenge.premise, &challenge.title, language);
+    }
     if let Some(first) = view.broken_rules.first() {
         let with_bug = say!(language, "{algorithm} with a bug:", "有缺陷的{algorithm}：");
         let bug = injected_bug(page, state).map_or(&first.title, |bug| &bug.title);
@@ -88,7 +102,7 @@ pub(super) fn title(page: &PageContext, state: &PageState, view: &RunView) -> Ht
     match state.figure.alternative() {
         Some(alternative) => heading(&alternative.what_if.question, "", language),
         None if is_scenario || screen.promise.is_empty() => heading(&view.title, "", language),
-        None => heading(&screen.promise, &screen.challenge, language),
+        None => heading(&screen.promise, "", language),
     }
 }
 

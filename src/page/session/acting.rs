@@ -2,7 +2,8 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::{PageAction, SelectionAction};
+use crate::state::outcome::verdict;
+use crate::state::{ChallengeAction, PageAction, SelectionAction};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::intervention::{Action, ProcessId, format_actions};
 use bivalent_wire::{Answer, Command, Move};
@@ -46,7 +47,11 @@ impl SessionHandle {
             }
             session.dispatch(PageAction::Search(None));
             session.dispatch(SelectionAction::SetHighlight(None));
-            session.dispatch(SelectionAction::Hint(Vec::new()));
+            if let Answer::View(view) = answer
+                && let Some(verdict) = verdict(view)
+            {
+                session.dispatch(ChallengeAction::Act { misses: !verdict.is_solved });
+            }
             session.player.borrow_mut().expect_outcome();
         });
     }

@@ -19,6 +19,8 @@ const URL_DEBOUNCE_MS: i32 = 300;
 /// The query parameters that name a lesson and the page within it.
 const LESSON: &str = "lesson";
 const BEAT: &str = "beat";
+/// The query parameter that names a challenge, or a list of exercises.
+pub(super) const EXERCISE: &str = "exercise";
 /// The query parameter that names a tab of the side panel.
 const TAB: &str = "tab";
 const TAB_NAMES: [(SideTab, &str); 5] = [
@@ -40,7 +42,7 @@ const SEARCH: &str = "search";
 const NO_LESSON: [(&str, Option<&str>); 8] = [
     (LESSON, None),
     (BEAT, None),
-    ("exercise", None),
+    (EXERCISE, None),
     ("title", None),
     (ALGORITHM, None),
     (TAB, None),
@@ -106,6 +108,10 @@ impl SessionHandle {
         if self.client.borrow().is_opening_document() {
             return;
         }
+        // A challenge opens with one attempt, and not with its branches.
+        if state.open_challenge().is_some() {
+            return self.replace_address(link);
+        }
         // While a lesson is open, the URL stays that of the lesson.
         if state.course.open_lesson.is_none() && !self.is_address_current(link) {
             self.replace_address(link);
@@ -117,7 +123,8 @@ impl SessionHandle {
     /// because `write_tab_address` does nothing while a run opens.
     fn is_address_current(&self, link: &str) -> bool {
         let addressed = browser::query_parameter(TAB);
-        link == browser::url_fragment() && addressed.as_deref() == self.tab_name()
+        let is_free_play = browser::query_parameter(EXERCISE).is_none();
+        link == browser::url_fragment() && addressed.as_deref() == self.tab_name() && is_free_play
     }
 
     /// Returns the name of the selected tab, or `None` if the address opens the same without it.
@@ -132,9 +139,16 @@ impl SessionHandle {
         named.filter(|_| !is_implied && !state.is_simple()).map(|(_, name)| *name)
     }
 
-    /// Writes `fragment` to the address bar, with the query that selects the tab.
+    /// Writes `fragment` to the address bar, with the query that selects the tab or the challenge.
     fn replace_address(&self, fragment: &str) {
+        let state = self.state();
+        let challenge = state.open_challenge();
+        // Until the visitor acts, the name says it all.
+        let is_untouched = challenge.is_some_and(|challenge| challenge.verdict.is_none());
+        let fragment = if is_untouched { "" } else { fragment };
+
         let mut changes = NO_LESSON;
+        changes[2] = (EXERCISE, challenge.map(|challenge| challenge.name.as_str()));
         changes[5] = (TAB, self.tab_name());
         browser::replace_url(
             &browser::url_with_changes(&changes, fragment),
@@ -309,6 +323,20 @@ impl SessionHandle {
         self.remember_fragment();
     }
 
+    /// Writes the address of a challenge that is about to be opened.
+    pub(super) fn replace_challenge_address(&self, name: &str) {
+        self.next_write();
+        let mut changes = NO_LESSON;
+        changes[2] = (EXERCISE, Some(name));
+        browser::replace_url(&browser::url_with_changes(&changes, ""), self.address.entry.get());
+        self.remember_fragment();
+    }
+
+    /// Returns the address that opens a challenge, with the link of an attempt unless that is empty.
+    pub fn challenge_address(name: &str, link: &str) -> String {
+        format!("{}?{EXERCISE}={name}{link}", browser::page_url())
+    }
+
     /// Sets a query parameter in the URL.
     pub(super) fn set_query_parameter(&self, name: &str, value: &str) {
         let address = browser::url_with_changes(&[(name, Some(value))], &browser::url_fragment());
@@ -376,8 +404,14 @@ impl SessionHandle {
         let fragment = browser::url_fragment();
         let is_story =
             state.figure.is_story || self.address.has_left_story.get() && self.is_arrival();
+        // Challenges share their fragments with each other, with free play and with the home page.
+        let leaves_challenge = state.open_challenge().is_some() && !state.navigation.is_home;
+        let names_exercise = browser::query_parameter(EXERCISE).is_some();
+        let enters_challenge = names_exercise && state.course.open_question.is_none();
         if state.course.open_lesson.is_none()
             && !is_story
+            && !leaves_challenge
+            && !enters_challenge
             && fragment == *self.address.written.borrow()
         {
             self.set_home(fragment.is_empty());

@@ -7,7 +7,7 @@ use crate::state::{CourseAction, IdentityRc, LayoutAction, NavigationAction, Pag
 use crate::texts;
 use bivalent_wire::catalog::Catalog;
 use bivalent_wire::words::{Language, Phrase, clip};
-use bivalent_wire::{Answer, Command, Gallery, phrase, say, unpack};
+use bivalent_wire::{Answer, Command, Gallery, Ladder, has_graph, phrase, say, unpack};
 use serde::de::DeserializeOwned;
 
 pub const CATALOG_UNAVAILABLE: Phrase = phrase!(
@@ -38,7 +38,10 @@ pub fn fetch_data<T: DeserializeOwned>(
     browser::fetch(&format!("lessons/{name}.{variant}.bin?{version}"), then);
 }
 
-type CatalogCallback = Box<dyn FnOnce(&SessionHandle, Option<&Catalog>)>;
+/// A function that opens an algorithm, given the link of its free play and its challenges.
+type OpenAlgorithm = fn(&SessionHandle, &str, Option<&Ladder>);
+
+pub(super) type CatalogCallback = Box<dyn FnOnce(&SessionHandle, Option<&Catalog>)>;
 
 impl SessionHandle {
     /// Loads the catalog into the page's state, unless the page is embedded.
@@ -70,7 +73,7 @@ impl SessionHandle {
         });
     }
 
-    fn with_catalog(&self, then: CatalogCallback) {
+    pub(super) fn with_catalog(&self, then: CatalogCallback) {
         let state = self.state();
         match &state.navigation.catalog {
             Some(catalog) => then(self, Some(catalog)),
@@ -80,31 +83,66 @@ impl SessionHandle {
 
     /// Opens the page of an algorithm, given any of its names, in a new history entry.
     pub fn go_to_algorithm(&self, name: &str) {
-        self.find_algorithm(name, |session, link| {
-            browser::close_open_dialog();
-            session.dispatch(LayoutAction::Close);
-            session.navigate_to(link, false);
-            session.dispatch(NavigationAction::ShowPreferred);
-        });
+        self.find_algorithm(name, |session, link, ladder| session.go_to_page(link, ladder));
+    }
+
+    /// Like [`Self::go_to_algorithm`], without a challenge.
+    pub fn go_to_free_play(&self, name: &str) {
+        self.find_algorithm(name, |session, link, _| session.go_to_page(link, None));
+    }
+
+    fn go_to_page(&self, link: &str, ladder: Option<&Ladder>) {
+        browser::close_open_dialog();
+        self.dispatch(LayoutAction::Close);
+        match ladder {
+            Some(ladder) => {
+                self.push_run("");
+                self.open_ladder(ladder);
+            }
+            None => {
+                let opened_before = self.opened_count();
+                self.navigate_to(link, false);
+                self.dispatch(NavigationAction::ShowPreferred);
+                self.play_opening(opened_before);
+            }
+        }
     }
 
     /// Opens the page of the algorithm that the address names, and corrects the address.
     pub(super) fn open_algorithm(&self, name: &str) {
-        self.find_algorithm(name, |session, link| {
+        self.find_algorithm(name, |session, link, ladder| {
             if let Some((toast, _)) = session.state().toast {
                 session.dispatch(PageAction::DismissToast(toast));
             }
+            if let Some(ladder) = ladder.filter(|_| !session.address_names_a_view()) {
+                return session.open_ladder(ladder);
+            }
+            let opened_before = session.opened_count();
             session.replace_algorithm_address(link);
             session.open_scenario_url(link, false);
+            session.play_opening(opened_before);
         });
     }
 
-    /// Passes the link of an algorithm's page to `open`, and then plays the run.
-    fn find_algorithm(&self, name: &str, open: fn(&SessionHandle, &str)) {
+    /// Plays the run that is being opened, unless that fails.
+    fn play_opening(&self, opened_before: u32) {
+        let player = self.clone();
+        // The worker answers in order, so the run is open when this answer arrives.
+        self.send_request_then(Command::Look, move |answer| {
+            let Answer::View(view) = answer else { return };
+            let can_play = !view.quiescent && !view.by_hand && !has_graph(view.scenario.as_deref());
+            let is_open = player.opened_count() > opened_before;
+            if is_open && can_play && !browser::prefers_reduced_motion() {
+                browser::next_frame(move |_| player.play());
+            }
+        });
+    }
+
+    fn find_algorithm(&self, name: &str, open: OpenAlgorithm) {
         self.with_catalog(Self::algorithm_opener(name.to_owned(), open));
     }
 
-    fn algorithm_opener(name: String, open: fn(&SessionHandle, &str)) -> CatalogCallback {
+    fn algorithm_opener(name: String, open: OpenAlgorithm) -> CatalogCallback {
         Box::new(move |session, catalog| {
             let language = session.state().language;
             let Some(catalog) = catalog else {
@@ -125,18 +163,9 @@ impl SessionHandle {
             if algorithm.name == OWN_PROTOCOL {
                 session.editing.next_opening.set(OpeningReason::OwnProgram);
             }
-            let opened_before = session.opened_count();
-            open(session, &algorithm.link);
-            let player = session.clone();
-            // The worker answers in order, so the run is open when this answer arrives.
-            session.send_request_then(Command::Look, move |answer| {
-                let can_play =
-                    matches!(answer, Answer::View(view) if !view.quiescent && !view.by_hand && !bivalent_wire::has_graph(view.scenario.as_deref()));
-                let is_open = player.opened_count() > opened_before;
-                if is_open && can_play && !browser::prefers_reduced_motion() {
-                    browser::next_frame(move |_| player.play());
-                }
-            });
+            // The workbench has no challenges.
+            let is_simple = !session.state().navigation.prefers_workbench;
+            open(session, &algorithm.link, catalog.ladder(&algorithm.name).filter(|_| is_simple));
         })
     }
 

@@ -1,6 +1,7 @@
 //! Loads lessons, navigates between their sections and saves the user's progress.
 
 use super::SessionHandle;
+use super::address::EXERCISE;
 use super::catalog::{ALGORITHM, bare_name, fetch_data};
 use crate::platform::browser;
 use crate::state::worksheet::import_legacy_progress;
@@ -171,7 +172,7 @@ pub fn go_to_exercise(session: &SessionHandle, name: &str) {
 
 /// Returns the comma-separated exercise names in the URL, unless the URL also has a fragment.
 pub fn exercises_from_url() -> Option<String> {
-    let names = browser::query_parameter("exercise")?;
+    let names = browser::query_parameter(EXERCISE)?;
     (browser::url_fragment().len() <= 1).then_some(names)
 }
 

@@ -7,6 +7,7 @@ mod acting;
 mod address;
 mod api;
 pub mod catalog;
+mod challenge;
 pub mod clicker;
 mod editing;
 pub mod import;

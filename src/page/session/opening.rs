@@ -1,6 +1,7 @@
 //! Opens runs from URLs, browser storage and files, falls back to the default run, and restarts a
 //! failed worker.
 
+use super::address::EXERCISE;
 use super::catalog::{ALGORITHM, bare_name};
 use super::editing::{OWN_PROTOCOL, OpeningReason};
 use super::{SessionHandle, api, lesson};
@@ -59,9 +60,23 @@ impl SessionHandle {
         self.open_fragment(fragment);
     }
 
+    /// Opens the challenge that the URL names, or else what its fragment describes.
+    pub(super) fn open_fragment(&self, fragment: String) {
+        let Some(name) = browser::query_parameter(EXERCISE).filter(|_| !browser::is_embedded())
+        else {
+            return self.open_run_or_exercises(fragment);
+        };
+        self.with_catalog(Box::new(move |session, catalog| {
+            match catalog.and_then(|catalog| catalog.challenge(&name)) {
+                Some((ladder, index)) => session.open_addressed_challenge(ladder, index, fragment),
+                None => session.open_run_or_exercises(fragment),
+            }
+        }));
+    }
+
     /// Opens the run encoded in the URL fragment, with its saved branches if there are any. Without
     /// a fragment, opens the exercises named in the URL, or else the default run.
-    pub(super) fn open_fragment(&self, fragment: String) {
+    fn open_run_or_exercises(&self, fragment: String) {
         if let Some(names) = lesson::exercises_from_url() {
             return lesson::open_exercises(self, &names, |_| {});
         }
@@ -87,7 +102,7 @@ impl SessionHandle {
     /// Closes the open dialog and opens the default run.
     pub fn go_home(&self) {
         self.dispatch(LayoutAction::Close);
-        self.dispatch(NavigationAction::Rung(0));
+        self.forget_home_challenge();
         self.dispatch(NavigationAction::ShowPreferred);
         self.navigate_to(DEFAULT_SCENARIO_URL, false);
     }
@@ -114,7 +129,7 @@ impl SessionHandle {
         self.show_addressed_tab();
     }
 
-    fn leave_lesson(&self) {
+    pub(super) fn leave_lesson(&self) {
         if self.state().course.open_lesson.is_some() {
             self.dispatch(CourseAction::SetLesson(None));
         }
@@ -330,7 +345,7 @@ impl SessionHandle {
     /// Opens the home page, or else the gallery's first scenario.
     fn open_default_run(&self) {
         if self.can_show_home() {
-            return self.open_rung(self.state().navigation.rung);
+            return self.open_home();
         }
         let (session, link) = (self.clone(), DEFAULT_SCENARIO_URL.to_owned());
         self.send_request_then(Command::Open { link }, move |answer| {

@@ -3,7 +3,7 @@
 use super::SessionHandle;
 use crate::platform::browser;
 use crate::platform::client::PendingRequest;
-use crate::state::outcome::reached_outcome;
+use crate::state::outcome::{halting_step, reached_outcome, verdict};
 use crate::state::pacing::{Destination, OUTCOME_MS, PLAY_TO_MS, PacingDecision, Playback};
 use crate::state::{
     PageAction, PageState, PlaybackAction, PropertyHighlight, Selection, SelectionAction,
@@ -35,13 +35,14 @@ fn has_running_lookup(view: &RunView) -> bool {
     lookup.is_some_and(|lookup| lookup.status == LookupStatus::Running)
 }
 
-/// True if the protocol never ends, and has got over the user's last action.
+/// True if the protocol never ends, and has got over the user's last action. A win stays in view.
 fn keeps_running(view: &RunView) -> bool {
     let has_survived =
         |outcome: &Outcome| matches!(outcome.kind, OutcomeKind::Survived | OutcomeKind::Unchanged);
     view.screen.is_endless
         && view.script.is_changed
         && reached_outcome(view).is_some_and(has_survived)
+        && !verdict(view).is_some_and(|verdict| verdict.is_solved)
 }
 
 /// True if the goal of the open exercise is the violation of a property that still holds.
@@ -178,8 +179,8 @@ impl SessionHandle {
                 && state.is_simple()
                 && player.figure_end.is_none()
                 && (view.script.is_changed || !browser::is_embedded());
-            let outcome = view.outcome.as_ref().map(|outcome| outcome.step);
-            let ahead = outcome.filter(|end| is_open_ended && *end > step.unwrap_or(view.step));
+            let ahead =
+                halting_step(&view).filter(|end| is_open_ended && *end > step.unwrap_or(view.step));
             player.stop_at = player.stop_at.or(ahead);
             let within_ms =
                 if std::mem::take(&mut player.expects_outcome) { OUTCOME_MS } else { PLAY_TO_MS };
@@ -345,7 +346,7 @@ impl SessionHandle {
     /// Plays from an action to its outcome. An action that only changed a setting has none.
     fn play_to_outcome(&self, view: &RunView) {
         self.pause();
-        let end = view.outcome.as_ref().map_or(view.script.length, |outcome| outcome.step);
+        let end = halting_step(view).unwrap_or(view.script.length);
         if end > view.step {
             self.play_to(end);
         } else if (view.outcome.is_none() || keeps_running(view))

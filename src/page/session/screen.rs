@@ -1,12 +1,11 @@
-//! Switches between the simple screen and the workbench, and opens the home page's puzzles.
+//! Switches between the simple screen and the workbench.
 
 use super::{SessionHandle, lesson};
 use crate::platform::browser;
-use crate::state::ladder::RUNGS;
-use crate::state::{LayoutAction, NavigationAction, RUNG_KEY, SCREEN_KEY, WORKBENCH};
+use crate::state::{LayoutAction, NavigationAction, SCREEN_KEY, WORKBENCH};
+use bivalent_wire::RunView;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::{Command, RunView};
 
 /// True if the run's link sets something that only the workbench shows.
 pub(super) fn asks_for_workbench(view: &RunView) -> bool {
@@ -37,19 +36,5 @@ impl SessionHandle {
             false => lesson::return_to_lesson(self),
         }
         browser::focus_when_rendered(".screen-switch");
-    }
-
-    /// Opens a rung of the home page's ladder.
-    pub fn open_rung(&self, index: usize) {
-        let rung = &RUNGS[index];
-        browser::save_session(RUNG_KEY, &index.to_string());
-        self.leave_run(rung.goal.is_empty() && !browser::prefers_reduced_motion());
-        let session = self.clone();
-        self.send_request_then(Command::Open { link: rung.link.to_owned() }, move |answer| {
-            if matches!(answer, bivalent_wire::Answer::View(_)) {
-                session.dispatch(NavigationAction::Rung(index));
-            }
-            session.update_home(answer, true);
-        });
     }
 }

@@ -21,7 +21,7 @@ use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::session::SessionHandle;
 use crate::session::import::{self, TYPED_KEY};
-use crate::state::outcome::{ends_counterexample, opens_as_story};
+use crate::state::outcome::{ends_counterexample, opens_as_story, verdict};
 use crate::state::{Dialog, IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::figure::Figure;
@@ -38,6 +38,12 @@ const ABOUT: Phrase = phrase!(
 const ABOUT_STORY: Phrase = phrase!(
     "This link opens as a story: a title, the whole picture and its captions.",
     "这个链接会以图文讲解的形式打开：标题、完整的图和说明文字。"
+);
+const ABOUT_CHALLENGE: Phrase =
+    phrase!("This link sets the same challenge.", "打开这个链接的人会遇到同一个挑战。");
+const ABOUT_WIN: Phrase = phrase!(
+    "This link replays the win, and then invites its reader to try.",
+    "这个链接会先重放获胜的过程，再邀请对方自己试试。"
 );
 const READABLE: Phrase = phrase!("Readable", "可读");
 const PACKED: Phrase = phrase!("Packed", "压缩");
@@ -107,6 +113,7 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
     };
     html! {
         <div class="share">
+            { given.run.as_ref().and_then(|view| challenge_link(view, language)) }
             <ShareLink given={given.clone()} />
             <p class="share-figure">
                 <button type="button" class="button what-if" onclick={compose}>{ FIGURE_TITLE.say(language) }{ icons::step_forward() }</button>
@@ -120,6 +127,21 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
             <Collapsible title={OPEN.say(language)}><OpenFileForm /></Collapsible>
         </div>
     }
+}
+
+/// Renders the link that sets the run's challenge. After a win, it shows that win first.
+fn challenge_link(view: &RunView, language: Language) -> Option<Html> {
+    let challenge = view.challenge.as_ref()?;
+    let is_win = verdict(view).is_some_and(|verdict| verdict.is_solved);
+    let (about, link) = if is_win { (ABOUT_WIN, &*view.link) } else { (ABOUT_CHALLENGE, "") };
+
+    let address = SessionHandle::challenge_address(&challenge.name, link);
+    Some(html! {
+        <section class="share-challenge">
+            <p>{ about.say(language) }</p>
+            <LinkField title={challenge.title.clone()} {address} />
+        </section>
+    })
 }
 
 #[derive(PartialEq, Properties)]

@@ -1,6 +1,7 @@
 //! The page's state and its reducer: the latest data from the engine, and the user's selection,
 //! layout and settings.
 
+mod challenge;
 mod course;
 mod document;
 pub mod drafts;
@@ -8,7 +9,6 @@ pub mod event_log;
 mod figure;
 mod focus;
 mod game;
-pub mod ladder;
 mod layout;
 mod navigation;
 pub mod outcome;
@@ -23,12 +23,13 @@ mod search;
 mod selection;
 pub mod worksheet;
 
+pub use self::challenge::{ChallengeAction, ChallengeStage, ChallengeState};
 pub use self::course::{CourseAction, CourseState};
 pub use self::document::Document;
 pub use self::figure::{FigureAction, FigureState, Recording, Version};
 pub use self::game::{GameAction, GameState};
 pub use self::layout::{Dialog, LayoutAction, LayoutState, Pane, SideTab};
-pub use self::navigation::{NavigationAction, NavigationState, RUNG_KEY, SCREEN_KEY, WORKBENCH};
+pub use self::navigation::{NavigationAction, NavigationState, SCREEN_KEY, WORKBENCH};
 use self::overlay::OverlayState;
 pub use self::panes::tab_title;
 pub use self::playback::{PlaybackAction, PlaybackState};
@@ -81,6 +82,7 @@ pub struct PageState {
     pub selection: SelectionState,
     pub playback: PlaybackState,
     pub course: CourseState,
+    pub challenge: ChallengeState,
     pub game: GameState,
     pub figure: FigureState,
     pub navigation: NavigationState,
@@ -114,6 +116,7 @@ pub enum PageAction {
     Selection(SelectionAction),
     Playback(PlaybackAction),
     Course(CourseAction),
+    Challenge(ChallengeAction),
     Game(GameAction),
     Figure(FigureAction),
     /// Sets a new view of the run, and applies the changes to its event log.
@@ -198,6 +201,7 @@ impl PageState {
             selection: SelectionState::default(),
             playback: PlaybackState::default(),
             course: CourseState::from_url(),
+            challenge: ChallengeState::load(),
             game: GameState::default(),
             figure: FigureState::default(),
             navigation: NavigationState::new(),
@@ -426,7 +430,13 @@ impl Reducible for PageState {
             }
             PageAction::AddRefusals(answers) => state.refusals.extend(answers),
             PageAction::Figure(action) => state.figure.apply(action),
-            PageAction::Game(action) => state.game.apply(action),
+            PageAction::Challenge(action) => state.challenge.apply(action),
+            PageAction::Game(action) => {
+                if matches!(action, GameAction::PlayProof(true)) {
+                    state.challenge.stage = ChallengeStage::Demonstration;
+                }
+                state.game.apply(action);
+            }
             PageAction::Matrix(matrix) => state.matrix = Some(IdentityRc::new(matrix)),
             PageAction::Search(search) => {
                 if search.is_none()

@@ -1,7 +1,6 @@
 //! The catalog, and the screen that is shown: the home page, the simple screen or the workbench.
 
 use super::PageState;
-use super::ladder::RUNGS;
 use crate::platform::browser;
 use bivalent_wire::catalog::Catalog;
 use bivalent_wire::{IdentityRc, RunView, has_graph};
@@ -9,9 +8,6 @@ use bivalent_wire::{IdentityRc, RunView, has_graph};
 /// The key in local storage of the screen that the user has chosen, and its only value.
 pub const SCREEN_KEY: &str = "bivalent.screen";
 pub const WORKBENCH: &str = "workbench";
-
-/// The key in session storage of the home page's open rung.
-pub const RUNG_KEY: &str = "bivalent.rung";
 
 /// The maximum number of processes on the simple screen, except in an overlay or a story.
 const MAX_SIMPLE_PROCESSES: usize = 9;
@@ -22,10 +18,8 @@ pub struct NavigationState {
     pub catalog: Option<IdentityRc<Catalog>>,
     /// True if the last attempt to load the catalog failed.
     pub is_catalog_unavailable: bool,
-    /// True if the open run is the home page's puzzle.
+    /// True if the open run is the home page's.
     pub is_home: bool,
-    /// The index of the home page's puzzle.
-    pub rung: usize,
     /// True if runs open in the workbench, even those that fit the simple screen.
     pub is_workbench: bool,
     /// True if the user has chosen the workbench for later visits too.
@@ -36,7 +30,6 @@ pub struct NavigationState {
 pub enum NavigationAction {
     CatalogUnavailable(bool),
     SetHome(bool),
-    Rung(usize),
     /// Shows the workbench or the simple screen, whatever the user prefers.
     ShowWorkbench(bool),
     /// Shows the screen that the user prefers.
@@ -47,12 +40,10 @@ pub enum NavigationAction {
 impl NavigationState {
     pub(super) fn new() -> Self {
         let prefers_workbench = browser::load_local(SCREEN_KEY).as_deref() == Some(WORKBENCH);
-        let rung = browser::load_session(RUNG_KEY).and_then(|index| index.parse().ok());
         Self {
             catalog: None,
             is_catalog_unavailable: false,
             is_home: false,
-            rung: rung.filter(|index| *index < RUNGS.len()).unwrap_or(0),
             is_workbench: prefers_workbench,
             prefers_workbench,
             is_embedded: browser::is_embedded(),
@@ -63,7 +54,6 @@ impl NavigationState {
         match action {
             NavigationAction::CatalogUnavailable(is) => self.is_catalog_unavailable = is,
             NavigationAction::SetHome(is) => self.is_home = is && !self.is_embedded,
-            NavigationAction::Rung(index) => self.rung = index,
             NavigationAction::ShowWorkbench(is) => self.is_workbench = is,
             NavigationAction::ShowPreferred => self.is_workbench = self.prefers_workbench,
             NavigationAction::ChooseWorkbench(is) => {

@@ -1,10 +1,21 @@
 //! Reads from a view how its run has turned out. It uses no browser APIs.
 
-use bivalent_wire::{Outcome, PropertyStatus, RunView, Story, VerdictStatus};
+use bivalent_wire::{ChallengeVerdict, Outcome, PropertyStatus, RunView, Story, VerdictStatus};
 
 /// Returns the outcome of the last action, once the run has reached it.
 pub fn reached_outcome(view: &RunView) -> Option<&Outcome> {
     view.outcome.as_ref().filter(|outcome| outcome.step <= view.step)
+}
+
+/// Returns the verdict of the run's challenge, which may lie ahead.
+pub fn verdict(view: &RunView) -> Option<&ChallengeVerdict> {
+    view.challenge.as_ref()?.verdict.as_ref()
+}
+
+/// Returns the step at which playback halts after an action. A win may come before the outcome.
+pub fn halting_step(view: &RunView) -> Option<u32> {
+    let outcome = view.outcome.as_ref()?;
+    Some(verdict(view).map_or(outcome.step, |verdict| verdict.step))
 }
 
 /// Returns the property that the engine reports as failed.

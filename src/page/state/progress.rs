@@ -1,12 +1,15 @@
-//! A student's work in `localStorage`: one solution and one program draft per task.
+//! A student's work in `localStorage`: one solution and one program draft per task, and the
+//! names of the solved challenges.
 //!
-//! Each entry has its own key, so tabs never overwrite each other's solutions. What cannot be stored is held in
+//! Each task has its own keys, so tabs never overwrite each other's solutions. What cannot be stored is held in
 //! memory until the page is closed.
 
 use crate::platform::browser;
 use bivalent_wire::{ExerciseView, Question};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+
+const CHALLENGES_KEY: &str = "bivalent.challenges";
 
 thread_local! {
     /// Entries that the browser refused to store.
@@ -86,6 +89,20 @@ pub fn is_exercise_done(exercise: &ExerciseView) -> bool {
     let has = |kind: &str, link: &str| load(&format!("bivalent.{kind}.{link}")).is_some();
     let mut links = last_opened.into_iter().chain([fnv1a_hex(&exercise.link)]);
     links.any(|link| has("done", &link) || has("solution", &link))
+}
+
+pub(super) fn solved_challenges() -> BTreeSet<String> {
+    load(CHALLENGES_KEY).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
+}
+
+/// Stores a solved challenge, and returns all of them, including those of other tabs.
+pub(super) fn add_solved_challenge(name: String) -> BTreeSet<String> {
+    let mut solved = solved_challenges();
+    solved.insert(name);
+
+    let names: Vec<&str> = solved.iter().map(String::as_str).collect();
+    save(CHALLENGES_KEY, &names.join(" "));
+    solved
 }
 
 /// Retries failed writes, and returns true if all of the student's work is stored and

@@ -26,8 +26,6 @@ pub struct SelectionState {
     pub hovered_step: Option<u32>,
     /// The property whose supporting events are highlighted.
     pub highlight: Option<PropertyHighlight>,
-    /// The processes and messages that a hint points at.
-    pub hinted: Vec<Selection>,
 }
 
 /// A change of the [`SelectionState`].
@@ -49,7 +47,6 @@ pub enum SelectionAction {
     ToggleHighlight(PropertyHighlight),
     /// Sets or clears the highlighted property.
     SetHighlight(Option<PropertyHighlight>),
-    Hint(Vec<Selection>),
 }
 
 impl SelectionState {
@@ -66,7 +63,6 @@ impl SelectionState {
             SelectionAction::HoverStep(step) => self.hovered_step = step,
             SelectionAction::ToggleHighlight(highlight) => self.toggle_highlight(highlight),
             SelectionAction::SetHighlight(highlight) => self.highlight = highlight,
-            SelectionAction::Hint(hinted) => self.hinted = hinted,
         }
     }
 

@@ -1,7 +1,6 @@
-//! Tests the home page's puzzles, and the time to an outcome, against the real worker.
+//! Tests the time to an outcome against the real worker.
 
 use super::playback::{FRAME_MS, ask, open};
-use crate::state::ladder::RUNGS;
 use crate::state::pacing::{Destination, NORMAL_SPEED_INDEX, OUTCOME_MS, PacingDecision, Playback};
 use bivalent_playground::worker::Worker;
 use bivalent_wire::{Answer, Command, Move, RunView};
@@ -13,13 +12,8 @@ fn view_after(worker: &mut Worker, command: Command) -> RunView {
     }
 }
 
-/// A run at the outcome of an action.
-struct Played {
-    view: RunView,
-    milliseconds: u32,
-}
-
-fn play_to_outcome(link: &str, act: &str) -> Played {
+/// Returns the milliseconds for which an action plays until its outcome.
+fn play_to_outcome(link: &str, act: &str) -> u32 {
     let worker = &mut Worker::default();
     open(worker, link);
     let action = Move::Gesture(act.to_owned());
@@ -40,25 +34,7 @@ fn play_to_outcome(link: &str, act: &str) -> Played {
         }
         milliseconds += FRAME_MS;
     }
-    Played { view, milliseconds }
-}
-
-#[test]
-fn hinted_actions_solve_their_rungs() {
-    for rung in RUNGS {
-        for solution in rung.solutions {
-            let view = play_to_outcome(rung.link, solution).view;
-            assert!(rung.is_solved_by(&view), "{} with {solution}: {:?}", rung.link, view.outcome);
-        }
-    }
-}
-
-#[test]
-fn other_crashes_leave_rungs_unsolved() {
-    for (index, act) in [(1, "crash.0"), (3, "crash.0"), (3, "crash.1")] {
-        let rung = &RUNGS[index];
-        assert!(!rung.is_solved_by(&play_to_outcome(rung.link, act).view), "{index}: {act}");
-    }
+    milliseconds
 }
 
 #[test]
@@ -70,7 +46,7 @@ fn outcome_is_reached_within_five_seconds() {
         ("#v1/paxos", "crash.2;crash.3;crash.4"),
         ("#v1/commit?n=3&at=2", "crash.0"),
     ] {
-        let milliseconds = play_to_outcome(link, act).milliseconds;
+        let milliseconds = play_to_outcome(link, act);
         assert!(milliseconds <= 5000, "{link} with {act}: {milliseconds} ms");
     }
 }

@@ -1,5 +1,6 @@
-//! Teaching material: lessons, exercises, tasks and the conditions that grade them.
+//! Teaching material: lessons, exercises, challenges, tasks and the conditions that grade them.
 
+pub mod challenge;
 pub mod condition;
 pub mod exercises;
 pub mod lesson;

@@ -7,6 +7,7 @@ use crate::Document;
 use crate::exercises::exercises;
 use bivalent_draw::sentence_case;
 use bivalent_protocols::AnyProtocol;
+use bivalent_protocols::shared::challenge::LADDERS;
 use bivalent_protocols::shared::content::{AlgorithmContent, Exercise};
 use bivalent_session::built_in_link_at;
 use bivalent_wire::catalog::{Algorithm, Bug, Catalog, compact};
@@ -58,7 +59,8 @@ pub fn catalog(
     algorithms.extend(example_programs().map(|example| example.algorithm(language)));
     let marked = glossary.iter().filter(|entry| entry.is_marked);
     let terms = marked.map(|entry| entry.term(language)).collect();
-    Catalog { algorithms, lessons, terms, lacks_examples: false }
+    let ladders = LADDERS.iter().filter_map(|ladder| ladder.view(language)).collect();
+    Catalog { algorithms, ladders, lessons, terms, lacks_examples: false }
 }
 
 /// The first four moves of the game, after which there is a way into each lane of the graph.

@@ -5,6 +5,7 @@ pub(crate) mod backoff;
 pub(crate) mod ballot_causes;
 pub(crate) mod blocks;
 pub mod broadcast;
+pub mod challenge;
 pub(crate) mod chosen;
 pub(crate) mod common_order;
 pub(crate) mod consensus_text;

@@ -1,5 +1,6 @@
 //! A protocol's first screen, as its `screen.toml` describes it. `docs/content.md` has the format.
 
+use super::challenge::ChallengeSpec;
 use crate::AnyProtocol;
 use bivalent_engine::run::{BuiltInScenario, Caption, Protocol, ProtocolInfo, RunSpec};
 use bivalent_wire::ActionKind;
@@ -15,17 +16,16 @@ pub type Guard = &'static [(&'static str, &'static str)];
 pub struct ScreenSpec {
     /// The first promise whose guard holds is shown.
     pub promises: &'static [Promise],
-    pub challenge: Phrase,
+    /// The challenges among the protocol's exercises.
+    pub challenges: &'static [ChallengeSpec],
     pub pictures: &'static [ViewKind],
     pub is_wide: bool,
     pub opening: RunSpec,
     /// True if the opening plays on after its captions instead of looping.
     pub is_endless: bool,
     pub captions: &'static [Caption],
-    /// Of adjacent buttons with one name, the first whose guard holds is shown.
+    /// Of adjacent buttons with one place, the first whose guard holds is shown.
     pub buttons: &'static [ButtonSpec],
-    /// The actions to suggest after the user's, in order of preference.
-    pub follow_ups: &'static [ButtonSpec],
 }
 
 pub struct Promise {
@@ -33,9 +33,12 @@ pub struct Promise {
     pub text: Phrase,
 }
 
-/// A named action. Its label, settings and actions may contain targets, such as `{leader}`.
+/// A named action. Its settings and actions may contain targets, such as `{leader}`.
+#[derive(Clone, Copy)]
 pub struct ButtonSpec {
     pub name: &'static str,
+    /// The name of the button that is usually shown in its place in the row.
+    pub place: &'static str,
     pub label: Phrase,
     pub kind: ActionKind,
     pub guard: Guard,

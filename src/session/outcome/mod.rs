@@ -21,6 +21,7 @@ mod progress;
 mod remedy;
 mod request;
 mod story;
+mod totals;
 mod trial;
 mod wording;
 

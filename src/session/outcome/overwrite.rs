@@ -6,7 +6,7 @@ use bivalent_engine::check::Value;
 use bivalent_engine::run::{ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::{Clause, Language, verbatim};
-use bivalent_wire::{LogEntryView, ReplicatedLogView, say};
+use bivalent_wire::{LogRowView, ReplicatedLogView, say};
 
 /// The number of steps that are followed, times the number of processes.
 pub(super) const MAX_PROCESS_STEPS: u32 = 10_000;
@@ -55,23 +55,16 @@ impl Overwrite {
 
     /// Returns a command whose place another entry has taken.
     fn between(old: &ReplicatedLogView, new: &ReplicatedLogView, step: u32) -> Option<Self> {
-        old.rows.iter().find_map(|before| {
-            let after = new.rows.iter().find(|row| row.place == before.place)?;
-            let is_replaced = |(was, is): (&LogEntryView, &LogEntryView)| {
-                was.mark.is_some() && is.what.is_some() && was.mark != is.mark
-            };
-            let replica = before.cells.iter().zip(&after.cells).position(is_replaced)?;
-
-            let entry = &before.cells[replica];
-            let command = entry.mark?;
-            Some(Self {
-                step,
-                process: ProcessId(old.holders.get(replica)?.process),
-                index: before.place,
-                command,
-                label: entry.what.clone().filter(|label| *label != Value(command).to_string()),
-                was_never_committed: false,
-            })
+        let (row, replica) = replaced_entries(old, new).next()?;
+        let entry = &row.cells[replica];
+        let command = entry.mark?;
+        Some(Self {
+            step,
+            process: ProcessId(old.holders.get(replica)?.process),
+            index: row.place,
+            command,
+            label: entry.what.clone().filter(|label| *label != Value(command).to_string()),
+            was_never_committed: false,
         })
     }
 
@@ -140,6 +133,21 @@ impl Overwrite {
     }
 }
 
-fn logs(now: &Cursor, language: Language) -> Option<ReplicatedLogView> {
+/// Returns the row of `old` and the replica for each command whose place another entry has taken.
+pub(super) fn replaced_entries<'a>(
+    old: &'a ReplicatedLogView,
+    new: &'a ReplicatedLogView,
+) -> impl Iterator<Item = (&'a LogRowView, usize)> {
+    old.rows.iter().flat_map(|before| {
+        let after = new.rows.iter().find(|row| row.place == before.place);
+        let pairs = before.cells.iter().zip(after.into_iter().flat_map(|row| &row.cells));
+        pairs.enumerate().filter_map(move |(replica, (was, is))| {
+            let is_replaced = was.mark.is_some() && is.what.is_some() && was.mark != is.mark;
+            is_replaced.then_some((before, replica))
+        })
+    })
+}
+
+pub(super) fn logs(now: &Cursor, language: Language) -> Option<ReplicatedLogView> {
     now.protocol().replicated_log(now.engine(), language)
 }

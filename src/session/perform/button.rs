@@ -1,7 +1,7 @@
 //! Presses a named button: finds its moment, and applies its actions there.
 
 use super::draft::Draft;
-use super::{PerformError, is_request};
+use super::{PerformError, Timing, is_request, unlisted};
 use crate::{OpenRun, process_summaries};
 use bivalent_engine::run::{BranchCause, IdSpace, Protocol, RunError, Scenario, ScenarioError};
 use bivalent_engine::sim::Action;
@@ -14,11 +14,11 @@ use bivalent_wire::{ActionKind, CLIENTS, VerdictStatus};
 const WAITING_STEPS: u32 = 200;
 
 impl OpenRun {
-    /// Returns the button or follow-up with this name, if it applies at the current step.
-    pub(super) fn button(&self, name: &str) -> Option<&'static ButtonSpec> {
-        let screen = self.protocol().screen()?;
-        let mut all = screen.buttons.iter().chain(screen.follow_ups);
-        all.find(|button| button.name == name && self.satisfies(button.guard))
+    /// Returns the button with this name, if it applies at the current step.
+    pub(super) fn button(&self, name: &str) -> Option<ButtonSpec> {
+        let mut all = self.protocol().screen()?.buttons.iter();
+        let shown = all.find(|button| button.name == name && self.satisfies(button.guard));
+        shown.copied().or_else(|| unlisted::button(name))
     }
 
     fn is_at(&self, moment: Moment) -> bool {
@@ -69,7 +69,7 @@ impl OpenRun {
     fn with_settings_of(&self, button: &ButtonSpec) -> Result<Scenario, PerformError> {
         let mut scenario = self.scenario().clone();
         for (parameter, value) in button.settings {
-            let value = self.fill(value, "")?;
+            let value = self.fill(value)?;
             scenario.set(parameter, &value).map_err(RunError::from)?;
             if let (CLIENTS, Ok(clients)) = (*parameter, value.parse::<usize>()) {
                 let processes = self.servers().count() + clients;
@@ -84,23 +84,28 @@ impl OpenRun {
 }
 
 impl Draft {
-    pub(super) fn press(&mut self, button: &ButtonSpec) -> Result<(), PerformError> {
+    pub(super) fn press(
+        &mut self,
+        button: &ButtonSpec,
+        timing: Timing,
+    ) -> Result<(), PerformError> {
         if let ([(ADD_NODE, id)], Some(space)) = (button.settings, self.run.id_space()) {
             return self.add_node(button, &space, id);
         }
-        if button.moment == Moment::Start || !button.settings.is_empty() {
+        let goes_to_start = button.moment == Moment::Start && timing != Timing::Forward;
+        if goes_to_start || !button.settings.is_empty() {
             if let Some((parameter, value)) = button.settings.first() {
-                let value = self.run.fill(value, "")?;
+                let value = self.run.fill(value)?;
                 self.cause = BranchCause::Set { parameter: (*parameter).to_owned(), value };
             }
             *self = self.replayed(self.run.with_settings_of(button)?)?;
         }
         let templates: Vec<&str> = button.actions.split_terminator(';').collect();
         let Some(first) = templates.first() else { return Ok(()) };
-        self.go_to_moment(button, first)?;
+        self.go_to_moment(button, first, timing)?;
         for (index, template) in templates.iter().enumerate() {
-            self.run.play_until(|run| run.fill(template, "").is_ok());
-            let action: Action = self.run.fill(template, "")?.parse().map_err(RunError::from)?;
+            self.run.play_until(|run| run.fill(template).is_ok());
+            let action: Action = self.run.fill(template)?.parse().map_err(RunError::from)?;
             if is_request(&action) && index + 1 < templates.len() {
                 self.try_request(action);
             } else {
@@ -127,7 +132,7 @@ impl Draft {
         id: &str,
     ) -> Result<(), PerformError> {
         self.run.play_until(|run| run.is_at(button.moment));
-        let mut node = self.run.fill(id, "")?;
+        let mut node = self.run.fill(id)?;
         if let Some(contact) =
             space.format.parse(&node).and_then(|id| self.run.distant_contact(space, id))
         {
@@ -137,7 +142,7 @@ impl Draft {
         let joined = self.run.current_step();
         for template in button.actions.split_terminator(';') {
             self.run.play_until(|run| run.messages_in_flight(None).next().is_none());
-            let request: Action = self.run.fill(template, "")?.parse().map_err(RunError::from)?;
+            let request: Action = self.run.fill(template)?.parse().map_err(RunError::from)?;
             self.try_request(request);
         }
         self.run.seek(joined);
@@ -146,15 +151,20 @@ impl Draft {
 
     /// Plays on to the button's moment, or rewinds a protocol that decides once if it has passed.
     /// If the moment never comes, the button acts as soon as it can.
-    fn go_to_moment(&mut self, button: &ButtonSpec, action: &str) -> Result<(), RunError> {
-        let is_ready = |run: &OpenRun| run.is_at(button.moment) && run.fill(action, "").is_ok();
+    fn go_to_moment(
+        &mut self,
+        button: &ButtonSpec,
+        action: &str,
+        timing: Timing,
+    ) -> Result<(), RunError> {
+        let is_ready = |run: &OpenRun| run.is_at(button.moment) && run.fill(action).is_ok();
         let is_in_time = |run: &OpenRun| button.moment == Moment::Chosen || !run.has_chosen();
 
         // A run that will choose nothing must keep its course, since a new proposal may revive it.
         let awaits_choice = button.moment == Moment::Chosen && !self.run.has_chosen();
         let may_rewind =
             !self.is_replayed && button.kind != ActionKind::Repair && self.run.decides_once();
-        if awaits_choice || !may_rewind {
+        if awaits_choice || !may_rewind || timing == Timing::Forward {
             self.run.play_until(is_ready);
         } else if !self.run.play_until(|run| is_ready(run) && is_in_time(run)) {
             *self = self.replayed(self.run.scenario().clone())?;

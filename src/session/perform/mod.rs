@@ -7,6 +7,7 @@ mod button;
 mod draft;
 mod rewind;
 mod targets;
+mod unlisted;
 
 use crate::OpenRun;
 use crate::run::parse_actions;
@@ -41,6 +42,17 @@ pub enum PerformError {
     Unavailable(Phrase),
 }
 
+/// The rule by which an action finds its step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timing {
+    /// A run that has decided goes back to where the action matters.
+    Rewind,
+    /// A gesture applies at the current step, and the user's own run keeps its later interventions.
+    Insert,
+    /// The run never goes back, even for a button whose moment has passed.
+    Forward,
+}
+
 /// The facts about a performed action that its branch's scenario does not record.
 #[derive(Clone, Default)]
 pub(crate) struct Performed {
@@ -52,18 +64,18 @@ pub(crate) struct Performed {
     pub(crate) is_rewound: bool,
     /// True if the later interventions of the user's own run were kept.
     pub(crate) keeps_script: bool,
+    /// The moves that have led to this branch, including this action.
+    moves: Vec<Move>,
     /// True for a new run with another number of processes.
     is_clean_run: bool,
 }
 
 impl OpenRun {
-    /// Performs an action of the page, and stops at its step. With `rewinds`, a run that has
-    /// decided goes back to where a gesture matters. Without it, the user's own run keeps its
-    /// later interventions.
+    /// Performs an action of the page, and stops at its step.
     ///
     /// # Errors
     /// Returns the reason if the action is not possible. The run is then unchanged.
-    pub fn perform(&mut self, action: &Move, rewinds: bool) -> Result<(), PerformError> {
+    pub fn perform(&mut self, action: &Move, timing: Timing) -> Result<(), PerformError> {
         let mut draft = match action {
             Move::Gesture(text)
                 if let (Some((ADD_NODE, node)), Some(space)) =
@@ -73,11 +85,11 @@ impl OpenRun {
                 draft.join_new_node(&space, node)?;
                 draft
             }
-            Move::Gesture(text) => self.draft_gesture(&parse_actions(text)?, rewinds)?,
+            Move::Gesture(text) => self.draft_gesture(&parse_actions(text)?, timing)?,
             Move::Button(name) => {
                 let button = self.button(name).ok_or(PerformError::Unavailable(NO_BUTTON))?;
                 let mut draft = Draft::at(self, self.after_scripted_requests())?;
-                draft.press(button)?;
+                draft.press(&button, timing)?;
                 draft
             }
             Move::Remedy => self.draft_remedy()?,
@@ -88,21 +100,27 @@ impl OpenRun {
                 Draft::earlier(self, &earlier)?
             }
         };
-        if !rewinds && !draft.is_replayed && !self.tree.is_manual() {
+        if timing == Timing::Insert && !draft.is_replayed && !self.tree.is_manual() {
             let mut later = self.later_script(&draft.applied);
             later.retain(|planned| !self.script.is_built_in(&planned.action));
             // A remedy comes after the script, which is then in the draft already.
             later.retain(|planned| !draft.run.scenario().interventions.contains(planned));
             draft.keep(later)?;
         }
+        draft.performed.moves = [self.moves(), std::slice::from_ref(action)].concat();
         Ok(self.adopt(draft)?)
     }
 
-    fn draft_gesture(&self, actions: &[Action], rewinds: bool) -> Result<Draft, RunError> {
+    /// Returns the moves that have led to the current branch.
+    pub fn moves(&self) -> &[Move] {
+        self.performed().map_or(&[], |performed| &performed.moves)
+    }
+
+    fn draft_gesture(&self, actions: &[Action], timing: Timing) -> Result<Draft, RunError> {
         let is_request = actions.iter().any(is_request);
         let step = if is_request { self.current_step() } else { self.after_scripted_requests() };
         let mut draft = Draft::at(self, step)?;
-        let is_late = rewinds && draft.run.has_chosen();
+        let is_late = timing == Timing::Rewind && draft.run.has_chosen();
         draft.apply(actions)?;
         if is_late { draft.rewound() } else { Ok(draft) }
     }

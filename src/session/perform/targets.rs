@@ -47,14 +47,14 @@ const BITS: [u32; 8] = [6, 3, 0, 5, 2, 7, 4, 1];
 const GOLDEN_STRIDE: u32 = 0x9E37_79B9;
 
 impl OpenRun {
-    /// Replaces each target in a template by its value, after `prefix`.
-    pub(crate) fn fill(&self, template: &str, prefix: &str) -> Result<String, PerformError> {
+    /// Replaces each target in a template by its value.
+    pub(super) fn fill(&self, template: &str) -> Result<String, PerformError> {
         let mut text = String::new();
         for part in template.split('{') {
             match part.split_once('}') {
                 Some((target, rest)) => {
                     let value = self.resolve(target).map_err(PerformError::Unavailable)?;
-                    text.extend([prefix, &value, rest]);
+                    text.extend([&value, rest]);
                 }
                 None => text.push_str(part),
             }

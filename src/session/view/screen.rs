@@ -5,6 +5,7 @@ use crate::script::is_refused;
 use crate::{OpenRun, built_in_link_at};
 use bivalent_engine::run::{Intervention, LoggedEffect, Protocol, describe_action};
 use bivalent_engine::sim::{Action, ProcessId};
+use bivalent_protocols::shared::challenge::LadderSpec;
 use bivalent_protocols::shared::screen::{ButtonSpec, OPENING};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase, capitalize};
@@ -17,16 +18,21 @@ const MAX_ACTIONS: usize = 40;
 
 const FLP_PROMISE: Phrase =
     phrase!("Delays alone can prevent a decision.", "仅靠延迟就能阻止进程做出决定。");
-const FLP_CHALLENGE: Phrase = phrase!("Try to keep them undecided.", "试试让它们一直悬而未决。");
 
 impl OpenRun {
     pub(super) fn screen_view(&self, language: Language) -> ScreenView {
         let acted = self.user_actions(language);
         let name = self.scenario().name.as_deref();
+        let algorithm = if has_graph(name) { FLP_NAME } else { self.protocol().info().name };
+        let ladder = LadderSpec::named(algorithm).and_then(|ladder| ladder.view(language));
+        let first = ladder.as_ref().and_then(|ladder| ladder.steps.first());
+        let challenge = first.map(|step| step.title.clone()).unwrap_or_default();
+
         if has_graph(name) {
             return ScreenView {
                 promise: FLP_PROMISE.say(language).to_owned(),
-                challenge: FLP_CHALLENGE.say(language).to_owned(),
+                challenge,
+                ladder,
                 pictures: vec![ViewKind::Game],
                 opening: FLP_LINK.to_owned(),
                 is_opening: name == Some(FLP_NAME),
@@ -41,17 +47,16 @@ impl OpenRun {
             return ScreenView { pictures, acted, ..ScreenView::default() };
         };
         let first_offered = |buttons: &[ButtonSpec]| {
-            let mut offered = buttons.iter().filter(|button| self.satisfies(button.guard));
-            offered.find_map(|button| {
-                let label = self.fill(button.label.say(language), "p").ok()?;
-                Some(ActionButton { name: button.name.to_owned(), label, kind: button.kind })
-            })
+            let button = buttons.iter().find(|button| self.satisfies(button.guard))?;
+            let label = button.label.say(language).to_owned();
+            Some(ActionButton { name: button.name.to_owned(), label, kind: button.kind })
         };
         let promise = screen.promises.iter().find(|promise| self.satisfies(promise.guard));
-        let variants = screen.buttons.chunk_by(|one, next| one.name == next.name);
+        let variants = screen.buttons.chunk_by(|one, next| one.place == next.place);
         ScreenView {
             promise: promise.map_or("", |promise| promise.text.say(language)).to_owned(),
-            challenge: screen.challenge.say(language).to_owned(),
+            challenge,
+            ladder,
             pictures: screen.pictures.to_vec(),
             is_wide: screen.is_wide,
             // News of a fault spreads through an overlay after the lookup that revealed it.
@@ -59,7 +64,7 @@ impl OpenRun {
             opening: self.opening_link().unwrap_or_default(),
             is_opening: name == Some(OPENING),
             buttons: variants.filter_map(first_offered).collect(),
-            next: if acted.is_empty() { None } else { first_offered(screen.follow_ups) },
+            next: None,
             acted,
         }
     }

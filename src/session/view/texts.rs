@@ -87,7 +87,7 @@ macro_rules! texts {
 texts! {
     RunView [title about happened warnings lanes processes messages branches ledger grid account curve script overlay
         broken_rules parameters outcome conclusion screen losses value_bands]
-        protocol algorithm opens main_properties failed_property actions lesson beside scenario program step steps
+        challenge protocol algorithm opens main_properties failed_property actions lesson beside scenario program step steps
         trace outline target now coming timed quiescent digest under_way topology cuts quality links by_hand
         edge_lag clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule
         schedule_title crashes crashes_title kinds values conducts tolerated has_history quorum_attack operations phases;
@@ -121,7 +121,7 @@ texts! {
     SummaryLineView [text] who mark;
     TimeSeriesView [title promised] points bound since series;
     ScriptView [faults stops violation] length allow_restarts is_changed is_built_in is_counterexample intervened_at what_ifs;
-    ScreenView [buttons next acted] promise challenge pictures is_wide is_endless opening is_opening;
+    ScreenView [buttons next acted] ladder promise challenge pictures is_wide is_endless opening is_opening;
     ActionButton [label] name kind;
     UserAction [target text] step kind is_replayed;
     ScriptedFault [title] step kind;

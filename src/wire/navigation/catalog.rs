@@ -2,6 +2,7 @@
 //! the page on demand.
 
 use crate::course::lesson::LessonEntry;
+use crate::view::challenge::Ladder;
 use serde::{Deserialize, Serialize};
 
 /// The page's navigation data. Its file also holds the [`Gallery`](crate::Gallery), which has the
@@ -10,6 +11,8 @@ use serde::{Deserialize, Serialize};
 pub struct Catalog {
     /// The algorithms, group by group.
     pub algorithms: Vec<Algorithm>,
+    /// The ladders of challenges, in the order in which they are offered.
+    pub ladders: Vec<Ladder>,
     /// The lessons in reading order.
     pub lessons: Vec<LessonEntry>,
     /// The terms that are underlined in texts.
@@ -25,6 +28,18 @@ impl Catalog {
         self.algorithms.iter().find(|it| it.name == name).or_else(|| {
             let name = compact(name);
             self.algorithms.iter().find(|it| it.aliases.contains(&name))
+        })
+    }
+
+    pub fn ladder(&self, name: &str) -> Option<&Ladder> {
+        self.ladders.iter().find(|ladder| ladder.name == name)
+    }
+
+    /// Finds a challenge by its name, and returns its ladder and its position there. The home
+    /// page's ladder, which comes first and repeats some challenges, is the last resort.
+    pub fn challenge(&self, name: &str) -> Option<(&Ladder, usize)> {
+        self.ladders.iter().rev().find_map(|ladder| {
+            Some((ladder, ladder.steps.iter().position(|step| step.name == name)?))
         })
     }
 

@@ -2,6 +2,7 @@
 
 use super::annotation::PhaseView;
 use super::branches::{BranchView, CounterpartRun, StepNote};
+use super::challenge::ChallengeView;
 use super::curve::TimeSeriesView;
 use super::grid::GridView;
 use super::history::OperationView;
@@ -176,9 +177,12 @@ pub struct RunView {
     /// What a run without an outcome has come to: a failed property, or its result at its end.
     #[serde(default)]
     pub conclusion: Option<Outcome>,
-    /// The challenge, pictures and named actions of the simple screen.
+    /// The title, pictures and named actions of the simple screen.
     #[serde(default)]
     pub screen: ScreenView,
+    /// The challenge by which the run is judged; null in free play.
+    #[serde(default)]
+    pub challenge: Option<ChallengeView>,
     /// The identifiers, pointers and tables of the nodes, if the protocol is an overlay.
     #[serde(default)]
     pub overlay: Option<IdSpaceView>,

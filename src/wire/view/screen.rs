@@ -1,5 +1,6 @@
 //! An algorithm's first screen: its challenge, its pictures and its named actions.
 
+use super::challenge::Ladder;
 use crate::presentation::ViewKind;
 use serde::{Deserialize, Serialize};
 
@@ -9,8 +10,11 @@ use serde::{Deserialize, Serialize};
 pub struct ScreenView {
     /// The algorithm's promise: `Five processes must choose one value.` Empty if it has none.
     pub promise: String,
-    /// The invitation to break the promise: `Try to stop them.`
+    /// The title of the algorithm's first challenge: `Get two leaders at once.` Empty if it has none.
     pub challenge: String,
+    /// The challenges of the algorithm, or those that the open one is among.
+    #[serde(default)]
+    pub ladder: Option<Ladder>,
     /// One or two pictures. Of two, the first is the network.
     pub pictures: Vec<ViewKind>,
     /// True if the second picture needs two thirds of the width.
@@ -23,7 +27,7 @@ pub struct ScreenView {
     pub is_opening: bool,
     /// The named actions.
     pub buttons: Vec<ActionButton>,
-    /// The action to try next, if the run survived the last one.
+    /// Always null. Scripts may still read it.
     pub next: Option<ActionButton>,
     /// The user's actions on this branch, in the order of their steps.
     pub acted: Vec<UserAction>,

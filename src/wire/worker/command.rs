@@ -250,6 +250,17 @@ pub enum Command {
         /// The last step; null to go on to the outcome.
         end: Option<u32>,
     },
+    /// Opens a challenge, replacing the open session. Views then say whether the run meets it.
+    Challenge {
+        /// The name of the algorithm, or `home`.
+        ladder: String,
+        /// The challenge's position in the ladder, from 0.
+        index: u32,
+        /// The link of an attempt. Without one, the challenge opens at its start.
+        link: Option<String>,
+    },
+    /// Starts the open challenge again, and makes the moves of its solution.
+    Solve,
 }
 
 /// The format of an exported file.
@@ -352,7 +363,11 @@ impl Command {
     pub fn opens(&self) -> bool {
         matches!(
             self,
-            Self::Open { .. } | Self::Mend { .. } | Self::Restore { .. } | Self::Import { .. }
+            Self::Open { .. }
+                | Self::Mend { .. }
+                | Self::Restore { .. }
+                | Self::Import { .. }
+                | Self::Challenge { .. }
         )
     }
 

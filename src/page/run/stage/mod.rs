@@ -65,11 +65,12 @@ pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Htm
         && !state.layout.is_presenting()
         && view.screen.is_opening
         && view.screen.acted.is_empty()
+        && state.hinted_move().is_none()
         && !view.script.is_changed;
     html! {
         <NetworkView view={view.clone()} armed={state.layout.is_drawing_partition} log={state.log.clone()}
             selected={state.selection.selected.clone()} menu={state.selection.is_menu_in_network()} refusals={state.refusals.clone()}
-            max_zoom={state.is_simple().then(|| max_zoom(state))} {invites} hinted={state.selection.hinted.clone()}
+            max_zoom={state.is_simple().then(|| max_zoom(state))} {invites} hinted={state.hinted_item()}
             playing={state.playback.playing} hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
     }
 }
@@ -84,7 +85,7 @@ pub struct NetworkViewProps {
     pub max_zoom: Option<f64>,
     /// True if one process invites a click.
     pub invites: bool,
-    pub hinted: Vec<Selection>,
+    pub hinted: Option<Selection>,
     pub selected: Option<Selection>,
     /// True if the menu of the selected item is open.
     pub menu: bool,

@@ -3,10 +3,10 @@
 use super::{
     Clause, Condition, ConditionFacts, Fact, MessageCounter, NamedQuantity, Quantity, Relation,
 };
-use crate::Document;
+use crate::{Document, Session};
 use bivalent_wire::property::{CORRECT_DELIVERY, is_named};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ChecklistItem, RunView, VerdictStatus};
+use bivalent_wire::{ChecklistItem, OutcomeKind, RunView, VerdictStatus};
 use bivalent_wire::{phrase, say};
 
 /// The display names of the properties, processes, values and message kinds of the open document.
@@ -27,7 +27,20 @@ impl Condition {
         opened: &mut Document,
         language: Language,
     ) -> Vec<ChecklistItem> {
-        let vocabulary = Vocabulary::of(opened, language);
+        self.describe(facts, &Vocabulary::of(opened, language))
+    }
+
+    /// Like [`Self::checklist`] for a run, without linking the code of the other documents.
+    pub(crate) fn run_checklist(
+        &self,
+        facts: &ConditionFacts,
+        run: &mut Session,
+        language: Language,
+    ) -> Vec<ChecklistItem> {
+        self.describe(facts, &Vocabulary::of_run(run, language))
+    }
+
+    fn describe(&self, facts: &ConditionFacts, vocabulary: &Vocabulary) -> Vec<ChecklistItem> {
         let check = |clause: &Clause| {
             let is_met = facts.holds(&clause.fact) != clause.negated;
             let current = match &clause.fact {
@@ -47,15 +60,17 @@ impl Condition {
 }
 
 impl Vocabulary {
+    fn of_run(run: &mut Session, language: Language) -> Self {
+        let view = run.view_without_outcome(language);
+        let properties = view.lanes.iter().map(|it| (it.name.clone(), it.title.clone())).collect();
+        Self { language, properties, view }
+    }
+
     fn of(opened: &mut Document, language: Language) -> Self {
         let mut properties = Vec::new();
-        let mut view = RunView::default();
         let mut add = |name: &str, title: &str| properties.push((name.into(), title.into()));
         match opened {
-            Document::Run(run) => {
-                view = run.view_without_outcome(language);
-                view.lanes.iter().for_each(|property| add(&property.name, &property.title));
-            }
+            Document::Run(run) => return Self::of_run(run, language),
             Document::Overlay(overlay) => {
                 for property in overlay.view(language).lanes {
                     add(&property.name, &property.title);
@@ -72,7 +87,7 @@ impl Vocabulary {
                     .for_each(|property| add(&property.name, &property.title));
             }
         }
-        Self { language, properties, view }
+        Self { language, properties, view: RunView::default() }
     }
 
     fn clause(&self, Clause { negated, fact }: &Clause) -> String {
@@ -110,6 +125,17 @@ impl Vocabulary {
                         "your last lookup did not end at the {node} node",
                         "你的最近一次查找没有到达{node}的节点"
                     ),
+                }
+            }
+            Fact::Outcome(kinds) => {
+                let titles: Vec<_> =
+                    kinds.iter().map(|it| outcome_title(*it).say(language)).collect();
+                let titles = titles.join(&say!(language, " or ", "或"));
+                match negated {
+                    false => say!(language, "outcome: {titles}", "结果：{titles}"),
+                    true => {
+                        say!(language, "outcome: anything but “{titles}”", "结果：不是“{titles}”")
+                    }
                 }
             }
             Fact::Compare(left, relation, right) => {
@@ -200,6 +226,19 @@ fn title<'a>(titles: &'a [(String, String)], name: &'a str) -> &'a str {
     titles.iter().find(|(known, _)| known == name).map_or(name, |(_, title)| title)
 }
 
+fn outcome_title(kind: OutcomeKind) -> Phrase {
+    match kind {
+        OutcomeKind::Violated => phrase!("a property is violated", "有性质被违反"),
+        OutcomeKind::Safe => phrase!("no property is violated", "没有性质被违反"),
+        OutcomeKind::Stalled => phrase!("no progress", "没有进展"),
+        OutcomeKind::Partial => phrase!("some are blocked", "部分进程阻塞"),
+        OutcomeKind::Blocked => phrase!("all are blocked", "全部阻塞"),
+        OutcomeKind::TooLate => phrase!("the action comes too late", "操作来得太晚"),
+        OutcomeKind::Unchanged => phrase!("nothing changes", "没有变化"),
+        OutcomeKind::Survived => phrase!("the run succeeds", "运行成功"),
+    }
+}
+
 /// Returns the phrases for being and for not being in a process state, such as "is paused" and "is
 /// not paused".
 fn process_state(state: &str) -> [Phrase; 2] {
@@ -260,6 +299,8 @@ impl NamedQuantity {
             Self::Rounds => phrase!("fair rounds without a decision", "无人决定的公平轮次数"),
             Self::Losses => phrase!("lost messages", "丢失的消息数"),
             Self::Forged => phrase!("forged messages", "伪造的消息数"),
+            Self::Leaders => phrase!("leaders at the same time", "同时存在的领导者数"),
+            Self::Overwritten => phrase!("overwritten log entries", "被覆盖的日志条目数"),
             Self::Inversions => phrase!(
                 "pairs of events where the later one has the smaller timestamp",
                 "后发生却时间戳更小的事件对数"
@@ -295,6 +336,8 @@ mod tests {
             ("not down < 1", "crashed processes: at least 1", true, Some(1)),
             ("2 <= decided", "processes that have decided: at least 2", false, Some(0)),
             ("decision(p2) = 1", "value decided by p2: exactly X", false, None),
+            ("leaders >= 3", "leaders at the same time: at least 3", false, Some(0)),
+            ("not outcome is safe", "outcome: anything but “no property is violated”", true, None),
             ("lost(accept by p0) > 0", "“accept” from p0 lost: more than 0", false, Some(0)),
         ] {
             let condition: Condition = clause.parse().expect("a valid condition");

@@ -3,12 +3,15 @@
 use super::parse::process;
 use super::{Fact, MessageCounter, NamedQuantity, Quantity};
 use crate::{Session, recent_events};
-use bivalent_session::fair_rounds;
+use bivalent_session::{Link, OpenRun, fair_rounds, open_at_link_step};
 use bivalent_wire::overlay::OverlayView;
 use bivalent_wire::property::is_named;
 use bivalent_wire::words::Language;
-use bivalent_wire::{EventKind, EventMessage, EventView, ProcessStatus, RunView, VerdictStatus};
+use bivalent_wire::{
+    EventKind, EventMessage, EventView, OutcomeKind, ProcessStatus, RunView, VerdictStatus,
+};
 use std::collections::BTreeSet;
+use std::sync::OnceLock;
 
 /// A snapshot of a run, an overlay network or an operation history, against which conditions are
 /// evaluated.
@@ -25,6 +28,11 @@ enum Subject {
 struct RunFacts {
     view: RunView,
     events: Vec<EventView>,
+    /// The run, for the facts below. They take a replay, and few conditions need them.
+    link: Link,
+    outcome: OnceLock<Option<OutcomeKind>>,
+    leaders: OnceLock<Option<u32>>,
+    overwritten: OnceLock<Option<u32>>,
 }
 
 impl ConditionFacts {
@@ -34,8 +42,23 @@ impl ConditionFacts {
         session.without_names(|session| {
             let view = session.view_without_outcome(language);
             let events = recent_events(session, u32::MAX, language);
-            Self(Subject::Run(Box::new(RunFacts { view, events })))
+            Self(Subject::Run(Box::new(RunFacts {
+                view,
+                events,
+                link: session.link(),
+                outcome: OnceLock::new(),
+                leaders: OnceLock::new(),
+                overwritten: OnceLock::new(),
+            })))
         })
+    }
+
+    /// Supplies the outcome that the run shows at this step, which saves computing it again.
+    pub(crate) fn with_outcome(mut self, kind: Option<OutcomeKind>) -> Self {
+        if let Subject::Run(run) = &mut self.0 {
+            run.outcome = OnceLock::from(kind);
+        }
+        self
     }
 
     /// Takes a snapshot of an overlay network, for evaluating conditions.
@@ -98,7 +121,10 @@ impl ConditionFacts {
             (Fact::Lookup(right), Subject::Overlay(view)) => {
                 view.ended().is_some_and(|route| route.right == *right)
             }
-            (Fact::Process(..) | Fact::Lookup(_), _) => false,
+            (Fact::Outcome(kinds), Subject::Run(run)) => {
+                run.outcome().is_some_and(|kind| kinds.contains(&kind))
+            }
+            (Fact::Process(..) | Fact::Lookup(_) | Fact::Outcome(_), _) => false,
         }
     }
 }
@@ -120,6 +146,22 @@ fn overlay_quantity(view: &OverlayView, name: NamedQuantity) -> Option<u64> {
 }
 
 impl RunFacts {
+    fn replay(&self) -> Option<Box<OpenRun>> {
+        open_at_link_step(self.link.clone()).ok()
+    }
+
+    fn outcome(&self) -> Option<OutcomeKind> {
+        *self.outcome.get_or_init(|| {
+            let outcome = self.replay()?.outcome(Language::English)?;
+            outcome.is_shown_at(self.view.step).then_some(outcome.kind)
+        })
+    }
+
+    fn total(&self, known: &OnceLock<Option<u32>>, count: fn(&OpenRun) -> u32) -> Option<usize> {
+        let total = known.get_or_init(|| self.replay().map(|run| count(&run)));
+        total.map(|total| total as usize)
+    }
+
     fn named(&self, name: NamedQuantity) -> Option<u64> {
         let processes = &self.view.processes;
         let with =
@@ -146,6 +188,10 @@ impl RunFacts {
             NamedQuantity::Forged => {
                 let sends = self.events.iter().flat_map(|event| &event.sends);
                 sends.filter(|passage| passage.forged && passage.lost.is_none()).count()
+            }
+            NamedQuantity::Leaders => self.total(&self.leaders, OpenRun::most_leaders)?,
+            NamedQuantity::Overwritten => {
+                self.total(&self.overwritten, OpenRun::overwritten_entries)?
             }
             NamedQuantity::Inversions => self.pairs(|earlier, later| earlier > later),
             NamedQuantity::Ties => self.pairs(|earlier, later| earlier == later),

@@ -8,6 +8,9 @@
 //! fact      = property "is" verdict        ; agreement is violated, termination is impossible
 //!           / process "is" state           ; p2 is crashed, stopped, paused, up, decided
 //!           / "lookup is" ( "delivered" / "astray" )   ; overlays: the latest manual lookup
+//!           / "outcome is" kind            ; of the last action, once the run shows it: violated,
+//!                                          ; safe, stalled, partial, blocked, too-late, unchanged,
+//!                                          ; survived, or stuck for blocked or partial
 //!           / quantity relation quantity   ; decided >= 3, clock(p1) < clock(p0)
 //! relation  = "=" / "!=" / "<" / "<=" / ">" / ">="
 //! quantity  = number
@@ -22,6 +25,8 @@
 //!                                          ; messages in transit arrived and all processes stepped
 //!           / "losses"                     ; lost messages of any kind
 //!           / "forged"                     ; messages forged or sent out of turn by a Byzantine process
+//!           / "leaders"                    ; the most running processes that have led at once
+//!           / "overwritten"                ; commands that a replica has replaced in its log
 //!           / "decision(" process ")"      ; its decided value
 //!           / "clock(" process ")"         ; the timestamp of its latest event
 //!           / "inversions"                 ; pairs of events where the later step has the
@@ -57,7 +62,7 @@ mod parse;
 pub use facts::ConditionFacts;
 pub use parse::ConditionError;
 
-use bivalent_wire::{ConditionResult, VerdictStatus};
+use bivalent_wire::{ConditionResult, OutcomeKind, VerdictStatus};
 
 /// A parsed condition, such as `decided >= 3`, on a run at one step or on an overlay network's
 /// current state.
@@ -77,6 +82,8 @@ enum Fact {
     /// The user's latest key lookup in an overlay network has ended, at the correct node (`true`)
     /// or elsewhere (`false`).
     Lookup(bool),
+    /// The last action has an outcome of one of these kinds.
+    Outcome(&'static [OutcomeKind]),
     Compare(Quantity, Relation, Quantity),
 }
 
@@ -115,6 +122,8 @@ enum NamedQuantity {
     Rounds,
     Losses,
     Forged,
+    Leaders,
+    Overwritten,
     Inversions,
     Ties,
     Nodes,

@@ -1,8 +1,8 @@
 //! Parses conditions. The parent module has the grammar.
 
 use super::{Clause, Condition, Fact, MessageCounter, NamedQuantity, Quantity, Relation};
-use bivalent_wire::VerdictStatus;
 use bivalent_wire::words::LocalizedError;
+use bivalent_wire::{OutcomeKind, VerdictStatus};
 use std::str::FromStr;
 
 /// The maximum length of a condition, in bytes.
@@ -24,7 +24,7 @@ impl LocalizedError for ConditionError {
     }
 }
 
-const NAMES: [(&str, NamedQuantity); 23] = [
+const NAMES: [(&str, NamedQuantity); 25] = [
     ("step", NamedQuantity::Step),
     ("acts", NamedQuantity::Interventions),
     ("processes", NamedQuantity::Processes),
@@ -38,6 +38,8 @@ const NAMES: [(&str, NamedQuantity); 23] = [
     ("rounds", NamedQuantity::Rounds),
     ("losses", NamedQuantity::Losses),
     ("forged", NamedQuantity::Forged),
+    ("leaders", NamedQuantity::Leaders),
+    ("overwritten", NamedQuantity::Overwritten),
     ("inversions", NamedQuantity::Inversions),
     ("ties", NamedQuantity::Ties),
     ("nodes", NamedQuantity::Nodes),
@@ -57,6 +59,18 @@ const RELATIONS: [(&str, Relation); 6] = [
     ("<", Relation::Less),
     (">", Relation::Greater),
     ("=", Relation::Equal),
+];
+
+const OUTCOMES: [(&str, &[OutcomeKind]); 9] = [
+    ("violated", &[OutcomeKind::Violated]),
+    ("safe", &[OutcomeKind::Safe]),
+    ("stalled", &[OutcomeKind::Stalled]),
+    ("partial", &[OutcomeKind::Partial]),
+    ("blocked", &[OutcomeKind::Blocked]),
+    ("stuck", &[OutcomeKind::Blocked, OutcomeKind::Partial]),
+    ("too-late", &[OutcomeKind::TooLate]),
+    ("unchanged", &[OutcomeKind::Unchanged]),
+    ("survived", &[OutcomeKind::Survived]),
 ];
 
 const STATES: [&str; 5] = ["up", "paused", "crashed", "stopped", "decided"];
@@ -137,6 +151,10 @@ impl<'a> ConditionParser<'a> {
             let ended = [("delivered", true), ("astray", false)];
             let right = self.parse_word(|word| lookup_name(&ended, word));
             return right.map(Fact::Lookup).ok_or_else(|| self.error("delivered or astray"));
+        }
+        if subject == "outcome" {
+            let kinds = self.parse_word(|word| lookup_name(&OUTCOMES, word));
+            return kinds.map(Fact::Outcome).ok_or_else(|| self.error("a kind, as in blocked"));
         }
         let of = |all: [&'static str; 5]| move |word: &str| all.into_iter().find(|it| *it == word);
         match process(subject) {

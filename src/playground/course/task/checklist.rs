@@ -49,8 +49,9 @@ pub fn checklist(
     let begin = read(&start)?;
     let now = read(&link)?;
     let rules = run_rules(set.means, &begin, &now, language);
+    let run = opened.run(language).ok().map(|run| &*run);
     let TaskAttempt { solved, refused, .. } =
-        grade_run(set.means, condition.judge(&facts), &begin, now, opened, language);
+        grade_run(set.means, condition.judge(&facts), &begin, now, run, language);
     Ok(TaskChecklist { goals, rules, solved, refused })
 }
 

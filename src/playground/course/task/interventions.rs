@@ -89,7 +89,10 @@ impl LinkInterventions {
             let acts = numbered(link, "ops")?;
             return Ok(Self { settings: lab::NAME.to_owned(), acts, fixed: 0 });
         }
-        let Link { scenario, .. } = Link::of_fragment(&fragment)?;
+        Ok(Self::of_scenario(Link::of_fragment(&fragment)?.scenario))
+    }
+
+    pub(crate) fn of_scenario(scenario: Scenario) -> Self {
         let done = scenario.interventions.iter().filter(|act| act.step <= scenario.at);
         let acts: Vec<(u32, String)> = done.map(|act| (act.step, act.action.to_string())).collect();
         let plain = Scenario {
@@ -101,7 +104,7 @@ impl LinkInterventions {
             ..scenario
         };
         let settings = Link { scenario: plain, checks: Vec::new() }.write();
-        Ok(Self { settings, fixed: acts.len(), acts })
+        Self { settings, fixed: acts.len(), acts }
     }
 
     /// Returns the user actions that are in `self` but not in `start`, or `None` if a mandatory

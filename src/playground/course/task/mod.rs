@@ -12,7 +12,7 @@ pub use checklist::checklist;
 pub use interventions::{LinkInterventions, count_by_category};
 pub use outcome::outcome;
 
-use crate::{Condition, Document, OpenError};
+use crate::{Condition, Document, OpenError, Session};
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{
@@ -82,17 +82,18 @@ pub fn grade(
     let begin = read(start)?;
     let now = read(&opened.link(LinkEncoding::Readable))?;
     let judgement = condition.judge(&opened.facts(language));
-    Ok(grade_run(assignment.means, judgement, &begin, now, opened, language))
+    let run = opened.run(language).ok().map(|run| &*run);
+    Ok(grade_run(assignment.means, judgement, &begin, now, run, language))
 }
 
 /// Grades a run by whether it meets the task's goal and uses only the user actions that the task
-/// allows.
-fn grade_run(
+/// allows. `run` describes those actions, unless the document is of another kind.
+pub(super) fn grade_run(
     means: TaskRestrictions,
     ConditionResult { met, progress }: ConditionResult,
     begin: &LinkInterventions,
     now: LinkInterventions,
-    opened: &mut Document,
+    run: Option<&Session>,
     language: Language,
 ) -> TaskAttempt {
     let own = now.added_since(begin);
@@ -101,7 +102,7 @@ fn grade_run(
             Some(SETTINGS_CHANGED.say(language).into())
         }
         None if begin.settings == now.settings => Some(PREFIX_CHANGED.say(language).to_owned()),
-        own => violated_restriction(means, own.as_deref().unwrap_or(&now.acts), opened, language),
+        own => violated_restriction(means, own.as_deref().unwrap_or(&now.acts), run, language),
     };
     let own = own.unwrap_or(now.acts);
     TaskAttempt {
@@ -118,20 +119,15 @@ fn grade_run(
 fn violated_restriction(
     means: TaskRestrictions,
     own: &[(u32, String)],
-    opened: &mut Document,
+    run: Option<&Session>,
     language: Language,
 ) -> Option<String> {
     if means.only_timing
         && let Some((step, intervention)) =
             own.iter().find(|(_, intervention)| !interventions::is_timing(intervention))
     {
-        let text = match opened {
-            Document::Run(run) => {
-                run.events(*step, step + 1, language).events.pop().map(|it| it.text)
-            }
-            _ => None,
-        };
-        let text = text.unwrap_or_else(|| intervention.clone());
+        let event = run.and_then(|run| run.events(*step, step + 1, language).events.pop());
+        let text = event.map_or_else(|| intervention.clone(), |event| event.text);
         return Some(say!(
             language,
             "Only delays, pauses and reordering are allowed, but step {step} is: {text}",

@@ -1,0 +1,96 @@
+//! The numbered steps of a ladder, and the way to free play.
+
+use crate::components::{Popover, icons, session_button};
+use crate::context::{PageContext, use_page_context};
+use crate::platform::viewport::use_is_narrow_layout;
+use crate::shell::run_layout::LayoutProps;
+use crate::state::PageState;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{HOME_LADDER, Ladder, phrase, say};
+use yew::prelude::*;
+
+const CHALLENGES: Phrase = phrase!("Challenges", "挑战");
+const FREE_PLAY: Phrase = phrase!("Free play", "自由探索");
+
+/// The steps and *Free play*. On a phone, one button opens a list of them.
+#[component]
+pub fn Steps(LayoutProps { state }: &LayoutProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let is_narrow = use_is_narrow_layout();
+    let is_open = use_state_eq(|| false);
+    let Some(view) = state.run_view() else { return Html::default() };
+    let Some(ladder) = &view.screen.ladder else { return Html::default() };
+
+    let current = state.open_challenge().map(|challenge| challenge.index as usize);
+    let algorithm = if ladder.name == HOME_LADDER { &view.protocol } else { &ladder.name }.clone();
+    let session = page.session.clone();
+    let free_play = html! {
+        <button type="button" class="free-play" aria-current={current.is_none().then_some("true")}
+            onclick={move |_| session.go_to_free_play(&algorithm)}>{ FREE_PLAY.say(language) }</button>
+    };
+    if !is_narrow {
+        return step_buttons(page, state, free_play);
+    }
+
+    let count = ladder.steps.len();
+    let (icon, label) = match current {
+        Some(index) => {
+            let number = index + 1;
+            (mark(state, ladder, index), say!(language, "{number} of {count}", "{number}/{count}"))
+        }
+        None => (Html::default(), CHALLENGES.say(language).to_owned()),
+    };
+    let row = |index: usize| {
+        let content = html! { <>{ mark(state, ladder, index) }{ &ladder.steps[index].title }</> };
+        session_button(&page.session, "row", content, move |it| it.go_to_challenge(index))
+    };
+    let (toggle, close) = (is_open.setter(), is_open.setter());
+    html! {
+        <nav class="steps" aria-label={CHALLENGES.say(language)}>
+            <Popover class="current-step" {icon} {label} is_open={*is_open} ontoggle={move |opens| toggle.set(opens)}>
+                <div class="screen-menu" onclick={move |_| close.set(false)}>{ for (0..count).map(row) }{ free_play }</div>
+            </Popover>
+        </nav>
+    }
+}
+
+/// Renders a button for each challenge of the open run's ladder, and then `last`.
+pub fn step_buttons(page: &PageContext, state: &PageState, last: Html) -> Html {
+    let language = page.language;
+    let Some(ladder) = state.run_view().and_then(|view| view.screen.ladder.as_ref()) else {
+        return Html::default();
+    };
+    let current = state.open_challenge().map(|challenge| challenge.index as usize);
+
+    let button = |index: usize| {
+        let (number, step) = (index + 1, &ladder.steps[index]);
+        let title = &step.title;
+        let label = match state.challenge.is_solved(&step.name) {
+            true => say!(
+                language,
+                "Challenge {number}, solved: {title}",
+                "挑战 {number}（已完成）：{title}"
+            ),
+            false => say!(language, "Challenge {number}: {title}", "挑战 {number}：{title}"),
+        };
+        let session = page.session.clone();
+        html! {
+            <button type="button" aria-label={label} title={title.clone()} aria-current={(current == Some(index)).then_some("step")}
+                onclick={move |_| session.go_to_challenge(index)}>{ mark(state, ladder, index) }</button>
+        }
+    };
+    html! {
+        <nav class="steps" aria-label={CHALLENGES.say(language)}>{ for (0..ladder.steps.len()).map(button) }{ last }</nav>
+    }
+}
+
+/// Renders the number of a challenge, or its star.
+fn mark(state: &PageState, ladder: &Ladder, index: usize) -> Html {
+    let is_solved = state.challenge.is_solved(&ladder.steps[index].name);
+    html! {
+        <i class={classes!("step-mark", is_solved.then_some("is-solved"))} aria-hidden="true">
+            if is_solved { { icons::star() } } else { { index + 1 } }
+        </i>
+    }
+}

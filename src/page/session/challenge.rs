@@ -1,0 +1,175 @@
+//! Opens challenges: on the home page, from an algorithm's name and from an address.
+
+use super::SessionHandle;
+use crate::platform::browser;
+use crate::state::outcome::verdict;
+use crate::state::{ChallengeAction, ChallengeStage, CourseAction, FigureAction, NavigationAction};
+use bivalent_wire::{Answer, Command, HOME_LADDER, Ladder, RunView, has_graph};
+
+/// The key in session storage of the position of the home page's open challenge.
+const HOME_KEY: &str = "bivalent.home";
+
+/// The key under which earlier versions stored that position, counting their introduction as 0.
+const RUNG_KEY: &str = "bivalent.rung";
+
+/// The number of challenges that those versions had.
+const RUNGS: usize = 4;
+
+/// The way in which a challenge is opened.
+#[derive(Clone, PartialEq)]
+enum Entry {
+    /// The visitor has not seen the algorithm yet.
+    Arrival,
+    Start,
+    /// The link of an attempt, which may be somebody else's.
+    Link(String),
+}
+
+impl SessionHandle {
+    /// Opens the home page at the challenge that this tab showed last.
+    pub(super) fn open_home(&self) {
+        let rung = browser::take_session(RUNG_KEY).and_then(|rung| rung.parse::<usize>().ok());
+        let passed = rung.and_then(|rung| rung.min(RUNGS).checked_sub(1));
+        let stored = browser::load_session(HOME_KEY).and_then(|index| index.parse().ok());
+        // The first paint notes a click that came before this program.
+        let has_clicked = !self.state().has_open_document() && browser::has_element(".has-clicked");
+
+        match passed.or(stored).or(has_clicked.then_some(0)) {
+            Some(index) => self.open_home_challenge(index, Entry::Start),
+            None => self.open_home_challenge(0, Entry::Arrival),
+        }
+        if let Some(passed) = passed {
+            self.award_first(passed);
+        }
+    }
+
+    fn open_home_challenge(&self, index: usize, entry: Entry) {
+        if entry == Entry::Start {
+            browser::save_session(HOME_KEY, &index.to_string());
+        }
+        self.open_challenge(HOME_LADDER, index, entry, true);
+    }
+
+    /// Makes the home page begin with its introduction again.
+    pub(super) fn forget_home_challenge(&self) {
+        browser::take_session(HOME_KEY);
+    }
+
+    /// Awards the stars of the first `count` challenges of the ladder that is being opened.
+    fn award_first(&self, count: usize) {
+        let session = self.clone();
+        self.send_request_then(Command::Look, move |answer| {
+            let Answer::View(view) = answer else { return };
+            for step in view.screen.ladder.iter().flat_map(|it| &it.steps).take(count) {
+                session.dispatch(ChallengeAction::Award(step.name.clone()));
+            }
+        });
+    }
+
+    /// Opens the next unsolved challenge of an algorithm, or else its first. The caller has chosen
+    /// the history entry.
+    pub(super) fn open_ladder(&self, ladder: &Ladder) {
+        let index = self.state().challenge.unsolved(ladder, 0).unwrap_or(0);
+        self.replace_challenge_address(&ladder.steps[index].name);
+        self.open_challenge(&ladder.name, index, Entry::Arrival, false);
+    }
+
+    /// Opens the challenge that the address names, with the attempt in its fragment.
+    pub(super) fn open_addressed_challenge(&self, ladder: &Ladder, index: usize, fragment: String) {
+        let entry = if fragment.len() > 1 { Entry::Link(fragment) } else { Entry::Arrival };
+        self.open_challenge(&ladder.name, index, entry, false);
+    }
+
+    /// Opens a challenge of the open run's ladder at its start.
+    pub fn go_to_challenge(&self, index: usize) {
+        let state = self.state();
+        let Some(ladder) = state.run_view().and_then(|view| view.screen.ladder.clone()) else {
+            return;
+        };
+        if state.navigation.is_home {
+            return self.open_home_challenge(index, Entry::Start);
+        }
+
+        let is_restart = state.open_challenge().is_some_and(|open| open.index as usize == index);
+        if !is_restart {
+            self.push_run("");
+        }
+        self.replace_challenge_address(&ladder.steps[index].name);
+        self.open_challenge(&ladder.name, index, Entry::Start, false);
+    }
+
+    /// Starts the open challenge again, and plays its solution.
+    pub fn show_solution(&self) {
+        self.leave_run(false);
+        self.dispatch(ChallengeAction::Enter(ChallengeStage::Demonstration));
+        let session = self.clone();
+        self.send_request_then(Command::Solve, move |answer| {
+            if let Answer::View(view) = answer {
+                session.replay_win(view);
+            }
+        });
+    }
+
+    fn open_challenge(&self, ladder: &str, index: usize, entry: Entry, is_home: bool) {
+        self.leave_lesson();
+        self.leave_run(false);
+        self.dispatch(CourseAction::SetWorksheet(None));
+
+        let link = if let Entry::Link(link) = &entry { Some(link.clone()) } else { None };
+        let command = Command::Challenge { ladder: ladder.to_owned(), index: index as u32, link };
+        let session = self.clone();
+        self.send_request_then(command, move |answer| match answer {
+            Answer::View(view) => {
+                session.set_home(is_home);
+                session.dispatch(FigureAction::Story(false));
+                if !is_home {
+                    session.dispatch(NavigationAction::ShowWorkbench(false));
+                }
+                session.begin_challenge(view, &entry);
+            }
+            // The stored position is past the end of the ladder.
+            _ if is_home && index > 0 => session.open_home_challenge(0, Entry::Start),
+            _ if is_home => {}
+            _ => session.open_fallback_run(),
+        });
+    }
+
+    /// Chooses the stage of a challenge that was just opened, and starts its playback.
+    fn begin_challenge(&self, view: &RunView, entry: &Entry) {
+        let Some(challenge) = &view.challenge else { return };
+        let open = |stage| self.dispatch(ChallengeAction::Open(challenge.name.clone(), stage));
+
+        if let Entry::Link(_) = entry {
+            let is_win = verdict(view).is_some_and(|verdict| verdict.is_solved);
+            let is_shared = self.is_arrival() && !browser::is_reload();
+            // Reloading a shared win must not earn its star either.
+            let has_star = self.state().challenge.is_solved(&challenge.name);
+            let is_others = is_win && (is_shared || !has_star);
+            open(if is_others { ChallengeStage::Demonstration } else { ChallengeStage::Attempt });
+            if is_win && is_shared {
+                self.replay_win(view);
+            }
+            return;
+        }
+
+        let can_play = !browser::prefers_reduced_motion() && !has_graph(view.scenario.as_deref());
+        let is_first = *entry == Entry::Arrival && challenge.index == 0;
+        let introduces = challenge.waits && is_first && can_play;
+        open(if introduces { ChallengeStage::Introduction } else { ChallengeStage::Attempt });
+        if introduces || !challenge.waits && can_play {
+            // Playback needs the view, which is shown after this returns.
+            let session = self.clone();
+            self.send_request_then(Command::Seek { step: 0 }, move |_| session.play_from(None));
+        }
+    }
+
+    /// Plays a run from its first own action to its verdict.
+    fn replay_win(&self, view: &RunView) {
+        let Some((challenge, verdict)) = view.challenge.as_ref().zip(verdict(view)) else { return };
+        if browser::prefers_reduced_motion() || has_graph(view.scenario.as_deref()) {
+            return self.seek(verdict.step);
+        }
+        let first = view.screen.acted.iter().find(|action| action.step > challenge.start);
+        self.replay(first.map_or(challenge.start, |action| action.step - 1), verdict.step);
+    }
+}

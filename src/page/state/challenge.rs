@@ -1,0 +1,171 @@
+//! The visitor's stars, and the help that the open challenge has given so far.
+
+use super::{PageAction, PageState, Selection, progress};
+use bivalent_wire::catalog::Catalog;
+use bivalent_wire::intervention::Action;
+use bivalent_wire::{ChallengeView, HOME_LADDER, Ladder, Move};
+use std::collections::BTreeSet;
+
+/// The number of misses after which the hint appears by itself.
+const MISSES_BEFORE_HINT: u32 = 3;
+
+#[derive(Clone, Default, PartialEq)]
+pub struct ChallengeState {
+    /// The names of the challenges that the visitor has solved.
+    solved: BTreeSet<String>,
+    /// The name of the challenge that the misses and the hint belong to.
+    name: String,
+    pub stage: ChallengeStage,
+    misses: u32,
+    has_asked_for_hint: bool,
+}
+
+/// The part that the visitor has in the run of a challenge.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub enum ChallengeStage {
+    /// The run plays in a loop, before a challenge that waits.
+    Introduction,
+    #[default]
+    Attempt,
+    /// The run is somebody else's solution, and earns no star.
+    Demonstration,
+}
+
+pub enum ChallengeAction {
+    /// Records that the challenge with this name was opened.
+    Open(String, ChallengeStage),
+    Enter(ChallengeStage),
+    /// Records an action of the visitor, and whether it misses the goal.
+    Act {
+        misses: bool,
+    },
+    Hint,
+    /// Awards and stores the star of the challenge with this name.
+    Award(String),
+}
+
+impl From<ChallengeAction> for PageAction {
+    fn from(action: ChallengeAction) -> Self {
+        Self::Challenge(action)
+    }
+}
+
+impl ChallengeState {
+    pub(super) fn load() -> Self {
+        Self { solved: progress::solved_challenges(), ..Self::default() }
+    }
+
+    pub(super) fn apply(&mut self, action: ChallengeAction) {
+        match action {
+            ChallengeAction::Open(name, stage) => {
+                if name != self.name {
+                    (self.name, self.misses, self.has_asked_for_hint) = (name, 0, false);
+                }
+                self.stage = stage;
+            }
+            ChallengeAction::Enter(stage) => self.stage = stage,
+            ChallengeAction::Act { misses } => {
+                self.misses += u32::from(misses);
+                if self.stage == ChallengeStage::Introduction {
+                    self.stage = ChallengeStage::Attempt;
+                }
+            }
+            ChallengeAction::Hint => self.has_asked_for_hint = true,
+            ChallengeAction::Award(name) => {
+                self.solved = progress::add_solved_challenge(name);
+                (self.misses, self.has_asked_for_hint) = (0, false);
+            }
+        }
+    }
+
+    pub fn is_solved(&self, name: &str) -> bool {
+        self.solved.contains(name)
+    }
+
+    pub fn shows_hint(&self) -> bool {
+        let is_wanted = self.has_asked_for_hint || self.misses >= MISSES_BEFORE_HINT;
+        is_wanted && self.stage == ChallengeStage::Attempt
+    }
+
+    /// Returns the first unsolved challenge of a ladder from position `first` on, or else before it.
+    pub fn unsolved(&self, ladder: &Ladder, first: usize) -> Option<usize> {
+        let count = ladder.steps.len();
+        let mut order = (first..first + count).map(|index| index % count);
+        order.find(|index| !self.is_solved(&ladder.steps[*index].name))
+    }
+
+    /// Returns the first unfinished ladder of an algorithm after the one with this name.
+    pub fn next_ladder<'a>(&self, catalog: &'a Catalog, name: &str) -> Option<&'a Ladder> {
+        let position = catalog.ladders.iter().position(|ladder| ladder.name == name)?;
+        let (before, after) = catalog.ladders.split_at(position + 1);
+        let mut algorithms = after.iter().chain(before).filter(|it| it.name != HOME_LADDER);
+        algorithms.find(|ladder| self.unsolved(ladder, 0).is_some())
+    }
+}
+
+impl PageState {
+    /// Returns the open challenge. The workbench and a presentation show its run without it.
+    pub fn open_challenge(&self) -> Option<&ChallengeView> {
+        let is_shown = self.is_simple_at_desk() && !self.layout.is_presenting();
+        self.run_view()?.challenge.as_ref().filter(|_| is_shown)
+    }
+
+    /// Returns the move that the hint points at.
+    pub fn hinted_move(&self) -> Option<&Move> {
+        let challenge = self.open_challenge().filter(|_| self.challenge.shows_hint())?;
+        let is_solved = challenge.verdict.as_ref().is_some_and(|verdict| verdict.is_solved);
+        challenge.next_move.as_ref().filter(|_| !is_solved)
+    }
+
+    /// Returns the process or the message that the hint points at.
+    pub fn hinted_item(&self) -> Option<Selection> {
+        let Move::Gesture(actions) = self.hinted_move()? else { return None };
+        match actions.split(';').next()?.parse().ok()? {
+            Action::Crash(p) | Action::Recover(p, _) | Action::Lag(p, _) | Action::Input(p, _) => {
+                Some(Selection::Process(p.0))
+            }
+            action => action.affected_message().map(|id| Selection::Message(id.to_string())),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use bivalent_wire::LadderStep;
+
+    fn ladder(name: &str, steps: &[&str]) -> Ladder {
+        let step = |name: &&str| LadderStep { name: (*name).to_owned(), title: String::new() };
+        Ladder { name: name.to_owned(), steps: steps.iter().map(step).collect() }
+    }
+
+    #[test]
+    fn next_challenge_and_next_ladder_skip_what_is_solved_and_wrap_around() {
+        let solved = ["a1", "a3", "c1"].map(str::to_owned).into();
+        let state = ChallengeState { solved, ..ChallengeState::default() };
+        let ladders =
+            [(HOME_LADDER, &["h"][..]), ("a", &["a1", "a2", "a3"]), ("b", &["b1"]), ("c", &["c1"])];
+        let ladders = ladders.map(|(name, steps)| ladder(name, steps)).to_vec();
+        let catalog = Catalog { ladders, ..Catalog::default() };
+
+        assert_eq!(state.unsolved(&catalog.ladders[1], 2), Some(1));
+        assert_eq!(state.unsolved(&catalog.ladders[3], 0), None);
+        let next = |name| state.next_ladder(&catalog, name).map(|it| it.name.as_str());
+        assert_eq!([next("a"), next("b")], [Some("b"), Some("a")]);
+    }
+
+    #[test]
+    fn hint_appears_after_three_misses_and_stays_with_its_challenge() {
+        let mut state = ChallengeState::default();
+        let open = |name: &str| ChallengeAction::Open(name.to_owned(), ChallengeStage::Attempt);
+        for _ in 0..MISSES_BEFORE_HINT {
+            state.apply(open("first"));
+            assert!(!state.shows_hint());
+            state.apply(ChallengeAction::Act { misses: true });
+        }
+        assert!(state.shows_hint());
+
+        state.apply(open("second"));
+        assert!(!state.shows_hint());
+    }
+}

@@ -1,0 +1,40 @@
+//! Counts that depend on every step of a run so far.
+
+use super::cursor::Cursor;
+use super::overwrite::{logs, replaced_entries};
+use crate::OpenRun;
+use bivalent_wire::words::Language;
+
+impl OpenRun {
+    /// Returns the most running processes that have led at once, up to the current step.
+    pub fn most_leaders(&self) -> u32 {
+        let mut most = 0;
+        self.visit_steps(|now| {
+            most = most.max(now.running().iter().filter(|p| now.leads(*p)).count());
+        });
+        most as u32
+    }
+
+    /// Returns the number of times that a replica has replaced a command in its log by another
+    /// entry, up to the current step.
+    pub fn overwritten_entries(&self) -> u32 {
+        let (mut count, mut before) = (0, None);
+        self.visit_steps(|now| {
+            let after = logs(now, Language::English);
+            if let (Some(old), Some(new)) = (&before, &after) {
+                count += replaced_entries(old, new).count();
+            }
+            before = after;
+        });
+        count as u32
+    }
+
+    fn visit_steps(&self, mut visit: impl FnMut(&Cursor)) {
+        let end = Cursor::at(self, self.current_step());
+        let mut now = Cursor::at(self, 0).following(&end);
+        visit(&now);
+        while now.step() < end.step() && now.advance() {
+            visit(&now);
+        }
+    }
+}
