@@ -9,6 +9,7 @@ import { basename, join, relative, resolve } from "node:path";
 import { build } from "esbuild";
 import { homePictures, homeTiles, readGroups } from "./case-tiles.mjs";
 import { lower } from "./css.mjs";
+import { openingImages } from "./opening.mjs";
 import { titlesBlock } from "./titles.mjs";
 import { withoutCustomSections } from "./wasm.mjs";
 
@@ -49,6 +50,16 @@ function style(source, stem = "style") {
   const css = lower(source, { minify: isRelease });
   const name = `${stem}-${digest(css).digest("hex").slice(0, 8).toUpperCase()}.css`;
   writeFileSync(join(folder, name), css);
+  return name;
+}
+
+/**
+ * Writes an image of the home page's opening run, and returns its file name.
+ * @param {string} svg
+ */
+function saveOpening(svg) {
+  const name = `opening-${digest(svg).digest("hex").slice(0, 8).toUpperCase()}.svg`;
+  writeFileSync(join(folder, name), svg);
   return name;
 }
 
@@ -102,14 +113,13 @@ async function scriptPage(name, directives, options) {
 
 let template = readFileSync(join(folder, "index.html"), "utf8");
 if (isRelease) {
-  // The first picture is there before any program, and what is told to those that only preview the page.
-  for (const name of ["first.html", "first.svg"]) {
-    const first = join(folder, "previews", name);
-    const text = readFileSync(first, "utf8").trim();
-    template = template.replace(`<!-- ${name} -->`, () => text);
-    rmSync(first);
-  }
+  // The tags of the page's own link preview.
+  const tags = join(folder, "previews", "first.html");
+  template = template.replace("<!-- first.html -->", () => readFileSync(tags, "utf8").trim());
+  rmSync(tags);
 }
+// `make play` does not wait for the command, which exports the animation.
+if (!isPlay) template = template.replace("<!-- opening.svg -->", () => openingImages(saveOpening));
 const post = join(folder, "post", "post.css");
 writeFileSync(post, lower(post));
 await bundle("guard", "www/guard.js", { format: "iife", hashed: false });

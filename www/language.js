@@ -1,25 +1,45 @@
 // @ts-check
-// Chooses the language of the first paint, as the program does later, and names the algorithm or lesson that is opening.
+// Chooses the language and theme of the first paint, as the program does later, and names the algorithm or lesson that is
+// opening. On the home page, it records a click that comes before the program.
 
 (() => {
   const query = new URLSearchParams(location.search);
 
-  /** The language that the reader chose another day; an embed keeps nothing. */
-  function kept() {
+  /**
+   * Returns a preference that the reader chose another day; an embed keeps nothing.
+   * @param {string} key
+   */
+  function kept(key) {
     try {
-      return query.has("embed") ? null : localStorage.getItem("bivalent.language");
+      return query.has("embed") ? null : localStorage.getItem(key);
     } catch {
       return null;
     }
   }
 
-  const asked = [query.get("lang"), kept(), ...navigator.languages];
+  const asked = [query.get("lang"), kept("bivalent.language"), ...navigator.languages];
   const ours = asked.map((name) => name?.slice(0, 2).toLowerCase()).find((name) => name === "en" || name === "zh");
   document.documentElement.lang = ours === "zh" ? "zh-Hans" : "en";
   document.documentElement.toggleAttribute("data-embed", query.has("embed") || location.pathname.endsWith("/embed.html"));
   const isElsewhere = ["lesson", "exercise", "algorithm", "tab", "embed"].some((name) => query.has(name));
   const isHome = !isElsewhere && !location.hash && !location.pathname.endsWith("/embed.html");
   document.documentElement.toggleAttribute("data-not-home", !isHome);
+  const theme = kept("bivalent.theme");
+  if (theme && !location.pathname.endsWith("/embed.html")) document.documentElement.dataset.theme = theme;
+
+  /** Starts to download the opening animation. As a lazy image, it would wait for the style sheet and the first layout. */
+  function fetchOpening() {
+    const isDark = theme === "dark" || (theme !== "light" && matchMedia("(prefers-color-scheme: dark)").matches);
+    const image = `#skeleton picture[lang="${document.documentElement.lang}"] .${isDark ? "dark" : "light"}`;
+    document.querySelector(image)?.setAttribute("loading", "eager");
+  }
+  if (isHome) document.addEventListener("readystatechange", fetchOpening, { once: true });
+
+  // The program reads the class and opens the first challenge. The listener is on the document because the card does not
+  // exist yet, and because the program replaces it with a copy while the engine loads.
+  document.addEventListener("click", ({ target }) => {
+    if (target instanceof Element && target.closest("#skeleton .puzzle")) document.documentElement.classList.add("has-clicked");
+  });
 
   const titles = new Map(Object.entries(JSON.parse(document.getElementById("titles")?.textContent ?? "{}")));
   const lesson = query.get("lesson");
