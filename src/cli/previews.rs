@@ -5,7 +5,6 @@
 
 use super::{CommandResult, Report, lessons};
 use bivalent_draw::escape_markup as escape;
-use bivalent_draw::placeholder_svg;
 use bivalent_playground::export::{link_svg, rasterize};
 use bivalent_playground::{first_link, gallery, open};
 use bivalent_wire::phrase;
@@ -68,9 +67,8 @@ pub fn write_previews(arguments: &Arguments) -> CommandResult {
         }
     }
     bytes += write(out, "open.js", REDIRECT_SCRIPT.as_bytes())?;
-    // The build inlines these into the playground's own page.
+    // The build inlines these tags into the playground's own page.
     let first = open(&first_link())?.view(Language::English);
-    bytes += write(out, "first.svg", placeholder_svg(&first).as_bytes())?;
     let name = format!("{}-{}", first.protocol, first.scenario.as_deref().unwrap_or_default());
     if let Some(preview) = previews.iter().find(|preview| preview.name == name) {
         let home = base_url(&arguments.host);

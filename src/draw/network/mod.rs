@@ -11,7 +11,6 @@ mod layout;
 mod links;
 mod losses;
 mod motion;
-mod outline;
 mod pill;
 mod placement;
 mod process;
@@ -31,7 +30,6 @@ pub use invitation::{draw_invitation, invited_process};
 pub use layout::{ChannelLayout, MessageToken, StageLayout, partition_groups};
 pub use links::{describe_link_quality, draw_links, visible_links};
 pub use motion::{Playhead, PreviousFrame, StageMotion, is_under_way};
-pub use outline::{placeholder_svg, visible_range};
 pub use pill::is_tampered_with;
 pub use process::{draw_process, is_process_unchanged, timer_dashes};
 pub use quorums::{

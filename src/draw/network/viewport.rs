@@ -1,7 +1,6 @@
 //! Conversion between the coordinates of processes and the pixels of a panel.
 
 use super::drag::slow_side;
-use super::outline::visible_range;
 use crate::scene::geometry::{Point, Rect, Size, point_at_turn, vector_length};
 use bivalent_wire::ProcessView;
 
@@ -33,6 +32,10 @@ const MIN_SIMPLE_HEIGHT: f64 = 240.0;
 
 /// The extra room between a slow process and the others, in process coordinates.
 const SLOW_GAP: i32 = 120;
+
+/// The coordinate range that is always shown on both axes. Without it, processes that are close
+/// together would appear far apart.
+const MIN_VISIBLE_RANGE: (i32, i32) = (250, 750);
 
 /// The mapping from process coordinates to a panel. Distance represents latency, so both axes have
 /// the same scale unless the panel is short.
@@ -164,6 +167,13 @@ impl StageViewport {
     pub fn process_position(&self, process: &ProcessView) -> Point {
         self.world_to_pixels(process.x, process.y)
     }
+}
+
+/// Returns the minimum and maximum of the coordinates, widened to include `MIN_VISIBLE_RANGE`.
+fn visible_range(positions: impl Iterator<Item = i32> + Clone) -> (f64, f64) {
+    let least = positions.clone().min().unwrap_or(MIN_VISIBLE_RANGE.0).min(MIN_VISIBLE_RANGE.0);
+    let greatest = positions.max().unwrap_or(MIN_VISIBLE_RANGE.1).max(MIN_VISIBLE_RANGE.1);
+    (f64::from(least), f64::from(greatest))
 }
 
 #[cfg(test)]
