@@ -1,5 +1,6 @@
 //! Tests of lessons, exercises and marking.
 
+mod challenges;
 pub mod content;
 mod course;
 mod lessons;

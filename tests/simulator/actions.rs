@@ -98,7 +98,7 @@ fn every_action_in_a_first_scenario_reaches_an_outcome() {
 }
 
 #[test]
-fn suggested_follow_ups_and_remedies_can_be_performed() {
+fn remedies_can_be_performed() {
     for protocol in sample(AnyProtocol::ALL.iter().filter(|protocol| protocol.screen().is_some())) {
         let name = protocol.info().name;
         for offered in opening(name).view(English).screen.buttons {
@@ -107,10 +107,30 @@ fn suggested_follow_ups_and_remedies_can_be_performed() {
             if outcome.remedy.is_some() {
                 let after = play(&mut session, &Move::Remedy);
                 assert_ne!(after.kind, OutcomeKind::Blocked, "{name}: {}", offered.name);
-            } else if let Some(next) = session.view(English).screen.next {
-                play(&mut session, &button(&next.name));
             }
         }
+    }
+}
+
+#[test]
+fn scripts_can_perform_the_actions_that_no_screen_lists() {
+    for (protocol, names) in [
+        ("paxos", &["crash", "crash-second", "crash-third"][..]),
+        ("raft", &["cut-off-leader", "heal", "crash-leader", "restart"]),
+        ("register", &["crash", "restart-and-read"]),
+        ("pastry", &["crash-next-hop", "crash-another-hop"]),
+        ("pbft", &["byzantine", "second-liar"]),
+        ("memory", &["protect", "flip-two"]),
+        ("primary-backup", &["local-reads"]),
+        ("dls", &["late", "timely"]),
+    ] {
+        let mut session = opening(protocol);
+        for name in names {
+            let before = session.link();
+            play(&mut session, &button(name));
+            assert_ne!(session.link().scenario.interventions, before.scenario.interventions);
+        }
+        assert_eq!(session.view(English).screen.next, None);
     }
 }
 
@@ -122,9 +142,7 @@ fn third_late_crash_blocks_paxos_and_the_remedy_does_not_rewind() {
         assert_eq!(play(&mut session, &gesture(crash)).kind, OutcomeKind::Survived);
     }
     assert_eq!(interventions(&session), ["3:crash.3", "4:crash.4"]);
-    let next = session.view(English).screen.next.expect("a follow-up");
-    assert_eq!(next.label, "Crash a third");
-    let blocked = play(&mut session, &button(&next.name));
+    let blocked = play(&mut session, &button("crash"));
     assert_eq!(blocked.kind, OutcomeKind::Blocked);
     let acted = session.view(English).screen.acted;
     let marks: Vec<_> = acted.iter().map(|it| (it.target.as_str(), it.is_replayed)).collect();

@@ -293,8 +293,13 @@ impl ProtocolText for Dls {
         notice.values()
     }
 
-    fn goal(&self, _: &Scenario, all: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Decision).with_quorum(Consensus::quorum_size(all), all.processes())
+    fn goal(&self, scenario: &Scenario, all: &dyn GlobalState<Self::Process>) -> Goal {
+        let goal = Goal::new(Purpose::Decision);
+        match scenario.settings.selected_option(&BUG, &BUGS) {
+            // A coordinator that has chosen its value can then decide without a quorum.
+            Bug::DecidesWithoutAcks => goal,
+            _ => goal.with_quorum(Consensus::quorum_size(all), all.processes()),
+        }
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -218,14 +218,17 @@ fn reasons_of_an_outcome_are_checked_against_the_log() {
 }
 
 #[test]
-fn remedies_and_counts_of_outcomes_and_stories_hold() {
+fn remedies_counts_and_obstacles_of_outcomes_and_stories_hold() {
     // A timely schedule ends this lookup at the wrong node, so it is no remedy.
     const MISLED: &str = "#v1/chord?n=5&schedule=async&do=2:ask.0.lookup.2;7:ask.3.lookup.8&at=7";
     // The story follows this run further than its outcome, which assumes a request.
     const DEPOSED: &str = "#v1/raft?seed=12292544&crashes=stop.lost.kept.lost&jitter=0&storm=3\
         &do=split.2;fire.4-1;20:crashes.stable.lost.kept.lost;40:lag.4.385&at=44";
+    // With this bug, a minority decides much later, so the run is not blocked.
+    const ALONE: &str = "#v1/dls?n=6&seed=812778379&schedule=async&bug=one-is-enough\
+        &do=43:split.3;55:crash.1;69:crash.0&at=78";
 
-    for link in [MISLED, DEPOSED] {
+    for link in [MISLED, DEPOSED, ALONE] {
         let scenario = Link::read(link).expect("a valid link").scenario;
         assert!(check_outcome(&scenario, &budget()).is_ok(), "{link}");
         assert!(check_story(&scenario, &budget()).is_ok(), "{link}");
