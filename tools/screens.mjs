@@ -206,10 +206,10 @@ export const SCREENS = [
   // The simple screen
   { name: "simple-paxos", link: "?algorithm=paxos", simple: true, steps: [see(".screen-actions")] },
   { name: "simple-reason", link: RUN, simple: true, steps: [click(".lane-head"), see(".explanation")] },
-  { name: "simple-blocked", link: "?algorithm=commit", simple: true, steps: [click(".screen-actions .move"), see(".sentence.is-stuck")] },
+  { name: "simple-blocked", link: "?algorithm=commit", simple: true, steps: [click(".screen-actions .move"), see(".sentence.is-missed")] },
   { name: "simple-menu", link: "?algorithm=raft", simple: true, steps: [click(".screen-top .popover-anchor > button"), see(".screen-menu button")] },
   { name: "simple-puzzle", link: "", simple: true,
-    steps: [click(".hero-actions .primary"), see(".rungs .past"), click('[data-message="0-2"] .body-of'), see(".sentence.is-broken")] },
+    steps: [see(".steps [aria-current]"), click('[data-message="0-2"] .body-of'), see(".sentence.is-solved")] },
 ];
 
 /** Waits until what the link leads to is there, and opens the screen from it. */

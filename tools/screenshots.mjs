@@ -2,7 +2,13 @@
 // Takes the screenshots of the READMEs and the manual.
 //
 //   node tools/screenshots.mjs [ROOT]    the built page; dist/ by default
+//
+// The animations need ImageMagick.
 
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { launch } from "./chromium.mjs";
 import { serve } from "./serve.mjs";
@@ -12,15 +18,49 @@ const VIEWPORT = { width: 1280, height: 720 };
 /** The parts of the workbench, in the order of docs/screens.md. */
 const PARTS = [".top-tools", ".side", ".actions", ".panes", ".status-line", ".timeline"];
 
+/** The times for which an animation shows its first and its last picture, and each one between, in hundredths of a second. */
+const DELAYS = { first: 200, between: 16, last: 450 };
+
 const server = await serve({ root: process.argv[2] ?? "dist" });
 const browser = await launch();
 
 /**
- * Opens Paxos, and crashes a majority.
+ * Saves an animation in which Raft's first challenge is solved.
  * @param {string} locale
+ * @param {string} language
  */
-async function blockedPaxos(locale) {
-  const page = await browser.newPage({ viewport: VIEWPORT, locale, reducedMotion: "reduce", serviceWorkers: "block" });
+async function filmWin(locale, language) {
+  const page = await browser.newPage({ viewport: { width: 1100, height: 660 }, locale, reducedMotion: "reduce", serviceWorkers: "block" });
+  const frames = mkdtempSync(join(tmpdir(), "bivalent-"));
+  /** @type {string[]} */
+  const sequence = [];
+  /** @type {(step: number, delay: number) => Promise<void>} */
+  const shoot = async (step, delay) => {
+    await page.getByRole("slider").fill(String(step));
+    await page.locator(`.track input[value="${step}"]`).waitFor();
+    const path = join(frames, `${step}.png`);
+    await page.screenshot({ path });
+    sequence.push("-delay", String(delay), path);
+  };
+
+  await page.goto(`${server.url}?exercise=raft-two-leaders`);
+  const start = Number(await page.getByRole("slider").getAttribute("max"));
+  await page.locator(".screen-actions .move").nth(1).hover();
+  await shoot(start, DELAYS.first);
+  await page.locator(".screen-actions .move").nth(1).click();
+  await page.locator(".sentence.is-solved").waitFor();
+  await page.mouse.move(0, 0);
+
+  const end = Number(await page.getByRole("slider").inputValue());
+  for (let step = start + 1; step < end; step += 3) await shoot(step, DELAYS.between);
+  await shoot(end, DELAYS.last);
+  execFileSync("convert", ["-loop", "0", ...sequence, "+dither", "-layers", "Optimize", `${folder}screen.${language}.gif`]);
+  rmSync(frames, { recursive: true });
+}
+
+/** Opens Paxos, and crashes a majority. */
+async function blockedPaxos() {
+  const page = await browser.newPage({ viewport: VIEWPORT, locale: "en", reducedMotion: "reduce", serviceWorkers: "block" });
   await page.goto(`${server.url}?algorithm=paxos`);
   for (const process of [3, 4, 2]) {
     await page.locator(`[data-process="${process}"] .body-of`).click();
@@ -58,10 +98,9 @@ async function photographCase(language, file) {
   await page.locator("bivalent-run").screenshot({ path: `${folder}case.${language}.png` });
 }
 
-const chinese = await blockedPaxos("zh-CN");
-await chinese.screenshot({ path: `${folder}screen.zh-Hans.png` });
-const page = await blockedPaxos("en");
-await page.screenshot({ path: `${folder}screen.en.png` });
+await filmWin("en", "en");
+await filmWin("zh-CN", "zh-Hans");
+const page = await blockedPaxos();
 await page.locator(".screen-switch").click();
 await page.locator(".place [data-process]").first().waitFor();
 await page.locator(".headline").click();

@@ -89,11 +89,11 @@ test("the name of the page leads home, where two clicks violate agreement", asyn
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pbft?at=3");
   await page.getByRole("link", { name: "Bivalent" }).click();
-  await page.getByRole("heading", { name: "Try to stop them." }).waitFor();
+  await page.getByRole("heading", { name: "Make them disagree." }).waitFor();
   await page.getByRole("button", { name: "Let me try" }).click();
-  await page.getByRole("heading", { name: "Your turn." }).waitFor();
+  await page.getByText("Time stands still").waitFor();
   await page.locator('[data-message="0-2"] .body-of').click();
-  await page.getByRole("heading", { name: "You split them." }).waitFor();
+  await page.locator(".sentence.is-solved").waitFor();
   await back(page);
   await page.locator('[data-process="3"]').waitFor();
   assert.match(page.url(), /#v1\/pbft/);

@@ -26,23 +26,8 @@ test("the home page shows every tile without scrolling, and Raft is one click aw
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.locator("[data-process].status-crashed").waitFor();
   await back(page);
-  await page.getByRole("heading", { name: "Try to stop them." }).waitFor();
+  await page.getByRole("heading", { name: "Make them disagree." }).waitFor();
   assert.equal(page.url(), url);
-});
-
-test("the open puzzle survives a reload, and can be inspected like any run", async (t) => {
-  const { open } = await chromium(t);
-  const page = await open("", { reducedMotion: "reduce" });
-  await page.getByRole("button", { name: "Let me try" }).click();
-  await page.reload();
-  await page.getByRole("heading", { name: "Your turn." }).waitFor();
-  await handle(page, 0).click();
-  await page.locator('.home [data-process="0"].status-stopped').waitFor();
-  await page.getByRole("button", { name: "Inspect this run" }).click();
-  await selected(page, "Play");
-  await at(page, /\/#v1\/attempts.*crash\.0/);
-  await back(page);
-  await page.locator(".home").waitFor();
 });
 
 test("a tab that is selected while a run opens gets its address", async (t) => {

@@ -44,12 +44,10 @@ for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, 
       assert.ok(y >= 0 && y + height <= viewport.height, `${words} is in sight`);
       await prompt.click();
     };
-    const isTitled = (start) => until(async () => (await title(page)).startsWith(start), start);
     await press("Let me try");
-    await isTitled("Your turn.");
+    await page.getByText("Time stands still").waitFor();
     await page.locator('[data-message="0-2"] .body-of')[touch ? "tap" : "click"]();
-    await isTitled("You split them.");
-    assert.match(await page.locator(".sentence.is-broken").innerText(), /decided [XY].*decided [XY]/s);
+    await page.locator(".sentence.is-solved").waitFor();
     await page.locator('.card-play[aria-label="Play"]').waitFor();
     const inSight = (processes) =>
       processes.filter((process) => {
@@ -58,11 +56,11 @@ for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, 
       }).length;
     await until(async () => (await page.locator(".process").evaluateAll(inSight)) === 3, "all processes in sight");
     await page.keyboard.press("Control+z");
-    await isTitled("Your turn.");
+    await page.getByText("Time stands still").waitFor();
     await page.keyboard.press("Control+y");
-    await isTitled("You split them.");
-    await press("Make them wait for all");
-    await isTitled("Now they wait for all.");
+    await page.locator(".sentence.is-solved").waitFor();
+    await press("Next challenge");
+    await until(async () => (await title(page)).startsWith("Now they wait for all."), "the next challenge");
   });
 }
 

@@ -1,4 +1,4 @@
-// The simple screen: first screens, the home page's ladder, and the way to the workbench.
+// The simple screen: first screens in free play, and the way to the workbench.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -9,7 +9,9 @@ import { chromium, until } from "./support.mjs";
 const STILL = { simple: true, reducedMotion: "reduce" };
 const LAPTOP = { width: 1280, height: 720 };
 const SHORT_PHONE = { width: 390, height: 664 };
-const MAX_CONTROLS = 22;
+const MAX_CONTROLS = 23;
+
+const PAXOS = "#v1/paxos?proposers=1&backoff=on&name=opening";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true }).first();
 const outcome = (page) => page.locator(".sentence:not(.is-watching)");
@@ -22,7 +24,7 @@ async function crash(page, id) {
 
 test("three clicks block Paxos, its remedy works, and Undo takes back one action", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, "?algorithm=paxos", STILL);
+  const page = await opened(open, PAXOS, STILL);
   for (const id of [3, 4]) await crash(page, id);
   await page.locator(".sentence.is-survived").waitFor();
   await crash(page, 2);
@@ -43,7 +45,7 @@ test("an opening plays by itself and repeats, and a button plays on to its outco
   await letter.filter({ hasText: "d" }).waitFor();
   await letter.filter({ hasText: /[abc]/ }).waitFor();
   await button(page, "Crash the coordinator").click();
-  await page.locator(".sentence.is-stuck", { hasText: /voted yes/ }).waitFor();
+  await page.locator(".sentence.is-missed", { hasText: /voted yes/ }).waitFor();
   await button(page, "Play").waitFor();
 });
 
@@ -87,31 +89,6 @@ test("a link opens at its step, in the workbench if only that can show it", asyn
     assert.match(await link(page), /at=7\b/, address);
     await page.release();
   }
-});
-
-test("the home page's five rungs lead to Paxos", async (t) => {
-  const { open } = await chromium(t);
-  const page = await opened(open, "", STILL);
-  const climb = async (name, rung) => {
-    await button(page, name).click();
-    await page.locator(".rungs [aria-current]", { hasText: rung }).waitFor();
-    await page.locator(".sentence.is-watching").waitFor();
-  };
-  await climb("Let me try", "2");
-  await crash(page, 0);
-  assert.equal(await page.locator(".hero-actions .primary").count(), 0);
-  await climb("Try again", "2");
-  await page.locator('[data-message="0-2"]').click();
-  await page.locator(".sentence.is-broken").waitFor();
-  await accessible(page);
-  for (const [name, rung] of [["Make them wait for all", "3"], ["Let a majority decide", "4"], ["Let them run Paxos", "5"]]) {
-    await climb(name, rung);
-    await crash(page, 2);
-  }
-  await button(page, "Try harder, with five").click();
-  await handle(page, 4).waitFor();
-  await page.goBack();
-  await page.locator(".rungs [aria-current]", { hasText: "5" }).waitFor();
 });
 
 for (const [size, options] of [

@@ -165,7 +165,7 @@ test("a run that blocks opens as a story about its cause", async (t) => {
 test("a played run is shared as a story that fits a phone, and its sender's reload is none", async (t) => {
   const { open, url } = await chromium(t);
   const options = { reducedMotion: "reduce", viewport: { width: 390, height: 664 } };
-  const sender = await open("?algorithm=commit", { ...options, simple: true });
+  const sender = await open("#v1/commit?n=3&name=opening", { ...options, simple: true });
   await sender.getByRole("button", { name: "Crash the coordinator" }).click();
   await outcomeReached(sender);
   const { link } = await runView(sender);

@@ -59,15 +59,15 @@ test("the app works before any other part is built", async (t) => {
   const { page } = await visit(t);
 
   await t.test("a dropped message violates agreement on the home page", async () => {
-    await button(page, "Let me try").click();
     await page.locator('[data-message="0-2"]').click();
-    await page.locator(".sentence.is-broken").waitFor();
+    await page.locator(".sentence.is-solved").waitFor();
+    await page.locator(".lane-head", { hasText: "violated" }).waitFor();
   });
 
   await t.test("three crashes block Paxos, and Undo takes one back", async () => {
     await openTile(page, "paxos");
     for (const id of [4, 3, 2]) await crash(page, id);
-    await page.locator(".sentence.is-stuck", { hasText: /majority/ }).waitFor();
+    await page.locator(".sentence.is-solved", { hasText: /majority/ }).waitFor();
     await button(page, "Undo").click();
     await page.locator('[data-process="2"]:not(.status-crashed, .status-stopped)').waitFor();
   });
