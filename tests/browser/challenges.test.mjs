@@ -119,12 +119,21 @@ test("free play has no verdict, and Back returns to the challenge", async (t) =>
   await title(page, "Make the transaction abort.");
 });
 
+test("the keyboard sends a message in a diagram", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?exercise=lamport-jump", STILL);
+  await waiting(page);
+  await page.locator('.card-picture [tabindex="0"]').first().focus();
+  await page.keyboard.type("d12");
+  await solved(page, "p2 jumped from 0 to 5.");
+});
+
 test("on a phone, one button lists the challenges", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "?algorithm=paxos", { ...STILL, touch: true, viewport: { width: 390, height: 664 } });
   await button(page, "1 of 3").tap();
   await accessible(page);
-  await button(page, "Get two values chosen.").tap();
+  await button(page, "3 Get two values chosen.").tap();
   await waiting(page);
   await handle(page, 0).tap();
   await solved(page, "Two values are chosen.");

@@ -59,7 +59,7 @@ for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, 
     await page.getByText("Time stands still").waitFor();
     await page.keyboard.press("Control+y");
     await page.locator(".sentence.is-solved").waitFor();
-    await press("Next challenge");
+    await press(/^Next/);
     await until(async () => (await title(page)).startsWith("Now they wait for all."), "the next challenge");
   });
 }

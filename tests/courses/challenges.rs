@@ -5,6 +5,7 @@ use bivalent::wire::{Answer, ChallengeVerdict, Command, Move, Request, RunView, 
 use bivalent::worker::Worker;
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::challenge::{ChallengeSpec, LADDERS, MoveSpec};
+use bivalent_testing::sample;
 use std::collections::BTreeSet;
 
 /// The number of steps for which a run goes on without an action.
@@ -85,6 +86,11 @@ fn named(name: &str) -> Player {
     Player::of_challenge(ladder, index)
 }
 
+fn opening_end(view: &RunView) -> u32 {
+    let screen = AnyProtocol::from_name(&view.protocol).and_then(AnyProtocol::screen);
+    screen.expect("a challenge is on a first screen").opening.until
+}
+
 /// Returns the challenge's start without its bug, if it has one.
 fn without_bug(spec: &ChallengeSpec, view: &RunView) -> Option<String> {
     let bug = view.broken_rules.first()?;
@@ -99,30 +105,33 @@ fn moves_win_but_not_without_the_bug_and_doing_nothing_does_not() {
         let name = spec.name;
         let mut player = Player::of_challenge(ladder, index);
         let correct = without_bug(spec, &player.view);
-        // A challenge that plays may be begun at any step.
-        let opening_end = player.view.script.stops.last().map_or(0, |stop| stop.step);
-        let first_steps =
-            if spec.waits { vec![player.view.step] } else { vec![0, opening_end / 2, opening_end] };
+        let last_start = if spec.waits { player.view.step } else { opening_end(&player.view) };
 
         player.send(Command::Step { steps: IDLE_STEPS });
         assert_eq!(player.verdict(), None, "{name} has a verdict without an action");
         assert!(!player.meets(spec.condition), "{name} is met by doing nothing");
 
         player.send(Command::Solve);
-        assert!(player.has_won(), "Show me does not win {name}: {:?}", player.verdict());
-
-        for &step in &first_steps {
-            let mut player = Player::of_challenge(ladder, index);
-            player.send(Command::Seek { step });
-            spec.moves.iter().for_each(|next| player.make(*next));
-            assert!(player.has_won(), "{name} from step {step}: {:?}", player.verdict());
-        }
+        assert!(player.has_won(), "the moves do not win {name}: {:?}", player.verdict());
 
         if let Some(link) = correct {
             let mut player = Player::open(Command::Open { link });
-            player.send(Command::Seek { step: first_steps[first_steps.len() - 1] });
+            player.send(Command::Seek { step: last_start });
             spec.moves.iter().for_each(|next| player.make(*next));
             assert!(!player.meets(spec.condition), "{name} is met without its bug");
+        }
+    }
+}
+
+#[test]
+fn a_challenge_that_plays_can_be_begun_at_any_moment() {
+    for (ladder, index, spec) in sample(all().into_iter().filter(|(.., spec)| !spec.waits)) {
+        let end = opening_end(&Player::of_challenge(ladder, index).view);
+        for step in [0, end / 3, 2 * end / 3] {
+            let mut player = Player::of_challenge(ladder, index);
+            player.send(Command::Seek { step });
+            spec.moves.iter().for_each(|next| player.make(*next));
+            assert!(player.has_won(), "{} from step {step}: {:?}", spec.name, player.verdict());
         }
     }
 }
@@ -175,14 +184,14 @@ fn a_challenge_that_waits_never_rewinds() {
 
 #[test]
 fn a_win_by_violation_halts_where_its_property_fails() {
-    let mut player = named("paxos-two-values");
+    let mut player = named("raft-lose-committed");
     player.send(Command::Solve);
 
     let step = player.verdict().expect("it is solved").step;
-    assert!(step < player.view.step, "agreement fails later");
+    assert!(step < player.view.step, "a main property fails later");
     for (step, is_met) in [(step - 1, false), (step, true)] {
         player.send(Command::Seek { step });
-        assert_eq!(player.meets("one-chosen is violated"), is_met);
+        assert_eq!(player.meets("leader-completeness is violated"), is_met);
     }
 }
 

@@ -13,6 +13,8 @@ const MISSES_BEFORE_HINT: u32 = 3;
 pub struct ChallengeState {
     /// The names of the challenges that the visitor has solved.
     solved: BTreeSet<String>,
+    /// Those of them that the last action has added.
+    newly_solved: BTreeSet<String>,
     /// The name of the challenge that the misses and the hint belong to.
     name: String,
     pub stage: ChallengeStage,
@@ -66,20 +68,30 @@ impl ChallengeState {
             ChallengeAction::Enter(stage) => self.stage = stage,
             ChallengeAction::Act { misses } => {
                 self.misses += u32::from(misses);
+                self.newly_solved.clear();
                 if self.stage == ChallengeStage::Introduction {
                     self.stage = ChallengeStage::Attempt;
                 }
             }
             ChallengeAction::Hint => self.has_asked_for_hint = true,
             ChallengeAction::Award(name) => {
-                self.solved = progress::add_solved_challenge(name);
-                (self.misses, self.has_asked_for_hint) = (0, false);
+                if name == self.name {
+                    (self.misses, self.has_asked_for_hint) = (0, false);
+                }
+                if !self.is_solved(&name) {
+                    self.newly_solved.insert(name.clone());
+                    self.solved = progress::add_solved_challenge(name);
+                }
             }
         }
     }
 
     pub fn is_solved(&self, name: &str) -> bool {
         self.solved.contains(name)
+    }
+
+    pub fn is_newly_solved(&self, name: &str) -> bool {
+        self.newly_solved.contains(name)
     }
 
     pub fn shows_hint(&self) -> bool {

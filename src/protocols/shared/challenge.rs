@@ -20,7 +20,7 @@ pub struct ChallengeSpec {
     /// The first half of the title, in place of the algorithm's promise.
     pub premise: Option<Phrase>,
     pub title: Phrase,
-    /// An explanation of the algorithm, for a visitor who knows none.
+    /// An explanation for beginners, of the algorithm or of a gesture.
     pub lead: Option<Phrase>,
     pub start: &'static str,
     /// True if the run stands still until the visitor acts, and is never rewound.

@@ -44,10 +44,14 @@ impl OpenRun {
 
     /// True if a value is chosen, and no process has decided it.
     fn has_just_chosen(&self) -> bool {
-        let state = self.tree.current_run().state();
-        let all = state.engine().configuration();
+        self.tree.current_run().state().locked_value().is_some() && !self.has_decision()
+    }
+
+    /// True if some process has decided.
+    pub(super) fn has_decision(&self) -> bool {
+        let all = self.tree.current_run().engine().configuration();
         let summaries = process_summaries(self.protocol(), all, Language::English);
-        state.locked_value().is_some() && summaries.iter().all(|it| it.decided.is_none())
+        summaries.iter().any(|summary| summary.decided.is_some())
     }
 
     /// Plays on until `is_reached` holds. If it does not, stays at this step and returns false.

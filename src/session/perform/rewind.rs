@@ -24,8 +24,8 @@ enum Harm {
 impl OpenRun {
     /// True if the protocol decides once, and its value is chosen.
     pub(super) fn has_chosen(&self) -> bool {
-        self.decides_once()
-            && (self.is_settled() || self.tree.current_run().state().locked_value().is_some())
+        let is_locked = self.tree.current_run().state().locked_value().is_some();
+        self.decides_once() && (is_locked || self.has_decision() || self.is_settled())
     }
 
     /// True if a past action is a request, or still affects the processes or the network.

@@ -35,7 +35,7 @@ pub struct ChallengeView {
     /// The first half of the title: `Five servers keep one log.`
     pub premise: String,
     pub title: String,
-    /// An explanation of the algorithm. Empty for most challenges.
+    /// An explanation for beginners. Empty for most challenges.
     pub lead: String,
     pub hint: String,
     /// True if the run stands still until the user acts, and is never rewound.

@@ -3,6 +3,8 @@
 use crate::components::sentence::{Sentence, SentenceProps, Tone};
 use crate::components::{icons, session_button};
 use crate::context::{PageContext, use_page_context};
+use crate::platform::browser;
+use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::graph::game_sentence;
 use crate::run::narration::{narrate, stop_captions};
 use crate::session::SessionHandle;
@@ -20,8 +22,17 @@ const HINT: Phrase = phrase!("Hint", "提示");
 const SHOW_ME: Phrase = phrase!("Show me", "演示给我看");
 const TRY_AGAIN: Phrase = phrase!("Try again", "再试一次");
 const TRY_IT: Phrase = phrase!("Try it yourself", "自己试试");
-const NEXT: Phrase = phrase!("Next challenge", "下一个挑战");
+const NEXT_CHALLENGE: Phrase = phrase!("Next challenge", "下一个挑战");
+const NEXT: Phrase = phrase!("Next", "下一个");
 const WAITING: Phrase = phrase!("Time stands still until you act.", "你不动手，时间就不会前进。");
+const MOUSE_GESTURES: Phrase = phrase!(
+    "Click a message to drop it, or a computer to crash it.",
+    "点击消息可以丢弃它，点击计算机可以让它崩溃。"
+);
+const TOUCH_GESTURES: Phrase = phrase!(
+    "Tap a message to drop it, or a computer to crash it.",
+    "轻触消息可以丢弃它，轻触计算机可以让它崩溃。"
+);
 const TALKING: Phrase =
     phrase!("The computers can only send each other messages.", "计算机之间只能互相发送消息。");
 
@@ -32,6 +43,7 @@ const SECONDARY: &str = "button";
 #[component]
 pub fn ChallengeBar(LayoutProps { state }: &LayoutProps) -> Html {
     let page = &use_page_context();
+    let is_narrow = use_is_narrow_layout();
     use_effect_with((page.session.clone(), earned_stars(state)), |(session, names)| {
         names.iter().for_each(|name| session.dispatch(ChallengeAction::Award(name.clone())));
     });
@@ -40,7 +52,7 @@ pub fn ChallengeBar(LayoutProps { state }: &LayoutProps) -> Html {
     };
     let Some(ladder) = &view.screen.ladder else { return Html::default() };
 
-    let bar = Bar { page, state, view, ladder, challenge, language: page.language };
+    let bar = Bar { page, state, view, ladder, challenge, language: page.language, is_narrow };
     let sentence = match reached_verdict(view) {
         Some(verdict) if verdict.is_solved => bar.win(verdict),
         _ if view.opens.0 == ViewKind::Game => {
@@ -76,6 +88,7 @@ struct Bar<'a> {
     ladder: &'a Ladder,
     challenge: &'a ChallengeView,
     language: Language,
+    is_narrow: bool,
 }
 
 impl Bar<'_> {
@@ -93,6 +106,12 @@ impl Bar<'_> {
         if sentence.tone != Tone::Watching {
             (sentence.tone, sentence.mark) = (Tone::Watching, None);
         }
+        // The captions of an opening do not describe the run with a bug.
+        if let Some(bug) = view.broken_rules.first().filter(|_| challenge.verdict.is_none()) {
+            let title = &bug.title;
+            let text = say!(language, "{title}.", "{title}。").into();
+            sentence = SentenceProps { text, ..SentenceProps::default() };
+        }
         if is_introduction && !view.screen.is_opening && sentence.headline.is_empty() {
             sentence.text = TALKING.say(language).into();
         }
@@ -106,12 +125,17 @@ impl Bar<'_> {
     }
 
     fn waiting(&self) -> SentenceProps {
-        // The home page shows the lead beside the card.
-        let lead = if self.state.shows_home() { "" } else { &self.challenge.lead };
-        let text = [lead, WAITING.say(self.language)].join(self.language.gap());
+        // The home page shows the lead beside the card, and has no room for the gestures above it.
+        let text = match (self.state.shows_home(), browser::has_coarse_pointer()) {
+            (true, true) => TOUCH_GESTURES.say(self.language),
+            (true, false) => MOUSE_GESTURES.say(self.language),
+            (false, _) => &self.challenge.lead,
+        };
         self.with_help(SentenceProps {
             mark: Some(icons::pause()),
-            text: text.trim_start().to_owned().into(),
+            headline: WAITING.say(self.language).into(),
+            text: text.to_owned().into(),
+            is_stacked: true,
             ..SentenceProps::default()
         })
     }
@@ -119,7 +143,10 @@ impl Bar<'_> {
     fn miss(&self, verdict: &ChallengeVerdict) -> SentenceProps {
         let Self { view, challenge, language, .. } = *self;
         let mut text = verdict.text.clone();
-        if let Some(index) = verdict.also_solved.last() {
+        let is_news = |index: &&u32| {
+            self.state.challenge.is_newly_solved(&self.ladder.steps[**index as usize].name)
+        };
+        if let Some(index) = verdict.also_solved.iter().find(is_news) {
             let number = index + 1;
             let aside =
                 say!(language, "That solves challenge {number}.", "这倒是完成了挑战 {number}。");
@@ -175,7 +202,7 @@ impl Bar<'_> {
         match state.challenge.unsolved(ladder, index + 1).filter(|next| *next != index) {
             Some(next) => {
                 let open = move |session: &SessionHandle| session.go_to_challenge(next);
-                sentence.children = self.button(PRIMARY, NEXT.say(language), open);
+                sentence.children = self.next_button(NEXT_CHALLENGE.say(language), open);
             }
             None => {
                 sentence.answer = all_solved(ladder.steps.len()).say(language).into();
@@ -193,12 +220,17 @@ impl Bar<'_> {
             let algorithm = catalog.algorithm(&ladder.name)?;
             let (name, title) = (algorithm.name.clone(), &algorithm.title);
             let label = say!(language, "Next: {title}", "下一个：{title}");
-            Some(self.button(PRIMARY, &label, move |session| session.go_to_algorithm(&name)))
+            Some(self.next_button(&label, move |session| session.go_to_algorithm(&name)))
         });
         let share = self.button(SECONDARY, texts::SHARE_LABEL.say(language), |session| {
             session.dispatch(LayoutAction::OpenDialog(Dialog::Share))
         });
         html! { <>{ share }{ next }</> }
+    }
+
+    /// Renders the way on. On a phone, the lesson needs the room of a longer label.
+    fn next_button(&self, label: &str, open: impl Fn(&SessionHandle) + 'static) -> Html {
+        self.button(PRIMARY, if self.is_narrow { NEXT.say(self.language) } else { label }, open)
     }
 
     fn restart_button(&self, label: Phrase) -> Html {

@@ -35,10 +35,7 @@ pub fn Steps(LayoutProps { state }: &LayoutProps) -> Html {
 
     let count = ladder.steps.len();
     let (icon, label) = match current {
-        Some(index) => {
-            let number = index + 1;
-            (mark(state, ladder, index), say!(language, "{number} of {count}", "{number}/{count}"))
-        }
+        Some(index) => (mark(state, ladder, index), say!(language, "of {count}", "共 {count} 个")),
         None => (Html::default(), CHALLENGES.say(language).to_owned()),
     };
     let row = |index: usize| {
@@ -89,8 +86,8 @@ pub fn step_buttons(page: &PageContext, state: &PageState, last: Html) -> Html {
 fn mark(state: &PageState, ladder: &Ladder, index: usize) -> Html {
     let is_solved = state.challenge.is_solved(&ladder.steps[index].name);
     html! {
-        <i class={classes!("step-mark", is_solved.then_some("is-solved"))} aria-hidden="true">
-            if is_solved { { icons::star() } } else { { index + 1 } }
+        <i class={classes!("step-mark", is_solved.then_some("is-solved"))}>
+            if is_solved { { icons::star() }<span class="hidden">{ index + 1 }</span> } else { { index + 1 } }
         </i>
     }
 }

@@ -84,7 +84,7 @@ impl Attempt {
         refusal: Option<String>,
     ) -> ChallengeVerdict {
         let step = outcome.step;
-        let reason = refusal.or_else(|| self.unmet(spec)).or_else(|| self.still_needed(spec));
+        let reason = self.unmet(spec).or(refusal).or_else(|| self.still_needed(spec));
         let has_failed = matches!(
             outcome.kind,
             OutcomeKind::Violated | OutcomeKind::Blocked | OutcomeKind::Partial

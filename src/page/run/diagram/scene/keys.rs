@@ -4,6 +4,7 @@ use super::DiagramCanvas;
 use crate::run::shortcuts::is_direct_key;
 use crate::state::{Selection, SelectionAction};
 use bivalent_draw::{NavigationDirection, Point, find_neighbour_event};
+use bivalent_wire::InputView;
 use yew::prelude::*;
 
 /// The zoom factor of one key press.
@@ -73,14 +74,17 @@ impl DiagramCanvas {
         let Some(view) = state.data.as_ref().map(|data| data.view.clone()) else { return false };
         let number = key.parse().ok().filter(|number| view.process(*number).is_some());
         match (state.typed.take(), number) {
-            (None, _) if matches!(key, "d" | "D") && state.can_draw_messages() => {
+            (None, _) if matches!(key, "d" | "D") && view.inputs.iter().any(InputView::is_send) => {
                 state.typed = Some(None);
             }
             (Some(None), Some(from)) => state.typed = Some(Some(from)),
             (Some(Some(from)), Some(to)) if from != to || state.can_draw_events() => {
                 let session = state.session.clone();
                 drop(state);
-                session.draw_message((from, to), u32::MAX, u32::MAX);
+                match view.by_hand {
+                    true => session.draw_message((from, to), u32::MAX, u32::MAX),
+                    false => session.send_message(from, to),
+                }
             }
             _ => return false,
         }
