@@ -132,6 +132,31 @@ impl BoundedSkew {
         first.abs_diff(last)
     }
 
+    /// Says how close the clocks are while the bound applies, and whether they have always been.
+    fn describe_bounded_skew(&self, language: Language) -> Clause {
+        let bound = self.parameters.exact_bound();
+        let skews = || self.curve.points.iter().map(|(_, skew)| *skew);
+        let peak = skews().max().unwrap_or(0);
+        let has_diverged = skews().skip_while(|skew| *skew > bound).any(|skew| skew > bound);
+
+        let [ever, worst] = [peak, self.max_skew].map(|skew| skew.div_ceil(1000));
+        Clause::new(if peak <= bound {
+            say!(language, "the clocks stay within {ever} ms", "各时钟相差不超过 {ever} 毫秒")
+        } else if has_diverged {
+            say!(
+                language,
+                "the clocks return to within {worst} ms",
+                "各时钟的偏差回落到 {worst} 毫秒以内"
+            )
+        } else {
+            say!(
+                language,
+                "the clocks converge to within {worst} ms",
+                "各时钟的偏差收敛到 {worst} 毫秒以内"
+            )
+        })
+    }
+
     fn links(all: &dyn GlobalState<Node>) -> impl Iterator<Item = (ProcessId, ProcessId)> {
         all.ids().flat_map(|p| {
             let next = ProcessId(p.0 + 1);
@@ -278,13 +303,8 @@ impl Monitor<Node> for BoundedSkew {
         let (_, peak) = *self.curve.points.last()?;
         let [skew, bound] = [peak, self.parameters.exact_bound()].map(|it| it.div_ceil(1000));
         if self.bound_applies {
-            let worst = self.max_skew.div_ceil(1000);
             return Some((
-                Clause::new(say!(
-                    language,
-                    "the clocks stay within {worst} ms",
-                    "各时钟相差不超过 {worst} 毫秒"
-                )),
+                self.describe_bounded_skew(language),
                 say!(
                     language,
                     "The paper's bound is {bound} ms.",
