@@ -347,7 +347,8 @@ pub fn explain_blocking(
     language: Language,
 ) -> Option<String> {
     let is_central = all.state_of(ProcessId(0)).process.config.bug == Bug::CentralScheduler;
-    crate::shared::ordering::explain_blocking(all, waiting, language).filter(|_| !is_central)
+    let needs = |p, q| all.state_of(p).process.needs(p, q);
+    crate::shared::ordering::explain_blocking(all, waiting, language, needs).filter(|_| !is_central)
 }
 
 /// True if a process is running, has not lost its state, and is not waiting for the resource.

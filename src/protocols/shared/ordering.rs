@@ -287,13 +287,17 @@ pub fn describe_unheard(p: ProcessId, unheard: ProcessSet, language: Language) -
     )
 }
 
-/// Says whom the waiting processes of a silent run lack.
+/// Says whom the waiting processes of a silent run lack. `needs(p, q)` is true if `p` cannot go on
+/// without another message from `q`.
 pub fn explain_blocking<P: FifoProcess>(
     all: &dyn GlobalState<P>,
     waiting: ProcessSet,
     language: Language,
+    needs: impl Fn(ProcessId, ProcessId) -> bool,
 ) -> Option<String> {
-    let first = waiting.iter().next().filter(|_| all.is_quiescent())?;
+    if !all.is_quiescent() {
+        return None;
+    }
     if let Some(p) = waiting.iter().find(|p| all.state_of(*p).process.peer().has_restarted) {
         return Some(say!(
             language,
@@ -301,14 +305,18 @@ pub fn explain_blocking<P: FifoProcess>(
             "{p} 崩溃时丢失了队列，算法无法让它重新加入。"
         ));
     }
-    let absent: ProcessSet = all.ids().filter(|q| !can_hear_from(all, first, *q, false)).collect();
-    let (who, whom) =
-        (list(language, waiting.without(absent).iter()), list(language, absent.iter()));
-    (!absent.is_empty()).then(|| {
-        say!(
-            language,
-            "{who} must hear from every process, including {whom}.",
-            "{who} 必须收到所有进程的消息，包括 {whom}。"
-        )
-    })
+
+    // A process that is out of reach may have answered before the fault.
+    let lacked_by = |p| -> ProcessSet {
+        all.ids().filter(|q| !can_hear_from(all, p, *q, false) && needs(p, *q)).collect()
+    };
+    let absent = waiting.iter().map(lacked_by).find(|absent| !absent.is_empty())?;
+    let blocked = waiting.iter().filter(|p| absent.without(lacked_by(*p)).is_empty());
+
+    let (who, whom) = (list(language, blocked), list(language, absent.iter()));
+    Some(say!(
+        language,
+        "{who} must hear from every process, including {whom}.",
+        "{who} 必须收到所有进程的消息，包括 {whom}。"
+    ))
 }

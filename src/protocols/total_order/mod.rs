@@ -374,7 +374,8 @@ impl ProtocolText for TotalOrder {
         waiting: ProcessSet,
         language: Language,
     ) -> Option<String> {
-        crate::shared::ordering::explain_blocking(all, waiting, language)
+        let needs = |p, q| all.state_of(p).process.needs(q);
+        crate::shared::ordering::explain_blocking(all, waiting, language, needs)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

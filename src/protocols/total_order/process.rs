@@ -119,6 +119,11 @@ impl Replica {
         self.queue.insert(index, (stamp, command));
     }
 
+    /// True if this replica cannot execute its own command without another message from `q`.
+    pub(super) fn needs(&self, q: ProcessId) -> bool {
+        self.pending.is_some_and(|stamp| !self.peer.has_heard_past(q, stamp))
+    }
+
     /// Executes the queued commands that no earlier command can still precede.
     fn execute(&mut self, cx: Context, fx: &mut Effects<Self>) {
         while let Some(&(stamp, command)) = self.queue.first() {
