@@ -191,14 +191,21 @@ pub fn explain_blocking(
         return None;
     }
     let next = |p| successor(p, all.processes());
-    if let Some(p) = all.ids().find(|p| all.state_of(*p).status != ProcessStatus::Up) {
+    let is_cut_after = |p| all.network().is_cut(p, next(p));
+    let down = all.ids().filter(|p| all.state_of(*p).status != ProcessStatus::Up);
+    let cut_off = all.ids().filter(|p| is_cut_after(*p) && is_cut_after(next(*p))).map(next);
+
+    // The last message may have been lost at any of them.
+    let gaps: ProcessSet = down.chain(cut_off).collect();
+    if !gaps.is_empty() {
+        let gaps = list(language, gaps.iter());
         return Some(say!(
             language,
-            "The ring is broken at {p}, so no message gets round.",
-            "环在 {p} 处断开，消息无法绕环一周。"
+            "The ring is broken at {gaps}, so no message gets round.",
+            "环在 {gaps} 处断开，消息无法绕环一周。"
         ));
     }
-    if let Some(p) = all.ids().find(|p| all.network().is_cut(*p, next(*p))) {
+    if let Some(p) = all.ids().find(|p| is_cut_after(*p)) {
         let q = next(p);
         return Some(say!(
             language,
