@@ -300,7 +300,9 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
         let (count, kind) = match () {
             () if lying > faults => (lying, phrase!("Byzantine", "是拜占庭节点")),
             () if failed > faults => (failed, phrase!("faulty", "出了故障")),
-            () => (faulty.all().len(), phrase!("faulty or out of reach", "出了故障或无法及时联系")),
+            () => {
+                (faulty.all().len(), phrase!("faulty, slow or cut off", "出了故障、过慢或被隔离"))
+            }
         };
         let (is, kind) = (agreeing(count, "is", "are"), kind.say(language));
         (count > faults).then(|| {
