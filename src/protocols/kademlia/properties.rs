@@ -388,6 +388,9 @@ struct Assumptions {
     exceeded: Option<(u32, ProcessSet)>,
     /// The first timeout of a request to an unchanged member: (step, sender, receiver).
     suspicion: Option<(u32, ProcessId, ProcessId)>,
+    /// Such a timeout during the current step: (sender, receiver).
+    timeout: Option<(ProcessId, ProcessId)>,
+    all_suspicions: peers::monitors::FalseSuspicions,
 }
 
 impl Assumptions {
@@ -410,6 +413,13 @@ impl Monitor<Process> for Assumptions {
             && self.members.without(self.changed).contains(name(suspect))
         {
             self.suspicion.get_or_insert((step, node, name(suspect)));
+            self.timeout = Some((node, name(suspect)));
+        }
+    }
+
+    fn on_step_end(&mut self, state: &dyn GlobalState<Process>) {
+        if let Some((node, suspect)) = self.timeout.take() {
+            self.all_suspicions.record(node, suspect, state);
         }
     }
 
@@ -484,8 +494,7 @@ impl Monitor<Process> for Assumptions {
         state: &dyn GlobalState<Process>,
         language: Language,
     ) -> Option<Clause> {
-        let (_, node, suspect) = self.suspicion?;
-        Some(peers::monitors::describe_suspicion((node, suspect), state, language))
+        self.all_suspicions.describe(state, language)
     }
 
     fn fingerprint(&self) -> u128 {

@@ -102,8 +102,14 @@ fn two_leaders(
 ) -> Option<Cause> {
     let leaders = members.iter().filter(|it| it.1.is_slice_leader(it.0));
     let pairs = leaders.clone().flat_map(|a| leaders.clone().map(move |b| (a, b.0)));
-    let mut unaware =
-        pairs.filter(|(a, b)| config.slice_of(a.0) == config.slice_of(*b) && !a.1.believes(*b));
+
+    // Each may lack the other, but only one of them would give way if it knew better.
+    let would_yield = |(node, peer): &(Node, &OneHopNode), rival: Node| {
+        let is_member = |other| other == rival || peer.believes(other);
+        !peer.believes(rival)
+            && config.slice_leader(config.slice_of(*node), is_member) == Some(rival)
+    };
+    let mut unaware = pairs.filter(|(leader, rival)| would_yield(leader, *rival));
     unaware.clone().find_map(|(_, rival)| suspected(run, rival, language)).or_else(|| {
         let (&(node, _), rival) = unaware.find(|it| last_output(run, it.1, &Output::Joined).is_some())?;
         let (node, rival) = (name(node), name(rival));

@@ -27,8 +27,8 @@ pub struct Evidence {
 /// The short form of evidence against an assumption.
 #[derive(Clone, Copy)]
 enum BrokenAssumption {
-    /// The first node has suspected the second, which is up.
-    Suspicion(ProcessId, ProcessId),
+    /// A node has suspected another, which is up.
+    Suspicion,
     /// A clause that says what has happened and what the overlay assumes.
     Other(Phrase),
 }
@@ -279,6 +279,7 @@ struct Suspicions {
     present: ProcessSet,
     /// The requests that were already pending when their receivers began to answer: (sender, receiver).
     early: Vec<(Node, Node)>,
+    wrong: FalseSuspicions,
 }
 
 impl Suspicions {
@@ -290,20 +291,24 @@ impl Suspicions {
     ) -> Option<Evidence> {
         let answers =
             |node| facts.is_member(node) || P::ANSWERS_WHILE_JOINING && facts.get(node).is_some();
-        let evidence = self.timeout.take().and_then(|(node, suspect)| {
+        let mistake = self.timeout.take().and_then(|(node, suspect)| {
             let is_early = self.early.contains(&(node, suspect));
             // Where joining nodes ignore requests, a late timeout is part of every restart.
             let is_excused = is_early && !(P::ANSWERS_WHILE_JOINING && facts.is_member(suspect));
             let is_wrong = answers(suspect) && !is_excused;
-            is_wrong.then(|| false_suspicion(name(node), name(suspect), is_early))
+            is_wrong.then_some((name(node), name(suspect), is_early))
         });
+        if let Some((node, suspect, _)) = mistake {
+            self.wrong.record(node, suspect, state);
+        }
+
         let present: ProcessSet = state.ids().filter(|p| answers(p.0)).collect();
         for new in present.without(self.present).iter() {
             self.early.extend(state.ids().map(|sender| (sender.0, new.0)));
         }
         self.early.retain(|(sender, to)| state.state_of(name(*sender)).process.may_suspect(*to));
         self.present = present;
-        evidence
+        mistake.map(|(node, suspect, is_early)| false_suspicion(node, suspect, is_early))
     }
 }
 
@@ -320,32 +325,65 @@ fn false_suspicion(node: ProcessId, suspect: ProcessId, is_early: bool) -> Evide
             "{node} 怀疑 {suspect} 已崩溃，而它其实在线。只有发给已崩溃节点的请求才允许超时。"
         ),
     });
-    Evidence { assumption: Some(BrokenAssumption::Suspicion(node, suspect)), ..evidence }
+    Evidence { assumption: Some(BrokenAssumption::Suspicion), ..evidence }
 }
 
-/// Says that `node` has had no timely answer from `suspect`, which was up.
-pub fn describe_suspicion<P: Overlay>(
-    (node, suspect): (ProcessId, ProcessId),
-    state: &dyn GlobalState<PeerProcess<P>>,
-    language: Language,
-) -> Clause {
-    let network = state.network();
-    let fact = match network.is_cut(node, suspect) || network.is_cut(suspect, node) {
-        true => say!(
+/// The timeouts of a run's requests to nodes that were up.
+#[derive(Clone, Copy, Default)]
+pub struct FalseSuspicions {
+    senders: ProcessSet,
+    suspects: ProcessSet,
+    /// True if a request timed out on a link that was not cut.
+    has_connected_pair: bool,
+}
+
+impl FalseSuspicions {
+    pub fn record<P: Overlay>(
+        &mut self,
+        node: ProcessId,
+        suspect: ProcessId,
+        state: &dyn GlobalState<PeerProcess<P>>,
+    ) {
+        let network = state.network();
+        self.senders.insert(node);
+        self.suspects.insert(suspect);
+        self.has_connected_pair |= !network.is_cut(node, suspect) && !network.is_cut(suspect, node);
+    }
+
+    /// Says that live nodes have not answered in time. Of several nodes it names none, since any of
+    /// them may be the one that matters.
+    pub fn describe<P: Overlay>(
+        &self,
+        state: &dyn GlobalState<PeerProcess<P>>,
+        language: Language,
+    ) -> Option<Clause> {
+        let (node, suspect) = (self.senders.iter().next()?, self.suspects.iter().next()?);
+        let is_partitioned = !self.has_connected_pair && !state.network().cuts.is_empty();
+
+        let fact = match (self.senders.len(), self.suspects.len()) {
+            (1, 1) if is_partitioned => say!(
+                language,
+                "a partition hides {suspect} from {node}",
+                "网络分区使 {node} 联系不上 {suspect}"
+            ),
+            _ if is_partitioned => say!(
+                language,
+                "a partition hides nodes from each other",
+                "网络分区使一些节点互相联系不上"
+            ),
+            (1, 1) => {
+                say!(language, "{node} wrongly suspected {suspect}", "{node} 误判 {suspect} 已崩溃")
+            }
+            (_, 1) => say!(language, "{suspect} was wrongly suspected", "{suspect} 被误判为已崩溃"),
+            _ => say!(language, "several nodes were wrongly suspected", "多个节点被误判为已崩溃"),
+        };
+        let overlay = P::ABOUT.title.say(language);
+        Some(Clause::new(say!(
             language,
-            "a partition hides {suspect} from {node}",
-            "网络分区使 {node} 联系不上 {suspect}"
-        ),
-        false => {
-            say!(language, "{node} wrongly suspected {suspect}", "{node} 误判 {suspect} 已崩溃")
-        }
-    };
-    let overlay = P::ABOUT.title.say(language);
-    Clause::new(say!(
-        language,
-        "{fact}, and {overlay} assumes that live nodes answer in time",
-        "{fact}，而 {overlay} 假定在线节点都能及时应答"
-    ))
+            "{fact}, and {overlay} assumes that live nodes answer in time",
+            "{fact}，而 {overlay} 假定在线节点都能及时应答"
+        )))
+    }
 }
 
 type InTransit<'a, P> = [(ProcessId, &'a <PeerProcess<P> as Process>::Message)];
@@ -497,6 +535,11 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
                 _ => None,
             };
             self.violation = evidence.map(|evidence| (state.step_count(), evidence));
+        } else if let Some(facts) =
+            self.facts.as_ref().filter(|_| self.property.name == ASSUMPTIONS)
+        {
+            // A later suspicion may be the one that does harm.
+            self.suspicions.end_step(facts, state);
         }
         (self.has_changed, self.has_lost_node) = (false, false);
     }
@@ -566,12 +609,10 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
         language: Language,
     ) -> Option<Clause> {
         let (_, evidence) = self.violation.as_ref()?;
-        Some(match evidence.assumption? {
-            BrokenAssumption::Suspicion(node, suspect) => {
-                describe_suspicion((node, suspect), state, language)
-            }
-            BrokenAssumption::Other(clause) => Clause::new(clause.say(language)),
-        })
+        match evidence.assumption? {
+            BrokenAssumption::Suspicion => self.suspicions.wrong.describe(state, language),
+            BrokenAssumption::Other(clause) => Some(Clause::new(clause.say(language))),
+        }
     }
 
     fn fingerprint(&self) -> u128 {
