@@ -174,13 +174,27 @@ impl Narrator<'_> {
             [first, ..] if has_only_requests && self.view.overlay.is_some() => {
                 vec![self.clause(first)]
             }
-            [first, ..] => {
-                let all = self.actions.iter().filter(|told| !self.is_workload(told)).count();
-                let count = all as u32 - first.count;
-                let rest = say!(language, "{count} more actions follow", "又经过 {count} 次干预");
-                vec![self.clause(first), Clause::new(rest)]
-            }
+            groups => self.one_of_many(groups),
         }
+    }
+
+    /// Describes one of several groups, and counts the other actions.
+    fn one_of_many(&self, groups: &[Group<'_>]) -> Vec<Clause> {
+        // It takes a fault to keep a process waiting.
+        let is_stuck = matches!(
+            self.kind(),
+            Some(OutcomeKind::Blocked | OutcomeKind::Partial | OutcomeKind::Stalled)
+        );
+        let first_fault = groups.iter().position(|group| group.first.is_fault());
+        let index = first_fault.filter(|_| is_stuck).unwrap_or(0);
+
+        let all = self.actions.iter().filter(|told| !self.is_workload(told)).count();
+        let count = all as u32 - groups[index].count;
+        let rest = match index {
+            0 => say!(self.language, "{count} more actions follow", "又经过 {count} 次干预"),
+            _ => say!(self.language, "{count} other actions are taken", "另有 {count} 次干预"),
+        };
+        vec![self.clause(&groups[index]), Clause::new(rest)]
     }
 
     /// Says what came of it.

@@ -1,8 +1,10 @@
 //! The parts of a sentence that say under which conditions it holds.
 
 use super::{Sentence, Wording};
+use crate::outcome::analysis::Analysis;
 use crate::outcome::cursor::Cursor;
-use crate::outcome::request::affected;
+use crate::outcome::request::{Request, affected};
+use crate::outcome::trial::{Trial, budget};
 use bivalent_engine::run::{Protocol, Purpose};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
 use bivalent_wire::words::{Clause, agreeing};
@@ -80,6 +82,7 @@ impl Wording<'_> {
 
         // Other protocols are replayed only to change a setting, which is no matter of timing.
         let action = self.analysis.action().filter(|_| self.purpose.decides_once());
+        let action = action.filter(|_| !self.is_due_to_earlier_actions());
         Clause::new(match action.map(|action| self.condition(action)) {
             Some(condition) => {
                 say!(
@@ -90,6 +93,23 @@ impl Wording<'_> {
             }
             None => say!(language, "in a new run, {result}", "重新运行一次，{result}"),
         })
+    }
+
+    /// True if the run ends in the same way without the last action, which must then not be blamed.
+    fn is_due_to_earlier_actions(&self) -> bool {
+        let Analysis { kind, actions, start, trial, .. } = self.analysis;
+        let before = Cursor::at(self.run, start.step() - actions.len() as u32);
+        // "X is chosen anyway" blames nothing, unlike "the transaction aborts".
+        let is_success = *kind == OutcomeKind::Survived && self.text.names_value();
+        if is_success || before.scenario.interventions.is_empty() {
+            return false;
+        }
+
+        let baseline = Trial::run(&before, Request::default(), budget(before.scenario.processes));
+        let still_waiting = baseline.waiting().intersection(trial.cursor.running());
+        still_waiting == trial.waiting()
+            && baseline.is_violated == trial.is_violated
+            && baseline.cursor.decided_value() == trial.cursor.decided_value()
     }
 
     fn condition(&self, action: &Action) -> String {
