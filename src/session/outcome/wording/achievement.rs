@@ -17,12 +17,7 @@ impl Wording<'_> {
             if is_despite_fault { say!(language, " anyway", "仍然") } else { String::new() };
 
         if let Some(owner) = trial.lookup.as_ref().and_then(|lookup| lookup.trace.owner) {
-            let (lookup, p) = (self.the_lookup(), ProcessId(owner));
-            return Clause::new(say!(
-                language,
-                "{lookup} finds {p}{anyway}",
-                "{lookup}{anyway}找到了 {p}"
-            ));
+            return self.successful_lookup(ProcessId(owner), &anyway);
         }
         let answer = trial.answer.map(|answer| Answer {
             process: answer.at.process,

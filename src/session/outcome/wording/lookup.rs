@@ -5,6 +5,7 @@ use crate::outcome::obstacle::connected_groups;
 use crate::outcome::request::{Lookup, id_space};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::identifiers::LookupStatus;
+use bivalent_wire::property::CORRECT_DELIVERY;
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, list};
 
@@ -15,6 +16,30 @@ impl Wording<'_> {
             Some(_) => say!(self.language, "a test lookup", "测试查找"),
             None => say!(self.language, "the lookup", "查找"),
         }
+    }
+
+    /// Says that the lookup has found `p`, without hiding an earlier one that went wrong.
+    pub(super) fn successful_lookup(&self, p: ProcessId, anyway: &str) -> Clause {
+        let (language, lookup) = (self.language, self.the_lookup());
+        let mut monitors = self.now.state.monitors().iter();
+        let delivery = monitors.find(|monitor| monitor.name() == CORRECT_DELIVERY);
+        let has_misdelivered = delivery.is_some_and(|it| it.is_violated() == Some(true));
+
+        Clause::new(match (has_misdelivered, self.analysis.trial.test) {
+            (false, _) => {
+                say!(language, "{lookup} finds {p}{anyway}", "{lookup}{anyway}找到了 {p}")
+            }
+            (true, Some(_)) => say!(
+                language,
+                "one lookup finds the wrong node, but a later test lookup finds {p}",
+                "有一次查找找错了节点，但随后的测试查找找到了 {p}"
+            ),
+            (true, None) => say!(
+                language,
+                "one lookup finds the wrong node, but the last lookup finds {p}",
+                "有一次查找找错了节点，但最后一次查找找到了 {p}"
+            ),
+        })
     }
 
     pub(super) fn misdelivered(&self) -> Sentence {
