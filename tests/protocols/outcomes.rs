@@ -66,6 +66,29 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("register?n=3&operations=0&do=ask.0.write;crash.0", Survived, "p0's write was in progress"),
     ("paxos?proposers=1&do=5:lag.0.2400&at=25", Stalled, "slow"),
     ("physical-clocks?n=3&period=1000&apart=0&do=10:split.1;lag.1.2000", Safe, "The clocks drift"),
+    (
+        "physical-clocks?n=3&period=1000&apart=0&do=33:split.2;154:join",
+        Safe,
+        "The clocks return to within",
+    ),
+    (
+        "mutex?n=3&turns=0&do=ask.0.request;ask.1.request;5:drop.0-2;10:split.1;crash.1",
+        Blocked,
+        "p0 waits for a message that never comes",
+    ),
+    ("ring?numbers=rising&beginners=1&do=ask.4.begin;crash.4;12:crash.2", Blocked, "at p2 and p4"),
+    (
+        "one-hop?n=12&ids=1,6,11,17,22,27,33,38,43,49,54&joins=59\
+         &do=ask.11.join;13:lag.10.4000;ask.3.lookup.54",
+        Violated,
+        "N54 was wrongly suspected",
+    ),
+    (
+        "kademlia?n=12&ids=0000,0001,0010,0100,0101,0110,1000,1001,1010,1011,1101,1110\
+         &do=ask.4.lookup.1011;7:drop.9-2;13:drop.4-4;ask.4.lookup.1011",
+        Survived,
+        "One lookup finds the wrong node, but",
+    ),
     ("initially-dead?do=crash.1", Blocked, "without hearing from p1"),
     ("primary-backup?operations=0&do=crash.0", Blocked, "no backup takes over"),
     ("primary-backup?n=3&operations=0&bug=own-copy&do=ask.0.write-a;drop.0-1", Violated, "p1"),
