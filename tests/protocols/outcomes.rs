@@ -93,6 +93,11 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("primary-backup?operations=0&do=crash.0", Blocked, "no backup takes over"),
     ("primary-backup?n=3&operations=0&bug=own-copy&do=ask.0.write-a;drop.0-1", Violated, "p1"),
     ("mutex?n=3&do=10:crash.1", Blocked, "must hear from every process, including p1"),
+    (
+        "mutex?n=3&turns=0&do=crash.0;ask.1.request;10:crash.2;recover.2",
+        Blocked,
+        "including p0. p2 lost its queue",
+    ),
     ("lamport?n=3&do=3:delay.0-1.70", Safe, "max(4, 1) + 1 = 5"),
     ("memory?protection=ecc&do=ask.1.flip.3", Safe, "The fault causes no error"),
     ("chord?n=8&do=lag.3.900", Violated, "N19 wrongly suspected N25"),
@@ -221,6 +226,14 @@ fn a_command_that_commits_at_another_index_is_not_called_uncommitted() {
         &do=ask.4.lead&at=3";
     let text = open(link).outcome(English).expect("an outcome").text(English);
     assert!(text.contains("is overwritten") && !text.contains("never committed"), "{text}");
+}
+
+#[test]
+fn of_two_slice_leaders_the_one_that_was_suspected_is_named() {
+    let link = "one-hop?n=12&ids=1,6,11,17,22,27,33,38,43,49,54&joins=59\
+        &do=ask.11.join;12:lag.9.4000;ask.2.lookup.49&at=19";
+    let violation = open(link).view(English).script.violation.expect("two nodes lead");
+    assert_eq!(violation.cause.as_deref(), Some("N11 wrongly suspected N49"));
 }
 
 #[test]

@@ -298,14 +298,28 @@ pub fn explain_blocking<P: FifoProcess>(
     if !all.is_quiescent() {
         return None;
     }
-    if let Some(p) = waiting.iter().find(|p| all.state_of(*p).process.peer().has_restarted) {
-        return Some(say!(
+
+    let restarted = waiting.iter().find(|p| all.state_of(*p).process.peer().has_restarted);
+    let restart = restarted.map(|p| {
+        say!(
             language,
             "{p} lost its queue in the crash, and the algorithm cannot take it back.",
             "{p} 崩溃时丢失了队列，算法无法让它重新加入。"
-        ));
+        )
+    });
+    match (describe_absent(all, waiting, language, needs), restart) {
+        (Some(absent), Some(restart)) => Some(absent + language.gap() + &restart),
+        (absent, restart) => absent.or(restart),
     }
+}
 
+/// Names the processes that a waiting process needs and cannot hear from.
+fn describe_absent<P: FifoProcess>(
+    all: &dyn GlobalState<P>,
+    waiting: ProcessSet,
+    language: Language,
+    needs: impl Fn(ProcessId, ProcessId) -> bool,
+) -> Option<String> {
     // A process that is out of reach may have answered before the fault.
     let lacked_by = |p| -> ProcessSet {
         all.ids().filter(|q| !can_hear_from(all, p, *q, false) && needs(p, *q)).collect()
