@@ -38,6 +38,16 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
             "pbft?do=turn.1-2.silent",
             "Two of four replicas are Byzantine, and PBFT tolerates one: no quorum is left",
         ),
+        ("chandra-toueg?n=3&do=split.1;13:join", ": p1 is cut off for a while, and Z is decided"),
+        (
+            "ring?numbers=rising&beginners=1&do=crash.4;6:recover.4;11:split.3",
+            ": 3 actions are taken, and the system is blocked",
+        ),
+        // The partition comes after the violation.
+        (
+            "attempts?n=3&rule=all-but-one&values=odd-one-out&do=6:lag.0.600;8:split.1",
+            ": p0 is slow, and agreement is violated",
+        ),
         // The second crash and the drop are refused.
         ("commit?n=3&do=3:crash.0;crash.0;drop.0-9", "crashes, and p1 and p2 are blocked"),
     ] {

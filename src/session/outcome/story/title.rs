@@ -3,6 +3,7 @@
 use super::Narrator;
 use super::actions::ToldAction;
 use crate::join::asked_to_join;
+use crate::outcome::overwrite::Overwrite;
 use crate::outcome::request::is_usual;
 use crate::outcome::wording::{Wording, takeover};
 use crate::view::roles::role;
@@ -92,7 +93,8 @@ impl Narrator<'_> {
         let comma = say!(language, ", ", "，");
         let cause = causes.iter().map(Clause::to_string).collect::<Vec<_>>().join(&comma);
         let is_harmless =
-            matches!(self.kind(), Some(OutcomeKind::TooLate | OutcomeKind::Unchanged));
+            matches!(self.kind(), Some(OutcomeKind::TooLate | OutcomeKind::Unchanged))
+                && self.overwrite_as_result().is_none();
         let sentence = match (&causes[..], result) {
             ([], None) => return subject,
             ([], Some(result)) => result.to_string(),
@@ -119,7 +121,9 @@ impl Narrator<'_> {
     pub(super) fn omits_actions(&self) -> bool {
         let is_omitted = |told: &ToldAction| told.is_repair() && self.group_of(told).is_none();
         let groups = self.groups().len();
+        let later = &self.actions[self.actions_before_result().len()..];
         groups > MAX_CLAUSES
+            || later.iter().any(|told| !self.is_workload(told))
             || groups > 0 && self.actions.iter().any(is_omitted)
             || self.broken_assumption().is_some()
     }
@@ -148,10 +152,11 @@ impl Narrator<'_> {
             return cause.map(from_heading).into_iter().collect();
         }
 
-        let has_only_requests = self.actions.iter().all(ToldAction::is_request);
+        let actions = self.actions_before_result();
+        let has_only_requests = actions.iter().all(ToldAction::is_request);
         match &self.groups()[..] {
             [] => {
-                let repair = || self.actions.first().map(|told| brief(told, language));
+                let repair = || actions.first().map(|told| brief(told, language));
                 self.requests()
                     .or_else(repair)
                     .or_else(|| self.changed_setting())
@@ -174,27 +179,33 @@ impl Narrator<'_> {
             [first, ..] if has_only_requests && self.view.overlay.is_some() => {
                 vec![self.clause(first)]
             }
-            groups => self.one_of_many(groups),
+            // To single out one action would suggest that it is the cause.
+            _ => {
+                let count = actions.iter().filter(|told| !self.is_workload(told)).count();
+                vec![Clause::new(say!(
+                    language,
+                    "{count} actions are taken",
+                    "经过 {count} 次干预"
+                ))]
+            }
         }
     }
 
-    /// Describes one of several groups, and counts the other actions.
-    fn one_of_many(&self, groups: &[Group<'_>]) -> Vec<Clause> {
-        // It takes a fault to keep a process waiting.
-        let is_stuck = matches!(
-            self.kind(),
-            Some(OutcomeKind::Blocked | OutcomeKind::Partial | OutcomeKind::Stalled)
-        );
-        let first_fault = groups.iter().position(|group| group.first.is_fault());
-        let index = first_fault.filter(|_| is_stuck).unwrap_or(0);
+    /// Returns the actions up to the title's result. A later action cannot be its cause.
+    fn actions_before_result(&self) -> &[ToldAction] {
+        let is_old_violation = self.analysis.is_none_or(|analysis| analysis.was_violated);
+        let violation = self.script.violation.as_ref().filter(|_| is_old_violation);
+        let overwrite = self.overwrite_as_result().map(|overwrite| overwrite.step);
 
-        let all = self.actions.iter().filter(|told| !self.is_workload(told)).count();
-        let count = all as u32 - groups[index].count;
-        let rest = match index {
-            0 => say!(self.language, "{count} more actions follow", "又经过 {count} 次干预"),
-            _ => say!(self.language, "{count} other actions are taken", "另有 {count} 次干预"),
-        };
-        vec![self.clause(&groups[index]), Clause::new(rest)]
+        let last = violation.map(|violation| violation.step).or(overwrite).unwrap_or(u32::MAX);
+        &self.actions[..self.actions.partition_point(|told| told.step <= last)]
+    }
+
+    /// Returns the overwritten entry, unless the title has something more important to report.
+    fn overwrite_as_result(&self) -> Option<&Overwrite> {
+        let is_failure = matches!(self.kind(), Some(OutcomeKind::Violated | OutcomeKind::Blocked));
+        let is_disrupted = self.analysis.is_some_and(|analysis| analysis.disruption.is_some());
+        self.turns.overwrite.as_ref().filter(|_| !is_failure && !is_disrupted)
     }
 
     /// Says what came of it.
@@ -211,7 +222,7 @@ impl Narrator<'_> {
                 let deposes = say!(language, "deposes the leader", "迫使领导者退位");
                 Some(Clause::about(disruption.process, deposes))
             }
-            _ if let Some(overwrite) = &self.turns.overwrite => {
+            _ if let Some(overwrite) = self.overwrite_as_result() => {
                 let p = overwrite.process;
                 let is_subject = Some(p) == self.turns.old_leader
                     && matches!(&self.groups()[..], [only] if self.leader_in(only).is_some());
@@ -238,7 +249,8 @@ impl Narrator<'_> {
 
     fn groups(&self) -> Vec<Group<'_>> {
         let mut groups: Vec<Group<'_>> = Vec::new();
-        let disturbances = self.actions.iter().filter(|told| !self.is_workload(told));
+        let disturbances =
+            self.actions_before_result().iter().filter(|told| !self.is_workload(told));
         for new in disturbances.filter_map(|told| self.group_of(told)) {
             let has_room = groups.len() <= MAX_CLAUSES;
             match groups.iter_mut().find(|known| known.verb == new.verb && new.verb != Verb::Other)
@@ -255,7 +267,7 @@ impl Narrator<'_> {
     }
 
     fn requests(&self) -> Option<Clause> {
-        let mut requests = self.actions.iter().filter(|told| told.is_request());
+        let mut requests = self.actions_before_result().iter().filter(|told| told.is_request());
         let first = requests.next()?;
         Some(match 1 + requests.count() {
             1 => from_heading(&first.clause),
@@ -334,7 +346,13 @@ impl Narrator<'_> {
             Verb::Crash => say!(language, "crash{es}", "崩溃"),
             Verb::Restart => say!(language, "restart{s}", "重启"),
             Verb::Pause => say!(language, "{is} paused", "暂停"),
+            Verb::Isolate if count == 1 && self.has_ended(group) => {
+                say!(language, "{is} cut off for a while", "一度被隔离")
+            }
             Verb::Isolate if count == 1 => say!(language, "{is} cut off", "被隔离"),
+            Verb::Slow if self.has_ended(group) => {
+                say!(language, "{is} slow for a while", "一度变慢")
+            }
             Verb::Slow => say!(language, "{is} slow", "变慢"),
             Verb::Move => say!(language, "{is} moved", "被移动"),
             Verb::Lie => say!(language, "turn{s} Byzantine", "成为拜占庭节点"),
@@ -345,6 +363,22 @@ impl Narrator<'_> {
                 Clause::new(say!(language, "the {leader} {predicate}", "{leader}{predicate}"))
             }
             None => self.about_processes(group.processes, predicate),
+        }
+    }
+
+    /// True if a fault of the network is over, so that the result must not seem to come during it.
+    fn has_ended(&self, group: &Group<'_>) -> bool {
+        // It takes a repair to overwrite an entry, so that result tells of the repair itself.
+        if self.overwrite_as_result().is_some() {
+            return false;
+        }
+
+        let network = self.run.tree.current_run().engine().network();
+        match group.first.action {
+            Action::Partition(_) => network.cuts.is_empty(),
+            Action::Lag(..) => group.processes.iter().all(|p| !network.lags.contains_key(&p)),
+            Action::Slow(None, _) => network.extra_latency.0 == 0,
+            _ => false,
         }
     }
 
@@ -386,6 +420,9 @@ impl Narrator<'_> {
             Verb::Drop if count > 1 => say!(language, "{messages} lost", "{messages}丢失"),
             Verb::Delay => say!(language, "{messages} delayed", "{messages}被延迟"),
             Verb::Duplicate => say!(language, "{messages} duplicated", "{messages}被重复发送"),
+            Verb::Other if self.has_ended(group) => {
+                say!(language, "all messages are late for a while", "所有消息一度晚到")
+            }
             _ => return brief(group.first, language),
         })
     }
