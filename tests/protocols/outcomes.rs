@@ -65,6 +65,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     (OVERWRITE, Survived, "command 7 is overwritten. It was never committed."),
     ("register?n=3&operations=0&do=ask.0.write;crash.0", Survived, "p0's write was in progress"),
     ("paxos?proposers=1&do=5:lag.0.2400&at=25", Stalled, "slow"),
+    ("physical-clocks?n=3&period=1000&apart=0&do=2:crash.2", Safe, "are now 39 ms apart"),
     ("physical-clocks?n=3&period=1000&apart=0&do=10:split.1;lag.1.2000", Safe, "The clocks drift"),
     (
         "physical-clocks?n=3&period=1000&apart=0&do=33:split.2;154:join",

@@ -324,7 +324,9 @@ impl Monitor<Node> for BoundedSkew {
                 say!(language, "the clocks drift {skew} ms apart", "各时钟的偏差达到了 {skew} 毫秒")
             }
             () => {
-                say!(language, "the clocks are now {skew} ms apart", "各时钟现在相差 {skew} 毫秒")
+                // The peak may be from just before a clock was corrected.
+                let now = self.skew.div_ceil(1000);
+                say!(language, "the clocks are now {now} ms apart", "各时钟现在相差 {now} 毫秒")
             }
         };
         let reason = match self.assumptions_hold(all) {
