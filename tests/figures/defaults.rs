@@ -29,6 +29,7 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
     for (link, ending) in [
         (PARTITION, "Raft: the leader is cut off, and its entry is overwritten"),
         ("commit?n=3&do=3:crash.0", ": the coordinator crashes, and p1 and p2 are blocked"),
+        ("pbft?do=5:crash.4", ": p4 crashes, and no process is left to make a request"),
         ("pbft?do=crash.0", ": the primary crashes, and p1 takes over"),
         (
             "paxos?n=3&do=crash.1;crash.2&fig-names=A,B,C",

@@ -79,7 +79,13 @@ impl Narrator<'_> {
         if let Some((assumption, result)) = self.broken_assumption().zip(result.as_ref()) {
             // The assumption names the algorithm, but not its injected bugs.
             let first = assumption.title();
+            let is_success =
+                matches!(self.kind(), Some(OutcomeKind::Survived | OutcomeKind::Unchanged))
+                    && self.overwrite_as_result().is_none();
             return match self.view.broken_rules.is_empty() {
+                true if is_success => {
+                    say!(language, "{first}; even so, {result}", "{first}；尽管如此，{result}")
+                }
                 true => say!(language, "{first}: {result}", "{first}：{result}"),
                 false => say!(
                     language,

@@ -31,6 +31,11 @@ impl Wording<'_> {
                 let quorum = self.quorum_word();
                 Clause::new(say!(language, "no {quorum} is left", "再也凑不齐{quorum}"))
             }
+            (OutcomeKind::Blocked, Some(Obstacle::NoClient)) => Clause::new(say!(
+                language,
+                "no process is left to make a request",
+                "再也没有进程能发出请求"
+            )),
             (OutcomeKind::Blocked | OutcomeKind::Partial, _) if is_few => {
                 self.about_group(waiting, say!(language, "{is} blocked", "陷入阻塞"))
             }
