@@ -481,6 +481,41 @@ export interface Cell {
 /** The appearance of a cell. */
 export type CellForm = "plain" | "check" | "badge" | "ringed" | "tentative" | "final";
 
+/** The open challenge. */
+export interface Challenge {
+  /** The position in the ladder, from 0. */
+  index: number;
+  name: string;
+  /** The first half of the title: `Five servers keep one log.` */
+  premise: string;
+  title: string;
+  /** An explanation for beginners. Empty for most challenges. */
+  lead: string;
+  hint: string;
+  /** True if the run stands still until the user acts, and is never rewound. */
+  waits: boolean;
+  /** The step at which the challenge begins. */
+  start: number;
+  /** The next move of a solution, if it can be made now. */
+  next_move: Move | null;
+  /** The verdict on the user's last action, which may lie ahead. Null before the first. */
+  verdict: ChallengeVerdict | null;
+}
+
+/** The answer to whether a run meets a challenge. */
+export interface ChallengeVerdict {
+  /** The step at which the run shows the verdict. */
+  step: number;
+  is_solved: boolean;
+  /** The lesson of a win, or the reason for a miss. */
+  headline: string;
+  text: string;
+  /** True if the headline of a miss reports a property that has failed. */
+  is_failure: boolean;
+  /** The positions of the ladder's other challenges that the run solves. */
+  also_solved: Array<number>;
+}
+
 /** A section of a progress summary. */
 export interface ChapterView {
   title: string;
@@ -768,7 +803,18 @@ export type Command =
         /** The last step; null to go on to the outcome. */
         end: number | null;
       };
-    };
+    }
+  | {
+      challenge: {
+        /** The name of the algorithm, or `home`. */
+        ladder: string;
+        /** The challenge's position in the ladder, from 0. */
+        index: number;
+        /** The link of an attempt. Without one, the challenge opens at its start. */
+        link: string | null;
+      };
+    }
+  | "solve";
 
 /** One row of a comparison. */
 export interface ComparedEnding {
@@ -1670,6 +1716,21 @@ export interface LabView {
 
 /** The emphasis of a label. */
 export type LabelTone = "plain" | "start" | "final" | "fault" | "clock";
+
+/** The challenges of one first screen, in order. */
+export interface Ladder {
+  /** The algorithm's name in the catalog, or `home`. */
+  name: string;
+  steps: Array<LadderStep>;
+}
+
+/** A challenge as its ladder lists it. */
+export interface LadderStep {
+  /** The name in addresses: `?exercise=NAME`. */
+  name: string;
+  /** The goal: `Get two leaders at once.` */
+  title: string;
+}
 
 /** A property with its verdict. */
 export interface Lane {
@@ -2731,8 +2792,10 @@ export interface Scope {
 export interface Screen {
   /** The algorithm's promise: `Five processes must choose one value.` Empty if it has none. */
   promise: string;
-  /** The invitation to break the promise: `Try to stop them.` */
+  /** The title of the algorithm's first challenge: `Get two leaders at once.` Empty if it has none. */
   challenge: string;
+  /** The challenges of the algorithm, or those that the open one is among. */
+  ladder: Ladder | null;
   /** One or two pictures. Of two, the first is the network. */
   pictures: Array<ViewKind>;
   /** True if the second picture needs two thirds of the width. */
@@ -2745,7 +2808,7 @@ export interface Screen {
   is_opening: boolean;
   /** The named actions. */
   buttons: Array<ActionButton>;
-  /** The action to try next, if the run survived the last one. */
+  /** Always null. Scripts may still read it. */
   next: ActionButton | null;
   /** The user's actions on this branch, in the order of their steps. */
   acted: Array<UserAction>;
@@ -3341,8 +3404,10 @@ export interface View {
   outcome: ActionOutcome | null;
   /** What a run without an outcome has come to: a failed property, or its result at its end. */
   conclusion: ActionOutcome | null;
-  /** The challenge, pictures and named actions of the simple screen. */
+  /** The title, pictures and named actions of the simple screen. */
   screen: Screen;
+  /** The challenge by which the run is judged; null in free play. */
+  challenge: Challenge | null;
   /** The identifiers, pointers and tables of the nodes, if the protocol is an overlay. */
   overlay: IdSpaceView | null;
   /** The size of the trace, if the run is written as a sequence diagram. */
