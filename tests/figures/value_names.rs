@@ -10,7 +10,9 @@ use bivalent_testing::sample;
 /// Returns the view and the events of a run, as JSON.
 fn texts(link: &str, language: Language) -> String {
     let mut run = open_at_link_step(Link::read(link).expect("it is a link")).expect("it opens");
-    let view = run.view(language);
+    let mut view = run.view(language);
+    // The challenges are about their own runs, which have no names.
+    (view.screen.challenge, view.screen.ladder) = (String::new(), None);
     serde_json::to_string(&(run.events(0, view.step.min(200) + 1, language), view))
         .expect("it is data")
 }
