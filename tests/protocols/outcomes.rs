@@ -90,6 +90,11 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
         Survived,
         "One lookup finds the wrong node, but",
     ),
+    (
+        "initially-dead?n=3&crashes=stop.lost.lost.lost&do=8:crash.2",
+        Stalled,
+        "s. p1 can never decide",
+    ),
     ("initially-dead?do=crash.1", Blocked, "without hearing from p1"),
     ("primary-backup?operations=0&do=crash.0", Blocked, "no backup takes over"),
     ("primary-backup?n=3&operations=0&bug=own-copy&do=ask.0.write-a;drop.0-1", Violated, "p1"),

@@ -99,12 +99,22 @@ impl Wording<'_> {
             false => self.slowness(),
         };
         let cut_off = self.cut_off_among_waiting();
-        let is_open = slowness.is_none() && cut_off.is_none() && self.broken_assumption().is_none();
+        let proof = self.impossibility();
+        let has_hint = slowness.is_some() || cut_off.is_some() || proof.is_some();
+        let is_open = !has_hint && self.broken_assumption().is_none();
         let wait = (!is_explained).then(|| self.wait(is_partly_served, is_leaderless, is_open));
 
         let reason =
-            [mistake, self.disruption(), cut_off, slowness, cure, wait, self.overwriting()];
+            [mistake, self.disruption(), cut_off, slowness, cure, wait, proof, self.overwriting()];
         Sentence { headline, reason: self.join(reason) }
+    }
+
+    /// Returns the proof that a process can never decide, if the goal's monitor has one.
+    fn impossibility(&self) -> Option<String> {
+        let engine = self.now.engine();
+        let mut goals = self.now.goal_monitors().filter(|_| self.purpose.decides_once());
+        let goal = goals.find(|goal| goal.status(engine) == VerdictStatus::Impossible)?;
+        Some(goal.verdict(engine, self.language).why)
     }
 
     /// Names the slow processes of a run that serves nobody, and says if no quorum avoids them.
