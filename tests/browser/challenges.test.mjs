@@ -54,7 +54,7 @@ test("the home page's four challenges lead to Paxos, and its tile then shows a s
   const tile = page.locator('.tiles [data-algorithm="paxos"]');
   await tile.getByRole("img", { name: "1 of 3 solved" }).waitFor();
   await tile.filter({ hasText: "Next: Make p4 propose X" }).click();
-  await title(page, "X is chosen, but nobody knows yet.");
+  await title(page, "X is chosen, but no process knows yet.");
 });
 
 test("the place in the former ladder carries over", async (t) => {

@@ -31,9 +31,9 @@ const EXEMPT_PATHS: &[&str] = &[
     "gallery/topics.toml",
 ];
 
-/// Link and condition syntax, a variable in a code sample, and a button for beginners.
+/// Link and condition syntax, and a variable in a code sample.
 const EXEMPT_TEXTS: &[&str] =
-    &["traitors.100", "traitors <=", "traitors =", "patience: setting", "Add a second liar"];
+    &["traitors.100", "traitors <=", "traitors =", "traitors >", "patience: setting"];
 
 /// Returns the text without `code`, {placeholders} and words that are joined like link syntax.
 fn prose(text: &str) -> String {

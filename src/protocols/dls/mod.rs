@@ -296,8 +296,8 @@ impl ProtocolText for Dls {
     fn goal(&self, scenario: &Scenario, all: &dyn GlobalState<Self::Process>) -> Goal {
         let goal = Goal::new(Purpose::Decision);
         match scenario.settings.selected_option(&BUG, &BUGS) {
-            // A coordinator that has chosen its value can then decide without a quorum.
-            Bug::DecidesWithoutAcks => goal,
+            // With these bugs, fewer processes than a quorum can decide.
+            Bug::OneListSuffices | Bug::DecidesWithoutAcks => goal,
             _ => goal.with_quorum(Consensus::quorum_size(all), all.processes()),
         }
     }
