@@ -117,7 +117,8 @@ test("an underlined term is explained by click and by keyboard", async (t) => {
   await term.press("Space");
   await definition.waitFor();
   assert.equal(await page.locator(".card-play").getAttribute("aria-label"), "Play");
-  assert.equal((await runView(page)).step, 0, "the space bar did not start the run");
+  const { step, challenge } = await runView(page);
+  assert.equal(step, challenge.start, "the space bar did not start the run");
 });
 
 test("a catalog that did not load can be requested again", async (t) => {

@@ -22,6 +22,8 @@ pub struct FigurePlayback {
     set_holding: UseStateSetter<bool>,
     /// Counts the pauses. Only the timer of the latest one resumes playback.
     holds: Rc<Cell<u32>>,
+    /// True once a loop of the simple screen has shown its captions.
+    is_repeating: Rc<Cell<bool>>,
 }
 
 impl FigurePlayback {
@@ -64,7 +66,8 @@ impl FigurePlayback {
         let is_story = self.session.state().figure.is_story;
         let captions = if is_story { figure.captions.clone() } else { Figure::captions_of(view) };
         let caption = captions.iter().rfind(|caption| (before + 1..=step).contains(&caption.step));
-        let pause = caption.map_or(0, |caption| figure.pause.duration(&caption.text));
+        let unread = caption.filter(|_| !self.is_repeating.get());
+        let pause = unread.map_or(0, |caption| figure.pause.duration(&caption.text));
         let violation = (step, VerdictStatus::Violated);
         let is_violation = view.lanes.iter().any(|property| property.strip.contains(&violation));
         // An author who composed a sequence wants it to continue after a violation.
@@ -75,6 +78,8 @@ impl FigurePlayback {
             self.session.pause();
         } else if is_end {
             let rest = if browser::is_embedded() { LOOP_PAUSE_MS } else { REST_MS };
+            // A reader may scroll to a figure during any of its loops.
+            self.is_repeating.set(!browser::is_embedded() && !is_story);
             self.hold(pause.max(rest), Some(figure.from.unwrap_or(0)));
         } else if resumes {
             self.hold(pause, None);
@@ -102,6 +107,7 @@ pub fn use_figure_playback(
         is_running: is_playing || *is_holding,
         set_holding: is_holding.setter(),
         holds: use_memo((), |()| Cell::new(0)),
+        is_repeating: use_memo(state.figure.opened, |_| Cell::new(false)),
     };
     use_effect_with((figure.is_some(), state.figure.opened), {
         let (playback, paused) = (playback.clone(), playback.clone());

@@ -20,7 +20,7 @@ use crate::shell::actions::RunActions;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::PageState;
 use crate::texts;
-use bivalent_wire::figure::Figure;
+use bivalent_wire::figure::{CaptionPause, Figure};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{RunView, phrase, say};
@@ -42,7 +42,12 @@ fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
     }
 
     let looping = view.screen.is_opening && to.is_some() && !browser::prefers_reduced_motion();
-    Some(Rc::new(Figure { to, looping, ..Figure::default() }))
+    let mut figure = Figure { to, looping, ..Figure::default() };
+    // The first challenge has shown the same captions.
+    if state.open_challenge().is_some_and(|challenge| challenge.index > 0) {
+        figure.pause = CaptionPause::Seconds(0);
+    }
+    Some(Rc::new(figure))
 }
 
 #[component]
