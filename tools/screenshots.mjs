@@ -36,8 +36,7 @@ async function filmWin(locale, language) {
   const sequence = [];
   /** @type {(step: number, delay: number) => Promise<void>} */
   const shoot = async (step, delay) => {
-    await page.getByRole("slider").fill(String(step));
-    await page.locator(`.track input[value="${step}"]`).waitFor();
+    await page.evaluate(`bivalent.command({ seek: { step: ${step} } })`);
     const path = join(frames, `${step}.png`);
     await page.screenshot({ path });
     sequence.push("-delay", String(delay), path);

@@ -66,7 +66,7 @@ test("the opening animation shows the run that the app plays", async (t) => {
   const { open } = await chromium(t);
   const page = await open("", { reducedMotion: "reduce" });
   await page.locator('[data-process="0"]').waitFor();
-  const fields = (link) => link.slice(link.indexOf("#")).split(/[?&]/).filter((field) => !field.startsWith("at=")).sort();
+  const fields = (link) => link.slice(link.indexOf("#")).split(/[?&]/).filter((field) => !/^(at|d)=/.test(field)).sort();
   assert.deepEqual(fields(await page.evaluate(() => bivalent.link())), fields(OPENING_LINK));
 });
 

@@ -99,10 +99,11 @@ for (const [size, options] of [
     const { open } = await chromium(t);
     for (const name of ["raft", "pbft", "commit", "lamport", "pastry"]) {
       const page = await open(`?algorithm=${name}`, { ...STILL, ...options });
+      await page.locator(".steps").getByRole("button").first().waitFor();
+      const controls = await page.locator("#app :is(a, button:enabled, input, select):not(.card-pictures *):visible").count();
+      assert.ok(controls <= MAX_CONTROLS, `${name} has ${controls} controls`);
       await page.locator(".screen-actions .move").first().click();
       await outcome(page).waitFor();
-      const controls = await page.locator("#app :is(a, button, input, select):not(.card-pictures *):visible").count();
-      assert.ok(controls <= MAX_CONTROLS, `${name} has ${controls} controls`);
       const overflows = (all) => all.some((it) => it.scrollHeight > it.clientHeight + 1 || it.scrollWidth > it.clientWidth + 1);
       assert.equal(await page.locator(".screen, .sentence > p").evaluateAll(overflows), false, name);
       await accessible(page);

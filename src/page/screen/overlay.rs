@@ -56,7 +56,7 @@ pub fn pictures(view: &RunView, shows_tables: bool, is_narrow: bool) -> Vec<View
     }
 }
 
-/// Renders the links to the form, to the tables and to the large overlay.
+/// Renders the links to the form, to the tables and, in free play, to the large overlay.
 pub fn links(page: &PageContext, view: &RunView, shows_tables: &UseStateHandle<bool>) -> Html {
     let Some(space) = &view.overlay else { return Html::default() };
     let language = page.language;
@@ -70,7 +70,7 @@ pub fn links(page: &PageContext, view: &RunView, shows_tables: &UseStateHandle<b
         <p class="overlay-links">
             { session_button(&page.session, "text-link", texts::OWN_NETWORK_LABEL.say(language).into(), open_form) }
             <button type="button" class="text-link" aria-pressed={pressed} onclick={move |_| shows_tables.set(!*shows_tables)}>{ TABLES.say(language) }</button>
-            { large_overlay_link(page, &space.large_link) }
+            if view.challenge.is_none() { { large_overlay_link(page, &space.large_link) } }
         </p>
     }
 }
