@@ -104,6 +104,7 @@ fn moves_win_but_not_without_the_bug_and_doing_nothing_does_not() {
     for (ladder, index, spec) in all() {
         let name = spec.name;
         let mut player = Player::of_challenge(ladder, index);
+        assert!(!player.view.by_hand, "{name} would open in the workbench");
         let correct = without_bug(spec, &player.view);
         let last_start = if spec.waits { player.view.step } else { opening_end(&player.view) };
 
