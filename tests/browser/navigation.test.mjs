@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { openScenario } from "./navigation.mjs";
-import { handle, runView } from "./story.mjs";
+import { runView } from "./story.mjs";
 import { chromium, ready, slowly, until } from "./support.mjs";
 
 const back = (page) => page.evaluate(() => history.back());

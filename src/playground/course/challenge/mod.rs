@@ -128,6 +128,8 @@ impl Challenge {
             verdict: self.verdict(view, run, language),
         });
         view.screen.ladder = self.ladder.view(language);
+        // A run that has only requests would otherwise be drawn by hand, in the workbench.
+        view.by_hand = false;
     }
 
     fn verdict(
