@@ -241,32 +241,11 @@ impl RecordedHistory {
                     "在“{told}”之前的一切都能解释；加上这个返回值，就没有任何顺序能成立。"
                 )
             }
-            ConflictReason::BothCurrent { values: [one, other], from, .. } => {
-                let one = value(one);
-                let other = value(other);
-                let at = self.describe_time(from, language);
-                say!(
-                    language,
-                    "{one} and {other} both had to be current at {at}.",
-                    "在{at}，{one} 和 {other} 必须同时是当前值。"
-                )
-            }
-            ConflictReason::NeverCurrent { missing, current, from, to } => {
-                let missing = value(missing);
-                let current = value(current);
-                let to = self.describe_time(to, language);
-                match from.map(|from| self.describe_time(from, language)) {
-                    Some(from) => say!(
-                        language,
-                        "{missing} cannot have taken effect: {current} was current throughout from {from} to {to}.",
-                        "{missing} 没有机会成为当前值：从{from}到{to}，当前值一直是 {current}。"
-                    ),
-                    None => say!(
-                        language,
-                        "{missing} cannot have taken effect: {current} was current throughout until {to}.",
-                        "{missing} 没有机会成为当前值：直到{to}，当前值一直是 {current}。"
-                    ),
-                }
+            ConflictReason::BothCurrent { values: [one, other], .. }
+            | ConflictReason::NeverCurrent { current: one, missing: other, .. }
+                if let Some(text) = self.explain_interleaving([one, other], language) =>
+            {
+                text
             }
             ConflictReason::NoOrder
                 if let [read] = conflict.operations[..]
@@ -280,9 +259,49 @@ impl RecordedHistory {
                 self.never_written(read, language)
             }
             ConflictReason::NoOrder
+            | ConflictReason::BothCurrent { .. }
+            | ConflictReason::NeverCurrent { .. }
             | ConflictReason::Stale { .. }
             | ConflictReason::ReadTooEarly { .. } => self.explain_no_order(conflict, language),
         }
+    }
+
+    /// Explains why each of two values would have to be written before the other. `one` and `other`
+    /// are the last operations to begin with each value, which is written at most once.
+    fn explain_interleaving(&self, [one, other]: [usize; 2], language: Language) -> Option<String> {
+        let TypedHistory::Register(history) = &self.operations else { return None };
+        let operations = &history.operations;
+        let accesses = |last: usize| {
+            let (object, value) = (operations[last].object, self.observed_or_stored(last));
+            (0..operations.len()).filter(move |index| {
+                operations[*index].object == object && self.observed_or_stored(*index) == value
+            })
+        };
+        // Names the operation with the value of `earlier` that ends first, if it precedes `later`.
+        let precedence = |earlier: usize, later: usize| {
+            let first = accesses(earlier).min_by_key(|index| self.end(*index))?;
+            let is_before = self.end(first) <= operations[later].start;
+            let (first, later) = (self.told(first, language), self.told(later, language));
+            is_before.then(|| say!(language, "{first} before {later}", "“{first}”先于“{later}”"))
+        };
+
+        let is_written = accesses(one).any(|index| operations[index].action.stored().is_some());
+        let why_before = if !is_written {
+            say!(language, "it is the initial value", "它是初始值")
+        } else if self.is_initial(&self.observed_or_stored(one)?) {
+            // An initial value that is written again can be current twice.
+            return None;
+        } else {
+            precedence(one, other)?
+        };
+        let why_after = precedence(other, one)?;
+
+        let (one, other) = (self.value_text(one), self.value_text(other));
+        Some(say!(
+            language,
+            "{one} must come before {other}, because {why_before}. But it must also come after {other}, because {why_after}.",
+            "{one} 必须排在 {other} 之前，因为{why_before}；但它又必须排在 {other} 之后，因为{why_after}。"
+        ))
     }
 
     /// Returns the operation of a conflict if it is the only one, and read a value that never

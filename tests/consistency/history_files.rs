@@ -251,7 +251,7 @@ fn events_on_one_line_are_named_by_index() {
     assert!(why(&indexed).contains("these 4 operations"), "{}", why(&indexed));
     let known = record(&indexed).beginning_with("nil").expect("a register");
     let why = known.judge(ConsistencyModel::Linearizable, DEFAULT_LIMIT, ENGLISH).why;
-    assert!(why.ends_with("at index 13."), "{why}");
+    assert!(why.ends_with("client 1 wrote 2 before client 2 read 1."), "{why}");
     assert_eq!(evidence(&text.replace('\n', ""))[3], "index 5: client 3 read 2");
 }
 

@@ -90,6 +90,25 @@ fn editor_gives_the_reason_in_both_languages() {
 }
 
 #[test]
+fn interleaved_values_are_explained_by_their_operations() {
+    for (operations, reason) in [
+        (
+            "0.w1.0-2;1.w2.0-4;0.r1.8-20;1.r2.15-16",
+            "1 must come before 2, because client 0 wrote 1 before client 1 read 2. \
+             But it must also come after 2, because client 1 wrote 2 before client 0 read 1.",
+        ),
+        (
+            "0.w1.0-12;1.w2.5-20;2.r2.14-40;0.r1.28-35",
+            "1 must come before 2, because client 0 wrote 1 before client 2 read 2. \
+             But it must also come after 2, because client 1 wrote 2 before client 0 read 1.",
+        ),
+    ] {
+        let why = verdict(operations, "linearizable", Language::English).why;
+        assert!(why.contains(reason), "{operations}: {why}");
+    }
+}
+
+#[test]
 fn editor_marks_as_many_operations_as_it_counts() {
     let verdict = verdict("0.e1.0-1;1.e2.2-4;0.d2.3-5", "linearizable", Language::English);
     assert!(verdict.why.contains("these 3 operations"), "{}", verdict.why);
