@@ -50,7 +50,7 @@ use bivalent_engine::sim::{
     ProcessId, ProcessSet,
 };
 use bivalent_wire::identifiers::IdSpaceView;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Clause, Language, Phrase};
 use bivalent_wire::{
     ArrowLabel, EventLabel, GridView, ProgramView, ReplicatedLogView, SummaryView,
 };

@@ -30,7 +30,16 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
         (PARTITION, "Raft: the leader is cut off, and its entry is overwritten"),
         ("commit?n=3&do=3:crash.0", ": the coordinator crashes, and p1 and p2 are blocked"),
         ("pbft?do=5:crash.4", ": p4 crashes, and no process is left to make a request"),
-        ("pbft?do=crash.0", ": the primary crashes, and p1 takes over"),
+        ("pbft?do=crash.0", ": the primary crashes, and p1 is the new primary"),
+        ("paxos?proposers=1&do=3:crash.0", "crashes, and no process has a value to propose"),
+        ("paxos?proposers=1&do=4:split.4", ": p4 is cut off, and X is chosen, but not all know it"),
+        ("pbft?do=lag.1.2000;lag.2.2000", "PBFT: p1 and p2 are slow, and p3 is the new primary"),
+        (
+            "attempts?n=1&do=3:pause.0;resume.0;6:fails.0.omission",
+            "p0 pauses for a while, but X is decided anyway",
+        ),
+        // With so many kinds of action, only the description lists them.
+        ("paxos?proposers=1&do=3:crash.4;pause.3;lag.2.10;drop.0-2", "Paxos: X is chosen anyway"),
         (
             "paxos?n=3&do=crash.1;crash.2&fig-names=A,B,C",
             ": B and C crash, and no majority is left",
@@ -42,7 +51,7 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
         ("chandra-toueg?n=3&do=split.1;13:join", ": p1 is cut off for a while, and Z is decided"),
         (
             "ring?numbers=rising&beginners=1&do=crash.4;6:recover.4;11:split.3",
-            ": 3 actions are taken, and the system is blocked",
+            ": p4 crashes, p4 restarts, p3 is cut off, and the system is blocked",
         ),
         // The partition comes after the violation.
         (
@@ -55,6 +64,31 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
         let title = story(link, None).title;
         assert!(title.ends_with(ending), "{link}: {title}");
     }
+}
+
+#[test]
+fn a_title_says_what_the_votes_have_chosen_by_its_last_step() {
+    const TABLE: &str = "paxos?n=3&schedule=async&proposers=0&learn=off\
+        &do=ask.0.propose.X.r1;next.0-1;next.0-2;next.0-4;next.1-1;next.0-5;next.0-6";
+    for (end, result) in [(6, "no value is chosen yet"), (7, "X is chosen")] {
+        let title = story(TABLE, Some(end)).title;
+        assert_eq!(title, format!("Paxos: p0 is asked to propose X, and {result}"));
+    }
+}
+
+#[test]
+fn a_story_ends_where_a_slow_follower_first_deposes_the_leader() {
+    const DRAG: &str = "raft?name=opening&do=31:lag.1.600;ask.3.command.7";
+    let told = story(DRAG, None);
+    assert_eq!(told.title, "Raft: p1 is slow, and deposes the leader");
+    assert_eq!(told.poster, told.end);
+
+    let leader_at = |step: u32| {
+        let view = run(open(&format!("#v1/{DRAG}&at={step}")).1);
+        view.leader().map(|leader| leader.id)
+    };
+    assert_eq!((leader_at(told.end - 1), leader_at(told.end)), (Some(3), None));
+    assert_eq!(story(DRAG, Some(told.end - 1)).title, "Raft: p1 is slow");
 }
 
 #[test]
@@ -135,7 +169,7 @@ fn a_figure_has_its_story_and_shows_the_partition_before_it_heals() {
 fn a_story_tells_nothing_that_comes_after_its_end() {
     assert_eq!(story(PARTITION, Some(30)).title, "Raft");
     assert_eq!(story(PARTITION, Some(64)).title, "Raft: the leader is cut off");
-    assert!(story(PARTITION, Some(140)).title.ends_with("p2 takes over"));
+    assert!(story(PARTITION, Some(140)).title.contains("p2 commits the command"));
 }
 
 #[test]

@@ -38,7 +38,23 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("commit?n=3&do=3:crash.0", Blocked, "p1 and p2 voted yes and cannot decide without p0"),
     ("commit?n=3&do=3:crash.0&fig-names=Ann,Bo,Cy", Blocked, "Bo and Cy voted yes"),
     ("commit?n=3&do=3:drop.1-1", Survived, "p0 has no yes from p1"),
-    ("paxos?proposers=1&do=3:crash.0", Blocked, "No value is proposed"),
+    ("paxos?proposers=1&do=3:crash.0", Blocked, "No process has a value to propose. Only p0 had"),
+    ("paxos?proposers=1&do=3:split.0", Blocked, "No process in the majority has a value"),
+    ("paxos?proposers=1&do=5:crash.4", Survived, "p0, p1, p2 and p3 are still a majority"),
+    ("pbft?do=slow.all.2000", Survived, "A slow replica is not faulty. The timeouts grew"),
+    ("pbft?do=lag.1.2000;lag.2.2000", Survived, "A slow replica is not faulty. The timeouts grew"),
+    ("pbft?do=split.1-2", Blocked, "Blocked: no quorum. A quorum is three"),
+    ("lamport?n=3&pattern=quiet&do=ask.0.event", Safe, "an internal event with timestamp 1"),
+    (
+        "lamport?n=3&pattern=quiet&do=ask.0.send.1;3:crash.1",
+        Safe,
+        "p1's clock stops at 2. The time is now 1 at p0 and 0 at p2.",
+    ),
+    (
+        "one-hop?n=12&ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&do=crash.4;ask.9.lookup.22",
+        Survived,
+        "N22 did not answer. After a timeout, N49 tried N27.",
+    ),
     ("paxos?proposers=1&do=3:crash.3;crash.4", Survived, "p0, p1 and p2 are still a majority"),
     ("paxos?proposers=1&do=3:crash.3;crash.4;crash.2;19:recover.2", Survived, "With p2 back"),
     ("paxos?proposers=1&do=4:split.3-4", Partial, "p3 and p4 are cut off from the majority"),
@@ -208,7 +224,7 @@ fn a_program_that_differs_from_python_gets_no_tick() {
 fn a_slow_follower_that_deposes_leaders_is_named_and_pre_vote_is_offered() {
     let outcome = open("raft?do=60:lag.1.600").outcome(English).expect("an outcome");
     let text = outcome.text(English);
-    assert!(text.contains("p1 is slow, so it times out and deposes the leader"), "{text}");
+    assert!(text.starts_with("p1 deposes the leader. p1 is slow, so it times out"), "{text}");
     assert!(!text.contains("not wait for"), "{text}");
 
     let setting = outcome.setting.expect("an offer");

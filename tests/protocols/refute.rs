@@ -71,6 +71,9 @@ const REGRESSIONS: &[&str] = &[
     "#v1/mutex?seed=1299743255&crashes=amnesia.lost.kept.lost&loss=1000&reorder=300&pause=9&stay=24&do=pause.3&at=2",
     "#v1/dls?n=3&seed=321976891&schedule=async&crashes=amnesia.lost.kept.lost&storm=12&do=41:recover.2.nothing;43:resume.0;49:fails.1.omission&at=84",
     "#v1/kademlia?n=3&base=10&k=6&do=3:crash.0;ask.1.get.1;9:crash.2;ask.1.put.9;13:crash.1&at=13",
+    "#v1/attempts?n=1&do=3:pause.0;resume.0;6:fails.0.omission&at=6",
+    "#v1/initially-dead?n=3&do=26:crashduring.2.2;crash.1;recover.1.nothing;31:crashduring.0.0&at=41",
+    "#v1/initially-dead?seed=951624453&do=12:dup.2-6;crashduring.3.2;drop.3-7;delay.0-5.151;hurry.0-2.105;fails.2.omission;join;fire.1-1;dup.2-6;30:fails.4.any;41:crash.0;crashes.stop.lost.kept.lost;join;dup.4-7;59:delay.0-5.77;drop.0-5;split.2;crash.1&at=76",
 ];
 
 #[test]

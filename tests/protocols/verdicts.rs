@@ -206,6 +206,8 @@ fn assumptions_verdict_reflects_the_current_network() {
         VerdictStatus::Pending,
         &["until 2 more replicas take part"],
     );
+    let slow = "#v1/pbft?do=lag.1.2000;lag.2.2000&at=4";
+    assert_verdict(slow, "assumptions", VerdictStatus::Pending, &["A slow replica is not faulty"]);
     let stop = "#v1/pbft?crashes=stop&do=1:crash.1;crash.2&at=60";
     assert_verdict(stop, "assumptions", VerdictStatus::Impossible, &["too few replicas are left"]);
     let blank = "#v1/pbft?do=5:crash.1;recover.1.nothing&at=60";

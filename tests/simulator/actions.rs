@@ -155,12 +155,44 @@ fn third_late_crash_blocks_paxos_and_the_remedy_does_not_rewind() {
 fn paxos_without_its_only_proposer_waits_for_another_value() {
     let mut session = opening("paxos");
     session.seek(24);
-    let outcome = play(&mut session, &button("crash-proposer"));
-    assert_eq!(interventions(&session), ["3:crash.0"]);
+    let outcome = play(&mut session, &gesture("crash.0"));
+    assert_eq!(interventions(&session), ["8:crash.0"]);
     assert_eq!(outcome.kind, OutcomeKind::Blocked);
-    assert!(outcome.reason.contains("propos"), "{}", outcome.reason);
+    assert_eq!(outcome.headline, "If p0 crashes earlier, no process has a value to propose.");
     let outcome = play(&mut session, &button("propose"));
     assert!(outcome.headline.starts_with("Y is chosen"), "{}", outcome.headline);
+}
+
+#[test]
+fn paxos_survives_its_proposer_whenever_the_button_is_pressed() {
+    for step in 0..=24 {
+        let mut session = opening("paxos");
+        session.seek(step);
+        let outcome = play(&mut session, &button("crash-proposer"));
+        assert_eq!(outcome.kind, OutcomeKind::Survived, "step {step}");
+        assert!(outcome.headline.contains("X is chosen"), "step {step}: {}", outcome.headline);
+    }
+}
+
+#[test]
+fn paxos_survives_a_second_crash_after_that_of_its_proposer() {
+    for second in [button("crash-proposer"), button("crash"), gesture("crash.2")] {
+        let mut session = opening("paxos");
+        play(&mut session, &button("crash-proposer"));
+        assert_eq!(play(&mut session, &second).kind, OutcomeKind::Survived, "{second:?}");
+        assert_eq!(play(&mut session, &button("crash")).kind, OutcomeKind::Blocked, "{second:?}");
+    }
+}
+
+#[test]
+fn only_a_request_that_the_app_adds_is_called_a_test() {
+    let mut session = opening("register");
+    session.seek(9);
+    let added = play(&mut session, &gesture("crash.2"));
+    assert!(added.headline.starts_with("A test write at p0"), "{}", added.headline);
+
+    let shared = open(&session.link().write()).expect("it opens").outcome(English);
+    assert_eq!(shared.expect("an outcome").headline, "p0's write completes anyway.");
 }
 
 #[test]

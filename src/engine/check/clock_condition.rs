@@ -3,6 +3,7 @@
 use super::verdict::{Monitor, PropertyVerdict};
 use crate::sim::{GlobalState, LocalState, MessageId, Process, ProcessId, digest_of};
 use bivalent_wire::VerdictStatus;
+use bivalent_wire::property::CLOCK_CONDITION;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::{BTreeMap, BTreeSet};
@@ -135,7 +136,7 @@ impl ClockCondition {
 
 impl<P: LogicalClock> Monitor<P> for ClockCondition {
     fn name(&self) -> &'static str {
-        "clock-condition"
+        CLOCK_CONDITION
     }
 
     fn title(&self) -> Phrase {

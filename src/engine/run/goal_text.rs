@@ -31,7 +31,7 @@ pub struct Answer {
     pub process: ProcessId,
     /// The value that was read.
     pub value: Option<Value>,
-    /// True if the request was added to test the service.
+    /// True if the app has added the request to test the service.
     pub is_test: bool,
 }
 
@@ -116,6 +116,17 @@ pub trait GoalText: Sync {
 
     /// Returns a sentence about the rule by which the correct algorithm serves every request.
     fn rule(&self) -> Option<Phrase> {
+        None
+    }
+
+    /// Returns a sentence about the way in which the correct algorithm outlasts delays by changing
+    /// its leader.
+    fn backoff(&self) -> Option<Phrase> {
+        None
+    }
+
+    /// Returns the clause that replaces "blocked" where the protocol explains the obstacle itself.
+    fn blockage(&self, _is_partitioned: bool) -> Option<Phrase> {
         None
     }
 

@@ -13,7 +13,7 @@ use crate::sim::{GlobalState, Process, ProcessId, ProcessSet};
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::routing::{JoinView, RoutingChoice, SpreadView};
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Clause, Language, Phrase};
 use bivalent_wire::{
     ArrowLabel, EventLabel, GridView, MessageLabel, ProgramView, QuorumProgress, ReplicatedLogView,
     RoleView, SummaryView,
@@ -508,6 +508,17 @@ pub trait ProtocolText: Protocol {
 
     /// Says in a sentence why the processes decided as they did, if a fault explains it.
     fn explain_decision(&self, _: &dyn GlobalState<Self::Process>, _: Language) -> Option<String> {
+        None
+    }
+
+    /// Says which value the votes have chosen so far, or that they have chosen none. `locked` is
+    /// the value that earlier votes have settled on.
+    fn describe_votes(
+        &self,
+        _: &dyn GlobalState<Self::Process>,
+        _locked: Option<Value>,
+        _: Language,
+    ) -> Option<Clause> {
         None
     }
 

@@ -368,6 +368,10 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explain_decision(&TypedState(all), language),)* }
             }
 
+            fn describe_votes(&self, all: &dyn GlobalState<AnyProcess>, locked: Option<Value>, language: Language) -> Option<Clause> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).describe_votes(&TypedState(all), locked, language),)* }
+            }
+
             fn find_cause<'a>(&self, trace: impl FnOnce() -> Trace<'a, AnyProcess>, language: Language) -> Option<Cause> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).find_cause(|| downcast_trace(trace()), language),)* }
             }

@@ -72,7 +72,7 @@ use bivalent_engine::sim::ProcessId;
 use bivalent_engine::sim::{GlobalState, ProcessSet};
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::property::TERMINATION;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Clause, Language, Phrase};
 use bivalent_wire::{ArrowLabel, EventLabel, GridView};
 use bivalent_wire::{MessageLabel, ParameterGroup, RoleKind, SummaryView};
 use bivalent_wire::{phrase, say};
@@ -561,6 +561,15 @@ impl ProtocolText for Paxos {
         language: Language,
     ) -> Option<String> {
         termination::explain_blocking(all, waiting, language)
+    }
+
+    fn describe_votes(
+        &self,
+        all: &dyn GlobalState<PaxosProcess>,
+        locked: Option<Value>,
+        language: Language,
+    ) -> Option<Clause> {
+        outlook::describe_votes(all, locked, language)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

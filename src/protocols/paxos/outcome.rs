@@ -54,6 +54,17 @@ impl GoalText for Choice {
         }
     }
 
+    /// Paxos itself is not stuck: it would choose any value that it was given.
+    fn blockage(&self, is_partitioned: bool) -> Option<Phrase> {
+        Some(match is_partitioned {
+            true => phrase!(
+                "no process in the majority has a value to propose",
+                "多数派中的进程都没有可提议的值"
+            ),
+            false => phrase!("no process has a value to propose", "各进程都没有可提议的值"),
+        })
+    }
+
     fn task(&self) -> Option<Phrase> {
         Some(phrase!("A ballot", "每一轮"))
     }

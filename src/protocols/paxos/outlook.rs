@@ -6,28 +6,36 @@ use super::process::{PaxosProcess, ProposerState, majority, quorums};
 use bivalent_engine::check::{Ballot, Consensus, Value};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::words::{Language, list, one_of};
+use bivalent_wire::words::{Clause, Language, list, one_of};
 use bivalent_wire::{SummaryLineView, SummarySectionView, SummaryView, say};
 
-/// Returns the answers, or `None` if an injected bug, a lost disk or other quorums than majorities
-/// void their reasons.
+/// Returns the answers, unless their reasons are void.
 pub fn summary(
     all: &dyn GlobalState<PaxosProcess>,
     chosen: Option<Value>,
     language: Language,
 ) -> Option<SummaryView> {
-    if !PaxosProcess::guarantees_agreement(all)
-        || !all.storage_losses().is_empty()
-        || !quorums(all).are_majorities(all.processes())
-    {
-        return None;
-    }
-    let outlook = Outlook { all, need: majority(all.processes()) as usize, language };
+    let outlook = Outlook::new(all, language)?;
     let chosen = chosen.or_else(|| outlook.chosen());
     let parts = [outlook.possible_values(chosen), chosen.map(|value| outlook.who_knows(value))];
     let parts: Vec<_> = parts.into_iter().flatten().collect();
     let title = say!(language, "What could happen now?", "现在可能发生什么？");
     (!parts.is_empty()).then_some(SummaryView { title, parts })
+}
+
+/// Says which value is chosen, or that none is, if the votes show that.
+pub fn describe_votes(
+    all: &dyn GlobalState<PaxosProcess>,
+    locked: Option<Value>,
+    language: Language,
+) -> Option<Clause> {
+    let outlook = Outlook::new(all, language)?;
+    Some(match locked.or_else(|| outlook.chosen()) {
+        Some(value) => {
+            Clause::starting_with_name(say!(language, "{value} is chosen", "{value} 已被选定"))
+        }
+        None => Clause::new(say!(language, "no value is chosen yet", "还没有值被选定")),
+    })
 }
 
 struct Outlook<'a> {
@@ -48,7 +56,15 @@ fn line(text: String) -> SummaryLineView {
     SummaryLineView { who: None, text, mark: None }
 }
 
-impl Outlook<'_> {
+impl<'a> Outlook<'a> {
+    /// Returns `None` if there is an injected bug, a lost disk, or a quorum that is no majority.
+    fn new(all: &'a dyn GlobalState<PaxosProcess>, language: Language) -> Option<Self> {
+        let is_sound = PaxosProcess::guarantees_agreement(all)
+            && all.storage_losses().is_empty()
+            && quorums(all).are_majorities(all.processes());
+        is_sound.then(|| Self { all, need: majority(all.processes()) as usize, language })
+    }
+
     fn vote(&self, p: ProcessId) -> Option<Vote> {
         self.all.state_of(p).stable.accepted
     }

@@ -309,11 +309,15 @@ pub(super) fn explain_blocking(
     }
     let who = list(language, informed.iter());
     Some(match informed.len() {
-        0 => say!(language, "There is no value to propose.", "没有值可以提议。"),
+        0 => say!(
+            language,
+            "A ballot needs a proposal, and no process has one.",
+            "发起表决需要提案，而所有进程都没有。"
+        ),
         _ => say!(
             language,
-            "No value is proposed: only {who} had one, and no other process has accepted it.",
-            "没有值可以提议：只有 {who} 有值，而其他进程都还没有接受它。"
+            "Only {who} had a proposal, and no other process has accepted it.",
+            "只有 {who} 有提案，而其他进程都还没有接受它。"
         ),
     })
 }

@@ -16,6 +16,13 @@ impl GoalText for Replies {
         Clause::new(say!(language, "{asker} gets its answer{anyway}", "{asker}{anyway}得到了应答"))
     }
 
+    fn backoff(&self) -> Option<Phrase> {
+        Some(phrase!(
+            "A slow replica is not faulty. The timeouts grew, since each view change doubles them.",
+            "副本慢并不算故障。超时时间已经变长：每切换一次视图，它就加倍。"
+        ))
+    }
+
     /// Three of four are a majority too, but the size of a quorum has another reason.
     fn quorum(&self, _: Quorum) -> Phrase {
         phrase!("quorum", "法定人数")

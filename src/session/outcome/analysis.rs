@@ -139,12 +139,15 @@ impl Analysis {
             analysis.shown = analysis.start.clone();
             analysis.earlier = earlier::find(Cursor::at(run, previous), &analysis.actions);
         }
-        match analysis.kind {
-            OutcomeKind::Survived => analysis.compare(&before, request),
-            OutcomeKind::Stalled | OutcomeKind::Partial | OutcomeKind::Blocked => {
-                analysis.find_remedy()
-            }
-            _ => {}
+        if analysis.kind == OutcomeKind::Survived {
+            analysis.compare(&before, request);
+        }
+        analysis.show_disruption();
+        if matches!(
+            analysis.kind,
+            OutcomeKind::Stalled | OutcomeKind::Partial | OutcomeKind::Blocked
+        ) {
+            analysis.find_remedy();
         }
         analysis.setting = analysis.find_setting();
         Some(analysis)
@@ -158,7 +161,9 @@ impl Analysis {
     /// Analyzes how a run goes on by itself.
     pub fn of_continuation(now: Cursor) -> Self {
         let trial = Trial::run(&now, Request::passive(&now), budget(now.scenario.processes));
-        Self::judge(Vec::new(), &now, now.clone(), trial.watched())
+        let mut analysis = Self::judge(Vec::new(), &now, now.clone(), trial.watched());
+        analysis.show_disruption();
+        analysis
     }
 
     pub fn action(&self) -> Option<&Action> {
@@ -172,6 +177,9 @@ impl Analysis {
 
     /// True if the steps up to this one bear out the outcome, even if messages are still in flight.
     pub fn is_evident_at(&self, step: u32) -> bool {
+        if self.told_disruption().is_some_and(|disruption| step < disruption.step) {
+            return false;
+        }
         self.shown.step() <= step
             || match self.kind {
                 OutcomeKind::Survived | OutcomeKind::Unchanged => {
@@ -182,6 +190,14 @@ impl Analysis {
                 }
                 _ => false,
             }
+    }
+
+    /// Returns the disruption, if the outcome's sentence tells of it.
+    pub fn told_disruption(&self) -> Option<Disruption> {
+        match self.kind {
+            OutcomeKind::Survived | OutcomeKind::Partial | OutcomeKind::Stalled => self.disruption,
+            _ => None,
+        }
     }
 
     /// Returns the leader that has replaced the one before the action.
@@ -338,6 +354,13 @@ impl Analysis {
         while waiting.without(now.waiting()).is_empty() && now.step() < served_at && now.advance() {
         }
         (now.step() + CLOSING_ROUNDS * self.shown_steps() < served_at).then_some(now)
+    }
+
+    /// Goes on to the step in which a slow process first deposes a leader, if that is still to come.
+    fn show_disruption(&mut self) {
+        if let Some(disruption) = self.told_disruption() {
+            self.shown.seek(disruption.step);
+        }
     }
 
     /// Shows the arrival of the action's message, or else a few steps.

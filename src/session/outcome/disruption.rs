@@ -10,6 +10,8 @@ pub(super) struct Disruption {
     pub process: ProcessId,
     /// The number of times that a leader steps down for a term or ballot which the process began.
     pub count: u32,
+    /// The step in which that happens first.
+    pub step: u32,
 }
 
 impl Disruption {
@@ -22,7 +24,7 @@ impl Disruption {
 
         let mut now = start.following(end);
         let mut founders: BTreeMap<Epoch, Option<ProcessId>> = BTreeMap::new();
-        let mut counts: BTreeMap<ProcessId, u32> = BTreeMap::new();
+        let mut found: BTreeMap<ProcessId, Self> = BTreeMap::new();
         // Of the epochs that exist already, only one that a single process has reveals its founder.
         for p in now.running().iter() {
             let Some(epoch) = now.standing(p).epoch else { continue };
@@ -44,11 +46,11 @@ impl Disruption {
                 && slow.contains(founder)
                 && founder != old.process
             {
-                *counts.entry(founder).or_default() += 1;
+                let first = Self { process: founder, count: 0, step: now.step() };
+                found.entry(founder).or_insert(first).count += 1;
             }
             leader = now.leader();
         }
-        let (process, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
-        Some(Self { process, count })
+        found.into_values().max_by_key(|disruption| disruption.count)
     }
 }

@@ -57,8 +57,8 @@ struct CacheEntry {
     scenario: Scenario,
     has_acted: bool,
     analysis: Option<Arc<Analysis>>,
-    /// The outcome, with its language and whether it was worded as rewound.
-    worded: Option<((Language, bool), Outcome)>,
+    /// The outcome, with its language and whether it was worded as rewound and as a test.
+    worded: Option<((Language, bool, bool), Outcome)>,
 }
 
 /// The predictions of an outcome, for tests to check.
@@ -90,11 +90,14 @@ impl OpenRun {
         let worded = &mut entry.as_mut()?.worded;
         let performed = self.script.performed.get(&self.tree.current_branch().id);
         let is_rewound = performed.is_some_and(|performed| performed.is_rewound);
-        worded.take_if(|(known, _)| *known != (language, is_rewound));
+        let wording = Wording::new(self, &analysis, language);
+        let key = (language, is_rewound, wording.is_test());
+
+        worded.take_if(|(known, _)| *known != key);
         let (_, outcome) = worded.get_or_insert_with(|| {
-            let mut outcome = Wording::new(self, &analysis, language).outcome(is_rewound);
+            let mut outcome = wording.outcome(is_rewound);
             self.names().apply(&mut outcome);
-            ((language, is_rewound), outcome)
+            (key, outcome)
         });
         Some(outcome.clone())
     }

@@ -4,7 +4,9 @@ use super::cursor::{Cursor, Tenure};
 use super::remedy::network_repairs;
 use crate::OpenRun;
 use crate::join::asked_to_join;
-use bivalent_engine::run::{Goal, IdSpace, InputSpec, Protocol, ProtocolText, Purpose, RunState};
+use bivalent_engine::run::{
+    Goal, IdSpace, InputSpec, Protocol, ProtocolText, Purpose, RunState, Trigger,
+};
 use bivalent_engine::sim::{Action, Process, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::parts::ID_SPACES;
@@ -59,6 +61,8 @@ pub(super) struct Lookup {
     pub trace: LookupTrace,
     /// The nodes to which it was sent, but which it has not reached.
     pub missed: ProcessSet,
+    /// The sender and the receiver of the last hop that was sent on a timeout.
+    pub retry: Option<(ProcessId, ProcessId)>,
 }
 
 impl Lookup {
@@ -70,15 +74,20 @@ impl Lookup {
         let trace = run.trace_lookup(&space, request, &nodes)?;
         let steps = (request.step..=machine.step()).flat_map(|step| machine.log().reactions(step));
         let mut asked = ProcessSet::default();
+        let mut retry = None;
         for step in steps {
+            let is_timeout = matches!(step.trigger, Trigger::Timer(_));
             for (to, message) in step.sent {
                 if run.is_hop_of(&space, request, step.process, message) {
                     asked.insert(to);
+                    if is_timeout {
+                        retry = Some((step.process, to));
+                    }
                 }
             }
         }
         let missed = asked.without(trace.hops.iter().map(|(_, to)| ProcessId(*to)).collect());
-        Some(Self { trace, missed })
+        Some(Self { trace, missed, retry })
     }
 
     pub fn at(cursor: &Cursor) -> Option<Self> {

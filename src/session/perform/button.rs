@@ -43,7 +43,7 @@ impl OpenRun {
     }
 
     /// True if a value is chosen, and no process has decided it.
-    fn has_just_chosen(&self) -> bool {
+    pub(super) fn has_just_chosen(&self) -> bool {
         self.tree.current_run().state().locked_value().is_some() && !self.has_decision()
     }
 
@@ -55,7 +55,7 @@ impl OpenRun {
     }
 
     /// Plays on until `is_reached` holds. If it does not, stays at this step and returns false.
-    fn play_until(&mut self, is_reached: impl Fn(&Self) -> bool) -> bool {
+    pub(super) fn play_until(&mut self, is_reached: impl Fn(&Self) -> bool) -> bool {
         let start = self.current_step();
         for _ in 0..WAITING_STEPS * self.scenario().processes {
             if is_reached(self) {

@@ -117,11 +117,16 @@ impl Draft {
         {
             draft.try_request(done.action.clone());
         }
-        for Intervention { action, .. } in past {
+        for done in past {
+            let action = &done.action;
             if !self.run.is_standing(action) || is_service && is_request(action) {
                 continue;
             }
             draft.run.deliver_local_messages();
+            // Any earlier, a proposer's crash would take the only value with it.
+            if self.is_earlier_crash_at_choice(done)? {
+                draft.run.play_until(OpenRun::has_just_chosen);
+            }
             // A process that crashed twice, for example, now crashes once.
             if draft.run.tree.check_intervention(action).is_ok() {
                 draft.run.tree.intervene(std::slice::from_ref(action))?;
@@ -132,5 +137,16 @@ impl Draft {
         }
         let (cause, applied) = (self.cause.clone(), self.applied.clone());
         Ok(Self { cause, applied, is_replayed: true, ..draft })
+    }
+
+    /// True for a crash by an earlier action, at a step where a value was chosen but not yet known.
+    fn is_earlier_crash_at_choice(&self, done: &Intervention) -> Result<bool, RunError> {
+        let is_crash = matches!(done.action, Action::Crash(_));
+        if !is_crash || self.applied.contains(&done.action) || !self.run.decides_once() {
+            return Ok(false);
+        }
+
+        let before = Self::at(&self.run, done.step - 1)?;
+        Ok(before.run.has_just_chosen())
     }
 }

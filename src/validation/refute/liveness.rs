@@ -31,6 +31,8 @@ const MAX_STEPS_BETWEEN: u32 = 5;
 /// steps. Between batches every process gets a client request.
 const STEPS_PER_ROUND: u32 = 500;
 const ROUNDS: u32 = 3;
+/// The steps for which some simulated futures keep their faults after disks are lost.
+const STEPS_BEFORE_HEALING: u32 = 100;
 /// Each node of an overlay runs its maintenance tasks `MAINTENANCE_ROUNDS` times, and each task is
 /// followed by at most `STEPS_PER_TASK` steps.
 const MAINTENANCE_ROUNDS: u32 = 6;
@@ -312,6 +314,13 @@ fn try_continuation<P: Protocol>(
         !run_state.engine().configuration().byzantine_behaviours().is_empty();
     if continuation % 8 == 7 && !has_byzantine_faults {
         restart_with_empty_disks(&mut run_state, &mut rng, continuation / 8);
+
+        // A partition can keep the restarted processes from hearing one that would block them.
+        if continuation % 32 == 15 {
+            for _ in 0..STEPS_BEFORE_HEALING {
+                run_state.step();
+            }
+        }
     }
     heal_all(&mut run_state);
     // In every second continuation messages arrive before any timer fires, and in half of them all

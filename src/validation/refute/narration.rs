@@ -77,12 +77,18 @@ impl Facts<'_> {
             process.decided.is_some_and(|decided| self.view.value_name(decided) == value)
         };
         let is_decided = |value: &str| self.running().any(|process| has_decided(process, value));
+        let locked = self.run.tree().current_run().state().locked_value();
 
         match *rest {
             ["Nothing", "is", "decided", ..] => Some(self.running().all(|it| it.decided.is_none())),
-            [value, "is", "decided" | "chosen", ..] if value != "Nothing" => {
-                Some(is_decided(value))
+            ["value", "is", "chosen", "yet", ..] => {
+                let has_decision = self.view.processes.iter().any(|it| it.decided.is_some());
+                Some(locked.is_none() && !has_decision)
             }
+            [value, "is", "chosen", ..] => Some(
+                is_decided(value) || locked.is_some_and(|it| self.view.value_name(it.0) == value),
+            ),
+            [value, "is", "decided", ..] if value != "Nothing" => Some(is_decided(value)),
             ["had", "already", "decided", value, ..] => {
                 Some(self.running().all(|process| has_decided(process, value)))
             }
@@ -111,11 +117,17 @@ impl Facts<'_> {
             ["are", "still", "a", ..] => self.is_remaining_quorum(subjects, before),
             ["deposes", "the", "leader", ref after @ ..] => {
                 let p = before.iter().rev().find_map(|word| self.named(word))?;
-                let count = match *after {
-                    [count, "times", ..] => number(count)?,
-                    _ => 1,
-                };
-                Some(self.leaders_deposed_by(p) >= count)
+                // Only a count is a forecast.
+                Some(match *after {
+                    [count, "times", ..] => {
+                        self.leaders_deposed_by(p, self.log().last_step()) >= number(count)?
+                    }
+                    _ => self.leaders_deposed_by(p, self.view.step) > 0,
+                })
+            }
+            ["forces", "an", "election", ..] => {
+                let p = before.iter().rev().find_map(|word| self.named(word))?;
+                Some(self.leaders_deposed_by(p, self.view.step) > 0)
             }
             ["takes", "over", ..] => Some(self.has_led(subjects.iter().next()?)),
             [
@@ -141,16 +153,16 @@ impl Facts<'_> {
         }
     }
 
-    /// Checks that `members`, or as many as `before` counts, are running and have answered.
+    /// Checks that `members`, or as many as `before` counts, are running and form a quorum.
     fn is_remaining_quorum(&self, members: ProcessSet, before: &[&str]) -> Option<bool> {
-        let answered = self.heard_for_answer(0)?.intersection(self.running_servers());
+        let running = self.running_servers();
         let count = match *before {
             [.., count, "of", _] if members.is_empty() => number(count)?,
             _ => members.len(),
         };
 
         let is_quorum = count >= self.goal.quorum?.size;
-        Some(is_quorum && count <= answered.len() && members.without(answered).is_empty())
+        Some(is_quorum && count <= running.len() && members.without(running).is_empty())
     }
 
     /// Returns the processes from which a chain of messages, delivered after step `since`, leads
@@ -182,13 +194,14 @@ impl Facts<'_> {
         Some(steps.filter(|step| *step <= answer).max().unwrap_or(0))
     }
 
-    /// Counts the leaders that stepped down for a term or ballot which `p` was the first to have.
-    fn leaders_deposed_by(&self, p: ProcessId) -> u32 {
+    /// Counts the leaders that stepped down for a term or ballot which `p` was the first to have,
+    /// up to step `end`.
+    fn leaders_deposed_by(&self, p: ProcessId, end: u32) -> u32 {
         let log = self.log();
         let mut founders: BTreeMap<Epoch, ProcessId> = BTreeMap::new();
 
         let mut count = 0;
-        for change in (1..=log.last_step()).flat_map(|step| log.standing_changes(step)) {
+        for change in (1..=end).flat_map(|step| log.standing_changes(step)) {
             let Some(epoch) = change.after.epoch else { continue };
             let founder = *founders.entry(epoch).or_insert(change.process);
             let steps_down = is_leader(change.before) && !is_leader(change.after);

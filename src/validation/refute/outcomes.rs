@@ -59,7 +59,7 @@ pub fn check_outcome(scenario: &Scenario, budget: &Budget<'_>) -> Result<(), Che
     Ok(())
 }
 
-/// Checks the title of a run's story at its last step, and each caption at its own.
+/// Checks the title of a run's story at the step of its outcome, and each caption at its own.
 pub fn check_story(scenario: &Scenario, budget: &Budget<'_>) -> Result<(), CheckAborted> {
     budget.spend(OUTCOME_STEPS)?;
     let told = story(scenario.clone(), None, English).ok();
@@ -68,8 +68,10 @@ pub fn check_story(scenario: &Scenario, budget: &Budget<'_>) -> Result<(), Check
     let horizon = run.outcome_claims().map_or(0, |claims| claims.story_horizon);
     extend_log(&mut run, horizon.max(told.end));
 
+    // Those who have decided may crash between the outcome and the last step.
+    let titled_step = told.outcome.as_ref().map_or(told.end, |outcome| outcome.step);
     let captions = told.stops.iter().map(|stop| (stop.step, &stop.caption, "a caption"));
-    for (step, text, claim) in captions.chain([(told.end, &told.title, "a title")]) {
+    for (step, text, claim) in captions.chain([(titled_step, &told.title, "a title")]) {
         run.seek(step);
         let view = run.view_without_outcome(English);
         let is_violated = view.script.violation.as_ref().is_some_and(|it| it.step <= told.end);

@@ -22,6 +22,7 @@ pub const PROGRESS: &str = "progress";
 pub const ASSUMPTIONS: &str = "assumptions";
 
 /// The property that every program has: it raises no error.
+pub const CLOCK_CONDITION: &str = "clock-condition";
 pub const NO_ERRORS: &str = "no-errors";
 
 /// No bit of memory has flipped. An injected flip violates it, whatever the protection.
@@ -82,7 +83,7 @@ const CLAUSES: [&str; 12] = [
 pub fn as_noun(name: &str, title: &str, language: Language) -> String {
     match language {
         Language::English if CLAUSES.contains(&name) => quoted(title),
-        Language::English if name == "clock-condition" => format!("the {title}"),
+        Language::English if name == CLOCK_CONDITION => format!("the {title}"),
         _ => property_name(language, title),
     }
 }

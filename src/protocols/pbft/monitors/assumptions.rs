@@ -60,7 +60,12 @@ struct FaultyReplicas {
 
 impl FaultyReplicas {
     fn all(&self) -> ProcessSet {
-        self.untrusted.union(self.stopped).union(self.unavailable).union(self.isolated)
+        self.failed().union(self.isolated)
+    }
+
+    /// Returns the replicas that are faulty themselves, whatever their links do.
+    fn failed(&self) -> ProcessSet {
+        self.permanent().union(self.unavailable)
     }
 
     /// Returns the permanently faulty replicas.
@@ -84,6 +89,8 @@ enum AssumptionViolation {
     Asynchronous,
     /// The number of replicas that currently do not take part exceeds the tolerance by this much.
     Unavailable(u32),
+    /// Enough replicas take part, but their messages are slower than the first timeout.
+    Slow,
     /// This client cannot reach enough replicas in time.
     ClientIsolated(ProcessId),
     /// This client has a pending request and is down.
@@ -125,6 +132,18 @@ impl AssumptionMonitor {
         }
         let FaultyReplicas { isolated, late, .. } = std::mem::take(&mut self.faulty);
         self.faulty = FaultyReplicas { untrusted, stopped, unavailable, isolated, late };
+    }
+
+    /// True if enough replicas would take part with longer timeouts.
+    fn is_only_slow<P: Replication>(&self, engine: &dyn GlobalState<P>) -> bool {
+        let FaultTolerance { replicas, faults, matching_replies, .. } = tolerance(engine);
+        let failed = self.faulty.failed();
+        let sound = ProcessSet::from_count(replicas).without(failed);
+        let unreachable = vertex_cover(sound, &engine.untimely_links(Time::NEVER));
+
+        // Clients that need more than f + 1 replies may have to hear from every replica.
+        let tolerated = if matching_replies > faults + 1 { 0 } else { faults };
+        failed.union(unreachable).len() <= tolerated
     }
 
     /// The most severe violated assumption.
@@ -269,6 +288,9 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
         }
         let consequence = match self.worst_violation(engine) {
             None => timeliness(engine, faulty, language),
+            Some(AssumptionViolation::Unavailable(_)) if self.is_only_slow(engine) => {
+                consequence(AssumptionViolation::Slow, tolerance(engine), self.has_bug, language)
+            }
             Some(violation) => consequence(violation, tolerance(engine), self.has_bug, language),
         };
         let why = say!(language, "{figures}{consequence}.", "{figures}{consequence}。");
@@ -296,13 +318,11 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
         let faulty = &self.faulty;
         let lying = faulty.untrusted.iter().filter(|p| engine.state_of(*p).behaviour.is_some());
         let lying = lying.count() as u32;
-        let failed = faulty.all().without(faulty.isolated).len();
-        let (count, kind) = match () {
-            () if lying > faults => (lying, phrase!("Byzantine", "是拜占庭节点")),
-            () if failed > faults => (failed, phrase!("faulty", "出了故障")),
-            () => {
-                (faulty.all().len(), phrase!("faulty, slow or cut off", "出了故障、过慢或被隔离"))
-            }
+        // A slow or partitioned replica is correct, and counts against no limit.
+        let (count, kind) = if lying > faults {
+            (lying, phrase!("Byzantine", "是拜占庭节点"))
+        } else {
+            (faulty.failed().len(), phrase!("faulty", "出了故障"))
         };
         let (is, kind) = (agreeing(count, "is", "are"), kind.say(language));
         (count > faults).then(|| {
@@ -406,6 +426,11 @@ fn consequence(
             language,
             "; {safety}, liveness is not until {more} more replicas take part",
             "；{safety}；还需 {more} 个副本参与才能保证活性",
+        ),
+        AssumptionViolation::Slow => say!(
+            language,
+            "; {safety}, liveness is not until the timeouts outgrow the delays. A slow replica is not faulty",
+            "；{safety}；在超时时间增长到超过延迟之前不保证活性。副本慢并不算故障",
         ),
         AssumptionViolation::ClientDown(client) => say!(
             language,

@@ -15,6 +15,7 @@ pub use end::figure_end;
 
 use super::analysis::Analysis;
 use super::cursor::Cursor;
+use super::disruption::Disruption;
 use super::wording::{Wording, takeover};
 use crate::{Link, LoadError, OpenRun, open_at_link_step};
 use actions::ToldAction;
@@ -199,7 +200,8 @@ impl<'a> Narrator<'a> {
                 });
             }
         }
-        stops.extend(self.overlay_result().map(|clause| self.stop(story.end, &clause)));
+        let progress = self.overlay_result().or_else(|| self.votes());
+        stops.extend(progress.map(|clause| self.stop(story.end, &clause)));
         story.stops = self.merged(stops);
         self.run.names().apply(&mut story);
         story
@@ -216,6 +218,10 @@ impl<'a> Narrator<'a> {
     fn kind(&self) -> Option<OutcomeKind> {
         let violated = self.script.violation.as_ref().map(|_| OutcomeKind::Violated);
         self.analysis.map(|analysis| analysis.kind).or(violated)
+    }
+
+    fn disruption(&self) -> Option<Disruption> {
+        self.analysis?.told_disruption()
     }
 
     /// Explains the cause of a violation, or says what was done and is not in the title.
@@ -281,6 +287,7 @@ impl<'a> Narrator<'a> {
             }
         }
         stops.extend(self.divergence());
+        stops.extend(self.first_deposing());
 
         let is_in_outcome = self.wording.as_ref().is_some_and(|it| it.overwrite().is_some());
         let is_failure = matches!(self.kind(), Some(OutcomeKind::Violated | OutcomeKind::Blocked));
@@ -302,6 +309,13 @@ impl<'a> Narrator<'a> {
             say!(self.language, "holds {name}, which is not committed", "持有{name}，但还没有提交");
         let clause = Clause::about(overwrite.process, holds);
         overwrite.is_held(&Cursor::at(self.run, step)).then(|| self.stop(step, &clause))
+    }
+
+    /// Returns the stop at which a slow process first deposes a leader, unless the outcome is there.
+    fn first_deposing(&self) -> Option<Stop> {
+        let (step, clause) = (self.disruption()?.step, self.wording.as_ref()?.deposing()?);
+        let outcome = self.analysis?.step().min(self.view.step);
+        (step < outcome).then(|| self.stop(step, &clause))
     }
 
     fn overwriting(&self) -> Option<Stop> {

@@ -51,6 +51,10 @@ impl Narrator<'_> {
             None if self.turns.overwrite.is_some() => {
                 FigureViews { first: ViewKind::Log, second: Some(ViewKind::Network) }
             }
+            // The picture of phases shows one request, and not the view change before it.
+            None if second == Some(ViewKind::Phases) && self.turns.leader.is_some() => {
+                usual_views(run)
+            }
             // The pictures that the sender saw show the fault and the result at once.
             None if is_long
                 && run.screen.is_opening
@@ -74,6 +78,9 @@ impl Narrator<'_> {
         }
         if self.kind() == Some(OutcomeKind::Violated) {
             return outcome;
+        }
+        if let Some(disruption) = self.disruption() {
+            return disruption.step;
         }
         let mut repairs = self.actions.iter().filter(|told| told.is_repair()).map(|told| told.step);
         let erasing = match (&self.turns.overwrite, self.turns.leader) {

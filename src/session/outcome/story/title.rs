@@ -7,12 +7,13 @@ use crate::outcome::overwrite::Overwrite;
 use crate::outcome::request::is_usual;
 use crate::outcome::wording::{Wording, takeover};
 use crate::view::roles::role;
-use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
+use bivalent_engine::run::ProtocolText;
+use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Clause, Language, agreeing, list, verbatim};
 use bivalent_wire::{ActionKind, OutcomeKind, RoleKind, say};
 
-/// The maximum number of clauses about actions. More actions are only counted.
-const MAX_CLAUSES: usize = 2;
+/// The maximum number of clauses about actions. With more, the title has only the result.
+const MAX_CLAUSES: usize = 3;
 
 /// The maximum number of processes that a clause names.
 const MAX_NAMED: u32 = 3;
@@ -96,16 +97,18 @@ impl Narrator<'_> {
         }
 
         let causes = self.causes();
-        let comma = say!(language, ", ", "，");
-        let cause = causes.iter().map(Clause::to_string).collect::<Vec<_>>().join(&comma);
+        let cause = joined(&causes, language);
         let is_harmless =
             matches!(self.kind(), Some(OutcomeKind::TooLate | OutcomeKind::Unchanged))
                 && self.overwrite_as_result().is_none();
         let sentence = match (&causes[..], result) {
             ([], None) => return subject,
             ([], Some(result)) => result.to_string(),
-            ([first, second], None) => say!(language, "{first}, and {second}", "{first}，{second}"),
-            (_, None) => cause,
+            ([_], None) => cause,
+            ([earlier @ .., last], None) => {
+                let earlier = joined(earlier, language);
+                say!(language, "{earlier}, and {last}", "{earlier}，{last}")
+            }
             (_, Some(result)) if is_harmless => {
                 say!(language, "{cause}, but {result}", "{cause}，但{result}")
             }
@@ -123,7 +126,7 @@ impl Narrator<'_> {
         self.wording.as_ref().filter(|it| it.has_result()).and_then(Wording::broken_assumption)
     }
 
-    /// True if the title leaves out actions, or only counts them.
+    /// True if the title leaves out actions.
     pub(super) fn omits_actions(&self) -> bool {
         let is_omitted = |told: &ToldAction| told.is_repair() && self.group_of(told).is_none();
         let groups = self.groups().len();
@@ -149,7 +152,7 @@ impl Narrator<'_> {
         say!(language, "{algorithm} with {injected} ({bugs})", "{algorithm}（注入的缺陷：{bugs}）")
     }
 
-    /// Says what was done, in up to two clauses.
+    /// Says what was done, in a few clauses.
     fn causes(&self) -> Vec<Clause> {
         let language = self.language;
         if self.is_counterexample() {
@@ -186,14 +189,7 @@ impl Narrator<'_> {
                 vec![self.clause(first)]
             }
             // To single out one action would suggest that it is the cause.
-            _ => {
-                let count = actions.iter().filter(|told| !self.is_workload(told)).count();
-                vec![Clause::new(say!(
-                    language,
-                    "{count} actions are taken",
-                    "经过 {count} 次干预"
-                ))]
-            }
+            _ => Vec::new(),
         }
     }
 
@@ -210,7 +206,7 @@ impl Narrator<'_> {
     /// Returns the overwritten entry, unless the title has something more important to report.
     fn overwrite_as_result(&self) -> Option<&Overwrite> {
         let is_failure = matches!(self.kind(), Some(OutcomeKind::Violated | OutcomeKind::Blocked));
-        let is_disrupted = self.analysis.is_some_and(|analysis| analysis.disruption.is_some());
+        let is_disrupted = self.disruption().is_some();
         self.turns.overwrite.as_ref().filter(|_| !is_failure && !is_disrupted)
     }
 
@@ -219,15 +215,10 @@ impl Narrator<'_> {
         let language = self.language;
         let violation = self.script.violation.as_ref().map(|it| Clause::new(&it.title));
         let outcome = || self.wording.as_ref().and_then(Wording::clause);
-        let disruption = self.analysis.and_then(|analysis| analysis.disruption);
 
         match self.kind() {
             _ if self.is_counterexample() => violation,
             Some(OutcomeKind::Violated | OutcomeKind::Blocked) => outcome().or(violation),
-            _ if let Some(disruption) = disruption => {
-                let deposes = say!(language, "deposes the leader", "迫使领导者退位");
-                Some(Clause::about(disruption.process, deposes))
-            }
             _ if let Some(overwrite) = self.overwrite_as_result() => {
                 let p = overwrite.process;
                 let is_subject = Some(p) == self.turns.old_leader
@@ -237,11 +228,20 @@ impl Narrator<'_> {
                     false => say!(language, "{p}'s entry is overwritten", "{p} 的日志条目被覆盖"),
                 }))
             }
-            Some(OutcomeKind::Unchanged) => outcome(),
-            _ => {
-                self.turns.leader.map(|leader| takeover(leader.process, language)).or_else(outcome)
-            }
+            _ => outcome()
+                .or_else(|| Some(takeover(self.turns.leader?.process, language)))
+                .or_else(|| self.votes()),
         }
+    }
+
+    /// Says what is chosen at the last step, if the story ends before its outcome.
+    pub(super) fn votes(&self) -> Option<Clause> {
+        if self.kind().is_some() || self.actions.is_empty() {
+            return None;
+        }
+
+        let state = self.run.tree.current_run().state();
+        self.run.protocol().describe_votes(state.engine(), state.locked_value(), self.language)
     }
 
     /// True for an ordinary request to a service.
@@ -351,7 +351,10 @@ impl Narrator<'_> {
             Verb::Join => say!(language, "{is} asked to join", "请求加入"),
             Verb::Crash => say!(language, "crash{es}", "崩溃"),
             Verb::Restart => say!(language, "restart{s}", "重启"),
-            Verb::Pause => say!(language, "{is} paused", "暂停"),
+            Verb::Pause if self.has_ended(group) => {
+                say!(language, "pause{s} for a while", "一度暂停")
+            }
+            Verb::Pause => say!(language, "pause{s}", "暂停"),
             Verb::Isolate if count == 1 && self.has_ended(group) => {
                 say!(language, "{is} cut off for a while", "一度被隔离")
             }
@@ -372,15 +375,18 @@ impl Narrator<'_> {
         }
     }
 
-    /// True if a fault of the network is over, so that the result must not seem to come during it.
+    /// True if a pause or a fault of the network is over, so that the result must not seem to come during it.
     fn has_ended(&self, group: &Group<'_>) -> bool {
         // It takes a repair to overwrite an entry, so that result tells of the repair itself.
         if self.overwrite_as_result().is_some() {
             return false;
         }
 
-        let network = self.run.tree.current_run().engine().network();
+        let engine = self.run.tree.current_run().engine();
+        let network = engine.network();
+        let is_paused = |p| engine.configuration().state_of(p).status == ProcessStatus::Paused;
         match group.first.action {
+            Action::Pause(_) => !group.processes.iter().any(is_paused),
             Action::Partition(_) => network.cuts.is_empty(),
             Action::Lag(..) => group.processes.iter().all(|p| !network.lags.contains_key(&p)),
             Action::Slow(None, _) => network.extra_latency.0 == 0,
@@ -432,6 +438,11 @@ impl Narrator<'_> {
             _ => return brief(group.first, language),
         })
     }
+}
+
+fn joined(clauses: &[Clause], language: Language) -> String {
+    let clauses: Vec<String> = clauses.iter().map(Clause::to_string).collect();
+    clauses.join(&say!(language, ", ", "，"))
 }
 
 /// Describes an action without the details that a title has no room for.

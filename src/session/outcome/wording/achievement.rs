@@ -22,7 +22,7 @@ impl Wording<'_> {
         let answer = trial.answer.map(|answer| Answer {
             process: answer.at.process,
             value: answer.value,
-            is_test: trial.test.is_some(),
+            is_test: self.is_test(),
         });
         match (self.purpose, answer) {
             (Purpose::Decision, _) => match self.now.decided_value() {

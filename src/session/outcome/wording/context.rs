@@ -149,7 +149,7 @@ impl Wording<'_> {
 
         let (p, _) = trial.test?;
         let is_waiting = trial.answer.is_none() && trial.lookup.is_none();
-        (is_waiting && trial.waiting().contains(p)).then(|| {
+        (self.is_test() && is_waiting && trial.waiting().contains(p)).then(|| {
             say!(language, "{p}'s request was added as a test.", "{p} 的请求是额外添加的测试请求。")
         })
     }

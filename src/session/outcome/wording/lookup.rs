@@ -12,9 +12,10 @@ use bivalent_wire::words::{Clause, list};
 impl Wording<'_> {
     /// Names the lookup, and says if it was added as a test.
     pub(super) fn the_lookup(&self) -> String {
-        match self.analysis.trial.test {
-            Some(_) => say!(self.language, "a test lookup", "测试查找"),
-            None => say!(self.language, "the lookup", "查找"),
+        if self.is_test() {
+            say!(self.language, "a test lookup", "测试查找")
+        } else {
+            say!(self.language, "the lookup", "查找")
         }
     }
 
@@ -25,16 +26,16 @@ impl Wording<'_> {
         let delivery = monitors.find(|monitor| monitor.name() == CORRECT_DELIVERY);
         let has_misdelivered = delivery.is_some_and(|it| it.is_violated() == Some(true));
 
-        Clause::new(match (has_misdelivered, self.analysis.trial.test) {
+        Clause::new(match (has_misdelivered, self.is_test()) {
             (false, _) => {
                 say!(language, "{lookup} finds {p}{anyway}", "{lookup}{anyway}到达了 {p}")
             }
-            (true, Some(_)) => say!(
+            (true, true) => say!(
                 language,
                 "one lookup finds the wrong node, but a later test lookup finds {p}",
                 "有一次查找到达了错误的节点，但随后的测试查找到达了 {p}"
             ),
-            (true, None) => say!(
+            (true, false) => say!(
                 language,
                 "one lookup finds the wrong node, but the last lookup finds {p}",
                 "有一次查找到达了错误的节点，但最后一次查找到达了 {p}"
@@ -74,17 +75,19 @@ impl Wording<'_> {
     }
 
     pub(super) fn route(&self) -> Option<String> {
-        let Lookup { trace, missed } = self.analysis.trial.lookup.as_ref()?;
+        let Lookup { trace, .. } = self.analysis.trial.lookup.as_ref()?;
         let (language, origin) = (self.language, ProcessId(trace.origin));
 
         let baseline = self.analysis.baseline.as_ref().and_then(|it| it.lookup.as_ref());
         let former = baseline.and_then(|it| it.trace.owner).filter(|it| Some(*it) != trace.owner);
         if let Some(p) = former.map(ProcessId).filter(|p| !self.now.running().contains(*p)) {
-            return Some(say!(
+            let owner = ProcessId(trace.owner?);
+            let succession = say!(
                 language,
-                "It answers for the key in place of {p}.",
-                "它接替 {p} 负责这个键。"
-            ));
+                "{owner} answers for the key in place of {p}.",
+                "{owner} 接替 {p} 负责这个键。"
+            );
+            return Some(self.join([self.unanswered_hops(), Some(succession)]));
         }
 
         let route = list(language, trace.hops.iter().map(|(_, to)| ProcessId(*to)));
@@ -97,14 +100,30 @@ impl Wording<'_> {
                 "它从 {origin} 出发，经过了 {route}。"
             ),
         };
+        Some(self.join([Some(way), self.unanswered_hops()]))
+    }
+
+    /// Names the nodes that have not answered the lookup, and the one that was tried instead.
+    fn unanswered_hops(&self) -> Option<String> {
+        let (language, lookup) = (self.language, self.analysis.trial.lookup.as_ref()?);
 
         // A request to a healthy node may simply be in flight when the lookup ends.
-        let connected = connected_groups(self.now).into_iter().find(|it| it.contains(origin));
-        let silent = missed.without(connected.unwrap_or_default().without(self.now.slow()));
+        let connected =
+            connected_groups(self.now).into_iter().find(|it| it.contains(lookup.origin()));
+        let silent = lookup.missed.without(connected.unwrap_or_default().without(self.now.slow()));
+        if silent.is_empty() {
+            return None;
+        }
+
         let whom = self.names(silent);
-        let silence = (!silent.is_empty())
-            .then(|| say!(language, "{whom} did not answer.", "{whom} 没有应答。"));
-        Some(self.join([Some(way), silence]))
+        Some(match lookup.retry {
+            Some((from, to)) if !lookup.missed.contains(to) => say!(
+                language,
+                "{whom} did not answer. After a timeout, {from} tried {to}.",
+                "{whom} 没有应答。超时之后，{from} 改为联系 {to}。"
+            ),
+            _ => say!(language, "{whom} did not answer.", "{whom} 没有应答。"),
+        })
     }
 
     /// Describes a lookup that has found the right node.

@@ -3,6 +3,7 @@
 //! The protocol's [`GoalText`] has its own phrases. A reason is given only if the run supports it.
 
 mod achievement;
+mod clocks;
 mod context;
 mod equivocation;
 mod lookup;
@@ -10,6 +11,7 @@ mod proposal;
 mod quorum;
 mod safety;
 mod served;
+mod slowness;
 mod summary;
 mod waiting;
 
@@ -122,6 +124,13 @@ impl<'a> Wording<'a> {
             OutcomeKind::Unchanged => self.unchanged(),
             OutcomeKind::Survived => self.survived(),
         }
+    }
+
+    /// True if the app has added the trial's request. In a link, every request is its author's.
+    pub fn is_test(&self) -> bool {
+        let Some((_, step)) = self.analysis.trial.test else { return false };
+        let added = self.run.performed().into_iter().flat_map(|it| &it.added_requests);
+        added.chain(&self.analysis.assumed).any(|request| request.step == step)
     }
 
     /// Returns the run up to the step that is described, with its log.

@@ -88,15 +88,37 @@ impl Wording<'_> {
 
     /// Names some faulty servers, and the quorum that has answered without them.
     fn remaining(&self) -> Option<String> {
-        let (language, quorum) = (self.language, self.now.goal.quorum?);
         let answer = self.analysis.trial.answer?;
-        let (faulty, fault) = self.faulty(quorum.servers)?;
+        let (faulty, _) = self.faulty(self.now.goal.quorum?.servers)?;
         let members = self.quorum_without(faulty, &[(answer.at.process, answer.step)])?;
 
         // A member may have crashed since it answered, and is then not "still" in the quorum.
-        if members.len() < 2 || !members.without(self.now.running()).is_empty() {
+        if !members.without(self.now.running()).is_empty() {
             return None;
         }
+        self.still_a_quorum(members)
+    }
+
+    /// Names some faulty servers and the quorum that is left, whatever they had sent before.
+    pub(super) fn running_quorum(&self) -> Option<String> {
+        let (now, goal) = (self.now, self.now.goal);
+        // Such an algorithm waits for whom it has heard from, so a majority need not be enough.
+        let awaits_first_senders = goal.never_gives_up && goal.purpose.decides_once();
+        if awaits_first_senders || now.scenario.settings.has_bug() {
+            return None;
+        }
+
+        let largest = connected_groups(now).into_iter().max_by_key(ProcessSet::len)?;
+        self.still_a_quorum(largest.intersection(now.running()).intersection(goal.quorum?.servers))
+    }
+
+    fn still_a_quorum(&self, members: ProcessSet) -> Option<String> {
+        let (language, quorum) = (self.language, self.now.goal.quorum?);
+        let (faulty, fault) = self.faulty(quorum.servers)?;
+        if members.len() < quorum.size.max(2) {
+            return None;
+        }
+
         let members = match members.len() {
             ..=MAX_NAMED => self.names(members),
             count => {

@@ -75,6 +75,8 @@ impl Wording<'_> {
         } else if let Some(monitor) = unchecked {
             let property = capitalize(&self.noun(monitor.as_ref()));
             say!(language, "{property} cannot be checked here.", "此时无法检查{property}。")
+        } else if let Some(clocks) = self.logical_clocks() {
+            clocks
         } else if end.engine().is_quiescent() || end.running().is_empty() {
             say!(
                 language,

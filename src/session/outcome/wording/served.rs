@@ -1,7 +1,6 @@
 //! The sentences for runs that serve every running process.
 
 use super::{Sentence, Wording};
-use crate::outcome::disruption::Disruption;
 use crate::outcome::request::affected;
 use bivalent_engine::run::{Epoch, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::{Action, ProcessStatus};
@@ -50,9 +49,13 @@ impl Wording<'_> {
         if let Some(lie) = self.equivocation() {
             let result = self.takeover().map_or(achieved, |it| it.sentence(language));
             return Sentence {
-                headline: Clause::new(say!(language, "the lie failed", "欺骗没有得逞")),
+                headline: Clause::new(say!(language, "the lie fails", "欺骗没有得逞")),
                 reason: self.join([Some(lie), Some(result), self.served_later()]),
             };
+        }
+        if let Some(headline) = self.deposing() {
+            let reason = [self.disruption(), self.overwriting(), self.commit_despite_disruption()];
+            return Sentence { headline, reason: self.join(reason) };
         }
         if let Some(headline) = self.takeover() {
             let reason = self.mistaken_for_crashed().or_else(|| self.kept_entries());
@@ -63,10 +66,10 @@ impl Wording<'_> {
                 self.purpose == Purpose::Log && answerer.is_some_and(|p| !self.now.leads(p));
             let achieved = Some(achieved).filter(|_| !is_by_other);
 
-            let reason = [reason.or(achieved), self.disruption(), self.overwriting()];
+            let reason = [reason.or(achieved), self.grown_timeouts(), self.overwriting()];
             return Sentence { headline, reason: self.join(reason) };
         }
-        if let Some(overwrite) = self.overwrite().filter(|_| self.analysis.disruption.is_none()) {
+        if let Some(overwrite) = self.overwrite() {
             let reason = self.join([overwrite.excuse(language), Some(achieved)]);
             return Sentence { headline: overwrite.clause(language), reason };
         }
@@ -80,13 +83,14 @@ impl Wording<'_> {
         let cause = (self.ignored())
             .or_else(|| self.join_of_newcomer())
             .or_else(|| self.route())
-            .or_else(|| self.disruption())
+            .or_else(|| self.grown_timeouts())
             .or_else(|| self.rival_proposal())
             .or_else(|| self.now.protocol().explain_decision(self.now.engine(), language))
             .or_else(|| self.repaired())
             .or_else(|| self.other_round())
             .or_else(|| self.participation())
             .or_else(|| self.already_final().filter(|_| is_fault))
+            .or_else(|| self.running_quorum())
             .unwrap_or_else(|| self.usual_reason());
         let reason = self.join([Some(cause), self.overwriting(), self.served_later()]);
         Sentence { headline, reason }
@@ -126,23 +130,6 @@ impl Wording<'_> {
                 "{who} still wait{s}, and get{s} an answer later.",
                 "{who} 还在等待，稍后才得到应答。"
             )
-        })
-    }
-
-    pub(super) fn disruption(&self) -> Option<String> {
-        let Disruption { process: p, count } = self.analysis.disruption?;
-        let (language, horizon) = (self.language, self.horizon());
-        Some(match count {
-            1 => say!(
-                language,
-                "{p} is slow, so it times out and deposes the leader.",
-                "{p} 太慢，于是超时，迫使领导者退位。"
-            ),
-            _ => say!(
-                language,
-                "{p} is slow, so it times out and deposes the leader, {count} times in {horizon}.",
-                "{p} 太慢，于是一再超时，{horizon}内 {count} 次迫使领导者退位。"
-            ),
         })
     }
 

@@ -17,7 +17,8 @@ impl Wording<'_> {
         !(self.purpose.is_service() && self.analysis.kind == OutcomeKind::Survived && is_idle)
     }
 
-    /// Returns the outcome as a clause: `p1 and p2 are blocked`.
+    /// Returns the outcome's headline, or a clause in its place if it cannot stand in a sentence:
+    /// `p1 and p2 are blocked`.
     pub fn clause(&self) -> Option<Clause> {
         let (language, waiting) = (self.language, self.analysis.trial.waiting());
         let is_few = (1..=MAX_NAMED).contains(&waiting.len());
@@ -36,11 +37,19 @@ impl Wording<'_> {
                 "no process is left to make a request",
                 "再也没有进程能发出请求"
             )),
-            (OutcomeKind::Blocked | OutcomeKind::Partial, _) if is_few => {
+            (OutcomeKind::Blocked, _) if let Some(blockage) = self.blockage() => {
+                Clause::new(blockage)
+            }
+            (OutcomeKind::Blocked, _) if is_few => {
                 self.about_group(waiting, say!(language, "{is} blocked", "陷入阻塞"))
             }
             (OutcomeKind::Blocked, _) => {
                 Clause::new(say!(language, "the system is blocked", "系统陷入阻塞"))
+            }
+            (OutcomeKind::Stalled, _) if let Some(deposing) = self.deposing() => deposing,
+            (OutcomeKind::Stalled, _) if self.is_partly_served() => {
+                let rest = say!(language, ", but others are still waiting", "，但还有进程在等待");
+                self.sentence().headline.followed_by(&rest)
             }
             (OutcomeKind::Stalled, _) if is_few => {
                 self.about_group(waiting, say!(language, "{is} still waiting", "仍在等待"))
@@ -52,7 +61,6 @@ impl Wording<'_> {
                 Clause::new(say!(language, "the decision is already made", "决定已经做出"))
             }
             (OutcomeKind::TooLate | OutcomeKind::Unchanged, _) => self.achievement(true),
-            (OutcomeKind::Survived, _) if self.is_byzantine() => self.achievement(true),
             _ => self.sentence().headline,
         })
     }
@@ -62,10 +70,6 @@ impl Wording<'_> {
             Some(p) => Clause::about(p, predicate),
             None => Clause::new(format!("{} {predicate}", self.names(group))),
         }
-    }
-
-    fn is_byzantine(&self) -> bool {
-        !self.now.processes(|state| state.behaviour().is_some()).is_empty()
     }
 }
 

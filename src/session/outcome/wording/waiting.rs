@@ -17,15 +17,29 @@ impl Wording<'_> {
                 say!(language, "blocked: no {quorum}", "阻塞：凑不齐{quorum}")
             }
             Some(Obstacle::LostLookup) => say!(language, "{lookup} fails", "{lookup}失败了"),
+            _ if let Some(blockage) = self.blockage() => blockage,
             _ => say!(language, "blocked", "陷入阻塞"),
         };
         Sentence { headline: Clause::new(headline), reason: self.obstacle().unwrap_or_default() }
     }
 
+    /// Returns the protocol's own headline for the obstacle, if it has one.
+    pub(super) fn blockage(&self) -> Option<String> {
+        if self.analysis.obstacle != Some(Obstacle::OfProtocol) {
+            return None;
+        }
+        let is_partitioned = connected_groups(self.now).len() > 1;
+        Some(self.text.blockage(is_partitioned)?.say(self.language).to_owned())
+    }
+
     pub(super) fn partial(&self) -> Sentence {
         let (language, achievement) = (self.language, self.achievement(false));
         let obstacle = self.out_of_earshot().or_else(|| self.obstacle());
-        let reason = self.join([obstacle, self.disruption(), self.overwriting()]);
+        let reason = self.join([self.disruption(), obstacle, self.overwriting()]);
+        if let Some(headline) = self.deposing() {
+            let reason = self.join([Some(reason), self.commit_despite_disruption()]);
+            return Sentence { headline, reason };
+        }
         if let Some(headline) = self.takeover() {
             let reason = self.join([Some(achievement.sentence(language)), Some(reason)]);
             return Sentence { headline, reason };
@@ -68,10 +82,7 @@ impl Wording<'_> {
 
     pub(super) fn stalled(&self) -> Sentence {
         let (language, trial) = (self.language, &self.analysis.trial);
-        let is_partly_served = match self.purpose.decides_once() {
-            true => self.now.decided_value().is_some(),
-            false => trial.answer.is_some(),
-        };
+        let is_partly_served = self.is_partly_served();
         let is_leaderless = self.purpose == Purpose::Log
             && trial.request.status == RequestStatus::Due
             && trial.cursor.leader().is_none();
@@ -79,7 +90,9 @@ impl Wording<'_> {
         let takeover = self.takeover().filter(|_| is_partly_served);
         let mistake = self.mistaken_for_crashed().filter(|_| takeover.is_some());
         let headline = match self.purpose {
-            _ if is_partly_served => takeover.unwrap_or_else(|| self.achievement(false)),
+            _ if is_partly_served => {
+                self.deposing().or(takeover).unwrap_or_else(|| self.achievement(false))
+            }
             Purpose::Decision => Clause::new(say!(language, "no decision yet", "还没有做出决定")),
             Purpose::Log if is_leaderless => {
                 Clause::new(say!(language, "no leader yet", "还没有选出领导者"))
@@ -104,9 +117,18 @@ impl Wording<'_> {
         let is_open = !has_hint && self.broken_assumption().is_none();
         let wait = (!is_explained).then(|| self.wait(is_partly_served, is_leaderless, is_open));
 
-        let reason =
-            [mistake, self.disruption(), cut_off, slowness, cure, wait, proof, self.overwriting()];
+        let cause = self.disruption().or_else(|| self.grown_timeouts());
+        let reason = [mistake, cut_off, slowness, cause, cure, wait, proof, self.overwriting()];
         Sentence { headline, reason: self.join(reason) }
+    }
+
+    /// True if a run in which processes keep waiting has a decision or an answer.
+    pub(super) fn is_partly_served(&self) -> bool {
+        if self.purpose.decides_once() {
+            self.now.decided_value().is_some()
+        } else {
+            self.analysis.trial.answer.is_some()
+        }
     }
 
     /// Returns the proof that a process can never decide, if the goal's monitor has one.
