@@ -1686,6 +1686,8 @@ export interface JudgedFix {
   bounds: string;
   /** The sentence of a tick, as its claim and its assumptions: `No run breaks it` and `with …, if …`. */
   tick: [string, string] | null;
+  /** The sentence that names the handlers that the proof of a tick never reached. May be empty. */
+  unreached: string;
   /** True if the original run fails. */
   has_failure: boolean;
   /** The link of the fixed program at step 0, from which a reader can search again. */

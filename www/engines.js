@@ -91,6 +91,8 @@ export class SwitchingWorker extends EventTarget {
     engine.worker.onerror = (event) => this.onerror?.(event);
     engine.worker.onmessage = ({ data }) => {
       if (Array.isArray(data)) return void this.#handOver(data[0], data[1]);
+      // A number reports progress, and answers no request.
+      if (typeof data === "number") return void this.onmessage?.(new MessageEvent("message", { data }));
       this.#previous?.worker.terminate();
       this.#previous = null;
       this.#pending.shift();

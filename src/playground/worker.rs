@@ -37,12 +37,19 @@ pub struct Worker {
     raster: Option<Rc<Rasterizer>>,
     /// The check of the editor's text, while it has stages left.
     checker: Option<Box<TextChecker>>,
+    on_progress: Option<Box<dyn Fn(u32)>>,
 }
 
 impl Worker {
     /// Provides the rasterizer for PNG exports.
     pub fn lend(&mut self, raster: Rc<Rasterizer>) {
         self.raster = Some(raster);
+    }
+
+    /// Sets the function that hears of each round of the search in `checkFurther`. It receives the
+    /// share of its limit that the search has used, in percent.
+    pub fn on_check_progress(&mut self, on_progress: impl Fn(u32) + 'static) {
+        self.on_progress = Some(Box::new(on_progress));
     }
 
     /// Executes one request and passes the response to `send`.
@@ -313,7 +320,11 @@ impl Worker {
                 "没有尚未完成的检查：请先用 `checkText` 开始检查"
             ));
         };
-        let check = checker.advance();
+        let check = checker.advance(&|percent| {
+            if let Some(on_progress) = &self.on_progress {
+                on_progress(percent);
+            }
+        });
         self.checker = check.has_more.then_some(checker);
         Ok(Answer::Checked(Box::new(check)))
     }
@@ -406,7 +417,7 @@ impl Worker {
         let link = self.link()?;
         let opened = Document::open(&link).map_err(|error| error.explain(language))?;
         let mut copy =
-            Self { opened: Some(opened), language, raster: self.raster.clone(), checker: None };
+            Self { opened: Some(opened), language, raster: self.raster.clone(), ..Self::default() };
         copy.run()?.seek(step);
         copy.execute(query)
     }

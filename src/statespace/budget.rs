@@ -18,6 +18,18 @@ impl FaultCounts {
     /// No faults.
     pub const NONE: Self = Self { crashes: 0, timeouts: 0, duplicates: 0, byzantine: 0 };
 
+    /// The [mark](crate::Listing::marks) of a state whose run has used all timeouts. The lower bits
+    /// are left to the state space.
+    pub const NO_TIMEOUT_LEFT: u8 = 4;
+    /// The mark of a state whose run has used all duplicates.
+    pub const NO_DUPLICATE_LEFT: u8 = 8;
+
+    /// Returns the marks of a state that has this budget left.
+    pub fn marks(self) -> u8 {
+        (u8::from(self.timeouts == 0) * Self::NO_TIMEOUT_LEFT)
+            | (u8::from(self.duplicates == 0) * Self::NO_DUPLICATE_LEFT)
+    }
+
     /// Returns the budget that remains after `cost`, or `None` if `cost` exceeds it.
     pub fn checked_sub(self, cost: Self) -> Option<Self> {
         Some(Self {

@@ -2,7 +2,7 @@
 
 use crate::exhaustive::{Progress, Search, SearchStatus};
 use crate::state_vector::{EnabledMove, StateVector};
-use crate::table_space::{TableEvaluator, TableSpace};
+use crate::table_space::{OMITS_MOVES, TableEvaluator, TableSpace};
 use crate::tables::{Id, Model, TransitionTables};
 use crate::{FaultCounts, InitialState};
 
@@ -57,9 +57,14 @@ impl Explorer {
         self.search.parallelize(cluster, max_bytes);
     }
 
-    /// The progress of the search. A state is marked if `own_first` has omitted some of its moves.
+    /// The progress of the search. Its marks include the [`FaultCounts::marks`].
     pub fn progress(&self) -> Progress {
         self.search.progress()
+    }
+
+    /// True if `own_first` has omitted a move.
+    pub fn has_omitted_moves(&self) -> bool {
+        self.progress().marks & OMITS_MOVES != 0
     }
 
     /// See [`Search::advance`].

@@ -1,5 +1,6 @@
 //! Presents the transition tables and their model to a search.
 
+use crate::FaultCounts;
 use crate::lookup::Lookup;
 use crate::misses::{Miss, Misses};
 use crate::space::{Evaluator, Listing, StateSpace};
@@ -11,7 +12,10 @@ use std::ops::Range;
 const REACTION: u64 = 0;
 const MONITOR_STEP: u64 = 1;
 
-/// The global states of a model. It marks a state if `own_first` omits some of its moves.
+/// The mark of a state of which `own_first` omits some moves.
+pub(crate) const OMITS_MOVES: u8 = 1;
+
+/// The global states of a model.
 pub(crate) struct TableSpace<'a> {
     pub tables: &'a mut TransitionTables,
     pub processes: usize,
@@ -19,9 +23,12 @@ pub(crate) struct TableSpace<'a> {
 }
 
 impl TableSpace<'_> {
-    /// Adds the ample set and the fingerprints to a listing that has its moves.
+    /// Adds the marks, the ample set and the fingerprints to a listing that has its moves.
     #[inline]
-    fn complete(&self, state: &StateVector, listing: &mut Listing<EnabledMove>) {
+    fn complete(&self, state: &StateVector, omits_moves: bool, listing: &mut Listing<EnabledMove>) {
+        let budget_left = FaultCounts::unpack(state.budget_left);
+        listing.marks = (u8::from(omits_moves) * OMITS_MOVES) | budget_left.marks();
+
         let (Listing { moves, fingerprints, scratch, .. }, tables) = (&mut *listing, &*self.tables);
         let fingerprint = state.fingerprint(tables);
         let successor = |one| state.successor_fingerprint(fingerprint, one, tables, scratch);
@@ -34,9 +41,9 @@ impl StateSpace<EnabledMove> for TableSpace<'_> {
     fn list_moves(&self, state: &[u32], listing: &mut Listing<EnabledMove>) {
         let state = StateVector::from_words(state, self.processes);
         let lookup = &mut Recording(self.tables, &mut listing.misses);
-        listing.marks = state.list_moves(lookup, self.own_first, &mut listing.moves).into();
+        let omits_moves = state.list_moves(lookup, self.own_first, &mut listing.moves);
         if !listing.misses.has_missed {
-            self.complete(&state, listing);
+            self.complete(&state, omits_moves, listing);
         }
     }
 
@@ -68,10 +75,10 @@ impl Evaluator<EnabledMove> for TableEvaluator<'_> {
             return false;
         }
         let state = StateVector::from_words(state, space.processes);
-        listing.marks =
-            state.enabled_moves(*model, space.tables, space.own_first, &mut listing.moves).into();
+        let omits_moves =
+            state.enabled_moves(*model, space.tables, space.own_first, &mut listing.moves);
         listing.fingerprints.clear();
-        space.complete(&state, listing);
+        space.complete(&state, omits_moves, listing);
         true
     }
 

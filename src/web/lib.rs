@@ -17,6 +17,8 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
 /// Answers the page's requests with the full engine. An `ArrayBuffer` in place of a request is the
 /// [`Handover`] of a small engine, and an array asks for the figure of a fenced block.
+///
+/// While it searches for the editor, the worker posts its progress as plain numbers.
 pub fn serve_full() {
     parts::link_all();
     let worker = Rc::new(RefCell::new(Worker::default()));
@@ -30,6 +32,13 @@ pub fn serve_full() {
         let Some(request) = decode_request(data) else { return };
         if needs_rasterizer(&request.command) {
             return export_png(worker.clone(), request, scope.clone());
+        }
+        if matches!(request.command, Command::CheckFurther) {
+            let scope = scope.clone();
+            // Posting a number cannot fail.
+            worker
+                .borrow_mut()
+                .on_check_progress(move |percent| _ = scope.post_message(&percent.into()));
         }
         worker.borrow_mut().handle(request, &mut |response| post_response(scope, &response));
     });

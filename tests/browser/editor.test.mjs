@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { FIRST_EXAMPLE, append, editorText, paste, says, type } from "./editor.mjs";
 import { opened, phone, runView } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { chromium, slowly, until } from "./support.mjs";
 
 const MAX_CONTROLS = 20;
 const DIAGRAM = "sequenceDiagram\n  App->>Primary: write\n  App->>Primary: read\n";
@@ -92,14 +92,45 @@ test("a caption and a fix are added by typing over their placeholders", async (t
   await page.getByRole("button", { name: /Hope$/ }).waitFor();
 });
 
-test("a search that is stopped gets no verdict, and can go on in the workbench", async (t) => {
+test("the handlers that a proof never reached are one click below its tick", async (t) => {
+  const { page } = await editor(t);
+  await type(page, FIRST_EXAMPLE.replace('if seat == "free"', 'if seat == "free" and not atomic'));
+  await says(page, "One of two fixes works.");
+  await page.getByRole("button", { name: /Check while buying$/ }).click();
+
+  const result = page.locator(".results > .shown", { hasText: "No run breaks it" });
+  assert.doesNotMatch(await result.innerText(), /on_buy/);
+  await result.locator("summary").click();
+  assert.match(await result.innerText(), /The search never reached on_buy\./);
+  await accessible(page);
+});
+
+test("a search that is stopped gets no verdict, and shows its progress once it is resumed", async (t) => {
   const { page } = await editor(t);
   await type(page, "x = 0\n\ndef on_add():\n    for i in range(2000):\n        x += 1\n\ndef never_negative(processes):\n    return processes[0].x < 0\n");
   await says(page, "Searching");
   await press(page, "Stop");
   await says(page, "Stopped, without a result.");
-  await press(page, "Search longer");
-  await page.getByRole("region", { name: "Find a counterexample" }).getByRole("button", { name: "Stop" }).click();
+  await press(page, "Resume");
+  await page.locator('.editor-status progress:not([value="0"])').waitFor();
+});
+
+test("the clock stops a check only if its worker is silent for a minute", async (t) => {
+  const { open } = await chromium(t, { fresh: true });
+  const page = await open("?algorithm=own", { before: (it) => it.clock.install().then(() => slowly(it)) });
+  await says(page, "One of two fixes works.");
+
+  await page.evaluate(() => (globalThis.late = 3_600_000));
+  await append(page, "# An edit\n");
+  await says(page, "Searching");
+  await page.clock.runFor(20_000);
+  await says(page, "Searching");
+  await page.clock.runFor(40_000);
+  await says(page, "Stopped, without a result.");
+
+  await page.evaluate(() => (globalThis.late = 0));
+  await press(page, "Resume");
+  await says(page, "One of two fixes works.");
 });
 
 test("no text is lost by an error, a reload, a paste, an example, a file or a second tab", async (t) => {

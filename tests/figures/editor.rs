@@ -9,6 +9,8 @@ use bivalent::wire::what_if::WhatIfCommand;
 use bivalent::wire::{Answer, Command, EditorLink, Request, VerdictStatus};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent::worker::Worker;
+use std::cell::RefCell;
+use std::rc::Rc;
 
 const SEATS: &str = include_str!("../../src/page/session/first-example.py");
 const SEATS_IN_CHINESE: &str = include_str!("../../src/page/session/first-example.zh-Hans.py");
@@ -126,6 +128,35 @@ fn program_without_a_failure_shows_one_run_and_none_of_its_story() {
     assert_eq!(shown.title.as_deref(), Some("One possible run"));
     assert_eq!((shown.captions.len(), shown.what_ifs), (0, None));
     assert_eq!(published(&repaired(), English), figure(&checked).link);
+}
+
+#[test]
+fn tick_of_a_program_names_its_unreached_handlers() {
+    let checked = check(&SEATS.replace("seat == \"free\"", "seat == \"Free\""));
+    assert_eq!(checked.result, CheckResult::Proved);
+    assert!(checked.detail.ends_with("The search never reached on_buy."), "{}", checked.detail);
+}
+
+#[test]
+fn empty_program_gets_no_tick() {
+    for program in ["", "# Nothing yet\n", "def on_start():\n    pass\n"] {
+        for header in ["", "program:\n", "run: counterexample\nprogram:\n"] {
+            let text = format!("{header}{program}");
+            assert_ne!(check(&text).result, CheckResult::Proved, "{text}");
+        }
+    }
+}
+
+#[test]
+fn search_reports_its_progress_before_its_answer() {
+    let (mut worker, reports) = (Worker::default(), Rc::new(RefCell::new(Vec::new())));
+    let heard = reports.clone();
+    worker.on_check_progress(move |percent| heard.borrow_mut().push(percent));
+
+    ask(&mut worker, Command::CheckText { text: repaired() });
+    ask(&mut worker, Command::CheckFurther);
+    let reports = reports.borrow();
+    assert!(reports.is_sorted() && reports.first() < reports.last(), "{reports:?}");
 }
 
 #[test]

@@ -160,7 +160,7 @@ fn a_bounded_result_states_its_bounds_and_repeats_the_fault() {
 fn a_run_that_ends_without_its_goal_fails() {
     let fixes = "fig-if=A/0/wait=1&fig-if=B/0/outbox=on";
     let link = judged(OUTBOX, &format!("do=crash.0;recover.0&at=2&{fixes}"));
-    assert_eq!(results(&link), [FixResult::FailsInSameOrder, FixResult::HoldsWithinBounds]);
+    assert_eq!(results(&link), [FixResult::FailsInSameOrder, FixResult::HoldsInAllRuns]);
     let tracks = tracks(&link);
     for track in &tracks[..2] {
         let text = last_verdict(track)[1].as_str().expect("a verdict");

@@ -523,3 +523,12 @@ fn command_prints_each_verdict_and_every_error_with_its_line() {
         assert!(printed.contains(&format!("error: errors.md:{number}: ")), "{printed}");
     }
 }
+
+#[test]
+fn command_prints_the_reason_for_a_question_mark() {
+    let site = Site::new("deadlock");
+    site.write("lock.md", fenced(&include_str!("lock.py").replace("not locked", "locked")));
+    let printed = site.run("lock.md --out out", 0);
+    assert!(printed.contains("? Take a lock: It can deadlock."), "{printed}");
+    assert!(printed.contains("on_buy"), "{printed}");
+}

@@ -10,5 +10,6 @@ mod markdown;
 mod program_blocks;
 mod sample_post;
 pub mod story;
+mod ticks;
 mod value_names;
 mod what_ifs;

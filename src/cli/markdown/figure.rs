@@ -116,15 +116,15 @@ impl Figure {
         self.program_warnings.iter().cloned().chain(of_figure).chain(remark).collect()
     }
 
-    /// Returns a line about each fix, with the assumptions of a tick.
+    /// Returns a line about each fix, with the assumptions of a tick or the reason for a question mark.
     pub fn verdicts(&self, language: Language) -> Vec<BlockError> {
         let line = |(question, fix): (String, JudgedFix)| {
-            let (mark, bounds) = match fix.status {
+            let (mark, detail) = match fix.status {
                 VerdictStatus::Holds => ('✓', fix.bounds.as_str()),
                 VerdictStatus::Violated => ('✗', ""),
-                _ => ('?', ""),
+                _ => ('?', fix.text.as_str()),
             };
-            let result = join_sentences(&[&fix.headline, bounds], language);
+            let result = join_sentences(&[&fix.headline, detail], language);
             let message =
                 say!(language, "{mark} {question}: {result}", "{mark} {question}：{result}");
             BlockError { line: self.lines.line_of(|key| key == question), message }

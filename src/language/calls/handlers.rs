@@ -23,6 +23,10 @@ pub const DUPLICATE: &str = "duplicate | 重复的回复";
 const SENDER: u16 = 0;
 const CALL: u16 = 1;
 
+/// The index, in an entry of the table `waiting`, of the call that the invocation must answer. It
+/// holds `None` if no call has started the invocation.
+pub const CALL_IN_ENTRY: usize = 3;
+
 /// Adds the generated process variables.
 pub fn add_tables(program: &mut Program) -> Tables {
     let code = Builder::near(SourceLocation { line: 1, column: 1 });

@@ -164,6 +164,11 @@ impl Calls {
 }
 
 impl Program {
+    /// True if the program has a `wait_until`.
+    pub fn waits_for_conditions(&self) -> bool {
+        self.calls.after_step.is_some()
+    }
+
     /// Returns what the caller does with a message, if it is the reply to a call.
     pub fn use_of_reply(&self, message: &Message) -> Option<&ResultUse> {
         answered_kind(&message.kind)?;
@@ -172,6 +177,18 @@ impl Program {
 }
 
 impl Process {
+    /// True if the handler of a call is waiting, and so has not replied yet.
+    pub fn owes_reply(&self) -> bool {
+        let Some(tables) = self.program().calls.tables else { return false };
+        let Value::Dict(waiting) = &self.variables()[usize::from(tables.waiting)] else {
+            return false;
+        };
+        waiting.iter().any(|(_, entry)| match entry {
+            Value::Tuple(entry) => entry[handlers::CALL_IN_ENTRY] != Value::None,
+            _ => false,
+        })
+    }
+
     /// Returns the invocations that wait, each at its innermost `await`.
     pub fn waiting(&self) -> Vec<Waiting<'_>> {
         let calls = &self.program().calls;

@@ -153,6 +153,19 @@ impl ExhaustiveSearch {
         FaultBudget { crashes, timeouts, duplicates, lies: byzantine }
     }
 
+    /// Returns the [covered faults](Self::covered_faults) of an exhausted search, without the
+    /// limits that no run has met. Higher ones would add no run.
+    pub(super) fn covered_faults_without_unmet_limits(&self) -> FaultBudget {
+        let mut covered = self.covered_faults();
+        if !self.current.has_met_timeout_limit() {
+            covered.timeouts = u8::MAX;
+        }
+        if !self.current.has_met_duplicate_limit() {
+            covered.duplicates = u8::MAX;
+        }
+        covered
+    }
+
     /// Continues the search for about `more` states.
     pub(super) fn advance(&mut self, driver: &Driver, more: usize) -> Result<Snapshot, Phrase> {
         #[cfg(feature = "cli")]

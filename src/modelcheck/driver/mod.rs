@@ -51,7 +51,8 @@ use bivalent_protocols::AnyProtocol;
 use bivalent_session::OpenRun;
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::search::schedule::tuning::{
-    MAX_LIVENESS_STATES, SAFETY_TO_LIVENESS_STATE_RATIO, STATES_PER_MEMORY_CHECK,
+    DEFAULT_FAULT_BUDGET, MAX_LIVENESS_STATES, SAFETY_TO_LIVENESS_STATE_RATIO,
+    STATES_PER_MEMORY_CHECK,
 };
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
@@ -197,7 +198,14 @@ impl<'a> Driver<'a> {
             Outcome::Found { .. } | Outcome::NeedsStillClocks | Outcome::Running => {}
             Outcome::OutOfMemory => searched.is_full = true,
             Outcome::Exhausted => {
-                searched.excluded = Some(search.covered_faults());
+                // The schedule takes a fault without a limit for one that has no effect. That is
+                // harmless only if no larger budget follows.
+                let is_full_budget = query == self.query(query.sought, DEFAULT_FAULT_BUDGET);
+                searched.excluded = Some(if is_full_budget && self.program().is_some() {
+                    search.covered_faults_without_unmet_limits()
+                } else {
+                    search.covered_faults()
+                });
                 searched.outcomes = self.property_rows(Evidence::Exhausted(&search, 0), language);
                 searched.omits_requests = !self.inputs().is_empty();
                 // The liveness check needs the memory.

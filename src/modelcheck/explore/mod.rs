@@ -31,7 +31,7 @@ pub use bivalent_statespace::{FaultCounts, SearchStatus, TraceStep};
 #[cfg(feature = "cluster")]
 pub use bivalent_statespace::{VisitedSet, WorkItem};
 pub use episodes::{EpisodeConfig, Guidance};
-pub use models::global_moves::FairRuns;
+pub use models::global_moves::{FairRuns, can_leave_call_unanswered};
 #[cfg(feature = "cluster")]
 pub use parallel::DistributedSearch;
 pub use rules::{checks_liveness, max_faults, system_model};
@@ -443,6 +443,16 @@ impl<P: Protocol> ModelChecker<P> {
         self.covered_declared_faults(self.model.covered_faults(budget))
     }
 
+    /// True if some visited run has used up the timeouts of the budget.
+    pub fn has_met_timeout_limit(&self) -> bool {
+        self.progress().marks & FaultCounts::NO_TIMEOUT_LEFT != 0
+    }
+
+    /// True if some visited run has used up the duplicates of the budget.
+    pub fn has_met_duplicate_limit(&self) -> bool {
+        self.progress().marks & FaultCounts::NO_DUPLICATE_LEFT != 0
+    }
+
     /// The number of visited states.
     pub fn visited_count(&self) -> usize {
         self.progress().states
@@ -451,7 +461,7 @@ impl<P: Protocol> ModelChecker<P> {
     /// True if the search has skipped possible runs, because it delivers self-addressed messages
     /// first. It then cannot prove a property.
     pub fn has_skipped_runs(&self) -> bool {
-        self.explorer.progress().marks != 0
+        self.explorer.has_omitted_moves()
     }
 
     /// True if the first counterexample found is guaranteed to be a shortest one.

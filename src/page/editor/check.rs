@@ -1,4 +1,6 @@
 //! Checks the text after each pause in typing, in a worker that a new edit ends.
+//!
+//! The worker limits its searches by work, so a slow device gets the same result, only later.
 
 use crate::context::use_page_context;
 use crate::platform::browser;
@@ -16,8 +18,9 @@ use yew::prelude::*;
 const PAUSE_MS: i32 = 400;
 /// The time after which a check shows its progress. A quicker one would only flicker.
 const SLOW_MS: i32 = 300;
-/// The time without a result after which a check is stopped.
-const STOP_MS: i32 = 10_000;
+/// The time without an answer or progress after which the worker is taken to hang. One round of a
+/// search takes a few seconds at most on a laptop.
+const HUNG_MS: i32 = 60_000;
 
 #[derive(Clone, Copy, Default, PartialEq)]
 pub enum Phase {
@@ -44,6 +47,8 @@ pub struct Check {
     pub figure: Option<IdentityRc<CheckedFigure>>,
     /// True if that figure is the answer's.
     is_figure_current: bool,
+    /// The share of its limit that the running search has used, in percent.
+    pub percent: u32,
     /// An answer that is held back, because the next one will probably come at once.
     held: Option<Box<TextCheck>>,
 }
@@ -68,6 +73,7 @@ impl Check {
 pub enum Progress {
     Opened,
     Edited,
+    Searched(u32),
     Answered(Box<TextCheck>),
     Reached(Phase),
 }
@@ -77,7 +83,11 @@ impl Reducible for Check {
 
     fn reduce(self: Rc<Self>, progress: Progress) -> Rc<Self> {
         let mut check = Rc::unwrap_or_clone(self);
+        if matches!(progress, Progress::Edited | Progress::Answered(_)) {
+            check.percent = 0;
+        }
         match progress {
+            Progress::Searched(percent) => check.percent = percent,
             Progress::Opened => check = Self::default(),
             Progress::Edited => {
                 (check.phase, check.is_current, check.held) = (Phase::Waiting, false, None);
@@ -105,17 +115,29 @@ pub struct Checker {
     request: Cell<u32>,
     /// True while the worker owes an answer.
     is_busy: Cell<bool>,
+    /// Counts the requests and the reports of progress. Only the latest one's timer counts.
+    activity: Cell<u32>,
+    /// True if the user has resumed this check. The clock never stops it again, so that even the
+    /// slowest device gets a result.
+    is_resumed: Cell<bool>,
 }
 
 impl Checker {
     /// Cancels the running check, and starts another after `delay_ms`.
     pub fn restart(self: &Rc<Self>, delay_ms: i32) {
         self.cancel();
+        self.is_resumed.set(false);
         self.report.dispatch(Progress::Edited);
         self.after(delay_ms, |checker| {
             checker.after(SLOW_MS, |checker| checker.report_progress());
             spawn_local(checker.clone().start());
         });
+    }
+
+    /// Runs a stopped check to its end. It starts over, because stopping has ended its worker.
+    pub fn resume(self: &Rc<Self>) {
+        self.restart(0);
+        self.is_resumed.set(true);
     }
 
     pub fn stop(&self) {
@@ -172,11 +194,18 @@ impl Checker {
     fn connect(self: &Rc<Self>) -> Option<WorkerConnection> {
         let language = self.session.state().language;
         let (answered, failed) = (Rc::downgrade(self), Rc::downgrade(self));
-        WorkerConnection::open(
+        let progressed = Rc::downgrade(self);
+        WorkerConnection::open_with_progress(
             language,
             move |response| {
                 if let Some(checker) = answered.upgrade().filter(|it| it.is_awaited(response.id)) {
                     checker.receive(response.answer);
+                }
+            },
+            move |percent| {
+                if let Some(checker) = progressed.upgrade().filter(|it| it.is_busy.get()) {
+                    checker.report.dispatch(Progress::Searched(percent));
+                    checker.restart_watchdog();
                 }
             },
             move |message| {
@@ -198,8 +227,18 @@ impl Checker {
         if let Some(worker) = &*self.worker.borrow() {
             worker.send(&Request { id, command, lacks: None });
         }
-        self.after(STOP_MS, move |checker| {
-            if checker.is_awaited(id) {
+        self.restart_watchdog();
+    }
+
+    /// Stops the check if the worker stays silent from now on.
+    fn restart_watchdog(self: &Rc<Self>) {
+        if self.is_resumed.get() {
+            return;
+        }
+        let activity = self.activity.get() + 1;
+        self.activity.set(activity);
+        self.after(HUNG_MS, move |checker| {
+            if checker.is_busy.get() && checker.activity.get() == activity {
                 checker.stop();
             }
         });
@@ -235,6 +274,8 @@ pub fn use_check(editor: &EditorState) -> (Check, Rc<Checker>) {
         turn: Cell::default(),
         request: Cell::default(),
         is_busy: Cell::default(),
+        activity: Cell::default(),
+        is_resumed: Cell::default(),
     });
     use_effect_with(editor.opened, move |_| report.dispatch(Progress::Opened));
 

@@ -27,6 +27,7 @@ const HINT: Phrase =
     phrase!("Edit the text, and the checker searches again.", "修改文本，模型检测器就会重新搜索。");
 
 const STOP: Phrase = phrase!("Stop", "停止");
+const RESUME: Phrase = phrase!("Resume", "继续检查");
 const RETRY: Phrase = phrase!("Retry", "重试");
 const GO_TO_LINE: Phrase = phrase!("Go to the line", "转到这一行");
 const SEARCH_LONGER: Phrase = phrase!("Search longer", "继续搜索");
@@ -54,10 +55,14 @@ pub fn status_line(
     let button = button.map(|(label, onclick)| {
         html! { <button type="button" class="button" {onclick}>{ label.say(language) }</button> }
     });
+    let progress = (check.phase == Phase::Searching).then(|| {
+        html! { <progress aria-label={SEARCHING.say(language)} max="100" value={check.percent.to_string()} /> }
+    });
     html! {
         <div class={classes!("editor-status", class, (check.phase == Phase::Waiting).then_some("stale"))}>
             <p role="status">{ icon }<span><b>{ headline }</b>{ language.gap() }{ with_code(&detail) }</span></p>
             <>{ has_hint.then(|| html! { <p class="editor-hint">{ HINT.say(language) }</p> }) }</>
+            <>{ progress }</>
             <>{ button }</>
         </div>
     }
@@ -95,7 +100,7 @@ fn status(page: &PageContext, check: &Check, checker: &Rc<Checker>) -> Status {
             }
         }
         Phase::Stopped => {
-            let button = unfinished_search(check).map(|start| search_button(session, start));
+            let button = Some((RESUME, Callback::from(move |_| checker.resume())));
             match has_figure {
                 true => Status { detail: say(NOT_ALL_JUDGED), button, ..answered },
                 false => {
@@ -144,13 +149,6 @@ fn of_answer(session: &SessionHandle, answer: &TextCheck, language: Language) ->
 /// True unless the program is packed in a link.
 fn has_listed_program(session: &SessionHandle) -> bool {
     insertions::has_program(&session.state().editor.text)
-}
-
-/// Returns the link from which the search that was stopped can be repeated.
-fn unfinished_search(check: &Check) -> Option<String> {
-    let Some(figure) = check.current_figure() else { return check.current_answer()?.start.clone() };
-    let mut fixes = figure.files.what_ifs.iter().filter_map(|what_if| what_if.fix.as_ref());
-    fixes.find(|fix| fix.status == VerdictStatus::Unknown).map(|fix| fix.start.clone())
 }
 
 fn search_button(session: &SessionHandle, start: String) -> (Phrase, Callback<MouseEvent>) {

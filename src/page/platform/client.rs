@@ -132,12 +132,26 @@ impl WorkerConnection {
         on_response: impl Fn(Response) + 'static,
         on_error: impl Fn(String) + Clone + 'static,
     ) -> Option<Self> {
+        Self::open_with_progress(language, on_response, |_| {}, on_error)
+    }
+
+    /// Works like [`Self::open`], and passes the progress of `checkFurther` to `on_progress`, in
+    /// percent.
+    pub fn open_with_progress(
+        language: Language,
+        on_response: impl Fn(Response) + 'static,
+        on_progress: impl Fn(u32) + 'static,
+        on_error: impl Fn(String) + Clone + 'static,
+    ) -> Option<Self> {
         // A small engine comes in a wrapper that has the same interface; see www/engines.js.
         let worker: Worker = browser::call_boot_script("engine", &[])?.unchecked_into();
         let refuse = on_error.clone();
         let last_packet = Rc::<RefCell<JsValue>>::default();
         let packet = last_packet.clone();
         let on_response = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
+            if let Some(percent) = event.data().as_f64() {
+                return on_progress(percent as u32);
+            }
             packet.replace(event.data());
             match decode_response(event.data()) {
                 Ok(response) => on_response(response),

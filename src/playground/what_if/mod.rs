@@ -9,7 +9,7 @@ mod record;
 mod wording;
 
 pub(crate) use fix::{
-    Effort, FixError, SearchEnd, judge, judge_all, search_for_failure, with_what_ifs,
+    Effort, FixError, OnProgress, SearchEnd, judge, judge_all, search_for_failure, with_what_ifs,
 };
 pub use fix::{find_counterexample, fix_verdicts, judge_fixes};
 pub(crate) use invite::invite;

@@ -32,6 +32,7 @@ pub(crate) fn record(original: &str, changed: &str, language: Language) -> Resul
         &link,
         WhatIf::between(&before, &after, fork, &question),
         fix::Effort::Search,
+        &|_| {},
         language,
     )
 }

@@ -250,6 +250,11 @@ pub fn misses_all_handlers(code: &str, reached: &BTreeSet<u32>) -> bool {
     all.peek().is_some() && all.all(|handler| !reached.contains(&handler.at.line))
 }
 
+/// True if the program has a `wait_until`.
+pub fn waits_for_conditions(code: &str) -> bool {
+    load_program(code).program.as_ref().is_ok_and(|program| program.waits_for_conditions())
+}
+
 /// True if a warning says that the program behaves differently in Python.
 pub fn differs_from_python(code: &str) -> bool {
     let Ok(program) = &load_program(code).program else { return false };

@@ -325,6 +325,10 @@ impl Process for ScriptProcess {
         self.last_lines.map(|(first, _)| first)
     }
 
+    fn owes_reply(&self) -> bool {
+        self.inner.owes_reply()
+    }
+
     fn interrupted(&mut self, after: &Self) {
         self.inner.keep_call_numbers(&after.inner);
     }

@@ -13,6 +13,7 @@ mod source;
 pub(crate) use check::TextChecker;
 pub use locate::{locate_figure_error, located_figure_warnings};
 pub(super) use pasted::read_pasted;
+pub(crate) use resolver::has_property;
 
 use self::resolver::{Finding, ReadFile, Resolver};
 use crate::what_if::judge_all;
@@ -47,14 +48,17 @@ pub fn resolve_block(
     read_file: ReadFile<'_>,
 ) -> Result<ResolvedBlock, BlockError> {
     let mut resolver = Resolver::new(text, language, read_file)?;
-    let finding = resolver.find_run()?;
+    let finding = resolver.find_run(&|_| {})?;
     let link = judge_all(&resolver.block.link(), language).map_err(|it| resolver.locate_fix(it))?;
 
     let mut warnings = resolver.program_warnings();
     warnings.extend(resolver.runtime_error.take());
     if let Finding::NoFailure(result) = finding {
         let subject = say!(language, "There is no counterexample to show.", "没有可以展示的反例。");
-        let message = join_sentences(&[&subject, &result.headline, &result.bounds], language);
+        let message = join_sentences(
+            &[&subject, &result.headline, &result.bounds, &result.unreached],
+            language,
+        );
         warnings.push(BlockError { line: 0, message });
     }
     let lines = resolver.source.locate_all(&resolver.lines);

@@ -3,7 +3,7 @@
 use super::captions::Steps;
 use super::program::{Program, link_warnings};
 use super::source::Source;
-use crate::what_if::{FixError, SearchEnd, failure, search_for_failure};
+use crate::what_if::{FixError, OnProgress, SearchEnd, failure, search_for_failure};
 use crate::{Document, LinkError, OpenError, Session};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{ScenarioError, SettingError};
@@ -111,12 +111,13 @@ impl Resolver {
     }
 
     /// Finds the figure's run, and places its captions.
-    pub fn find_run(&mut self) -> Result<Finding, BlockError> {
-        let finding = self.search().and_then(|finding| self.place_captions().map(|()| finding));
+    pub fn find_run(&mut self, on_progress: OnProgress<'_>) -> Result<Finding, BlockError> {
+        let finding =
+            self.search(on_progress).and_then(|finding| self.place_captions().map(|()| finding));
         finding.map_err(|error| self.source.locate(error))
     }
 
-    fn search(&mut self) -> Result<Finding, BlockError> {
+    fn search(&mut self, on_progress: OnProgress<'_>) -> Result<Finding, BlockError> {
         if self.is_lenient && self.program.is_some() {
             self.adapt_to_program().map_err(|why| self.at_run(why))?;
         }
@@ -125,7 +126,7 @@ impl Resolver {
 
         let mut run = open(&self.block, language).map_err(error)?;
         run.seek(self.block.at().unwrap_or_else(|| last_intervention(&run)));
-        match search_for_failure(&run.link().write(), language).map_err(error)? {
+        match search_for_failure(&run.link().write(), on_progress, language).map_err(error)? {
             SearchEnd::Failure(link) => {
                 self.block.set_run(&link, language).map_err(error)?;
                 Ok(Finding::Failure)

@@ -4,6 +4,7 @@
 //! `search` looks for one that does. The link stores the chosen run and the result, which `wording`
 //! describes to readers. Anybody can edit a link, so a stored result never replaces a search.
 
+mod handlers;
 mod replay;
 mod search;
 mod wording;
@@ -34,6 +35,9 @@ struct Judgement {
     run: Box<Session>,
     check: FixCheck,
 }
+
+/// Receives the share of its limit that a search has used, in percent, after each round.
+pub(crate) type OnProgress<'a> = &'a dyn Fn(u32);
 
 /// The work that judging a fix may take.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -86,7 +90,7 @@ pub(crate) struct FixError {
 pub(crate) fn judge_all(link: &str, language: Language) -> Result<String, FixError> {
     let what_ifs = Figure::of_link(link).what_ifs.unwrap_or_default();
     let judged = what_ifs.iter().map(|what_if| {
-        judge(link, what_if.clone(), Effort::Search, language)
+        judge(link, what_if.clone(), Effort::Search, &|_| {}, language)
             .map_err(|message| FixError { question: Some(what_if.question.clone()), message })
     });
     let judged = judged.collect::<Result<Vec<_>, _>>()?;
@@ -116,6 +120,7 @@ pub(crate) fn judge(
     original: &str,
     mut what_if: WhatIf,
     effort: Effort,
+    on_progress: OnProgress<'_>,
     language: Language,
 ) -> Result<WhatIf, String> {
     // Opening the link reports its errors.
@@ -165,7 +170,7 @@ pub(crate) fn judge(
 
     let fails_again = failure::violated(&replayed).is_some()
         || failed.property.is_some_and(|name| failure::missed_goals(&replayed).contains(&name));
-    let Judgement { run, check } = match fails_again {
+    let Judgement { run, mut check } = match fails_again {
         true => {
             let check = FixCheck { result: FixResult::FailsInSameOrder, ..FixCheck::default() };
             Judgement { run: replayed, check }
@@ -173,8 +178,20 @@ pub(crate) fn judge(
         false if effort == Effort::Replay => {
             Judgement { run: replayed, check: FixCheck::default() }
         }
-        false => search::search(start()?, replayed, failed, language).map_err(explain)?,
+        false => {
+            search::search(start()?, replayed, failed, on_progress, language).map_err(explain)?
+        }
     };
+
+    // A fix under which nothing happens violates no safety property either. But a call that waits
+    // forever in the original too, such as a long poll, is part of the design.
+    if check.result.is_proved() && search::can_deadlock(&*start()?) {
+        original.seek(0);
+        if !search::can_deadlock(&original) {
+            check.result = FixResult::Deadlocks;
+        }
+    }
+
     if is_scripted && (!keeps_script || check.result == FixResult::FailsInOtherOrder) {
         what_if.remove_numbered_captions();
     }

@@ -1,14 +1,16 @@
 //! Searches for a counterexample, within a limit on work.
 
-use super::{Judgement, describe, failure};
+use super::{Judgement, OnProgress, describe, failure, handlers};
 use crate::Session;
+use crate::notation::block::has_property;
 use crate::what_if::open;
 use bivalent_engine::sim::{Action, Event};
+use bivalent_modelcheck::explore::can_leave_call_unanswered;
 use bivalent_protocols::own;
 use bivalent_wire::search::schedule::SearchPortfolio;
 use bivalent_wire::search::schedule::tuning::{
-    DEFAULT_FAULT_BUDGET, OPERATIONS_PER_FIX_CHECK, SEARCHES_BEFORE_FIX_PROOF,
-    SEARCHES_PER_FIX_CHECK, STATES_PER_FIX_CHECK, STATES_PER_FIX_PROOF,
+    DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, OPERATIONS_PER_FIX_CHECK,
+    SEARCHES_BEFORE_FIX_PROOF, SEARCHES_PER_FIX_CHECK, STATES_PER_FIX_CHECK, STATES_PER_FIX_PROOF,
 };
 use bivalent_wire::what_if::{FixCheck, FixResult, JudgedFix};
 use bivalent_wire::words::Language;
@@ -51,11 +53,14 @@ pub fn search(
     mut start: Box<Session>,
     replayed: Box<Session>,
     failed: OriginalFailure,
+    on_progress: OnProgress<'_>,
     language: Language,
 ) -> Result<Judgement, String> {
-    let portfolio = run_rounds(&start, &[failed.faults, DEFAULT_FAULT_BUDGET], language)?;
+    let budgets = [failed.faults, DEFAULT_FAULT_BUDGET];
+    let portfolio = run_rounds(&start, &budgets, on_progress, language)?;
     if !play_failure(&portfolio, &mut start, language)? {
-        return Ok(Judgement { run: replayed, check: conclude(&portfolio, failed, language) });
+        let check = conclude(&portfolio, &start, failed, language);
+        return Ok(Judgement { run: replayed, check });
     }
     let check = FixCheck {
         result: FixResult::FailsInOtherOrder,
@@ -65,13 +70,20 @@ pub fn search(
     Ok(Judgement { run: start, check })
 }
 
+/// True if a run from the current step can end with a call unanswered, without any fault.
+pub fn can_deadlock(run: &Session) -> bool {
+    // Without faults, nothing else keeps a handler from returning.
+    let can_wait = own::waits_for_conditions(run.link().scenario.settings.text_value(&own::CODE));
+    can_wait && can_leave_call_unanswered(run.machine().state())
+}
+
 /// Searches from the step of a link, within the limits that apply to a fix. Returns the link of a
 /// counterexample at its last step.
 ///
 /// # Errors
 /// Returns the reason if the link cannot be opened or searched.
 pub fn find_counterexample(link: &str, language: Language) -> Result<Option<String>, String> {
-    Ok(match search_for_failure(link, language)? {
+    Ok(match search_for_failure(link, &|_| {}, language)? {
         SearchEnd::Failure(link) => Some(link),
         SearchEnd::NoFailure(_) => None,
     })
@@ -85,13 +97,17 @@ pub enum SearchEnd {
 }
 
 /// Works like [`find_counterexample`], and tries to prove a run that has none.
-pub fn search_for_failure(link: &str, language: Language) -> Result<SearchEnd, String> {
+pub fn search_for_failure(
+    link: &str,
+    on_progress: OnProgress<'_>,
+    language: Language,
+) -> Result<SearchEnd, String> {
     let mut document = open(link, language)?;
     let run = document.run(language)?;
     let is_from_start = run.at() == 0 && run.link().scenario.interventions.is_empty();
 
     // The proof comes last, because captions depend on which counterexample is found.
-    let mut portfolio = run_rounds(run, &[], language)?;
+    let mut portfolio = run_rounds(run, &[], on_progress, language)?;
     if is_from_start && can_prove(&portfolio) {
         prove(&mut portfolio, run, DEFAULT_FAULT_BUDGET, language)?;
     }
@@ -105,7 +121,7 @@ pub fn search_for_failure(link: &str, language: Language) -> Result<SearchEnd, S
     }
     let no_failure = OriginalFailure { property: None, faults: FaultBudget::default() };
     let check = match is_from_start {
-        true => conclude(&portfolio, no_failure, language),
+        true => conclude(&portfolio, run, no_failure, language),
         false => FixCheck::default(),
     };
     Ok(SearchEnd::NoFailure(describe(check, run, false, language)))
@@ -132,11 +148,19 @@ fn play_failure(
 fn run_rounds(
     start: &Session,
     budgets: &[FaultBudget],
+    on_progress: OnProgress<'_>,
     language: Language,
 ) -> Result<SearchPortfolio, String> {
     // A slow program takes long for few states.
-    let max_operations = own::operation_count() + OPERATIONS_PER_FIX_CHECK;
-    let is_too_slow = || own::operation_count() >= max_operations;
+    let first_operation = own::operation_count();
+    let operations = || own::operation_count() - first_operation;
+    let is_too_slow = || operations() >= OPERATIONS_PER_FIX_CHECK;
+    let report = |portfolio: &SearchPortfolio| {
+        let rounds = 100 * u64::from(portfolio.progress().0) / u64::from(SEARCHES_PER_FIX_CHECK);
+        let states = 100 * portfolio.visited_state_count() / STATES_PER_FIX_CHECK;
+        let work = 100 * operations() / OPERATIONS_PER_FIX_CHECK;
+        on_progress(rounds.max(states).max(work).min(100) as u32);
+    };
     let run_until = |portfolio: SearchPortfolio, rounds| {
         let mut portfolio = portfolio.with_max_searches(rounds);
         while portfolio.visited_state_count() < STATES_PER_FIX_CHECK
@@ -144,21 +168,52 @@ fn run_rounds(
             && let Some((nth, round)) = portfolio.assign_next_search()
         {
             portfolio.record_result(nth, run_round(start, round, language)?);
+            report(&portfolio);
         }
         Ok::<_, String>(portfolio)
     };
+
     let portfolio = SearchPortfolio::new(SearchTarget::Violation, None).with_simulated_rounds();
+    let mut portfolio = run_until(portfolio, 1)?;
+    if can_prove(&portfolio) && portfolio.scope().is_program {
+        try_small_proof(&mut portfolio, start, language)?;
+        report(&portfolio);
+    }
+
     let mut portfolio = run_until(portfolio, SEARCHES_BEFORE_FIX_PROOF)?;
     for &faults in budgets {
         if !can_prove(&portfolio) || is_too_slow() {
             break;
         }
         prove(&mut portfolio, start, faults, language)?;
+        report(&portfolio);
         if !portfolio.is_verified(faults) {
             break;
         }
     }
     run_until(portfolio, SEARCHES_PER_FIX_CHECK)
+}
+
+/// Searches a few states with the full budget. That proves most correct programs, and the schedule
+/// then skips its random rounds, which cost far more.
+fn try_small_proof(
+    portfolio: &mut SearchPortfolio,
+    start: &Session,
+    language: Language,
+) -> Result<(), String> {
+    if portfolio.is_verified(DEFAULT_FAULT_BUDGET) {
+        return Ok(());
+    }
+    let (_, most) = EXHAUSTIVE_SEARCH_LIMITS[0];
+    let round = SearchRound::Exhaustive { faults: DEFAULT_FAULT_BUDGET, most };
+    let result = run_round(start, round, language)?;
+
+    // Failures are left to the schedule. It tries fewer faults first, and published captions
+    // describe the run that it finds.
+    if result.excluded.is_some() && result.stuck.is_none() {
+        portfolio.record_result(0, result);
+    }
+    Ok(())
 }
 
 fn run_round(
@@ -190,7 +245,21 @@ fn prove(
 }
 
 /// Returns the result of a search that has no run to show.
-fn conclude(portfolio: &SearchPortfolio, failed: OriginalFailure, language: Language) -> FixCheck {
+fn conclude(
+    portfolio: &SearchPortfolio,
+    run: &Session,
+    failed: OriginalFailure,
+    language: Language,
+) -> FixCheck {
+    // An empty program violates nothing. A failed `assert` stands in for a property.
+    if !has_property(run) && failed.property.is_none() {
+        return FixCheck::default();
+    }
+    let unreached_handlers = handlers::unreached(run, portfolio);
+    FixCheck { unreached_handlers, ..result_of(portfolio, failed, language) }
+}
+
+fn result_of(portfolio: &SearchPortfolio, failed: OriginalFailure, language: Language) -> FixCheck {
     let Some(table) = portfolio.table(language) else { return FixCheck::default() };
     if table.has(PropertyResult::Refuted) {
         return FixCheck { result: FixResult::MissesGoal, ..FixCheck::default() };

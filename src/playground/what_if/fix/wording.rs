@@ -1,7 +1,7 @@
 //! Describes the result for a fix, with the bounds and assumptions of its search.
 
-use super::at_start;
 use super::replay::has_timers_on_time;
+use super::{at_start, handlers};
 use crate::{Session, link_of};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Process, ProcessId, Recovery};
@@ -23,6 +23,7 @@ pub fn describe(
         FixResult::HoldsWithinBounds => {
             phrase!("No run within the bounds breaks it.", "搜索范围内的运行都不会出错。")
         }
+        FixResult::Deadlocks => phrase!("It can deadlock.", "可能死锁。"),
         FixResult::NotProved => {
             phrase!("No failure found, but no proof.", "没有发现错误，但这不是证明。")
         }
@@ -30,12 +31,22 @@ pub fn describe(
         _ => phrase!("It fails.", "会出错。"),
     };
     let has_bounds = result.is_proved() || check.random_searches > 0;
+
+    // Unreached handlers can explain a question mark. Beside a tick they are a detail, because they
+    // usually belong to the other fixes.
+    let mut text = describe_evidence(check, run, language);
+    let mut unreached = describe_unreached(check, run, language);
+    if !result.is_proved() {
+        text = join_sentences(&[&text, &std::mem::take(&mut unreached)], language);
+    }
+
     JudgedFix {
         status: result.status(),
         headline: headline.say(language).to_owned(),
-        text: describe_evidence(check, run, language),
+        text,
         bounds: if has_bounds { describe_bounds(check, run, language) } else { String::new() },
         tick: result.is_proved().then(|| describe_tick(check, run, language)),
+        unreached,
         has_failure,
         start: link_of(at_start(&run.link().scenario)),
     }
@@ -87,6 +98,11 @@ fn describe_evidence(check: FixCheck, run: &Session, language: Language) -> Stri
             "The model checker tried every order of events.",
             "模型检测器尝试了所有事件顺序。"
         ),
+        FixResult::Deadlocks => say!(
+            language,
+            "No property is violated, but a run without faults can end with a call unanswered.",
+            "虽然没有违反性质，但即使不发生故障，也可能有调用永远得不到回复。"
+        ),
         FixResult::NotProved if check.random_searches == 0 => say!(
             language,
             "The search could not check every property in every run.",
@@ -105,6 +121,15 @@ fn describe_evidence(check: FixCheck, run: &Session, language: Language) -> Stri
     }
 }
 
+/// Names the handlers that the search never reached; empty if there are none.
+fn describe_unreached(check: FixCheck, run: &Session, language: Language) -> String {
+    let names = one_of(language, handlers::names(run, check.unreached_handlers));
+    if names.is_empty() {
+        return names;
+    }
+    say!(language, "The search never reached {names}.", "搜索从未执行到 {names}。")
+}
+
 /// A kind of fault, with the most that a search allowed.
 struct Bound {
     most: u32,
@@ -120,7 +145,7 @@ impl Bound {
         let noun = if *most == 1 { singular } else { plural.en };
         match language {
             Language::English => format!("at most {most} {noun}"),
-            Language::Chinese => format!("最多 {most} {measure}{}", plural.zh),
+            Language::Chinese => format!("最多有 {most} {measure}{}", plural.zh),
         }
     }
 }
@@ -173,8 +198,8 @@ fn describe_tick(check: FixCheck, run: &Session, language: Language) -> (String,
         1 => say!(language, "1 process", "1 个进程"),
         count => say!(language, "{count} processes", "{count} 个进程"),
     };
-    let size =
-        list(language, [processes].into_iter().chain(limited.map(|it| it.describe(language))));
+    let size: Vec<_> =
+        [processes].into_iter().chain(limited.map(|it| it.describe(language))).collect();
 
     let network = match (check.losses, check.duplicates) {
         (0, 0) => Some(phrase!("no message is lost or duplicated", "消息不丢失、不重复")),
@@ -194,11 +219,13 @@ fn describe_tick(check: FixCheck, run: &Session, language: Language) -> (String,
     clauses.extend(run.describe_exempt_processes(language).filter(|_| may_fail));
 
     let condition = match language {
-        Language::English if clauses.is_empty() => format!("with {size}."),
-        Language::English => format!("with {size}, if {}.", list(language, clauses)),
-        Language::Chinese => format!("前提是 {}。", [vec![size], clauses].concat().join("，")),
+        Language::English if clauses.is_empty() => format!("with {}.", list(language, size)),
+        Language::English => {
+            format!("with {}, if {}.", list(language, size), list(language, clauses))
+        }
+        Language::Chinese => format!("前提是系统有 {}。", [size, clauses].concat().join("，")),
     };
-    (say!(language, "No run breaks it", "任何运行都不会出错，"), condition)
+    (say!(language, "No run breaks it", "任何运行都不会出错。"), condition)
 }
 
 /// Returns, for example, "2 processes, at most 30 timeouts. Any message may be lost. No crashes."

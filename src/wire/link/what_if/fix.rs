@@ -23,17 +23,21 @@ pub enum FixResult {
     /// An exhaustive search covered every run that the program's assumptions allow.
     HoldsInAllRuns,
     HoldsWithinBounds,
+    /// No run violates a property, but one without faults ends with a call unanswered. No such run
+    /// of the original does.
+    Deadlocks,
     #[default]
     NotProved,
 }
 
 impl FixResult {
-    const ALL: [Self; 6] = [
+    const ALL: [Self; 7] = [
         Self::FailsInSameOrder,
         Self::FailsInOtherOrder,
         Self::MissesGoal,
         Self::HoldsInAllRuns,
         Self::HoldsWithinBounds,
+        Self::Deadlocks,
         Self::NotProved,
     ];
 
@@ -45,6 +49,7 @@ impl FixResult {
             Self::MissesGoal => "unreached",
             Self::HoldsInAllRuns => "proved",
             Self::HoldsWithinBounds => "bounded",
+            Self::Deadlocks => "deadlocks",
             Self::NotProved => "unproved",
         }
     }
@@ -56,7 +61,7 @@ impl FixResult {
                 VerdictStatus::Violated
             }
             Self::HoldsInAllRuns | Self::HoldsWithinBounds => VerdictStatus::Holds,
-            Self::NotProved => VerdictStatus::Unknown,
+            Self::Deadlocks | Self::NotProved => VerdictStatus::Unknown,
         }
     }
 
@@ -85,6 +90,8 @@ pub struct FixCheck {
     pub random_searches: u32,
     /// The number of steps at the end of a counterexample that can repeat forever.
     pub loop_steps: u32,
+    /// The handlers that the search never reached, with one bit for each of the program's first 32.
+    pub unreached_handlers: u32,
 }
 
 impl FixCheck {
@@ -105,7 +112,7 @@ impl FixCheck {
     }
 
     /// Returns each number with its name in links.
-    fn counts(&mut self) -> [(&'static str, &mut u32); 7] {
+    fn counts(&mut self) -> [(&'static str, &mut u32); 8] {
         [
             ("losses", &mut self.losses),
             ("crashes", &mut self.crashes),
@@ -114,6 +121,7 @@ impl FixCheck {
             ("byzantine", &mut self.byzantine),
             ("random", &mut self.random_searches),
             ("loop", &mut self.loop_steps),
+            ("handlers", &mut self.unreached_handlers),
         ]
     }
 }
@@ -142,6 +150,9 @@ pub struct JudgedFix {
     /// The sentence of a tick, as its claim and its assumptions: `No run breaks it` and `with …, if …`.
     #[serde(default)]
     pub tick: Option<(String, String)>,
+    /// The sentence that names the handlers that the proof of a tick never reached. May be empty.
+    #[serde(default)]
+    pub unreached: String,
     /// True if the original run fails.
     pub has_failure: bool,
     /// The link of the fixed program at step 0, from which a reader can search again.

@@ -487,6 +487,11 @@ impl SearchPortfolio {
         self.samples
     }
 
+    /// True if rounds have ended, and none of them has run this handler of a user's program.
+    pub fn has_missed_handler(&self, name: &str) -> bool {
+        self.unreached.iter().flatten().any(|handler| handler == name)
+    }
+
     /// Returns the checked properties, as a list for display.
     pub fn checked_properties(&self) -> &str {
         &self.properties

@@ -9,7 +9,9 @@ use crate::explore::TargetKind;
 use crate::explore::cache::Miss;
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::digest_of;
-use bivalent_statespace::{Evaluator, Listing, Progress, Search, SearchStatus, StateSpace};
+use bivalent_statespace::{
+    Evaluator, FaultCounts, Listing, Progress, Search, SearchStatus, StateSpace,
+};
 use bivalent_wire::property::TERMINATION;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -97,8 +99,16 @@ impl<P: Protocol> StateSpace<Move> for Space<P> {
         let (mut moves, mut edges) = (Vec::new(), system.rules().checks_liveness.then(Vec::new));
         let is_over = self.ends_at_goal && system.unmet(&state).is_empty();
         let has_timeout = !is_over && system.list_moves(&state, &mut moves);
-        listing.marks =
-            (u8::from(has_timeout) * HAS_TIMEOUT) | (u8::from(state.usage.crashes > 0) * HAS_CRASH);
+        let (budget, usage) = (system.rules().budget, state.usage);
+        let budget_left = FaultCounts {
+            timeouts: budget.timeouts.saturating_sub(usage.timeouts),
+            duplicates: budget.duplicates.saturating_sub(usage.duplicates),
+            ..FaultCounts::NONE
+        };
+        listing.marks = (u8::from(has_timeout) * HAS_TIMEOUT)
+            | (u8::from(usage.crashes > 0) * HAS_CRASH)
+            | budget_left.marks();
+
         for one in moves {
             system.variants(&state, one, |one| match self.apply(&state, one, drop) {
                 Ok(Some(next)) => {

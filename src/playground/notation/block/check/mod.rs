@@ -9,7 +9,7 @@ use super::resolver::{Finding, Resolver};
 use super::{block_diagnostics, locate_figure_error, located_figure_warnings, without_files};
 use crate::Link;
 use crate::export::Film;
-use crate::what_if::{Effort, FixError, judge, with_what_ifs};
+use crate::what_if::{Effort, FixError, OnProgress, judge, with_what_ifs};
 use bivalent_protocols::own;
 use bivalent_wire::block::BlockError;
 use bivalent_wire::check::{CheckedFigure, TextCheck};
@@ -75,15 +75,19 @@ impl TextChecker {
     }
 
     /// Runs the next stage.
-    pub fn advance(&mut self) -> TextCheck {
-        let stage = if self.finding.is_none() { self.find_run() } else { self.search_next_fix() };
+    pub fn advance(&mut self, on_progress: OnProgress<'_>) -> TextCheck {
+        let stage = if self.finding.is_none() {
+            self.find_run(on_progress)
+        } else {
+            self.search_next_fix(on_progress)
+        };
         stage.and_then(|()| self.record()).unwrap_or_else(|error| {
             status::with_errors(self.compiled.clone(), vec![error], self.language)
         })
     }
 
-    fn find_run(&mut self) -> Result<(), BlockError> {
-        self.finding = Some(self.resolver.find_run()?);
+    fn find_run(&mut self, on_progress: OnProgress<'_>) -> Result<(), BlockError> {
+        self.finding = Some(self.resolver.find_run(on_progress)?);
         // Every fix would fail for the same error, or hide it.
         if self.resolver.runtime_error.is_some() {
             self.resolver.block.figure.what_ifs = None;
@@ -91,7 +95,7 @@ impl TextChecker {
 
         let count = self.resolver.block.figure.what_ifs.as_ref().map_or(0, Vec::len);
         for index in 0..count {
-            let replayed = self.judge(index, Effort::Replay)?;
+            let replayed = self.judge(index, Effort::Replay, on_progress)?;
             if replayed.check().is_some_and(|check| check.result == FixResult::NotProved) {
                 self.unsearched.insert(0, index);
             }
@@ -100,19 +104,24 @@ impl TextChecker {
         Ok(())
     }
 
-    fn search_next_fix(&mut self) -> Result<(), BlockError> {
+    fn search_next_fix(&mut self, on_progress: OnProgress<'_>) -> Result<(), BlockError> {
         if let Some(index) = self.unsearched.pop() {
-            self.judged[index] = self.judge(index, Effort::Search)?;
+            self.judged[index] = self.judge(index, Effort::Search, on_progress)?;
         }
         Ok(())
     }
 
-    fn judge(&self, index: usize, effort: Effort) -> Result<WhatIf, BlockError> {
+    fn judge(
+        &self,
+        index: usize,
+        effort: Effort,
+        on_progress: OnProgress<'_>,
+    ) -> Result<WhatIf, BlockError> {
         let block = &self.resolver.block;
         let what_if =
             block.figure.what_ifs.iter().flatten().nth(index).cloned().unwrap_or_default();
         let question = Some(what_if.question.clone());
-        judge(&block.link(), what_if, effort, self.language)
+        judge(&block.link(), what_if, effort, on_progress, self.language)
             .map_err(|message| self.resolver.locate_fix(FixError { question, message }))
     }
 

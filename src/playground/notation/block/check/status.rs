@@ -74,9 +74,10 @@ fn open_at_its_step(link: &str) -> Option<Box<Session>> {
 
 /// Describes a search that has no run to show.
 fn of_search(result: &JudgedFix, resolver: &Resolver, language: Language) -> Status {
-    let JudgedFix { status, headline, text, tick, .. } = result.clone();
+    let JudgedFix { status, headline, text, tick, unreached, .. } = result.clone();
     if let Some((claim, condition)) = tick {
-        return Status::new(CheckResult::Proved, claim, condition);
+        let detail = join_sentences(&[&condition, &unreached], language);
+        return Status::new(CheckResult::Proved, claim, detail);
     }
     if status == VerdictStatus::Violated {
         return Status::new(CheckResult::Counterexample, headline, text);

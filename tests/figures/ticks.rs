@@ -1,0 +1,127 @@
+//! Tests what a tick needs besides a search without a counterexample, and what it says.
+
+use bivalent::export::{fix_verdicts, resolve_block};
+use bivalent::wire::VerdictStatus::{Holds, Unknown};
+use bivalent::wire::what_if::JudgedFix;
+use bivalent::words::Language::{self, Chinese, English};
+use bivalent_protocols::own::operation_count;
+
+const LOCK: &str = include_str!("lock.py");
+const SEATS: &str = include_str!("../../src/page/session/first-example.py");
+
+/// Returns the verdict on the last fix of a block.
+fn verdict_in(block: &str, language: Language) -> JudgedFix {
+    let link = resolve_block(block, language, &|_| Err(String::new())).expect("a block").link;
+    fix_verdicts(&link, language).pop().expect("a fix").1
+}
+
+fn verdict(block: &str) -> JudgedFix {
+    verdict_in(block, English)
+}
+
+fn replaced(source: &str, old: &str, new: &str) -> String {
+    assert!(source.contains(old), "{old}");
+    source.replace(old, new)
+}
+
+fn assert_deadlocks(fix: &JudgedFix) {
+    assert_eq!((fix.status, &*fix.headline, &fix.tick), (Unknown, "It can deadlock.", &None));
+    assert!(fix.text.contains("a call unanswered"), "{}", fix.text);
+}
+
+#[test]
+fn correct_lock_gets_a_tick() {
+    let fix = verdict(LOCK);
+    assert_eq!((fix.status, &*fix.unreached), (Holds, ""));
+}
+
+#[test]
+fn lock_that_is_never_granted_gets_a_question_mark() {
+    let fix = verdict(&replaced(LOCK, "not locked", "locked"));
+    assert_deadlocks(&fix);
+    assert!(fix.text.ends_with("never reached on_unlock, on_check or on_buy."), "{}", fix.text);
+}
+
+#[test]
+fn lock_that_is_never_released_gets_a_question_mark() {
+    assert_deadlocks(&verdict(&replaced(LOCK, "send(SHOP, \"unlock\")", "pass")));
+}
+
+#[test]
+fn deadlock_in_only_some_orders_gets_a_question_mark() {
+    // Only Bob keeps the lock, which harms Ann only if he is first.
+    let release = "if use_lock:\n            send";
+    let source = replaced(LOCK, release, "if use_lock and me == 0:\n            send");
+    assert_deadlocks(&verdict(&source));
+
+    let with_sleep = replaced(&source, "        seat =", "        await sleep(10)\n        seat =");
+    assert_deadlocks(&verdict(&with_sleep));
+}
+
+#[test]
+fn call_that_only_a_fault_leaves_unanswered_keeps_the_tick() {
+    assert_eq!(verdict(&replaced(LOCK, "\"reliable\"", "\"lossy\"")).status, Holds);
+}
+
+#[test]
+fn call_that_the_original_leaves_unanswered_too_keeps_the_tick() {
+    let poll = "        await call(SHOP, \"poll\")\n\n\
+        async def on_poll(sender):\n    await wait_until(lambda: not buyers)\n\n\
+        async def on_lock";
+    assert_eq!(verdict(&replaced(LOCK, "\nasync def on_lock", poll)).status, Holds);
+}
+
+#[test]
+fn worker_that_waits_for_more_work_keeps_the_tick() {
+    let worker = "async def on_start():\n    if me == SHOP and use_lock:\n        \
+        await wait_until(lambda: len(buyers) > 5)\n";
+    assert_eq!(verdict(&replaced(LOCK, "async def on_start():\n", worker)).status, Holds);
+}
+
+#[test]
+fn tick_keeps_unreached_handlers_out_of_its_sentences() {
+    let fix = verdict(&replaced(LOCK, "seat == \"free\"", "seat == \"free\" and not use_lock"));
+    assert_eq!((fix.status, &*fix.unreached), (Holds, "The search never reached on_buy."));
+    assert!(!fix.text.contains("on_buy"), "{}", fix.text);
+}
+
+#[test]
+fn fix_of_an_empty_program_gets_no_tick() {
+    let block = "what if: Nothing\n  fix: on\nprogram:\nfix: setting = False\n";
+    assert_eq!(verdict(block).status, Unknown);
+}
+
+#[test]
+fn tick_names_only_the_bounds_that_a_run_reaches() {
+    let sleep = "        await sleep(100)\n        if twice:";
+    let fix = verdict(&replaced(SEATS, "        if twice:", sleep));
+    assert_eq!(fix.headline, "No run breaks it.");
+    assert_eq!(fix.bounds, "3 processes. No lost messages, duplicates or crashes.");
+
+    let heartbeat = "async def on_start():\n    while me == SHOP:\n        \
+        await sleep(5)\n        is_odd = not is_odd\n";
+    let source = replaced(SEATS, "async def on_start():\n", heartbeat);
+    let fix = verdict(&replaced(&source, "buyers = []", "buyers = []\nis_odd = False"));
+    assert_eq!(fix.headline, "No run within the bounds breaks it.");
+    assert!(fix.bounds.contains("at most 30 timeouts"), "{}", fix.bounds);
+}
+
+#[test]
+fn one_sleep_at_most_doubles_the_work_of_a_proof() {
+    let work = |source: &str| {
+        let before = operation_count();
+        let block = format!("at: 1\nwhat if: Atomic\n  atomic: on\nprogram:\n{source}");
+        assert_eq!(verdict(&block).status, Holds);
+        operation_count() - before
+    };
+    let sleep = "        await sleep(200)\n        if twice:";
+    let (without, with) = (work(SEATS), work(&replaced(SEATS, "        if twice:", sleep)));
+    assert!(with <= 2 * without, "{with} operations instead of {without}");
+}
+
+#[test]
+fn chinese_tick_is_two_sentences() {
+    let (claim, condition) = verdict_in(LOCK, Chinese).tick.expect("a tick");
+    assert_eq!(claim, "任何运行都不会出错。");
+    assert_eq!(condition, "前提是系统有 3 个进程，消息不丢失、不重复，没有进程崩溃。");
+}
