@@ -3188,7 +3188,13 @@ export interface TextCheck {
 }
 
 /** A timer that fires, or that a crash cancels. */
-export interface TimerMark { step: number; name: string; is_cancelled: boolean }
+export interface TimerMark {
+  step: number;
+  name: string;
+  is_cancelled: boolean;
+  /** True if it fires and changes a variable, which need not be one that a band shows. */
+  changes_variable: boolean;
+}
 
 /** A timer that is set and has not fired yet. */
 export interface TimerView {

@@ -164,7 +164,7 @@ fn a_run_that_ends_without_its_goal_fails() {
     let tracks = tracks(&link);
     for track in &tracks[..2] {
         let text = last_verdict(track)[1].as_str().expect("a verdict");
-        assert!(text.starts_with("Ends without: "), "{text}");
+        assert!(text.starts_with("Violated: "), "{text}");
     }
     assert_eq!(last_verdict(&tracks[2])[0], "holds");
 }

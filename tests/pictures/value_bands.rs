@@ -151,6 +151,19 @@ fn only_disk_variables_outlast_a_crash() {
 }
 
 #[test]
+fn a_timer_is_drawn_with_its_name_when_it_changes_a_variable_without_a_band() {
+    let source = "log = [1]\nis_stale = False\nband: show = log\n\
+        def on_start():\n    if me == 0:\n        set_timer('sweep', 100)\n\
+        def on_sweep():\n    is_stale = now() > 150\n    set_timer('sweep', 100)\n";
+    let run = load(&link(source, "n=2&at=4"), English);
+
+    let timers = &run.0.value_bands.as_ref().expect("a program has bands").timers;
+    let changes: Vec<bool> = timers.iter().take(4).map(|it| it.changes_variable).collect();
+    assert_eq!(changes, [false, true, false, false]);
+    assert_eq!(count(&draw(&run, 700.0), "sweep"), 1);
+}
+
+#[test]
 fn an_arrow_carries_the_argument_that_the_property_follows() {
     let labels = arrows(&CACHE.bands());
     for label in ["get", "miss 1", "update 20", "row 10", "set 10"] {

@@ -1,5 +1,6 @@
 //! Renders a run, an overlay network or an operation history as SVG.
 
+use crate::what_if::failure;
 use crate::{Link, LinkError, OpenError, Session, open_at_start, recent_events};
 use bivalent_draw::{self as draw, MAX_VISIBLE_STEPS};
 use bivalent_history::lab::{self, HistoryEditor};
@@ -16,7 +17,8 @@ const MAX_WORK: u64 = 200_000;
 /// Returns the space-time diagram of the open run up to its current step, as SVG. The result
 /// depends only on the run's scenario link and `figure`.
 pub fn session_svg(session: &mut Session, figure: FigureOptions, language: Language) -> String {
-    let view = session.view(language);
+    let mut view = session.view(language);
+    failure::mark_missed_goals(session, &mut view.lanes, language);
     let events = recent_events(session, MAX_VISIBLE_STEPS + 1, language);
     draw::render_run_svg(view, events, figure, language)
 }

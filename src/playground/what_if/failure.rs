@@ -1,7 +1,10 @@
 //! The properties that fail at the current step of a run.
 
 use crate::Session;
-use bivalent_wire::VerdictStatus;
+use bivalent_engine::run::Protocol;
+use bivalent_protocols::own;
+use bivalent_wire::words::Language;
+use bivalent_wire::{PropertyStatus, VerdictStatus, say};
 
 /// Returns the name of a violated property or, failing that, of a liveness property that is false.
 pub fn property(run: &Session) -> Option<&'static str> {
@@ -26,4 +29,31 @@ pub fn open_goals(run: &Session) -> Vec<&'static str> {
 pub fn missed_goals(run: &Session) -> Vec<&'static str> {
     let has_ended = run.machine().is_over() && run.machine().engine().is_quiescent();
     if has_ended { open_goals(run) } else { Vec::new() }
+}
+
+/// Marks the missed goals of a program as violated, for a picture that ends at the current step.
+///
+/// The run's own verdict stays pending, because a user could still intervene.
+pub fn mark_missed_goals(run: &Session, properties: &mut [PropertyStatus], language: Language) {
+    let missed = missed_goals(run);
+    let scenario = run.link().scenario;
+    if missed.is_empty() || !own::is_user_program(&scenario) {
+        return;
+    }
+
+    // A program that waits for its first button has not begun.
+    let has_buttons = !run.machine().protocol().inputs(&scenario.settings).is_empty();
+    if has_buttons && run.at() == 0 {
+        return;
+    }
+
+    for property in properties.iter_mut().filter(|it| missed.contains(&it.name.as_str())) {
+        property.verdict = VerdictStatus::Violated;
+        property.verdict_title = VerdictStatus::Violated.title().say(language).to_owned();
+        property.why = say!(
+            language,
+            "The run ends, and the property is still false.",
+            "直到运行结束，这条性质仍不成立。"
+        );
+    }
 }

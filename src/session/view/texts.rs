@@ -95,7 +95,7 @@ texts! {
     BandSegment [tokens] step process status colour is_outlined;
     MessageTokens [tokens] id step is_relevant;
     BandToken [text] form colour variable change is_secondary;
-    TimerMark [name] step is_cancelled;
+    TimerMark [name] step is_cancelled changes_variable;
     InjectedBug [title] parameter restored;
     Outcome [headline reason remedy earlier] kind step assumed link is_unproved setting;
     Proposal [label] act step;

@@ -6,9 +6,7 @@ use bivalent_engine::run::{LoggedEffect, ProtocolText, TimeMachine};
 use bivalent_engine::sim::{Action, Event, Process, ProcessId};
 use bivalent_protocols::own::bands::{Failure, RecordedMessage, RecordedState, Recording};
 use bivalent_protocols::own::{self, messages::Output};
-use bivalent_protocols::{
-    AnyMessage, AnyOutput, AnyProcess, AnyProtocol, AnyStable, AnyTimer, parts,
-};
+use bivalent_protocols::{AnyMessage, AnyOutput, AnyProcess, AnyProtocol, AnyStable, parts};
 use bivalent_wire::words::Language;
 use bivalent_wire::{TimerMark, ValueBands};
 
@@ -94,21 +92,27 @@ impl BandCache {
     /// Records the timer that the current step fires, or the first that it cancels by a crash.
     fn record_timer(&mut self, machine: &TimeMachine<AnyProtocol>, language: Language) {
         let step = machine.step();
-        let mut add = |p: ProcessId, timer: AnyTimer, is_cancelled| {
-            let process = &machine.engine().configuration().state_of(p).process;
-            let name = machine.protocol().timer_title_at(process, timer).say(language).to_owned();
-            self.recording.timers.push(TimerMark { step, name, is_cancelled });
-        };
-        match machine.log().step_record(step).map(|record| &record.event) {
-            Some(Event::Fire { id, timer, .. }) => add(id.process, *timer, false),
+        let (p, timer, is_cancelled) = match machine.log().step_record(step).map(|it| &it.event) {
+            Some(Event::Fire { id, timer, .. }) => (id.process, *timer, false),
             Some(Event::Intervention(action)) if let Action::Crash(p) = **action => {
                 let before = machine.engine_at(step - 1);
-                if let Some(first) = before.configuration().state_of(p).timers.first() {
-                    add(p, first.timer, true);
-                }
+                let Some(first) = before.configuration().state_of(p).timers.first() else { return };
+                (p, first.timer, true)
             }
-            _ => {}
-        }
+            _ => return,
+        };
+
+        let process = &machine.engine().configuration().state_of(p).process;
+        let name = machine.protocol().timer_title_at(process, timer).say(language).to_owned();
+        let changes_variable = !is_cancelled && self.has_new_variables(p, process);
+        self.recording.timers.push(TimerMark { step, name, is_cancelled, changes_variable });
+    }
+
+    /// True if the variables of a process differ from those that were last recorded.
+    fn has_new_variables(&self, p: ProcessId, process: &AnyProcess) -> bool {
+        let AnyProcess::Own(script) = process else { return false };
+        let recorded = self.recording.state_after(self.recording.last, p.0);
+        recorded.is_some_and(|it| it.script.inner.variables() != script.process.inner.variables())
     }
 
     fn record_step(&mut self, machine: &TimeMachine<AnyProtocol>) {

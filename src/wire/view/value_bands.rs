@@ -112,6 +112,9 @@ pub struct TimerMark {
     pub step: u32,
     pub name: String,
     pub is_cancelled: bool,
+    /// True if it fires and changes a variable, which need not be one that a band shows.
+    #[serde(default)]
+    pub changes_variable: bool,
 }
 
 /// The violation of a safety property, or the end of a run in which a liveness property is false.

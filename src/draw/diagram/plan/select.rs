@@ -450,14 +450,15 @@ impl<'a> EventGraph<'a> {
         }
     }
 
-    /// Selects backwards: an event stays if it is labelled or required, or if it sends a message to
-    /// an event that stays.
+    /// Selects backwards: an event stays if it is labelled or required, if it changes a band, if it
+    /// is a timer that changes a variable, or if it sends a message to an event that stays.
     pub fn select(&self, detail: Detail) -> Selection {
         let stands_alone = |event: &Event<'_>| {
             let matters = |label: &EventLabel| !label.is_minor || detail != Detail::Essential;
             !event.is_hidden
                 && (event.is_required
                     || event.node.values.segment.is_some()
+                    || event.node.values.is_changed_by_timer
                     || event.node.label.as_ref().is_some_and(matters))
         };
         let is_crossing =

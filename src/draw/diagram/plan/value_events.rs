@@ -5,8 +5,8 @@ use super::{PlanArrow, PlanOptions};
 use crate::diagram::layout::{ArrowEnd, DiagramInput};
 use crate::scene::labels::value_look;
 use bivalent_wire::{
-    BandSegment, BandToken, EventLabel, EventMessage, EventView, StatusChange, TokenChange,
-    TokenForm, ValueBands,
+    BandSegment, BandToken, EventLabel, EventMessage, EventView, StatusChange, TimerMark,
+    TokenChange, TokenForm, ValueBands,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,7 +23,8 @@ pub struct ValueReader<'a> {
     /// The segments that begin at the current step.
     current: BTreeMap<u32, &'a BandSegment>,
     banded: BTreeSet<u32>,
-    named_timers: BTreeSet<(u32, &'a str)>,
+    /// The timers that have been named: (process, name, whether it changed a variable).
+    named_timers: BTreeSet<(u32, &'a str, bool)>,
 }
 
 impl<'a> ValueReader<'a> {
@@ -91,18 +92,27 @@ impl<'a> ValueReader<'a> {
         values.is_last = segment.is_some() && self.later.iter().all(|it| it.process != process);
         values.segment = segment;
         values.is_on_band = self.banded.contains(&process);
-        if event.process == Some(process) {
-            values.timer = self.timer(event.step, process);
+        if event.process == Some(process)
+            && let Some(timer) = self.timer_at(event.step)
+        {
+            values.timer = self.timer_tokens(timer, process);
+            values.is_changed_by_timer = timer.changes_variable;
         }
         values
     }
 
-    /// Returns a clock if a timer fires or is cancelled, with the timer's name the first time.
-    fn timer(&mut self, step: u32, process: u32) -> Vec<BandToken> {
+    /// Returns the timer that fires or is cancelled at a step.
+    fn timer_at(&self, step: u32) -> Option<&'a TimerMark> {
         let timers = &self.bands.timers;
-        let Ok(index) = timers.binary_search_by_key(&step, |it| it.step) else { return Vec::new() };
-        let timer = &timers[index];
-        let is_named = timer.is_cancelled || self.named_timers.insert((process, &timer.name));
+        let index = timers.binary_search_by_key(&step, |it| it.step).ok()?;
+        Some(&timers[index])
+    }
+
+    /// Returns a clock, with the timer's name the first time.
+    fn timer_tokens(&mut self, timer: &'a TimerMark, process: u32) -> Vec<BandToken> {
+        // The first change gets the name again, because a firing without one may not be drawn.
+        let is_first = self.named_timers.insert((process, &timer.name, timer.changes_variable));
+        let is_named = timer.is_cancelled || is_first;
         let name = is_named.then(|| BandToken {
             change: timer.is_cancelled.then_some(TokenChange::Removed),
             ..BandToken::new(TokenForm::Name, &timer.name)

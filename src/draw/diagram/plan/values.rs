@@ -56,6 +56,8 @@ pub struct NodeValues {
     pub is_on_band: bool,
     /// The timer that fires or is cancelled.
     pub timer: Vec<BandToken>,
+    /// True if that timer changes a variable.
+    pub is_changed_by_timer: bool,
     /// The segment's text. If time runs across, it may slide on from this area.
     pub text: Option<NodeText>,
     pub note: Option<NodeText>,

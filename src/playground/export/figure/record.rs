@@ -272,10 +272,14 @@ impl Replay<'_> {
                 network.messages.retain(is_tampered_with);
             }
             let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
-            let verdicts = titled(&session.verdicts(language), &whole.lanes, language);
+            let mut verdicts = titled(&session.verdicts(language), &whole.lanes, language);
+            // Earlier steps may be quiescent too, because a reader could press a button there.
+            if step == whole.step {
+                failure::mark_missed_goals(session, &mut verdicts, language);
+            }
             on_step(&verdicts);
             let verdicts = match whole.program {
-                Some(_) => program_verdicts(session, verdicts, figure, &whole, language),
+                Some(_) => program_verdicts(&verdicts, figure, &whole, language),
                 None => figure.verdicts(&verdicts, &whole.main_properties, language),
             };
             moments.push(Moment {
@@ -310,33 +314,22 @@ impl Replay<'_> {
 /// Names the properties of a program at the current step. Their titles may be sentences, so a
 /// failure is named first.
 fn program_verdicts(
-    session: &Session,
-    mut properties: Vec<PropertyStatus>,
+    properties: &[PropertyStatus],
     figure: &Figure,
     whole: &RunView,
     language: Language,
 ) -> Vec<(VerdictStatus, String)> {
-    // Earlier steps may be quiescent too, because a reader could press a button there.
-    let is_last = session.at() == whole.step;
-    let missed = if is_last { failure::missed_goals(session) } else { Vec::new() };
-    let is_missed = |property: &PropertyStatus| missed.contains(&property.name.as_str());
-    for property in properties.iter_mut().filter(|property| is_missed(property)) {
-        property.verdict = VerdictStatus::Violated;
-    }
     let named = |property: &PropertyStatus| {
         let (title, verdict) = (property.title.trim_matches(['“', '”']), property.shown_verdict());
         let verdict_title = property.shown_verdict_title(language);
         let text = match verdict {
-            _ if is_missed(property) => {
-                say!(language, "Ends without: {title}", "直到结束，性质“{title}”仍不成立")
-            }
             VerdictStatus::Violated => say!(language, "Violated: {title}", "性质“{title}”不成立"),
             VerdictStatus::Holds | VerdictStatus::Pending => title.to_owned(),
             _ => say!(language, "{title}: {verdict_title}", "{title}：{verdict_title}"),
         };
         (verdict, text)
     };
-    figure.shown_properties(&properties, &whole.main_properties).into_iter().map(named).collect()
+    figure.shown_properties(properties, &whole.main_properties).into_iter().map(named).collect()
 }
 
 /// Returns the verdicts on the properties of `known`, with their titles.

@@ -6,6 +6,7 @@ use super::page::{self, Page};
 use super::style::{SCENE_STYLES, colours};
 use super::{Moment, record};
 use crate::Session;
+use crate::what_if::failure;
 use bivalent_draw::escape_markup as escape;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{FigureOptions, PropertyStatus, VerdictStatus, phrase, say, title_with_bugs};
@@ -37,7 +38,8 @@ struct ReportData {
 
 /// Returns a self-contained web page that plays the run up to its current step.
 pub fn render_report(session: &mut Session, figure: FigureOptions, language: Language) -> String {
-    let view = session.view(language);
+    let mut view = session.view(language);
+    failure::mark_missed_goals(session, &mut view.lanes, language);
     let picture = session_svg(session, FigureOptions { small: false, ..figure }, language);
     let first = (view.step + 1).saturating_sub(MAX_STEPS);
     let (mut changes, mut known) = (Vec::new(), Vec::new());
