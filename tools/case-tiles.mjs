@@ -6,7 +6,9 @@ import { readFileSync } from "node:fs";
 /**
  * @typedef {"en" | "zh-Hans"} Language
  * @typedef {Record<Language, string>} Text
- * @typedef {{ name: string, code: { system: string, line: string, docs: string, note: Text } | null }} Fix
+ * @typedef {{ system: string, line: string, docs: string, note: Text }} RealCode
+ * @typedef {{ label: Text, markdown: Text }} Objection
+ * @typedef {{ name: string, code: RealCode | null, objection: Objection | null }} Fix
  * @typedef {{
  *   name: string, title: Text, symptom: Text, home: boolean, gallery: boolean, markdown: Text, editor: Text, fixes: Fix[],
  * }} Case

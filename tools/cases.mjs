@@ -8,14 +8,16 @@
 
 import { execFile } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { basename } from "node:path";
 import { parseArgs, promisify } from "node:util";
 import { LANGUAGES, THEMES, escape, pageFile, pictureFile, readGroups, tile } from "./case-tiles.mjs";
 import { lower } from "./css.mjs";
 
-/** @import { Case, Fix, Language } from "./case-tiles.mjs" */
+/** @import { Case, Fix, Language, Objection, RealCode } from "./case-tiles.mjs" */
 
 const SOURCES = "src/protocols/programs";
 const ARTICLES = "target/case-articles";
+const OBJECTIONS = "target/case-objections";
 const FOLDER = "target/cases";
 const POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none'";
 const TEXTS = {
@@ -36,6 +38,7 @@ const TEXTS = {
     blocked: "Your browser blocked copying. The text is selected: copy it yourself.",
     edit: "Edit this case",
     realCode: "In {system}. The tick is about the model, and does not cover this line.",
+    attack: "Attack this fix",
     next: "Next: ",
   },
   "zh-Hans": {
@@ -55,6 +58,7 @@ const TEXTS = {
     blocked: "浏览器不允许自动复制。内容已选中，请手动复制。",
     edit: "编辑这个案例",
     realCode: "{system} 中的写法。检测的对象是模型，不包括这一行。",
+    attack: "挑战这种修复",
     next: "下一个：",
   },
 };
@@ -76,19 +80,25 @@ const bivalent = (...command) => promisify(execFile)(program, [...options, ...co
 const previewFile = (name, language) => `previews/${name}.${language}.png`;
 
 /**
- * Returns the path of a case's article, which is made again if its folder has changed.
+ * Returns a Markdown file of a case as HTML, and copies its figures. They are made again if the case's folder has changed.
  * @param {string} name
+ * @param {string} file
  * @param {Language} language
  */
-async function convert(name, language) {
+async function convert(name, file, language) {
   const [source, out] = [`${SOURCES}/${name}`, `${ARTICLES}/${name}`];
-  const path = `${out}/${language}.html`;
+  const path = `${out}/${basename(file, ".md")}.html`;
   const made = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  if (readdirSync(source).every((file) => statSync(`${source}/${file}`).mtimeMs < made)) return path;
-  const addresses = ["--home", "../", "--figures-url", "figures/"];
-  const { stderr } = await bivalent("markdown", `${source}/${language}.md`, "--out", out, "--lang", language, ...addresses, "--no-script", "--html", "--force");
-  process.stderr.write(stderr);
-  return path;
+  const isCurrent = readdirSync(source).every((input) => statSync(`${source}/${input}`).mtimeMs < made);
+  if (!isCurrent) {
+    const addresses = ["--home", "../", "--figures-url", "figures/"];
+    const { stderr } = await bivalent("markdown", file, "--out", out, "--lang", language, ...addresses, "--no-script", "--html", "--force");
+    process.stderr.write(stderr);
+  }
+
+  const article = readFileSync(path, "utf8");
+  for (const [figure] of article.matchAll(/figures\/[\w.-]+/g)) cpSync(`${out}/${figure}`, `${FOLDER}/${figure}`);
+  return article.replace("<bivalent-run ", "<bivalent-run autoplay ");
 }
 
 /**
@@ -148,25 +158,50 @@ ${content}
 }
 
 /**
- * Returns the element that stands for a fix, with its real code if it has some. www/cases/case.js shows that of the chosen fix.
- * @param {Fix} fix
+ * Returns a fix's line of real code, with its note.
+ * @param {RealCode} code
  * @param {Language} language
  */
-function fixSection({ name, code }, language) {
-  if (!code) return `<div data-fix="${escape(name)}" hidden></div>`;
+function realCode(code, language) {
   const about = TEXTS[language].realCode.replace("{system}", () => `<a href="${escape(code.docs)}">${escape(code.system)}</a>`);
   const note = code.note[language] && `<p>${escape(code.note[language]).replace(/`([^`]+)`/g, "<code>$1</code>")}</p>`;
-  return `<div class="real-code" data-fix="${escape(name)}" hidden><p>${about}</p><pre><code>${escape(code.line)}</code></pre>${note}</div>`;
+  return `<div class="real-code"><p>${about}</p><pre><code>${escape(code.line)}</code></pre>${note}</div>`;
 }
 
 /**
- * Returns what follows a case's figure: the code of its fixes, and the ways to pass it on.
+ * Returns the button that reveals the figure of a fix's objection.
+ * @param {string} name the case
+ * @param {string} fix
+ * @param {Objection} objection
+ * @param {Language} language
+ */
+async function attack(name, fix, { label, markdown }, language) {
+  const file = `${OBJECTIONS}/${name}.${fix}.${language}.md`;
+  writeFileSync(file, markdown[language]);
+  const figure = await convert(name, file, language);
+  return `<details class="objection"><summary><b>${TEXTS[language].attack}</b> ${escape(label[language])}</summary>${figure}</details>`;
+}
+
+/**
+ * Returns the element that stands for a fix, with its objection and its real code. www/cases/case.js shows that of the chosen fix.
+ * @param {string} name the case
+ * @param {Fix} fix
+ * @param {Language} language
+ */
+async function fixSection(name, { name: fix, code, objection }, language) {
+  const parts = [objection && (await attack(name, fix, objection, language)), code && realCode(code, language)];
+  return `<div data-fix="${escape(fix)}" hidden>${parts.join("")}</div>`;
+}
+
+/**
+ * Returns what follows a case's figure: the sections of its fixes, and the ways to pass it on.
  * @param {Case} one
  * @param {Language} language
  */
-function tools({ fixes, markdown, editor }, language) {
+async function tools({ name, fixes, markdown, editor }, language) {
   const texts = TEXTS[language];
-  return `${fixes.map((fix) => fixSection(fix, language)).join("\n")}
+  const sections = await Promise.all(fixes.map((fix) => fixSection(name, fix, language)));
+  return `${sections.join("\n")}
 <div class="case-tools" data-copied="${texts.copied}" data-blocked="${texts.blocked}">
 <button type="button" class="button" id="copy-link" data-case="${texts.copyLink}" data-one-fix="${texts.copyFix}">${texts.copyLink}</button>
 <button type="button" class="button" id="copy-markdown" data-text="${escape(markdown[language])}">${texts.copyMarkdown}</button>
@@ -183,11 +218,10 @@ function tools({ fixes, markdown, editor }, language) {
  */
 async function writeCase(one, next, language) {
   const { name, title: heading, symptom } = one;
-  const article = readFileSync(await convert(name, language), "utf8");
+  const article = await convert(name, `${SOURCES}/${name}/${language}.md`, language);
   const element = /<bivalent-run [^>]*>/.exec(article)?.[0] ?? "";
   const [source, title] = ["src", "label"].map((key) => new RegExp(` ${key}="([^"]*)"`).exec(element)?.[1]);
   if (!source || !title) throw new Error(`${SOURCES}/${name}/${language}.md must contain a block with a title`);
-  for (const [file] of article.matchAll(/figures\/[\w.-]+/g)) cpSync(`${ARTICLES}/${name}/${file}`, `${FOLDER}/${file}`);
 
   const link = source.replaceAll("&amp;", "&");
   const image = previewFile(name, language);
@@ -199,9 +233,8 @@ async function writeCase(one, next, language) {
   await bivalent("draw", link, "--sketch", "--theme", theme, "--svg", `${FOLDER}/${pictureFile(name, theme)}`);
 
   const texts = TEXTS[language];
-  const body = article
-    .replace("<bivalent-run ", "<bivalent-run autoplay ")
-    .replace(/<\/bivalent-run>(\s*<\/(div|p)>)?/, (end) => `${end}\n${tools(one, language)}`);
+  const afterFigure = await tools(one, language);
+  const body = article.replace(/<\/bivalent-run>(\s*<\/(div|p)>)?/, (end) => `${end}\n${afterFigure}`);
   const onward = next ? `<a href="${pageFile(next.name, language)}">${texts.next}${escape(next.title[language])}</a>` : "";
   const content = `${body}<nav class="next"><a href="${texts.index}">${texts.all}</a>${onward}</nav>`;
   const page = html({ language, title, heading: escape(heading[language]), description: escape(symptom[language]), content, name, image });
@@ -239,7 +272,7 @@ const all = groups.flatMap(({ cases }) => cases);
 // The other programs keep their pages, to which lessons and earlier links lead.
 const gallery = all.filter((one) => one.gallery);
 
-for (const folder of ["tiles", "previews"]) mkdirSync(`${FOLDER}/${folder}`, { recursive: true });
+for (const folder of [`${FOLDER}/tiles`, `${FOLDER}/previews`, OBJECTIONS]) mkdirSync(folder, { recursive: true });
 writeFileSync(`${FOLDER}/cases.css`, lower("www/cases/cases.css", { minify: true }).replace("inter-latin.woff2", "../$&"));
 for (const script of ["theme.js", "case.js"]) cpSync(`www/cases/${script}`, `${FOLDER}/${script}`);
 cpSync("www/icon.svg", `${FOLDER}/icon.svg`);

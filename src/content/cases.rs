@@ -1,9 +1,10 @@
 //! The format of a case's `catalog.toml`, and the folders of cases.
 
 use crate::catalog::Groups;
-use crate::file::{Content, Error, Text, check_names, folders_with, read};
+use crate::file::{Content, Error, LinkText, Text, check_names, folders_with, read};
 use crate::rust::{included, option, slice};
 use serde::Deserialize;
+use std::collections::BTreeSet;
 use std::path::Path;
 
 const CATALOG: &str = "catalog.toml";
@@ -33,6 +34,8 @@ pub struct Entry {
     pub algorithm: Option<ListedAlgorithm>,
     #[serde(default)]
     pub code: Vec<RealCode>,
+    #[serde(default, rename = "objection")]
+    pub objections: Vec<Objection>,
 }
 
 /// A fix as one line for a real system.
@@ -48,6 +51,21 @@ pub struct RealCode {
     pub note: Option<Text>,
 }
 
+/// A run in which a true fix fails, because one of its assumptions does not hold.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Objection {
+    /// The name of the fix's setting.
+    pub fix: String,
+    pub label: Text,
+    #[serde(rename = "do")]
+    pub interventions: LinkText,
+    /// The caption of the last step.
+    pub end: Text,
+    /// The name of the property that the run violates, as in links.
+    pub violates: String,
+}
+
 /// The entry of a program that is also listed among the algorithms.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -57,17 +75,44 @@ pub struct ListedAlgorithm {
     pub rule: String,
 }
 
+impl Entry {
+    /// Returns the `name=value` of the true fix with this name.
+    fn fix_setting(&self, name: &str) -> Option<&str> {
+        self.fixes.iter().map(String::as_str).find(|fix| fix.split('=').next() == Some(name))
+    }
+
+    fn objection_to_rust(&self, objection: &Objection) -> String {
+        let Objection { fix, label, interventions: LinkText(interventions), end, .. } = objection;
+        let setting = self.fix_setting(fix).and_then(|setting| setting.split_once('='));
+        let (_, value) = setting.unwrap_or_default();
+        format!(
+            "Objection {{ fix: {fix:?}, value: {value:?}, label: {label}, \
+             interventions: {interventions:?}, end: {end} }}"
+        )
+    }
+}
+
 impl Content for Entry {
     fn validate(&self) -> Result<(), String> {
         let mut settings = self.fixes.iter().chain(&self.false_fixes);
         if let Some(setting) = settings.find(|setting| !setting.contains('=')) {
             return Err(format!("the fix `{setting}` must have the form `name=value`"));
         }
-        let is_fix = |name: &str| self.fixes.iter().any(|fix| fix.split('=').next() == Some(name));
-        match self.code.iter().find(|code| !is_fix(&code.fix)) {
-            Some(code) => Err(format!("`{}` has code, but is not among the fixes", code.fix)),
-            None => Ok(()),
+
+        if let Some(code) = self.code.iter().find(|code| self.fix_setting(&code.fix).is_none()) {
+            return Err(format!("`{}` has code, but is not among the fixes", code.fix));
         }
+
+        let mut seen = BTreeSet::new();
+        for Objection { fix, .. } in &self.objections {
+            if self.fix_setting(fix).is_none() {
+                return Err(format!("`{fix}` has an objection, but is not among the fixes"));
+            }
+            if !seen.insert(fix) {
+                return Err(format!("`{fix}` has more than one objection"));
+            }
+        }
+        Ok(())
     }
 
     fn to_rust(&self) -> String {
@@ -83,11 +128,12 @@ impl Content for Entry {
                  note: {note} }}"
             )
         }));
+        let objections = slice(self.objections.iter().map(|it| self.objection_to_rust(it)));
         let is_in_gallery = !self.holds && self.fixes.len() + self.false_fixes.len() >= 2;
         format!(
             "group: {group:?}, title: {name}, symptom: {symptom}, terms: &{terms:?}, \
              is_on_home_page: {home}, is_in_gallery: {is_in_gallery}, algorithm: {algorithm}, \
-             code: {code}"
+             code: {code}, objections: {objections}"
         )
     }
 }

@@ -132,7 +132,11 @@ fn case_page(case: &Case) -> Value {
             let note = in_both(|it| code.note.map_or("", |note| note.say(it)));
             json!({ "system": code.system, "line": code.line, "docs": code.docs, "note": note })
         });
-        json!({ "name": name, "code": code })
+        let objection = case.objections.iter().find(|it| it.fix == name).map(|objection| {
+            let markdown = in_both(|it| fenced(&case.objection_block(objection, it)));
+            json!({ "label": in_both(|it| objection.label.say(it)), "markdown": markdown })
+        });
+        json!({ "name": name, "code": code, "objection": objection })
     };
     json!({
         "name": case.name,

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { chromium, ready, until } from "./support.mjs";
 
-const player = (page) => page.frameLocator("bivalent-run .plays .player");
+const player = (page) => page.locator("bivalent-run").first().frameLocator(".plays .player");
 
 test("a case of the home page plays and judges a fix without an engine, and then can be changed", async (t) => {
   const { open } = await chromium(t);
@@ -28,16 +28,35 @@ test("a case of the home page plays and judges a fix without an engine, and then
   await page.locator(".figure-preview").getByRole("heading", { name: /^With the fix: .*delete again/ }).waitFor();
 });
 
-test("the address of a fix shows its assumptions and its real code, and an attack names the one that it breaks", async (t) => {
+test("the address of a fix shows its assumptions, its real code and its objection", async (t) => {
   const { open } = await chromium(t);
   const page = await open("cases/cache.html#leases", { reducedMotion: "reduce" });
   await player(page).locator(".results > .shown", { hasText: /^No run breaks it with .* no message is lost/ }).waitFor();
   await page.locator(".real-code:visible code").first().waitFor();
 
-  await player(page).getByRole("button", { name: "Attack this fix" }).click();
+  const attack = page.getByText("Attack this fix").filter({ visible: true });
+  await attack.click();
+  const objection = page.frameLocator(".objection bivalent-run .plays .player");
+  await objection.getByRole("heading", { name: "The delete is lost" }).waitFor();
+  await objection.locator(".verdicts > .shown", { hasText: "Violated: The cache matches the database" }).waitFor();
+
+  await player(page).getByRole("button", { name: /delete again/ }).click();
+  await attack.waitFor({ state: "detached" });
+});
+
+test("a reader takes over the run of a fix, and returns to the fixes", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("cases/cache.html#leases", { reducedMotion: "reduce" });
+  await player(page).getByRole("heading", { name: "With the fix: Hand out leases" }).waitFor();
+  await player(page).getByRole("button", { name: "Try it yourself" }).click();
   const engine = page.frameLocator("bivalent-run .there .engine");
-  await engine.getByText("Attacking the fix: Hand out leases").waitFor();
-  await engine.locator(".offer").first().click();
+  await engine.getByText("With the fix: Hand out leases").waitFor();
+  await engine.getByText("crash a process or drop a message").waitFor();
+  await page.locator("bivalent-run").first().evaluate(async (figure) => {
+    await figure.seek(6);
+    await figure.command({ perform: { action: { gesture: "drop.3-2" }, rewinds: false } });
+    await figure.step(10);
+  });
   await engine.locator(".sentence.is-broken", { hasText: "The proof assumed that" }).waitFor();
 
   await engine.getByRole("button", { name: "Back to the fixes" }).click();

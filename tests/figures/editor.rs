@@ -232,7 +232,7 @@ fn chinese_labels_replace_the_words_of_a_chinese_picture() {
 }
 
 #[test]
-fn attack_on_a_fix_is_offered_only_if_it_breaks_the_property() {
+fn no_fault_is_generated_for_the_run_of_a_fix() {
     let offers = |track: usize, text: &str| {
         let checked = check(text);
         let track = &figure(&checked).tracks[track];
@@ -244,16 +244,14 @@ fn attack_on_a_fix_is_offered_only_if_it_breaks_the_property() {
             other => panic!("{other:?}"),
         }
     };
-    // No fault sells the seat twice, and a crash of the shop merely ends the run.
-    assert_eq!(offers(2, SEATS), [""; 0]);
-
+    // Dropping the right message would leave the cache stale.
     let cache = CASES.iter().find(|case| case.name == "cache").expect("a case").block(English);
     let leases = 1 + cache
         .split("what if:")
         .skip(1)
         .position(|it| it.contains("leases: on"))
         .expect("a fix");
-    assert_ne!(offers(leases, &cache), [""; 0]);
+    assert_eq!(offers(leases, &cache), [""; 0]);
 }
 
 fn assert_opens_with_the_verdicts_of_its_page(case: &Case, language: Language) {

@@ -1,10 +1,11 @@
 //! Tests every case in `src/protocols/programs`: its failure, its fixes and its translation.
 
 use bivalent::check::VerdictStatus;
-use bivalent::export::{figure_warnings, resolve_block};
+use bivalent::export::{Film, figure_warnings, resolve_block};
 use bivalent::protocols::own::source_in_language;
 use bivalent::protocols::programs::{CASES, Case};
 use bivalent::session::{Link, link_of, open};
+use bivalent::wire::ColourTheme;
 use bivalent::wire::block::Block;
 use bivalent::wire::figure::Figure;
 use bivalent::wire::what_if::WhatIf;
@@ -97,6 +98,62 @@ fn false_fixes_are_refuted_and_real_ones_are_not() {
         false_fixes.sort();
         assert_eq!(judged(true), false_fixes, "{}: the refuted fixes", case.name);
         assert_eq!(judged(false), fixes, "{}: the fixes without a counterexample", case.name);
+    }
+}
+
+#[test]
+fn each_objection_is_a_run_of_its_fix_that_violates_the_stated_property() {
+    for case in CASES {
+        for (objection, stated) in case.objections.iter().zip(entry(case).objections) {
+            let name = format!("{}#{}", case.name, objection.fix);
+            for (language, violated) in [(English, "Violated"), (Chinese, "不成立")] {
+                let link = resolve(case, &case.objection_block(objection, language), language);
+                let mut run = open(&link).expect("a valid link");
+                run.seek(100);
+                let view = run.view(English);
+                assert_eq!(view.warnings, [""; 0], "{name}");
+
+                let setting = view.parameters.iter().find(|it| it.name == objection.fix);
+                assert_eq!(setting.expect(&name).value, objection.value, "{name}");
+
+                // The bands name a violation, or a goal that is false when nothing more can happen.
+                let failure = view.value_bands.and_then(|bands| bands.failure).expect(&name);
+                assert_eq!(failure.property, stated.violates, "{name}");
+
+                let film = Film::record(&link, language).expect("a figure");
+                let last = film.frame(film.frame_count() - 1, ColourTheme::Light);
+                assert_eq!(last.caption, objection.end.say(language), "{name}");
+                assert!(last.svg.contains(violated), "{name}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_duplicated_write_is_no_second_sale_in_the_case_of_the_lease() {
+    let case = CASES.iter().find(|case| case.name == "lease").expect("a case");
+    let interventions = "next.1-1;next.0-1;next.1-2;next.3-1;dup.1-3;next.1-3;next.1-3.1";
+    let block = format!("program.py\nfence_reads_too: on\ndo: {interventions}");
+    let mut run = open(&resolve(case, &block, English)).expect("a valid link");
+    run.seek(100);
+
+    let view = run.view(English);
+    assert_eq!(view.warnings, [""; 0]);
+    assert!(view.lanes.iter().all(|it| it.verdict == VerdictStatus::Holds));
+}
+
+#[test]
+fn fixes_about_repeats_are_proved_with_duplicates() {
+    for name in sample(&["retry", "counter", "redelivery", "webhooks", "cart", "saga"]) {
+        let case = CASES.iter().find(|case| case.name == *name).expect(name);
+        let setting = entry(case).fixes[0].replace('=', ": ");
+        let original = block(case, English);
+        let original = original.split("\nwhat if:").next().unwrap_or_default();
+        let link = resolve(case, &format!("{original}\nwhat if: Fix\n  {setting}"), English);
+
+        let what_ifs = Figure::of_link(&link).what_ifs.unwrap_or_default();
+        let check = what_ifs[0].check().expect("a judged fix");
+        assert!(check.result.is_proved() && check.duplicates > 0, "{name}: {check}");
     }
 }
 

@@ -1,5 +1,5 @@
 // @ts-check
-// Keeps the chosen fix in the address of a case's page, shows its real code, and copies the case.
+// Keeps the chosen fix in the address of a case's page, shows its objection and its real code, and copies the case.
 
 (() => {
   // A shared run or text names its case's page, so that chat programs show that preview.

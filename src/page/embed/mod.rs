@@ -253,7 +253,7 @@ impl EmbedParts {
         let title =
             question.or(embed.figure.title.as_ref()).map_or(document.title(), String::as_str);
         let title = match options.attacked {
-            Some(_) => say!(language, "Attacking the fix: {title}", "挑战这种修复：{title}"),
+            Some(_) => say!(language, "With the fix: {title}", "修复之后：{title}"),
             None => title.to_owned(),
         };
         let start = state.figure.invitation.as_ref().map(|invitation| invitation.step);

@@ -22,6 +22,10 @@ use std::ops::RangeInclusive;
 use yew::prelude::*;
 
 const HINT: Phrase = phrase!("Change the run from here.", "从这一步起改变运行。");
+const GESTURE_HINT: Phrase = phrase!(
+    "In the network view, crash a process or drop a message.",
+    "在网络视图中，让一个进程崩溃，或者丢弃一条消息。"
+);
 const TRACE_HINT: Phrase =
     phrase!("Drag an arrowhead to delay its message.", "拖动箭头的尖端，可以延迟这条消息。");
 
@@ -75,7 +79,13 @@ pub fn run_parts(
 fn invitation(embed: &EmbedContext<'_>, view: &RunView) -> Option<Html> {
     let invitation = embed.state.figure.invitation.as_ref()?;
     let language = embed.state.language;
-    let hint = if view.trace.is_some() { TRACE_HINT } else { HINT };
+    let hint = if view.trace.is_some() {
+        TRACE_HINT
+    } else if invitation.offers.is_empty() {
+        GESTURE_HINT
+    } else {
+        HINT
+    };
     let button = |offer: &Offer| {
         let accepted = offer.clone();
         let accept = move |session: &SessionHandle| session.accept_offer(&accepted);

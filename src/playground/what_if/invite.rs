@@ -1,12 +1,11 @@
 //! Chooses the step at which a reader takes over a run, and the interventions to offer.
 
-use super::{ending_of_run, failure, list, open, wording};
+use super::{ending_of_run, list, open, wording};
 use crate::{Link, Session};
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, MessageId, ProcessId};
 use bivalent_protocols::own;
 use bivalent_wire::figure::Figure;
-use bivalent_wire::property::NO_ERRORS;
 use bivalent_wire::what_if::{Alternative, Invitation, Offer};
 use bivalent_wire::words::Language;
 
@@ -47,7 +46,11 @@ pub(crate) fn invite(link: &str, end: u32, language: Language) -> Result<Invitat
     if whole.step <= MAX_TRIED_STEPS && whole.processes.len() <= MAX_TRIED_PROCESSES {
         let mut all: Vec<Offer> =
             alternatives.iter().filter_map(|it| first_fault(run, it, language)).collect();
-        all.extend(candidates(run, step, whole.step, language));
+        // A program models only the faults that its author had in mind. Another fault would break
+        // the model, and say nothing about the real system.
+        if !own::is_user_program(&run.link().scenario) {
+            all.extend(candidates(run, step, whole.step, language));
+        }
         offers = with_differences(run, all, step, language);
     }
     let ends = offers.iter().filter_map(|offer| with_offer(run, offer, |run| run.ending_step()));
@@ -63,7 +66,6 @@ fn with_differences(
     language: Language,
 ) -> Vec<Offer> {
     let original = run.result();
-    let is_program = own::is_user_program(&run.link().scenario);
     let mut offers: Vec<Offer> = Vec::new();
     for offer in candidates {
         run.seek(shown);
@@ -72,11 +74,7 @@ fn with_differences(
         if looks_impossible || offers.iter().any(|known| known.label == offer.label) {
             continue;
         }
-        let difference = with_offer(run, &offer, |run| {
-            // Almost any fault stops a program, which teaches nothing.
-            let is_telling = !is_program || breaks_property(run);
-            run.difference_from(&original, language).filter(|_| is_telling)
-        });
+        let difference = with_offer(run, &offer, |run| run.difference_from(&original, language));
         let difference = difference.flatten();
         let is_new = |text: &String| offers.iter().all(|known| known.difference != *text);
         if let Some(difference) = difference.filter(is_new) {
@@ -87,20 +85,6 @@ fn with_differences(
         }
     }
     offers
-}
-
-/// True if the run goes on to violate a safety property or, if it has none, to miss a goal.
-fn breaks_property(run: &mut Session) -> bool {
-    let step = run.at();
-    run.seek(step + MAX_TRIED_STEPS);
-    let monitors = run.machine().state().monitors();
-    let has_safety = monitors.iter().any(|it| !it.must_hold_eventually() && it.name() != NO_ERRORS);
-    let breaks = match has_safety {
-        true => failure::violated(run).is_some(),
-        false => !failure::missed_goals(run).is_empty(),
-    };
-    run.seek(step);
-    breaks
 }
 
 /// Offers `action` after `step`, if it is a fault that is possible there and that the run lacks.
@@ -132,18 +116,14 @@ fn first_fault(run: &mut Session, alternative: &Alternative, language: Language)
 
 /// Offers to crash either end, and to drop the message, of each of the next deliveries.
 fn candidates(run: &mut Session, from: u32, to: u32, language: Language) -> Vec<Offer> {
-    // The built-in protocols tolerate duplicates.
-    let is_program = own::is_user_program(&run.link().scenario);
     let events = run.events(from + 1, to + 1, language).events;
     let deliveries = events.iter().filter_map(|it| Some((it.step, it.received.as_ref()?)));
     let mut offers = Vec::new();
     for (step, message) in deliveries.filter(|(_, it)| it.from != it.to).take(MAX_TARGETS) {
-        let id = MessageId::parse(&message.id);
-        let (drop, duplicate) =
-            (id.map(Action::Drop), id.map(Action::Duplicate).filter(|_| is_program));
+        let drop = MessageId::parse(&message.id).map(Action::Drop);
         let [receiver, sender] =
             [message.to, message.from].map(|p| Some(Action::Crash(ProcessId(p))));
-        for action in [receiver, drop, duplicate, sender].into_iter().flatten() {
+        for action in [receiver, drop, sender].into_iter().flatten() {
             offers.extend(offer(run, step - 1, &action, language));
         }
     }

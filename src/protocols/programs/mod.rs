@@ -30,6 +30,7 @@ pub struct Case {
     pub exercise: Option<&'static str>,
     pub algorithm: Option<ListedAlgorithm>,
     pub code: &'static [RealCode],
+    pub objections: &'static [Objection],
 }
 
 /// A fix as one line for a real system. The model checker's tick does not cover it.
@@ -43,6 +44,20 @@ pub struct RealCode {
     pub note: Option<Phrase>,
 }
 
+/// A run in which a true fix fails, because one of its assumptions does not hold.
+pub struct Objection {
+    /// The name of the fix's setting.
+    pub fix: &'static str,
+    /// The value that the fix gives its setting.
+    pub value: &'static str,
+    /// The broken assumption, as the title of the run.
+    pub label: Phrase,
+    /// The interventions, as in a link's `do`.
+    pub interventions: &'static str,
+    /// The caption of the last step.
+    pub end: Phrase,
+}
+
 impl Case {
     /// Returns the text of the case's block, with the program at its end.
     pub fn block(&self, language: Language) -> String {
@@ -53,7 +68,18 @@ impl Case {
             .filter(|line| program_file(line).is_none())
             .flat_map(|line| [line, "\n"])
             .collect();
+        self.with_program(&header, language)
+    }
 
+    /// Returns the text of a block that plays an objection, with the program at its end.
+    pub fn objection_block(&self, objection: &Objection, language: Language) -> String {
+        let Objection { fix, value, interventions, .. } = objection;
+        let (title, end) = (objection.label.say(language), objection.end.say(language));
+        let header = format!("title: {title}\n{fix}: {value}\ndo: {interventions}\nend: {end}\n");
+        self.with_program(&header, language)
+    }
+
+    fn with_program(&self, header: &str, language: Language) -> String {
         let shows_exercise = self.article.say(language).lines().any(|line| line == "exercise.py");
         let program = self.exercise.filter(|_| shows_exercise).unwrap_or(self.program);
 

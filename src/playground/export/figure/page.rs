@@ -30,7 +30,7 @@ pub const STYLES: &str = include_str!("player.css");
 /// The height up to which a figure leaves room for a what-if that is taller than its original.
 const MAX_HEIGHT_FOR_WHAT_IFS: u32 = 560;
 
-const LABELS: [Phrase; 19] = [
+const LABELS: [Phrase; 18] = [
     phrase!("Play", "播放"),
     phrase!("Pause", "暂停"),
     phrase!("Timeline", "时间轴"),
@@ -49,14 +49,13 @@ const LABELS: [Phrase; 19] = [
     SEARCH_AGAIN,
     phrase!("Messages", "消息"),
     phrase!("With the fix: {fix}", "修复之后：{fix}"),
-    phrase!("Attack this fix", "挑战这种修复"),
 ];
 
 /// The data that `player.js` reads.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct PlayerData<'a> {
-    labels: [&'static str; 19],
+    labels: [&'static str; 18],
     /// Each verdict with its title and icon.
     verdicts: [(VerdictStatus, &'static str, &'static str); 5],
     is_run: bool,
@@ -81,7 +80,7 @@ struct Track<'a> {
     fork: Option<usize>,
     endings: &'a [ComparedEnding],
     fix: Option<&'a JudgedFix>,
-    /// The link of a fix's run and the result of its search, with which a reader attacks it.
+    /// The link of a fix's run and the result of its search, which "Try it yourself" opens.
     attack: Option<(&'a str, String)>,
     code: &'a [CodeLine],
     /// The pause before the figure restarts, in milliseconds; `None` if it does not loop.

@@ -23,7 +23,7 @@
 // oxlint-disable-next-line no-unused-vars
 function createPlayer(main, figure, tell) {
   const { tracks } = figure;
-  const [PLAY, PAUSE, TIMELINE, POSITION, TRY, LOADING, FAILED, ORIGINAL, NOW, BACK, RUN, CODE, FOLD, WHICH_FIX, CHECKED, SEARCH, MESSAGES, WITH_FIX, ATTACK] = figure.labels;
+  const [PLAY, PAUSE, TIMELINE, POSITION, TRY, LOADING, FAILED, ORIGINAL, NOW, BACK, RUN, CODE, FOLD, WHICH_FIX, CHECKED, SEARCH, MESSAGES, WITH_FIX] = figure.labels;
   const FORK_ICON = "M2 13h12M3 13c4 0 3-8 10-8M10.5 2.5 13 5l-2.5 2.5";
   const BACK_ICON = "M6 3 3 6l3 3M3 6h6.5a3.5 3.5 0 0 1 0 7H7";
   const WIDEST_NARROW = 529;
@@ -146,8 +146,7 @@ function createPlayer(main, figure, tell) {
     ({ captions, moments, first } = track);
     [last, at, hold, shownFrame, hasMoved] = [moments.length - 1, track.poster, 0, -1, false];
     heading.textContent = track.fix ? WITH_FIX.replace("{fix}", () => track.title) : track.title;
-    tryButton.textContent = track.attack ? ATTACK : TRY;
-    tryButton.classList.toggle("attack", Boolean(track.attack));
+    tryButton.textContent = TRY;
     bugs.textContent = track.bugs;
     picture.setAttribute("aria-label", track.description);
     messages.replaceChildren(...track.messages.map((text) => html("li", {}, [text])));

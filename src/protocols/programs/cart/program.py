@@ -1,6 +1,6 @@
 # Two replicas of a shopping cart merge by union. | 购物车的两个副本用并集合并。
 processes: assume = 2
-links: assume = "lossy"
+links: assume = "lossy", "duplicating"
 crashes: assume = 0
 
 overwrite: setting = False

@@ -1,6 +1,6 @@
 # Two replicas count likes, and merge by taking the maximum. | 两个副本各自统计点赞，合并时取最大值。
 processes: assume = 2
-links: assume = "lossy"
+links: assume = "lossy", "duplicating"
 crashes: assume = 0
 
 per_replica: setting = False

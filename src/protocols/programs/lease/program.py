@@ -12,7 +12,7 @@ holder = None
 issued = 0
 stock = 10 if me == STORAGE else None
 fence = None   # the highest token that the storage has recorded | 存储记下的最大令牌
-sold_by = []
+sold_by = set()
 
 async def on_start():
     if me in (ANN, BO):
@@ -46,7 +46,7 @@ def on_store(sender, value, token):
             return ignore("old token | 令牌已过时")
         fence = token
     stock = value
-    sold_by.append(sender)
+    sold_by.add(sender)
 
 def always_counted(processes):
     """Every sale lowers the stock | 每卖出一件，库存就减一"""

@@ -1,6 +1,6 @@
 # A queue delivers a message until a worker acknowledges it. | 消息得到确认之前，队列会反复投递它。
 processes: assume = 3
-links: assume = "reliable"
+links: assume = "reliable", "duplicating"
 crashes: assume = 1, "recover"
 correct: assume = 0, 2
 

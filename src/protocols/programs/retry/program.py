@@ -1,6 +1,6 @@
 # A shop retries a payment after a timeout. | 商店在超时后重试扣款。
 processes: assume = 3
-links: assume = "lossy"
+links: assume = "lossy", "duplicating"
 crashes: assume = 0
 
 look_up_first: setting = False

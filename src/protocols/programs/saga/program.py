@@ -1,6 +1,6 @@
 # An order reserves a seat, and cancels the reservation after a timeout. | 订单服务预留座位，超时后取消预留。
 processes: assume = 2
-links: assume = "reliable"
+links: assume = "reliable", "duplicating"
 crashes: assume = 0
 
 remember_cancel: setting = False

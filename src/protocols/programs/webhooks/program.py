@@ -1,6 +1,6 @@
 # A provider reports each change of a subscription, and an app stores it. | 服务商通知订阅的每次变化，应用把它保存下来。
 processes: assume = 2
-links: assume = "reliable"
+links: assume = "reliable", "duplicating"
 crashes: assume = 0
 
 timestamps: setting = False
