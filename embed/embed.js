@@ -541,9 +541,9 @@
       const address = link && this.#atHome(link);
       if (!address) return null;
       // Without a fragment, only Bivalent's own page names a run.
-      if (!address.hash && !/\/((index|embed)\.html)?$/.test(address.pathname)) return null;
-      // A shared link may name the preview page of its algorithm or case, one folder down.
-      address.pathname = address.pathname.replace(/\/(previews|cases)\/(?!index\.|embed\.)[\w.-]+\.html$/, "/").replace(/[^/]*$/, "embed.html");
+      if (!address.hash && !/\/((index|embed)(\.html)?)?$/.test(address.pathname)) return null;
+      // A shared link may name the preview page of its algorithm or case, one folder down. Some hosts drop ".html".
+      address.pathname = address.pathname.replace(/\/(previews|cases)\/(?!(index|embed)(\.html)?$)[\w.-]+$/, "/").replace(/[^/]*$/, "embed.html");
       address.searchParams.set("embed", String(VERSION));
       address.searchParams.set("origin", location.origin);
       if (this.#played?.isTrying) address.searchParams.set("invited", this.#played.view || "1");

@@ -146,7 +146,8 @@ const json = isRelease ? (await program("json", "www/program.js")).script : "";
 const programs = { ENGINE: engine, SMALL_PROGRAMS: small, ENGINE_TABLE: table, JSON_PROGRAM: json, RASTER: raster };
 const start = { ...programs, EDITOR: `./${editor}`, PREVIEW: `./${preview}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
 const withoutHome = template.replace(/<!-- home -->[^]*<!-- \/home -->/, "");
-await page("embed.html", withoutHome, "frame");
+// Its address cannot tell a page that it is the embed, because some hosts drop ".html".
+await page("embed.html", withoutHome.replace("<html ", "<html data-embed "), "frame");
 await page("index.html", template.replace("<!-- titles.json -->", () => titlesBlock(lessons)).replace("<!-- cases.json -->", () => homeTiles(cases)), "page");
 
 if (isRelease) await keepOffline();
@@ -155,9 +156,9 @@ else writeFileSync(join(folder, "sw.js"), "skipWaiting(); registration.unregiste
 
 /** Writes the service worker, which keeps all that the page itself needs. */
 async function keepOffline() {
-  // The PNG renderer, the editor and the manual are large and seldom needed, previews are for programs that follow links, and
+  // The PNG renderer and the manual are large and seldom needed, previews are for programs that follow links, and
   // posts and embeds for other people's pages. The full engine stands in for the small ones.
-  const others = /^(embed\.(js|html)|engine-[a-z]+-.*|frame-.*|(player|recorder)[-.].*|raster-.*|editor-.*|(previews|post|cases|manual)\/.*|lessons\/cases\.json)$/;
+  const others = /^(embed\.(js|html)|engine-[a-z]+-.*|frame-.*|(player|recorder)[-.].*|raster-.*|(previews|post|cases|manual)\/.*|lessons\/cases\.json)$/;
   // Of the cases, only the home page's pictures are kept, and the page that stands in for the others.
   const ofCases = ["cases/offline.html", "cases/cases.css", "cases/theme.js", ...homePictures(cases)];
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })

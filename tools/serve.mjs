@@ -34,12 +34,12 @@ export const types = {
  * `changes` answers those who want to hear of a new build. For tests, `heard` is told the path of each request,
  * and `spoil` may say that a file is "missing", "truncated" or of the "previous" version; with `revalidate`
  * browsers have to ask for every file again, as they do once a host's cache time is over. `known` are the types that
- * the host knows, by the ends of names.
+ * the host knows, by the ends of names. With `dropsHtml` it redirects NAME.html to NAME, as some hosts do.
  *
  * `mounts` maps a prefix such as "post/" to a folder with further files. `standIn` may answer a request for a file that is
  * in none of the folders, and then returns true.
  */
-export async function serve({ root, host = "127.0.0.1", port = 0, base = "/", heard = () => {}, spoil = () => null, revalidate = false, changes = /** @type {Function | null} */ (null), known = types, mounts = {}, standIn = /** @type {Function} */ (() => false) }) {
+export async function serve({ root, host = "127.0.0.1", port = 0, base = "/", heard = () => {}, spoil = () => null, revalidate = false, dropsHtml = false, changes = /** @type {Function | null} */ (null), known = types, mounts = {}, standIn = /** @type {Function} */ (() => false) }) {
   const folder = await realpath(resolve(root));
   const policyOf = async (page) =>
     /http-equiv="Content-Security-Policy"\s+content="([^"]+)"/.exec(await readFile(page, "utf8").catch(() => ""))?.[1];
@@ -68,6 +68,10 @@ export async function serve({ root, host = "127.0.0.1", port = 0, base = "/", he
       return changes ? changes(response) : response.writeHead(204, headers).end();
     }
     let path = await find(asked).catch(() => null);
+    if (dropsHtml && path && asked.endsWith(".html")) {
+      return response.writeHead(308, { Location: request.url.replace(/(index)?\.html(?=\?|$)/, "") }).end();
+    }
+    if (dropsHtml) path ??= await find(`${asked}.html`).catch(() => null);
     if (!path && asked) {
       if (await standIn(asked, response)) return;
       // `standIn` may have waited for the file.

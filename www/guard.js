@@ -40,7 +40,7 @@
   // The page around an embed gives up on a frame that has loaded and stays silent.
   if (parent !== window) parent.postMessage({ bivalent: 1, event: "progress", detail: 0 }, "*");
   // Embeds had the page's own address before they had a program of their own.
-  if (new URLSearchParams(location.search).has("embed") && !location.pathname.endsWith("/embed.html")) {
+  if (new URLSearchParams(location.search).has("embed") && !document.documentElement.hasAttribute("data-embed")) {
     location.replace(`embed.html${location.search}${location.hash}`);
   }
   document.getElementById("failure-again").addEventListener("click", () => location.reload());

@@ -4,6 +4,7 @@
 
 (() => {
   const query = new URLSearchParams(location.search);
+  const isEmbed = document.documentElement.hasAttribute("data-embed");
 
   /**
    * Returns a preference that the reader chose another day; an embed keeps nothing.
@@ -11,7 +12,7 @@
    */
   function kept(key) {
     try {
-      return query.has("embed") ? null : localStorage.getItem(key);
+      return isEmbed ? null : localStorage.getItem(key);
     } catch {
       return null;
     }
@@ -20,12 +21,11 @@
   const asked = [query.get("lang"), kept("bivalent.language"), ...navigator.languages];
   const ours = asked.map((name) => name?.slice(0, 2).toLowerCase()).find((name) => name === "en" || name === "zh");
   document.documentElement.lang = ours === "zh" ? "zh-Hans" : "en";
-  document.documentElement.toggleAttribute("data-embed", query.has("embed") || location.pathname.endsWith("/embed.html"));
   const isElsewhere = ["lesson", "exercise", "algorithm", "tab", "embed"].some((name) => query.has(name));
-  const isHome = !isElsewhere && !location.hash && !location.pathname.endsWith("/embed.html");
+  const isHome = !isElsewhere && !location.hash && !isEmbed;
   document.documentElement.toggleAttribute("data-not-home", !isHome);
   const theme = kept("bivalent.theme");
-  if (theme && !location.pathname.endsWith("/embed.html")) document.documentElement.dataset.theme = theme;
+  if (theme) document.documentElement.dataset.theme = theme;
 
   /** Starts to download the opening animation. As a lazy image, it would wait for the style sheet and the first layout. */
   function fetchOpening() {

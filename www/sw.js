@@ -57,9 +57,10 @@ addEventListener("fetch", (event) => {
  * @returns {Promise<Response>}
  */
 async function withoutNetwork(request) {
-  // A shared run only passes through its preview page. The browser keeps the fragment.
-  const { pathname, search } = new URL(request.url);
-  if (pathname.split("/").at(-2) === "previews") return Response.redirect(registration.scope + search);
+  // A shared run or text only passes through a preview's or a case's page. The browser keeps the fragment.
+  const { pathname, search, hash } = new URL(request.url);
+  const isShared = hash.startsWith("#v1") || pathname.split("/").at(-2) === "previews";
+  if (isShared) return Response.redirect(registration.scope + search);
 
   // The notice stays at the requested address, so that a reload leads to the page. Its own addresses are relative to its folder.
   const notice = await (await answer("cases/offline.html", request)).text();

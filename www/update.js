@@ -32,12 +32,17 @@ function watch(registration) {
     isWaiting = true;
     dispatchEvent(new Event("bivalent-update"));
   };
+  /**
+   * True if another worker serves this page. The first one may have claimed the page before its events arrive.
+   * @param {ServiceWorker} worker
+   */
+  const isUpdate = (worker) => ![null, worker].includes(navigator.serviceWorker.controller);
   const follow = (coming) => {
     coming?.addEventListener("statechange", () => {
-      if (coming.state === "installed" && navigator.serviceWorker.controller) announce();
+      if (coming.state === "installed" && isUpdate(coming)) announce();
     });
   };
-  if (registration.waiting && navigator.serviceWorker.controller) announce();
+  if (registration.waiting && isUpdate(registration.waiting)) announce();
   // The browser looks for new versions by itself, and may have found one already.
   follow(registration.installing);
   registration.addEventListener("updatefound", () => follow(registration.installing));

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { append } from "./editor.mjs";
 import { chromium, ready, until } from "./support.mjs";
 
 const player = (page) => page.locator("bivalent-run").first().frameLocator(".plays .player");
@@ -92,7 +93,7 @@ test("the search finds a case by one of its terms", async (t) => {
   await player(page).getByRole("slider").waitFor();
 });
 
-test("without a network, a shared run opens, and a case, the post and the manual say that they need one", async (t) => {
+test("without a network, a shared run and the editor open, and a case, the post and the manual say that they need one", async (t) => {
   const { open, url } = await chromium(t, { fresh: true });
   const page = await open("#v1/paxos", { serviceWorkers: "allow" });
   await until(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller)), "the service worker");
@@ -101,6 +102,9 @@ test("without a network, a shared run opens, and a case, the post and the manual
   await page.goto(`${url}previews/raft.en.html#v1/raft`);
   await ready(page);
   assert.ok(page.url().startsWith(`${url}#v1/raft`), page.url());
+  await page.goto(`${url}cases/cache.html#v1/write`);
+  await append(page, "def (");
+  await page.locator(".cm-content .own-message").first().waitFor();
   for (const path of ["cases/cache.html", "post/", "manual/zh-Hans/tutorial.html"]) {
     await page.goto(url + path);
     await page.getByRole("heading", { name: "You are offline" }).waitFor();

@@ -12,9 +12,9 @@ import { chromium, dist, firefox, until } from "./support.mjs";
  * if there is one, stands in place of the post's, without its scripts unless `script` is set.  Gives { home, open, asked }: `asked` are the paths
  * of Bivalent's files that were asked for.
  */
-export async function weblog(t, { body, script = false, browser = chromium } = {}) {
+export async function weblog(t, { body, script = false, browser = chromium, dropsHtml = false } = {}) {
   const asked = [];
-  const home = await serve({ root: dist, heard: (path) => asked.push(path.slice(1)) });
+  const home = await serve({ root: dist, dropsHtml, heard: (path) => asked.push(path.slice(1)) });
   const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
   cpSync(join(dist, "post"), folder, { recursive: true });
   const tag = `<script src="${home.url}embed.js" async></script>`;

@@ -272,7 +272,11 @@ impl Conversion<'_> {
     ) -> Vec<(Fence, String)> {
         let Arguments { home, figures_url, format, no_script, .. } = self.arguments;
         let mut addresses = figures.iter().map(|(_, figure, _)| &figure.block.address);
-        let home = home.as_ref().or_else(|| addresses.find(|address| !address.is_empty()));
+        let linked = addresses.find(|address| !address.is_empty());
+        let home = match home {
+            Some(home) => Some(folder_url(home)),
+            None => linked.map(|address| app_folder(address)),
+        };
         if home.is_none() && !figures.is_empty() {
             let path = path.display();
             self.warn(&say!(
@@ -281,7 +285,7 @@ impl Conversion<'_> {
                 "{path}: 插图假定 Bivalent 位于 {DEFAULT_HOME}；如果不是，请用 --home URL 指定"
             ));
         }
-        let home = folder_url(home.map_or(DEFAULT_HOME, String::as_str));
+        let home = home.unwrap_or_else(|| folder_url(DEFAULT_HOME));
         let folder = match (figures_url, name.matches('/').count()) {
             (Some(address), _) => folder_url(address),
             (None, 0) => format!("./{FIGURES}/"),
@@ -348,5 +352,41 @@ fn folder_url(address: &str) -> String {
     match path.trim_end_matches("index.html").trim_end_matches("embed.html") {
         "" => "./".to_owned(),
         path => format!("{}/", path.trim_end_matches('/')),
+    }
+}
+
+/// Returns the app's folder, given the address before a link's fragment. That may be the app's page,
+/// its embed's, a preview's or a case's, and some hosts drop `.html` from each.
+fn app_folder(address: &str) -> String {
+    let path = address.split('?').next().unwrap_or_default();
+    let Some((folder, page)) = path.rsplit_once('/') else { return folder_url(path) };
+
+    // The last slash may belong to `https://`.
+    let is_host = folder.ends_with('/');
+    if is_host || page.is_empty() {
+        return folder_url(path);
+    }
+    if ["index", "embed"].contains(&page.trim_end_matches(".html")) {
+        return format!("{folder}/");
+    }
+    match folder.rsplit_once('/') {
+        Some((app, "previews" | "cases")) => format!("{app}/"),
+        _ => folder_url(path),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::app_folder;
+
+    #[test]
+    fn every_page_of_a_link_leads_to_the_apps_folder() {
+        let pages = ["", "/", "/?story=1", "/index.html", "/embed?embed=1", "/cases/cache"];
+        let previews = ["/previews/paxos.en.html?story=1", "/previews/paxos.en"];
+        for app in ["https://a.example", "https://a.example/b"] {
+            for page in pages.iter().chain(&previews) {
+                assert_eq!(app_folder(&format!("{app}{page}")), format!("{app}/"), "{page}");
+            }
+        }
     }
 }

@@ -40,8 +40,8 @@ pub fn placeholder_html() -> String {
 
 /// Returns true if the page is embedded in a host page.
 pub fn is_embedded() -> bool {
-    let path = || window()?.location().pathname().ok();
-    query_parameter("embed").is_some() || path().is_some_and(|path| path.ends_with("/embed.html"))
+    // The build marks the embed's page. A host may serve it under any name.
+    has_element(":root[data-embed]") || query_parameter("embed").is_some()
 }
 
 /// Returns `localStorage`. An embed has none, so that only its host page configures it.
@@ -266,22 +266,22 @@ pub fn url_fragment() -> String {
     window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
-/// Returns the URL of the full page, without query and fragment. In an embed, `embed.html` is
-/// stripped.
+/// Returns the URL of the full page, without query and fragment. For an embed, that is its folder.
 pub fn page_url() -> String {
-    let location = window().map(|window| window.location());
-    let part = |get: fn(&web_sys::Location) -> Result<String, JsValue>| {
-        location.as_ref().and_then(|location| get(location).ok()).unwrap_or_default()
-    };
-    let path = part(web_sys::Location::pathname);
-    part(web_sys::Location::origin) + path.strip_suffix("embed.html").unwrap_or(&path)
+    if is_embedded() { base_url() } else { own_url() }
 }
 
 /// Returns the URL of the directory that holds the page's files.
 pub fn base_url() -> String {
-    let address = page_url();
+    let address = own_url();
     let end = address.rfind('/').map_or(0, |slash| slash + 1);
     address[..end].to_owned()
+}
+
+/// Returns the URL of this document, without query and fragment.
+fn own_url() -> String {
+    let Some(location) = window().map(|window| window.location()) else { return String::new() };
+    location.origin().unwrap_or_default() + &location.pathname().unwrap_or_default()
 }
 
 /// Returns a query parameter of the URL.
