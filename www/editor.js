@@ -11,7 +11,7 @@ import { EditorView, drawSelection, highlightActiveLine, keymap, lineNumbers, to
 import { annotations } from "./editor/annotations.js";
 import { complete } from "./editor/completion.js";
 import { mermaid } from "./editor/mermaid.js";
-import { pastingWholeTexts } from "./editor/pasting.js";
+import { pastingWholeTexts, removesAll } from "./editor/pasting.js";
 import { theme } from "./editor/theme.js";
 
 const DAY_MS = 24 * 60 * 60 * 1000;
@@ -61,6 +61,15 @@ function difference(before, after) {
   while (start < shorter && before[start] === after[start]) start++;
   while (end < shorter - start && before.at(-1 - end) === after.at(-1 - end)) end++;
   return { from: start, to: before.length - end, insert: after.slice(start, after.length - end) };
+}
+
+/**
+ * Returns the kind of an edit, which decides whether the page starts a new draft.
+ * @param {import("@codemirror/view").ViewUpdate} update
+ */
+function kindOf(update) {
+  if (update.transactions.some((one) => one.isUserEvent("input.paste.whole"))) return "pasted";
+  return removesAll(update) ? "cleared" : "typed";
 }
 
 /**
@@ -127,11 +136,11 @@ export function edit(field) {
           { key: "Tab", run: (editor) => acceptAnyCompletion(editor) || indentMore(editor), shift: indentLess },
           ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap,
         ]),
-        EditorView.updateListener.of(({ docChanged, state, transactions }) => {
-          if (!docChanged || transactions.some((one) => one.isUserEvent("page"))) return;
-          field.value = state.doc.toString();
-          const isReplaced = transactions.some((one) => one.isUserEvent("input.paste.whole"));
-          field.dispatchEvent(new InputEvent("input", { bubbles: true, inputType: isReplaced ? "insertReplacementText" : "" }));
+        EditorView.updateListener.of((update) => {
+          if (!update.docChanged || update.transactions.some((one) => one.isUserEvent("page"))) return;
+          field.value = update.state.doc.toString();
+          field.dataset.edit = kindOf(update);
+          field.dispatchEvent(new InputEvent("input", { bubbles: true }));
         }),
       ],
     }),

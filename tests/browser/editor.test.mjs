@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { isWhole } from "../../www/editor/pasting.js";
 import { accessible } from "./axe.mjs";
 import { FIRST_EXAMPLE, append, editorText, paste, says, type } from "./editor.mjs";
 import { opened, phone, runView } from "./story.mjs";
@@ -166,6 +167,50 @@ test("no text is lost by an error, a reload, a paste, an example, a file or a se
   await page.locator(".editor-top .crumb").click();
   await press(page, /^The last seat/);
   await has(page, "def (");
+});
+
+test("only a whole block, diagram or link replaces the text when it is pasted", () => {
+  const parts = ['prices: disk = {"seat": 30}\n', '    send(SHOP, "put", {"seats": 1})\n', 'a {"a":1}\nping\n', "program:\n", "sequenceDiagram\n", 'link="#v1/paxos"', "  A->>B: ping\n", FIRST_EXAMPLE];
+  const wholes = [DIAGRAM, `title: Seats\nprogram:\n${FIRST_EXAMPLE}`, "```bivalent\n#v1/paxos\n```", "#v1/paxos?n=3", "https://a.example/b/?story=1#v1z/abc\n"];
+  assert.deepEqual(parts.filter(isWhole), []);
+  assert.deepEqual(wholes.filter(isWhole), wholes);
+});
+
+test("a line is pasted at the cursor, and a text that is removed as a whole stays a draft", async (t) => {
+  const { page } = await editor(t, { fresh: true });
+  const content = page.locator(".cm-content");
+  const line = 'prices: disk = {"seat": 30}\n';
+  await append(page, "\n");
+  await paste(content, line);
+  const first = `${FIRST_EXAMPLE}\n${line}`;
+  await has(page, first);
+
+  await content.press("ControlOrMeta+a");
+  await content.press("Backspace");
+  await content.press("ControlOrMeta+z");
+  await has(page, first);
+  assert.deepEqual(await drafts(page), [first], "undo makes no copy");
+
+  await content.press("ControlOrMeta+a");
+  await content.press("Backspace");
+  await paste(content, "# Second\nx = 1\n");
+  await has(page, "x = 1\n");
+  await content.press("ControlOrMeta+a");
+  await page.keyboard.type("# Third");
+  await has(page, "# Third");
+  await page.reload();
+  await has(page, "# Third");
+  assert.deepEqual((await drafts(page)).sort(), ["# Second\nx = 1\n", first, "# Third"]);
+});
+
+test("an error is visible even if CodeMirror cannot be loaded", async (t) => {
+  const { open } = await chromium(t, { fresh: true });
+  const page = await open("?algorithm=own", { before: (page) => page.route("**/editor-*.js", (route) => route.abort()) });
+  await page.locator(".editor-text textarea").fill("x = 1\ndef (");
+  const message = page.locator(".editor-messages", { hasText: "Line 2" });
+  await until(async () => (await message.boundingBox()).width > 200, "the message to be visible");
+  // The browser logs the request that failed.
+  page.faults.length = 0;
 });
 
 test("programs, traces and figures that earlier versions stored are among the drafts", async (t) => {

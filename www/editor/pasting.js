@@ -1,20 +1,31 @@
 // @ts-check
-// Lets a pasted document replace the editor's text. The page keeps the replaced text as a draft.
+// Lets a pasted block, diagram or link replace the editor's text, and recognizes the edits that remove all of that text.
+// The page keeps the removed text as a draft.
 
 import { EditorView } from "@codemirror/view";
 
-/** The lines that only a whole text has: a fence, the start of a program or of a diagram, and a vector clock in a log. */
-const WHOLE = [/^\s*(```|~~~)+\s*(bivalent|mermaid)/m, /^program:\s*$/m, /^[ \t>]*sequenceDiagram\b/m, /\{\s*\\?"[^"]+"\s*:\s*\d+\s*[,}].*\r?\n/];
-const LINK = /^\s*\S*#v1z?\/\S+\s*$/;
+/** The texts that make no sense as a part of another. A first line alone may be a line that is being moved. */
+const WHOLE = [
+  /^[ \t>]*(```|~~~)+[ \t]*(bivalent|mermaid).*\s+\S/m,
+  /^program:\s*$[^]*^(async )?def /m,
+  /^[ \t>]*sequenceDiagram\b.*\r?\n\s*\S/m,
+  /^\s*((https?|file):\/\/\S*)?#v1z?\/\S+\s*$/,
+];
 
 /**
- * True if a text makes no sense as a part of another.
+ * True if a paste of `text` replaces the editor's text, wherever the cursor is.
  * @param {string} text
  */
-function isWhole(text) {
-  // A dict in a program looks like a vector clock.
-  const patterns = /^\s*(async )?def |^\w+ = \{/m.test(text) ? WHOLE.slice(0, -1) : WHOLE;
-  return LINK.test(text) || patterns.some((pattern) => pattern.test(text));
+export const isWhole = (text) => WHOLE.some((pattern) => pattern.test(text));
+
+/**
+ * True if an edit leaves nothing of the previous text but white space.
+ * @param {import("@codemirror/view").ViewUpdate} update
+ */
+export function removesAll({ changes, startState }) {
+  let kept = "";
+  changes.iterGaps((from, _, length) => (kept += startState.sliceDoc(from, from + length)));
+  return kept.trim() === "";
 }
 
 export const pastingWholeTexts = EditorView.domEventHandlers({

@@ -18,9 +18,6 @@ const LABEL: Phrase = phrase!("Text", "文本");
 
 const FIELD: &str = ".editor-text textarea";
 
-/// The input type with which `www/editor.js` reports a paste that has replaced the whole text.
-const REPLACED: &str = "insertReplacementText";
-
 #[derive(PartialEq, Properties)]
 pub struct TextPaneProps {
     pub editor: EditorState,
@@ -50,8 +47,15 @@ pub fn TextPane(TextPaneProps { editor, check, position }: &TextPaneProps) -> Ht
         }
     });
     let oninput = move |event: InputEvent| {
-        let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-        let edit = if event.input_type() == REPLACED { Edit::Pasted } else { Edit::Typed };
+        let field = event.target_unchecked_into::<HtmlTextAreaElement>();
+        let text = field.value();
+        let edit = match field.get_attribute("data-edit").as_deref() {
+            Some("pasted") => Edit::Pasted,
+            Some("cleared") => Edit::Cleared,
+            // Without CodeMirror, nothing reports what was removed.
+            _ if text.trim().is_empty() => Edit::Cleared,
+            _ => Edit::Typed,
+        };
         page.session.edit_text(text, edit);
     };
 

@@ -4,7 +4,8 @@ use super::{SHOWN_EVENT, SessionHandle};
 use crate::platform::browser;
 use crate::state::drafts::{self, Draft};
 use crate::state::{
-    CourseAction, Edit, EditorAction, LayoutAction, NavigationAction, OpenedText, Storage,
+    CourseAction, Edit, EditorAction, EditorState, LayoutAction, NavigationAction, OpenedText,
+    Storage,
 };
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::LinkFragment;
@@ -24,6 +25,23 @@ const ADOPTED_KEY: &str = "bivalent.adopted";
 fn subject_of(link: &str) -> Option<String> {
     let fragment = LinkFragment::read(link).ok()?;
     fragment.field("code").or(fragment.field(TEXT_FIELD)).map(str::to_owned)
+}
+
+/// Returns the draft in which to save the text that an edit has produced.
+fn draft_after(editor: &EditorState, text: &str, edit: &Edit) -> Draft {
+    // Undo after such an edit brings a draft back, and must not copy it.
+    if *edit == Edit::Cleared
+        && let Some((draft, _)) = Draft::all().into_iter().find(|(_, stored)| stored == text)
+    {
+        return draft;
+    }
+    let Some(stored) = editor.draft.text() else { return editor.draft.clone() };
+
+    let is_changed_in_other_tab = *editor.text != *stored;
+    // Backspace on the last character ends a deletion that the user has watched.
+    let has_work = stored.trim().chars().count() > 1;
+    let removes_work = has_work && matches!(edit, Edit::Cleared | Edit::Pasted);
+    if is_changed_in_other_tab || removes_work { Draft::unused() } else { editor.draft.clone() }
 }
 
 impl SessionHandle {
@@ -102,17 +120,15 @@ impl SessionHandle {
     /// Changes the editor's text, and saves it.
     pub fn edit_text(&self, text: String, edit: Edit) {
         let editor = &self.state().editor;
-        let stored = editor.draft.text();
+        let draft = draft_after(editor, &text, &edit);
 
-        // Neither a paste nor this tab may overwrite what was typed before, or in another tab.
-        let is_changed_elsewhere = stored.as_ref().is_some_and(|stored| *editor.text != **stored);
-        let forks = is_changed_elsewhere || edit == Edit::Pasted && stored.is_some();
-        let draft = if forks { Draft::unused() } else { editor.draft.clone() };
-
-        let storage = match edit {
-            Edit::Converted if stored.is_none() => Storage::None,
-            _ if draft.save(&text) => Storage::Saved,
-            _ => Storage::Failed,
+        let is_worth_a_draft = edit != Edit::Converted && !text.trim().is_empty();
+        let storage = if draft.text().is_none() && !is_worth_a_draft {
+            Storage::None
+        } else if draft.save(&text) {
+            Storage::Saved
+        } else {
+            Storage::Failed
         };
         if draft != editor.draft {
             draft.remember(&browser::url_fragment(), "");

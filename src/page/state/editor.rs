@@ -51,6 +51,8 @@ pub struct OpenedText {
 #[derive(Clone, PartialEq)]
 pub enum Edit {
     Typed,
+    /// A key or a command that has removed the whole text, and may have put another in its place.
+    Cleared,
     /// A paste that has replaced the whole text.
     Pasted,
     /// A button, with the bytes to select.
@@ -95,8 +97,8 @@ impl EditorState {
             EditorAction::Edit { text, edit, draft, storage } => {
                 (self.text, self.draft, self.storage) = (text.into(), draft, storage);
                 self.may_convert = edit == Edit::Pasted;
-                self.is_typed = edit == Edit::Typed;
-                self.revision += u32::from(!matches!(edit, Edit::Typed | Edit::Pasted));
+                self.is_typed = matches!(edit, Edit::Typed | Edit::Cleared);
+                self.revision += u32::from(matches!(edit, Edit::Inserted(_) | Edit::Converted));
                 self.selection = match edit {
                     Edit::Inserted(selection) => Some(selection),
                     _ => None,
