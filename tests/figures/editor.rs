@@ -289,3 +289,21 @@ fn every_case_opens_with_the_verdicts_of_its_page() {
         assert_opens_with_the_verdicts_of_its_page(case, Chinese);
     }
 }
+
+#[test]
+fn document_is_converted_to_its_first_sequence_diagram() {
+    let flowchart = "```mermaid\nflowchart LR\n  Worker --> Lock\n```\n";
+    let quoted: String = DIAGRAM.lines().map(|line| format!("> {line}\n")).collect();
+    for diagram in [
+        format!("```mermaid\n{DIAGRAM}```\n"),
+        format!("```\n{DIAGRAM}```\n"),
+        format!("> ```mermaid\n{quoted}> ```\n"),
+        format!("<pre class=\"mermaid\">\n{DIAGRAM}</pre>\n"),
+    ] {
+        let document = format!("# Locks\n\n{flowchart}\n{diagram}");
+        assert_eq!(check(&document).converted.as_deref(), Some(DIAGRAM), "{document}");
+    }
+
+    let with_program = format!("{flowchart}\n```python\n{SEATS}```\n");
+    assert_eq!(stages(&with_program, English)[0].converted.as_deref(), Some(SEATS));
+}

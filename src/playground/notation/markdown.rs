@@ -9,7 +9,7 @@ fn unquoted(line: &str) -> &str {
 }
 
 /// True for a line that begins or ends a diagram in Markdown, HTML or a Hugo page.
-fn is_fence(line: &str) -> bool {
+pub fn is_fence(line: &str) -> bool {
     let fences = ["```", "~~~", ":::", "{{<", "<pre", "</pre", "<div", "</div"];
     fences.iter().any(|fence| unquoted(line).starts_with(fence))
 }

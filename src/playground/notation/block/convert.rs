@@ -2,6 +2,7 @@
 
 use super::pasted::fenced;
 use crate::Document;
+use crate::notation::markdown;
 use bivalent_protocols::own;
 use bivalent_session::outcome::story;
 use bivalent_wire::EditorLink;
@@ -9,16 +10,24 @@ use bivalent_wire::block::{Block, Subject, link_in};
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::words::Language;
 
-/// The languages of the fenced blocks that the editor takes from a document, best first.
-const FENCES: [&[&str]; 3] = [&["bivalent"], &["mermaid"], &["python", "py"]];
-
 /// Returns the block that stands for a document, a link or a log, or `None` if the text is to be read
 /// as it is.
 pub fn to_block(text: &str, language: Language) -> Option<String> {
-    let content = FENCES.iter().find_map(|languages| fenced(text, languages, |_| true));
-    let unfenced = content.map(|content| content.lines.join("\n") + "\n");
+    let unfenced = best_block(text);
     let inner = unfenced.as_deref().unwrap_or(text);
     convert(inner, language).or(unfenced).filter(|block| block != text)
+}
+
+/// Returns a document's first figure, or else its first sequence diagram or program.
+fn best_block(text: &str) -> Option<String> {
+    // A diagram without fences is the text itself, and so are the lines of a block around it.
+    if !text.lines().any(markdown::is_fence) {
+        return None;
+    }
+    let first_in =
+        |languages: &[&str]| Some(fenced(text, languages, |_| true)?.lines.join("\n") + "\n");
+    let first_diagram = || Some(markdown::diagrams(text).into_iter().next()?.source);
+    first_in(&["bivalent"]).or_else(first_diagram).or_else(|| first_in(&["python", "py"]))
 }
 
 fn convert(text: &str, language: Language) -> Option<String> {
