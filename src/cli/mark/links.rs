@@ -157,10 +157,10 @@ fn find_in_word(word: &str) -> Vec<FoundLink> {
 }
 
 fn tokens(text: &str) -> Vec<FoundLink> {
-    let belongs = |c: char| c.is_ascii_alphanumeric() || "-_.;:=&?/%~+*".contains(c);
+    let belongs = |c: char| c.is_ascii_alphanumeric() || "-_.,;:=&?/%~+*".contains(c);
     let token = |rest: &str| {
         let rest = &rest[..rest.find(|c: char| !belongs(c)).unwrap_or(rest.len())];
-        let rest = without_trailer(rest).trim_end_matches(['.', ';', ':', '?', '&', '*', '_']);
+        let rest = without_trailer(rest).trim_end_matches(['.', ',', ';', ':', '?', '&', '*', '_']);
         let link = format!("#v1{rest}");
         rest.contains('/').then(|| FoundLink { kind: kind(&link), link: link.into() })
     };

@@ -182,18 +182,19 @@ fn lines(text: &str, separator: Option<u8>) -> Box<dyn Iterator<Item = RawRow> +
     Box::new(rows.filter(move |(_, cells)| !is_said(cells)))
 }
 
-/// Joins the cells into which semicolons have split a link that was not in quotes.
+/// Joins the cells into which commas or semicolons have split a link that was not in quotes.
 fn join_split_links(cells: impl Iterator<Item = String>, separator: u8) -> Vec<String> {
     let mut joined: Vec<String> = Vec::new();
     let mut start = None;
+    let occurs_in_links = matches!(separator, b',' | b';');
     for cell in cells {
         let ends_link = cell.contains("&ask=");
         if cell.contains("#v1") {
-            start = (separator == b';' && !ends_link).then_some(joined.len());
+            start = (occurs_in_links && !ends_link).then_some(joined.len());
         }
         joined.push(cell);
         if let Some(start) = start.take_if(|_| ends_link) {
-            let link = joined.split_off(start).join(";");
+            let link = joined.split_off(start).join(&char::from(separator).to_string());
             joined.push(link);
         }
     }
@@ -236,6 +237,26 @@ mod tests {
             table.entries.iter().all(|entry| entry.links == [link.as_str().into()]),
             "{table:?}"
         );
+    }
+
+    #[test]
+    fn link_with_commas_stays_whole() {
+        let start = "#v1/chord?ids=1,6,20";
+        let task = Question::task("Stop it", "decided = 0").in_link(start).expect("it is complete");
+        let attempt = format!("{start}&do=crash.0;crash.1&at=2");
+        let link = Question::solution(&task, &attempt, "", "").expect("it is a task");
+
+        for text in [
+            format!("{link}\n"),
+            format!("Here is {link}, thanks\n"),
+            format!("Name,Answer,Group\nAnn,\"{link}\",2\n"),
+            format!("Name,Answer,Group\nAnn,{link},2\n"),
+            format!("Name;Answer;Group\nAnn;{link};2\n"),
+        ] {
+            let table = parse_submissions(text.clone().into(), INFERRED).expect("it is a table");
+            assert_eq!(table.entries.len(), 1, "{text}");
+            assert_eq!(table.entries[0].links, [link.as_str().into()], "{text}");
+        }
     }
 
     #[test]
