@@ -1,5 +1,6 @@
 //! `check`: checks the consistency of a history of operations.
 
+use super::program::BlockRun;
 use super::{CommandResult, OutputFormat, Report, UNKNOWN, VIOLATED, import, text};
 use bivalent_history::{
     ConsistencyModel, DEFAULT_LIMIT, DataModelKind, Evidence, RecordedHistory, read,
@@ -102,8 +103,7 @@ fn read_history(
 ) -> Result<RecordedHistory, Box<dyn std::error::Error>> {
     let name = file.to_string_lossy();
     if super::program::is_source_file(&name) && !super::program::is_markdown(file) {
-        let run = super::program::BlockRun::Figure;
-        let link = super::program::link_of_file(&name, run, true, language)?;
+        let link = super::program::link_of_file(&name, BlockRun::Figure, true, language)?;
         return history_from_link(&link, language);
     }
     if !file.exists() && LinkFragment::read(&name).is_ok() {
@@ -124,6 +124,8 @@ fn history_from_link(
     link: &str,
     language: Language,
 ) -> Result<RecordedHistory, Box<dyn std::error::Error>> {
+    let resolved = super::editor_link::resolve(link, BlockRun::Figure, true, language)?;
+    let link = resolved.as_deref().unwrap_or(link);
     let opened = Document::open(link).map_err(|error| error.explain(language))?;
     opened.history().ok_or_else(|| {
         say!(

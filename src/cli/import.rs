@@ -1,5 +1,6 @@
 //! `import`: opens a sequence diagram, logs, a text in exam notation or an exported run.
 
+use super::program::BlockRun;
 use super::stepless::report_overlay_or_history;
 use super::{CommandResult, OutputFormat, encoding, run};
 use bivalent_history::FileKind;
@@ -34,6 +35,10 @@ pub fn import_run(arguments: &Arguments, language: Language) -> CommandResult {
     let mut text = read(&arguments.files[0])?;
     for file in &arguments.files[1..] {
         text.extend([if text.ends_with('\n') { "" } else { "\n" }, &read(file)?]);
+    }
+    if let Some(link) = super::editor_link::resolve(text.trim(), BlockRun::Figure, true, language)?
+    {
+        text = link;
     }
     // A link holds only an excerpt of a recorded history.
     let head = &text[..text.floor_char_boundary(64 * 1024)];

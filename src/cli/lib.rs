@@ -18,6 +18,7 @@ mod check;
 #[cfg(feature = "cluster")]
 mod cluster;
 mod draw;
+mod editor_link;
 mod encoding;
 mod exhaustive;
 mod explain;
@@ -212,8 +213,12 @@ fn execute(mut command: Command, lang: Language) -> CommandResult {
         }
         _ => program::BlockRun::Start,
     };
-    if let Some(link) = command.link_mut().filter(|it| program::is_source_file(it)) {
-        *link = program::link_of_file(link, run, warns, lang)?;
+    if let Some(link) = command.link_mut() {
+        if program::is_source_file(link) {
+            *link = program::link_of_file(link, run, warns, lang)?;
+        } else if let Some(resolved) = editor_link::resolve(link, run, warns, lang)? {
+            *link = resolved;
+        }
     }
     match command {
         Command::List(arguments) => list::list_protocols(&arguments, lang),

@@ -5,7 +5,7 @@ use super::markdown::{self, fences};
 use super::{BAD_INPUT, CommandResult, OutputFormat, Report, import, print_notice, text};
 use bivalent_history::FileKind;
 use bivalent_playground::export::{
-    ProgramDiagnostics, block_diagnostics, block_start, resolve_block,
+    ProgramDiagnostics, block_diagnostics, block_start, resolve_block, without_files,
 };
 use bivalent_playground::{Link, link_of};
 use bivalent_protocols::own::{CODE, compile_errors, compile_warnings, scenario_of};
@@ -84,7 +84,8 @@ fn check_file(path: &Path, run: BlockRun, language: Language) -> Result<Checked,
     }
 
     if let Some((offset, block)) = find_block(&source, language) {
-        return Ok(check_block(path, offset, &block, run, language));
+        let read_file = |file: &str| markdown::program_file::read(path, file, language);
+        return Ok(check_block(&read_file, offset, &block, run, language));
     }
     if is_markdown(path) {
         return Err(say!(
@@ -126,19 +127,17 @@ fn find_block(source: &str, language: Language) -> Option<(usize, String)> {
 }
 
 fn check_block(
-    path: &Path,
+    read_file: &dyn Fn(&str) -> Result<String, String>,
     offset: usize,
     block: &str,
     run: BlockRun,
     language: Language,
 ) -> Checked {
-    let read_file = |file: &str| markdown::program_file::read(path, file, language);
     let link = match run {
-        BlockRun::Start => block_start(block, language, &read_file),
-        BlockRun::Figure => resolve_block(block, language, &read_file).map(|it| it.link),
+        BlockRun::Start => block_start(block, language, read_file),
+        BlockRun::Figure => resolve_block(block, language, read_file).map(|it| it.link),
     };
-    let ProgramDiagnostics { mut errors, warnings } =
-        block_diagnostics(block, language, &read_file);
+    let ProgramDiagnostics { mut errors, warnings } = block_diagnostics(block, language, read_file);
     if errors.is_empty() {
         errors.extend(link.clone().err());
     }
@@ -176,13 +175,34 @@ pub fn link_of_file(
     warns: bool,
     language: Language,
 ) -> Result<String, Box<dyn Error>> {
-    let Checked { link, errors, warnings } = check_file(Path::new(file), run, language)?;
-    warnings.iter().filter(|_| warns).for_each(|it| print_notice(&format_warning(it, language)));
-    errors.iter().for_each(|it| print_notice(&format_diagnostic(it, language)));
-    if !errors.is_empty() {
-        return Err(say!(language, "{file} does not compile", "{file} 无法编译").into());
+    check_file(Path::new(file), run, language)?.report(file, warns, language)
+}
+
+/// Like [`link_of_file`], for the text of a link. Such a text may come from anyone, so it cannot
+/// name a file.
+pub fn link_of_text(
+    text: &str,
+    run: BlockRun,
+    warns: bool,
+    language: Language,
+) -> Result<String, Box<dyn Error>> {
+    let name = say!(language, "the link's text", "链接中的文本");
+    check_block(&|_| without_files(language), 0, text, run, language).report(&name, warns, language)
+}
+
+impl Checked {
+    /// Prints the errors and, if `warns`, the warnings. Returns the link unless there are errors.
+    fn report(self, name: &str, warns: bool, language: Language) -> Result<String, Box<dyn Error>> {
+        if warns {
+            self.warnings.iter().for_each(|it| print_notice(&format_warning(it, language)));
+        }
+        self.errors.iter().for_each(|it| print_notice(&format_diagnostic(it, language)));
+
+        if !self.errors.is_empty() {
+            return Err(say!(language, "{name} does not compile", "{name} 无法编译").into());
+        }
+        Ok(self.link)
     }
-    Ok(link)
 }
 
 fn format_warning(diagnostic: &DiagnosticView, language: Language) -> String {

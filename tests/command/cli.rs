@@ -773,3 +773,27 @@ fn program_file_stands_for_its_link() {
     assert_rejected(&["run", "missing.py"], &["cannot read missing.py"]);
     assert_eq!(json(&["run", "#v1/paxos?at=1&fig-title=a.py", "--json"], 0)["protocol"], "paxos");
 }
+
+#[test]
+fn every_command_takes_the_link_that_the_editor_shares() {
+    let seats = include_str!("../../src/page/session/first-example.py");
+    let link = |text, fix| format!("https://a.example/b/{}", wire::EditorLink::write(text, fix));
+    let original = link(seats, None);
+    for (command, code) in [("run", 0), ("explain", 0), ("explore", 1)] {
+        let output = bivalent(&[command, &original]);
+        assert_eq!(output.status.code(), Some(code), "{command}: {}", err(&output));
+    }
+    assert!(out(&bivalent(&["export", &original, "--format", "svg"])).contains("<svg"));
+    assert!(
+        out(&bivalent(&["run", &link("sequenceDiagram\n  A->>B: ping\n", None)])).contains("#v1")
+    );
+
+    let fixed = link(seats, Some("atomic"));
+    assert!(out(&bivalent(&["run", &fixed])).contains("atomic=on"));
+    assert_eq!(json(&["explore", &fixed, "--json"], 0)["link"], Value::Null);
+
+    let broken = bivalent(&["run", &link("x = 1\ndef (\n", None)]);
+    assert!(err(&broken).contains("line 2"), "{}", err(&broken));
+    let with_file = bivalent(&["run", &link("program: tests/figures/cache.py\n", None)]);
+    assert!(err(&with_file).contains("reads files"), "{}", err(&with_file));
+}

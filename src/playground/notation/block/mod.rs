@@ -11,6 +11,7 @@ mod resolver;
 mod source;
 
 pub(crate) use check::TextChecker;
+pub use convert::to_block;
 pub use locate::{locate_figure_error, located_figure_warnings};
 pub(super) use pasted::read_pasted;
 pub(crate) use resolver::has_property;
