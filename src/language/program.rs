@@ -150,6 +150,14 @@ pub struct Program {
     pub(crate) disk: Vec<usize>,
 }
 
+impl Program {
+    /// True if no event, not even the start of a process, runs any of its code.
+    pub fn has_no_handler(&self) -> bool {
+        let handlers = [&self.messages, &self.timers, &self.inputs];
+        self.start.is_none() && handlers.iter().all(|all| all.is_empty())
+    }
+}
+
 /// Omits the contents, which would otherwise be repeated in the state of every process.
 impl fmt::Debug for Program {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

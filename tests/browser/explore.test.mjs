@@ -117,7 +117,7 @@ test("a search ends by itself even if its workers are killed, and then shows the
   await find(page);
   await says(page, "Now trying");
   for (const worker of page.workers()) if (worker !== own) worker.evaluate(() => self.close()).catch(() => {});
-  await page.clock.runFor(11_000);
+  await page.clock.runFor(3_600_000);
   await says(page, /A rejected vote resets the election timer.*prepared scenario/);
 });
 

@@ -4,7 +4,8 @@ use bivalent::session::{Session, open};
 use bivalent::wire::fragment::pack;
 use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::wire::{
-    Conclusion, ExplorationStatus, FaultBudget, LossBound, SearchRound, SearchSummary, SearchTarget,
+    Conclusion, ExplorationStatus, FaultBudget, LossBound, RoundResult, SearchRound, SearchSummary,
+    SearchTarget,
 };
 use bivalent::words::Language::English;
 
@@ -139,4 +140,68 @@ fn program_that_waits_too_briefly_is_refuted() {
     for source in [source.clone(), format!("{ON_TIME}{source}")] {
         assert_eq!(search_automatically(&program(&source)).conclusion, Conclusion::Refuted);
     }
+}
+
+#[test]
+fn tick_of_two_phase_commit_needs_a_timeout() {
+    let run = open("#v1/commit?n=3").expect("it opens");
+    assert_eq!(summarize(&run, budget(1, 0)).conclusion, Conclusion::Unproved);
+
+    let summary = summarize(&run, run.early_proof().expect("it is small"));
+    assert_eq!(summary.conclusion, Conclusion::Verified);
+    assert!(summary.text.contains("1 timeout"), "{}", summary.text);
+}
+
+#[test]
+#[ignore = "slow"]
+fn tick_of_raft_says_that_it_covers_no_new_commands() {
+    let run = open("#v1/raft?n=3&commands=0").expect("it opens");
+    let summary = summarize(&run, run.early_proof().expect("it is small"));
+    assert_eq!(summary.conclusion, Conclusion::Verified);
+    assert!(summary.text.contains("no new commands"), "{}", summary.text);
+}
+
+#[test]
+fn result_of_pbft_begins_with_the_runs_that_had_a_byzantine_replica() {
+    let run = open("#v1/pbft").expect("it opens");
+    let scope = run.search_scope(English);
+    let mut portfolio = SearchPortfolio::new(SearchTarget::Violation, None);
+    let exhaustive = RoundResult { excluded: Some(budget(0, 0)), ..RoundResult::default() };
+    let byzantine = Some(FaultBudget { lies: 1, ..budget(1, 1) });
+    let random = RoundResult { sampled: byzantine, samples: 9, ..RoundResult::default() };
+    for (nth, result) in (0..).zip([exhaustive, random]) {
+        portfolio.record_result(nth, RoundResult { scope: scope.clone(), ..result });
+    }
+
+    let text = portfolio.summary(English).text;
+    let start = "Ran 9 random searches with crashes, timeouts and Byzantine faults. Also tried";
+    assert!(text.starts_with(start) && text.contains("4 replicas, 1 client"), "{text}");
+}
+
+#[test]
+fn program_without_handlers_gets_no_tick() {
+    let unchanged = "crashes: assume = 0\nx = 0\n\ndef always_zero(processes):\n    return processes[0].x == 0\n";
+    for source in ["\n", "# A title\n", unchanged] {
+        let summary = search_automatically(&program(source));
+        assert_eq!(summary.conclusion, Conclusion::Unproved, "{source}");
+        assert!(summary.text.contains("no handler"), "{}", summary.text);
+    }
+}
+
+#[test]
+fn tick_names_the_handlers_that_never_ran() {
+    let summary =
+        search_automatically(&program(&format!("{DELIVERY}\ndef on_ack(sender):\n    pass\n")));
+    assert_eq!(summary.conclusion, Conclusion::Verified);
+    assert!(summary.text.contains("never reached `on_ack`"), "{}", summary.text);
+}
+
+#[test]
+fn stuck_consensus_program_says_once_that_nothing_more_happens() {
+    let source = "links: assume = \"reliable\"\ncrashes: assume = 1\nvalues = []\n\n\
+        def on_start():\n    propose(me)\n    send(everyone, \"value\", me)\n\n\
+        def on_value(sender, value):\n    values.append(value)\n\
+        \x20   if len(values) == n:\n        decide(min(values))\n";
+    let text = search_automatically(&program(source)).text.to_lowercase();
+    assert_eq!(text.matches("nothing more happens").count(), 1, "{text}");
 }

@@ -52,6 +52,8 @@ pub struct Goal {
     /// The fewest timeouts in a run in which a second leader replaces the first. Zero if the protocol
     /// never replaces a leader.
     pub leader_change_timeouts: u8,
+    /// True if a timeout can determine the decision.
+    pub decides_on_timeout: bool,
     /// The flag that keeps a slow process from deposing leaders.
     pub calming_flag: Option<&'static str>,
     /// True if separate clients make requests of their own accord.

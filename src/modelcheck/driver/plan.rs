@@ -132,11 +132,13 @@ impl Driver<'_> {
                     || parameter.name == TOLERATED_FAULTS;
             counts_processes && changed.contains(&parameter.name) && !parameter.is_workload
         });
-        let all = self.start().engine().configuration();
-        let clients =
-            all.process_ids().filter(|p| all.state_of(*p).process.is_client()).count() as u32;
         (!depends_on_size)
-            .then(|| FEWEST_SERVERS + u32::from(self.tolerated_faults().lies) + clients)
+            .then(|| FEWEST_SERVERS + u32::from(self.tolerated_faults().lies) + self.client_count())
+    }
+
+    pub(super) fn client_count(&self) -> u32 {
+        let all = self.start().engine().configuration();
+        all.process_ids().filter(|p| all.state_of(*p).process.is_client()).count() as u32
     }
 
     /// Returns a built-in scenario, with the open run's bugs in place of its own.

@@ -68,6 +68,10 @@ const NO_EVENT: Phrase = phrase!(
     "No message or timer was handled. Start earlier, or allow timeouts.",
     "没有处理任何消息或定时器。请从更早的步骤开始，或者允许超时。"
 );
+const NO_HANDLER: Phrase = phrase!(
+    "The program has no handler, so nothing happens. Begin with `def on_start():`.",
+    "程序没有任何处理函数，所以什么也不会发生。可以从 `def on_start():` 写起。"
+);
 
 /// A result, with its reason or condition.
 type Conclusion = (PropertyResult, Option<Phrase>);
@@ -133,6 +137,9 @@ impl Driver<'_> {
     /// Returns the result of an exhaustive search that gave the algorithm nothing to do.
     fn vacuous_conclusion(&self, evidence: Evidence) -> Option<Conclusion> {
         let Evidence::Exhausted(search, presses) = evidence else { return None };
+        if self.program().is_some_and(own::has_no_handler) {
+            return Some((NotChecked, Some(NO_HANDLER)));
+        }
         let makes_requests = presses > 0 && !self.buttons().is_empty();
         if !makes_requests && self.awaits_first_request() {
             return Some((NotProved, Some(NO_REQUEST)));
@@ -307,6 +314,7 @@ impl Driver<'_> {
             _ => None,
         };
         let mut table = self.table_of(evidence, column, found, language);
+        table.unreached = self.unreached_handlers(&search.current().reached_handlers());
         let requests = match self.buttons() {
             [] => phrase!("further requests", "新的请求"),
             _ => phrase!("a second button press at a process", "在同一进程上第二次按下按钮"),

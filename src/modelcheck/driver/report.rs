@@ -12,7 +12,7 @@ use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::{Action, Event, FailureModel, Process, Recovery};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_session::{Link, OpenRun, describe};
-use bivalent_wire::property::is_assumption;
+use bivalent_wire::property::{TERMINATION, is_assumption};
 use bivalent_wire::search::schedule::{
     describe_omitted_runs, describe_unchecked_properties, describe_unreached_handlers,
 };
@@ -306,12 +306,22 @@ impl Driver<'_> {
                 .collect::<Vec<_>>()
                 .join(language.gap()),
             // The verdict of a program's property names the values that keep it from holding.
-            _ => reasons
-                .filter(|(_, it)| self.program().is_some() && it.status == VerdictStatus::Pending)
-                .map(|(_, verdict)| verdict.why)
-                .chain(self.describe_ending(counterexample, language))
-                .collect::<Vec<_>>()
-                .join(language.gap()),
+            _ => {
+                let mut sentences: Vec<_> = reasons
+                    .filter(|(_, it)| {
+                        self.program().is_some() && it.status == VerdictStatus::Pending
+                    })
+                    .map(|(_, verdict)| verdict.why)
+                    .collect();
+                // That of termination already says that nothing more happens.
+                let is_end_told = !sentences.is_empty()
+                    && counterexample.property.0 == TERMINATION
+                    && matches!(counterexample.kind, CounterexampleKind::Stuck);
+                if !is_end_told {
+                    sentences.extend(self.describe_ending(counterexample, language));
+                }
+                sentences.join(language.gap())
+            }
         };
         let demonstration_steps = counterexample.demonstration_steps() as u32;
         let faults = replayed

@@ -103,6 +103,8 @@ impl Driver<'_> {
             has_rounds: self.system_model().rounds > 0,
             has_liveness_assumptions: self.has_liveness_assumptions(),
             processes: self.run.scenario().processes,
+            clients: self.client_count(),
+            omits_commands: !is_program && self.goal().purpose.is_service(),
             tolerated: self.tolerated_faults(),
             has_cuts: !self.start().engine().network().cuts.is_empty(),
             leader_change_timeouts: self.leader_change_timeouts(),

@@ -24,13 +24,14 @@ pub struct SearchRequest {
     pub limits: Option<FaultBudget>,
     /// The programming task that sets the bounds, if one is open.
     pub task: Option<TaskSearch>,
-    /// The time after which the search stops. That of a task is limited by its rounds instead.
+    /// The time after which the search stops, once its essential rounds have ended. That of a task is
+    /// limited by its rounds instead.
     pub seconds: u32,
 }
 
 #[derive(Clone, PartialEq)]
 pub enum SearchStatus {
-    /// The search has used this share of its time.
+    /// The search has done this share of its work.
     Running {
         percent: u32,
     },

@@ -380,7 +380,7 @@ impl ProtocolText for TwoPhaseCommit {
     }
 
     fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Decision)
+        Goal { decides_on_timeout: true, ..Goal::new(Purpose::Decision) }
     }
 
     fn goal_text(&self) -> &'static dyn GoalText {

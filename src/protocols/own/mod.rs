@@ -242,6 +242,11 @@ pub fn event_handlers(code: &str) -> Vec<(u32, String)> {
     all.filter(|it| !it.is_called).map(|it| (it.at.line, format!("on_{}", it.name))).collect()
 }
 
+/// True if the program compiles, and has no handler of any kind.
+pub fn has_no_handler(code: &str) -> bool {
+    load_program(code).program.as_ref().is_ok_and(|program| program.has_no_handler())
+}
+
 /// True if the program handles messages, timers or inputs, and no such handler starts at one of the
 /// `reached` lines.
 pub fn misses_all_handlers(code: &str, reached: &BTreeSet<u32>) -> bool {

@@ -100,6 +100,12 @@ pub struct SearchScope {
     /// The number of processes.
     #[serde(default)]
     pub processes: u32,
+    /// The number of those processes that are clients of the others.
+    #[serde(default)]
+    pub clients: u32,
+    /// True if the protocol serves commands or requests, of which exhaustive searches submit no new ones.
+    #[serde(default)]
+    pub omits_commands: bool,
     /// The faults that the protocol exists to tolerate. A search without them verifies nothing.
     #[serde(default)]
     pub tolerated: FaultBudget,

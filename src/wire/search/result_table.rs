@@ -122,6 +122,9 @@ pub struct ResultTable {
     pub faults: Vec<FaultRow>,
     /// What the simulator can do and these searches leave out, as noun phrases.
     pub omissions: Vec<String>,
+    /// The handlers of a user's program that no search has run.
+    #[serde(default)]
+    pub unreached: Vec<String>,
 }
 
 impl ResultTable {
@@ -185,7 +188,7 @@ impl ResultTable {
             (faults, scope.omissions.clone())
         };
         let (searches, budgets) = searches.iter().copied().unzip();
-        Self { properties, searches, budgets, faults, omissions }
+        Self { properties, searches, budgets, faults, omissions, unreached: Vec::new() }
     }
 
     /// Enters the results of simulated runs, and a counterexample.

@@ -160,6 +160,17 @@ impl SearchSeries {
         (0..self.searches.len()).all(|system| !self.is_open(system))
     }
 
+    /// Returns the share of the [essential rounds](SearchPortfolio::essential_rounds) that have ended,
+    /// in percent. A counterexample makes them needless.
+    pub fn essential_percent(&self) -> u32 {
+        let search = &self.searches[0];
+        let (done, essential) = (search.progress().0, search.essential_rounds());
+        if done >= essential || self.best_finding().is_some() {
+            return 100;
+        }
+        100 * done / essential
+    }
+
     pub fn visited_state_count(&self) -> u64 {
         self.searches.iter().map(SearchPortfolio::visited_state_count).sum()
     }
@@ -208,7 +219,7 @@ impl SearchSeries {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::SearchTarget;
+    use crate::{SearchScope, SearchTarget};
 
     fn series() -> SearchSeries {
         let systems = [SystemKind::Smallest, SystemKind::Own]
@@ -249,6 +260,26 @@ mod tests {
         assert_eq!(turns(HEAD_START_ROUNDS), [0; HEAD_START_ROUNDS as usize]);
         assert_eq!(turns(HEAD_START_ROUNDS), [1; HEAD_START_ROUNDS as usize]);
         assert_eq!(turns(4), [0, 1, 0, 1]);
+    }
+
+    #[test]
+    fn essential_rounds_end_with_the_tolerated_fault() {
+        let crash = FaultBudget { crashes: 1, ..FaultBudget::default() };
+        let scope = SearchScope { tolerated: crash, ..SearchScope::default() };
+        let portfolio = SearchPortfolio::new(SearchTarget::Violation, None).with_simulated_rounds();
+
+        for (proof, most) in [(Some(crash), 1_000_000), (None, 20_000)] {
+            let systems = vec![SearchSystem { proof, ..SearchSystem::default() }];
+            let plan = SearchPlan { systems, ..SearchPlan::default() };
+            let mut series = SearchSeries::new(plan, &portfolio);
+            let mut last = None;
+            while series.essential_percent() < 100 {
+                let job = series.assign().expect("a round is left");
+                series.record(job, RoundResult { scope: scope.clone(), ..RoundResult::default() });
+                last = Some(job.round);
+            }
+            assert_eq!(last, Some(SearchRound::Exhaustive { faults: crash, most }));
+        }
     }
 
     #[test]

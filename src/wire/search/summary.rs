@@ -1,6 +1,6 @@
 //! The result of a search in two lines: its outcome, and then its cause or its reach.
 
-use super::schedule::UNLIMITED;
+use super::schedule::{UNLIMITED, describe_unreached_handlers};
 use crate::property::{AGREEMENT, NO_ERRORS, as_noun};
 use crate::words::{Language, Phrase, first_sentence, group_digits, join_sentences, list, one_of};
 use crate::{
@@ -11,6 +11,8 @@ use crate::{
 const NO_PROOF: Phrase =
     phrase!("No counterexample found, but no proof.", "没有找到反例，但这不是证明。");
 const CUTS_STAY: Phrase = phrase!("The cut links stayed cut.", "被切断的链路始终没有恢复。");
+const NO_COMMANDS: Phrase =
+    phrase!("This covers no new commands or requests.", "其中不包括新的命令或请求。");
 const HAS_BUG: Phrase = phrase!(
     "The injected bug may need larger bounds.",
     "注入的缺陷可能需要更大的搜索范围才会显现。"
@@ -98,13 +100,17 @@ impl SearchSummary {
             |row: &&PropertyRow| simulated.is_some_and(|runs| runs.properties.contains(&row.name));
         let rows: Vec<_> = table.asked_properties().filter(|row| !is_simulated(row)).collect();
         let reach = Reach { table, scope, language };
-        reach.verified(&rows).unwrap_or_else(|| {
+        let summary = reach.verified(&rows).unwrap_or_else(|| {
             let reason = match obstacle(&rows) {
                 Some(row) => explain(row, language),
                 None => reach.shortcoming().map_or("", |it| it.say(language)).to_owned(),
             };
             Self::unproved(join_sentences(&[&reach.describe(samples), &reason], language), language)
-        })
+        });
+
+        // A handler that never runs often means a misspelled message, which no property notices.
+        let unreached = describe_unreached_handlers(&table.unreached, language);
+        Self { text: join_sentences(&[&summary.text, &unreached], language), ..summary }
     }
 }
 
@@ -242,6 +248,8 @@ impl Reach<'_> {
             titles => say!(language, "The search does not check {titles}.", "搜索不检查{titles}。"),
         };
         let cuts = if self.scope.has_cuts { CUTS_STAY.say(language) } else { "" };
+        let commands = if self.scope.omits_commands { NO_COMMANDS.say(language) } else { "" };
+        let sentences: [&str; 5] = [&tried, commands, &self.scope.assumptions, cuts, &unchecked];
         Some(SearchSummary {
             conclusion: Conclusion::Verified,
             headline: say!(
@@ -249,7 +257,7 @@ impl Reach<'_> {
                 "No run within the bounds breaks {proved}.",
                 "搜索范围内的运行都不违反{proved}。"
             ),
-            text: join_sentences(&[&tried, &self.scope.assumptions, cuts, &unchecked], language),
+            text: join_sentences(&sentences, language),
         })
     }
 
@@ -259,7 +267,19 @@ impl Reach<'_> {
             self.budget(Coverage::Exhaustive).map(|budget| self.describe_exhaustive(budget));
         let random =
             self.budget(Coverage::Random).map(|budget| self.describe_random(budget, samples));
+
+        // Samples with a Byzantine process say more about such a protocol than all runs without one.
+        let has_lies =
+            |coverage| self.budget(coverage).is_some_and(|it| (1..UNLIMITED).contains(&it.lies));
+        let leads_with_random = has_lies(Coverage::Random) && !has_lies(Coverage::Exhaustive);
         match (exhaustive, random) {
+            (Some(orders), Some(random)) if leads_with_random => {
+                say!(
+                    language,
+                    "Ran {random}. Also tried {orders}.",
+                    "已进行{random}，另外尝试了{orders}。"
+                )
+            }
             (Some(orders), Some(random)) => {
                 say!(
                     language,
@@ -281,9 +301,17 @@ impl Reach<'_> {
     /// Describes an exhaustive search as a noun phrase, with the important faults that it lacks.
     fn describe_exhaustive(&self, budget: FaultBudget) -> String {
         let (scope, language) = (self.scope, self.language);
-        let processes = match scope.processes {
-            1 => say!(language, "1 process", "1 个进程"),
-            count => say!(language, "{count} processes", "{count} 个进程"),
+        let processes = match (scope.processes - scope.clients, scope.clients) {
+            (1, 0) => say!(language, "1 process", "1 个进程"),
+            (count, 0) => say!(language, "{count} processes", "{count} 个进程"),
+            (count, 1) => {
+                say!(language, "{count} replicas, 1 client", "{count} 个副本、1 个客户端")
+            }
+            (count, clients) => say!(
+                language,
+                "{count} replicas, {clients} clients",
+                "{count} 个副本、{clients} 个客户端"
+            ),
         };
         let losses = (scope.loss == LossBound::Any)
             .then(|| say!(language, "any lost messages", "任意丢失消息"));

@@ -29,6 +29,10 @@ const TICK_MS: u32 = 250;
 /// then.
 const MAX_SILENCE_MS: u32 = 45_000;
 
+/// The ratio of the time that an essential round may take to that of all rounds before it. On a slow
+/// device, that is more than [`MAX_SILENCE_MS`].
+const ESSENTIAL_ROUND_RATIO: u32 = 20;
+
 const NO_ANSWER: Phrase = phrase!(
     "It no longer responds, perhaps for lack of memory. Close other tabs and try again.",
     "搜索没有响应，可能是内存不足。请关闭其他标签页后重试。"
@@ -143,10 +147,6 @@ impl Pool {
         self.report(status);
     }
 
-    fn fail(&mut self, why: Phrase) {
-        self.end(SearchStatus::Failed(why.say(self.session.state().language).to_owned()));
-    }
-
     fn own_system(&self) -> SearchSystem {
         SearchSystem {
             link: self.request.view.link.clone(),
@@ -159,7 +159,8 @@ impl Pool {
         self.workers = workers;
         self.report(SearchStatus::Running { percent: 0 });
         if self.workers.is_empty() {
-            self.fail(WORKER_NOT_LOADED);
+            let why = WORKER_NOT_LOADED.say(self.session.state().language);
+            self.end(SearchStatus::Failed(why.to_owned()));
         } else if let Some(series) = &mut self.series {
             series.abandon_running_jobs();
             self.assign_jobs();
@@ -200,20 +201,35 @@ impl Pool {
     }
 
     fn tick(&mut self) {
-        self.silent_ms += TICK_MS;
-        if self.silent_ms > MAX_SILENCE_MS {
-            return self.fail(NO_ANSWER);
+        if self.silent_ms > self.max_silence_ms() {
+            let why = NO_ANSWER.say(self.session.state().language).to_owned();
+            return self.show_prepared_or(SearchStatus::Failed(why));
         }
+        self.silent_ms += TICK_MS;
         let Some(series) = &self.series else { return };
         self.elapsed_ms += TICK_MS;
-        let (used, limit) = match self.request.task {
-            Some(_) => series.reported().1.progress(),
-            None => (self.elapsed_ms, 1000 * self.request.seconds),
+
+        let percent = if self.request.task.is_some() {
+            let (done, rounds) = series.reported().1.progress();
+            100 * done / rounds
+        } else {
+            // Time alone never ends the search, so that a slow device gives the same verdict.
+            let of_time = self.elapsed_ms / (10 * self.request.seconds);
+            of_time.min(series.essential_percent())
         };
         match self.phase {
-            Phase::Searching if used >= limit => self.conclude(),
-            _ => self.report(SearchStatus::Running { percent: (100 * used / limit).min(100) }),
+            Phase::Searching if percent >= 100 => self.conclude(),
+            _ => self.report(SearchStatus::Running { percent: percent.min(100) }),
         }
+    }
+
+    fn max_silence_ms(&self) -> u32 {
+        let is_essential = self.series.as_ref().is_some_and(|it| it.essential_percent() < 100);
+        if !is_essential {
+            return MAX_SILENCE_MS;
+        }
+        let earlier_rounds_ms = self.elapsed_ms.saturating_sub(self.silent_ms);
+        MAX_SILENCE_MS.max(ESSENTIAL_ROUND_RATIO * earlier_rounds_ms)
     }
 
     fn receive(&mut self, worker: usize, answer: Answer) {

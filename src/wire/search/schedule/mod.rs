@@ -29,7 +29,7 @@ use std::cmp::Ordering;
 use std::collections::BTreeSet;
 use tuning::{
     DEFAULT_FAULT_BUDGET, EARLY_PROOF_ROUND, EARLY_PROOF_STATES, EXHAUSTIVE_SEARCH_LIMITS,
-    EXHAUSTIVE_STATES_PER_RANDOM_BATCH, MAX_SEARCHES, MAX_SHORT_TRACE_STEPS,
+    EXHAUSTIVE_STATES_PER_RANDOM_BATCH, HEAD_START_ROUNDS, MAX_SEARCHES, MAX_SHORT_TRACE_STEPS,
     RANDOM_BATCH_WORK_BUDGET, SEARCHES_AFTER_NONTERMINATION, SEARCHES_FOR_SHORTER_TRACE,
 };
 
@@ -282,6 +282,23 @@ impl SearchPortfolio {
     /// Returns the number of bounded searches done or skipped, and their maximum number.
     pub fn progress(&self) -> (u32, u32) {
         (self.running.first().copied().unwrap_or(self.next), self.last_round + 1)
+    }
+
+    /// Returns the number of rounds up to the first that includes the faults which the protocol
+    /// exists to tolerate, or 0 if the bounds exclude them. An earlier result cannot be a tick.
+    pub fn essential_rounds(&self) -> u32 {
+        let is_essential = |nth: &u32| {
+            let SearchRound::Exhaustive { faults, most } = self.scheduled_round(*nth) else {
+                return false;
+            };
+            match self.early_proof {
+                // Smaller rounds with the same faults rarely visit all states.
+                Some(proof) => faults == proof && most == EARLY_PROOF_STATES,
+                None => self.scope.tolerated.is_within(self.usable(faults)),
+            }
+        };
+        let mut early_rounds = 0..HEAD_START_ROUNDS.min(self.last_round + 1);
+        early_rounds.find(is_essential).map_or(0, |nth| nth + 1)
     }
 
     /// Returns the number of the next bounded search to assign.

@@ -286,15 +286,20 @@ impl SearchPortfolio {
         }
     }
 
+    /// Returns the handlers of a user's program that no round has run.
+    pub(super) fn unreached_handlers(&self) -> &[String] {
+        // The first round has no faults, and so says nothing about the handlers of timeouts.
+        let has_only_begun = !self.is_over() && self.samples == 0;
+        if has_only_begun { &[] } else { self.unreached.as_deref().unwrap_or_default() }
+    }
+
     fn notes(&self, language: Language) -> String {
         let cannot_lie = self.verified.iter().chain(&self.sampled).any(|it| it.lies == UNLIMITED);
-        let is_ending = self.is_over() || self.samples > 0;
-        let handlers = self.unreached.as_deref().filter(|_| is_ending).unwrap_or_default();
         let sentences: [&str; 4] = [
             when(self.scope.has_buttons && self.samples > 0, PRESSED, language),
             &describe_omitted_runs(&self.scope, language),
             when(self.wants_byzantine && cannot_lie, NO_BYZANTINE_PROCESS_WARNING, language),
-            &describe_unreached_handlers(handlers, language),
+            &describe_unreached_handlers(self.unreached_handlers(), language),
         ];
         join_sentences(&sentences, language)
     }

@@ -45,6 +45,7 @@ impl SearchPortfolio {
         let searches: Vec<_> = exhaustive.chain(random).collect();
         let rows = self.merged_rows(language);
         let mut table = ResultTable::new(&self.scope, rows, &searches, language);
+        table.unreached = self.unreached_handlers().to_vec();
         if self.omits_requests {
             table.omissions.push(say!(
                 language,
