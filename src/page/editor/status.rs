@@ -15,7 +15,10 @@ use yew::prelude::*;
 
 const LOADING: Phrase = phrase!("Loading the checker…", "正在加载模型检测器…");
 const UNAVAILABLE: Phrase = phrase!("Could not load the checker.", "无法加载模型检测器。");
-const STILL_SAVED: Phrase = phrase!("What you type is still saved.", "你输入的内容仍会保存。");
+const STILL_SAVED: Phrase = phrase!(
+    "Check your connection and retry. If it still fails, reload the page: your text is saved.",
+    "请检查网络连接后重试。如果仍然失败，请重新加载页面，你的文本已经保存。"
+);
 const SEARCHING: Phrase = phrase!("Searching…", "正在搜索…");
 const JUDGING: Phrase = phrase!("Checking the fixes…", "正在检查修复方案…");
 const STOPPED: Phrase = phrase!("Stopped, without a result.", "已停止，没有得出结果。");
