@@ -260,7 +260,7 @@ fn pbft_replica_that_missed_everything_catches_up_at_the_next_request() {
 fn run_that_never_terminates_names_its_own_reason() {
     for (link, reason, cites_flp) in [
         ("commit?n=3", "may have logged either outcome", false),
-        ("paxos?n=3&proposers=0", "no value", false),
+        ("paxos?n=3&proposers=0", "needs a proposal", false),
         ("paxos?n=1", "attempt", false),
         ("paxos?n=3", "receives accept", true),
         (
