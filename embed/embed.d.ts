@@ -2645,6 +2645,8 @@ export interface ResultTable {
   faults: Array<FaultRow>;
   /** What the simulator can do and these searches leave out, as noun phrases. */
   omissions: Array<string>;
+  /** The handlers of a user's program that no search has run. */
+  unreached: Array<string>;
 }
 
 /** The class of a role, which determines the shape of a process. */
@@ -2822,6 +2824,10 @@ export interface Scope {
   needs_requests: boolean;
   /** The number of processes. */
   processes: number;
+  /** The number of those processes that are clients of the others. */
+  clients: number;
+  /** True if the protocol serves commands or requests, of which exhaustive searches submit no new ones. */
+  omits_commands: boolean;
   /** The faults that the protocol exists to tolerate. A search without them verifies nothing. */
   tolerated: Faults;
   /** True if a link is cut at the start. No search heals it. */
