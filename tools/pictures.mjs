@@ -11,6 +11,7 @@ import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync } f
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { inWorkbench } from "../tests/browser/support.mjs";
 import { launch } from "./chromium.mjs";
 import { SCREENS, reach } from "./screens.mjs";
 import { serve } from "./serve.mjs";
@@ -62,9 +63,8 @@ async function photograph(browser, url, screen) {
         serviceWorkers: "block",
       });
       const page = await context.newPage();
-      if (!screen.simple) await page.addInitScript(() => localStorage.setItem("bivalent.screen", "workbench"));
       await screen.before?.(page);
-      await page.goto(url + screen.link);
+      await page.goto(url + (screen.simple ? screen.link : inWorkbench(screen.link)));
       await reach(page, screen);
       for (const theme of THEMES) {
         await page.emulateMedia({ colorScheme: theme });

@@ -45,15 +45,14 @@ const view = (name) => async (page) => {
 const diagram = view(/^(Diagram|时空图)$/);
 const network = view(/^(Network|网络)$/);
 const inspector = view(/^(Inspector|详情)$/);
-/** The settings. A phone has them in the header's menu. */
+/** The settings, in the header's menu. */
 const settings = async (page) => {
-  const more = page.locator(".top-tools > .popover-anchor > button");
-  if (await more.isVisible()) await more.click();
+  await page.locator(".top-more").click();
   await page.locator(".top-tools").getByRole("button", { name: /^(Settings|设置)$/ }).click();
 };
 /** Opens the side panel, which on a phone is a sheet. */
 const expand = async (page) => {
-  if (await page.locator(".side-sheet").isHidden()) await page.locator(".side .tab").first().click();
+  if (await page.locator(".side-sheet").isHidden()) await page.locator(".side-opener").click();
 };
 const action = (nth) => click(`.actions .action >> nth=${nth}`);
 /** A part of the share sheet. */
@@ -72,7 +71,7 @@ export const SCREENS = [
   { name: "attempts", link: "#v1/attempts?at=8" },
   { name: "pbft", link: PBFT },
   { name: "raft", link: "#v1/raft?at=40" },
-  { name: "side-by-side", link: "#v1/raft?name=figure-8", steps: [expand, click(".named-actions .text-link"), see(".telling >> nth=1")] },
+  { name: "side-by-side", link: "#v1/raft?name=figure-8", steps: [expand, click(".comparison-link"), see(".telling >> nth=1")] },
   { name: "multi-paxos", link: "#v1/multi-paxos?at=40" },
   { name: "mutex", link: "#v1/mutex?n=3&at=30" },
   { name: "physical-clocks", link: "#v1/physical-clocks?at=30" },
@@ -208,7 +207,7 @@ export const SCREENS = [
   { name: "simple-paxos", link: "?algorithm=paxos", simple: true, steps: [see(".screen-actions")] },
   { name: "simple-reason", link: RUN, simple: true, steps: [click(".lane-head"), see(".explanation")] },
   { name: "simple-blocked", link: "?algorithm=commit", simple: true, steps: [click(".screen-actions .move"), see(".sentence.is-missed")] },
-  { name: "simple-menu", link: "?algorithm=raft", simple: true, steps: [click(".screen-top .popover-anchor > button"), see(".screen-menu button")] },
+  { name: "simple-menu", link: "?algorithm=raft", simple: true, steps: [click(".top-more"), see(".top-menu")] },
   { name: "simple-puzzle", link: "", simple: true,
     steps: [see(".steps [aria-current]"), click('[data-message="0-2"] .body-of'), see(".sentence.is-solved")] },
 ];

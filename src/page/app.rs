@@ -12,13 +12,13 @@ use crate::session::{SessionHandle, import};
 use crate::shell::dialogs::ActiveDialog;
 use crate::shell::document::document;
 use crate::shell::engine_error::EngineFailureAlert;
-use crate::shell::header::{Header, Location};
+use crate::shell::header::{Header, HeaderProps, heading, use_tab_title};
 use crate::shell::keyboard;
 use crate::shell::preferences::{apply_preferences, preferred_language, preferred_theme};
 use crate::shell::side_panel::SidePanel;
 use crate::shell::toast::render_error_toast;
 use crate::shell::update::UpdateBanner;
-use crate::state::{LayoutAction, LayoutState, PageState, SideTab};
+use crate::state::{LayoutAction, LayoutState, PageState, Screen};
 use wasm_bindgen::{JsCast, closure::Closure};
 use yew::prelude::*;
 
@@ -61,8 +61,8 @@ pub fn App() -> Html {
             search_with(session, SearchOptions { step: Some(0), ..SearchOptions::default() });
         }
     });
-    let has_left_home =
-        state.editor.is_shown || state.has_open_document() && !state.navigation.is_home;
+    let is_editor = state.screen == Screen::Editor;
+    let has_left_home = is_editor || state.has_open_document() && state.screen != Screen::Home;
     use_effect_with(has_left_home, |has_left_home| {
         if *has_left_home {
             browser::dispatch_window_event(LEFT_HOME_EVENT);
@@ -77,15 +77,18 @@ pub fn App() -> Html {
     use_effect_with((page.session.clone(), has_cover), |(session, is)| {
         session.set_dialog_open(*is)
     });
-    let is_simple = state.is_simple();
-    let place =
-        (is_simple, state.layout.side_tab, state.layout.is_side_expanded, state.navigation.is_home);
-    use_effect_with((page.session.clone(), place), |(session, _)| session.write_tab_address());
-    if state.editor.is_shown {
+    let heading = heading(&state);
+    // The editor, a story and the first paint set titles of their own.
+    let has_own_title = is_editor || state.is_story() || !state.has_open_document();
+    let title = heading.as_ref().map_or("Bivalent".to_owned(), |it| format!("{it} · Bivalent"));
+    use_tab_title((!has_own_title).then_some(title));
+
+    if is_editor {
         return html! {
             <ContextProvider<PageContext> key="editor" context={page}>
-                <EditorScreen editor={state.editor.clone()} theme={state.theme} />
-                { render_error_toast(&state) }
+                <EditorScreen editor={state.editor.clone()} theme={state.theme} header={HeaderProps::of(&state)} />
+                <>{ state.layout.dialog.is_none().then(|| render_error_toast(&state)) }</>
+                <ActiveDialog state={(*state).clone()} />
             </ContextProvider<PageContext>>
         };
     }
@@ -93,17 +96,13 @@ pub fn App() -> Html {
         return Html::from_html_unchecked(browser::placeholder_html().trim().to_owned().into());
     }
     let session = page.session.clone();
+    let is_simple = state.is_simple();
     let content = if is_simple { screen::content(&state) } else { document(&page, &state) };
     let recording = state.figure.recording.as_ref().map(|it| recording_bar(&page, it));
     let light = move |_: MouseEvent| session.dispatch(LayoutAction::Blackout(false));
     html! {
         <ContextProvider<PageContext> context={page}>
-            if is_simple {
-                { screen::header(&state) }
-            } else {
-                <Header theme={state.theme} location={Location::of(&state)}
-                    has_simple_view={state.fits_simple_screen() || state.course.suspended_lesson.is_some()} />
-            }
+            if !state.layout.is_presenting() { <Header ..HeaderProps::of(&state) /> }
             { recording }
             <UpdateBanner />
             <TermDefinition />
@@ -111,6 +110,7 @@ pub fn App() -> Html {
                 { content }
             } else {
                 <main class="frame">
+                    <h1 class="hidden" tabindex="-1">{ heading.unwrap_or_else(|| "Bivalent".to_owned()) }</h1>
                     <>{ side(&state) }</>
                     <>{ content }</>
                 </main>
@@ -130,13 +130,13 @@ pub fn App() -> Html {
     }
 }
 
-/// Renders the side panel. A trace needs the room, unless another tab is open.
+/// Renders the side panel. A trace needs the room, unless it has a question.
 fn side(state: &PageState) -> Html {
-    let is_free = state.layout.side_tab == SideTab::Play && state.reading_tab().is_none();
-    match is_free && state.run_view().is_some_and(|view| view.trace.is_some()) {
-        true => html! { <div class="no-side" hidden=true /> },
-        false => html! { <SidePanel state={state.clone()} /> },
+    let is_trace = state.run_view().is_some_and(|view| view.trace.is_some());
+    if is_trace && !state.is_reading() {
+        return html! { <div class="no-side" hidden=true /> };
     }
+    html! { <SidePanel state={state.clone()} /> }
 }
 
 fn link(state: &PageState) -> AttrValue {

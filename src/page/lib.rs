@@ -25,7 +25,7 @@
 //! | `share` | links, embed snippets, exported files |
 //! | `course` | lessons, questions, exercises, worksheets |
 //! | `overlay` | the views of an overlay network |
-//! | `shell` | the workbench's header and layout; dialogs, keyboard shortcuts |
+//! | `shell` | the header; the workbench's layout; dialogs, keyboard shortcuts |
 //! | `screen` | the simple screen and its card: first screens, the home page, stories |
 //! | `editor` | the editor: a text beside its figure |
 //! | `app` | the root component of the page |

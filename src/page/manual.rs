@@ -46,7 +46,7 @@ impl ManualPage {
         })
     }
 
-    fn path(self, language: Language) -> &'static str {
+    pub fn path(self, language: Language) -> &'static str {
         let is_chinese = language == Language::Chinese;
         match self {
             Self::Contents if is_chinese => "manual/zh-Hans/index.html",

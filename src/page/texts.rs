@@ -31,6 +31,12 @@ pub fn parse_language_tag(name: &str) -> Option<Language> {
 }
 
 pub const LESSONS_LABEL: Phrase = phrase!("Lessons", "课程");
+pub const ALGORITHMS_LABEL: Phrase = phrase!("Algorithms", "算法");
+pub const EDITOR_LABEL: Phrase = phrase!("Editor", "编辑器");
+pub const MANUAL_LABEL: Phrase = phrase!("Manual", "手册");
+pub const PRESENT_LABEL: Phrase = phrase!("Present", "演示");
+pub const WORKBENCH_LABEL: Phrase = phrase!("Workbench", "工作台");
+pub const OPEN_FILE_LABEL: Phrase = phrase!("Open a file", "打开文件");
 pub const CASES_LABEL: Phrase = phrase!("Cases", "案例");
 pub const EXERCISES_LABEL: Phrase = phrase!("Exercises", "练习");
 pub const SETTINGS_LABEL: Phrase = phrase!("Settings", "设置");

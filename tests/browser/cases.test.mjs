@@ -87,7 +87,7 @@ test("the search finds a case by one of its terms", async (t) => {
   const { open } = await chromium(t);
   const page = await open("", { simple: true });
   await ready(page);
-  await page.getByRole("button", { name: "Search" }).click();
+  await page.getByRole("button", { name: "Algorithms", exact: true }).click();
   await page.getByRole("searchbox").fill("idempotent");
   await page.locator(".results").getByRole("link", { name: /^Retry/ }).click();
   await player(page).getByRole("slider").waitFor();

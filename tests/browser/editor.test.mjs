@@ -9,7 +9,7 @@ import { FIRST_EXAMPLE, append, editorText, paste, says, type } from "./editor.m
 import { opened, phone, runView } from "./story.mjs";
 import { chromium, slowly, until } from "./support.mjs";
 
-const MAX_CONTROLS = 20;
+const MAX_CONTROLS = 23;
 const DIAGRAM = "sequenceDiagram\n  App->>Primary: write\n  App->>Primary: read\n";
 
 const press = (page, name) => page.getByRole("button", { name, exact: typeof name === "string" }).click();
@@ -151,7 +151,7 @@ test("no text is lost by an error, a reload, a paste, an example, a file or a se
   await page.locator(".cm-content").press("ControlOrMeta+z");
   await append(page, "# case");
 
-  await page.locator(".editor-top .crumb").click();
+  await page.locator(".editor-drafts").click();
   await page.getByLabel("Open a file").setInputFiles({ name: "a.py", mimeType: "text/x-python", buffer: Buffer.from("\ufeff# File\r\nx = 1\r\n", "utf16le") });
   await has(page, "# File\nx = 1\n");
   await append(page, "# both");
@@ -164,7 +164,7 @@ test("no text is lost by an error, a reload, a paste, an example, a file or a se
   const stored = await drafts(page);
   for (const end of ["def (", DIAGRAM, "# case", "# both second", "# both first"]) assert.ok(stored.some((text) => text.endsWith(end)), end);
 
-  await page.locator(".editor-top .crumb").click();
+  await page.locator(".editor-drafts").click();
   await press(page, /^The last seat/);
   await has(page, "def (");
 });
@@ -222,7 +222,7 @@ test("programs, traces and figures that earlier versions stored are among the dr
       sessionStorage["bivalent.kept"] ??= "#v1/paxos?n=3&at=4&fig-title=Old%20figure\u001ftree";
     });
   const { page } = await editor(t, { fresh: true, before });
-  await page.locator(".editor-top .crumb").click();
+  await page.locator(".editor-drafts").click();
   for (const name of [/^Old program/, /^Old trace/]) await page.locator(".editor-menu").getByRole("button", { name }).waitFor();
   await page.locator(".editor-menu").getByRole("button", { name: /^Old figure/ }).click();
   await page.locator(".figure-preview").getByRole("heading", { name: "Old figure" }).waitFor();

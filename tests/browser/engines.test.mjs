@@ -143,11 +143,11 @@ test("a first visitor goes to Raft, Chord, an exercise and through the PBFT less
   await isOpen(page, "chord");
   assert.deepEqual(await engines(page), ["paxos", "raft", "chord"]);
 
-  await openList(page, "All exercises");
+  await openList(page, "Exercises");
   await page.locator("dialog").getByRole("button", { name: /One late message/ }).first().click();
   await page.locator(".question").first().waitFor();
 
-  await openList(page, "All lessons");
+  await openList(page, "Lessons");
   await page.locator("dialog").getByText("PBFT").first().click();
   const title = page.locator(".lesson-beat h1");
   const parts = readFileSync(new URL("../../www/lessons/liars/en.md", import.meta.url), "utf8").match(/(?<=^## ).*(?= \{#)/gm);

@@ -38,7 +38,7 @@ test("how a process may fail is chosen in its menu, and what is forbidden then s
 test("which protocol survives what is tried, and its runs stand side by side", async (t) => {
   const { open } = await chromium(t);
   const page = await open("", { reducedMotion: "reduce" });
-  await page.getByRole("button", { name: "Lessons" }).click();
+  await page.locator("#app > .top").getByRole("link", { name: "Lessons" }).click();
   await page.getByRole("button", { name: "Which protocol tolerates which fault?" }).click();
   const table = page.locator(".failures");
   await until(async () => (await table.locator("tbody tr").count()) === 8, "eight ways to fail");

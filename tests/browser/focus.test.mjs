@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { showView } from "./frame.mjs";
+import { headerTab } from "./navigation.mjs";
 import { chromium, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce", panels: "" };
@@ -87,17 +88,20 @@ test("a few keys lead from the home page to a search, and no action loses the fo
   await page.locator(".top .skip").press("Enter");
   await hasFocus(page, ".tiles a");
   await page.locator('[data-algorithm="raft"]').press("Enter");
+  await headerTab(page, "Workbench").press("Enter");
   await page.getByRole("button", { name: "Skip to the actions" }).press("Enter");
   await hasFocus(page, ".actions button");
-  await page.getByRole("button", { name: "Inject a bug" }).press("Enter");
-  await hasFocus(page, ".bug-actions button");
+  await headerTab(page, "Bugs").press("Enter");
+  await hasFocus(page, ".bug-list input");
+  for (const key of ["Tab", "Tab"]) await page.keyboard.press(key);
+  await hasFocus(page, '[aria-label^="Inject"]');
   await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: /^Search for a violation/ }).waitFor();
-  await page.keyboard.press("Tab");
-  await hasFocus(page, '[aria-label^="Search for a violation"]');
+  await page.locator(".actions .broken-rule").waitFor();
+  await hasFocus(page, ".top-tab");
   await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: /^Search for a violation/ }).press("Enter");
   await page.locator(".bug-list").waitFor({ state: "detached" });
-  await hasFocus(page, ".side, .side *");
+  await hasFocus(page, ".top-tab");
 
   const lesson = await open("?lesson=clocks", still);
   await lesson.locator(".answer").first().press("Enter");

@@ -14,12 +14,12 @@ export async function showView(page, name) {
   await page.locator(".popover").getByRole("button", { name, exact: true }).click();
 }
 
-/** Clicks a tool of the header, such as "Settings". A phone has most of them in a menu. */
+/** Clicks a tool of the header, such as "Settings". Most of them are in its menu. */
 export async function useTool(page, name) {
   const tools = page.locator(".top-tools");
   await tools.waitFor();
   const tool = tools.getByRole("button", { name, exact: true });
-  if (!(await tool.isVisible())) await tools.locator(".popover-anchor > button").click();
+  if (!(await tool.isVisible())) await tools.locator(".top-more").click();
   await tool.click();
 }
 

@@ -36,13 +36,11 @@ test("each algorithm opens with the views it is known by, and names itself", NOT
   }
 });
 
-test("one click sends a request to the leader or crashes it, and a form crashes any other process", async (t) => {
+test("one click sends a request to the leader, and a form crashes a process", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/raft?at=30", FIRST_VISIT);
   await action(page, "Client request").click();
   await rewritten(page, /31:ask\.3\.command\.\d/);
-  await page.locator(".named-actions").getByRole("button", { name: "Crash the leader" }).click();
-  await page.locator('[data-process="3"].status-crashed').waitFor();
 
   await action(page, "Crash").press("Enter");
   await menu(page).getByText("Choose the process to crash.").waitFor();
@@ -61,8 +59,6 @@ test("an injected bug stays in the row of actions until it is removed", async (t
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/raft?bug=forget-vote", FIRST_VISIT);
   await action(page, "Remove the bug").click();
-  await action(page, "Inject a bug").click();
-  await page.getByRole("tab", { name: "Bugs", selected: true }).waitFor();
   await rewritten(page, /^(?!.*bug=)/);
 });
 
@@ -87,10 +83,6 @@ test("menus, reasons and other tabs neither move nor cover the network", async (
   await page.keyboard.press("Escape");
   await showView(page, "Events");
   assert.deepEqual(await stage(), before);
-  // Without the Play tab, the outcome stands below the pictures.
-  await page.getByRole("tab", { name: "Scenarios" }).click();
-  const outcome = await page.locator(".places > .sentence").boundingBox();
-  assert.deepEqual(await stage(), { ...before, height: before.height - outcome.height });
 });
 
 test("at 1280 × 720 the tabs fit on one line, and the verdicts stand apart", NOT_IN_DRAFT, async (t) => {

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { openScenario } from "./navigation.mjs";
+import { headerTab, openScenario } from "./navigation.mjs";
 import { PAXOS, dialog, fragment, handle, inPlace, menu, opened, rewritten, step, stepIs, steppedTo } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
@@ -119,7 +119,7 @@ test("a story by keyboard alone", async (t) => {
 
   // Whoever opens it stands where the note was written.
   const second = await open(new URL(link).hash);
-  await second.getByRole("button", { name: "Workbench" }).press("Enter");
+  await headerTab(second, "Workbench").press("Enter");
   await stepIs(second, 11);
   await second.locator('[data-process="1"].status-crashed').waitFor();
 });

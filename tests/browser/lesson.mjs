@@ -1,6 +1,7 @@
 // Reads the lessons' sources, and moves through a lesson in the page.
 
 import { readFileSync, readdirSync } from "node:fs";
+import { chooseTab } from "./navigation.mjs";
 import { patience, until } from "./support.mjs";
 
 const folder = new URL("../../www/lessons/", import.meta.url);
@@ -41,8 +42,7 @@ export const step = (page) => page.evaluate(async () => (await globalThis.bivale
 export const stepIs = (page, expected) => until(async () => (await step(page)) === expected, `step ${expected}`);
 export const openTab = (page, name) => page.locator(".card").getByRole("tab", { name, exact: true }).click();
 
-/** Leaves the lesson for the workbench, or returns. A phone has the button in a menu. */
+/** Leaves the lesson for the workbench, or returns. */
 export async function switchScreen(page) {
-  if (!(await page.locator(".screen-switch").isVisible())) await page.locator(".top-tools .popover-anchor > button").click();
-  await page.locator(".screen-switch").click();
+  await chooseTab(page, (await page.locator(".lesson-screen").count()) ? "(Workbench|工作台)" : "(Lesson|课程)");
 }

@@ -33,7 +33,7 @@ const visibleNames = (page, selector) =>
 /** Returns what a part that has played refers to, and the screen lacks. */
 async function missingReferences(page, source) {
   const text = source.replace(/^(run|solution): .*$/gm, "").replace(/\s+/g, " ");
-  const controls = await visibleNames(page, "button, summary");
+  const controls = await visibleNames(page, "button, summary, .top-tab");
   const named = [...text.matchAll(/(?<!\*)\*([A-Z][^*]*)\*(?!\*)/g)].map((match) => match[1]);
   const missing = named.filter((name) => !NOT_ON_SCREEN.includes(name) && !controls.includes(name));
   for (const [phrase, selector] of PICTURES) {

@@ -38,7 +38,7 @@ test("an answer is judged at once, is still there on the way back, and is not in
   const page = await open("?lesson=liars&beat=2");
   await beat(page, beats("liars", "en")[1].title);
   const header = page.locator("header.top");
-  await header.locator(".crumb.algorithm", { hasText: "Lesson: PBFT" }).waitFor();
+  await header.locator(".top-place", { hasText: "PBFT" }).waitFor();
   assert.equal(await page.locator(".lesson-turn select").inputValue(), "1");
   await page.locator(".lesson-turn select").selectOption("4");
   await beat(page, beats("liars", "en")[4].title);
@@ -205,7 +205,7 @@ test("the length of a lesson is seen, and what was finished is still finished an
   await page.reload();
   await beat(page, "Two events");
   assert.equal(await done.count(), 1);
-  await openList(page, "All lessons");
+  await openList(page, "Lessons");
   const entry = page.locator(".lesson-list li", { hasText: "Lamport clocks" });
   await entry.locator(".scenario-expect", { hasText: "1 of 13 parts done, 12 minutes" }).waitFor();
   await page.locator(".lesson-list .scenario-expect", { hasText: /^14 parts, 14 minutes$/ }).waitFor();
@@ -353,7 +353,7 @@ test("the workbench keeps the lesson's run, and leads back with its changes", as
   await page.locator('.frame [data-process="0"].status-stopped').waitFor();
   await page.locator('[data-process="1"] .body-of').press("c");
   await page.locator('[data-process="1"].status-stopped').waitFor();
-  await page.getByRole("button", { name: "Back to the lesson" }).click();
+  await switchScreen(page);
   await met(page).waitFor();
   assert.match(page.url(), /lesson=failures&beat=2$/);
 });
@@ -367,7 +367,7 @@ test("tab=lesson opens the algorithm's lesson, but keeps a particular run", asyn
     await page.release();
   }
   const page = await open("?tab=lesson#v1/raft?at=7");
-  await page.locator(".side .lesson-list").waitFor();
+  await page.locator(".top .lesson-list").waitFor();
   await stepIs(page, 7);
 });
 

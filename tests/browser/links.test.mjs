@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { chooseTab } from "./navigation.mjs";
 import { NOT_IN_DRAFT, chromium, firefox, until } from "./support.mjs";
 
 const where = (page) =>
@@ -35,7 +36,7 @@ test("a note is written at any step, and the link opens paused where it was shar
   assert.match(link, /at=9\b/);
 
   const other = await open(link);
-  await other.getByRole("button", { name: "Workbench" }).click();
+  await chooseTab(other, "Workbench");
   await there(other);
   await until(async () => (await where(other)) === 9, "step 9");
   await other.evaluate(() => new Promise((done) => setTimeout(done, 500)));

@@ -145,7 +145,7 @@ test("the tutorial's steps have the results that it promises", NOT_IN_DRAFT, asy
   await split.locator('.stage [data-message="0-4"]').click();
   await split.locator(".sentence.is-broken").waitFor();
   await split.getByRole("button", { name: "Bugs" }).click();
-  await split.locator(".screen-menu .row").last().click();
+  await split.locator(".bug-list .scenario-title").last().click();
   await split.locator(".track-stop").first().waitFor();
   await split.getByRole("button", { name: "Start over" }).click();
   await until(() => split.evaluate(async () => /bug=.*name=opening/.test((await bivalent.view()).link)), "the opening with the bug");

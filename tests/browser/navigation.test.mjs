@@ -3,12 +3,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { openScenario } from "./navigation.mjs";
+import { chooseTab, openScenario } from "./navigation.mjs";
 import { runView } from "./story.mjs";
 import { chromium, ready, slowly, until } from "./support.mjs";
 
 const back = (page) => page.evaluate(() => history.back());
-const selected = (page, name) => page.getByRole("tab", { name, selected: true }).waitFor();
 const at = (page, pattern) => until(() => pattern.test(page.url()), `the address ${pattern}`);
 
 test("the home page shows every tile without scrolling, and Raft is one click away", async (t) => {
@@ -30,49 +29,45 @@ test("the home page shows every tile without scrolling, and Raft is one click aw
   assert.equal(page.url(), url);
 });
 
-test("a tab that is selected while a run opens gets its address", async (t) => {
+test("the workbench keeps its address if it is chosen while a run opens", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("#v1/paxos", { before: slowly });
-  await selected(page, "Play");
-  await page.getByRole("tab", { name: "Bugs" }).evaluate((tab) => {
+  const page = await open("#v1/paxos", { before: slowly, simple: true, reducedMotion: "reduce" });
+  await page.getByRole("link", { name: "Workbench" }).evaluate((tab) => {
     globalThis.late = 500;
     addEventListener("hashchange", () => setTimeout(() => tab.click()));
     location.hash = "#v1/paxos?n=4";
   });
-  await at(page, /\?tab=bugs#v1\/paxos\?n=4$/);
+  await at(page, /\?tab=play#v1\/paxos\?n=4$/);
 });
 
-test("tabs have addresses, and Back returns to the list from which a scenario was opened", async (t) => {
+test("an address opens a list of the header, and its entries lead to a bug, a scenario and an exercise", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?algorithm=raft&tab=bugs", { reducedMotion: "reduce" });
-  await selected(page, "Bugs");
+  const page = await open("?tab=bugs#v1/raft", { reducedMotion: "reduce" });
   await page.getByRole("searchbox", { name: "Filter the bugs" }).fill("forget-vote");
-  await page.getByRole("button", { name: /^Inject:/ }).first().click();
-  await at(page, /\?tab=bugs#v1\/raft.*bug=forget-vote/);
-  await page.getByRole("button", { name: /^Remove:/ }).waitFor();
   await accessible(page);
+  await page.getByRole("button", { name: /^Inject:/ }).first().click();
+  await at(page, /\/#v1\/raft.*bug=forget-vote/);
+  const bug = page.locator("h1", { hasText: "Raft with a bug" });
+  await bug.waitFor();
   await openScenario(page, "Split vote");
-  await selected(page, "Play");
   await at(page, /\/#v1\/raft.*name=split-votes/);
-  const bug = page.locator(".actions", { hasText: "Injected bug" });
   await bug.waitFor({ state: "detached" });
   await back(page);
-  await selected(page, "Scenarios");
   await bug.waitFor();
-  await page.getByRole("tab", { name: "Exercises" }).click();
+
+  await chooseTab(page, "Exercises");
   await page.getByText(/^0 of \d+ done$/).waitFor();
-  await at(page, /\?tab=exercises#/);
   await page.locator(".tab-list .scenario").first().click();
   await page.locator(".question .answer").first().click();
-  await back(page);
+  await chooseTab(page, "Exercises");
   await page.getByText(/^1 of \d+ done$/).waitFor();
 });
 
 test("natural guesses open the algorithm or its lesson, and an unknown name is explained", async (t) => {
   const { open } = await chromium(t);
   for (const [guess, outcome] of [
-    ["#raft", /\/#v1\/raft/],
-    ["#v1/2pc", /\/#v1\/commit/],
+    ["#raft", /\?tab=play#v1\/raft/],
+    ["#v1/2pc", /\?tab=play#v1\/commit/],
     ["?lesson=pbft", /\?lesson=liars&beat=1$/],
     ["?algorithm=nonesuch", "no algorithm named “nonesuch”"],
     ["?lesson=nonesuch", "no lesson named “nonesuch”"],
@@ -101,7 +96,7 @@ test("the search works by keyboard, also with a term of the other language", asy
   await field.fill("2pc");
   await page.locator(".results .scenario").first().waitFor();
   await page.keyboard.press("Enter");
-  await at(page, /#v1\/commit/);
+  await at(page, /\?exercise=commit-/);
 });
 
 test("an underlined term is explained by click and by keyboard", async (t) => {

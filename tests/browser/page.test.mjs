@@ -267,8 +267,9 @@ test("the Scenarios tab shows one algorithm, and the search finds scenarios of a
   await accessible(page);
   await page.getByRole("searchbox").fill("acceptor");
   await page.getByRole("status").filter({ hasText: "No scenario of this algorithm matches" }).waitFor();
+  await page.keyboard.press("Escape");
   await openResult(page, "An acceptor restarts");
-  await page.locator(".crumb.algorithm", { hasText: "Paxos" }).waitFor();
+  await page.locator("button.top-place", { hasText: "Paxos" }).waitFor();
 });
 
 test("a run that is picked while another plays plays too, however late the other is heard of", async (t) => {

@@ -366,7 +366,7 @@ test("single keys can be switched off", async (t) => {
   assert.equal(await dialog(page).count(), 0);
   assert.equal(await step(page), before);
   await page.keyboard.press("Control+z");
-  await page.getByRole("button", { name: "Help" }).click();
+  await useTool(page, "Help");
   await page.getByLabel("Single-key shortcuts").check();
   await closed(page);
   await page.keyboard.press("ArrowRight");
@@ -403,8 +403,8 @@ test("everything that is pressed is as large as a finger", async (t) => {
     if (name === "Inspector") await page.locator(".inspector .row").first().tap();
     assert.deepEqual(await small(), [], name);
   }
-  for (const name of ["Search", "Settings", "Share", "Help"]) {
-    await useTool(page, name);
+  for (const name of ["Paxos", "Settings", "Share", "Help"]) {
+    await (name === "Paxos" ? page.locator("button.top-place").click() : useTool(page, name));
     await dialog(page).waitFor();
     assert.deepEqual(await small(), [], name);
     await closed(page);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { chooseTab } from "./navigation.mjs";
 import { inPlace, outcomeReached, phone } from "./story.mjs";
 import { chromium } from "./support.mjs";
 
@@ -20,7 +21,7 @@ test("a student enters a ring, reads a table and a path, and repairs a crash", a
   const { open } = await chromium(t);
   const page = await open("#v1/chord?n=4", { panels: "" });
   await playFast(page);
-  await button(page, "Change").click();
+  await button(page, "Settings").click();
   const ids = page.getByLabel("identifiers", { exact: true });
   await page.locator("#parameter-bits").fill("6");
   await ids.fill("0, 4, 7, 12, 32, 64");
@@ -65,8 +66,9 @@ test("a student who starts from the list of algorithms gets the answer for their
   await button(page, "Algorithms").click();
   await page.locator(".algorithm-groups a", { hasText: "Chord" }).click();
   await node(page, "N56").waitFor();
+  await chooseTab(page, "Workbench");
   await playFast(page);
-  await button(page, "Change").click();
+  await button(page, "Settings").click();
   const ids = page.getByLabel("identifiers", { exact: true });
   await ids.fill("0, 16, 32, 48");
   await ids.press("Enter");

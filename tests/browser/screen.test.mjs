@@ -3,13 +3,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { chooseTab } from "./navigation.mjs";
 import { handle, opened } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 const STILL = { simple: true, reducedMotion: "reduce" };
 const LAPTOP = { width: 1280, height: 720 };
 const SHORT_PHONE = { width: 390, height: 664 };
-const MAX_CONTROLS = 23;
+const MAX_CONTROLS = 26;
 
 const PAXOS = "#v1/paxos?proposers=1&backoff=on&name=opening";
 
@@ -56,22 +57,16 @@ test("the track of an endless opening reaches its last stop before it plays", as
   assert.equal(await page.getByRole("slider").getAttribute("max"), String(script.stops.at(-1).step));
 });
 
-test("the workbench has the same run and undo history, and the choice is remembered", async (t) => {
-  const { open, url } = await chromium(t);
+test("the workbench has the same run and undo history", async (t) => {
+  const { open } = await chromium(t);
   const page = await opened(open, "?algorithm=paxos", STILL);
   await crash(page, 3);
   const run = await link(page);
-  await button(page, "Workbench").click();
+  await chooseTab(page, "Workbench");
   await page.locator(".places").waitFor();
   assert.equal(await link(page), run);
   await page.locator(".timeline").getByRole("button", { name: "Undo" }).click();
   await page.locator(".status-crashed").waitFor({ state: "detached" });
-
-  await page.goto(`${url}?algorithm=commit`);
-  await button(page, "Simple view").click();
-  await page.locator(".card").waitFor();
-  await page.reload();
-  await page.locator(".card").waitFor();
 });
 
 test("a link opens at its step, in the workbench if only that can show it", async (t) => {

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
 import { append, editorText, says, type } from "./editor.mjs";
+import { chooseTab } from "./navigation.mjs";
 import { fragment, opened, outcomeReached, runView, stepIs } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 import { weblog } from "./weblog.mjs";
@@ -123,7 +124,7 @@ test("a link with captions opens as a story at its step, and the workbench is on
   const page = await open("#v1/commit?n=3&name=all-yes&at=4&notes=2:%3Cb%3EVotes;6:Done", { reducedMotion: "reduce" });
   const story = page.locator(".story", { hasText: "<b>Votes" });
   await story.waitFor();
-  await page.getByRole("button", { name: "Workbench" }).click();
+  await chooseTab(page, "Workbench");
   await stepIs(page, 4);
   await page.goBack();
   await story.waitFor();
@@ -131,7 +132,7 @@ test("a link with captions opens as a story at its step, and the workbench is on
   await page.locator(".endings", { hasText: "neither commit nor abort" }).waitFor();
   await page.reload();
   await story.waitFor();
-  await page.getByRole("button", { name: "Workbench" }).click();
+  await chooseTab(page, "Workbench");
   await page.reload();
   await stepIs(page, 4);
 });

@@ -74,13 +74,16 @@ export async function until(condition, what = "the condition") {
   }
 }
 
-/** Stores the choice of the workbench. It runs in the page. */
-export function preferWorkbench() {
-  try {
-    localStorage["bivalent.screen"] = "workbench";
-  } catch {
-    // A sandboxed frame has no storage.
-  }
+/**
+ * Returns the address that opens the same run in the workbench. The home page, a story, a lesson, an exercise and a page
+ * outside the app keep theirs.
+ * @param {string} address
+ */
+export function inWorkbench(address) {
+  const [, query, fragment] = /^(?:\?([^#]*))?(#.*)?$/s.exec(address) ?? [];
+  const namesRun = Boolean(fragment) || /\balgorithm=/.test(query);
+  const namesScreen = /\b(tab|story|lesson|exercise|embed)=/.test(query) || /[?&](fig-title|notes|ask|of)=/.test(fragment);
+  return namesRun && !namesScreen ? `?${query ? `${query}&` : ""}tab=play${fragment ?? ""}` : address;
 }
 
 /** Waits until the program has replaced the skeleton of the first paint. */
@@ -164,7 +167,6 @@ export async function chromium(t, { base = "/", root = dist, friends = [], card 
         // A frame may be kept from keeping anything.
       }
     }, options.panels ?? "diagram inspector tabs");
-    if (!options.simple) await page.addInitScript(preferWorkbench);
     if (!(options.prefetch ?? options.serviceWorkers === "allow")) await page.addInitScript(saveData);
     await page.addInitScript(() => {
       addEventListener("securitypolicyviolation", ({ violatedDirective, blockedURI }) =>
@@ -177,7 +179,7 @@ export async function chromium(t, { base = "/", root = dist, friends = [], card 
     page.on("pageerror", (error) => page.faults.push(`uncaught: ${error.message}`));
     context.on("request", (request) => watch(page, request.url(), [server.url, ...friends]));
     await before?.(page);
-    await page.goto(hash.startsWith("file:") ? hash : server.url + hash, { waitUntil: "commit" });
+    await page.goto(hash.startsWith("file:") ? hash : server.url + (options.simple ? hash : inWorkbench(hash)), { waitUntil: "commit" });
     // A test may ask for an element at once, which is not there before the page has been read to its end.
     const isRead = () => page.evaluate(() => document.readyState !== "loading");
     // Some pages lead on to another one at once.
@@ -207,7 +209,6 @@ export async function firefox(t, { base = "/", root = dist, friends = [], server
     page.setDefaultTimeout(patience);
     if (viewport) await page.setViewport(viewport);
     await page.evaluateOnNewDocument(saveData);
-    if (!simple) await page.evaluateOnNewDocument(preferWorkbench);
     page.faults = [];
     pages.push(page);
     page.on("console", (message) => {
@@ -215,7 +216,7 @@ export async function firefox(t, { base = "/", root = dist, friends = [], server
     });
     page.on("pageerror", (error) => page.faults.push(`uncaught: ${error.message}`));
     page.on("request", (request) => watch(page, request.url(), [server.url, ...friends]));
-    await page.goto(hash.startsWith("file:") ? hash : server.url + hash);
+    await page.goto(hash.startsWith("file:") ? hash : server.url + (simple ? hash : inWorkbench(hash)));
     return page;
   }
 

@@ -21,16 +21,17 @@ test("playback pauses at each stop and at the end of the script, and then contin
   await page.locator(".where", { hasText: "0 of 79" }).waitFor();
   await page.locator(".rail-marks").getByText("p3 restarts").waitFor();
   await page.locator(".speed select").selectOption({ label: "Fastest" });
+  const play = page.locator(".timeline").getByRole("button", { name: "Play", exact: true });
   for (const step of [7, 24]) {
-    await page.getByRole("button", { name: "Play to next stop" }).click();
+    await play.click();
     await pausedAt(page, step);
   }
   await page.locator(".stops .open", { hasText: "p3 sends no heartbeats" }).waitFor();
   await accessible(page);
   await page.locator(".stops").getByRole("button", { name: /p3 catches up/ }).click();
-  await page.getByRole("button", { name: "Play to the end" }).click();
+  await play.click();
   await pausedAt(page, 79);
-  await page.locator(".timeline").getByRole("button", { name: "Play", exact: true }).click();
+  await play.click();
   await page.locator(".where", { hasText: /step \d{3}/ }).waitFor();
 });
 

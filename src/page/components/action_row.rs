@@ -3,13 +3,12 @@
 use super::{IconButton, icons};
 use crate::context::PageContext;
 use crate::platform::browser;
-use crate::state::{LayoutAction, PageState, SideTab};
+use crate::state::PageState;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Command, InjectedBug, phrase};
 use yew::prelude::*;
 
 pub const ACTIONS: Phrase = phrase!("Actions", "操作");
-const INJECT: Phrase = phrase!("Inject a bug", "注入缺陷");
 const REMOVE: Phrase = phrase!("Remove the bug", "移除缺陷");
 
 pub fn action_row(language: Language, buttons: Html) -> Html {
@@ -20,25 +19,12 @@ pub fn action_button(icon: Html, label: String, onclick: Callback<MouseEvent>) -
     html! { <button type="button" class="button action" {onclick}>{ icon }<span>{ label }</span></button> }
 }
 
-/// Renders the injected bugs, each with a button that removes it, or else the button that lists the
-/// bugs. A lesson controls its bugs itself, and they may give away the answer to a question.
-pub fn bug_buttons(
-    page: &PageContext,
-    state: &PageState,
-    bugs: &[InjectedBug],
-    can_inject: bool,
-) -> Html {
+/// Renders the injected bugs, each with a button that removes it. A lesson controls its bugs itself,
+/// and they may give away the answer to a question.
+pub fn bug_buttons(page: &PageContext, state: &PageState, bugs: &[InjectedBug]) -> Html {
     let is_free = state.course.open_lesson.is_none();
     if state.course.has_unanswered_question() {
         return Html::default();
-    }
-    if bugs.is_empty() && can_inject && is_free {
-        let session = page.session.clone();
-        let onclick = Callback::from(move |_| {
-            session.dispatch(LayoutAction::ShowSideTab(SideTab::Bugs));
-            browser::focus_when_rendered(".side-body:not([hidden]) .bug-actions button");
-        });
-        return action_button(icons::bug(), INJECT.say(page.language).to_owned(), onclick);
     }
     let bug = |bug: &InjectedBug| {
         let session = page.session.clone();

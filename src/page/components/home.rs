@@ -3,7 +3,7 @@
 use crate::context::use_page_context;
 use yew::prelude::*;
 
-/// The product name, as a link to the default run.
+/// The product name, as a link to the home page.
 #[component]
 pub fn HomeLink() -> Html {
     let session = use_page_context().session;

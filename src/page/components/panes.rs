@@ -16,7 +16,6 @@ const VIEWS: Phrase = phrase!("Views", "切换视图");
 const DIVIDER: Phrase = phrase!("Divider between the two panes", "两个窗格之间的分隔线");
 const SIDE_BY_SIDE: Phrase = phrase!("Show both pictures side by side", "并排显示两幅图");
 const RESTORE: Phrase = phrase!("Restore all views", "还原所有视图");
-const PRESENT: Phrase = phrase!("Present: pictures and one sentence", "演示：只显示图和一句解说");
 
 /// A pane: its tabs and the content of the open one.
 pub struct PaneView {
@@ -83,7 +82,9 @@ impl PaneView {
         let is_alone = layout.maximized == Some(self.pane);
         let (icon, label, key_hint) = match (is_alone, self.can_present) {
             (true, _) => (icons::restore(), RESTORE.say(language).to_owned(), Some("Esc")),
-            (_, true) => (icons::maximize(), PRESENT.say(language).to_owned(), Some("F")),
+            (_, true) => {
+                (icons::maximize(), texts::PRESENT_LABEL.say(language).to_owned(), Some("F"))
+            }
             _ => (icons::maximize(), texts::maximize_button_label(language, title), None),
         };
         let session = page.session.clone();
@@ -93,7 +94,7 @@ impl PaneView {
             false => session.dispatch(LayoutAction::Maximize(Some(pane))),
         });
         html! {
-            <IconButton class="alone-button" {icon} {label} key_hint={key_hint.map(AttrValue::from)} {onclick} />
+            <IconButton class="alone-button" {icon} {label} worded={can_present && !is_alone} key_hint={key_hint.map(AttrValue::from)} {onclick} />
         }
     }
 }

@@ -5,6 +5,11 @@ use wasm_bindgen::JsCast;
 use web_sys::Node;
 use yew::prelude::*;
 
+/// The selectors of the control that gets the focus.
+const FIRST: &str = ".popover :is(select, input, button, .top-tab)";
+const FIRST_BY_TOUCH: &str =
+    ".popover :is(select, input:not([type=search]), summary, button, .top-tab)";
+
 #[derive(PartialEq, Properties)]
 pub struct PopoverProps {
     pub icon: Html,
@@ -15,6 +20,9 @@ pub struct PopoverProps {
     /// True if a click currently acts at once and opens nothing.
     #[prop_or_default]
     pub is_direct: bool,
+    /// True if the button is the tab of the present screen.
+    #[prop_or_default]
+    pub is_current: bool,
     /// Called with true to open the popover and with false to close it.
     pub ontoggle: Callback<bool>,
     pub children: Html,
@@ -31,7 +39,9 @@ pub fn Popover(props: &PopoverProps) -> Html {
         move |is_open| {
             let was_open = *is_open;
             if was_open {
-                browser::focus(".popover :is(select, input, button)");
+                // On a touch screen, the keyboard would cover the list below a filter.
+                let first = if browser::has_coarse_pointer() { FIRST_BY_TOUCH } else { FIRST };
+                browser::focus(first);
             }
             move || {
                 if let (true, Some(button)) = (was_open && browser::is_focus_lost(), button.cast())
@@ -64,7 +74,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
     html! {
         <div ref={root} class="popover-anchor" {onkeydown} {onfocusout}>
             <button ref={button} type="button" class={props.class} aria-haspopup={(!props.is_direct).then_some("dialog")}
-                aria-expanded={(!props.is_direct).then(|| is_open.to_string())} onclick={toggle.clone()}>
+                aria-expanded={(!props.is_direct).then(|| is_open.to_string())} aria-current={props.is_current.then_some("page")} onclick={toggle.clone()}>
                 { props.icon.clone() }<span>{ &props.label }</span>
             </button>
             if is_open {

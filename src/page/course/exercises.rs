@@ -41,7 +41,7 @@ pub struct AlgorithmExercisesProps {
     pub protocol: AttrValue,
 }
 
-/// The Exercises tab while no exercise is open: an algorithm's exercises and the user's progress.
+/// The header's list of an algorithm's exercises, with the user's progress.
 #[component]
 pub fn AlgorithmExercises(props: &AlgorithmExercisesProps) -> Html {
     let page = &use_page_context();

@@ -7,28 +7,30 @@ mod check;
 mod directives;
 mod drafts;
 mod figure;
-mod header;
 mod insertions;
 mod recording;
 mod reference;
 mod share;
 mod status;
 mod text;
+mod title_row;
 mod toolbar;
 
 pub use self::recording::recording_bar;
 
 use self::check::use_check;
 use self::figure::{FigurePane, Position};
-use self::header::EditorHeader;
+use self::share::ShareMenu;
 use self::status::status_line;
 use self::text::TextPane;
+use self::title_row::TitleRow;
 use self::toolbar::Toolbar;
 use crate::components::Tabs;
 use crate::context::use_page_context;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::program::reference;
+use crate::shell::header::{Header, HeaderProps};
 use crate::state::EditorState;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -42,10 +44,11 @@ const TABS: [Phrase; 2] = [phrase!("Text", "文本"), phrase!("Figure", "插图"
 pub struct EditorScreenProps {
     pub editor: EditorState,
     pub theme: Theme,
+    pub header: HeaderProps,
 }
 
 #[component]
-pub fn EditorScreen(EditorScreenProps { editor, theme }: &EditorScreenProps) -> Html {
+pub fn EditorScreen(EditorScreenProps { editor, theme, header }: &EditorScreenProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let is_narrow = use_is_narrow_layout();
@@ -79,10 +82,10 @@ pub fn EditorScreen(EditorScreenProps { editor, theme }: &EditorScreenProps) -> 
     let set_position = position.setter();
 
     // The author of a figure for a link or a diagram needs no Python.
-    let [fixes, header] = &reference::SECTIONS;
+    let [fixes, block_lines] = &reference::SECTIONS;
     let (before, after) = match insertions::has_program(&editor.text) {
-        true => (slice::from_ref(fixes), slice::from_ref(header)),
-        false => (slice::from_ref(header), &[][..]),
+        true => (slice::from_ref(fixes), slice::from_ref(block_lines)),
+        false => (slice::from_ref(block_lines), &[][..]),
     };
     let words: Vec<AttrValue> = TABS.iter().map(|tab| tab.say(language).into()).collect();
     let class = classes!(
@@ -90,10 +93,13 @@ pub fn EditorScreen(EditorScreenProps { editor, theme }: &EditorScreenProps) -> 
         shows_figure.then_some("shows-figure"),
         shows_reference.then_some("shows-reference")
     );
+    let share = html! { <ShareMenu text={editor.text.clone()} check={check.clone()} position={*position} /> };
+    let header = header.clone().with_share(share);
     html! {
         <>
-            <EditorHeader editor={editor.clone()} check={check.clone()} position={*position} />
+            <Header ..header />
             <main {class}>
+                <TitleRow editor={editor.clone()} check={check.clone()} position={*position} />
                 <div class="editor-tabs">
                     if is_narrow { <Tabs label={PANES.say(language)} {words} open={usize::from(*shows_figure)} {onopen} /> }
                 </div>

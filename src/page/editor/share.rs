@@ -56,7 +56,7 @@ pub fn ShareMenu(ShareMenuProps { text, check, position }: &ShareMenuProps) -> H
     let (set_open, set_embedding) = (is_open.setter(), is_embedding.setter());
     html! {
         <div class="editor-share">
-            <Popover class="button primary" icon={icons::share()} label={texts::SHARE_LABEL.say(language)}
+            <Popover class="top-share" icon={icons::share()} label={texts::SHARE_LABEL.say(language)}
                 is_open={*is_open} ontoggle={move |opens| set_open.set(opens)}>
                 <div class="screen-menu editor-menu">
                     <CopyRows {text} start={check.answer.as_ref().and_then(|answer| answer.start.clone())} />

@@ -63,7 +63,7 @@ impl FigurePlayback {
     fn arrive(&self, figure: &Figure, view: &RunView, before: u32) {
         let step = view.step;
         let is_end = view.quiescent || end(figure, view).is_some_and(|end| step >= end);
-        let is_story = self.session.state().figure.is_story;
+        let is_story = self.session.state().is_story();
         let captions = if is_story { figure.captions.clone() } else { Figure::captions_of(view) };
         let caption = captions.iter().rfind(|caption| (before + 1..=step).contains(&caption.step));
         let unread = caption.filter(|_| !self.is_repeating.get());

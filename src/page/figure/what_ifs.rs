@@ -29,7 +29,7 @@ fn questions(state: &PageState) -> Vec<String> {
 /// A button for each what-if. Lessons and questions have none, because they would give answers away.
 pub fn what_if_buttons(session: &SessionHandle, state: &PageState) -> Option<Html> {
     let questions = questions(state);
-    if questions.is_empty() || state.reading_tab().is_some() || state.figure.recording.is_some() {
+    if questions.is_empty() || state.is_reading() || state.figure.recording.is_some() {
         return None;
     }
     let open = state.figure.what_if.as_ref().map(|(_, index)| *index);

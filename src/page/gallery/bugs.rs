@@ -1,4 +1,4 @@
-//! The Bugs tab: the bugs that can be injected into an algorithm.
+//! The header's list of the bugs that can be injected into an algorithm.
 
 use super::data::catalog_notice;
 use super::filter::Query;
@@ -6,15 +6,15 @@ use super::scenarios::open_scenario;
 use super::switcher::search_field;
 use crate::context::{PageContext, use_page_context};
 use crate::session::search::find_counterexample;
-use crate::state::{Document, LayoutAction};
+use crate::state::{Document, LayoutAction, PageState};
 use bivalent_wire::catalog::{Bug, normalize};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, InjectedBug, ScenarioView, phrase, say};
 use yew::prelude::*;
 
 const ABOUT: Phrase = phrase!(
-    "Inject a bug and look for a counterexample, or watch a prepared scenario.",
-    "注入一个缺陷并寻找反例，或者观看准备好的场景。"
+    "Choose a bug to watch what it breaks, or inject it into your own run.",
+    "选择一个缺陷，看看会出什么问题；也可以把它注入你自己的运行。"
 );
 const NO_BUGS: Phrase = phrase!(
     "This algorithm has no bugs to inject. Its scenarios show what can go wrong.",
@@ -25,7 +25,6 @@ const NO_MATCH: Phrase = phrase!("No bug matches.", "没有匹配的缺陷。");
 const INJECT: Phrase = phrase!("Inject", "注入");
 const REMOVE: Phrase = phrase!("Remove", "移除");
 const SEARCH: Phrase = phrase!("Search for a violation", "搜索违反性质的运行");
-const WATCH: Phrase = phrase!("Open its scenario", "打开场景");
 
 /// Longer lists have a filter.
 const UNFILTERED_BUGS: usize = 6;
@@ -58,7 +57,7 @@ pub fn BugList(props: &BugListProps) -> Html {
         let injected =
             props.injected.iter().find(|it| it[0] == bug.parameter && it[1] == bug.value);
         let is_shown = query.as_ref().is_none_or(|query| query.occurs_in(&[&text]));
-        is_shown.then(|| entry(page, bug, scenario, injected.map(|it| &it[2])))
+        is_shown.then(|| entry(page, &props.protocol, bug, scenario, injected.map(|it| &it[2])))
     };
     let bugs = algorithm.bugs.iter().filter(|bug| bug.is_large == props.is_large);
     let count = bugs.clone().count();
@@ -91,9 +90,19 @@ pub fn injected_bugs(document: &Document) -> Vec<[String; 3]> {
     bugs.iter().filter_map(setting).collect()
 }
 
-/// A bug's row. If the bug is injected, `restored` is the parameter value that removes it.
+/// Returns the catalog's entry of the bug that the open run has.
+pub fn injected_bug<'a>(page: &'a PageContext, state: &PageState) -> Option<&'a Bug> {
+    let document = state.document.as_ref()?;
+    let injected = injected_bugs(document);
+    let [parameter, value, _] = injected.first()?;
+    let bugs = &page.catalog.as_ref()?.algorithm(document.protocol_name())?.bugs;
+    bugs.iter().find(|bug| !bug.is_large && bug.parameter == *parameter && bug.value == *value)
+}
+
+/// A bug's row. Its title plays its scenario. If the bug is injected, `restored` is the parameter value that removes it.
 fn entry(
     page: &PageContext,
+    protocol: &AttrValue,
     bug: &Bug,
     scenario: Option<&ScenarioView>,
     restored: Option<&String>,
@@ -105,33 +114,33 @@ fn entry(
         let name = say!(language, "{label}: {title}", "{label}：{title}");
         html! { <button type="button" class="text-link" aria-label={name} {onclick}>{ label }</button> }
     };
-    let (session, parameter) = (page.session.clone(), bug.parameter.clone());
+    let (session, protocol) = (page.session.clone(), protocol.clone());
     let value = restored.unwrap_or(&bug.value).clone();
+    let setting = Command::Set { parameter: bug.parameter.clone(), value };
     let toggle = Callback::from(move |_| {
-        session
-            .execute_command(Command::Set { parameter: parameter.clone(), value: value.clone() });
         session.dispatch(LayoutAction::Close);
+        session.set_in_own_run(&protocol, setting.clone());
     });
-    let can_search = !bug.is_large && page.session.state().course.open_question.is_none();
+    let can_search = !bug.is_large;
     let search = restored.filter(|_| can_search).map(|_| {
         let session = page.session.clone();
         button(SEARCH, Callback::from(move |_| find_counterexample(&session)))
     });
-    let watch = |scenario: &ScenarioView| {
-        let (session, link) = (page.session.clone(), scenario.link.clone());
-        button(WATCH, Callback::from(move |_| open_scenario(&session, &link)))
+    let watch = match scenario {
+        Some(scenario) => {
+            let (session, link) = (page.session.clone(), scenario.link.clone());
+            Callback::from(move |_| open_scenario(&session, &link))
+        }
+        None => toggle.clone(),
     };
     html! {
         <li key={bug.value.clone()} aria-current={restored.map(|_| "true")}>
-            <p class="scenario-title">{ title }</p>
+            <button type="button" class="scenario-title" onclick={watch}>{ title }</button>
+            { button(if restored.is_some() { REMOVE } else { INJECT }, toggle) }
             if let (Some(_), Some(scenario)) = (restored, scenario) {
                 <p class="scenario-about">{ crate::glossary::text(page, &scenario.about) }</p>
             }
-            <p class="bug-actions">
-                { button(if restored.is_some() { REMOVE } else { INJECT }, toggle) }
-                { search.unwrap_or_default() }
-                { for scenario.map(watch) }
-            </p>
+            { search }
         </li>
     }
 }

@@ -6,9 +6,7 @@ use super::papers::paper_list;
 use super::scenarios::list_button;
 use super::switcher::{ALL_EXERCISES, ALL_LESSONS, dialog_link};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
-use crate::session::SessionHandle;
-use crate::session::lesson::{self, LessonProgress};
+use crate::session::lesson::{LessonProgress, resume_lesson};
 use crate::state::Dialog;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{LessonEntry, phrase, say};
@@ -28,7 +26,7 @@ pub struct AlgorithmLessonsProps {
     pub protocol: AttrValue,
 }
 
-/// The Lesson tab.
+/// The header's list of an algorithm's lessons.
 #[component]
 pub fn AlgorithmLessons(props: &AlgorithmLessonsProps) -> Html {
     let page = &use_page_context();
@@ -60,12 +58,6 @@ pub fn LessonIndex() -> Html {
             { for state.gallery.as_ref().map(|gallery| paper_list(page, gallery)) }
         </div>
     }
-}
-
-/// Opens a lesson at the section that the user read last.
-pub fn resume_lesson(session: &SessionHandle, id: &str) {
-    browser::close_open_dialog();
-    lesson::open_lesson(session, id, LessonProgress::load(id).last_beat.unwrap_or(0));
 }
 
 fn entry(page: &PageContext, lesson: &LessonEntry) -> Html {

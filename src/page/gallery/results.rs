@@ -2,7 +2,6 @@
 
 use super::data::use_data;
 use super::filter::Query;
-use super::lessons::resume_lesson;
 use super::scenarios::{list_button, open_scenario};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
@@ -83,7 +82,7 @@ pub fn SearchResults(props: &SearchResultsProps) -> Html {
 
 fn heading(kind: EntryKind) -> Phrase {
     match kind {
-        EntryKind::Algorithm => super::switcher::ALGORITHMS,
+        EntryKind::Algorithm => texts::ALGORITHMS_LABEL,
         EntryKind::Term => phrase!("Terms", "术语"),
         EntryKind::Lesson => texts::LESSONS_LABEL,
         EntryKind::LessonPart => phrase!("Parts of lessons", "课程小节"),
@@ -104,7 +103,7 @@ fn result(page: &PageContext, entry: &SearchEntry) -> Html {
     let (kind, session, target) = (*kind, page.session.clone(), target.clone());
     let onclick = Callback::from(move |_| match kind {
         EntryKind::Algorithm => session.go_to_algorithm(&target),
-        EntryKind::Lesson => resume_lesson(&session, &target),
+        EntryKind::Lesson => lesson::resume_lesson(&session, &target),
         EntryKind::LessonPart => {
             let (id, index) = target.split_once('/').unwrap_or((&target, ""));
             browser::close_open_dialog();

@@ -1,4 +1,4 @@
-//! The Scenarios tab: an algorithm's scenarios by topic, with a filter.
+//! The header's list of an algorithm's scenarios by topic, with a filter.
 
 use super::data::catalog_notice;
 use super::filter::Query;
@@ -15,11 +15,11 @@ use bivalent_wire::words::Phrase;
 use bivalent_wire::{ExpectedVerdict, ProtocolView, ScenarioView, VerdictStatus, phrase, say};
 use yew::prelude::*;
 
-const WRITE: Phrase = phrase!("Write it yourself", "自己动手写");
+const WRITE: Phrase = phrase!("Program this algorithm", "编程实现这个算法");
 const FILTER: Phrase = phrase!("Filter the scenarios", "筛选场景");
 const NO_MATCH: Phrase = phrase!(
-    "No scenario of this algorithm matches. Search looks in all algorithms.",
-    "这个算法没有匹配的场景。“搜索”会在所有算法中查找。"
+    "No scenario of this algorithm matches. To search all algorithms, click its name.",
+    "这个算法没有匹配的场景。点击算法的名称，可以在所有算法中查找。"
 );
 
 /// Groups start expanded as long as the list has no more scenarios than this.

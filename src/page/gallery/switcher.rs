@@ -6,8 +6,10 @@ use super::filter::Query;
 use super::results::SearchResults;
 use crate::components::icons;
 use crate::context::{PageContext, use_page_context};
+use crate::manual::ManualPage;
 use crate::platform::browser;
 use crate::state::{Dialog, LayoutAction};
+use crate::texts;
 use bivalent_wire::catalog::Algorithm;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -16,7 +18,9 @@ use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 pub const SWITCHER_TITLE: Phrase = phrase!("Algorithms and search", "算法与搜索");
-pub const ALGORITHMS: Phrase = phrase!("Algorithms", "算法");
+pub const CASES_ADDRESS: Phrase = phrase!("cases/", "cases/zh-Hans.html");
+const POST: Phrase = phrase!("Post", "文章");
+const POST_ADDRESS: Phrase = phrase!("post/", "post/zh-Hans.html");
 pub const ALL_LESSONS: Phrase = phrase!("All lessons", "全部课程");
 pub const ALL_EXERCISES: Phrase = phrase!("All exercises", "全部练习");
 const PLACEHOLDER: Phrase = phrase!(
@@ -59,15 +63,18 @@ pub fn Switcher(props: &SwitcherProps) -> Html {
                 <SearchResults query={(*query).clone()} />
                 if Query::new(&query).is_none() {
                     if algorithms.is_empty() { { catalog_notice(page) } }
-                    <nav class="algorithm-groups" aria-label={ALGORITHMS.say(language)}>
+                    <nav class="algorithm-groups" aria-label={texts::ALGORITHMS_LABEL.say(language)}>
                         { for groups.filter(|members| !members[0].group.is_empty()).map(group) }
                     </nav>
                 }
             </div>
             <div class="switcher-more">
+                <a href={CASES_ADDRESS.say(language)}>{ texts::CASES_LABEL.say(language) }</a>
+                { dialog_link(page, texts::LESSONS_LABEL, Dialog::Lessons) }
+                { dialog_link(page, texts::EXERCISES_LABEL, Dialog::Exercises) }
                 { for algorithms.iter().filter(|it| it.group.is_empty()).map(link) }
-                { dialog_link(page, ALL_LESSONS, Dialog::Lessons) }
-                { dialog_link(page, ALL_EXERCISES, Dialog::Exercises) }
+                <a href={POST_ADDRESS.say(language)}>{ POST.say(language) }</a>
+                <a href={ManualPage::Contents.path(language)}>{ texts::MANUAL_LABEL.say(language) }</a>
                 { dialog_link(page, FAULT_TABLE_LABEL, Dialog::FaultTolerance) }
             </div>
         </div>

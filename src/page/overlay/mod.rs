@@ -47,7 +47,7 @@ use crate::state::overlay::OverlayState;
 use crate::state::{LayoutState, OpenLesson, Pane};
 use crate::texts;
 use bivalent_wire::figure::Figure;
-use bivalent_wire::overlay::{OverlayPropertyStatus, OverlayView, SPREAD_SECONDS};
+use bivalent_wire::overlay::{OverlayPropertyStatus, SPREAD_SECONDS};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
@@ -72,11 +72,6 @@ pub struct OverlayPageProps {
     pub layout: LayoutState,
     /// The buttons that inject and remove bugs.
     pub bugs: Html,
-}
-
-/// Returns true if bugs can be injected into the overlay network.
-pub fn has_variants(view: &OverlayView) -> bool {
-    view.parameters.iter().any(|parameter| ["bug", "variant"].contains(&parameter.name.as_str()))
 }
 
 /// The page of an overlay network: its nodes on the identifier ring and in the plane, the side

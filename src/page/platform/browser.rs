@@ -290,28 +290,43 @@ pub fn query_parameter(name: &str) -> Option<String> {
     web_sys::UrlSearchParams::new_with_str(&search).ok()?.get(name)
 }
 
-/// Replaces the URL of the current browser history entry, and tags the entry with the number
-/// `entry`.
-pub fn replace_url(address: &str, entry: u32) {
+/// What the page keeps in an entry of the browser's history, because an address cannot hold it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct HistoryEntry {
+    pub number: u32,
+    /// True if the user has followed or entered its address, and false if the page has written it.
+    pub is_arrival: bool,
+}
+
+impl From<HistoryEntry> for JsValue {
+    fn from(entry: HistoryEntry) -> Self {
+        js_sys::Array::of2(&entry.number.into(), &entry.is_arrival.into()).into()
+    }
+}
+
+/// Replaces the current entry of the browser's history.
+pub fn replace_url(address: &str, entry: HistoryEntry) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
         // Browsers rate-limit these changes. A later call catches up.
         let _ = history.replace_state_with_url(&entry.into(), "", Some(address));
     }
 }
 
-/// Adds a browser history entry with URL `address`, tagged with the number `entry`.
-pub fn push_url(address: &str, entry: u32) {
+/// Adds an entry to the browser's history.
+pub fn push_url(address: &str, entry: HistoryEntry) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
         // Browsers rate-limit these changes. A later call catches up.
         let _ = history.push_state_with_url(&entry.into(), "", Some(address));
     }
 }
 
-/// Returns the number with which the current browser history entry is tagged, or `None` if the page
-/// did not create the entry.
-pub fn history_entry() -> Option<u32> {
+/// Returns the current entry of the browser's history, or `None` if the page has not seen it yet.
+pub fn history_entry() -> Option<HistoryEntry> {
     let state = window()?.history().ok()?.state().ok()?;
-    state.as_f64().map(|number| number as u32)
+    // An earlier version in this tab kept only the number.
+    let fields = state.dyn_into().unwrap_or_else(|number| js_sys::Array::of1(&number));
+    let number = fields.get(0).as_f64()? as u32;
+    Some(HistoryEntry { number, is_arrival: fields.get(1).is_truthy() })
 }
 
 /// Goes back one history entry.

@@ -33,8 +33,7 @@ pub fn narrate(state: &PageState, view: &RunView, captions: &[StepNote]) -> Sent
         return outcome_sentence(view, outcome);
     }
     let is_free = state.script().is_some();
-    let is_told =
-        state.figure.is_story && captions.first().is_some_and(|first| first.step <= view.step);
+    let is_told = state.is_story() && captions.first().is_some_and(|first| first.step <= view.step);
     let latest = latest_remark(view, captions, is_free && !is_told);
     if let Some(conclusion) = view.conclusion.as_ref().filter(|_| is_free) {
         let sentence = outcome_sentence(view, conclusion);

@@ -97,7 +97,7 @@ fn dialog_button(
         session.pause();
         session.dispatch(LayoutAction::OpenDialog(dialog));
     });
-    html! { <IconButton {class} {icon} {label} key_hint={key} {onclick} /> }
+    html! { <IconButton {class} {icon} {label} worded=true key_hint={key} {onclick} /> }
 }
 
 /// The progress of "Run until", with a button that cancels it.

@@ -1,26 +1,21 @@
-//! A lesson: its header, and its text beside the card.
+//! A lesson: its text beside the card.
 
 use super::lesson_card::lesson_card;
-use crate::components::{HomeLink, IconButton, Popover, action_button, action_row, icons};
+use crate::components::{action_button, action_row, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::course::lesson::lesson_text;
 use crate::platform::browser;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::graph::game_buttons;
-use crate::session::layout::set_presentation_mode;
 use crate::shell::actions::RunActions;
-use crate::shell::header::{
-    Location, MORE, crumb, dialog_button, language_button, screen_switch, use_tab_title,
-};
 use crate::shell::run_layout::LayoutProps;
 use crate::state::{Dialog, Document, LayoutAction, PageState};
 use crate::texts;
+use bivalent_wire::phrase;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
-const PRESENT: Phrase = phrase!("Present", "演示");
 const MOUSE_GESTURES: Phrase = phrase!(
     "In the network, a click crashes a process or drops a message. A right click opens its menu.",
     "在网络视图中，点击进程使其崩溃，点击消息将其丢弃。右键点击可以打开它们的菜单。"
@@ -29,45 +24,6 @@ const TOUCH_GESTURES: Phrase = phrase!(
     "In the network, a tap crashes a process or drops a message. A long press opens its menu.",
     "在网络视图中，轻触进程使其崩溃，轻触消息将其丢弃。长按可以打开它们的菜单。"
 );
-
-#[derive(PartialEq, Properties)]
-pub struct LessonHeaderProps {
-    pub title: AttrValue,
-    pub location: Location,
-}
-
-#[component]
-pub fn LessonHeader(LessonHeaderProps { title, location }: &LessonHeaderProps) -> Html {
-    let page = &use_page_context();
-    let language = page.language;
-    let is_narrow = use_is_narrow_layout();
-    let menu = use_state_eq(|| false);
-    use_tab_title(Some(location.tab_title()));
-    let name = say!(language, "Lesson: {title}", "课程：{title}");
-    let session = page.session.clone();
-    let present = move |()| set_presentation_mode(&session, true);
-    let is_open = *menu;
-    html! {
-        <header class="top screen-top">
-            <HomeLink />
-            <div class="crumbs">{ crumb(page, "algorithm", &name, || LayoutAction::OpenDialog(Dialog::Lessons)) }</div>
-            <div class="top-tools">
-                if !is_narrow {
-                    <IconButton icon={icons::maximize()} label={PRESENT.say(language)} key_hint="F" worded=true onclick={present} />
-                }
-                { dialog_button(page, icons::share(), texts::SHARE_LABEL, Dialog::Share) }
-                { language_button(&page.session, language) }
-                if is_narrow {
-                    <Popover class="tool" icon={icons::more()} label={MORE.say(language)} {is_open} ontoggle={move |opens| menu.set(opens)}>
-                        <div class="screen-menu">{ screen_switch(page, true) }</div>
-                    </Popover>
-                } else {
-                    { screen_switch(page, true) }
-                }
-            </div>
-        </header>
-    }
-}
 
 #[component]
 pub fn LessonScreen(LayoutProps { state }: &LayoutProps) -> Html {

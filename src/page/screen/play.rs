@@ -3,13 +3,13 @@
 use super::card::{RunCard, sentence};
 use super::challenge::{ChallengeBar, Steps, introduction};
 use super::heading;
-use super::menus::injected_bug;
 use super::overlay;
 use super::track::{play_button, run_track, undo_button};
 use crate::components::{ACTIONS, IconButton, icons, labelled, named_buttons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::figure::playback::use_figure_playback;
 use crate::figure::what_ifs::what_if_buttons;
+use crate::gallery::bugs::injected_bug;
 use crate::platform::browser;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::graph::game_actions;
@@ -114,20 +114,20 @@ pub(super) fn title(page: &PageContext, state: &PageState, view: &RunView) -> Ht
 /// Renders a scenario's what-ifs, or else the algorithm's named actions, and the search.
 pub(super) fn action_row(page: &PageContext, state: &PageState, view: &RunView) -> Html {
     let (session, language) = (&page.session, page.language);
-    let what_ifs = what_if_buttons(session, state)
-        .filter(|_| !view.screen.is_opening || state.figure.is_story);
+    let what_ifs =
+        what_if_buttons(session, state).filter(|_| !view.screen.is_opening || state.is_story());
     let search = labelled(icons::explore(), texts::FIND_COUNTEREXAMPLE_LABEL.say(language));
     html! {
         <div class="screen-actions" role="group" aria-label={ACTIONS.say(language)}>
             if let Some(what_ifs) = what_ifs {
                 { what_ifs }
-            } else if let Some(view) = state.run_view().filter(|view| overlay::is_own_network(view) && !state.figure.is_story) {
+            } else if let Some(view) = state.run_view().filter(|view| overlay::is_own_network(view) && !state.is_story()) {
                 <RunActions view={view.clone()} selected={state.selection.selected.clone()} refusals={state.refusals.clone()}
                     bugs={Html::default()} can_search=false is_requests_only=true />
             } else {
                 { named_buttons(session, view) }
             }
-            if !state.figure.is_story {
+            if !state.is_story() {
                 { session_button(session, "button screen-search", search, find_counterexample) }
             }
         </div>

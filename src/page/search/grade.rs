@@ -2,7 +2,7 @@
 
 use crate::context::use_page_context;
 use crate::platform::client::WorkerConnection;
-use crate::state::{CourseAction, IdentityRc, LayoutAction, SearchRequest, SideTab};
+use crate::state::{CourseAction, IdentityRc, SearchRequest};
 use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Command, TaskAttempt, say};
 use yew::prelude::*;
@@ -54,7 +54,6 @@ pub fn use_grade(finished: Option<IdentityRc<SearchRequest>>) -> Option<Grade> {
                         task: task.clone(),
                         run_link: run_link.clone(),
                     });
-                    session.dispatch(LayoutAction::ShowSideTab(SideTab::Exercises));
                 }
                 Ok(Answer::Attempted(attempt)) => {
                     report.set(Grade::Refused(attempt.refused.unwrap_or_default()))

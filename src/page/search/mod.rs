@@ -7,7 +7,7 @@ mod notes;
 mod play;
 mod result;
 
-pub use play::PlayTab;
+pub use play::RunSummary;
 pub use result::{SearchResult, without_bug_sentence};
 
 pub use crate::session::search::{find_counterexample, search_after};

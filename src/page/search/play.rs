@@ -1,4 +1,4 @@
-//! The Play tab of a run: its title or the cause of its violation, its stops, and the search.
+//! The summary of a run in the side panel: its title or the cause of its violation, its stops, and the search.
 
 use super::details::nontermination_button;
 use super::notes::{assumption_notes, liveness_replays};
@@ -11,7 +11,7 @@ use crate::platform::viewport::use_is_narrow_layout;
 use crate::session::SessionHandle;
 use crate::session::search::replay_without_bug;
 use crate::state::outcome::reached_outcome;
-use crate::state::{IdentityRc, LayoutAction, PageState, SideTab};
+use crate::state::{IdentityRc, LayoutAction, PageState};
 use crate::texts;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, Counterexample, RunView, ScriptView, Stop, StopKind, phrase};
@@ -19,8 +19,6 @@ use yew::prelude::*;
 
 const KEY_STEPS: Phrase = phrase!("Key steps", "关键步骤");
 const STOPS: Phrase = phrase!("Stops", "暂停点");
-const PLAY_TO_NEXT: Phrase = phrase!("Play to next stop", "播放到下一个暂停点");
-const PLAY_TO_END: Phrase = phrase!("Play to the end", "播放到结尾");
 const REPLAY: Phrase = phrase!("Replay", "重放");
 const FROM_START: Phrase = phrase!("Play from the start", "从头播放");
 const NEEDS_RESTART: Phrase = phrase!(
@@ -30,15 +28,13 @@ const NEEDS_RESTART: Phrase = phrase!(
 const ALLOW_RESTARTS: Phrase = phrase!("Allow restarts", "允许重启");
 
 #[derive(PartialEq, Properties)]
-pub struct PlayTabProps {
+pub struct RunSummaryProps {
     pub state: PageState,
     pub view: IdentityRc<RunView>,
-    /// True if the title and the result of the run must stay hidden.
-    pub is_concealed: bool,
 }
 
 #[component]
-pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Html {
+pub fn RunSummary(RunSummaryProps { state, view }: &RunSummaryProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let is_narrow = use_is_narrow_layout();
@@ -67,10 +63,10 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
     html! {
         <div class="play-tab">
             if let Some(search) = &state.search {
-                // While this tab is hidden, the result stands above the status line.
-                if !is_narrow && state.layout.side_tab == SideTab::Play { <SearchResult state={state.clone()} /> }
+                // On a phone and beside a question, the result stands above the status line.
+                if !is_narrow && state.course.open_question.is_none() { <SearchResult state={state.clone()} /> }
                 <div class="replays">{ nontermination_button(page, "button", search) }</div>
-            } else if !is_concealed {
+            } else {
                 <div class="play-head">
                     if cause.is_some() {
                         <p class="violation">{ icons::close() }{ &verdict }</p>
@@ -84,7 +80,7 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
             }
             if let Some(value) = &script.allow_restarts { { restart_offer(page, value) } }
             if !script.stops.is_empty() && !is_searching && found.is_none_or(|it| !it.is_liveness) {
-                { stop_list(page, view, violation.is_some(), state.playback.playing) }
+                { stop_list(page, view, violation.is_some()) }
             }
             if let Some(violation) = violation.filter(|_| !is_searching) {
                 <div class="replays">
@@ -128,16 +124,10 @@ fn restart_offer(page: &PageContext, crashes: &str) -> Html {
 }
 
 /// Lists the stops. The current one shows its caption, except among the key steps of a violation.
-fn stop_list(page: &PageContext, view: &RunView, is_violated: bool, playing: bool) -> Html {
+fn stop_list(page: &PageContext, view: &RunView, is_violated: bool) -> Html {
     let (script, language) = (&view.script, page.language);
     let current = script.current_stop(view.step);
     let is_key = is_violated && script.stops.iter().all(|stop| stop.kind != StopKind::Caption);
-    let is_last = script.stops.iter().all(|stop| stop.is_milestone || stop.step <= view.step);
-    let (icon, label) = match (playing, is_last) {
-        (true, _) => (icons::pause(), texts::PAUSE_LABEL),
-        (false, true) => (icons::play(), PLAY_TO_END),
-        (false, false) => (icons::play(), PLAY_TO_NEXT),
-    };
     let row = |(index, stop): (usize, &Stop)| {
         let (session, step) = (page.session.clone(), stop.step);
         let onclick = Callback::from(move |_: MouseEvent| session.seek(step));
@@ -165,10 +155,6 @@ fn stop_list(page: &PageContext, view: &RunView, is_violated: bool, playing: boo
             <ol class={classes!("stops", is_key.then_some("tight"))} aria-label={title}>
                 { for script.stops.iter().enumerate().map(row) }
             </ol>
-            // One button stays in place, so that it keeps the keyboard focus from stop to stop.
-            if view.step < script.length && !is_key {
-                { button(page, "button next-stop", icon, label, Box::new(SessionHandle::toggle_playback)) }
-            }
         </>
     }
 }

@@ -30,9 +30,7 @@ fn count_actions(link: &str) -> usize {
 impl SessionHandle {
     /// Applies a gesture or a button, and plays on to its outcome.
     pub fn perform(&self, action: Move) {
-        if self.state().figure.is_story {
-            self.leave_story();
-        }
+        self.leave_story();
         let was_playing = self.state().playback.playing;
         // A step that playback requested now would follow the action, and could pass its outcome.
         self.pause();

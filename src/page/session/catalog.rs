@@ -2,9 +2,8 @@
 
 use super::{SessionHandle, lesson};
 use crate::platform::browser;
-use crate::state::{
-    CourseAction, IdentityRc, LayoutAction, NavigationAction, OpenedText, PageAction,
-};
+use crate::state::address::{Address, LESSON};
+use crate::state::{IdentityRc, LayoutAction, OpenedText, PageAction, Screen};
 use crate::texts;
 use bivalent_wire::catalog::Catalog;
 use bivalent_wire::words::{Language, Phrase, clip};
@@ -25,11 +24,8 @@ const CATALOG_FILE: &str = "catalog";
 const EXAMPLES_FILE: &str = "examples";
 
 /// The names of the pages that are the editor: for programs, and for sequence diagrams.
-const OWN_PROTOCOL: &str = "own";
+pub const OWN_PROTOCOL: &str = "own";
 const DIAGRAM: &str = "diagram";
-
-/// The query parameter that names an algorithm.
-pub(super) const ALGORITHM: &str = "algorithm";
 
 /// Fetches the file `NAME.VARIANT.bin` that the build writes beside the lessons.
 pub fn fetch_data<T: DeserializeOwned>(
@@ -44,7 +40,7 @@ pub fn fetch_data<T: DeserializeOwned>(
 }
 
 /// A function that opens an algorithm, given the link of its free play and its challenges.
-type OpenAlgorithm = fn(&SessionHandle, &str, Option<&Ladder>);
+type OpenAlgorithm = Box<dyn FnOnce(&SessionHandle, &str, Option<&Ladder>)>;
 
 pub(super) type CatalogCallback = Box<dyn FnOnce(&SessionHandle, Option<&Catalog>)>;
 
@@ -62,11 +58,11 @@ impl SessionHandle {
     }
 
     fn fetch_catalog(&self, file: &str, language: Language, then: CatalogCallback) {
-        self.dispatch(NavigationAction::CatalogUnavailable(false));
+        self.dispatch(PageAction::CatalogUnavailable(false));
         let session = self.clone();
         fetch_data(file, texts::language_tag(language), move |file| {
             let Some((gallery, catalog)): Option<(Gallery, Catalog)> = file else {
-                session.dispatch(NavigationAction::CatalogUnavailable(true));
+                session.dispatch(PageAction::CatalogUnavailable(true));
                 return then(&session, None);
             };
             let catalog = IdentityRc::new(catalog);
@@ -107,20 +103,19 @@ impl SessionHandle {
         self.dispatch(LayoutAction::Close);
         match ladder {
             Some(ladder) => {
-                self.push_run("");
+                self.push_address(&Address::default());
                 self.open_ladder(ladder);
             }
             None => {
                 let opened_before = self.opened_count();
-                self.navigate_to(link, false);
-                self.dispatch(NavigationAction::ShowPreferred);
+                self.navigate_on(Screen::Play, link, false);
                 self.play_opening(opened_before);
             }
         }
     }
 
     /// Opens the page of the algorithm that the address names, and corrects the address.
-    pub(super) fn open_algorithm(&self, name: &str) {
+    pub(super) fn open_algorithm(&self, name: &str, screen: Screen) {
         if name == OWN_PROTOCOL {
             return self.show_editor(self.latest_text());
         }
@@ -129,17 +124,34 @@ impl SessionHandle {
                 session.show_editor(OpenedText { text: link.to_owned(), ..OpenedText::default() });
             });
         }
-        self.find_algorithm(name, |session, link, ladder| {
+        self.find_algorithm(name, move |session, link, ladder| {
             if let Some((toast, _)) = session.state().toast {
                 session.dispatch(PageAction::DismissToast(toast));
             }
-            if let Some(ladder) = ladder.filter(|_| !session.address_names_a_view()) {
+            // The workbench has no challenges.
+            if let Some(ladder) = ladder
+                && screen != Screen::Workbench
+            {
                 return session.open_ladder(ladder);
             }
+
             let opened_before = session.opened_count();
-            session.replace_algorithm_address(link);
-            session.open_scenario_url(link, false);
+            session.replace_address(&Address::of_link(screen, link));
+            session.open_on(screen, link, false);
             session.play_opening(opened_before);
+        });
+    }
+
+    /// Applies a setting to the open run or, if that belongs to a lesson or a question, to the
+    /// algorithm's opening run.
+    pub fn set_in_own_run(&self, algorithm: &str, setting: Command) {
+        if !self.state().is_reading() {
+            self.leave_story();
+            return self.execute_command(setting);
+        }
+        self.find_algorithm(algorithm, |session, link, _| {
+            session.navigate_to(link, false);
+            session.execute_command(setting);
         });
     }
 
@@ -157,8 +169,12 @@ impl SessionHandle {
         });
     }
 
-    fn find_algorithm(&self, name: &str, open: OpenAlgorithm) {
-        self.with_catalog(Self::algorithm_opener(name.to_owned(), open));
+    fn find_algorithm(
+        &self,
+        name: &str,
+        open: impl FnOnce(&Self, &str, Option<&Ladder>) + 'static,
+    ) {
+        self.with_catalog(Self::algorithm_opener(name.to_owned(), Box::new(open)));
     }
 
     fn algorithm_opener(name: String, open: OpenAlgorithm) -> CatalogCallback {
@@ -171,30 +187,46 @@ impl SessionHandle {
                 let name = clip(&name);
                 return session.fall_back(say!(
                     language,
-                    "There is no algorithm named “{name}”. Open Search to see all algorithms.",
-                    "没有名为“{name}”的算法。打开“搜索”可以看到全部算法。"
+                    "There is no algorithm named “{name}”. Open Algorithms to see them all.",
+                    "没有名为“{name}”的算法。打开“算法”可以看到全部算法。"
                 ));
             };
             if algorithm.link.is_empty() && catalog.lacks_examples {
                 let again = Self::algorithm_opener(name, open);
                 return session.fetch_catalog(EXAMPLES_FILE, language, again);
             }
-            // The workbench has no challenges.
-            let is_simple = !session.state().navigation.prefers_workbench;
-            open(session, &algorithm.link, catalog.ladder(&algorithm.name).filter(|_| is_simple));
+            open(session, &algorithm.link, catalog.ladder(&algorithm.name));
         })
     }
 
-    /// Opens an algorithm's lesson or, if it has none, whatever the address names.
-    pub(super) fn open_lesson_of(&self, algorithm: String) {
+    /// Opens an algorithm's lesson in the current history entry or, if it has none, the algorithm.
+    pub(super) fn open_lesson_of(&self, algorithm: String, link: String) {
         self.with_catalog(Box::new(move |session, catalog| {
-            let Some(found) = catalog.and_then(|catalog| catalog.lesson(&algorithm)) else {
-                session.open_fragment(browser::url_fragment());
-                return session.show_addressed_screen();
-            };
-            session.set_query_parameter("lesson", &found.id);
-            let beat = lesson::LessonProgress::load(&found.id).last_beat;
-            lesson::open_lesson(session, &found.id, beat.unwrap_or(0));
+            match catalog.and_then(|catalog| catalog.lesson(&algorithm)) {
+                Some(found) => {
+                    session.set_query_parameter(LESSON, &found.id);
+                    lesson::resume_lesson(session, &found.id);
+                }
+                None if link.starts_with("#v1/") => session.open_link(Screen::Play, link),
+                None => session.open_algorithm(&algorithm, Screen::Play),
+            }
+        }));
+    }
+
+    /// Opens an algorithm's lesson in a new history entry, or returns to the one that the open run
+    /// comes from.
+    pub fn go_to_lesson_of(&self, algorithm: &str) {
+        if self.state().course.suspended_lesson.is_some() {
+            return lesson::return_to_lesson(self);
+        }
+        let algorithm = algorithm.to_owned();
+        self.with_catalog(Box::new(move |session, catalog| {
+            let language = session.state().language;
+            let first = catalog.and_then(|it| it.algorithm(&algorithm)?.lessons.first());
+            match first {
+                Some(id) => lesson::resume_lesson(session, id),
+                None => session.report_error(LESSON_UNAVAILABLE.say(language).to_owned()),
+            }
         }));
     }
 
@@ -205,17 +237,17 @@ impl SessionHandle {
             let language = session.state().language;
             let message = match catalog.map(|catalog| catalog.lesson(&name)) {
                 Some(Some(found)) if found.id != name => {
-                    session.set_query_parameter("lesson", &found.id);
+                    session.set_query_parameter(LESSON, &found.id);
                     return lesson::open_lesson(session, &found.id, beat);
                 }
                 Some(None) => say!(
                     language,
-                    "There is no lesson named “{name}”. Open Search and choose All lessons.",
-                    "没有名为“{name}”的课程。请打开“搜索”，选择“全部课程”。"
+                    "There is no lesson named “{name}”. Open Lessons to see them all.",
+                    "没有名为“{name}”的课程。打开“课程”可以看到全部课程。"
                 ),
                 _ => LESSON_UNAVAILABLE.say(language).to_owned(),
             };
-            session.dispatch(CourseAction::SetLesson(None));
+            session.leave_lesson();
             session.fall_back(message);
         }));
     }
@@ -224,11 +256,4 @@ impl SessionHandle {
         self.report_error(message);
         self.open_fallback_run();
     }
-}
-
-/// Returns the name in a fragment that consists of nothing else, such as `#raft` or `#v1/2pc`.
-pub(super) fn bare_name<'a>(fragment: &'a str, prefix: &str) -> Option<&'a str> {
-    let name = fragment.strip_prefix(prefix)?.trim_matches('/');
-    let is_plain = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
-    (is_plain && !name.is_empty() && !browser::is_embedded()).then_some(name)
 }

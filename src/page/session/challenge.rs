@@ -2,8 +2,9 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
+use crate::state::address::Address;
 use crate::state::outcome::verdict;
-use crate::state::{ChallengeAction, ChallengeStage, CourseAction, FigureAction, NavigationAction};
+use crate::state::{ChallengeAction, ChallengeStage, CourseAction, Screen};
 use bivalent_wire::{Answer, Command, HOME_LADDER, Ladder, RunView, has_graph};
 
 /// The key in session storage of the position of the home page's open challenge.
@@ -47,7 +48,7 @@ impl SessionHandle {
         if entry == Entry::Start {
             browser::save_session(HOME_KEY, &index.to_string());
         }
-        self.open_challenge(HOME_LADDER, index, entry, true);
+        self.open_challenge(HOME_LADDER, index, entry, Screen::Home);
     }
 
     /// Makes the home page begin with its introduction again.
@@ -70,14 +71,14 @@ impl SessionHandle {
     /// the history entry.
     pub(super) fn open_ladder(&self, ladder: &Ladder) {
         let index = self.state().challenge.unsolved(ladder, 0).unwrap_or(0);
-        self.replace_challenge_address(&ladder.steps[index].name);
-        self.open_challenge(&ladder.name, index, Entry::Arrival, false);
+        self.replace_address(&Address::of_challenge(&ladder.steps[index].name, ""));
+        self.open_challenge(&ladder.name, index, Entry::Arrival, Screen::Play);
     }
 
     /// Opens the challenge that the address names, with the attempt in its fragment.
     pub(super) fn open_addressed_challenge(&self, ladder: &Ladder, index: usize, fragment: String) {
         let entry = if fragment.len() > 1 { Entry::Link(fragment) } else { Entry::Arrival };
-        self.open_challenge(&ladder.name, index, entry, false);
+        self.open_challenge(&ladder.name, index, entry, Screen::Play);
     }
 
     /// Opens a challenge of the open run's ladder at its start.
@@ -86,16 +87,16 @@ impl SessionHandle {
         let Some(ladder) = state.run_view().and_then(|view| view.screen.ladder.clone()) else {
             return;
         };
-        if state.navigation.is_home {
+        if state.screen == Screen::Home {
             return self.open_home_challenge(index, Entry::Start);
         }
 
         let is_restart = state.open_challenge().is_some_and(|open| open.index as usize == index);
         if !is_restart {
-            self.push_run("");
+            self.push_address(&Address::default());
         }
-        self.replace_challenge_address(&ladder.steps[index].name);
-        self.open_challenge(&ladder.name, index, Entry::Start, false);
+        self.replace_address(&Address::of_challenge(&ladder.steps[index].name, ""));
+        self.open_challenge(&ladder.name, index, Entry::Start, Screen::Play);
     }
 
     /// Starts the open challenge again, and plays its solution.
@@ -110,21 +111,18 @@ impl SessionHandle {
         });
     }
 
-    fn open_challenge(&self, ladder: &str, index: usize, entry: Entry, is_home: bool) {
+    fn open_challenge(&self, ladder: &str, index: usize, entry: Entry, screen: Screen) {
         self.leave_lesson();
         self.leave_run(false);
         self.dispatch(CourseAction::SetWorksheet(None));
 
         let link = if let Entry::Link(link) = &entry { Some(link.clone()) } else { None };
         let command = Command::Challenge { ladder: ladder.to_owned(), index: index as u32, link };
-        let session = self.clone();
+        let (session, enter) = (self.clone(), self.enter_when_opened(screen));
+        let is_home = screen == Screen::Home;
         self.send_request_then(command, move |answer| match answer {
             Answer::View(view) => {
-                session.set_home(is_home);
-                session.dispatch(FigureAction::Story(false));
-                if !is_home {
-                    session.dispatch(NavigationAction::ShowWorkbench(false));
-                }
+                enter(answer);
                 session.begin_challenge(view, &entry);
             }
             // The stored position is past the end of the ladder.

@@ -2,10 +2,10 @@
 
 use super::{SHOWN_EVENT, SessionHandle};
 use crate::platform::browser;
+use crate::state::address::Address;
 use crate::state::drafts::{self, Draft};
 use crate::state::{
-    CourseAction, Edit, EditorAction, EditorState, LayoutAction, NavigationAction, OpenedText,
-    Storage,
+    CourseAction, Edit, EditorAction, EditorState, LayoutAction, OpenedText, Screen, Storage,
 };
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::LinkFragment;
@@ -66,20 +66,18 @@ impl SessionHandle {
 
     /// Shows the editor in a new history entry.
     pub fn go_to_editor(&self, opened: OpenedText) {
-        self.push_run("");
+        self.push_address(&Address::default());
         self.show_editor(opened);
     }
 
     /// Shows the editor in the current history entry.
     pub(super) fn show_editor(&self, opened: OpenedText) {
         browser::close_open_dialog();
-        self.dispatch(LayoutAction::Close);
-        self.dispatch(LayoutAction::Maximize(None));
-        self.leave_lesson();
+        self.dispatch(LayoutAction::Uncover);
         self.leave_run(false);
         self.dispatch(CourseAction::SetWorksheet(None));
-        self.set_home(false);
         self.dispatch(EditorAction::Open(opened));
+        self.enter(Screen::Editor);
         self.write_editor_address();
         browser::dispatch_window_event(SHOWN_EVENT);
     }
@@ -90,8 +88,7 @@ impl SessionHandle {
         let opened = match link {
             Ok(EditorLink { text: Some(text), fix }) => {
                 // The address lags behind the typing. A link that is followed shows its own text.
-                let is_first = self.state().editor.opened == 0 && self.opened_count() == 0;
-                let is_return = !self.is_arrival() || is_first && browser::is_reload();
+                let is_return = !self.is_arrival();
                 let draft = Draft::recall(fragment).filter(|_| is_return).map(|(draft, _)| draft);
                 let latest = draft.as_ref().and_then(Draft::text);
                 OpenedText {
@@ -157,8 +154,7 @@ impl SessionHandle {
     /// Opens a run of the editor's text in the workbench.
     pub fn open_in_workbench(&self, link: &str) {
         self.remember_origin(link);
-        self.navigate_to(link, false);
-        self.dispatch(NavigationAction::ShowWorkbench(true));
+        self.navigate_on(Screen::Workbench, link, false);
     }
 
     fn remember_origin(&self, link: &str) {
@@ -182,8 +178,7 @@ impl SessionHandle {
 
     /// Returns to that run. `program` is the editor's source with a link that runs it, if it compiles.
     pub fn resume_own_run(&self, program: Option<(String, String)>) {
-        self.push_opened(&self.current_scenario_url());
-        self.dispatch(EditorAction::Show(false));
+        self.move_run_to(Screen::Workbench);
         if let Some((source, link)) = program.filter(|(source, _)| !self.runs_program(source)) {
             self.remember_origin(&link);
             self.execute_command(Command::Program { source });
@@ -218,9 +213,9 @@ impl SessionHandle {
 
     /// Returns to the editor as the user left it.
     pub fn return_to_editor(&self) {
-        self.push_run("");
+        self.push_address(&Address::default());
         self.leave_run(false);
-        self.dispatch(EditorAction::Show(true));
+        self.enter(Screen::Editor);
         self.write_editor_address();
     }
 

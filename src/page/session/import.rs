@@ -2,7 +2,7 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::{Dialog, LayoutAction, PageAction};
+use crate::state::{Dialog, LayoutAction, PageAction, Screen};
 use bivalent_wire as wire;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{notation, phrase};
@@ -63,7 +63,7 @@ pub fn import_files(
 
 /// Opens a text. If a table is refused, it opens in a text field instead.
 fn import_or_correct(session: &SessionHandle, text: String, on_error: impl FnOnce(&str) + 'static) {
-    if session.state().editor.is_shown {
+    if session.state().screen == Screen::Editor {
         return match text.contains('\0') {
             true => on_error(NOT_TEXT.say(session.state().language)),
             false => session.open_text(&text),

@@ -17,11 +17,12 @@ pub fn close_topmost_view(session: &SessionHandle) -> bool {
 /// Closes the menu, the bottom sheet, a property's reason or the maximized view, in that order.
 /// Returns false if none is open.
 pub fn handle_escape(session: &SessionHandle, state: &PageState) -> bool {
+    let is_sheet_open = state.layout.is_side_expanded && browser::is_narrow_layout();
     if state.selection.is_menu_open {
         session.dispatch(SelectionAction::CloseMenu);
     } else if state.layout.is_drawing_partition {
         session.dispatch(LayoutAction::DrawPartition(false));
-    } else if state.layout.is_side_expanded && browser::is_narrow_layout() {
+    } else if state.layout.menu().is_some() || is_sheet_open {
         session.dispatch(LayoutAction::Close);
     } else if state.selection.highlight.as_ref().is_some_and(|highlight| highlight.is_expanded) {
         session.dispatch(SelectionAction::SetHighlight(None));

@@ -1,12 +1,13 @@
 //! Loads lessons, navigates between their sections and saves the user's progress.
 
 use super::SessionHandle;
-use super::address::EXERCISE;
-use super::catalog::{ALGORITHM, bare_name, fetch_data};
+use super::catalog::fetch_data;
 use crate::platform::browser;
+use crate::state::address::TITLE;
 use crate::state::worksheet::import_legacy_progress;
 use crate::state::{
-    CourseAction, IdentityRc, LayoutAction, OpenLesson, Selection, SelectionAction, progress,
+    CourseAction, IdentityRc, LayoutAction, OpenLesson, Screen, Selection, SelectionAction,
+    progress,
 };
 use crate::texts;
 use bivalent_wire::phrase;
@@ -14,12 +15,9 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ExerciseList, ExerciseView, Lesson, LessonSection, Worksheet};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The lesson that continues the home page.
-const FIRST_LESSON: &str = "consensus";
-
 const NO_EXERCISE: Phrase = phrase!(
-    "This exercise does not exist or could not be loaded. All exercises are listed under Search, All exercises.",
-    "没有这个名称的练习，或者无法加载。全部练习在“搜索”的“全部练习”里。"
+    "This exercise does not exist or could not be loaded. All exercises are listed under Algorithms, Exercises.",
+    "没有这个名称的练习，或者无法加载。全部练习在“算法”菜单的“练习”里。"
 );
 
 /// The user's progress in a lesson, as saved in `localStorage`.
@@ -98,19 +96,15 @@ fn key(lesson: &str) -> String {
 /// Opens a lesson at the section with index `beat`.
 pub fn open_lesson(session: &SessionHandle, id: &str, beat: usize) {
     session.write_lesson_url(id, beat);
-    session.dispatch(CourseAction::SetLesson(Some(OpenLesson::new(id.to_owned(), beat))));
+    session.dispatch(CourseAction::SetLesson(OpenLesson::new(id.to_owned(), beat)));
+    session.enter(Screen::Lesson);
     fetch(session, session.state().language, id, Some(beat));
 }
 
-/// Returns the algorithm whose lesson the address asks for with `tab=lesson`. A link to a
-/// particular run keeps that run, and so does reloading the workbench's Lesson tab.
-pub(super) fn algorithm_of_lesson_tab() -> Option<String> {
-    browser::query_parameter("tab").filter(|tab| tab == "lesson" && !browser::is_reload())?;
-    let fragment = browser::url_fragment();
-    if fragment.len() <= 1 {
-        return browser::query_parameter(ALGORITHM).or_else(|| Some(FIRST_LESSON.to_owned()));
-    }
-    bare_name(&fragment, "#v1/").or(bare_name(&fragment, "#")).map(str::to_owned)
+/// Opens a lesson at the section that the user read last.
+pub fn resume_lesson(session: &SessionHandle, id: &str) {
+    browser::close_open_dialog();
+    open_lesson(session, id, LessonProgress::load(id).last_beat.unwrap_or(0));
 }
 
 /// Reloads the open lesson in another language without restarting the run.
@@ -158,7 +152,7 @@ pub fn open_exercise(session: &SessionHandle, exercise: &ExerciseView) {
     progress::migrate_exercise_progress(exercise);
     browser::close_open_dialog();
     session.dispatch(LayoutAction::Close);
-    session.navigate_to(&exercise.link, false);
+    session.navigate_on(Screen::Play, &exercise.link, false);
 }
 
 /// Opens the built-in exercise with this name in a new history entry.
@@ -170,15 +164,14 @@ pub fn go_to_exercise(session: &SessionHandle, name: &str) {
     });
 }
 
-/// Returns the comma-separated exercise names in the URL, unless the URL also has a fragment.
-pub fn exercises_from_url() -> Option<String> {
-    let names = browser::query_parameter(EXERCISE)?;
-    (browser::url_fragment().len() <= 1).then_some(names)
-}
-
 /// Opens exercises by their comma-separated names. Several exercises form a worksheet. Calls `then`
 /// once the request to open them is sent or the error is reported.
-pub fn open_exercises(session: &SessionHandle, names: &str, then: fn(&SessionHandle)) {
+pub fn open_exercises(
+    session: &SessionHandle,
+    names: &str,
+    screen: Screen,
+    then: fn(&SessionHandle),
+) {
     let (session, names, language) = (session.clone(), names.to_owned(), session.state().language);
     fetch_exercise_list(language, move |all| {
         let all = all.unwrap_or_default();
@@ -196,12 +189,12 @@ pub fn open_exercises(session: &SessionHandle, names: &str, then: fn(&SessionHan
         {
             import_legacy_progress(&link, &tasks);
         }
-        let link = match (&tasks[..], browser::query_parameter("title")) {
+        let link = match (&tasks[..], browser::query_parameter(TITLE)) {
             ([only], None) => Some(only.clone()),
             (_, title) => Worksheet { title: title.unwrap_or(default_title), tasks }.link(),
         };
         if let Some(link) = link.filter(|_| is_complete || !browser::is_embedded()) {
-            session.open_scenario_url(&link, false);
+            session.open_on(screen, &link, false);
         } else {
             session.report_error(NO_EXERCISE.say(language).to_owned());
             session.open_fallback_run();
@@ -257,14 +250,6 @@ pub fn play_section(session: &SessionHandle, section: &LessonSection) {
     });
 }
 
-/// Closes the open lesson, if any, and keeps its run open in a new history entry.
-pub fn suspend_lesson(session: &SessionHandle) {
-    let Some(reading) = session.state().course.open_lesson.clone() else { return };
-    session.push_opened(&session.current_scenario_url());
-    session.dispatch(CourseAction::SetLesson(None));
-    session.dispatch(CourseAction::SetSuspended(Some(reading)));
-}
-
 /// Reopens the suspended lesson, if any, with the run as it is now.
 pub fn return_to_lesson(session: &SessionHandle) {
     let Some(reading) = session.state().course.suspended_lesson.clone() else { return };
@@ -272,7 +257,8 @@ pub fn return_to_lesson(session: &SessionHandle) {
     // The user may have switched the language in the workbench.
     reload_in_language(session, session.state().language, &reading.id);
     session.dispatch(CourseAction::SetSuspended(None));
-    session.dispatch(CourseAction::SetLesson(Some(reading)));
+    session.dispatch(CourseAction::SetLesson(reading));
+    session.enter(Screen::Lesson);
 }
 
 #[cfg(test)]

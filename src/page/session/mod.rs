@@ -19,7 +19,6 @@ mod player;
 mod saved_runs;
 mod screen;
 pub mod search;
-mod story;
 mod typed_program;
 mod what_if;
 
@@ -32,16 +31,14 @@ use crate::platform::browser;
 use crate::platform::client::{AnswerCallback, EngineClient, PendingRequest};
 use crate::state::event_log::{EventConsumer, EventFetcher};
 use crate::state::{
-    EditorAction, EngineFailure, IdentityRc, LayoutAction, PageAction, PageState, Selection,
+    EngineFailure, IdentityRc, LayoutAction, PageAction, PageState, Screen, Selection,
     SelectionAction,
 };
 use crate::{script, texts};
 use bivalent_wire::intervention::Action;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
-use bivalent_wire::{
-    Answer, Command, EditorLink, HistoryView, LogUpdate, Response, RunView, ShownClocks,
-};
+use bivalent_wire::{Answer, Command, HistoryView, LogUpdate, Response, RunView, ShownClocks};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::UseReducerHandle;
@@ -66,8 +63,6 @@ pub struct PageSession {
     player: RefCell<Player>,
     fetcher: RefCell<EventFetcher>,
     address: UrlState,
-    /// The history entry and link with which the user arrived, in case storage is blocked.
-    arrival: RefCell<Option<String>>,
     /// The branch trees of recent runs, saved in the browser, including that of the open run.
     saved_runs: RefCell<SavedRuns>,
     /// The number of documents that have been opened.
@@ -109,7 +104,6 @@ impl SessionHandle {
             player: RefCell::default(),
             fetcher: RefCell::default(),
             address: UrlState::default(),
-            arrival: RefCell::default(),
             saved_runs: RefCell::new(SavedRuns::load()),
             opened_count: Cell::default(),
             is_taking_over: Cell::default(),
@@ -270,10 +264,6 @@ impl SessionHandle {
         if let Some(listener) = request.listener {
             listener(&answer);
         }
-        // The editor stays until then, so that the previous document does not flash by.
-        if has_opened && EditorLink::read(&browser::url_fragment()).is_none() {
-            self.dispatch(EditorAction::Show(false));
-        }
         match answer {
             Answer::View(view) => self.show_view(view, news),
             Answer::Ran { view, met } if is_of_playback => {
@@ -408,9 +398,9 @@ impl SessionHandle {
             }
             command => command,
         };
-        if command.opens() {
-            self.set_home(false);
-            self.dispatch(EditorAction::Show(false));
+        let screen = self.state().screen;
+        if command.opens() && matches!(screen, Screen::Home | Screen::Editor) {
+            self.enter(Screen::Play);
         }
         self.prepare(&command);
         let id = self.send(command, Some(Box::new(then)));

@@ -1,14 +1,13 @@
-//! Opens runs from URLs, browser storage and files, falls back to the default run, and restarts a
+//! Opens runs from URLs, browser storage and files, falls back to the home page, and restarts a
 //! failed worker.
 
-use super::address::EXERCISE;
-use super::catalog::{ALGORITHM, bare_name};
+use super::screen::has_written_story;
 use super::{SessionHandle, api, lesson};
 use crate::platform::browser;
+use crate::state::address::{Address, EXERCISE, LESSON, Subject, bare_name};
 use crate::state::worksheet::OpenWorksheet;
 use crate::state::{
-    CourseAction, FigureAction, LayoutAction, NavigationAction, OpenQuestion, PageAction,
-    QuestionStart,
+    CourseAction, FigureAction, LayoutAction, OpenQuestion, PageAction, QuestionStart, Screen,
 };
 use bivalent_wire::block::{is_bare_program, starts_function};
 use bivalent_wire::fragment::{self, LinkEncoding, LinkFragment};
@@ -16,18 +15,14 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::{LocalizedError, Phrase};
 use bivalent_wire::{Answer, Command, EditorLink, Question, Worksheet};
 
-/// The empty scenario URL, which the worker interprets as the default run.
-pub(super) const DEFAULT_SCENARIO_URL: &str = "";
-
 const NO_EMBEDDED_LESSON: Phrase = phrase!(
     "A lesson cannot be embedded. To embed one of its runs, open that part of the lesson and use Share.",
     "课程不能嵌入。要嵌入其中的一次运行，请打开课程的相应部分，再使用“分享”。"
 );
 
 impl SessionHandle {
-    /// Opens the lesson or scenario named in the address bar, or else the default run.
+    /// Opens what the address bar names, and loads the catalog afterwards.
     pub(super) fn open_on_page_load(&self) {
-        self.begin_history();
         let session = self.clone();
         // The catalog must not compete with the first run for the connection.
         browser::add_permanent_listener(super::SHOWN_EVENT, move |_: web_sys::Event| {
@@ -36,102 +31,114 @@ impl SessionHandle {
                 session.load_catalog(state.language);
             }
         });
-        match &self.state().course.open_lesson {
-            Some(reading) => lesson::open_lesson(self, &reading.id, reading.beat),
-            None if let Some(name) = lesson::algorithm_of_lesson_tab() => {
-                return self.open_lesson_of(name);
-            }
-            None => self.open_fragment(browser::url_fragment()),
-        }
-        self.show_addressed_screen();
+        self.begin_history();
     }
 
     /// Opens the scenario in an embedded page's URL or reports an error, then enables the scripting
     /// API.
     pub(super) fn open_embedded(&self) {
-        if let Some(names) = lesson::exercises_from_url() {
-            return lesson::open_exercises(self, &names, api::register_script_api);
+        let link = Some(browser::url_fragment()).filter(|it| it.len() > 1).unwrap_or_default();
+        if link.is_empty()
+            && let Some(names) = browser::query_parameter(EXERCISE)
+        {
+            return lesson::open_exercises(self, &names, Screen::Embed, api::register_script_api);
         }
+
         api::register_script_api(self);
-        let fragment = browser::url_fragment();
-        if fragment.len() <= 1 && browser::query_parameter("lesson").is_some() {
+        if link.is_empty() && browser::query_parameter(LESSON).is_some() {
             return self.report_error(NO_EMBEDDED_LESSON.say(self.state().language).to_owned());
         }
-        self.open_fragment(fragment);
+        match self.read_address().subject {
+            Subject::Algorithm(name) if link.is_empty() => {
+                self.open_algorithm(&name, Screen::Embed)
+            }
+            _ => self.open_scenario_url(&link, false),
+        }
     }
 
-    /// Opens the challenge that the URL names, or else what its fragment describes.
-    pub(super) fn open_fragment(&self, fragment: String) {
-        let Some(name) = browser::query_parameter(EXERCISE).filter(|_| !browser::is_embedded())
-        else {
-            return self.open_run_or_exercises(fragment);
-        };
+    /// Opens what an address names, in the current history entry.
+    pub(super) fn open_address(&self, Address { screen, subject, dialog, link }: Address) {
+        self.pause();
+        self.dispatch(LayoutAction::Close);
+        if screen != Screen::Lesson {
+            self.leave_lesson();
+        }
+
+        match subject {
+            Subject::Lesson { id, beat } => lesson::open_lesson(self, &id, beat),
+            Subject::LessonOf(algorithm) => self.open_lesson_of(algorithm, link),
+            Subject::Algorithm(name) => self.open_algorithm(&name, screen),
+            Subject::Exercise(names) => self.open_named_exercise(names, screen, link),
+            Subject::Link if screen == Screen::Home => self.open_home(),
+            Subject::Link => self.open_link(screen, link),
+        }
+        if let Some(dialog) = dialog {
+            self.dispatch(LayoutAction::OpenDialog(dialog));
+        }
+    }
+
+    /// Opens the challenge with this name, or else the link, or else the exercises with these names.
+    fn open_named_exercise(&self, names: String, screen: Screen, link: String) {
         self.with_catalog(Box::new(move |session, catalog| {
-            match catalog.and_then(|catalog| catalog.challenge(&name)) {
-                Some((ladder, index)) => session.open_addressed_challenge(ladder, index, fragment),
-                None => session.open_run_or_exercises(fragment),
+            match catalog.and_then(|catalog| catalog.challenge(&names)) {
+                Some((ladder, index)) => session.open_addressed_challenge(ladder, index, link),
+                None if link.is_empty() => lesson::open_exercises(session, &names, screen, |_| {}),
+                None => session.open_link(screen, link),
             }
         }));
     }
 
-    /// Opens the run encoded in the URL fragment, with its saved branches if there are any. Without
-    /// a fragment, opens the exercises named in the URL, or else the default run.
-    fn open_run_or_exercises(&self, fragment: String) {
-        if let Some(names) = lesson::exercises_from_url() {
-            return lesson::open_exercises(self, &names, |_| {});
-        }
-        if let Some(name) = bare_name(&fragment, "#") {
-            return self.open_algorithm(name);
-        }
-        if fragment.len() <= 1 {
-            if let Some(name) = browser::query_parameter(ALGORITHM) {
-                return self.open_algorithm(&name);
-            }
-            return self.open_scenario_url(DEFAULT_SCENARIO_URL, false);
-        }
-        if !browser::is_embedded() && self.open_editor_address(&fragment) {
+    /// Opens the editor's text or the run in a link, with its saved branches if there are any.
+    pub(super) fn open_link(&self, screen: Screen, link: String) {
+        if self.open_editor_address(&link) {
             return;
         }
-        let saved = self.saved_runs.borrow().branch_tree(&fragment).map(str::to_owned);
-        match saved.filter(|_| !self.has_written_story() && !self.address_asks_for_story()) {
-            Some(saved) => self.restore(saved, fragment),
-            None => self.open_scenario_url(&fragment, false),
+        let is_shared =
+            screen == Screen::Story && (has_written_story() || self.address_asks_for_story());
+        let saved = self.saved_runs.borrow().branch_tree(&link).map(str::to_owned);
+        match saved {
+            // A lesson saves its run under the empty link.
+            Some(saved) if !is_shared && !link.is_empty() => self.restore(saved, screen, link),
+            _ => self.open_on(screen, &link, false),
         }
     }
 
-    /// Closes the open dialog and opens the default run.
+    /// Opens the home page in a new history entry.
     pub fn go_home(&self) {
         self.dispatch(LayoutAction::Close);
         self.forget_home_challenge();
-        self.dispatch(NavigationAction::ShowPreferred);
-        self.navigate_to(DEFAULT_SCENARIO_URL, false);
+        self.push_address(&Address::of_link(Screen::Home, ""));
+        self.open_home();
     }
 
     /// Restores a run's saved branch tree, or opens the scenario URL `link` if the tree can no
     /// longer be read.
-    fn restore(&self, saved: String, link: String) {
+    fn restore(&self, saved: String, screen: Screen, link: String) {
         self.leave_run(false);
-        let session = self.clone();
-        self.send_request_then(Command::Restore { kept: saved }, move |answer| {
-            session.update_home(answer, false);
-            if matches!(answer, Answer::Error { .. }) {
-                session.open_scenario_url(&link, false);
-            }
+        let (session, enter) = (self.clone(), self.enter_when_opened(screen));
+        self.send_request_then(Command::Restore { kept: saved }, move |answer| match answer {
+            Answer::Error { .. } => session.open_on(screen, &link, false),
+            _ => enter(answer),
         });
     }
 
     /// Opens a scenario URL in a new browser history entry. With `autoplay`, the run plays as soon
     /// as it is loaded.
     pub fn navigate_to(&self, link: &str, autoplay: bool) {
-        self.push_run(link);
-        self.leave_lesson();
-        self.open_scenario_url(link, autoplay);
-        self.show_addressed_tab();
+        self.navigate_on(self.state().screen.for_next_run(), link, autoplay);
     }
 
+    /// Like [`Self::navigate_to`], on the given screen.
+    pub(super) fn navigate_on(&self, screen: Screen, link: &str, autoplay: bool) {
+        self.push_address(&Address::of_link(screen, link));
+        self.leave_lesson();
+        self.open_on(screen, link, autoplay);
+    }
+
+    /// Closes the open lesson at once, since it would otherwise still open its own runs.
     pub(super) fn leave_lesson(&self) {
-        if self.state().course.open_lesson.is_some() {
-            self.dispatch(CourseAction::SetLesson(None));
+        if self.state().screen == Screen::Lesson {
+            self.enter(Screen::Play);
         }
     }
 
@@ -159,9 +166,9 @@ impl SessionHandle {
             session.leave_run(false);
             browser::close_open_dialog();
             session.dispatch(LayoutAction::Close);
-            session.push_opened(link);
-            session.update_home(answer, false);
-            session.leave_lesson();
+            let screen = session.state().screen.for_next_run();
+            session.push_opened(&Address::of_link(screen, link));
+            session.enter_when_opened(screen)(answer);
             if matches!(answer, Answer::View(view) if view.trace.is_some()) && !is_link {
                 session.seek(0);
             }
@@ -186,11 +193,14 @@ impl SessionHandle {
         self.restart_worker();
         match (saved, last) {
             (Some(saved), Some((link, step))) => {
-                self.restore(saved, link);
+                self.restore(saved, self.state().screen, link);
                 self.send_request(Command::Seek { step: step.saturating_sub(1) });
             }
             (_, Some((link, _))) => self.open_scenario_url(&link, false),
-            (_, None) => self.open_scenario_url(&browser::url_fragment(), false),
+            (_, None) if browser::is_embedded() => {
+                self.open_scenario_url(&browser::url_fragment(), false)
+            }
+            (_, None) => self.open_address(self.read_address()),
         }
     }
 
@@ -243,6 +253,10 @@ impl SessionHandle {
         self.restarts.set(self.restarts.get() + 1);
         self.is_taking_over.set(self.state().run_view().is_some_and(|view| view.program.is_some()));
         self.leave_run(false);
+        // The run comes back without its challenge.
+        if self.state().screen == Screen::Home {
+            self.enter(Screen::Play);
+        }
         self.player.borrow_mut().clear_pending_requests();
         self.fetcher.borrow_mut().reset();
         self.connect();
@@ -251,19 +265,24 @@ impl SessionHandle {
         self.send_request(Command::Speak { language });
     }
 
-    /// Opens a scenario or worksheet URL, skipping any parts that cannot be parsed. With
-    /// `autoplay`, the run plays as soon as it is loaded.
+    /// Opens a scenario or worksheet URL on the present screen, skipping any parts that cannot be
+    /// parsed. With `autoplay`, the run plays as soon as it is loaded.
     pub fn open_scenario_url(&self, link: &str, autoplay: bool) {
+        self.open_on(self.state().screen, link, autoplay);
+    }
+
+    /// Like [`Self::open_scenario_url`], on the given screen.
+    pub(super) fn open_on(&self, screen: Screen, link: &str, autoplay: bool) {
         let sheet = Worksheet::of_link(link);
         let working = sheet.clone().ok().flatten().map(|sheet| OpenWorksheet::open(sheet, link));
         self.dispatch(CourseAction::SetWorksheet(working.clone()));
         match (working, sheet) {
-            (Some(working), _) => self.open_single_scenario(working.current_task_url(), false),
+            (Some(working), _) => self.open_single_on(screen, working.current_task_url(), false),
             (None, Err(error)) => {
                 self.dispatch(PageAction::ShowToast(error.explain(self.state().language)));
                 self.open_fallback_run();
             }
-            _ => self.open_single_scenario(link, autoplay),
+            _ => self.open_single_on(screen, link, autoplay),
         }
     }
 
@@ -280,6 +299,10 @@ impl SessionHandle {
 
     /// Opens the URL of a single scenario or worksheet task, as opposed to a whole worksheet.
     pub fn open_single_scenario(&self, link: &str, autoplay: bool) {
+        self.open_single_on(self.state().screen, link, autoplay);
+    }
+
+    fn open_single_on(&self, screen: Screen, link: &str, autoplay: bool) {
         self.leave_run(autoplay && !browser::prefers_reduced_motion());
         match Question::of_link(link) {
             Ok(question) => {
@@ -290,13 +313,17 @@ impl SessionHandle {
                 self.dispatch(PageAction::ShowToast(error.explain(self.state().language)))
             }
         }
-        if link == DEFAULT_SCENARIO_URL {
-            return self.open_default_run();
-        }
-        let session = self.clone();
+
+        let (session, enter) = (self.clone(), self.enter_when_opened(screen));
         let link = link.to_owned();
-        self.send_request_then(Command::Mend { link: link.clone() }, move |answer| {
-            session.update_home(answer, false);
+        // The worker takes the empty link for the gallery's first scenario.
+        let open = if link.is_empty() {
+            Command::Open { link: String::new() }
+        } else {
+            Command::Mend { link: link.clone() }
+        };
+        self.send_request_then(open, move |answer| {
+            enter(answer);
             match answer {
                 Answer::View(view) => {
                     let program = view.program.as_ref().map(|program| program.source.clone());
@@ -305,10 +332,13 @@ impl SessionHandle {
                         QuestionStart { step: view.step, program },
                     ));
                 }
+                Answer::Error { .. } if screen == Screen::Embed => {}
                 // The name may be an alias. Wait for the engine's error, so that it can be replaced.
                 Answer::Error { .. } if let Some(name) = bare_name(&link, "#v1/") => {
                     let name = name.to_owned();
-                    browser::next_frame(move |_| session.open_algorithm(&name));
+                    browser::next_frame(move |_| {
+                        session.open_algorithm(&name, screen.for_next_run())
+                    });
                 }
                 Answer::Error { .. } => session.open_fallback_run(),
                 _ => {}
@@ -336,22 +366,11 @@ impl SessionHandle {
         self.schedule_url_update(self.current_scenario_url());
     }
 
-    /// Opens the default run if nothing is open because a URL or lesson failed to load. The failed
-    /// URL stays in the address bar. Does nothing in an embedded page.
+    /// Opens the home page if nothing is open because a URL or lesson failed to load. The failed URL
+    /// stays in the address bar. Does nothing in an embedded page.
     pub fn open_fallback_run(&self) {
         if !self.state().has_open_document() && !browser::is_embedded() {
-            self.open_default_run();
+            self.open_home();
         }
-    }
-
-    /// Opens the home page, or else the gallery's first scenario.
-    fn open_default_run(&self) {
-        if self.can_show_home() {
-            return self.open_home();
-        }
-        let (session, link) = (self.clone(), DEFAULT_SCENARIO_URL.to_owned());
-        self.send_request_then(Command::Open { link }, move |answer| {
-            session.update_home(answer, true)
-        });
     }
 }

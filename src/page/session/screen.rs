@@ -1,14 +1,15 @@
-//! Switches between the simple screen and the workbench.
+//! Enters screens.
 
-use super::{SessionHandle, lesson};
+use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::{LayoutAction, NavigationAction, SCREEN_KEY, WORKBENCH};
-use bivalent_wire::RunView;
+use crate::state::outcome::{ends_counterexample, opens_as_story};
+use crate::state::{CourseAction, LayoutAction, PageAction, Screen};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::{Answer, RunView, Story};
 
 /// True if the run's link sets something that only the workbench shows.
-pub(super) fn asks_for_workbench(view: &RunView) -> bool {
+fn asks_for_workbench(view: &RunView) -> bool {
     let figure = Figure::of_link(&view.link);
     let sets_diagram = view.clocks.any() || !figure.hidden.is_empty() || figure.time.is_some();
     let shows = |picture| view.screen.pictures.contains(&picture);
@@ -17,24 +18,67 @@ pub(super) fn asks_for_workbench(view: &RunView) -> bool {
         || figure.view.is_some_and(|picture| !shows(picture))
 }
 
+/// True if the link in the address bar is a story, whatever its run turns out to be.
+pub(super) fn has_written_story() -> bool {
+    Figure::of_link(&browser::url_fragment()).tells_a_story()
+}
+
 impl SessionHandle {
-    /// Shows the open run in the workbench or on the simple screen, and remembers the choice.
-    pub fn choose_screen(&self, is_workbench: bool) {
-        match is_workbench {
-            true => browser::save_local(SCREEN_KEY, WORKBENCH),
-            false => browser::remove_local(SCREEN_KEY),
+    /// Shows a screen. The caller has chosen its history entry.
+    pub(super) fn enter(&self, screen: Screen) {
+        self.dispatch(PageAction::Enter(screen));
+    }
+
+    /// Returns a function for the answer that opens a document, which enters its screen. Until then
+    /// the present screen stays, so that the previous document does not flash by on the next.
+    pub(super) fn enter_when_opened(&self, screen: Screen) -> impl FnOnce(&Answer) + use<> {
+        let (session, entry) = (self.clone(), self.screen_entry());
+        move |answer| {
+            let has_moved_on = session.screen_entry() != entry;
+            if !has_moved_on && !matches!(answer, Answer::Error { .. }) {
+                session.enter(session.screen_for(screen, answer));
+            }
         }
+    }
+
+    /// Returns the screen for a document whose address asks for `requested`.
+    fn screen_for(&self, requested: Screen, answer: &Answer) -> Screen {
+        let view = if let Answer::View(view) = answer { Some(&**view) } else { None };
+        let has_question = self.state().course.open_question.is_some();
+        let has_challenge = view.is_some_and(|view| view.challenge.is_some());
+        let is_told = |view: &RunView| {
+            let is_shared = self.address_asks_for_story() && Story::has_actions(view);
+            is_shared || ends_counterexample(view) || opens_as_story(view)
+        };
+
+        match requested {
+            Screen::Story | Screen::Play if has_question || has_challenge => Screen::Play,
+            Screen::Story if has_written_story() || view.is_some_and(is_told) => Screen::Story,
+            Screen::Story | Screen::Play if view.is_some_and(asks_for_workbench) => {
+                Screen::Workbench
+            }
+            Screen::Story => Screen::Play,
+            other => other,
+        }
+    }
+
+    /// Shows the open run on the simple screen or in the workbench, in a new history entry.
+    pub fn move_run_to(&self, screen: Screen) {
         self.pause();
-        if self.state().figure.is_story {
-            self.leave_story();
+        self.save_open_run();
+        if let Some(reading) = self.state().course.open_lesson.clone() {
+            self.dispatch(CourseAction::SetSuspended(Some(reading)));
         }
+
         self.dispatch(LayoutAction::Close);
-        self.dispatch(LayoutAction::Maximize(None));
-        self.dispatch(NavigationAction::ChooseWorkbench(is_workbench));
-        match is_workbench {
-            true => lesson::suspend_lesson(self),
-            false => lesson::return_to_lesson(self),
+        self.enter(screen);
+        self.push_screen_of_run();
+    }
+
+    /// Makes a story's run the reader's own. Back returns to the story.
+    pub fn leave_story(&self) {
+        if self.state().is_story() {
+            self.move_run_to(Screen::Play);
         }
-        browser::focus_when_rendered(".screen-switch");
     }
 }

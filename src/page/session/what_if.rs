@@ -2,7 +2,8 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::{FigureAction, IdentityRc, LayoutAction};
+use crate::state::address::Address;
+use crate::state::{FigureAction, IdentityRc, LayoutAction, Screen};
 use bivalent_wire::what_if::{Alternatives, Offer, WhatIfCommand};
 use bivalent_wire::{Answer, Command};
 
@@ -40,8 +41,9 @@ impl SessionHandle {
 
     /// Opens a link. In the workbench, Back returns to the previous run with its branches.
     fn open_in_place(&self, link: String, what_if: Option<(IdentityRc<Alternatives>, usize)>) {
-        if !browser::is_embedded() && !self.state().figure.is_story {
-            self.push_run(&link);
+        let screen = self.state().screen;
+        if !matches!(screen, Screen::Embed | Screen::Story) {
+            self.push_address(&Address::of_link(screen, &link));
             // On a phone, the buttons are in a sheet that covers the picture.
             self.dispatch(LayoutAction::Close);
         }

@@ -91,7 +91,7 @@ fn tells_actions(state: &PageState, run: &RunView) -> bool {
     // The simple screen is still playing on to the outcome.
     let outcome = run.outcome.as_ref().filter(|_| !state.is_simple());
     let is_at_end =
-        state.figure.is_story || run.step >= outcome.map_or(last_action, |outcome| outcome.step);
+        state.is_story() || run.step >= outcome.map_or(last_action, |outcome| outcome.step);
     Story::has_actions(run)
         && is_at_end
         && run.notes.is_empty()

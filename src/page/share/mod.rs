@@ -65,7 +65,6 @@ const FIGURE_ABOUT: Phrase = phrase!(
     "在编辑器里添加标题、说明文字和假设情形，然后嵌入网页、生成 GIF，或者以图文讲解的形式发送。"
 );
 const FILE: Phrase = phrase!("Download a file", "下载文件");
-const OPEN: Phrase = phrase!("Open a file", "打开文件");
 const OPEN_ABOUT: Phrase = phrase!(
     "Choose a Mermaid sequence diagram, logs with vector clocks, a run exported as JSON, or a history of operations that Jepsen or another test recorded. You can also drop the file anywhere on the page, or paste its text or a link.",
     "选择 Mermaid 时序图、带向量时钟的日志、以 JSON 导出的运行，或者 Jepsen 等测试记录的操作历史；也可以把文件拖放到页面任意处，或粘贴其内容或链接。"
@@ -121,7 +120,7 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
             }
             <Collapsible title={ASK.say(language)}>{ authoring.clone() }</Collapsible>
             <Collapsible title={FILE.say(language)}><ExportPanel theme={*theme} given={given.clone()} /></Collapsible>
-            <Collapsible title={OPEN.say(language)}><OpenFileForm /></Collapsible>
+            <Collapsible title={texts::OPEN_FILE_LABEL.say(language)}><OpenFileForm /></Collapsible>
         </div>
     }
 }

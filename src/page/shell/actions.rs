@@ -1,14 +1,12 @@
 //! The row of actions of a run: request, Byzantine behaviour, crash, partition, bugs, and the search.
 
-use crate::components::{Popover, action_button, action_row, icons, named_buttons, session_button};
+use crate::components::{Popover, action_button, action_row, icons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::run::menu::action_forms::{RequestForm, crash_form, next_command, partition_form};
 use crate::run::menu::byzantine::MakeByzantine;
 use crate::run::menu::identifiers::{JOIN, JoinForm, LookupForm, running_nodes};
 use crate::search::find_counterexample;
-use crate::state::{
-    ActionRejectionReasons, Dialog, IdentityRc, LayoutAction, PageState, Selection,
-};
+use crate::state::{ActionRejectionReasons, Dialog, IdentityRc, LayoutAction, Selection};
 use crate::texts;
 use bivalent_draw::id_space_of;
 use bivalent_wire::identifiers::IdSpaceView;
@@ -41,7 +39,7 @@ pub struct RunActionsProps {
     pub view: IdentityRc<RunView>,
     pub selected: Option<Selection>,
     pub refusals: ActionRejectionReasons,
-    /// The buttons that inject and remove bugs.
+    /// The injected bugs, or other buttons that precede the search.
     pub bugs: Html,
     /// False in a task that must be solved without the search.
     pub can_search: bool,
@@ -137,21 +135,13 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
     action_row(language, buttons)
 }
 
-/// Renders the buttons of the Play tab: the named actions, and the comparison with another protocol.
-pub fn play_actions(page: &PageContext, state: &PageState, view: &RunView) -> Html {
-    let comparison = view.beside.as_ref().filter(|_| !view.can_undo).map(|beside| {
-        let other = &beside.protocol;
-        let label = say!(page.language, "Compare with {other}", "与 {other} 对照");
-        session_button(&page.session, "text-link", label.into(), |session| {
-            session.dispatch(LayoutAction::OpenDialog(Dialog::SideBySide));
-        })
-    });
-    html! {
-        <div class="named-actions">
-            if state.is_free_play() { { named_buttons(&page.session, view) } }
-            { comparison }
-        </div>
-    }
+/// Renders the link to the same scenario under another protocol, if there is one.
+pub fn comparison_link(page: &PageContext, view: &RunView) -> Option<Html> {
+    let other = &view.beside.as_ref().filter(|_| !view.can_undo)?.protocol;
+    let label = say!(page.language, "Compare with {other}", "与 {other} 对照");
+    Some(session_button(&page.session, "text-link comparison-link", label.into(), |session| {
+        session.dispatch(LayoutAction::OpenDialog(Dialog::SideBySide));
+    }))
 }
 
 fn accepts(view: &RunView, request: &str) -> bool {

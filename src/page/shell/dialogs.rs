@@ -1,5 +1,6 @@
 //! Shows the open dialog.
 
+use super::header::Place;
 use super::help::HelpContent;
 use super::identifiers::{FIELDS, identifier_form};
 use super::run_layout::LayoutProps;
@@ -86,7 +87,11 @@ fn title_and_content(
     let theme = state.theme;
     let run = state.run_view().cloned();
     Some(match dialog {
-        Dialog::Gallery => (SWITCHER_TITLE, html! { <Switcher protocol={protocol(state)} /> }),
+        // The header shows its menus.
+        Dialog::Menu(_) => return None,
+        Dialog::Gallery => {
+            (SWITCHER_TITLE, html! { <Switcher protocol={Place::of(state).algorithm} /> })
+        }
         Dialog::Lessons => (texts::LESSONS_LABEL, html! { <LessonIndex /> }),
         Dialog::Exercises => (texts::EXERCISES_LABEL, html! { <ExerciseIndex /> }),
         Dialog::FaultTolerance => {
@@ -108,6 +113,7 @@ fn title_and_content(
             let authoring = html! { <QuestionForm given={given.clone()} /> };
             (texts::SHARE_LABEL, html! { <SharePanel {theme} {given} {authoring} /> })
         }
+        Dialog::OpenFile => (texts::OPEN_FILE_LABEL, html! { <OpenFileForm /> }),
         Dialog::Correction => (CORRECTION_TITLE, html! { <OpenFileForm /> }),
         Dialog::Branches => (texts::BRANCHES_TITLE, html! { <Branches view={run?} /> }),
         Dialog::SideBySide => {

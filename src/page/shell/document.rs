@@ -4,7 +4,7 @@ use super::run_layout::RunLayout;
 use crate::components::bug_buttons;
 use crate::context::PageContext;
 use crate::history::HistoryEditor;
-use crate::overlay::{OverlayPage, has_variants};
+use crate::overlay::OverlayPage;
 use crate::state::{Document, PageState};
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ pub fn document(page: &PageContext, state: &PageState) -> Html {
         Some(Document::Overlay(overlay)) => html! {
             <OverlayPage key={section.unwrap_or_default()} theme={state.theme} overlay={overlay.clone()}
                 reading={course.open_lesson.clone()} layout={state.layout.clone()}
-                bugs={bug_buttons(page, state, &overlay.view.broken_rules, has_variants(&overlay.view))} />
+                bugs={bug_buttons(page, state, &overlay.view.broken_rules)} />
         },
         Some(Document::History(view)) => html! {
             <div class="places lab-places">

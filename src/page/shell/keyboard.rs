@@ -5,7 +5,7 @@ use crate::platform::keys::{BUTTON_SELECTOR, is_handled_by_target, is_target_wit
 use crate::search::find_counterexample;
 use crate::session::layout::{handle_escape, set_presentation_mode};
 use crate::session::{SessionHandle, clicker};
-use crate::state::{Dialog, LayoutAction, PageState, SideTab};
+use crate::state::{Dialog, LayoutAction, PageState, Screen};
 use bivalent_wire::Command;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::ViewKind;
@@ -78,10 +78,6 @@ fn listen_with(session: &SessionHandle, press: fn(&SessionHandle, &KeyboardEvent
 /// Handles a key press. Returns false if the key is not a shortcut.
 fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> bool {
     let state = session.state();
-    // The keys would act on the run behind the editor.
-    if state.editor.is_shown {
-        return false;
-    }
     if state.layout.is_blacked_out {
         session.dispatch(LayoutAction::Blackout(false));
         return true;
@@ -91,6 +87,12 @@ fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> bool {
     }
     if state.layout.dialog.is_some() || event.alt_key() || is_handled_by_target(event) {
         return false;
+    }
+    // The other keys would act on the run behind the editor.
+    if state.screen == Screen::Editor {
+        let is_search =
+            event.key() == "/" && state.shortcuts && !event.ctrl_key() && !event.meta_key();
+        return is_search && open(session, Dialog::Gallery);
     }
     if event.ctrl_key() || event.meta_key() {
         return handle_undo_redo(session, event);
@@ -177,11 +179,9 @@ fn open(session: &SessionHandle, dialog: Dialog) -> bool {
 /// Shows a panel in the open lesson or else in the workbench, and focuses the element that matches `focus`.
 fn show_panel(session: &SessionHandle, panel: ViewKind, focus: &'static str) {
     set_presentation_mode(session, false);
-    if session.state().figure.is_story {
-        session.leave_story();
-    }
-    if session.state().is_simple() && session.state().course.open_lesson.is_none() {
-        session.dispatch(LayoutAction::ShowSideTab(SideTab::Play));
+    let state = session.state();
+    if state.is_simple() && state.screen != Screen::Lesson {
+        session.move_run_to(Screen::Workbench);
     }
     session.dispatch(LayoutAction::ShowPanel(panel));
     // Focus immediately if the panel is already rendered, so that the next key goes there.

@@ -1,8 +1,9 @@
-//! The summary of the system model at the bottom of the Play tab.
+//! The summary of the system model at the bottom of the side panel.
 
 use crate::context::PageContext;
 use crate::run::route::large_overlay_link;
 use crate::state::{Dialog, Document, LayoutAction};
+use crate::texts;
 use bivalent_draw::{id_space_of, sentence_case};
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::words::{Language, Phrase, group_digits};
@@ -10,7 +11,6 @@ use bivalent_wire::{InjectedBug, ParameterView, RunView, phrase, say};
 use yew::prelude::*;
 
 const MODEL: Phrase = phrase!("Model", "模型");
-const CHANGE: Phrase = phrase!("Change", "修改");
 const PROCESSES: Phrase = phrase!("Processes", "进程数");
 const NODES: Phrase = phrase!("Nodes", "节点数");
 const IDENTIFIERS: Phrase = phrase!("Identifiers", "标识符");
@@ -55,7 +55,7 @@ pub fn model_summary(page: &PageContext, document: &Document) -> Html {
     html! {
         <section class="model">
             <h2>{ MODEL.say(language) }</h2>
-            <button type="button" class="text-link" {onclick}>{ CHANGE.say(language) }</button>
+            <button type="button" class="text-link" {onclick}>{ texts::SETTINGS_LABEL.say(language) }</button>
             <dl class="facts">{ for facts.into_iter().map(fact) }</dl>
             if let Some(space) = space { { large_overlay_link(page, &space.large_link) } }
         </section>

@@ -14,7 +14,7 @@ use crate::run::timeline::Timeline;
 use crate::run::trace::trace_actions;
 use crate::search::SearchResult;
 use crate::state::panes::PaneTabs;
-use crate::state::{LayoutAction, OpenQuestion, PageState, Pane, SideTab, tab_title};
+use crate::state::{LayoutAction, OpenQuestion, PageState, Pane, tab_title};
 use crate::texts;
 use bivalent_wire::presentation::ViewKind;
 use yew::prelude::*;
@@ -61,8 +61,9 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
         has_small_grid.then_some("grid-second"),
         view.overlay.as_ref().map(|_| "with-ids"),
     );
-    let bugs = bug_buttons(page, state, &view.broken_rules, view.actions.has_bugs);
-    let is_play_tab_hidden = is_narrow || layout.side_tab != SideTab::Play;
+    let bugs = bug_buttons(page, state, &view.broken_rules);
+    // A question takes the place of the outcome in the side panel.
+    let is_side_hidden = is_narrow || state.course.open_question.is_some();
     html! {
         <>
             if view.opens.0 == ViewKind::Game {
@@ -77,9 +78,9 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
                 first={first.map(|tabs| renderer.pane(Pane::First, tabs, !is_narrow)).unwrap_or_default()}
                 second={second.map(|tabs| renderer.pane(Pane::Second, tabs, false))}
                 status={html! { <>
-                    if is_play_tab_hidden && state.has_search_result() { <SearchResult state={state.clone()} /> }
+                    if is_side_hidden && state.has_search_result() { <SearchResult state={state.clone()} /> }
                     <StatusLine view={status.clone()} highlight={state.selection.highlight.clone()} playing={state.playback.playing}
-                        shows_outcome={is_play_tab_hidden && !state.has_search_result()} />
+                        shows_outcome={is_side_hidden && !state.has_search_result()} />
                 </> }}
                 usual={if has_two_pictures { 50 } else { 57 }} alone={layout.maximized} />
             { notices(status, state.language) }

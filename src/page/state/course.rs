@@ -2,13 +2,13 @@
 
 use super::progress;
 use super::question::{OpenQuestion, QuestionStart};
-use super::reading::{self, OpenLesson, SectionProgress};
+use super::reading::{OpenLesson, SectionProgress};
 use super::worksheet::OpenWorksheet;
 use bivalent_wire::{IdentityRc, Lesson};
 use std::collections::BTreeMap;
 
 /// The lesson, question and worksheet that are currently open.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Default, PartialEq)]
 pub struct CourseState {
     pub open_lesson: Option<OpenLesson>,
     /// The lesson whose run the workbench shows, and to which the user can return.
@@ -21,8 +21,8 @@ pub struct CourseState {
 
 /// A change of the [`CourseState`].
 pub enum CourseAction {
-    /// Opens a lesson. `None` closes it.
-    SetLesson(Option<OpenLesson>),
+    /// Opens a lesson. Entering another screen closes it.
+    SetLesson(OpenLesson),
     /// Sets or forgets the lesson to which the workbench can return.
     SetSuspended(Option<OpenLesson>),
     /// Changes the progress within the current lesson section.
@@ -48,16 +48,6 @@ pub enum CourseAction {
 }
 
 impl CourseState {
-    /// Creates the initial state, with the lesson that the URL names.
-    pub(super) fn from_url() -> Self {
-        Self {
-            open_lesson: reading::lesson_from_url(),
-            suspended_lesson: None,
-            open_question: None,
-            open_worksheet: None,
-        }
-    }
-
     /// Returns true if a question is open and the user has not answered it yet.
     pub fn has_unanswered_question(&self) -> bool {
         self.open_question.as_ref().is_some_and(OpenQuestion::is_unanswered)
@@ -71,7 +61,7 @@ impl CourseState {
 
     pub(super) fn apply(&mut self, action: CourseAction) {
         match action {
-            CourseAction::SetLesson(reading) => self.open_lesson = reading,
+            CourseAction::SetLesson(reading) => self.open_lesson = Some(reading),
             CourseAction::SetSuspended(reading) => self.suspended_lesson = reading,
             CourseAction::Progress(change) => {
                 self.open_lesson.iter_mut().for_each(|reading| change(&mut reading.progress))

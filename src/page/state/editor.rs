@@ -6,8 +6,6 @@ use yew::AttrValue;
 
 #[derive(Clone, Default, PartialEq)]
 pub struct EditorState {
-    /// True if the page shows the editor. The open document stays behind it.
-    pub is_shown: bool,
     pub text: AttrValue,
     pub draft: Draft,
     pub storage: Storage,
@@ -72,7 +70,6 @@ pub enum EditorAction {
     Select(Range<usize>),
     SetStorage(Storage),
     SelectFix(Option<String>),
-    Show(bool),
 }
 
 impl EditorState {
@@ -81,7 +78,6 @@ impl EditorState {
             EditorAction::Open(OpenedText { text, draft, fix, is_from_link }) => {
                 let draft = draft.unwrap_or_else(Draft::unused);
                 *self = Self {
-                    is_shown: true,
                     text: text.into(),
                     storage: if draft.text().is_some() { Storage::Saved } else { Storage::None },
                     draft,
@@ -109,7 +105,6 @@ impl EditorState {
             }
             EditorAction::SetStorage(storage) => self.storage = storage,
             EditorAction::SelectFix(fix) => self.fix = fix,
-            EditorAction::Show(is_shown) => self.is_shown = is_shown,
         }
     }
 }

@@ -8,8 +8,6 @@ use bivalent_wire::{Command, RunView};
 
 #[derive(Clone, Default, PartialEq)]
 pub struct FigureState {
-    /// True if the open document is shown as a story instead of in the workbench.
-    pub is_story: bool,
     /// Counts the opened links, so that each story gets a fresh page.
     pub opened: u32,
     /// The run of a story at its last step.
@@ -56,7 +54,6 @@ impl Version {
 }
 
 pub enum FigureAction {
-    Story(bool),
     WhatIf(Option<(IdentityRc<Alternatives>, usize)>),
     Invite(IdentityRc<Invitation>),
     Record(Option<Recording>),
@@ -67,9 +64,6 @@ pub enum FigureAction {
 impl FigureState {
     pub(super) fn apply(&mut self, action: FigureAction) {
         match action {
-            FigureAction::Story(is_story) => {
-                (self.is_story, self.whole, self.opened) = (is_story, None, self.opened + 1)
-            }
             FigureAction::WhatIf(what_if) => self.what_if = what_if,
             FigureAction::Invite(invitation) => self.invitation = Some(invitation),
             FigureAction::Record(recording) => self.recording = recording,
@@ -77,6 +71,10 @@ impl FigureState {
                 (self.what_if, self.invitation, self.recording) = (None, None, None);
             }
         }
+    }
+
+    pub(super) fn begin_story(&mut self) {
+        (self.whole, self.opened) = (None, self.opened + 1);
     }
 
     /// Returns the open what-if.
@@ -103,7 +101,7 @@ impl PageState {
         let Some(view) = self.run_view() else { return 0 };
         let from = figure.from.unwrap_or(0);
         let noted = view.notes.last().map_or(0, |note| note.step).max(figure.poster.unwrap_or(0));
-        let is_published = browser::is_embedded() || self.figure.is_story;
+        let is_published = browser::is_embedded() || self.is_story();
         figure.to.unwrap_or(match () {
             () if is_published && view.target > from => view.target.max(noted),
             () if !is_published && view.steps > from => self.timeline_end(),

@@ -1,11 +1,12 @@
-//! The layout: the open dialog, the side panel's tab, the panes, and presentation mode.
+//! The layout: the open dialog or menu, the panes, and presentation mode.
 
 use crate::platform::browser;
 use bivalent_wire::presentation::ViewKind;
 
-/// A modal dialog.
+/// A modal dialog, or a menu of the header. One is open at a time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
+    Menu(Menu),
     Gallery,
     Lessons,
     Exercises,
@@ -18,6 +19,7 @@ pub enum Dialog {
     /// The nodes and keys of one's own small overlay.
     Network,
     Share,
+    OpenFile,
     /// A table that could not be opened, for correction.
     Correction,
     Help,
@@ -27,14 +29,14 @@ pub enum Dialog {
     Note,
 }
 
-/// A tab of the side panel.
+/// A menu of the header: one of the algorithm's lists, or the other tools.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SideTab {
-    Play,
-    Lesson,
+pub enum Menu {
+    Lessons,
     Scenarios,
     Bugs,
     Exercises,
+    More,
 }
 
 /// One of the two panes that show the views of the open document.
@@ -63,7 +65,6 @@ const SIDE_BY_SIDE: &str = "diagram";
 #[derive(Clone, Debug, PartialEq)]
 pub struct LayoutState {
     pub dialog: Option<Dialog>,
-    pub side_tab: SideTab,
     /// True if the side panel covers the panes as a bottom sheet. Only the narrow layout uses it.
     pub is_side_expanded: bool,
     /// The panels that the user has opened, the latest last.
@@ -84,8 +85,8 @@ pub enum LayoutAction {
     OpenDialog(Dialog),
     /// Closes the dialog and the bottom sheet.
     Close,
-    /// Selects a tab of the side panel. In the narrow layout, all but Play open as a bottom sheet.
-    ShowSideTab(SideTab),
+    /// Closes them too, and restores both panes.
+    Uncover,
     /// Opens the side panel as a bottom sheet in the narrow layout.
     ExpandSide,
     /// Selects a panel's tab, in whichever pane has it.
@@ -116,7 +117,6 @@ impl LayoutState {
     fn with_stored_views(names: &str) -> Self {
         Self {
             dialog: None,
-            side_tab: SideTab::Play,
             is_side_expanded: false,
             chosen: Vec::new(),
             is_side_by_side: names.split(' ').any(|name| name == SIDE_BY_SIDE),
@@ -142,20 +142,21 @@ impl LayoutState {
         self.is_presenting
     }
 
-    /// Selects a tab of the side panel, and closes whatever covers the panes.
-    pub(super) fn return_to(&mut self, tab: SideTab) {
-        self.apply(LayoutAction::Close);
-        self.apply(LayoutAction::Maximize(None));
-        self.side_tab = tab;
+    /// Returns the header's open menu, if any.
+    pub fn menu(&self) -> Option<Menu> {
+        match self.dialog {
+            Some(Dialog::Menu(menu)) => Some(menu),
+            _ => None,
+        }
     }
 
     pub(super) fn apply(&mut self, action: LayoutAction) {
         match action {
             LayoutAction::OpenDialog(dialog) => self.dialog = Some(dialog),
             LayoutAction::Close => (self.dialog, self.is_side_expanded) = (None, false),
-            LayoutAction::ShowSideTab(tab) => {
-                self.return_to(tab);
-                self.is_side_expanded = tab != SideTab::Play;
+            LayoutAction::Uncover => {
+                self.apply(LayoutAction::Close);
+                self.apply(LayoutAction::Maximize(None));
             }
             LayoutAction::ExpandSide => self.is_side_expanded = true,
             LayoutAction::ShowPanel(panel) => self.show_panel(panel),
@@ -183,20 +184,6 @@ impl LayoutState {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn lists_open_as_a_bottom_sheet_and_replace_the_dialog() {
-        let mut layout = LayoutState::with_stored_views("");
-        let mut after = |action| {
-            layout.apply(action);
-            (layout.dialog, layout.side_tab, layout.is_side_expanded)
-        };
-        after(LayoutAction::OpenDialog(Dialog::Help));
-        assert_eq!(after(LayoutAction::ShowSideTab(SideTab::Bugs)), (None, SideTab::Bugs, true));
-        assert_eq!(after(LayoutAction::Close), (None, SideTab::Bugs, false));
-        assert_eq!(after(LayoutAction::ShowSideTab(SideTab::Play)), (None, SideTab::Play, false));
-        assert_eq!(after(LayoutAction::ExpandSide), (None, SideTab::Play, true));
-    }
 
     #[test]
     fn stored_diagram_is_restored_and_other_names_are_ignored() {

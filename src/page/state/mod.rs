@@ -1,6 +1,7 @@
 //! The page's state and its reducer: the latest data from the engine, and the user's selection,
 //! layout and settings.
 
+pub mod address;
 mod challenge;
 mod course;
 mod document;
@@ -20,6 +21,7 @@ mod playback;
 pub mod progress;
 mod question;
 pub mod reading;
+mod screen;
 mod search;
 mod selection;
 pub mod worksheet;
@@ -30,13 +32,14 @@ pub use self::document::Document;
 pub use self::editor::{Edit, EditorAction, EditorState, OpenedText, Storage};
 pub use self::figure::{FigureAction, FigureState, Recording, Version};
 pub use self::game::{GameAction, GameState};
-pub use self::layout::{Dialog, LayoutAction, LayoutState, Pane, SideTab};
-pub use self::navigation::{NavigationAction, NavigationState, SCREEN_KEY, WORKBENCH};
+pub use self::layout::{Dialog, LayoutAction, LayoutState, Menu, Pane};
+pub use self::navigation::NavigationState;
 use self::overlay::OverlayState;
 pub use self::panes::tab_title;
 pub use self::playback::{PlaybackAction, PlaybackState};
 pub use self::question::{OpenQuestion, QuestionStart, TaskSearch};
 pub use self::reading::OpenLesson;
+pub use self::screen::Screen;
 pub use self::search::{SearchGoal, SearchRequest, SearchState, SearchStatus};
 pub use self::selection::{PropertyHighlight, SelectionAction, SelectionState};
 use crate::manual::ManualPage;
@@ -78,6 +81,7 @@ pub enum EngineFailure {
 pub struct PageState {
     pub language: Language,
     pub theme: Theme,
+    pub screen: Screen,
     /// The open run, overlay network or operation history; `None` until the engine has opened one.
     pub document: Option<Document>,
     pub layout: LayoutState,
@@ -115,6 +119,8 @@ pub struct PageState {
 
 /// An action for the reducer of [`PageState`].
 pub enum PageAction {
+    /// Shows a screen.
+    Enter(Screen),
     Layout(LayoutAction),
     Selection(SelectionAction),
     Playback(PlaybackAction),
@@ -131,7 +137,8 @@ pub enum PageAction {
     History(Box<HistoryView>),
     Events(EventBatch),
     Catalog(Gallery, IdentityRc<Catalog>),
-    Navigation(NavigationAction),
+    /// Records whether the last attempt to load the catalog failed.
+    CatalogUnavailable(bool),
     /// Records for each user action why it is impossible, or `None` if it is possible.
     AddRefusals(Vec<(String, Option<String>)>),
     /// Sets the message counts by sender and receiver.
@@ -194,28 +201,23 @@ impl From<EditorAction> for PageAction {
     }
 }
 
-impl From<NavigationAction> for PageAction {
-    fn from(action: NavigationAction) -> Self {
-        Self::Navigation(action)
-    }
-}
-
 impl PageState {
     /// Creates the initial state, with no document open.
     pub fn new(language: Language, theme: Theme) -> Self {
         Self {
             language,
             theme,
+            screen: if browser::is_embedded() { Screen::Embed } else { Screen::default() },
             document: None,
             layout: LayoutState::load(),
             selection: SelectionState::default(),
             playback: PlaybackState::default(),
-            course: CourseState::from_url(),
+            course: CourseState::default(),
             challenge: ChallengeState::load(),
             game: GameState::default(),
             figure: FigureState::default(),
             editor: EditorState::default(),
-            navigation: NavigationState::new(),
+            navigation: NavigationState::default(),
             gallery: None,
             log: IdentityRc::new(EventCache::default()),
             shortcuts: browser::load_local(SHORTCUTS_STORAGE_KEY)
@@ -242,7 +244,7 @@ impl PageState {
     /// Returns the script of the open run. Lessons and questions have none, because its stops would
     /// give their answers away.
     pub fn script(&self) -> Option<&bivalent_wire::ScriptView> {
-        let is_free = self.course.open_lesson.is_none() && self.course.open_question.is_none();
+        let is_free = !self.is_reading();
         self.run_view().filter(|_| is_free).map(|view| &view.script)
     }
 
@@ -258,11 +260,6 @@ impl PageState {
     /// shown as numbers.
     pub fn value_names(&self) -> Vec<String> {
         self.run_view().map(|view| view.values.clone()).unwrap_or_default()
-    }
-
-    /// Returns true if the open run is shown as the home page.
-    pub fn shows_home(&self) -> bool {
-        self.navigation.is_home && self.run_view().is_some() && !self.layout.is_presenting()
     }
 
     /// Returns true if a run, overlay network or operation history is open.
@@ -296,26 +293,21 @@ impl PageState {
         }
     }
 
-    /// Returns the tab of the side panel that leads to the open lesson, question or task, if any.
-    pub fn reading_tab(&self) -> Option<SideTab> {
-        let lesson = self.course.open_lesson.as_ref().map(|_| SideTab::Lesson);
-        lesson.or(self.course.open_question.as_ref().map(|_| SideTab::Exercises))
+    /// True if a lesson, a question or a task is open.
+    pub fn is_reading(&self) -> bool {
+        self.course.open_lesson.is_some() || self.course.open_question.is_some()
     }
 
-    /// Applies a change of the open lesson or question, and shows the tab that holds it.
+    /// Applies a change of the open lesson or question. Nothing may cover a new one.
     fn apply_course_action(&mut self, action: CourseAction) {
-        let before = self.reading_tab();
-        let opens =
-            matches!(action, CourseAction::SetLesson(Some(_)) | CourseAction::SetQuestion(Some(_)));
-        if matches!(action, CourseAction::SetLesson(Some(_)) | CourseAction::GoToBeat(_)) {
+        if matches!(action, CourseAction::SetLesson(_) | CourseAction::SetQuestion(Some(_))) {
+            self.layout.apply(LayoutAction::Uncover);
+        }
+        if matches!(action, CourseAction::SetLesson(_) | CourseAction::GoToBeat(_)) {
             // Each section opens the views that its text refers to.
             self.layout.chosen.clear();
         }
         self.course.apply(action);
-        if opens || before != self.reading_tab() {
-            let question = self.course.open_question.as_ref().map(|_| SideTab::Exercises);
-            self.layout.return_to(question.unwrap_or(SideTab::Play));
-        }
     }
 
     /// Returns true if `command` would reveal the answer to a question that the user has not
@@ -378,12 +370,9 @@ impl Reducible for PageState {
     fn reduce(self: Rc<Self>, action: PageAction) -> Rc<Self> {
         let mut state = (*self).clone();
         match action {
+            PageAction::Enter(screen) => state.enter(screen),
             PageAction::Layout(action) => {
                 state.selection.is_menu_open &= !action.closes_menu();
-                // Only the workbench has the side panel.
-                if matches!(action, LayoutAction::ShowSideTab(_)) {
-                    (state.navigation.is_home, state.navigation.is_workbench) = (false, true);
-                }
                 state.layout.apply(action);
             }
             PageAction::Selection(action) => {
@@ -420,7 +409,7 @@ impl Reducible for PageState {
                     state.layout.chosen.retain(|panel| *panel != ViewKind::Inspector);
                 }
                 news.into_iter().for_each(|news| state.apply_log_update(news));
-                if state.figure.is_story && view.step == view.steps {
+                if state.is_story() && view.step == view.steps {
                     state.figure.whole = Some(view.clone());
                 }
                 state.search.take_if(|search| !search.applies_to(&view));
@@ -449,14 +438,7 @@ impl Reducible for PageState {
                 state.game.apply(action);
             }
             PageAction::Matrix(matrix) => state.matrix = Some(IdentityRc::new(matrix)),
-            PageAction::Search(search) => {
-                if search.is_none()
-                    && self.search.as_ref().is_some_and(|open| open.request.task.is_some())
-                {
-                    state.layout.side_tab = SideTab::Exercises;
-                }
-                state.search = search;
-            }
+            PageAction::Search(search) => state.search = search,
             PageAction::WithoutBug(branch) => state.without_bug = Some(branch),
             PageAction::Shortcuts(on) => state.shortcuts = on,
             PageAction::Events(events) => state.add_events(events),
@@ -464,13 +446,7 @@ impl Reducible for PageState {
                 state.gallery = Some(IdentityRc::new(gallery));
                 state.navigation.catalog = Some(catalog);
             }
-            PageAction::Navigation(action) => {
-                state.navigation.apply(action);
-                // The workbench opens with the run, and not with the list that it last showed.
-                if !state.navigation.is_workbench && state.reading_tab().is_none() {
-                    (state.layout.side_tab, state.layout.is_side_expanded) = (SideTab::Play, false);
-                }
-            }
+            PageAction::CatalogUnavailable(is) => state.navigation.is_catalog_unavailable = is,
             PageAction::ResetSelection => state.reset_selection(),
             PageAction::ShowToast(message) => state.show_toast(message),
             PageAction::SetToastHelp(page) => state.toast_help = page,

@@ -37,7 +37,7 @@ pub fn ends_counterexample(view: &RunView) -> bool {
         && (view.script.ends_counterexample(view.step) || blocked_property(view).is_some())
 }
 
-/// True if a plain link to the run opens as a story, unless its reader prefers the workbench.
+/// True if a plain link to the run opens as a story.
 pub fn opens_as_story(view: &RunView) -> bool {
     // Hidden clocks are an exercise, and a program's counterexample is read in its editor.
     let needs_tools = view.clocks.hidden || view.program.is_some() && view.script.is_counterexample;

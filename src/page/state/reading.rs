@@ -1,6 +1,5 @@
 //! The open lesson and the position in it.
 
-use crate::platform::browser;
 use bivalent_wire::{IdentityRc, Lesson, LessonSection};
 use std::collections::BTreeMap;
 
@@ -81,22 +80,6 @@ impl OpenLesson {
     }
 }
 
-/// Returns the lesson and section named in the URL, where sections are numbered from 1.
-pub fn lesson_from_url() -> Option<OpenLesson> {
-    if browser::is_embedded() {
-        return None;
-    }
-    let id = browser::query_parameter("lesson").filter(|id| is_valid_id(id))?;
-    let beat =
-        browser::query_parameter("beat").and_then(|beat| beat.parse::<usize>().ok()).unwrap_or(1);
-    Some(OpenLesson::new(id, beat.saturating_sub(1)))
-}
-
-fn is_valid_id(id: &str) -> bool {
-    let plain = |c: char| c.is_ascii_alphanumeric() || c == '-';
-    (1..=40).contains(&id.len()) && id.chars().all(plain)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -109,13 +92,5 @@ mod tests {
         let reading = OpenLesson { lesson: Some(lesson), ..OpenLesson::new(String::new(), 0) };
         assert_eq!(reading.stops(10), [10, 12, 20, 23]);
         assert_eq!(reading.stops(30), [30]);
-    }
-
-    #[test]
-    fn lesson_id_must_be_a_plain_name() {
-        assert!(is_valid_id("what-consensus-asks"));
-        for bad in ["", "../index", "a/b", "a%2fb", "a.en", &"a".repeat(41)] {
-            assert!(!is_valid_id(bad), "{bad}");
-        }
     }
 }

@@ -1,8 +1,9 @@
 //! The way from a lesson's section to the others and, after the last, to the list of lessons.
 
-use crate::components::icons;
+use crate::components::{IconButton, icons};
 use crate::context::PageContext;
 use crate::platform::browser;
+use crate::session::layout::set_presentation_mode;
 use crate::session::lesson::go_to_section;
 use crate::state::{Dialog, IdentityRc, LayoutAction, OpenLesson};
 use crate::texts;
@@ -68,11 +69,15 @@ pub(super) fn footer(
         select.and_then(|select| select.value().parse().ok()).unwrap_or(beat)
     });
     let is_done = shows_explanation && done.contains(&lesson.beats[beat].id);
+    let session = page.session.clone();
+    let present = move |()| set_presentation_mode(&session, true);
     html! {
         <div class="lesson-turn">
             <button type="button" class="button" disabled={beat == 0} onclick={turn.reform(move |_: MouseEvent| beat.saturating_sub(1))}>
                 { icons::step_back() }{ BACK.say(language) }
             </button>
+            <IconButton class="lesson-present" icon={icons::maximize()} label={texts::PRESENT_LABEL.say(language)} key_hint="F" worded=true
+                onclick={present} />
             <span class="lesson-count">
                 <span aria-hidden="true">{ section_count(lesson, beat, language) }</span>{ icons::chevron_down() }
                 <select aria-label={PARTS.say(language)} {onchange}>{ for lesson.beats.iter().enumerate().map(option) }</select>

@@ -59,7 +59,7 @@ pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Htm
     let is_first_screen = state.is_simple()
         && state.course.open_lesson.is_none()
         && !state.shows_home()
-        && !state.figure.is_story
+        && !state.is_story()
         && !browser::is_embedded();
     let invites = is_first_screen
         && !state.layout.is_presenting()

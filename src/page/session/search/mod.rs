@@ -6,7 +6,7 @@ use super::SessionHandle;
 use crate::platform::browser;
 use crate::state::{
     IdentityRc, LayoutAction, OpenQuestion, PageAction, SearchGoal, SearchRequest, SearchState,
-    SearchStatus, SideTab, current_branch_id,
+    SearchStatus, current_branch_id,
 };
 use bivalent_wire::intervention::parse_continuation;
 use bivalent_wire::presentation::ViewKind;
@@ -79,9 +79,6 @@ fn search_view(
     let found = state.current_counterexample().filter(|_| is_same_branch);
     let last_own = found.map_or(view.script.intervened_at, |found| found.last_step - found.steps);
     let step = step.or(task.as_ref().map(|task| task.step)).unwrap_or(last_own);
-    if !state.is_simple() {
-        session.dispatch(LayoutAction::ShowSideTab(SideTab::Play));
-    }
     session.dispatch(LayoutAction::Close);
     let view = IdentityRc::new(view.clone());
     pool::start(

@@ -1,0 +1,75 @@
+//! The row above the editor: the title with its drafts, and the way to the workbench.
+
+use super::check::Check;
+use super::drafts::{DraftMenu, title};
+use super::figure::Position;
+use crate::components::{Popover, icons};
+use crate::context::{PageContext, use_page_context};
+use crate::shell::header::use_tab_title;
+use crate::state::{EditorState, Storage};
+use crate::texts;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+use yew::prelude::*;
+
+const SAVED: Phrase = phrase!("Saved in this browser", "已保存在这个浏览器里");
+const UNSAVED: Phrase = phrase!(
+    "Your text is not being saved: this browser's storage is full or blocked. Copy its link or save it as a file before you leave.",
+    "你的文本没有被保存：浏览器的存储空间已满或被禁用。离开之前，请复制链接或保存为文件。"
+);
+const OWN_RUN: Phrase = phrase!("Back to my run", "回到我的运行");
+
+#[derive(PartialEq, Properties)]
+pub struct TitleRowProps {
+    pub editor: EditorState,
+    pub check: Check,
+    pub position: Position,
+}
+
+#[component]
+pub fn TitleRow(TitleRowProps { editor, check, position }: &TitleRowProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let title = title(&editor.text, language);
+    use_tab_title(Some(format!("{title} · Bivalent")));
+
+    let is_open = use_state_eq(|| false);
+    let set_open = is_open.setter();
+    let ontoggle = Callback::from(move |opens| set_open.set(opens));
+    html! {
+        <div class="editor-title">
+            <h1 class="hidden" tabindex="-1">{ &title }</h1>
+            <Popover class="tool editor-drafts has-menu" icon={icons::chevron_down()} label={title} is_open={*is_open} ontoggle={ontoggle.clone()}>
+                <DraftMenu editor={editor.clone()} onclose={ontoggle.reform(|()| false)} />
+            </Popover>
+            <p class="editor-saved">{ (editor.storage == Storage::Saved).then(|| SAVED.say(language)) }</p>
+            { workbench_button(page, check, *position) }
+            if editor.storage == Storage::Failed { <p class="warning" role="alert">{ UNSAVED.say(language) }</p> }
+        </div>
+    }
+}
+
+/// Renders the button that opens the shown run, or returns to the one that the user has driven.
+fn workbench_button(page: &PageContext, check: &Check, position: Position) -> Html {
+    let session = page.session.clone();
+    let (label, onclick) = match session.has_own_run() {
+        true => {
+            let answer = check.current_answer();
+            let program = answer.and_then(|it| it.program.clone().zip(it.start.clone()));
+            let resume = move |_| session.resume_own_run(program.clone());
+            // The run would otherwise miss the last edit.
+            (OWN_RUN, answer.map(|_| Callback::from(resume)))
+        }
+        false => {
+            let open = check.current_figure().cloned().map(|figure| {
+                Callback::from(move |_| position.open_in_workbench(&session, &figure))
+            });
+            (texts::WORKBENCH_LABEL, open)
+        }
+    };
+    html! {
+        <button type="button" class="tool editor-workbench" disabled={onclick.is_none()} {onclick}>
+            { label.say(page.language) }{ icons::step_forward() }
+        </button>
+    }
+}

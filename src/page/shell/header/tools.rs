@@ -1,0 +1,69 @@
+//! The header's tools: the language, *Share*, and those in its menu.
+
+use crate::components::{icons, labelled, session_button};
+use crate::context::PageContext;
+use crate::manual::ManualPage;
+use crate::platform::browser;
+use crate::platform::theme::Theme;
+use crate::session::SessionHandle;
+use crate::state::{Dialog, LayoutAction, PageAction};
+use crate::texts;
+use bivalent_wire::words::{Language, Phrase};
+use yew::prelude::*;
+
+pub fn language_button(page: &PageContext) -> Html {
+    let other = match page.language {
+        Language::English => Language::Chinese,
+        Language::Chinese => Language::English,
+    };
+    let session = page.session.clone();
+    html! {
+        <button type="button" class="top-tool" lang={texts::language_tag(other)} onclick={move |_| session.set_language(other)}>
+            { texts::SWITCH_LANGUAGE_LABEL.say(page.language) }
+        </button>
+    }
+}
+
+pub fn share_button(page: &PageContext) -> Html {
+    let label = texts::SHARE_LABEL.say(page.language);
+    let content = html! { <>{ icons::share() }<span>{ label }</span></> };
+    session_button(&page.session, "top-share", content, |session| {
+        // The link that is shared must not change under the reader.
+        session.pause();
+        session.dispatch(LayoutAction::OpenDialog(Dialog::Share));
+    })
+}
+
+/// Renders a row of the menu that opens a dialog.
+pub fn dialog_row(page: &PageContext, icon: Html, label: Phrase, dialog: Dialog) -> Html {
+    let open = move |session: &SessionHandle| {
+        // The dialog returns the focus to where it was, and this row is about to go.
+        browser::focus(".top-more");
+        session.dispatch(LayoutAction::OpenDialog(dialog));
+    };
+    session_button(&page.session, "tool", labelled(icon, label.say(page.language)), open)
+}
+
+/// Renders the rows that the menu has on every screen.
+pub fn common_rows(page: &PageContext, theme: Theme) -> Html {
+    let language = page.language;
+    let theme_label = match theme {
+        Theme::System => texts::SYSTEM_THEME_LABEL,
+        Theme::Light => texts::LIGHT_THEME_LABEL,
+        Theme::Dark => texts::DARK_THEME_LABEL,
+    };
+    let next_theme = move |session: &SessionHandle| {
+        browser::save_local("bivalent.theme", theme.next().name());
+        session.dispatch(PageAction::SetTheme(theme.next()));
+    };
+    html! {
+        <>
+            { session_button(&page.session, "tool", labelled(icons::theme(), theme_label.say(language)), next_theme) }
+            { dialog_row(page, icons::help(), texts::HELP_LABEL, Dialog::Help) }
+            <a class="tool" href={ManualPage::Contents.path(language)}>
+                { labelled(icons::note(), texts::MANUAL_LABEL.say(language)) }
+            </a>
+            { dialog_row(page, icons::plus(), texts::OPEN_FILE_LABEL, Dialog::OpenFile) }
+        </>
+    }
+}

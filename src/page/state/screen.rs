@@ -1,0 +1,94 @@
+//! The screen that is shown, and the layout that it gives the open document.
+
+use super::PageState;
+use bivalent_wire::{IdentityRc, RunView, has_graph};
+
+/// The maximum number of processes on the simple screen, except in an overlay or a story.
+const MAX_SIMPLE_PROCESSES: usize = 9;
+
+/// The screen that the page shows. Only [`PageAction::Enter`](super::PageAction::Enter) changes it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Screen {
+    Home,
+    /// A challenge, a free run or an exercise. A document that does not fit the simple screen gets
+    /// the workbench's layout.
+    #[default]
+    Play,
+    /// Somebody else's run, with its title and captions.
+    Story,
+    Lesson,
+    Workbench,
+    /// The editor. The open document stays behind it.
+    Editor,
+    /// The only screen of an embed.
+    Embed,
+}
+
+impl Screen {
+    /// Returns the screen for a scenario that is chosen on this one.
+    pub fn for_next_run(self) -> Self {
+        if self == Self::Workbench { self } else { Self::Play }
+    }
+}
+
+/// True if the run is written or drawn by the user, so that nothing happens by itself.
+fn is_drawn(view: &RunView) -> bool {
+    view.trace.is_some() || view.by_hand
+}
+
+impl PageState {
+    /// Shows a screen, and forgets what belongs to another.
+    pub(super) fn enter(&mut self, screen: Screen) {
+        if self.screen == Screen::Embed {
+            return;
+        }
+        self.screen = screen;
+
+        if screen != Screen::Lesson {
+            self.course.open_lesson = None;
+        }
+        if screen == Screen::Story {
+            self.figure.begin_story();
+        }
+    }
+
+    pub fn is_story(&self) -> bool {
+        self.screen == Screen::Story
+    }
+
+    /// True if the open run is shown as the home page.
+    pub fn shows_home(&self) -> bool {
+        self.screen == Screen::Home && self.run_view().is_some() && !self.layout.is_presenting()
+    }
+
+    /// True if the page shows the simple screen or its card instead of the workbench.
+    pub fn is_simple(&self) -> bool {
+        self.layout.is_presenting() || self.is_simple_at_desk()
+    }
+
+    /// True if the page shows the simple screen when it is not presenting.
+    pub fn is_simple_at_desk(&self) -> bool {
+        match self.screen {
+            Screen::Home | Screen::Story | Screen::Lesson | Screen::Embed => true,
+            Screen::Play => self.fits_simple_screen(),
+            Screen::Workbench | Screen::Editor => false,
+        }
+    }
+
+    /// True if the open document needs none of the workbench's editors and panels.
+    pub fn fits_simple_screen(&self) -> bool {
+        let fits = |view: &IdentityRc<RunView>| {
+            let is_small = view.processes.len() <= MAX_SIMPLE_PROCESSES || view.overlay.is_some();
+            is_small && view.program.is_none() && !is_drawn(view)
+        };
+        !self.is_reading() && self.figure.recording.is_none() && self.run_view().is_some_and(fits)
+    }
+
+    /// True if an action plays on to its outcome. Lessons, tasks, diagrams, FLP's game and the
+    /// recording of a what-if have their own rules.
+    pub fn is_free_play(&self) -> bool {
+        let plays =
+            |view: &IdentityRc<RunView>| !is_drawn(view) && !has_graph(view.scenario.as_deref());
+        !self.is_reading() && self.figure.recording.is_none() && self.run_view().is_some_and(plays)
+    }
+}

@@ -1,0 +1,115 @@
+// The screens of the app in one tab: Back, Forward and reload between them, and the header that leads to them.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { headerTab } from "./navigation.mjs";
+import { runView } from "./story.mjs";
+import { chromium, isDraft } from "./support.mjs";
+
+const story = (title) => `#v1/commit?n=3&bug=impatient&do=5:drop.0-4&at=8&fig-title=${title}`;
+const entering = (address) => (page, url) => page.goto(url + address);
+const isCurrent = (page, name) => headerTab(page, name).and(page.locator("[aria-current]")).waitFor();
+
+/** Opens the switcher, and returns it. */
+async function switcher(page) {
+  await page.locator("#app > .top .top-place").click();
+  return page.locator(".switcher");
+}
+
+/** The screens: a way to each from any other, and an element that only it has. */
+const SCREENS = {
+  home: { enter: (page) => page.locator("a.brand").click(), mark: "#app > .home" },
+  challenge: {
+    enter: async (page) => (await switcher(page)).getByRole("link", { name: "Two-phase commit", exact: true }).click(),
+    mark: 'main.screen > .screen-head .steps [aria-current="step"]',
+  },
+  story: { enter: entering(story("Split")), mark: 'main.story h1:has-text("Split")' },
+  "other story": { enter: entering(story("Torn")), mark: 'main.story h1:has-text("Torn")' },
+  lesson: {
+    async enter(page) {
+      await (await switcher(page)).locator(".switcher-more").getByRole("button", { name: /lessons/i }).click();
+      await page.locator(".lesson-index .scenario").first().click();
+    },
+    mark: ".lesson-beat [data-process], .lesson-screen:has(.lesson-beat) .card-picture",
+  },
+  exercise: { enter: entering("?exercise=always-zero"), mark: ".question" },
+  workbench: { enter: entering("?tab=play#v1/paxos?n=3&at=6"), mark: '.frame:not(:has(.question)) .where:has-text("step 6")' },
+  editor: { enter: async (page) => (await switcher(page)).locator('.switcher-more a[href$="=own"]').click(), mark: "main.editor" },
+};
+
+/** Returns a walk that goes from every name to every other exactly once. */
+function everyPair(names) {
+  const unused = new Map(names.map((name) => [name, names.filter((other) => other !== name)]));
+  const walk = [];
+  const visit = (name) => {
+    while (unused.get(name).length > 0) visit(unused.get(name).pop());
+    walk.unshift(name);
+  };
+  visit(names[0]);
+  return walk;
+}
+
+test("Back, Forward and reload open the same screen between every pair of screens", async (t) => {
+  const { open, url } = await chromium(t);
+  const page = await open("", { simple: true, reducedMotion: "reduce" });
+  const shows = (name, after) => page.locator(SCREENS[name].mark).first().waitFor().catch(() => assert.fail(`${after} did not show the ${name}`));
+  await shows("home", "loading");
+
+  const names = Object.keys(SCREENS);
+  // All 56 pairs take minutes.
+  const walk = isDraft ? [...names, "home", "workbench", "home"] : everyPair(names);
+  for (const [index, to] of walk.slice(1).entries()) {
+    const from = walk[index];
+    await SCREENS[to].enter(page, url);
+    await shows(to, `leaving the ${from}`);
+    await page.goBack();
+    await shows(from, `Back from the ${to}`);
+    await page.goForward();
+    await shows(to, `Forward from the ${from}`);
+    await page.reload();
+    await shows(to, `a reload after the ${from}`);
+  }
+});
+
+test("an algorithm has the same tabs on every screen, and nothing remembers the workbench", async (t) => {
+  const { open, url } = await chromium(t);
+  const page = await open("#v1/paxos?n=3&at=6", { simple: true, reducedMotion: "reduce" });
+  const hasTabs = async () => {
+    const names = await page.locator(".top-tabs .top-tab").allInnerTexts();
+    assert.deepEqual(names, ["Play", "Lesson", "Scenarios", "Bugs", "Exercises", "Workbench"]);
+    assert.equal(await page.locator(".top-place").innerText(), "Paxos");
+  };
+  await isCurrent(page, "Play");
+  await page.locator('[data-process="1"] .body-of').click();
+  await page.locator('[data-process="1"].status-crashed').waitFor();
+  const { link } = await runView(page);
+  for (const name of ["Workbench", "Play", "Workbench"]) {
+    await headerTab(page, name).press("Enter");
+    await isCurrent(page, name);
+    await hasTabs();
+    assert.equal((await runView(page)).link, link);
+  }
+
+  await headerTab(page, "Lesson").click();
+  await page.locator(".lesson-beat").waitFor();
+  await hasTabs();
+  await headerTab(page, "Bugs").click();
+  await accessible(page);
+  await headerTab(page, "Exercises").click();
+  await page.locator(".tab-list .scenario").first().click();
+  await isCurrent(page, "Exercises");
+  await hasTabs();
+
+  await headerTab(page, "Workbench").click();
+  await page.locator("a.brand").click();
+  await page.getByRole("link", { name: /^Paxos/ }).click();
+  await page.locator('.steps [aria-current="step"]').waitFor();
+  await isCurrent(page, "Play");
+
+  await page.goto(`${url}#v1/paxos?n=3&do=crash.0&at=9`);
+  await page.locator("main.story").waitFor();
+  await hasTabs();
+  await headerTab(page, "Play").click();
+  await page.locator('.steps [aria-current="step"]').waitFor();
+});
