@@ -9,6 +9,7 @@ import { basename, join, relative, resolve } from "node:path";
 import { build } from "esbuild";
 import { homePictures, homeTiles, readGroups } from "./case-tiles.mjs";
 import { lower } from "./css.mjs";
+import { pageStyle } from "./header.mjs";
 import { openingImages } from "./opening.mjs";
 import { titlesBlock } from "./titles.mjs";
 import { withoutCustomSections } from "./wasm.mjs";
@@ -120,8 +121,7 @@ if (isRelease) {
 }
 // `make play` does not wait for the command, which exports the animation.
 if (!isPlay) template = template.replace("<!-- opening.svg -->", () => openingImages(saveOpening));
-const post = join(folder, "post", "post.css");
-writeFileSync(post, lower(post));
+writeFileSync(join(folder, "post", "post.css"), pageStyle("www/post/post.css"));
 await bundle("guard", "www/guard.js", { format: "iife", hashed: false });
 const raster = isRelease && !process.env.BIVALENT_DRAFT ? `./${(await program("raster", "www/raster.js")).script}` : "";
 const engine = await program("engine", "www/engine.js", { RASTER: raster });
@@ -160,7 +160,7 @@ async function keepOffline() {
   // posts and embeds for other people's pages. The full engine stands in for the small ones.
   const others = /^(embed\.(js|html)|engine-[a-z]+-.*|frame-.*|(player|recorder)[-.].*|raster-.*|(previews|post|cases|manual)\/.*|lessons\/cases\.json)$/;
   // Of the cases, only the home page's pictures are kept, and the page that stands in for the others.
-  const ofCases = ["cases/offline.html", "cases/cases.css", "cases/theme.js", ...homePictures(cases)];
+  const ofCases = ["cases/offline.html", "cases/cases.css", ...homePictures(cases)];
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll("\\", "/"))

@@ -11,7 +11,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync }
 import { basename } from "node:path";
 import { parseArgs, promisify } from "node:util";
 import { LANGUAGES, THEMES, escape, pageFile, pictureFile, readGroups, tile } from "./case-tiles.mjs";
-import { lower } from "./css.mjs";
+import { header, pageStyle } from "./header.mjs";
 
 /** @import { Case, Fix, Language, Objection, RealCode } from "./case-tiles.mjs" */
 
@@ -23,9 +23,7 @@ const POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src
 const TEXTS = {
   en: {
     index: "./",
-    app: "../",
     manual: "../manual/cases.html",
-    language: "English",
     locale: "en_US",
     cases: "Cases",
     lead: "Watch a failure, and pick a fix. The model checker judges it.",
@@ -43,9 +41,7 @@ const TEXTS = {
   },
   "zh-Hans": {
     index: "zh-Hans.html",
-    app: "../?lang=zh-Hans",
     manual: "../manual/zh-Hans/cases.html",
-    language: "中文",
     locale: "zh_CN",
     cases: "案例",
     lead: "先看故障如何发生，再选一种修复，由模型检测器判断它是否有效。",
@@ -111,11 +107,13 @@ async function convert(name, file, language) {
  * @param {string} page.content
  * @param {string} [page.name] the case that the page is about
  * @param {string} [page.image] the image of its link preview
+ * @param {"cases"} [page.current] the header's current tab
+ * @param {string} [page.share] the content of the header's *Share*
  */
-function html({ language, title, heading = title, description, content, name, image }) {
+function html({ language, title, heading = title, description, content, name, image, current, share }) {
   const other = language === "en" ? "zh-Hans" : "en";
   const translation = name ? pageFile(name, other) : TEXTS[other].index;
-  const { app, index, cases, locale } = TEXTS[language];
+  const { locale } = TEXTS[language];
   const optional = [
     image && flags.previews ? `<meta property="og:image" content="${base}${image}" />` : "",
     name ? '<script src="../embed.js" async></script><script src="case.js" defer></script>' : "",
@@ -139,15 +137,11 @@ function html({ language, title, heading = title, description, content, name, im
     <link rel="alternate" hreflang="${other}" href="${base}${translation}" />
     <link rel="icon" href="icon.svg" type="image/svg+xml" />
     <link rel="stylesheet" href="cases.css" />
-    <script src="theme.js"></script>
+    <script src="../header.js"></script>
     ${optional.join("")}
   </head>
   <body${name ? ' class="case"' : ""}>
-    <header>
-      <a class="tool brand" href="${app}">Bivalent</a>
-      <a class="tool" href="${index}"${name ? "" : ' aria-current="page"'}>${cases}</a>
-      <a class="tool" href="${translation}" lang="${other}" hreflang="${other}">${TEXTS[other].language}</a>
-    </header>
+${header({ language, translation, current, share })}
     <main>
       <h1>${heading}</h1>
 ${content}
@@ -194,18 +188,29 @@ async function fixSection(name, { name: fix, code, objection }, language) {
 }
 
 /**
- * Returns what follows a case's figure: the sections of its fixes, and the ways to pass it on.
+ * Returns what follows a case's figure: the sections of its fixes, and the link to the editor.
  * @param {Case} one
  * @param {Language} language
  */
-async function tools({ name, fixes, markdown, editor }, language) {
+async function tools({ name, fixes, editor }, language) {
   const texts = TEXTS[language];
   const sections = await Promise.all(fixes.map((fix) => fixSection(name, fix, language)));
   return `${sections.join("\n")}
-<div class="case-tools" data-copied="${texts.copied}" data-blocked="${texts.blocked}">
-<button type="button" class="button" id="copy-link" data-case="${texts.copyLink}" data-one-fix="${texts.copyFix}">${texts.copyLink}</button>
-<button type="button" class="button" id="copy-markdown" data-text="${escape(markdown[language])}">${texts.copyMarkdown}</button>
+<div class="case-tools">
 <a class="button" id="edit" href="../?lang=${language}${escape(editor[language])}">${texts.edit}</a>
+</div>`;
+}
+
+/**
+ * Returns the ways to copy a case, which the header's *Share* offers.
+ * @param {Case} one
+ * @param {Language} language
+ */
+function shareMenu({ markdown }, language) {
+  const texts = TEXTS[language];
+  return `<button type="button" class="tool" id="copy-link" data-case="${texts.copyLink}" data-one-fix="${texts.copyFix}">${texts.copyLink}</button>
+<button type="button" class="tool" id="copy-markdown" data-text="${escape(markdown[language])}">${texts.copyMarkdown}</button>
+<div class="copy-result" data-copied="${texts.copied}" data-blocked="${texts.blocked}">
 <p role="status"></p><textarea readonly hidden aria-label="${texts.copyMarkdown}"></textarea>
 </div>`;
 }
@@ -237,7 +242,9 @@ async function writeCase(one, next, language) {
   const body = article.replace(/<\/bivalent-run>(\s*<\/(div|p)>)?/, (end) => `${end}\n${afterFigure}`);
   const onward = next ? `<a href="${pageFile(next.name, language)}">${texts.next}${escape(next.title[language])}</a>` : "";
   const content = `${body}<nav class="next"><a href="${texts.index}">${texts.all}</a>${onward}</nav>`;
-  const page = html({ language, title, heading: escape(heading[language]), description: escape(symptom[language]), content, name, image });
+  const description = escape(symptom[language]);
+  const share = shareMenu(one, language);
+  const page = html({ language, title, heading: escape(heading[language]), description, content, name, image, current: "cases", share });
   writeFileSync(`${FOLDER}/${pageFile(name, language)}`, page);
 }
 
@@ -253,7 +260,7 @@ function writeIndex(language) {
     return `<h2>${escape(title[language])}</h2>\n<div class="case-tiles">\n${tiles.join("\n")}\n</div>`;
   });
   const content = [`<p class="lead">${texts.lead}</p>`, ...sections, `<nav class="next"><a href="${texts.manual}">${texts.write}</a></nav>`].join("\n");
-  const page = html({ language, title: texts.cases, description: texts.lead, content, image: all[0] && previewFile(all[0].name, language) });
+  const page = html({ language, title: texts.cases, description: texts.lead, content, image: all[0] && previewFile(all[0].name, language), current: "cases" });
   writeFileSync(`${FOLDER}/${language === "en" ? "index" : language}.html`, page);
 }
 
@@ -273,8 +280,8 @@ const all = groups.flatMap(({ cases }) => cases);
 const gallery = all.filter((one) => one.gallery);
 
 for (const folder of [`${FOLDER}/tiles`, `${FOLDER}/previews`, OBJECTIONS]) mkdirSync(folder, { recursive: true });
-writeFileSync(`${FOLDER}/cases.css`, lower("www/cases/cases.css", { minify: true }).replace("inter-latin.woff2", "../$&"));
-for (const script of ["theme.js", "case.js"]) cpSync(`www/cases/${script}`, `${FOLDER}/${script}`);
+writeFileSync(`${FOLDER}/cases.css`, pageStyle("www/cases/cases.css"));
+cpSync("www/cases/case.js", `${FOLDER}/case.js`);
 cpSync("www/icon.svg", `${FOLDER}/icon.svg`);
 writeOfflinePage();
 LANGUAGES.forEach(writeIndex);

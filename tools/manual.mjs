@@ -7,6 +7,7 @@ import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { header, pageStyle } from "./header.mjs";
 
 const [book] = process.argv.slice(2);
 if (!book) throw new Error("node tools/manual.mjs FOLDER");
@@ -15,6 +16,8 @@ if (!book) throw new Error("node tools/manual.mjs FOLDER");
 const CHINESE = "zh-Hans/";
 /** The texts of mdBook's template that a Chinese page replaces. */
 const CHINESE_TEXTS = { "Bivalent manual": "Bivalent 手册", "Search this book ...": "搜索手册…" };
+/** The bar with mdBook's buttons, which is all that precedes its search field. */
+const MENU_BAR = /<div id="mdbook-menu-bar" [^]*?(?=<div id="mdbook-search-wrapper")/;
 /** The inline styles of mdBook's template and of its search. */
 const STYLES = ["clear: both", "position: absolute; opacity: 0;"];
 /** Code that consists of an address in the app. */
@@ -50,15 +53,33 @@ const relink = (markdown) =>
     .replaceAll("](../README.md", "](../index.md");
 
 /**
- * Returns a link to the same page in the other language, or else to that language's introduction.
+ * Returns the address of the same page in the other language, or else of that language's introduction.
  * @param {string} name
  */
-function otherLanguage(name) {
+function translation(name) {
+  if (name.startsWith(CHINESE)) return `../${name.slice(CHINESE.length)}`;
+  return CHINESE + (existsSync(join(book, "book", CHINESE, name)) ? name : "index.html");
+}
+
+/**
+ * Gives a page the site's header, and moves mdBook's buttons above the sidebar.
+ * @param {string} html
+ * @param {string} name
+ */
+function withHeader(html, name) {
+  const bar = MENU_BAR.exec(html)?.[0];
+  // A redirection has no content, and the table of contents is shown within other pages.
+  if (!bar) return html;
+
   const isChinese = name.startsWith(CHINESE);
-  const page = isChinese ? name.slice(CHINESE.length) : name;
-  const translated = existsSync(join(book, "book", CHINESE, page)) ? page : "index.html";
-  const link = isChinese ? `<a lang="en" href="../${page}">English</a>` : `<a lang="zh-Hans" href="${CHINESE}${translated}">简体中文</a>`;
-  return `<p class="other-language">${link}</p>`;
+  const [root, search] = isChinese ? ["../../", "搜索手册"] : ["../", "Search the manual"];
+  const top = header({ language: isChinese ? "zh-Hans" : "en", translation: translation(name), root, current: "manual" });
+  const labelledBar = bar.replace(/ aria-label="Toggle Searchbar"([^]*?)<\/button>/, `$1${search}</button>`);
+  return html
+    .replace(bar, "")
+    .replace("</head>", `<script src="${root}header.js"></script>$&`)
+    .replace("<body>", `$&${top}`)
+    .replace('<nav id="mdbook-sidebar"', `${labelledBar}$&`);
 }
 
 /**
@@ -78,31 +99,29 @@ function policy(html) {
 }
 
 /**
- * Gives a page its language, its policy and links to the app.
+ * Gives a page its language, its policy, its header and links to the app.
  * @param {string} html
  * @param {string} name
  */
 function complete(html, name) {
   const isChinese = name.startsWith(CHINESE);
-  const [language, app, label] = isChinese ? ["zh-Hans", "../../", "打开应用"] : ["en", "../", "Open the app"];
+  const [language, app] = isChinese ? ["zh-Hans", "../../"] : ["en", "../"];
   const link = (/** @type {string} */ code, /** @type {string} */ address) => {
     const href = language === "en" ? address : `?lang=${language}${address.replace(/^\?/, "&amp;")}`;
     return PLACEHOLDER.test(address) ? code : `<code><a class="example" href="${app}${href}" target="_blank">${address}</a></code>`;
   };
   const texts = isChinese ? Object.entries(CHINESE_TEXTS) : [];
   return texts
-    .reduce((page, [english, chinese]) => page.replaceAll(english, chinese), html)
-    .replace("<main>", `$&${otherLanguage(name)}`)
+    .reduce((page, [english, chinese]) => page.replaceAll(english, chinese), withHeader(html, name))
     .replace('<html lang="en"', `<html lang="${language}"`)
     .replace('<meta charset="UTF-8">', `$&<meta http-equiv="Content-Security-Policy" content="${policy(html)}">`)
-    .replace('<div class="right-buttons">', `$&<a class="app-link" href="${app}">${label}</a>`)
-    .replace(">Navy</button>", ">Dark</button>")
     .replaceAll('rel="next prefetch"', 'rel="next"')
     // A query in the address must wait for the Chinese search in manual.js.
     .replace(/<script(?= src="[./]*searcher-)/, "$& defer")
     .replace(ADDRESS, link);
 }
 
+writeFileSync(join(book, "manual.css"), pageStyle("www/manual/manual.css"));
 rewrite(join(book, "src"), ".md", relink);
 execFileSync("mdbook", ["build", book], { stdio: "inherit", env: { ...process.env, MDBOOK_LOG: "warn" } });
 rewrite(join(book, "book"), ".html", complete);

@@ -9,7 +9,7 @@ need_mdbook
 book=target/book
 rm -rf "$book"
 mkdir -p "$book/theme/fonts"
-cp www/manual/{book.toml,manual.css,manual.js} "$book/"
+cp www/manual/{book.toml,manual.js} "$book/"
 cp www/icon.svg "$book/theme/favicon.svg"
 echo "/* Replaces mdBook's fonts: manual.css uses the app's. */" >"$book/theme/fonts/fonts.css"
 cp -r docs "$book/src"

@@ -3,13 +3,15 @@
 
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
+import { header } from "./header.mjs";
 
 const FOLDER = "target/post";
+/** @type {{ name: string, language: import("./case-tiles.mjs").Language }[]} */
 const PAGES = [
-  { name: "index", language: "en", label: "English" },
-  { name: "zh-Hans", language: "zh-Hans", label: "中文" },
+  { name: "index", language: "en" },
+  { name: "zh-Hans", language: "zh-Hans" },
 ];
-const POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none'";
+const POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none'";
 
 const { BIVALENT, BIVALENT_HOST } = process.env;
 const [program, ...options] = BIVALENT ? [BIVALENT] : ["cargo", "run", "--quiet", "--locked", "--bin", "bivalent", "--"];
@@ -23,7 +25,7 @@ for (const [index, { name, language }] of PAGES.entries()) {
   const article = readFileSync(path, "utf8").replaceAll("<img ", '<img loading="lazy" ');
   const [, title, description] = /^<h1>([^<"]+)<\/h1>\s*<p>([^<"]+)<\/p>/.exec(article) ?? [];
   if (!description) throw new Error(`${name}.md must start with a title and a paragraph of plain text`);
-  const other = PAGES[1 - index];
+  const translation = `${PAGES[1 - index].name}.html`;
   writeFileSync(
     path,
     `<!doctype html>
@@ -42,11 +44,12 @@ for (const [index, { name, language }] of PAGES.entries()) {
     <meta name="twitter:card" content="summary_large_image" />
     <link rel="icon" href="icon.svg" type="image/svg+xml" />
     <link rel="stylesheet" href="post.css" />
+    <script src="../header.js"></script>
     <script src="../embed.js" async></script>
   </head>
   <body>
+${header({ language, translation })}
     <article>
-      <nav><a href="../">Bivalent</a> <a href="${other.name}.html" lang="${other.language}" hreflang="${other.language}">${other.label}</a></nav>
 ${article}    </article>
   </body>
 </html>

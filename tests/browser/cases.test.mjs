@@ -66,6 +66,23 @@ test("a reader takes over the run of a fix, and returns to the fixes", async (t)
   await until(() => page.url().endsWith("cache.html"), "the address of the case");
 });
 
+test("Share copies the link to a fix, and offers the text where there is no clipboard", async (t) => {
+  const { open, url } = await chromium(t);
+  const before = (page) =>
+    page.addInitScript(() => Object.defineProperty(navigator, "clipboard", { get: () => globalThis.clipboard }));
+  const page = await open("cases/cache.html#leases", { reducedMotion: "reduce", before });
+  const share = page.getByRole("dialog", { name: "Share" });
+  await page.getByRole("button", { name: "Share" }).click();
+  await share.getByRole("button", { name: "Copy as Markdown" }).click();
+  await share.getByText("Your browser blocked copying").waitFor();
+  assert.match(await share.getByRole("textbox").inputValue(), /```bivalent/);
+
+  await page.evaluate(() => (globalThis.clipboard = { writeText: (text) => (globalThis.copied = text) }));
+  await share.getByRole("button", { name: "Copy link to this fix" }).click();
+  await share.getByText("Copied.").waitFor();
+  assert.equal(await page.evaluate(() => globalThis.copied), `${url}cases/cache.html#leases`);
+});
+
 test("the pages of cases are accessible, and fit a phone", async (t) => {
   const { open } = await chromium(t);
   const before = (page) => page.route("**/embed.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
@@ -108,6 +125,8 @@ test("without a network, a shared run and the editor open, and a case, the post 
   for (const path of ["cases/cache.html", "post/", "manual/zh-Hans/tutorial.html"]) {
     await page.goto(url + path);
     await page.getByRole("heading", { name: "You are offline" }).waitFor();
+    await page.getByRole("button", { name: "More" }).press("Enter");
+    await page.locator(".top .popover :focus").press("Escape");
   }
   await page.getByRole("link", { name: "The simulator" }).click();
   await ready(page);

@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { accessible } from "./axe.mjs";
 import { command } from "./command.mjs";
+import { useTool } from "./frame.mjs";
 import { closed, dialog, opened, phone } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, dist, ready, until } from "./support.mjs";
 
@@ -81,8 +82,10 @@ test("the manual has navigation, search, themes and live figures below a sub-pat
   const page = await open("manual/");
   await page.getByRole("navigation", { name: "Table of contents" }).getByRole("link", { name: "Tutorial" }).click();
   await page.locator("pre", { hasText: `${url}embed.js` }).waitFor();
-  await page.getByRole("button", { name: "Change theme" }).click();
-  await page.getByRole("menuitem", { name: "Dark" }).click();
+  await page.getByRole("button", { name: "More" }).click();
+  for (const name of ["Theme: system", "Theme: light"]) await page.getByRole("button", { name }).click();
+  await page.keyboard.press("Escape");
+  await page.locator("html.navy").waitFor();
   const figure = page.locator("bivalent-run");
   await figure.scrollIntoViewIfNeeded();
   await figure.frameLocator(".plays .player").getByRole("button", { name: "Try it yourself" }).click();
@@ -90,7 +93,7 @@ test("the manual has navigation, search, themes and live figures below a sub-pat
 
   for (const [query, result] of [["packed links", /Packed links/], ["两阶段提交", /破坏一个协议/]]) {
     await page.goto(`${url}manual/`);
-    await page.getByRole("button", { name: "Toggle Searchbar" }).click();
+    await page.getByRole("button", { name: "Search the manual" }).click();
     await page.getByRole("searchbox").fill(query);
     await page.locator("#mdbook-searchresults").getByRole("link", { name: result }).click();
     await page.getByRole("heading", { name: result }).waitFor();
@@ -106,7 +109,7 @@ test("the sidebar has the language of its page, and former addresses redirect", 
   const entries = (name) => page.getByRole("navigation", { name: "Table of contents" }).getByRole("link", { name, exact: true });
   await entries("Tutorial").waitFor();
   assert.equal(await entries("十分钟入门").count(), 0);
-  await page.getByRole("link", { name: "简体中文" }).click();
+  await page.getByRole("link", { name: "中文", exact: true }).click();
   await page.waitForURL(`${url}manual/zh-Hans/search.html`);
   await entries("十分钟入门").waitFor();
   assert.equal(await entries("Tutorial").count(), 0);
@@ -169,7 +172,7 @@ test("errors, Help and Share link to their pages of the manual", NOT_IN_DRAFT, a
   await page.locator('.toast a[href="manual/links.html"]').waitFor();
   const run = await opened(open, "#v1/paxos", { language: "zh-CN" });
   for (const [name, target] of [["帮助", "tutorial"], ["分享", "embedding"]]) {
-    await run.getByRole("button", { name, exact: true }).click();
+    await useTool(run, name);
     await dialog(run).locator(`a[href="manual/zh-Hans/${target}.html"]`).waitFor();
     await closed(run);
   }

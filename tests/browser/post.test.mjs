@@ -41,9 +41,9 @@ for (const [file, label, violated] of [
   ["zh-Hans.html", "丢掉小艾发给小楚的消息", "一致性：不成立"],
 ]) {
   test(`the first screen of a phone has a playing figure that one tap breaks (post/${file})`, async (t) => {
-    const { open } = await weblog(t);
+    const { open } = await chromium(t);
     const viewport = { width: 390, height: 664 };
-    const page = await open(file, { viewport });
+    const page = await open(`post/${file}`, { viewport });
     const figure = player(page.locator("#last-seat"));
     const step = () => figure.getByRole("slider").inputValue();
     const start = await step();

@@ -32,10 +32,12 @@ export async function weblog(t, { body, script = false, browser = chromium, drop
   return { home, open, url, asked, folder };
 }
 
-/** A post as it stands where Bivalent is not: what it takes from there is named in full. */
+/** A post as it stands where Bivalent is not: it has no header, and what it takes from there is named in full. */
 function elsewhere(html, home, body) {
   const { origin } = new URL(home);
   const page = html
+    .replace('<script src="../header.js"></script>', "")
+    .replace(/<header class="top">[^]*?<\/header>/, "")
     .replace("script-src 'self'", `script-src 'self' ${origin}`)
     .replace("frame-src 'self'", `frame-src 'self' ${origin}`)
     .replace("../embed.js", `${home}embed.js`);

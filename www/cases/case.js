@@ -8,7 +8,7 @@
   /** @param {string} selector */
   const find = (selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
 
-  const [figure, tools, copyLink, copyMarkdown] = ["bivalent-run", ".case-tools", "#copy-link", "#copy-markdown"].map(find);
+  const [figure, result, copyLink, copyMarkdown] = ["bivalent-run", ".copy-result", "#copy-link", "#copy-markdown"].map(find);
   const edit = /** @type {HTMLAnchorElement} */ (find("#edit"));
   const translation = /** @type {HTMLAnchorElement} */ (find("header a[hreflang]"));
   const fixes = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("[data-fix]")]);
@@ -32,14 +32,14 @@
 
   /** @param {string} text */
   async function copy(text) {
-    const field = /** @type {HTMLTextAreaElement} */ (tools.querySelector("textarea"));
-    const status = find(".case-tools [role=status]");
+    const field = /** @type {HTMLTextAreaElement} */ (result.querySelector("textarea"));
+    const status = find(".copy-result [role=status]");
     try {
       await navigator.clipboard.writeText(text);
-      [field.hidden, status.textContent] = [true, tools.dataset.copied ?? ""];
+      [field.hidden, status.textContent] = [true, result.dataset.copied ?? ""];
     } catch {
       // A page without HTTPS has no clipboard.
-      [field.hidden, field.value, status.textContent] = [false, text, tools.dataset.blocked ?? ""];
+      [field.hidden, field.value, status.textContent] = [false, text, result.dataset.blocked ?? ""];
       field.select();
     }
   }

@@ -1,5 +1,5 @@
 // @ts-check
-// Additions to mdBook's theme: this copy's address in the recipes, keyboard access, and a search for Chinese.
+// Additions to mdBook's theme: this copy's address in the recipes, the app's theme, keyboard access, and a search for Chinese.
 
 (() => {
   const PLACEHOLDER = "https://bivalent.example";
@@ -14,6 +14,15 @@
       text.data = text.data.replaceAll(`${PLACEHOLDER}/`, () => app.href).replaceAll(PLACEHOLDER, app.origin);
     }
   }
+
+  // mdBook colours code by its own theme, which only its hidden menu can set.
+  const root = document.documentElement;
+  function followTheme() {
+    const name = { light: "light", dark: "navy" }[root.dataset.theme ?? ""] ?? "default_theme";
+    document.getElementById(`mdbook-theme-${name}`)?.click();
+  }
+  new MutationObserver(followTheme).observe(root, { attributeFilter: ["data-theme"] });
+  followTheme();
 
   // Wide tables and examples scroll, which must be possible without a pointer.
   for (const element of document.querySelectorAll(".table-wrapper, pre > code")) element.setAttribute("tabindex", "0");

@@ -6,7 +6,7 @@ use bivalent_wire::trace::Tint;
 /// The font size of small labels.
 pub const SMALL_FONT_SIZE: f64 = 11.0;
 
-/// A semantic colour, as in `www/style/base.css`.
+/// A semantic colour, as in `www/style/tokens.css`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PaletteColour {
     /// The background.
@@ -427,13 +427,14 @@ pub fn shape_style(role: ShapeRole, tone: ShapeTone) -> ShapeStyle {
 mod tests {
     use super::*;
 
+    const TOKENS: &str = include_str!("../../../../www/style/tokens.css");
     const SHEET: &str = include_str!("../../../../www/style/base.css");
 
     #[test]
     fn palette_matches_style_sheet() {
         for (ink, name, light, dark) in PALETTE {
             let line = format!("--{name}: light-dark({light}, {dark});");
-            assert!(SHEET.contains(&line), "{ink:?}: www/style/base.css lacks `{line}`");
+            assert!(TOKENS.contains(&line), "{ink:?}: www/style/tokens.css lacks `{line}`");
         }
         for (value, (ground, on)) in VALUE_COLOURS.iter().enumerate() {
             let rule = format!(".value-{value} {{\n  --value: {ground};\n  --on-value: {on};\n}}");
