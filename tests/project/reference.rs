@@ -303,7 +303,8 @@ fn protocol_tables_are_current() {
         sections += &protocol_section(protocol, &title, &file, &parameters, &requests);
         let anchor = title.to_lowercase().replace('\'', "").replace(' ', "-");
         let link = plain_link(protocol.info().name);
-        let name = format!("[{title}](parameters.md#{anchor})");
+        let name_in_app = entry.title.as_ref().map_or(protocol.info().title.en, |it| &it.en.0);
+        let name = format!("[{name_in_app}](parameters.md#{anchor})");
         rows.push([name, code(&link), description, source, code(&file)]);
     }
     sections += &format!("\n## Shared parameters\n{}", parameters.table());
