@@ -115,7 +115,7 @@ pub fn App() -> Html {
                     <>{ content }</>
                 </main>
             }
-            if let Some(view) = state.run_view() {
+            if let Some(view) = state.run_view().filter(|_| !is_simple) {
                 <Narrator view={view.clone()} playing={state.playback.playing} speed={state.playback.speed} />
             }
             if state.layout.dialog.is_none() { { render_error_toast(&state) } }

@@ -12,10 +12,10 @@ pub fn max_zoom(state: &PageState) -> f64 {
     if state.layout.is_presenting() { 2.0 } else { 1.5 }
 }
 
-/// True if pictures have their controls and explanations: in the workbench, and in lessons, whose
-/// tasks need them.
+/// True if pictures have their controls and explanations: in the workbench, and in lessons and
+/// exercises, whose tasks need them.
 pub fn shows_details(state: &PageState) -> bool {
-    !state.is_simple() || state.course.open_lesson.is_some()
+    !state.is_simple() || state.has_lesson_layout()
 }
 
 #[derive(PartialEq, Properties)]

@@ -98,8 +98,8 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     html! {
         <div class={classes!("sentence", props.tone.class(), props.is_stacked.then_some("is-stacked"))}>
             <span class="sentence-mark" aria-hidden="true">{ mark.unwrap_or_default() }</span>
-            <p tabindex="0"><b>{ headline }</b>{ gap }<span class={classes!(props.is_hint.then_some("is-hint"))}>{ with_code(&props.text) }</span></p>
-            <div class="sentence-buttons">{ props.children.clone() }</div>
+            <p tabindex="0" aria-atomic="true"><b>{ headline }</b>{ gap }<span class={classes!(props.is_hint.then_some("is-hint"))}>{ with_code(&props.text) }</span></p>
+            <div class="sentence-buttons" aria-live="off">{ props.children.clone() }</div>
         </div>
     }
 }

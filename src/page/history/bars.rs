@@ -3,6 +3,7 @@
 
 use crate::components::ValueBadge;
 use crate::context::PageContext;
+use crate::platform::browser;
 use bivalent_draw::Point;
 use bivalent_wire::figure::TimeDirection;
 use bivalent_wire::{ConsistencyVerdictView, HistoryValue, MAX_CLIENTS, OperationView};
@@ -33,6 +34,8 @@ pub struct BarDrag {
     original: OperationView,
     /// The text of the operation as last sent to the engine.
     sent: String,
+    /// True after the bar has moved and was released, until the click that follows has passed.
+    is_released: bool,
 }
 
 /// The end of the time axis, and a setter that freezes it during a drag.
@@ -89,8 +92,13 @@ impl BarContext<'_> {
     /// instead appends the operation to that order, or removes it and all later ones.
     fn onclick(&self, place: usize) -> Callback<MouseEvent> {
         let Some(proposed) = self.proposed else {
-            let chosen = self.set_selected.clone();
-            return Callback::from(move |_| chosen.set(Some(place)));
+            let (chosen, drag) = (self.set_selected.clone(), self.drag.clone());
+            return Callback::from(move |_| {
+                // After a drag, the form would take room from the picture that the user is reading.
+                if drag.borrow().is_none() {
+                    chosen.set(Some(place));
+                }
+            });
         };
         let is_other = |it: &&u32| **it as usize != place;
         let mut order: Vec<String> =
@@ -127,8 +135,15 @@ impl BarContext<'_> {
             // If the capture fails, dragging still works while the pointer is on the bar.
             let _ = bar.set_pointer_capture(event.pointer_id());
             keep.set(Some(latest));
-            *drag.borrow_mut() =
-                Some(BarDrag { index, part, at, unit, original: was.clone(), sent: was.text() });
+            *drag.borrow_mut() = Some(BarDrag {
+                index,
+                part,
+                at,
+                unit,
+                original: was.clone(),
+                sent: was.text(),
+                is_released: false,
+            });
         })
     }
 
@@ -137,7 +152,7 @@ impl BarContext<'_> {
         let drag = self.drag.clone();
         let session = self.page.session.clone();
         Callback::from(move |event: PointerEvent| {
-            if let Some(drag) = drag.borrow_mut().as_mut() {
+            if let Some(drag) = drag.borrow_mut().as_mut().filter(|drag| !drag.is_released) {
                 let Point { x, y } = position(&event, time);
                 let by = ((x - drag.at.x) / drag.unit.x, (y - drag.at.y) / drag.unit.y);
                 let now =
@@ -157,7 +172,12 @@ impl BarContext<'_> {
         let drag = self.drag.clone();
         let keep = self.axis_end.freeze.clone();
         Callback::from(move |_| {
-            *drag.borrow_mut() = None;
+            let moved = drag.take().filter(|drag| drag.sent != drag.original.text());
+            drag.replace(moved.map(|moved| BarDrag { is_released: true, ..moved }));
+            let drag = drag.clone();
+            browser::next_frame(move |_| {
+                drag.borrow_mut().take_if(|drag| drag.is_released);
+            });
             keep.set(None);
         })
     }

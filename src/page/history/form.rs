@@ -110,6 +110,7 @@ pub fn add_operation_button(
     view: &HistoryView,
     choose: &UseStateSetter<Option<usize>>,
     op_kind: OperationKind,
+    class: &'static str,
 ) -> Html {
     let latest = view.operations.iter().map(|it| it.end.unwrap_or(it.start)).max();
     let start = latest.map_or(0, |latest| latest + 2);
@@ -131,7 +132,7 @@ pub fn add_operation_button(
         session.apply_action_text(format!("add.{}", operation.text()));
         choose.set(Some(place));
     });
-    html! { <button type="button" class="button" {onclick}>{ add_label(op_kind).say(page.language) }</button> }
+    html! { <button type="button" {class} {onclick}>{ add_label(op_kind).say(page.language) }</button> }
 }
 
 #[derive(PartialEq, Properties)]

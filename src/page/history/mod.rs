@@ -16,11 +16,12 @@ use bivalent_draw::{PictureOptions, Point, Rect, Size, draw_history_board, shape
 use bivalent_wire::figure::Figure;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
-    Command, ConsistencyVerdictView, HistoryValue, HistoryView, ObjectType, VerdictStatus,
+    Command, ConsistencyVerdictView, HistoryValue, HistoryView, ObjectType, OperationKind,
+    VerdictStatus,
 };
 use bivalent_wire::{phrase, say};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 const OPERATIONS: Phrase = phrase!("Operations", "操作");
@@ -35,7 +36,7 @@ pub const DRAG_HINT: Phrase = phrase!(
     "Drag an operation, or one of its ends. Click it to edit it.",
     "拖动一个操作或它的一端；点一下可以修改它。"
 );
-const ORDER_HINT: Phrase = phrase!(
+pub const ORDER_HINT: Phrase = phrase!(
     "Click the operations in the order in which you think they took effect.",
     "按你认为的生效顺序依次点击各个操作。"
 );
@@ -50,6 +51,10 @@ const CONFLICT_LEGEND: Phrase =
 /// The width of the diagram until it has been measured.
 const DEFAULT_WIDTH: f64 = 700.0;
 
+/// The limits of the factor by which a card scales the diagram. A diagram that is still too tall scrolls.
+const MIN_ZOOM: f64 = 0.75;
+const MAX_ZOOM: f64 = 2.0;
+
 /// The name of the consistency check that tests the order of operations proposed by the user.
 const PROPOSED: &str = "proposed";
 
@@ -61,32 +66,119 @@ pub struct HistoryEditorProps {
     pub waits: bool,
 }
 
-/// An editor for a history of client operations, with its verdict under each consistency model.
-#[component]
-pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
-    let page = &use_page_context();
-    let language = page.language;
-    let view = &props.view;
-    let chosen = use_state_eq(|| None::<usize>);
-    let asked = use_state_eq(|| None::<String>);
-    let picks = use_state_eq(|| !props.view.proposed.is_empty());
-    let is_picking = *picks || !view.proposed.is_empty();
-    let check = explained_verdict(view, asked.as_deref(), is_picking).filter(|_| !props.waits);
-    let choose = chosen.setter();
-    let propose = {
-        let session = page.session.clone();
-        let picks = picks.setter();
+/// A history and what the user has selected in it. The workbench and the card arrange its parts.
+pub struct Editor {
+    pub view: IdentityRc<HistoryView>,
+    /// True while the verdicts are hidden.
+    waits: bool,
+    /// The index of the operation whose form is open.
+    pub chosen: UseStateHandle<Option<usize>>,
+    /// The name of the consistency model that the user has asked about.
+    asked: UseStateHandle<Option<String>>,
+    /// True if the user has begun to propose an order.
+    picks: UseStateHandle<bool>,
+}
+
+#[hook]
+pub fn use_editor(view: IdentityRc<HistoryView>, waits: bool) -> Editor {
+    let page = use_page_context();
+    let chosen = use_state_eq(|| None);
+    let asked = use_state_eq(|| None);
+    let picks = use_state_eq(|| false);
+
+    // Another history starts without a selection.
+    let (set_chosen, set_asked, set_picks) = (chosen.setter(), asked.setter(), picks.setter());
+    use_effect_with(page.session.opened_count(), move |_| {
+        set_chosen.set(None);
+        set_asked.set(None);
+        set_picks.set(false);
+    });
+    Editor { view, waits, chosen, asked, picks }
+}
+
+impl Editor {
+    /// True while the user proposes an order.
+    pub fn is_picking(&self) -> bool {
+        *self.picks || !self.view.proposed.is_empty()
+    }
+
+    /// Returns the verdict whose explanation is drawn on the operations. In order of preference: that
+    /// of the proposed order, the one that the user asked about, the first violation, the first verdict.
+    pub fn explained(&self) -> Option<&ConsistencyVerdictView> {
+        if self.waits {
+            return None;
+        }
+
+        let all = || self.view.lanes.iter().chain(&self.view.weaker);
+        let named = |name: &str| all().find(|lane| lane.name == name);
+        if self.is_picking() {
+            return named(PROPOSED);
+        }
+        let violated = all().find(|lane| lane.status == VerdictStatus::Violated);
+        self.asked.as_deref().and_then(named).or(violated).or(self.view.lanes.first())
+    }
+
+    pub fn explains(&self, verdict: &ConsistencyVerdictView) -> bool {
+        self.explained().is_some_and(|it| it.name == verdict.name)
+    }
+
+    /// Returns the click handler that asks for the explanation of a verdict.
+    pub fn explain(&self, verdict: &ConsistencyVerdictView) -> Callback<MouseEvent> {
+        let (asked, name) = (self.asked.setter(), verdict.name.clone());
+        Callback::from(move |_| asked.set(Some(name.clone())))
+    }
+
+    /// Renders the diagram. With `is_fitted`, it is scaled to fill its box.
+    pub fn board(&self, is_fitted: bool) -> Html {
+        html! {
+            <Board view={self.view.clone()} check={self.explained().cloned()} is_picking={self.is_picking()}
+                chosen={self.chosen.clone()} {is_fitted} />
+        }
+    }
+
+    /// Renders the form of the selected operation, if there is one.
+    pub fn form(&self) -> Option<Html> {
+        let place = self.chosen.filter(|_| !self.is_picking())?;
+        let operation = self.view.operations.get(place)?.clone();
+        let chosen = self.chosen.setter();
+        Some(
+            html! { <OperationForm {place} {operation} objects={self.view.objects.clone()} onremove={move |()| chosen.set(None)} /> },
+        )
+    }
+
+    /// Renders the buttons that add an operation and propose an order.
+    pub fn buttons(&self, page: &PageContext, class: &'static str) -> Html {
+        let (view, is_picking) = (&self.view, self.is_picking());
+        let (session, picks) = (page.session.clone(), self.picks.setter());
         let has_order = !view.proposed.is_empty();
-        Callback::from(move |_: MouseEvent| {
+        let propose = move |_: MouseEvent| {
             if has_order {
-                session.apply_action_text("order.".to_owned());
+                session.apply_action_text("order.");
             }
             picks.set(!is_picking);
-        })
-    };
-    let judged = html! {
-        if !props.waits { { verdicts(page, view, check, &asked) } }
-    };
+        };
+
+        let add = |kind: &OperationKind| {
+            add_operation_button(page, view, &self.chosen.setter(), *kind, class)
+        };
+        html! {
+            <>
+                { for view.object.operation_kinds()[..2].iter().map(add) }
+                <button type="button" {class} aria-pressed={is_picking.to_string()} onclick={propose}>
+                    { PROPOSE.say(page.language) }
+                </button>
+            </>
+        }
+    }
+}
+
+/// An editor for a history of client operations, with its verdict under each consistency model.
+#[component]
+pub fn HistoryEditor(HistoryEditorProps { view, waits }: &HistoryEditorProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let editor = &use_editor(view.clone(), *waits);
+    let judged = html! { if !*waits { { verdicts(editor, language) } } };
     if !view.is_drawn {
         return html! {
             <div class="lab">
@@ -95,27 +187,23 @@ pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
             </div>
         };
     }
-    let operation = chosen.and_then(|place| Some((place, view.operations.get(place)?.clone())));
     html! {
         <div class="lab drawn">
             <div class="lab-board">
-                <Board view={view.clone()} check={check.cloned()} {is_picking} chosen={chosen.clone()} />
+                { editor.board(false) }
                 <div class="lab-tools">
                     { object_select(page, view) }
-                    { for view.object.operation_kinds()[..2].iter().map(|kind| add_operation_button(page, view, &choose, *kind)) }
-                    <button type="button" class="button" aria-pressed={is_picking.to_string()} onclick={propose}>
-                        { PROPOSE.say(language) }
-                    </button>
+                    { editor.buttons(page, "button") }
                     <span class="lab-undo">
                         { tool(page, icons::undo(), texts::UNDO_LABEL, Command::Undo, view.can_undo) }
                         { tool(page, icons::redo(), texts::REDO_LABEL, Command::Redo, view.can_redo) }
                     </span>
                 </div>
-                if let Some((place, operation)) = operation.filter(|_| !is_picking) {
-                    <OperationForm {place} {operation} objects={view.objects.clone()} onremove={move |()| choose.set(None)} />
+                if let Some(form) = editor.form() {
+                    { form }
                 } else {
                     <p class="quiet lab-about">
-                        if is_picking { { ORDER_HINT.say(language) } } else { { initial_state_text(view, language) }{ DRAG_HINT.say(language) } }
+                        if editor.is_picking() { { ORDER_HINT.say(language) } } else { { initial_state_text(view, language) }{ DRAG_HINT.say(language) } }
                     </p>
                 }
             </div>
@@ -132,27 +220,46 @@ struct BoardProps {
     /// True while the user proposes an order.
     is_picking: bool,
     chosen: UseStateHandle<Option<usize>>,
+    is_fitted: bool,
 }
 
 /// The diagram of a history, with a button over each operation.
 #[component]
-fn Board(BoardProps { view, check, is_picking, chosen }: &BoardProps) -> Html {
+fn Board(BoardProps { view, check, is_picking, chosen, is_fitted }: &BoardProps) -> Html {
     let page = &use_page_context();
     let drag = use_mut_ref(|| None::<BarDrag>);
     let room = use_node_ref();
-    let Size { width, .. } = use_element_size(&room);
+    let size = use_element_size(&room);
+    let width = if size.width > 0.0 { size.width } else { DEFAULT_WIDTH };
+
+    // Freeze the time scale and the height during a drag, or the operation would move away from the pointer.
     let frozen = use_state_eq(|| None::<u32>);
-    // Freeze the time scale during a drag, or the operation would move away from the pointer.
     let end = AxisEnd { now: frozen.unwrap_or_else(|| axis_end(view)), freeze: frozen.setter() };
     let figure = Figure::of_link(&view.link);
-    let options = PictureOptions::new(
-        &figure,
-        if width > 0.0 { width } else { DEFAULT_WIDTH },
-        page.language,
-    );
-    let board = draw_history_board(view, check.as_ref(), end.now, &options);
-    use_effect_with((room.clone(), board.bars), |(room, bars)| place_buttons(room, bars));
+    let draw = |width: f64| {
+        let options = PictureOptions::new(&figure, width, page.language);
+        draw_history_board(view, check.as_ref(), end.now, &options)
+    };
+    let fitted_height = use_mut_ref(|| 0.0_f64);
+    if *is_fitted && frozen.is_none() {
+        fitted_height.replace(draw(width).picture.size.height);
+    }
+
+    let fitted_height = *fitted_height.borrow();
+    let zoom = if *is_fitted {
+        // A magnified diagram keeps enough width for its labels.
+        let widest = (width / DEFAULT_WIDTH).clamp(1.0, MAX_ZOOM);
+        (size.height / fitted_height).clamp(MIN_ZOOM, widest)
+    } else {
+        1.0
+    };
+    let board = draw(width / zoom);
+    use_effect_with((room.clone(), board.bars, zoom), |(room, bars, zoom)| {
+        place_buttons(room, bars, *zoom)
+    });
+
     let (picture, set_selected) = (board.picture, &chosen.setter());
+    let height = if *is_fitted { fitted_height } else { picture.size.height };
     let context = BarContext {
         page,
         axis_end: &end,
@@ -161,60 +268,36 @@ fn Board(BoardProps { view, check, is_picking, chosen }: &BoardProps) -> Html {
         check: check.as_ref(),
         proposed: is_picking.then_some(&view.proposed),
         time: picture.time,
-        unit: board.unit,
+        unit: Point::new(board.unit.x * zoom, board.unit.y * zoom),
     };
     let buttons = view.operations.iter().enumerate();
     let buttons = buttons.map(|(place, it)| context.render_bar(place, it, **chosen == Some(place)));
     let zones = view.zones.iter().filter(|_| check.is_some());
     html! {
-        <section ref={room} class="lab-room" data-time={picture.time.name()} aria-label={OPERATIONS.say(page.language)}>
-            <svg height={picture.size.height.to_string()} aria-hidden="true">
-                <Drawing element={shapes_element(&picture.at_step(u32::MAX))} />
-            </svg>
-            <div>{ for buttons }</div>
-            { for zones.map(|zone| html! { <p class="hidden">{ &zone.told }</p> }) }
+        <section ref={room} class={classes!("lab-room", is_fitted.then_some("is-fitted"))} data-time={picture.time.name()}
+            aria-label={OPERATIONS.say(page.language)}>
+            <div>
+                <svg height={(height * zoom).floor().to_string()} aria-hidden="true">
+                    <g transform={format!("scale({zoom:.4})")}><Drawing element={shapes_element(&picture.at_step(u32::MAX))} /></g>
+                </svg>
+                <div>{ for buttons }</div>
+                { for zones.map(|zone| html! { <p class="hidden">{ &zone.told }</p> }) }
+            </div>
         </section>
     }
 }
 
-/// Returns the verdict whose explanation is drawn on the operations. In order of preference: that
-/// of the order the user proposes, the one named `asked`, the first violation, the first verdict.
-fn explained_verdict<'a>(
-    view: &'a HistoryView,
-    asked: Option<&str>,
-    is_picking: bool,
-) -> Option<&'a ConsistencyVerdictView> {
-    let all = || view.lanes.iter().chain(&view.weaker);
-    let named = |name: &str| all().find(|lane| lane.name == name);
-    let violated = || all().find(|lane| lane.status == VerdictStatus::Violated);
-    match is_picking {
-        true => named(PROPOSED),
-        false => asked.and_then(named).or_else(violated).or(view.lanes.first()),
-    }
-}
-
-/// Renders a card for each consistency model. `lane` is the verdict being explained; a click stores
-/// the model's name in `asked`.
-fn verdicts(
-    page: &PageContext,
-    view: &HistoryView,
-    lane: Option<&ConsistencyVerdictView>,
-    asked: &UseStateHandle<Option<String>>,
-) -> Html {
-    let language = page.language;
-    let card = |one: &ConsistencyVerdictView| {
-        let asked = asked.setter();
-        let name = one.name.clone();
-        let onclick = Callback::from(move |_: MouseEvent| asked.set(Some(name.clone())));
-        verdict(page, view, one, lane.is_some_and(|lane| lane.name == one.name), onclick)
-    };
+/// Renders a box for each consistency model.
+fn verdicts(editor: &Editor, language: Language) -> Html {
+    let view = &editor.view;
+    let entry = |lane: &ConsistencyVerdictView| verdict(editor, lane, language);
     html! {
         <>
-            <ul class="plain lab-lanes">{ for view.lanes.iter().map(card) }</ul>
+            <ul class="plain lab-lanes">{ for view.lanes.iter().map(entry) }</ul>
             if !view.weaker.is_empty() {
                 <details class="lab-weaker">
                     <summary>{ WEAKER.say(language) }</summary>
-                    <ul class="plain lab-lanes">{ for view.weaker.iter().map(card) }</ul>
+                    <ul class="plain lab-lanes">{ for view.weaker.iter().map(entry) }</ul>
                 </details>
             }
         </>
@@ -222,7 +305,7 @@ fn verdicts(
 }
 
 /// Describes the initial state of the shared object.
-fn initial_state_text(view: &HistoryView, language: Language) -> String {
+pub fn initial_state_text(view: &HistoryView, language: Language) -> String {
     match (view.object, &view.initial) {
         // Imported files rarely state the initial value.
         (ObjectType::Register, HistoryValue::Nothing) if !view.clients.is_empty() => String::new(),
@@ -240,8 +323,9 @@ fn initial_state_text(view: &HistoryView, language: Language) -> String {
 }
 
 /// Puts each operation's button over its bar. The content security policy forbids `style` attributes.
-fn place_buttons(room: &NodeRef, bars: &[Rect]) {
-    let Some(room) = room.cast::<Element>() else { return };
+fn place_buttons(room: &NodeRef, bars: &[Rect], zoom: f64) {
+    let Some(room) = room.cast::<HtmlElement>() else { return };
+    browser::set_style(&room, "--zoom", &format!("{zoom:.3}"));
     for (nth, bar) in bars.iter().enumerate() {
         let button = room.query_selector(&format!("[data-place=\"{nth}\"]")).ok().flatten();
         let Some(button) = button.and_then(|it| it.dyn_into::<HtmlElement>().ok()) else {
@@ -249,7 +333,7 @@ fn place_buttons(room: &NodeRef, bars: &[Rect]) {
         };
         let (Point { x, y }, Size { width, height }) = (bar.centre(), bar.size());
         for (name, pixels) in [("left", x), ("top", y), ("width", width), ("height", height)] {
-            browser::set_style(&button, name, &format!("{pixels:.1}px"));
+            browser::set_style(&button, name, &format!("{:.1}px", pixels * zoom));
         }
     }
 }
@@ -261,33 +345,40 @@ fn axis_end(view: &HistoryView) -> u32 {
     (latest + latest / 8).max(20).next_multiple_of(5)
 }
 
-fn verdict(
-    page: &PageContext,
-    view: &HistoryView,
-    lane: &ConsistencyVerdictView,
-    is_shown: bool,
-    onclick: Callback<MouseEvent>,
-) -> Html {
-    let language = page.language;
+/// Returns the answer to the question whether a history satisfies a model.
+pub fn verdict_word(status: VerdictStatus) -> Phrase {
+    match status {
+        VerdictStatus::Holds => YES,
+        VerdictStatus::Violated => NO,
+        status => status.title(),
+    }
+}
+
+/// Returns the meaning of the marks that a verdict draws on the operations, if they need one.
+pub fn legend(view: &HistoryView, lane: &ConsistencyVerdictView) -> Option<Phrase> {
     let has_answers = view.operations.iter().any(|it| !it.may_return.is_empty());
-    let (word, legend) = match lane.status {
-        VerdictStatus::Holds if lane.name == PROPOSED => (YES, None),
-        VerdictStatus::Violated if lane.name == PROPOSED => (NO, None),
-        VerdictStatus::Holds if lane.order.is_empty() => (YES, None),
-        VerdictStatus::Holds => (YES, Some(if has_answers { ANSWERS } else { NUMBERS })),
+    match lane.status {
+        _ if lane.name == PROPOSED => None,
+        VerdictStatus::Holds if !lane.order.is_empty() => {
+            Some(if has_answers { ANSWERS } else { NUMBERS })
+        }
         // A single operation has no other operation to conflict with.
-        VerdictStatus::Violated => (NO, (lane.conflict.len() > 1).then_some(CONFLICT_LEGEND)),
-        status => (status.title(), None),
-    };
+        VerdictStatus::Violated if lane.conflict.len() > 1 => Some(CONFLICT_LEGEND),
+        _ => None,
+    }
+}
+
+fn verdict(editor: &Editor, lane: &ConsistencyVerdictView, language: Language) -> Html {
+    let (is_shown, onclick) = (editor.explains(lane), editor.explain(lane));
     html! {
         <li class={classes!("lab-lane", is_shown.then_some("lit"))} key={lane.name.clone()}>
             <button type="button" class="lane-head" aria-pressed={is_shown.to_string()} {onclick}>
                 { icons::verdict(lane.status) }
                 <b>{ &lane.title }</b>
-                <span class={classes!("verdict-word", format!("verdict-{}", lane.status))}>{ word.say(language) }</span>
+                <span class={classes!("verdict-word", format!("verdict-{}", lane.status))}>{ verdict_word(lane.status).say(language) }</span>
             </button>
             <p>{ &lane.why }
-                if let Some(legend) = legend.filter(|_| is_shown) {
+                if let Some(legend) = legend(&editor.view, lane).filter(|_| is_shown) {
                     <span class="quiet">{ " " }{ legend.say(language) }</span>
                 }
             </p>

@@ -168,6 +168,12 @@ pub fn use_is_narrow_layout() -> bool {
     use_media(browser::NARROW_LAYOUT_MEDIA_QUERY)
 }
 
+/// Returns true while the narrow layout has room for two pictures, one above the other.
+#[hook]
+pub fn use_is_upright_tablet() -> bool {
+    use_media("(min-width: 33em) and (max-width: 56.1875em) and (min-height: 56em)")
+}
+
 /// Resolves a theme to light or dark, following the system setting for `Theme::System`.
 #[hook]
 pub fn use_resolved_theme(theme: Theme) -> ColourTheme {

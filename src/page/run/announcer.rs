@@ -1,10 +1,10 @@
-//! Screen reader announcements: one sentence at a time, slowly enough to be read aloud.
+//! Screen reader announcements in the workbench: one sentence at a time, slowly enough to be read
+//! aloud. On the simple screen, the card's sentence is a live region instead.
 
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::pacing::shows_individual_events;
-use crate::state::{IdentityRc, current_branch_id, outcome};
-use crate::texts;
+use crate::state::{IdentityRc, current_branch_id};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
@@ -39,13 +39,11 @@ struct Announcer {
 }
 
 impl Announcer {
-    /// Chooses the sentence to announce for a new view. In order of priority, that is a challenge's
-    /// verdict, an outcome, a property's changed verdict, or the event.
+    /// Chooses the sentence to announce for a new view. In order of priority, that is an outcome,
+    /// a property's changed verdict, or the event.
     fn observe(&mut self, view: &RunView, language: Language, is_followed: bool) {
         let changed = self.changed_property(view);
-        if let Some(text) = challenge_verdict(view, language) {
-            (self.pending, self.is_verdict) = (text, true);
-        } else if let Some(outcome) =
+        if let Some(outcome) =
             view.outcome.as_ref().filter(|it| it.step == view.step && view.script.is_changed)
         {
             (self.pending, self.is_verdict) = (outcome.text(language), true);
@@ -87,13 +85,6 @@ impl Announcer {
         (self.last_announced_at, self.is_verdict) = (now, false);
         Ok(std::mem::take(&mut self.pending))
     }
-}
-
-fn challenge_verdict(view: &RunView, language: Language) -> Option<String> {
-    let verdict =
-        outcome::verdict(view).filter(|it| it.step == view.step && !it.headline.is_empty())?;
-    let answer = if verdict.is_solved { texts::SOLVED } else { texts::NOT_YET };
-    Some([answer.say(language), &verdict.headline, &verdict.text].join(language.gap()))
 }
 
 fn verdict(property: &PropertyStatus, language: Language) -> String {

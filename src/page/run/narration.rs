@@ -1,12 +1,85 @@
-//! Chooses the one sentence about a run. During playback it changes only at a stop, an action or
-//! an outcome.
+//! Chooses the one sentence below the picture of a run. During playback it changes only at a stop,
+//! an action or an outcome.
 
-use crate::components::sentence::SentenceProps;
+use super::graph::game_sentence;
+use crate::components::sentence::{SentenceProps, Tone};
 use crate::components::{icons, outcome_sentence};
+use crate::platform::browser;
 use crate::search::without_bug_sentence;
-use crate::state::PageState;
-use crate::state::outcome::{failed_property, reached_outcome};
-use bivalent_wire::{Outcome, RunView, StepNote, Stop, StopKind};
+use crate::state::outcome::{failed_property, reached_outcome, reached_verdict};
+use crate::state::{ChallengeStage, PageState};
+use crate::texts;
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{
+    ChallengeVerdict, ChallengeView, Outcome, RunView, StepNote, Stop, StopKind, Story, phrase, say,
+};
+
+const BEGINNING: Phrase = phrase!("The run begins.", "运行开始。");
+const WAITING: Phrase = phrase!("Time stands still until you act.", "你不动手，时间就不会前进。");
+const MOUSE_GESTURES: Phrase = phrase!(
+    "Click a message to drop it, or a computer to crash it.",
+    "点击消息可以丢弃它，点击计算机可以让它崩溃。"
+);
+const TOUCH_GESTURES: Phrase = phrase!(
+    "Tap a message to drop it, or a computer to crash it.",
+    "轻触消息可以丢弃它，轻触计算机可以让它崩溃。"
+);
+const TALKING: Phrase =
+    phrase!("The computers can only send each other messages.", "计算机之间只能靠消息通信。");
+
+/// Returns the sentence at the current step, without its buttons. The first rule that applies wins.
+///
+/// `captions` are the lettered stops of the track. `section` is the story of a lesson's section,
+/// once the engine has told it.
+pub fn narrate(
+    state: &PageState,
+    view: &RunView,
+    captions: &[StepNote],
+    section: Option<&Story>,
+) -> SentenceProps {
+    let challenge = state.open_challenge();
+    let verdict = challenge.and(reached_verdict(view));
+    if let Some(verdict) = verdict.filter(|verdict| verdict.is_solved) {
+        return win(state, view, verdict);
+    }
+    if comments_on_game(state, view) {
+        return game_sentence(view, &state.game, state.language);
+    }
+    if let Some(verdict) = verdict {
+        return with_hint(state, miss(state, view, verdict));
+    }
+    if let Some(challenge) = challenge.filter(|_| state.is_time_stopped()) {
+        return with_hint(state, waiting(state, challenge));
+    }
+
+    if is_section_end(state, view) {
+        // Until the story arrives, the run's own conclusion could flash by.
+        let ending = section.and_then(|story| story.outcome.as_ref().or(view.conclusion.as_ref()));
+        return ending.map(|outcome| outcome_sentence(view, outcome)).unwrap_or_default();
+    }
+    if state.has_lesson_layout() {
+        return readers_outcome(state, view).unwrap_or_else(|| event(state, view));
+    }
+
+    let sentence = if state.is_replay_without_bug() && failed_property(view).is_none() {
+        without_bug_sentence(state.language)
+    } else if let Some(outcome) = shown_outcome(state, view) {
+        outcome_sentence(view, outcome)
+    } else {
+        commentary(state, view, captions)
+    };
+    match challenge {
+        Some(challenge) => before_verdict(state, view, challenge, sentence),
+        None => sentence,
+    }
+}
+
+/// True if the sentence is the comment on a configuration of FLP's game.
+pub fn comments_on_game(state: &PageState, view: &RunView) -> bool {
+    let has_other_text = !view.notes.is_empty() || state.is_reading();
+    view.opens.0 == ViewKind::Game && state.is_simple() && !has_other_text
+}
 
 /// Returns the captions of the run's stops.
 pub fn stop_captions(view: &RunView) -> Vec<StepNote> {
@@ -24,14 +97,8 @@ pub fn shown_outcome<'a>(state: &PageState, view: &'a RunView) -> Option<&'a Out
     })
 }
 
-/// Returns the sentence at the current step. `captions` are the lettered stops of the track.
-pub fn narrate(state: &PageState, view: &RunView, captions: &[StepNote]) -> SentenceProps {
-    if state.is_replay_without_bug() && failed_property(view).is_none() {
-        return without_bug_sentence(state.language);
-    }
-    if let Some(outcome) = shown_outcome(state, view) {
-        return outcome_sentence(view, outcome);
-    }
+/// Returns the run's conclusion, or else the latest remark, or else its event or description.
+fn commentary(state: &PageState, view: &RunView, captions: &[StepNote]) -> SentenceProps {
     let is_free = state.script().is_some();
     let is_told = state.is_story() && captions.first().is_some_and(|first| first.step <= view.step);
     let latest = latest_remark(view, captions, is_free && !is_told);
@@ -91,4 +158,133 @@ fn latest_remark(view: &RunView, captions: &[StepNote], is_free: bool) -> Option
         view.script.stops.iter().rfind(|stop| stop.is_milestone && stop.step <= view.step);
     let milestone = milestone.map(Stop::note).map(|it| remark(it.step, &it.text, None));
     [milestone, action, caption].into_iter().flatten().max_by_key(|remark| remark.step)
+}
+
+/// True if the unchanged run of a lesson's section is at its last step, and may tell its result.
+pub fn is_section_end(state: &PageState, view: &RunView) -> bool {
+    let section = state.course.open_lesson.as_ref().and_then(|reading| reading.section());
+    let is_at_end = section.is_some_and(|section| section.until == Some(view.step));
+    is_at_end && !view.script.is_changed && !state.course.awaits_prediction()
+}
+
+/// Returns the outcome of the reader's action in a lesson or an exercise, judged if it has a task.
+fn readers_outcome(state: &PageState, view: &RunView) -> Option<SentenceProps> {
+    let outcome = reached_outcome(view).filter(|outcome| outcome.assumed.is_none())?;
+    if !view.script.is_changed || state.course.awaits_prediction() || view.opens.0 == ViewKind::Game
+    {
+        return None;
+    }
+
+    let sentence = outcome_sentence(view, outcome);
+    let Some(is_solved) = state.course.is_task_solved() else { return Some(sentence) };
+    let is_failure = matches!(sentence.tone, Tone::Broken | Tone::Stuck);
+    Some(SentenceProps { is_failure, ..sentence }.judged(is_solved, state.language))
+}
+
+/// Returns the event of the current step. During playback, that of the latest stop or action stays.
+fn event(state: &PageState, view: &RunView) -> SentenceProps {
+    let stops = state.course.stops(view.target);
+    let actions = view.screen.acted.iter().map(|action| action.step);
+    let latest = stops.iter().copied().chain(actions).filter(|step| *step <= view.step).max();
+    let step = if state.playback.playing { latest.unwrap_or(0) } else { view.step };
+
+    let text = match state.log.get(&step) {
+        _ if step == 0 => BEGINNING.say(state.language),
+        _ if step == view.step => &view.happened,
+        Some(event) => &event.text,
+        None => "",
+    };
+    let stop = lettered(view, &stops).iter().position(|stop| *stop == step);
+    SentenceProps { mark: stop.map(|index| Stop::letter(index).into()), ..plain(text) }
+}
+
+/// Returns the stops that get letters. They belong to the section's run, and not to the reader's.
+pub fn lettered<'a>(view: &RunView, stops: &'a [u32]) -> &'a [u32] {
+    if view.script.is_changed || stops.len() < 2 { &[] } else { stops }
+}
+
+/// Adapts the sentence of a run to a challenge that has no verdict yet.
+fn before_verdict(
+    state: &PageState,
+    view: &RunView,
+    challenge: &ChallengeView,
+    mut sentence: SentenceProps,
+) -> SentenceProps {
+    // A result that the visitor has not caused must not look like a win.
+    if sentence.tone != Tone::Watching {
+        (sentence.tone, sentence.mark) = (Tone::Watching, None);
+    }
+
+    // The captions of an opening do not describe the run with a bug.
+    if let Some(bug) = view.broken_rules.first().filter(|_| challenge.verdict.is_none()) {
+        let title = &bug.title;
+        sentence = plain(&say!(state.language, "{title}.", "{title}。"));
+    }
+
+    let is_introduction = state.challenge.stage == ChallengeStage::Introduction;
+    if is_introduction && !view.screen.is_opening && sentence.headline.is_empty() {
+        sentence.text = TALKING.say(state.language).into();
+    }
+    sentence
+}
+
+fn waiting(state: &PageState, challenge: &ChallengeView) -> SentenceProps {
+    // The home page shows the lead beside the card, and has no room for the gestures above it.
+    let text = match (state.shows_home(), browser::has_coarse_pointer()) {
+        (true, true) => TOUCH_GESTURES.say(state.language),
+        (true, false) => MOUSE_GESTURES.say(state.language),
+        (false, _) => &challenge.lead,
+    };
+    let headline = WAITING.say(state.language).into();
+    SentenceProps { mark: Some(icons::pause()), headline, is_stacked: true, ..plain(text) }
+}
+
+fn miss(state: &PageState, view: &RunView, verdict: &ChallengeVerdict) -> SentenceProps {
+    let language = state.language;
+    let is_news = |index: &&u32| {
+        let ladder = view.screen.ladder.as_ref();
+        ladder.is_some_and(|it| state.challenge.is_newly_solved(&it.steps[**index as usize].name))
+    };
+    let mut text = verdict.text.clone();
+    if let Some(index) = verdict.also_solved.iter().find(is_news) {
+        let number = index + 1;
+        let aside =
+            say!(language, "That solves challenge {number}.", "这次操作完成了挑战 {number}。");
+        text = [aside, text].join(language.gap());
+    }
+
+    let headline = verdict.headline.clone().into();
+    SentenceProps { headline, is_failure: verdict.is_failure, ..plain(&text) }
+        .judged(false, language)
+}
+
+/// Replaces the text by the challenge's hint, if the visitor has asked for it.
+fn with_hint(state: &PageState, sentence: SentenceProps) -> SentenceProps {
+    let is_asked =
+        state.challenge.shows_hint() && state.challenge.stage != ChallengeStage::Demonstration;
+    match state.open_challenge() {
+        Some(ChallengeView { hint, .. }) if is_asked => {
+            let text = say!(state.language, "Hint: {hint}", "提示：{hint}").into();
+            SentenceProps { text, is_hint: true, ..sentence }
+        }
+        _ => sentence,
+    }
+}
+
+fn win(state: &PageState, view: &RunView, verdict: &ChallengeVerdict) -> SentenceProps {
+    let headline = verdict.headline.clone().into();
+    let mut sentence =
+        SentenceProps { headline, ..plain(&verdict.text) }.judged(true, state.language);
+
+    let is_own = state.challenge.stage != ChallengeStage::Demonstration;
+    if is_own && state.next_challenge().is_none() {
+        let answer = match view.screen.ladder.as_ref().map_or(1, |ladder| ladder.steps.len()) {
+            1 => texts::SOLVED,
+            2 => phrase!("Both solved.", "两个挑战都完成了。"),
+            3 => phrase!("All three solved.", "三个挑战都完成了。"),
+            _ => phrase!("All solved.", "所有挑战都完成了。"),
+        };
+        sentence.answer = answer.say(state.language).into();
+    }
+    sentence
 }

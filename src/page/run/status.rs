@@ -28,12 +28,11 @@ pub struct StatusLineProps {
 pub fn StatusLine(props: &StatusLineProps) -> Html {
     let page = use_page_context();
     let (language, view, state) = (page.language, &props.view, page.session.state());
-    let text = match props.playing {
-        true => {
-            narrate(&state, view, &state.script().map(|_| stop_captions(view)).unwrap_or_default())
-                .text
-        }
-        false => view.happened.clone().into(),
+    let text = if props.playing {
+        let captions = state.script().map(|_| stop_captions(view)).unwrap_or_default();
+        narrate(&state, view, &captions, None).text
+    } else {
+        view.happened.clone().into()
     };
     let outcome = shown_outcome(&state, view).filter(|_| props.shows_outcome).map(|outcome| {
         let children = outcome_button(&page.session, view, outcome);

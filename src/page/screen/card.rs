@@ -4,11 +4,11 @@ use crate::components::sentence::{Sentence, SentenceProps};
 use crate::components::{Tabs, outcome_button};
 use crate::context::use_page_context;
 use crate::figure::what_ifs::what_if_comparison;
-use crate::platform::viewport::use_is_narrow_layout;
+use crate::platform::browser;
+use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::run::gestures::gesture_hints;
-use crate::run::graph::game_sentence;
 use crate::run::menu::floating::floating_menu;
-use crate::run::narration::{narrate, shown_outcome};
+use crate::run::narration::{comments_on_game, narrate, shown_outcome};
 use crate::run::panel::PanelRenderer;
 use crate::run::properties::{MainProperties, main_property_names};
 use crate::search::SearchResult;
@@ -39,6 +39,8 @@ pub struct Card {
 impl Card {
     pub fn render(self) -> Html {
         let warning = |warning: &String| html! { <p class="warning">{ warning }</p> };
+        // An embed may play in a loop, which would keep interrupting the article around it.
+        let live = (!browser::is_embedded()).then_some("polite");
         html! {
             <div class={classes!("card", self.class)}>
                 <div class="card-head">
@@ -48,7 +50,7 @@ impl Card {
                 <div class="card-pictures">{ self.pictures }</div>
                 <div class="card-foot">
                     <div class="card-warnings">{ for self.warnings.iter().map(warning) }</div>
-                    <div class="card-sentence">{ self.sentence }</div>
+                    <div class="card-sentence" aria-live={live}>{ self.sentence }</div>
                     <div class="card-track">{ self.track }</div>
                 </div>
             </div>
@@ -83,13 +85,11 @@ pub fn sentence(
     can_act: bool,
 ) -> Html {
     let state = &*session.state();
-    if view.opens.0 == ViewKind::Game && view.notes.is_empty() && state.script().is_some() {
-        return game_sentence(view, &state.game, state.language);
-    }
     what_if_comparison(state).unwrap_or_else(|| {
-        let outcome = shown_outcome(state, view).filter(|_| can_act);
+        let outcome =
+            shown_outcome(state, view).filter(|_| can_act && !comments_on_game(state, view));
         let children = outcome.map(|it| outcome_button(session, view, it)).unwrap_or_default();
-        let props = SentenceProps { children, ..narrate(state, view, captions) };
+        let props = SentenceProps { children, ..narrate(state, view, captions, None) };
         html! { <Sentence ..props /> }
     })
 }
@@ -99,9 +99,6 @@ pub struct RunCardProps {
     pub state: PageState,
     pub view: IdentityRc<RunView>,
     pub pictures: Vec<ViewKind>,
-    /// True if the pictures are tabs, even where two would fit.
-    #[prop_or_default]
-    pub is_tabbed: bool,
     pub sentence: Html,
     #[prop_or_default]
     pub track: Html,
@@ -114,18 +111,22 @@ pub fn RunCard(props: &RunCardProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let is_narrow = use_is_narrow_layout();
+    let is_upright = use_is_upright_tablet();
     let tab = use_state_eq(|| 0);
     let set_tab = tab.setter();
     use_effect_with((pictures.clone(), view.protocol.clone()), move |_| set_tab.set(0));
 
-    let has_tabs = (is_narrow || props.is_tabbed) && pictures.len() > 1;
+    let has_tabs = is_narrow && !is_upright && pictures.len() > 1;
     let open = if *tab < pictures.len() { *tab } else { 0 };
     let shown = if has_tabs { &pictures[open..=open] } else { &pictures[..] };
     let words: Vec<AttrValue> =
         pictures.iter().map(|picture| tab_title(*picture, view, language).into()).collect();
     let renderer = PanelRenderer { page, state, latest: view, view, log: &state.log, is_narrow };
     let card = Card {
-        class: classes!(view.screen.is_wide.then_some("is-wide")),
+        class: classes!(
+            view.screen.is_wide.then_some("is-wide"),
+            is_upright.then_some("is-upright")
+        ),
         tools: html! {
             <>
                 if has_tabs {

@@ -1,15 +1,17 @@
-//! A lesson: its text beside the card.
+//! A lesson or an exercise: its text beside the card.
 
 use super::lesson_card::lesson_card;
 use crate::components::{action_button, action_row, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::course::lesson::lesson_text;
+use crate::course::question::render_question_panel;
 use crate::platform::browser;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::graph::game_buttons;
 use crate::shell::actions::RunActions;
+use crate::shell::header::heading;
 use crate::shell::run_layout::LayoutProps;
-use crate::state::{Dialog, Document, LayoutAction, PageState};
+use crate::state::{Dialog, Document, LayoutAction, OpenQuestion, PageState};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::ViewKind;
@@ -24,47 +26,91 @@ const TOUCH_GESTURES: Phrase = phrase!(
     "In the network, a tap crashes a process or drops a message. A long press opens its menu.",
     "在网络视图中，轻触进程使其崩溃，轻触消息将其丢弃。长按可以打开它们的菜单。"
 );
+const MOUSE_MENUS: Phrase = phrase!(
+    "Click a process or a message to see what you can do with it.",
+    "点击进程或消息，查看可以执行的操作。"
+);
+const TOUCH_MENUS: Phrase = phrase!(
+    "Tap a process or a message to see what you can do with it.",
+    "轻触进程或消息，查看可以执行的操作。"
+);
 
 #[component]
 pub fn LessonScreen(LayoutProps { state }: &LayoutProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
-    let Some(reading) = &state.course.open_lesson else { return Html::default() };
-    let is_turn = reading.is_readers_turn();
-    let has_gestures =
-        is_turn && state.run_view().is_some_and(|view| view.opens.0 != ViewKind::Game);
-    let gestures = if browser::has_coarse_pointer() { TOUCH_GESTURES } else { MOUSE_GESTURES };
+    let reading = state.course.open_lesson.as_ref();
+    let is_turn = match reading {
+        Some(reading) => reading.is_readers_turn(),
+        None => state.course.is_task_solved().is_some(),
+    };
+
     // On a phone the buttons scroll with the text, because the picture needs the height.
     let tools = html! {
-        <>
-            if has_gestures { <p class="lesson-gestures">{ gestures.say(page.language) }</p> }
-            if is_turn && is_narrow { { task_buttons(page, state) } }
-        </>
+        if is_turn {
+            <>{ gestures(state) }</>
+            if is_narrow { { task_buttons(page, state) } }
+        }
     };
+    let text = match reading {
+        Some(reading) => lesson_text(state, reading, tools),
+        None => html! {
+            <>
+                <h1 class="hidden" tabindex="-1">{ heading(state) }</h1>
+                <div class="exercise-text">{ render_question_panel(state) }<div>{ tools }</div></div>
+            </>
+        },
+    };
+
+    let class = classes!(
+        "screen",
+        "with-prose",
+        "lesson-screen",
+        reading.is_none().then_some("exercise-screen"),
+        is_turn.then_some("hands-on")
+    );
     html! {
-        <main class={classes!("screen", "with-prose", "lesson-screen", is_turn.then_some("hands-on"))}>
-            <div class="screen-prose">{ lesson_text(state, reading, tools) }</div>
+        <main {class}>
+            <div class="screen-prose">{ text }</div>
             <div class="lesson-run">
-                <>{ lesson_card(page, state, reading, is_narrow) }</>
+                <>{ lesson_card(page, state, is_narrow) }</>
                 if is_turn && !is_narrow { { task_buttons(page, state) } }
             </div>
         </main>
     }
 }
 
-/// Renders the actions that a task may need besides the gestures.
+/// Renders the sentence that says what a click in the network does.
+fn gestures(state: &PageState) -> Html {
+    if state.run_view().is_none_or(|view| view.opens.0 == ViewKind::Game) {
+        return Html::default();
+    }
+
+    let text = match (state.is_exercise(), browser::has_coarse_pointer()) {
+        (false, false) => MOUSE_GESTURES,
+        (false, true) => TOUCH_GESTURES,
+        (true, false) => MOUSE_MENUS,
+        (true, true) => TOUCH_MENUS,
+    };
+    html! { <p class="lesson-gestures">{ text.say(state.language) }</p> }
+}
+
+/// Renders the actions that a task may need besides the gestures, unless its rules forbid them.
 fn task_buttons(page: &PageContext, state: &PageState) -> Html {
+    let restrictions = state.course.open_question.as_ref().and_then(OpenQuestion::restrictions);
+    let has_settings = restrictions.is_none_or(|it| it.setup);
     let session = page.session.clone();
     let open = Callback::from(move |_| session.dispatch(LayoutAction::OpenDialog(Dialog::Setup)));
     let label = texts::SETTINGS_LABEL.say(page.language).to_owned();
-    let settings = action_button(icons::setup(), label, open);
+    let settings = html! { if has_settings { { action_button(icons::setup(), label, open) } } };
+
     match &state.document {
         Some(Document::Run(view)) if view.opens.0 == ViewKind::Game => {
             game_buttons(page, state, Html::default())
         }
         Some(Document::Run(view)) => html! {
             <RunActions view={view.clone()} selected={state.selection.selected.clone()}
-                refusals={state.refusals.clone()} bugs={settings} can_search=true />
+                refusals={state.refusals.clone()} bugs={settings} can_search=true {restrictions} />
         },
         Some(Document::Overlay(_)) => action_row(page.language, settings),
         Some(Document::History(_)) | None => Html::default(),

@@ -1,28 +1,31 @@
-//! The card of a lesson's section: its picture, with the other views as tabs.
+//! The card of a lesson's section or an exercise: its picture, with the other views as tabs.
 
 use super::card::{Card, VIEWS, picture, search_or};
+use super::history::HistoryCard;
 use super::track::{Track, play_toggle, undo_button};
-use crate::components::sentence::{Sentence, SentenceProps, Tone};
-use crate::components::{IconButton, MoreViews, Tabs, icons, outcome_sentence};
+use crate::components::sentence::Sentence;
+use crate::components::{IconButton, MoreViews, Tabs, icons};
 use crate::context::PageContext;
 use crate::course::proof_figure::{figure_caption, render_figure};
 use crate::figure::story::use_story;
 use crate::run::graph::GraphSearch;
 use crate::run::menu::floating::floating_menu;
+use crate::run::narration::{is_section_end, lettered, narrate};
 use crate::run::panel::PanelRenderer;
 use crate::run::properties::{MainProperties, main_property_names};
 use crate::shell::document::document;
-use crate::state::outcome::reached_outcome;
+use crate::shell::run_layout::LayoutProps;
 use crate::state::panes::{PaneTabs, lesson_tabs};
-use crate::state::{IdentityRc, LayoutAction, OpenLesson, PageState, tab_title};
+use crate::state::{Document, IdentityRc, LayoutAction, OpenLesson, PageState, tab_title};
 use crate::texts;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Command, LessonSection, PropertyStatus, RunView, Stop, VerdictStatus, phrase};
+use bivalent_wire::{
+    Command, Focus, LessonSection, PropertyStatus, RunView, VerdictStatus, phrase,
+};
 use yew::prelude::*;
 
-const BEGINNING: Phrase = phrase!("The run begins.", "运行开始。");
 const FIGURE: Phrase = phrase!("Figure", "示意图");
 
 /// The number of properties up to which the algorithm's main ones join the section's own.
@@ -30,7 +33,14 @@ const USUAL_PROPERTIES: usize = 3;
 
 /// Renders the card of a large overlay or a history, which have their own tabs and controls.
 pub fn document_card(page: &PageContext, state: &PageState) -> Html {
-    html! { <div class="card document-card">if state.has_no_timeline() { { document(page, state) } }</div> }
+    match &state.document {
+        Some(Document::History(view)) if view.is_drawn => {
+            html! { <HistoryCard state={state.clone()} view={view.clone()} /> }
+        }
+        _ => {
+            html! { <div class="card document-card">if state.has_no_timeline() { { document(page, state) } }</div> }
+        }
+    }
 }
 
 /// Returns the answer that is marked. A class does not see the one that its lecturer gave earlier.
@@ -40,20 +50,32 @@ pub fn marked_answer(state: &PageState, reading: &OpenLesson) -> Option<usize> {
         .filter(|_| reading.progress.has_started || !state.layout.is_presenting())
 }
 
-pub fn lesson_card(
-    page: &PageContext,
-    state: &PageState,
-    reading: &OpenLesson,
-    is_narrow: bool,
-) -> Html {
-    let (Some(view), Some(section)) = (state.run_view(), reading.section()) else {
-        return document_card(page, state);
+/// Returns a section that opens an exercise's usual picture, with tabs for the views that it needs.
+fn exercise_section(state: &PageState, view: &RunView) -> LessonSection {
+    let mut tabs = vec![ViewKind::Diagram, ViewKind::Inspector];
+    // Without time, a task is solved by choosing the next event.
+    if state.course.is_task_solved().is_some() && !view.timed {
+        tabs.push(ViewKind::Pending);
+    }
+    let focus = Focus { view: Some(view.opens.0), ..Focus::default() };
+    LessonSection { focus, tabs, ..LessonSection::default() }
+}
+
+pub fn lesson_card(page: &PageContext, state: &PageState, is_narrow: bool) -> Html {
+    let Some(view) = state.run_view() else { return document_card(page, state) };
+    let reading = state.course.open_lesson.as_ref();
+    let section = match reading.map(OpenLesson::section) {
+        Some(Some(section)) => section,
+        // The lesson is still loading.
+        Some(None) => return document_card(page, state),
+        None => &exercise_section(state, view),
     };
+
     let language = page.language;
     let tabs = lesson_tabs(view, section, &state.layout.chosen);
     let active = tabs.active;
     let mut card = Card { tools: tab_row(page, state, view, section, tabs), ..Card::default() };
-    if let Some(figure) = state.lesson_figure() {
+    if let Some((figure, reading)) = state.lesson_figure().zip(reading) {
         let is_answered = section.prediction.is_none() || marked_answer(state, reading).is_some();
         card.pictures = picture(render_figure(figure, is_answered, language), false);
         card.sentence =
@@ -61,20 +83,21 @@ pub fn lesson_card(
     } else {
         let renderer =
             PanelRenderer { page, state, latest: view, view, log: &state.log, is_narrow };
-        let stops = reading.stops(view.target);
+        // No text guides the reader of an exercise to the second picture, so it is in sight.
+        let has_both =
+            reading.is_none() && !is_narrow && view.screen.pictures.first() == Some(&active);
+        let pictures = if has_both { &view.screen.pictures[..] } else { &[active] };
+        card.pictures = pictures.iter().map(|kind| picture(renderer.panel(*kind), false)).collect();
+
         card.properties = html! {
             <MainProperties view={view.clone()} highlight={state.selection.highlight.clone()}
                 names={property_names(view, section)} is_inconclusive=false />
         };
-        card.pictures = picture(renderer.panel(active), false);
         card.warnings.clone_from(&view.warnings);
-        let is_at_end = section.until == Some(view.step) && !view.script.is_changed;
-        card.sentence = match is_at_end && !reading.awaits_prediction() {
-            true => html! { <Ending key={view.link.clone()} view={view.clone()} /> },
-            false => html! { <Sentence ..narrate(state, view, reading, &stops) /> },
-        };
+        card.sentence =
+            html! { <SectionSentence key={section.id.clone()} state={state.clone()} /> };
         if !state.layout.is_presenting() {
-            card.track = track(page, state, view, reading, stops);
+            card.track = track(page, state, view);
         }
     }
     card.sentence = search_or(state, card.sentence);
@@ -139,73 +162,24 @@ fn property_names(view: &RunView, section: &LessonSection) -> Vec<String> {
     names
 }
 
-#[derive(PartialEq, Properties)]
-struct EndingProps {
-    view: IdentityRc<RunView>,
-}
-
-/// The result of a section's run at its last step, or no sentence if it has none.
+/// The sentence of a section. At the section's end, it asks the engine for the result.
 #[component]
-fn Ending(EndingProps { view }: &EndingProps) -> Html {
-    let story = use_story(Some(view.link.clone()), Some(view.step));
-    let outcome = story.as_ref().and_then(|story| story.outcome.as_ref());
-    let sentence = outcome.or(view.conclusion.as_ref()).map(|it| outcome_sentence(view, it));
-    html! { <Sentence ..sentence.filter(|_| story.is_some()).unwrap_or_default() /> }
+fn SectionSentence(LayoutProps { state }: &LayoutProps) -> Html {
+    let ended = state.run_view().filter(|view| is_section_end(state, view));
+    let story = use_story(ended.map(|view| view.link.clone()), ended.map(|view| view.step));
+    html! { if let Some(view) = state.run_view() { <Sentence ..narrate(state, view, &[], story.as_deref()) /> } }
 }
 
-/// Returns the outcome of the reader's action, or else the event of the current step. During
-/// playback, the event of the latest stop or action stays.
-fn narrate(
-    state: &PageState,
-    view: &RunView,
-    reading: &OpenLesson,
-    stops: &[u32],
-) -> SentenceProps {
-    let can_judge =
-        view.script.is_changed && !reading.awaits_prediction() && view.opens.0 != ViewKind::Game;
-    if let Some(outcome) =
-        reached_outcome(view).filter(|outcome| can_judge && outcome.assumed.is_none())
-    {
-        let sentence = outcome_sentence(view, outcome);
-        if reading.section().is_none_or(|section| section.task.is_none()) {
-            return sentence;
-        }
-        let is_failure = matches!(sentence.tone, Tone::Broken | Tone::Stuck);
-        let sentence = SentenceProps { is_failure, ..sentence };
-        return sentence.judged(reading.progress.is_solved, state.language);
-    }
-    let actions = view.screen.acted.iter().map(|action| action.step);
-    let latest = stops.iter().copied().chain(actions).filter(|step| *step <= view.step).max();
-    let step = if state.playback.playing { latest.unwrap_or(0) } else { view.step };
-    let text = match state.log.get(&step) {
-        _ if step == 0 => BEGINNING.say(state.language).to_owned(),
-        _ if step == view.step => view.happened.clone(),
-        event => event.map(|event| event.text.clone()).unwrap_or_default(),
-    };
-    let stop = lettered(view, stops).iter().position(|stop| *stop == step);
-    let mark = stop.map(|index| Stop::letter(index).into());
-    SentenceProps { mark, text: text.into(), ..SentenceProps::default() }
-}
-
-/// Returns the stops that get letters. They belong to the section's run, and not to the reader's.
-fn lettered<'a>(view: &RunView, stops: &'a [u32]) -> &'a [u32] {
-    if view.script.is_changed || stops.len() < 2 { &[] } else { stops }
-}
-
-fn track(
-    page: &PageContext,
-    state: &PageState,
-    view: &RunView,
-    reading: &OpenLesson,
-    stops: Vec<u32>,
-) -> Html {
+fn track(page: &PageContext, state: &PageState, view: &RunView) -> Html {
     let language = page.language;
+    let stops = state.course.stops(view.target);
     let end = stops.iter().copied().fold(view.steps, u32::max);
+    let can_step = state.course.open_lesson.as_ref().is_none_or(OpenLesson::is_readers_turn);
     let [playing, seeking, stepping] = [(); 3].map(|()| page.session.clone());
     html! {
         <>
             { play_toggle(state.playback.playing, language, Callback::from(move |()| playing.toggle_playback())) }
-            if reading.is_readers_turn() {
+            if can_step {
                 <IconButton icon={icons::step_forward()} label={texts::STEP_FORWARD_LABEL.say(language)} key_hint="→"
                     disabled={view.quiescent} onclick={move |()| stepping.execute_command(Command::Step { steps: 1 })} />
             }

@@ -1,10 +1,11 @@
 //! The simple screen: a title, a card with pictures and one sentence, and a few actions.
 //!
-//! An algorithm's first screen, the home page, a story, a lesson and a presentation arrange the same
-//! parts, and an embed shows the card alone.
+//! An algorithm's first screen, the home page, a story, a lesson, an exercise and a presentation
+//! arrange the same parts, and an embed shows the card alone.
 
 pub mod card;
 mod challenge;
+mod history;
 mod home;
 mod lesson;
 mod lesson_card;
@@ -14,7 +15,7 @@ mod presenting;
 mod story;
 pub mod track;
 
-use crate::state::{PageState, Screen};
+use crate::state::{Document, PageState, Screen};
 use bivalent_wire::words::Language;
 use yew::prelude::*;
 
@@ -28,6 +29,13 @@ pub fn content(state: &PageState) -> Html {
         Screen::Story => {
             html! { <story::StoryPage key={state.figure.opened} state={state.clone()} /> }
         }
+        _ if state.is_exercise() => html! { <lesson::LessonScreen {state} /> },
+        _ if let Some(Document::History(view)) = &state.document => html! {
+            <main class="screen">
+                { heading(&view.title, "", state.language) }
+                <history::HistoryCard state={state.clone()} view={view.clone()} />
+            </main>
+        },
         _ => html! { <play::FirstScreen {state} /> },
     }
 }

@@ -48,8 +48,8 @@ pub fn use_tables(view: Option<&RunView>) -> UseStateHandle<bool> {
 }
 
 /// Returns the card's pictures. A phone shows only the first, so there the tables come first.
-pub fn pictures(view: &RunView, shows_tables: bool, is_narrow: bool) -> Vec<ViewKind> {
-    match (shows_tables && view.overlay.is_some(), is_narrow) {
+pub fn pictures(view: &RunView, shows_tables: bool, is_phone: bool) -> Vec<ViewKind> {
+    match (shows_tables && view.overlay.is_some(), is_phone) {
         (false, _) => view.screen.pictures.clone(),
         (true, false) => vec![ViewKind::Network, ViewKind::Inspector],
         (true, true) => vec![ViewKind::Inspector, ViewKind::Network],

@@ -11,7 +11,7 @@ use crate::figure::playback::use_figure_playback;
 use crate::figure::what_ifs::what_if_buttons;
 use crate::gallery::bugs::injected_bug;
 use crate::platform::browser;
-use crate::platform::viewport::use_is_narrow_layout;
+use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::run::graph::game_actions;
 use crate::run::narration::stop_captions;
 use crate::run::track::last_step;
@@ -56,7 +56,8 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
     let (session, language) = (&page.session, page.language);
     let playback = use_figure_playback(session, state, figure_of(state));
     let shows_tables = overlay::use_tables(state.run_view().map(|view| &**view));
-    let is_narrow = use_is_narrow_layout();
+    let is_upright = use_is_upright_tablet();
+    let is_phone = use_is_narrow_layout() && !is_upright;
     let Some(view) = state.run_view() else { return Html::default() };
     let is_game = view.opens.0 == ViewKind::Game;
     let captions = stop_captions(view);
@@ -81,7 +82,7 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
     html! {
         <main class="screen">
             <div class="screen-head">{ title(page, state, view) }<Steps state={state.clone()} /></div>
-            <RunCard state={state.clone()} view={view.clone()} pictures={overlay::pictures(view, *shows_tables, is_narrow)} {sentence} {track} />
+            <RunCard state={state.clone()} view={view.clone()} pictures={overlay::pictures(view, *shows_tables, is_phone)} {sentence} {track} />
             if is_game {
                 { game_actions(page, state, view, Html::default()) }
             } else {

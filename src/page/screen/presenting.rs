@@ -87,7 +87,7 @@ fn lesson_slide(
             if section.prediction.is_some() { <div class="lecture-premise">{ markup(&section.text) }</div> }
         },
         place: say!(language, "{name}, {count}", "{name}，{count}"),
-        body: lesson_card(page, state, reading, is_narrow),
+        body: lesson_card(page, state, is_narrow),
         foot,
     })
 }

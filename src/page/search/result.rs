@@ -63,7 +63,8 @@ pub fn SearchResult(SearchResultProps { state }: &SearchResultProps) -> Html {
         SentenceProps { children, is_stacked: true, ..describe(search, grade, language) };
     let is_shown = state.current_counterexample().is_some();
     html! {
-        <section class={classes!("explore", is_shown.then_some("shown"))} aria-label={texts::FIND_COUNTEREXAMPLE_LABEL.say(language)}>
+        // Only the headline is announced, because the count of states keeps changing.
+        <section class={classes!("explore", is_shown.then_some("shown"))} aria-live="off" aria-label={texts::FIND_COUNTEREXAMPLE_LABEL.say(language)}>
             <p class="hidden" role="status">{ sentence.headline.clone() }</p>
             <Sentence ..sentence />
             if let SearchStatus::Running { percent } = search.status {

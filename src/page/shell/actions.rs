@@ -12,7 +12,7 @@ use bivalent_draw::id_space_of;
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::intervention::{Action, ProcessId};
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{ProcessView, RunView, phrase, say};
+use bivalent_wire::{ProcessView, RunView, TaskRestrictions, phrase, say};
 use yew::prelude::*;
 
 const BYZANTINE: Phrase = phrase!("Byzantine faults", "拜占庭故障");
@@ -43,6 +43,9 @@ pub struct RunActionsProps {
     pub bugs: Html,
     /// False in a task that must be solved without the search.
     pub can_search: bool,
+    /// The rules of an exercise. The buttons that they forbid are left out.
+    #[prop_or_default]
+    pub restrictions: Option<TaskRestrictions>,
     /// True for only the buttons of an overlay's requests, without a row around them.
     #[prop_or_default]
     pub is_requests_only: bool,
@@ -113,7 +116,11 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
     if props.is_requests_only {
         return requests;
     }
-    let buttons = html! {
+
+    let rules = props
+        .restrictions
+        .unwrap_or(TaskRestrictions { search: true, ..TaskRestrictions::default() });
+    let interventions = html! {
         <>
             if space.is_some() {
                 { requests }
@@ -123,13 +130,20 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
             if !view.conducts.is_empty() {
                 { button(Form::Byzantine, icons::byzantine(), BYZANTINE.say(language).to_owned(), None) }
             }
-            { button(Form::Crash, icons::crash(), crash, target) }
+            if rules.crashes != Some(0) { { button(Form::Crash, icons::crash(), crash, target) } }
             { button(Form::Partition, icons::cut_link(), PARTITION.say(language).to_owned(), None) }
+        </>
+    };
+    let buttons = html! {
+        <>
+            if !rules.only_timing { { interventions } }
             { props.bugs.clone() }
-            <button type="button" class="button action primary" disabled={!props.can_search}
-                title={(!props.can_search).then(|| NO_SEARCH.say(language))} onclick={move |_| find_counterexample(&session)}>
-                { icons::explore() }<span>{ texts::FIND_COUNTEREXAMPLE_LABEL.say(language) }</span>
-            </button>
+            if rules.search {
+                <button type="button" class="button action primary" disabled={!props.can_search}
+                    title={(!props.can_search).then(|| NO_SEARCH.say(language))} onclick={move |_| find_counterexample(&session)}>
+                    { icons::explore() }<span>{ texts::FIND_COUNTEREXAMPLE_LABEL.say(language) }</span>
+                </button>
+            }
         </>
     };
     action_row(language, buttons)

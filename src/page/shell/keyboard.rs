@@ -176,11 +176,12 @@ fn open(session: &SessionHandle, dialog: Dialog) -> bool {
     true
 }
 
-/// Shows a panel in the open lesson or else in the workbench, and focuses the element that matches `focus`.
+/// Shows a panel in the open lesson or exercise, or else in the workbench, and focuses the element
+/// that matches `focus`.
 fn show_panel(session: &SessionHandle, panel: ViewKind, focus: &'static str) {
     set_presentation_mode(session, false);
     let state = session.state();
-    if state.is_simple() && state.screen != Screen::Lesson {
+    if state.is_simple() && !state.has_lesson_layout() {
         session.move_run_to(Screen::Workbench);
     }
     session.dispatch(LayoutAction::ShowPanel(panel));

@@ -122,6 +122,28 @@ impl PageState {
         self.run_view()?.challenge.as_ref().filter(|_| is_shown)
     }
 
+    /// True if the open challenge waits for a first move, and the visitor has made none.
+    pub fn awaits_move(&self) -> bool {
+        let has_begun = self.challenge.stage != ChallengeStage::Introduction;
+        has_begun && self.open_challenge().is_some_and(|it| it.waits && it.verdict.is_none())
+    }
+
+    /// True if the run stands at the step at which the open challenge waits for that move.
+    pub fn is_time_stopped(&self) -> bool {
+        let start = self.open_challenge().map(|challenge| challenge.start);
+        self.awaits_move()
+            && !self.playback.playing
+            && self.run_view().map(|view| view.step) == start
+    }
+
+    /// Returns the index of the ladder's next unsolved challenge other than the open one, whose star
+    /// is awarded only after its win has rendered.
+    pub fn next_challenge(&self) -> Option<usize> {
+        let index = self.open_challenge()?.index as usize;
+        let ladder = self.run_view()?.screen.ladder.as_ref()?;
+        self.challenge.unsolved(ladder, index + 1).filter(|next| *next != index)
+    }
+
     /// Returns the move that the hint points at.
     pub fn hinted_move(&self) -> Option<&Move> {
         let challenge = self.open_challenge().filter(|_| self.challenge.shows_hint())?;

@@ -59,6 +59,20 @@ impl CourseState {
         self.open_lesson.as_ref().is_some_and(OpenLesson::awaits_prediction)
     }
 
+    /// Returns whether the task of the lesson's section or of the exercise is solved, if there is one.
+    pub fn is_task_solved(&self) -> Option<bool> {
+        if let Some(reading) = &self.open_lesson {
+            return reading.section()?.task.as_ref().map(|_| reading.progress.is_solved);
+        }
+        let asked = self.open_question.as_ref()?;
+        asked.restrictions().map(|_| asked.solved.is_some())
+    }
+
+    /// Returns the stops of a run that opened at step `start`. An exercise has only that one.
+    pub fn stops(&self, start: u32) -> Vec<u32> {
+        self.open_lesson.as_ref().map_or_else(|| vec![start], |reading| reading.stops(start))
+    }
+
     pub(super) fn apply(&mut self, action: CourseAction) {
         match action {
             CourseAction::SetLesson(reading) => self.open_lesson = Some(reading),

@@ -44,3 +44,8 @@ pub fn opens_as_story(view: &RunView) -> bool {
     let has_only_settings = view.screen.is_opening && view.screen.acted.is_empty();
     Story::has_actions(view) && !needs_tools && !has_only_settings
 }
+
+/// Returns the challenge's verdict, once the run has reached its step.
+pub fn reached_verdict(view: &RunView) -> Option<&ChallengeVerdict> {
+    verdict(view).filter(|verdict| verdict.step <= view.step)
+}

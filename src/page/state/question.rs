@@ -1,7 +1,7 @@
 //! The question or task contained in the opened URL, and the user's answer to it.
 
 use bivalent_wire::fragment::LinkFragment;
-use bivalent_wire::{FaultBudget, Question, QuestionKind};
+use bivalent_wire::{FaultBudget, Question, QuestionKind, TaskRestrictions};
 
 /// The question or task contained in the opened URL, and the user's progress on it.
 #[derive(Clone, Debug, PartialEq)]
@@ -58,9 +58,15 @@ impl OpenQuestion {
         Self { link, question, answer, typed, solved: None, opened, start: None }
     }
 
+    /// Returns the restrictions of a task, or `None` for a question.
+    pub fn restrictions(&self) -> Option<TaskRestrictions> {
+        let QuestionKind::Task(task) = &self.question.asks else { return None };
+        Some(task.means)
+    }
+
     /// Returns true if the task allows editing the program or the parameters.
     pub fn allows_editing(&self) -> bool {
-        matches!(&self.question.asks, QuestionKind::Task(it) if it.means.program.is_some() || it.means.setup)
+        self.restrictions().is_some_and(|means| means.program.is_some() || means.setup)
     }
 
     /// Returns the answer as it is submitted: the typed text, or the option numbers counted from 1.
@@ -82,13 +88,12 @@ impl OpenQuestion {
 
     /// Returns true if this is a task that does not allow the counterexample search.
     pub fn forbids_search(&self) -> bool {
-        matches!(&self.question.asks, QuestionKind::Task(task) if !task.means.search && task.means.program.is_none())
+        self.restrictions().is_some_and(|means| !means.search && means.program.is_none())
     }
 
     /// Returns the search that grades this task, if it asks for a program.
     pub fn task_search(&self) -> Option<TaskSearch> {
-        let QuestionKind::Task(task) = &self.question.asks else { return None };
-        let faults = task.means.program?;
+        let faults = self.restrictions()?.program?;
         let fragment = LinkFragment::read(&self.link).ok()?;
         let step = fragment.field("at").and_then(|step| step.parse().ok()).unwrap_or(0);
         Some(TaskSearch { link: self.link.clone(), step, faults })

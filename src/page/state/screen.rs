@@ -1,6 +1,6 @@
 //! The screen that is shown, and the layout that it gives the open document.
 
-use super::PageState;
+use super::{Document, PageState};
 use bivalent_wire::{IdentityRc, RunView, has_graph};
 
 /// The maximum number of processes on the simple screen, except in an overlay or a story.
@@ -77,11 +77,40 @@ impl PageState {
 
     /// True if the open document needs none of the workbench's editors and panels.
     pub fn fits_simple_screen(&self) -> bool {
-        let fits = |view: &IdentityRc<RunView>| {
-            let is_small = view.processes.len() <= MAX_SIMPLE_PROCESSES || view.overlay.is_some();
-            is_small && view.program.is_none() && !is_drawn(view)
-        };
-        !self.is_reading() && self.figure.recording.is_none() && self.run_view().is_some_and(fits)
+        if self.figure.recording.is_some() {
+            return false;
+        }
+
+        let question = self.course.open_question.as_ref();
+        match &self.document {
+            Some(Document::Run(view)) => {
+                let is_small =
+                    view.processes.len() <= MAX_SIMPLE_PROCESSES || view.overlay.is_some();
+                let needs_editor = match question {
+                    Some(asked) => {
+                        view.trace.is_some() || view.program.is_some() && asked.allows_editing()
+                    }
+                    None => view.program.is_some() || is_drawn(view),
+                };
+                is_small && !needs_editor
+            }
+            Some(Document::History(view)) => view.is_drawn,
+            Some(Document::Overlay(_)) => question.is_some(),
+            None => false,
+        }
+    }
+
+    /// True if a question or a task is shown beside the card. A click then opens a menu instead of
+    /// acting, because most exercises need other actions than a crash or a loss, or forbid those.
+    pub fn is_exercise(&self) -> bool {
+        self.screen == Screen::Play
+            && self.course.open_question.is_some()
+            && self.fits_simple_screen()
+    }
+
+    /// True if the card stands beside the text of a lesson or an exercise.
+    pub fn has_lesson_layout(&self) -> bool {
+        self.course.open_lesson.is_some() || self.is_exercise()
     }
 
     /// True if an action plays on to its outcome. Lessons, tasks, diagrams, FLP's game and the

@@ -1,5 +1,5 @@
-//! The panel for the question or task in a scenario URL. The page shows it in the side panel, and
-//! an embed above the run.
+//! The panel for the question or task in a scenario URL. The page shows it beside the card or in
+//! the workbench's side panel, and an embed above the run.
 
 mod answers;
 mod built_in;

@@ -13,8 +13,6 @@ const UNDO: Phrase = phrase!("Undo", "撤销");
 const GOAL: Phrase = phrase!("Goal", "目标");
 const PROGRAM_GOAL: Phrase = phrase!("In a normal run", "在普通的运行中");
 const RULES: Phrase = phrase!("Rules", "规则");
-const NO_SEARCH: Phrase =
-    phrase!("“Find a counterexample” is disabled in this task.", "本题不能使用“寻找反例”。");
 const EDIT: Phrase = phrase!(
     "Edit the program, then click “Find a counterexample”.",
     "修改程序，然后点击“寻找反例”。"
@@ -40,7 +38,6 @@ pub fn TaskSection(props: &TaskSectionProps) -> Html {
     let shown = has_hint.clone();
     let onundo = Callback::from(move |_: MouseEvent| session.execute_command(Command::Undo));
     let onhint = Callback::from(move |_: MouseEvent| shown.set(true));
-    let note = if is_program { Some(EDIT) } else { (!task.means.search).then_some(NO_SEARCH) };
     html! {
         <>
             if asked.solved.is_some() {
@@ -55,7 +52,7 @@ pub fn TaskSection(props: &TaskSectionProps) -> Html {
                     </p>
                 }
                 <p class="quiet">
-                    if let Some(note) = note { { note.say(language) }{ language.gap() } }
+                    if is_program { { EDIT.say(language) }{ language.gap() } }
                     if let Some(hint) = &task.hint {
                         if *has_hint {
                             { hint }

@@ -274,12 +274,13 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         let word = if is_bent { BACK } else { STRAIGHTEN };
         can_bend.then_some((word, onclick))
     };
+    let acts_at_once = state.is_simple() && !state.is_exercise();
     let shown = DiagramData {
         language,
         shade,
         size: size.scaled_by(1.0 / zoom),
         zoom,
-        is_direct: state.is_simple() && props.view.trace.is_none() && !props.view.by_hand,
+        is_direct: acts_at_once && props.view.trace.is_none() && !props.view.by_hand,
         time,
         fork: props.fork,
         keeps_frame: props.keeps_frame && props.view.trace.is_none() && !time.is_down(),
@@ -333,7 +334,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             <div ref={room} class="diagram-room" tabindex="0" role="application"
                 aria-label={texts::DIAGRAM_TITLE.say(language)} aria-describedby="diagram-how diagram-caption"
                 onkeydown={scene.on_keydown()}>
-                <p id="diagram-how" class="hidden">{ KEY_HELP.say(language) }if state.is_simple() { { DROP_HELP.say(language) } }</p>
+                <p id="diagram-how" class="hidden">{ KEY_HELP.say(language) }if acts_at_once { { DROP_HELP.say(language) } }</p>
                 <canvas ref={canvas} class="diagram-drawing" role="img" aria-label={summary}
                     onpointerdown={scene.on_pointer(DiagramCanvas::handle_pointer_down)} onpointermove={scene.on_pointer(DiagramCanvas::handle_pointer_move)}
                     onpointerup={scene.on_pointer(DiagramCanvas::handle_pointer_up)} onpointercancel={scene.on_pointer(DiagramCanvas::handle_pointer_cancel)}

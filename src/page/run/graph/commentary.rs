@@ -1,7 +1,7 @@
 //! The game's texts: its rules, a comment on the current configuration, and the score.
 
 use super::GameProps;
-use crate::components::sentence::{Sentence, Tone};
+use crate::components::sentence::{SentenceProps, Tone};
 use crate::components::{LinkField, icons};
 use crate::context::use_page_context;
 use crate::glossary;
@@ -84,15 +84,22 @@ pub fn GameCommentary(GameProps { view, game }: &GameProps) -> Html {
     }
 }
 
-/// Renders the comment on the current configuration as a card's sentence, with the score.
-pub fn game_sentence(view: &RunView, game: &GameState, language: Language) -> Html {
-    let Some(graph) = &game.graph else { return html! { <Sentence /> } };
+/// Returns the comment on the current configuration as a card's sentence, with the score.
+pub fn game_sentence(view: &RunView, game: &GameState, language: Language) -> SentenceProps {
+    let Some(graph) = &game.graph else { return SentenceProps::default() };
     let (title, text) = comment(view, game, graph, language);
     let is_lost = matches!(graph.valency(), Valency::Univalent(_));
     let rounds = graph.rounds;
     let headline =
         say!(language, "{title} · Fair rounds: {rounds}", "{title} · 公平轮次：{rounds}");
-    html! { <Sentence tone={if is_lost { Tone::Open } else { Tone::Watching }} {headline} {text} is_stacked=true /> }
+    let tone = if is_lost { Tone::Open } else { Tone::Watching };
+    SentenceProps {
+        tone,
+        headline: headline.into(),
+        text: text.into(),
+        is_stacked: true,
+        ..SentenceProps::default()
+    }
 }
 
 /// The line below the graph: the hint if one was asked for, or else what the user can do.

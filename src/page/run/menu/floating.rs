@@ -25,10 +25,11 @@ pub fn open_menu_at(session: &SessionHandle, thing: Selection, event: &MouseEven
 }
 
 /// Handles a click on the name of a process in a picture. It acts at once on the simple screen,
-/// and opens the menu in the workbench.
+/// and opens the menu in the workbench and in an exercise.
 pub fn click_process(session: &SessionHandle, id: u32, event: &MouseEvent) {
     let (state, thing) = (session.state(), Selection::Process(id));
-    let view = state.run_view().filter(|view| state.is_simple() && view.trace.is_none());
+    let acts_at_once = state.is_simple() && !state.is_exercise();
+    let view = state.run_view().filter(|view| acts_at_once && view.trace.is_none());
     match view.and_then(|view| direct_action(view, &thing)) {
         Some(action) => session.apply_actions(&[action]),
         None => open_menu_at(session, thing, event),

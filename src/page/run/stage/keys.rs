@@ -25,6 +25,7 @@ impl PointerController {
             }
             let key = event.key();
             if controller.is_simple()
+                && !controller.session.state().is_exercise()
                 && is_direct_key(&key)
                 && let Some(action) = direct_action(&controller.picture.view, &thing)
             {

@@ -57,7 +57,7 @@ const ONE_SIDE: Phrase =
 /// Renders the drawing of the processes and messages in flight.
 pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Html {
     let is_first_screen = state.is_simple()
-        && state.course.open_lesson.is_none()
+        && !state.has_lesson_layout()
         && !state.shows_home()
         && !state.is_story()
         && !browser::is_embedded();

@@ -93,6 +93,7 @@ impl PointerController {
         let item = self.aimed_item(event, at);
         match direct_action(&self.picture.view, &item) {
             _ if state.selection.is_menu_open => self.session.dispatch(SelectionAction::Deselect),
+            Some(_) if state.is_exercise() => self.session.select_and_pause(item),
             Some(action) => self.session.apply_actions(&[action]),
             None if matches!(item, Selection::Key(_)) => self.session.select_and_pause(item),
             None => self.session.dispatch(SelectionAction::Deselect),

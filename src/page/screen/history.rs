@@ -1,0 +1,103 @@
+//! The card of a history of operations, and the buttons below it.
+
+use super::card::{Card, picture};
+use crate::components::sentence::Sentence;
+use crate::components::{ACTIONS, IconButton, icons, labelled};
+use crate::context::use_page_context;
+use crate::history::{
+    DRAG_HINT, Editor, ORDER_HINT, initial_state_text, legend, use_editor, verdict_word,
+};
+use crate::state::{IdentityRc, PageState};
+use crate::texts;
+use bivalent_draw::capitalized;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Command, ConsistencyVerdictView, HistoryView, VerdictStatus, phrase};
+use yew::prelude::*;
+
+const CLOSE: Phrase = phrase!("Close the form", "关闭表单");
+
+#[derive(PartialEq, Properties)]
+pub struct HistoryCardProps {
+    pub state: PageState,
+    pub view: IdentityRc<HistoryView>,
+}
+
+#[component]
+pub fn HistoryCard(HistoryCardProps { state, view }: &HistoryCardProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let waits = state.course.has_unanswered_question() || state.course.awaits_prediction();
+    let editor = &use_editor(view.clone(), waits);
+
+    let chosen = editor.chosen.setter();
+    let close = html! { <IconButton icon={icons::close()} label={CLOSE.say(language)} onclick={move |()| chosen.set(None)} /> };
+    let verdicts = view.lanes.iter().map(|verdict| verdict_button(state, editor, verdict));
+    let card = Card {
+        // A history cannot be changed before its question is answered.
+        tools: html! { if !state.course.has_unanswered_question() { <p class="history-hint">{ DRAG_HINT.say(language) }</p> } },
+        properties: html! {
+            if !waits {
+                <section class="verdicts" aria-label={texts::PROPERTIES_TITLE.say(language)}>
+                    <ul class="plain">{ for verdicts }</ul>
+                </section>
+            }
+        },
+        pictures: picture(editor.board(true), false),
+        sentence: sentence(state, editor),
+        track: html! { if let Some(form) = editor.form() { { form }{ close } } },
+        ..Card::default()
+    };
+
+    let session = page.session.clone();
+    html! {
+        <div class="history-card">
+            { card.render() }
+            if !waits {
+                <div class="screen-actions" role="group" aria-label={ACTIONS.say(language)}>
+                    { editor.buttons(page, "button move") }
+                    <button type="button" class="button history-undo" disabled={!view.can_undo}
+                        onclick={move |_| session.execute_command(Command::Undo)}>
+                        { labelled(icons::undo(), texts::UNDO_LABEL.say(language)) }
+                    </button>
+                </div>
+            }
+        </div>
+    }
+}
+
+/// Renders a consistency model with its verdict. A click makes the picture and the sentence explain it.
+fn verdict_button(state: &PageState, editor: &Editor, verdict: &ConsistencyVerdictView) -> Html {
+    let status = verdict.status;
+    let word = classes!(
+        "verdict-word",
+        format!("verdict-{status}"),
+        (status == VerdictStatus::Holds).then_some("hidden")
+    );
+    html! {
+        <li class="lane" key={verdict.name.clone()}>
+            <button type="button" class="lane-head" aria-pressed={editor.explains(verdict).to_string()} onclick={editor.explain(verdict)}>
+                { icons::verdict(status) }
+                <span class="lane-title">{ &verdict.title }</span>
+                <span class={word}>{ verdict_word(status).say(state.language) }</span>
+            </button>
+        </li>
+    }
+}
+
+/// Renders the reason for the verdict that the picture explains, above what helps to read the picture.
+fn sentence(state: &PageState, editor: &Editor) -> Html {
+    let (view, language) = (&editor.view, state.language);
+    let verdict = editor.explained();
+    let headline = verdict.map(|it| capitalized(&it.why)).unwrap_or_default();
+
+    // The description of a built-in history could give away an answer.
+    let text = if editor.is_picking() {
+        ORDER_HINT.say(language).to_owned()
+    } else if view.scenario.is_some() && !state.is_reading() {
+        view.about.clone()
+    } else {
+        let legend = verdict.and_then(|verdict| legend(view, verdict));
+        initial_state_text(view, language) + legend.map_or("", |it| it.say(language))
+    };
+    html! { <Sentence {headline} {text} is_stacked={verdict.is_some()} /> }
+}
