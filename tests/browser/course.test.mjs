@@ -14,7 +14,7 @@ const EXERCISES = ["The timestamp of a receive event", "Always zero", "One late 
 
 /** Ticks exercises and gives the link of their sheet. */
 async function composed(teacher) {
-  await openList(teacher, "All exercises");
+  await openList(teacher, "Exercises");
   for (const title of EXERCISES) await teacher.getByLabel(`Put on your sheet: ${title}`).click();
   await teacher.getByLabel("Title of the sheet").fill("Week 3");
   return teacher.locator(".your-sheet .link-field").first().inputValue();

@@ -2,8 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { useTool } from "./frame.mjs";
-import { openList } from "./navigation.mjs";
+import { chooseTab, openList } from "./navigation.mjs";
 import { crashed, handle, opened, phone, runView } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
@@ -18,7 +17,7 @@ test("the way back leads from a lesson to the run that was open, with all that w
   const page = await opened(open, "#v1/paxos?n=3", { reducedMotion: "reduce" });
   await crashed(page, 1);
   const before = await link(page);
-  await openList(page, "All lessons");
+  await openList(page, "Lessons");
   await page.locator(".lesson-list .scenario", { hasText: /^Lamport clocks/ }).click();
   await beat(page).waitFor();
   // The previous run stays until the engine for the lesson has loaded.
@@ -47,7 +46,7 @@ test("the way back leads from a lesson to the first page, and closes a menu befo
   assert.equal(page.url(), start);
 
   const puzzle = await link(page);
-  await useTool(page, "Lessons");
+  await chooseTab(page, "Lessons");
   await page.locator(".lesson-list .scenario", { hasText: /^Lamport clocks/ }).tap();
   await beat(page).waitFor();
   await back(page);
@@ -64,7 +63,7 @@ test("a lesson that arrives after the user has gone back changes nothing", async
   const page = await opened(open, "#v1/paxos?n=3", { reducedMotion: "reduce" });
   await crashed(page, 1);
   const before = await link(page);
-  await openList(page, "All lessons");
+  await openList(page, "Lessons");
   // Holds the lesson's bytes back. Once they are released, the page handles them before its next task.
   await page.evaluate(() => {
     const read = Response.prototype.arrayBuffer;

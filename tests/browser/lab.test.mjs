@@ -2,22 +2,47 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { chooseTab, openList } from "./navigation.mjs";
 import { chromium, until } from "./support.mjs";
 
 const HISTORY = "#v1/history?name=new-then-old";
 
 const verdicts = (page) =>
   page.evaluate(() => {
-    const words = document.querySelectorAll(":is(.lab, .lab-verdicts) > .lab-lanes .verdict-word");
+    const words = document.querySelectorAll(":is(.lab, .lab-verdicts) > .lab-lanes .verdict-word, .history-card .verdict-word");
     return [...words].map((word) => word.textContent).join();
   });
 
 const says = (page, expected) =>
   until(async () => (await verdicts(page)) === expected, `the verdicts ${expected}`);
 
+test("the tile opens a history that fills the card, and its workbench has the weaker models", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("");
+  await page.locator("#skeleton").waitFor({ state: "detached" });
+  await page.locator('[data-algorithm="history"]').click();
+  await says(page, "no,yes");
+  const sentence = page.locator('.card-sentence[aria-live="polite"]');
+  await sentence.getByText("Client 1 read 0 after 1 had been written.").waitFor();
+  const height = async (selector) => (await page.locator(selector).boundingBox()).height;
+  await until(async () => (await height(".lab-room svg[height]")) > 0.75 * (await height(".card-picture")), "a fitted picture");
+  await accessible(page);
+
+  await page.getByRole("button", { name: "sequentially consistent" }).click();
+  await sentence.getByText("One order of the operations explains every result.").waitFor();
+  assert.equal(await page.getByLabel("Shared object").count(), 0);
+  await page.getByRole("button", { name: "Add a write" }).click();
+  await page.locator('[data-place="2"]').waitFor();
+
+  await chooseTab(page, "Workbench");
+  await page.getByText("Weaker models").waitFor();
+  assert.equal(await page.locator(".lab-bar").count(), 3);
+});
+
 test("a history is changed by mouse, by keys and in fields, and one undo takes a whole drag back", async (t) => {
   const { open } = await chromium(t);
-  const page = await open(HISTORY);
+  const page = await open(HISTORY, { simple: true });
   await says(page, "no,yes");
   assert.equal(await page.locator(".lab-bar.guilty").count(), 2, "who contradict each other");
 
@@ -30,6 +55,7 @@ test("a history is changed by mouse, by keys and in fields, and one undo takes a
   await page.mouse.move(x - 300, y, { steps: 4 });
   await page.mouse.up();
   await says(page, "yes,yes");
+  assert.equal(await page.locator(".lab-form").count(), 0, "a drag opens no form");
   await page.getByRole("button", { name: "Undo" }).click();
   await says(page, "no,yes");
 
@@ -64,7 +90,7 @@ test("an order is numbered, and a history can be added to and embedded", async (
 
 test("an order of one's own is put together by keys, and judged as it grows", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("#v1/history?name=either");
+  const page = await open("#v1/history?name=either", { simple: true });
   await says(page, "yes,yes");
   const propose = page.getByRole("button", { name: "Propose an order" });
   await propose.click();
@@ -134,7 +160,7 @@ test("what a store answered in a run is opened as bars", async (t) => {
 test("the papers of the field stand below the lessons, and each can be played", async (t) => {
   const { open } = await chromium(t);
   const page = await open("");
-  await page.getByRole("button", { name: "Lessons" }).click();
+  await openList(page, "Lessons");
   await page.getByRole("button", { name: /^1995/ }).click();
   await page.getByRole("heading", { name: "ABD register", level: 1 }).waitFor();
 });

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { append, editorText as text } from "./editor.mjs";
+import { openList } from "./navigation.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const ACCEPTOR = "?exercise=write-the-acceptor";
@@ -96,7 +97,7 @@ test("both ways out of a dead worker keep the task and the program", NOT_IN_DRAF
         }
       };
     });
-  for (const link of [ACCEPTOR, "#v1/own"]) {
+  for (const link of [ACCEPTOR, "?lesson=own&beat=2"]) {
     const page = await open(link, { before });
     await append(page, "# alive");
     await has(page, "# alive");
@@ -183,7 +184,7 @@ test("on paper each task has a code that phones can read, or a sentence", async 
   const tasks = [task("#v1/paxos?n=3", "a".repeat(300)), task(`#v1/paxos?do=${"pause.0;resume.0;".repeat(200)}join`, "Long")];
   const before = (page) => page.addInitScript((sheet) => (localStorage["bivalent.sheet"] ??= sheet), ["Mine", ...tasks].join("\n"));
   const page = await open("", { before });
-  await page.getByRole("button", { name: /^Exercises/ }).click();
+  await openList(page, "Exercises");
   await page.getByLabel("Put on your sheet: Always zero").click();
   await page.getByText("On paper", { exact: true }).click();
   await page.locator(".paper li", { hasText: "Long" }).getByText("too long for a QR code").waitFor();

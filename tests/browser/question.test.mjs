@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { phone } from "./story.mjs";
+import { chooseTab } from "./navigation.mjs";
+import { handle, menu, phone } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 const where = (page) => page.evaluate(() => globalThis.bivalent.view().then(({ step, steps }) => [step, steps]));
@@ -99,4 +100,29 @@ test("a task that its author has solved is solved, signed and handed in", async 
   await question.getByLabel("Your student number").fill("s42");
   const solution = await question.locator(".link-field").inputValue();
   assert.ok(solution.startsWith(url) && solution.includes("delay.0-2.300"), solution);
+});
+
+test("an exercise has only the buttons that its rules allow, and a click opens a menu", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?exercise=always-zero,one-late-message,one-disk");
+  const buttons = () => page.locator(".actions .action").allInnerTexts();
+  await page.locator(".exercise-screen .answer").first().waitFor();
+  assert.deepEqual(await buttons(), []);
+
+  await page.getByRole("button", { name: "Exercise 2" }).click();
+  await page.getByText("only delays, pauses and reordering").waitFor();
+  assert.deepEqual(await buttons(), []);
+  await handle(page, 0).click();
+  await menu(page).waitFor();
+  assert.equal(await page.locator(".status-crashed").count(), 0);
+  await page.keyboard.press("Escape");
+
+  await page.getByRole("button", { name: "Exercise 3" }).click();
+  await page.getByRole("button", { name: "Propose a value" }).waitFor();
+  assert.deepEqual(await buttons(), ["Propose a value", "Crash", "Partition"]);
+
+  await chooseTab(page, "Workbench");
+  await page.locator(".side .question").waitFor();
+  await chooseTab(page, "Play");
+  await page.locator('.exercise-screen [aria-label="Exercise 3"][aria-current]').waitFor();
 });

@@ -23,6 +23,22 @@ async function crash(page, id) {
   await page.locator(`.card:has([data-process="${id}"]:is(.status-crashed, .status-stopped)) .sentence:not(.is-watching)`).waitFor();
 }
 
+test("a screen reader hears the visible sentence, and no events", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "?exercise=naive-disagree", STILL);
+  const region = await page.locator('.card-sentence[aria-live="polite"]').elementHandle();
+  await button(page, "Let me try").click();
+  await until(async () => (await region.textContent()).includes("Time stands still"), "the same region to change");
+  assert.equal(await page.locator(".narration").count(), 0);
+});
+
+test("an upright tablet stacks both pictures", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "?algorithm=raft", { ...STILL, viewport: { width: 820, height: 1180 } });
+  const [network, log] = await Promise.all([0, 1].map((index) => page.locator(".card-picture").nth(index).boundingBox()));
+  assert.ok(network.y + network.height <= log.y && log.y + log.height < 1180 && log.height > 250);
+});
+
 test("three clicks block Paxos, its remedy works, and Undo takes back one action", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, PAXOS, STILL);
