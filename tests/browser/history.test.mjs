@@ -110,7 +110,7 @@ test("a link opens its own run after a history was dropped into the same tab", a
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   });
   await page.locator(".lab-places").waitFor();
-  await page.evaluate((address) => location.assign(address), before);
+  await page.evaluate((address) => location.assign(new URL(address).hash), before);
   await isDown(page).waitFor();
   assert.equal(await link(page), before);
 });

@@ -162,5 +162,5 @@ test("the papers of the field stand below the lessons, and each can be played", 
   const page = await open("");
   await openList(page, "Lessons");
   await page.getByRole("button", { name: /^1995/ }).click();
-  await page.getByRole("heading", { name: "ABD register", level: 1 }).waitFor();
+  await page.locator(".top-place", { hasText: "ABD register" }).waitFor();
 });

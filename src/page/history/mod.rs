@@ -51,6 +51,10 @@ const CONFLICT_LEGEND: Phrase =
 /// The width of the diagram until it has been measured.
 const DEFAULT_WIDTH: f64 = 700.0;
 
+/// The width that suffices for a history of few operations.
+const SHORT_WIDTH: f64 = 540.0;
+const FEW_OPERATIONS: usize = 3;
+
 /// The limits of the factor by which a card scales the diagram. A diagram that is still too tall scrolls.
 const MIN_ZOOM: f64 = 0.75;
 const MAX_ZOOM: f64 = 2.0;
@@ -248,7 +252,9 @@ fn Board(BoardProps { view, check, is_picking, chosen, is_fitted }: &BoardProps)
     let fitted_height = *fitted_height.borrow();
     let zoom = if *is_fitted {
         // A magnified diagram keeps enough width for its labels.
-        let widest = (width / DEFAULT_WIDTH).clamp(1.0, MAX_ZOOM);
+        let needed =
+            if view.operations.len() > FEW_OPERATIONS { DEFAULT_WIDTH } else { SHORT_WIDTH };
+        let widest = (width / needed).clamp(1.0, MAX_ZOOM);
         (size.height / fitted_height).clamp(MIN_ZOOM, widest)
     } else {
         1.0

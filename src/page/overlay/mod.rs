@@ -69,6 +69,8 @@ pub struct OverlayPageProps {
     pub overlay: OverlayState,
     /// The open lesson, if any.
     pub reading: Option<OpenLesson>,
+    /// True beside the text of a lesson or an exercise.
+    pub is_on_card: bool,
     pub layout: LayoutState,
     /// The buttons that inject and remove bugs.
     pub bugs: Html,
@@ -121,7 +123,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
         }
     };
     // Only Pastry chooses its routes by positions in the plane.
-    let can_split = !narrow && props.reading.is_none() && view.name == "pastry";
+    let can_split = !narrow && !props.is_on_card && view.name == "pastry";
     let shows_both = props.layout.is_side_by_side && can_split;
     let kinds = [PictureKind::Ring, PictureKind::Plane];
     let first = PaneView {
@@ -181,14 +183,14 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
                 }
             </p>
             if narrow { { embedded::verdict_line(language, view, &Figure::default()) } }
-            if narrow && props.reading.is_some() {
+            if narrow && props.is_on_card {
                 { view.lanes.iter().find_map(|property| witness_button(page, property, tab)) }
             }
         </div>
     };
     let layout = &props.layout;
-    // Beside a lesson's text, a phone has room for one pane.
-    let (first, second) = match narrow && props.reading.is_some() {
+    // Beside a text, a phone has room for one pane.
+    let (first, second) = match narrow && props.is_on_card {
         true => {
             let shows_second = shows_panel.unwrap_or(view.hand.is_some());
             (first.merge(second, shows_second, set(&shows_panel).reform(Some)), None)

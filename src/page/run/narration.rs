@@ -176,9 +176,14 @@ fn readers_outcome(state: &PageState, view: &RunView) -> Option<SentenceProps> {
     }
 
     let sentence = outcome_sentence(view, outcome);
-    let Some(is_solved) = state.course.is_task_solved() else { return Some(sentence) };
+    if !state.course.has_task() {
+        return Some(sentence);
+    }
     let is_failure = matches!(sentence.tone, Tone::Broken | Tone::Stuck);
-    Some(SentenceProps { is_failure, ..sentence }.judged(is_solved, state.language))
+    Some(
+        SentenceProps { is_failure, ..sentence }
+            .judged(state.course.is_task_solved(), state.language),
+    )
 }
 
 /// Returns the event of the current step. During playback, that of the latest stop or action stays.

@@ -42,14 +42,15 @@ pub fn LessonScreen(LayoutProps { state }: &LayoutProps) -> Html {
     let reading = state.course.open_lesson.as_ref();
     let is_turn = match reading {
         Some(reading) => reading.is_readers_turn(),
-        None => state.course.is_task_solved().is_some(),
+        None => state.course.has_task(),
     };
 
-    // On a phone the buttons scroll with the text, because the picture needs the height.
+    // On a phone a lesson's buttons scroll with its text, because the picture needs the height.
+    let has_buttons_in_text = is_narrow && reading.is_some();
     let tools = html! {
         if is_turn {
             <>{ gestures(state) }</>
-            if is_narrow { { task_buttons(page, state) } }
+            if has_buttons_in_text { { task_buttons(page, state) } }
         }
     };
     let text = match reading {
@@ -74,7 +75,7 @@ pub fn LessonScreen(LayoutProps { state }: &LayoutProps) -> Html {
             <div class="screen-prose">{ text }</div>
             <div class="lesson-run">
                 <>{ lesson_card(page, state, is_narrow) }</>
-                if is_turn && !is_narrow { { task_buttons(page, state) } }
+                if is_turn && !has_buttons_in_text { { task_buttons(page, state) } }
             </div>
         </main>
     }
@@ -82,7 +83,9 @@ pub fn LessonScreen(LayoutProps { state }: &LayoutProps) -> Html {
 
 /// Renders the sentence that says what a click in the network does.
 fn gestures(state: &PageState) -> Html {
-    if state.run_view().is_none_or(|view| view.opens.0 == ViewKind::Game) {
+    let Some(view) = state.run_view() else { return Html::default() };
+    let has_own_hint = view.opens.0 == ViewKind::Game || state.is_exercise() && view.by_hand;
+    if has_own_hint {
         return Html::default();
     }
 

@@ -52,9 +52,9 @@ pub fn marked_answer(state: &PageState, reading: &OpenLesson) -> Option<usize> {
 
 /// Returns a section that opens an exercise's usual picture, with tabs for the views that it needs.
 fn exercise_section(state: &PageState, view: &RunView) -> LessonSection {
-    let mut tabs = vec![ViewKind::Diagram, ViewKind::Inspector];
+    let mut tabs = vec![ViewKind::Inspector];
     // Without time, a task is solved by choosing the next event.
-    if state.course.is_task_solved().is_some() && !view.timed {
+    if state.course.has_task() && !view.timed {
         tabs.push(ViewKind::Pending);
     }
     let focus = Focus { view: Some(view.opens.0), ..Focus::default() };

@@ -17,7 +17,7 @@ pub fn document(page: &PageContext, state: &PageState) -> Html {
     match &state.document {
         Some(Document::Overlay(overlay)) => html! {
             <OverlayPage key={section.unwrap_or_default()} theme={state.theme} overlay={overlay.clone()}
-                reading={course.open_lesson.clone()} layout={state.layout.clone()}
+                reading={course.open_lesson.clone()} is_on_card={state.has_lesson_layout()} layout={state.layout.clone()}
                 bugs={bug_buttons(page, state, &overlay.view.broken_rules)} />
         },
         Some(Document::History(view)) => html! {

@@ -59,13 +59,19 @@ impl CourseState {
         self.open_lesson.as_ref().is_some_and(OpenLesson::awaits_prediction)
     }
 
-    /// Returns whether the task of the lesson's section or of the exercise is solved, if there is one.
-    pub fn is_task_solved(&self) -> Option<bool> {
-        if let Some(reading) = &self.open_lesson {
-            return reading.section()?.task.as_ref().map(|_| reading.progress.is_solved);
+    /// Returns true if the lesson's section or the exercise sets a task.
+    pub fn has_task(&self) -> bool {
+        match &self.open_lesson {
+            Some(reading) => reading.section().is_some_and(|section| section.task.is_some()),
+            None => self.open_question.as_ref().and_then(OpenQuestion::restrictions).is_some(),
         }
-        let asked = self.open_question.as_ref()?;
-        asked.restrictions().map(|_| asked.solved.is_some())
+    }
+
+    pub fn is_task_solved(&self) -> bool {
+        match &self.open_lesson {
+            Some(reading) => reading.progress.is_solved,
+            None => self.open_question.as_ref().is_some_and(|asked| asked.solved.is_some()),
+        }
     }
 
     /// Returns the stops of a run that opened at step `start`. An exercise has only that one.

@@ -71,6 +71,14 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
         None if asked.solved.is_some() || asked.answer.is_some() => exercise.next_button(page),
         None => None,
     };
+
+    // On a phone, the result would appear below the visible part of the text.
+    use_effect_with(asked.solved.is_some() || asked.answer.is_some(), |is_done| {
+        if *is_done {
+            browser::scroll_to_selector(".question-remark, .question .met", ".exercise-text");
+        }
+    });
+
     let session = page.session.clone();
     let start = asked.link.clone();
     let onagain = Callback::from(move |_: MouseEvent| session.open_single_scenario(&start, false));

@@ -80,7 +80,9 @@ pub fn Caption(props: &CaptionProps) -> Html {
     }
     let state = page.session.state();
     let Some(cone) = &*props.cone else {
-        if state.is_simple() {
+        // A task that is solved by drawing needs the hint.
+        let is_drawing_task = state.is_exercise() && state.course.has_task() && props.view.by_hand;
+        if state.is_simple() && !is_drawing_task {
             return html! { <div class="hidden"><p id="diagram-caption" aria-live="polite" /></div> };
         }
         let can_send = props.view.inputs.iter().any(InputView::is_send);
