@@ -19,6 +19,7 @@ use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
 use crate::shell::header::use_tab_title;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::{Document, PageState};
+use bivalent_draw::capitalized;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::what_if::Ending;
@@ -155,7 +156,7 @@ fn heading(state: &PageState, figure: &Figure) -> (String, String) {
         Some(Document::Run(view)) => (view.title.clone(), view.about.clone()),
         Some(Document::Overlay(it)) => (it.view.title.clone(), it.view.about.clone()),
         Some(Document::History(view)) => {
-            (view.title.clone(), view.lanes.first().map_or(&view.about, |it| &it.why).clone())
+            (view.title.clone(), capitalized(view.lanes.first().map_or(&view.about, |it| &it.why)))
         }
         None => Default::default(),
     };

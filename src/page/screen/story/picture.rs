@@ -45,7 +45,11 @@ pub fn StoryPicture(
     };
     let room = use_node_ref();
     let width = use_element_size(&room).width;
-    let width = (width / ZOOM).max(width.min(ARTICLE_WIDTH)).max(MIN_WIDTH).floor();
+    // A history has few lines, so it is enlarged until it fills the card's width.
+    let is_history = matches!(state.document, Some(Document::History(_)));
+    let article = width.min(ARTICLE_WIDTH);
+    let width = if is_history { article } else { article.max(width / ZOOM) };
+    let width = width.max(MIN_WIDTH).floor();
     let options = PictureOptions::new(figure, width, state.language);
     let fork = state.figure.alternative().map(|it| it.what_if.fork);
     let diagram = use_memo(
