@@ -164,7 +164,7 @@ test("an embed opens a history without a reload", async (t) => {
   const page = await open("embed.html?embed=1#v1/paxos");
   await page.locator('[data-process="0"]').waitFor();
   assert.ok((await page.evaluate(() => bivalent.command({ open: { link: "#v1/history" } }))).lab);
-  await page.locator(".lab").waitFor();
+  await page.locator(".lab-room").waitFor();
   assert.deepEqual(await engines(page), ["paxos", "stores"]);
 });
 

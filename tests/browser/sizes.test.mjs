@@ -52,7 +52,7 @@ test("the files that record and play fenced blocks stay within the limit of the 
 });
 
 /** The elements that show that a tile has opened, where its link does not. */
-const READY = { own: ".figure-preview .picture", diagram: ".figure-preview .picture", history: ".lab", flp: ".graph-room svg" };
+const READY = { own: ".figure-preview .picture", diagram: ".figure-preview .picture", history: ".lab-room", flp: ".graph-room svg" };
 
 test("no tile of the home page downloads more than its limit", async (t) => {
   const browser = await launch(SHARE_PROCESS);
