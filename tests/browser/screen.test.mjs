@@ -25,7 +25,7 @@ async function crash(page, id) {
 
 test("a screen reader hears the visible sentence, and no events", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, "?exercise=naive-disagree", STILL);
+  const page = await opened(open, "", { simple: true });
   const region = await page.locator('.card-sentence[aria-live="polite"]').elementHandle();
   await button(page, "Let me try").click();
   await until(async () => (await region.textContent()).includes("Time stands still"), "the same region to change");
