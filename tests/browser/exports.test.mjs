@@ -202,7 +202,7 @@ test("a file comes back as the same run by the picker, by dropping and by pastin
   const expected = JSON.parse(text);
   const arrived = async (page) => {
     await until(async () => (await link(page)) === expected.link, "the imported run's link");
-    await page.locator(".where", { hasText: "30" }).waitFor();
+    await until(async () => (await page.evaluate(() => bivalent.view())).step === 30, "the imported run's step");
   };
 
   const picking = await open("");

@@ -8,9 +8,9 @@ import { chromium, until } from "./support.mjs";
 
 test("a flipped bit is a fault, an error and a failure, one after the other", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("#v1/memory?n=3&jitter=0", { panels: "", reducedMotion: "reduce" });
+  const page = await open("#v1/memory?n=3&jitter=0", { simple: true, reducedMotion: "reduce" });
   await page.getByRole("button", { name: "Flip a bit", exact: true }).click();
-  await page.locator(".play-head", { hasText: /p1 sent p2 \d+ instead of 10/ }).waitFor();
+  await page.locator(".sentence", { hasText: /p1 sent p2 \d+ instead of 10/ }).waitFor();
   const { lanes } = await runView(page);
   const [fault, error, failure] = ["no-fault", "no-error", "no-failure"].map(
     (name) => lanes.find((property) => property.name === name).strip.find(([, verdict]) => verdict === "violated")[0],

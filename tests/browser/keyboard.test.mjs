@@ -36,7 +36,7 @@ test("a story by keyboard alone", async (t) => {
     document.activeElement.querySelector(".scenario-title").textContent);
   await page.keyboard.press("Enter");
   await dialog(page).waitFor({ state: "detached" });
-  await until(async () => (await page.locator("h1").innerText()) === title, "the scenario");
+  await until(async () => (await page.locator(".side .headline").innerText()) === title, "the scenario");
 
   // A few steps.
   await until(async () => (await step(page)) === 0, "its beginning");

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { beat, beats, idle, openTab, playPart, step, stepIs, switchScreen } from "./lesson.mjs";
-import { openList } from "./navigation.mjs";
+import { chooseTab, openList } from "./navigation.mjs";
 import { NOT_IN_DRAFT, chromium, firefox, patience, until } from "./support.mjs";
 
 const completed = (page) => page.locator(".lesson-turn option", { hasText: "✓" });
@@ -65,8 +65,7 @@ test("progress is kept, and the lesson goes on in the other language", async (t)
   await switchScreen(page);
   await page.locator(".lesson").waitFor({ state: "detached" });
   await until(() => !page.url().includes("lesson="), "the address is the run's again");
-  await page.getByRole("tab", { name: "课程" }).click();
-  await page.getByRole("button", { name: /Lamport 时钟.*先于关系、逻辑时间/ }).click();
+  await chooseTab(page, "课程");
   await beat(page, "沿着链条");
 });
 

@@ -94,7 +94,7 @@ test("of a damaged link is shown what can be read, in both languages, with a wor
   // What could not be opened stays in the address until another run is opened.
   await page.keyboard.press("ArrowRight");
   await page.locator('[data-algorithm="raft"]').click();
-  await until(() => page.url().includes("#v1/raft"), "the address of the run that is shown");
+  await until(() => page.url().includes("raft"), "the address of the run that is shown");
   const written = await page.evaluate(() => globalThis.written);
   assert.deepEqual(written.filter((address) => !/pacsos|raft/.test(address)), []);
 });

@@ -29,7 +29,7 @@ const outcome = (page) =>
       const shown = [...failure.querySelectorAll("[data-cause]")].filter((words) => !words.hidden);
       return shown.map((words) => words.dataset.cause).join();
     }
-    const isThere = document.querySelector('[data-process="0"], .diagram-room, canvas.over, .card .ledger svg');
+    const isThere = document.querySelector('[data-process="0"], .diagram-room, .story-picture > svg, canvas.over, .card .ledger svg');
     return isThere ? "open" : "";
   });
 

@@ -225,7 +225,7 @@ test("everything by keyboard", async (t) => {
   await page.locator("dialog").waitFor({ state: "detached" });
 
   const now = await step(page);
-  await page.locator("h1").click();
+  await page.locator("h1").focus();
   await page.keyboard.press("Space");
   await until(async () => (await step(page)) > now, "the run to go on");
   await page.keyboard.press("Space");

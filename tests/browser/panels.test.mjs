@@ -91,7 +91,7 @@ test("the list of events is filtered, searched, and walked by keyboard", async (
   await until(async () => (await texts()).every((text) => text.startsWith("p1")), "only p1");
   await page.getByLabel("Process", { exact: true }).selectOption("");
   await page.keyboard.press("Escape");
-  await page.locator("h1").click();
+  await page.locator("h1").focus();
   await page.keyboard.press("v");
   await page.keyboard.type("PROMISE");
   await until(async () => {
@@ -208,7 +208,7 @@ test("the matrix counts what was sent to whom, and agrees with the events", asyn
   assert.ok(prepares > 0 && prepares < sent);
   // It follows the run.
   await page.keyboard.press("Escape");
-  await page.locator("h1").click();
+  await page.locator("h1").focus();
   await page.keyboard.press("Home");
   await until(async () => Number(/\d+/.exec(await text(total))?.[0]) !== prepares
     || (await step(page)) === 0, "the first step's matrix");
@@ -241,7 +241,7 @@ test("two branches are drawn as a tree, and a click switches between them", asyn
   const page = await steppedTo(open, 20);
   await page.keyboard.press("Home");
   await crashed(page, 0);
-  await page.locator("h1").click();
+  await page.locator("h1").focus();
   await page.keyboard.press("Shift+ArrowRight");
   await stepIs(page, 11);
   await page.getByRole("button", { name: "2 branches" }).click();
@@ -477,7 +477,7 @@ test("shares are typed in percent, a bug leads to what provokes it, and an algor
   await says(provoked, /An acceptor restarts and forgets its vote/);
   await provoked.getByRole("button").click();
   await dialog(page).waitFor({ state: "detached" });
-  await says(page.locator("h1"), /^A forgotten vote$/);
+  await says(page.locator(".side .headline"), /^A forgotten vote$/);
 });
 
 test("what is being typed stays while the run plays on", async (t) => {

@@ -8,7 +8,7 @@ import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 test("figure 8 stands under Raft and Multi-Paxos side by side on a small phone, and leads into either run", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/raft?name=figure-8", { viewport: { width: 360, height: 640 }, touch: true, panels: "" });
-  await page.getByRole("tab", { name: "Play" }).click();
+  await page.locator(".side-opener").click();
   await page.getByRole("button", { name: "Compare with Multi-Paxos" }).click();
   await page.getByRole("tab", { name: "Scene 3" }).click();
   const [raft, paxos] = [0, 1].map((nth) => page.locator(".telling").nth(nth));

@@ -57,9 +57,9 @@ test("a shared violation does not blame its reader, and plays from the start", a
   await page.locator(".where", { hasText: /step \d of/i }).waitFor();
 });
 
-test("a phone's Play tab shows the caption of the current stop", async (t) => {
+test("a phone's side panel shows the caption of the current stop", async (t) => {
   const { open } = await chromium(t);
   const page = await open(`${LEADER_CRASH}&at=59`, { viewport: { width: 390, height: 844 }, touch: true });
-  await page.getByRole("tab", { name: "Play" }).tap();
+  await page.locator(".side-opener").tap();
   await page.locator(".stops").getByText("commitIndex becomes 4").waitFor();
 });
