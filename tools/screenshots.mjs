@@ -16,7 +16,7 @@ import { serve } from "./serve.mjs";
 const folder = fileURLToPath(new URL("../docs/pictures/", import.meta.url));
 const VIEWPORT = { width: 1280, height: 720 };
 /** The parts of the workbench, in the order of docs/screens.md. */
-const PARTS = [".top-place", ".side", ".actions", ".panes", ".status-line", ".timeline"];
+const PARTS = [".top", ".side", ".actions", ".panes", ".status-line", ".timeline"];
 
 /** The times for which an animation shows its first and its last picture, and each one between, in hundredths of a second. */
 const DELAYS = { first: 200, between: 16, last: 450 };
