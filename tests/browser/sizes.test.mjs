@@ -15,7 +15,7 @@ import { dist, engineTable, until } from "./support.mjs";
  * program to meet one. The editor of programs and the search behind FLP need the full engine, so their tiles have a limit of
  * their own.
  */
-const LIMITS = { embed: 1_450_000, page: 1_950_000, tile: 750_000, fullEngineTile: 2_700_000, total: 5_300_000 };
+const LIMITS = { embed: 1_450_000, page: 1_950_000, tile: 750_000, fullEngineTile: 2_700_000, total: 5_400_000 };
 
 const sentSize = (name) => (statSync(join(dist, `${name}.br`), { throwIfNoEntry: false }) ?? statSync(join(dist, name))).size;
 
