@@ -307,3 +307,11 @@ fn document_is_converted_to_its_first_sequence_diagram() {
     let with_program = format!("{flowchart}\n```python\n{SEATS}```\n");
     assert_eq!(stages(&with_program, English)[0].converted.as_deref(), Some(SEATS));
 }
+
+#[test]
+fn empty_text_says_how_to_begin() {
+    let check = check(" \n");
+    assert_eq!(check.headline, "The text is empty.");
+    assert!(check.figure.is_none());
+    assert_eq!(check.errors.len(), 1);
+}

@@ -36,6 +36,10 @@ pub struct TextChecker {
 impl TextChecker {
     /// Parses and compiles a text. Returns the checker unless there are errors.
     pub fn start(text: &str, language: Language) -> (TextCheck, Option<Self>) {
+        if text.trim().is_empty() {
+            return (status::of_empty_text(language), None);
+        }
+
         let converted = to_block(text, language);
         let text = converted.as_deref().unwrap_or(text);
         let read_file = |_: &str| without_files(language);

@@ -41,6 +41,17 @@ pub fn with_errors(check: TextCheck, errors: Vec<BlockError>, language: Language
     TextCheck { result, headline, line, errors, has_more: false, ..check }
 }
 
+/// Returns the check of an empty text, which says how to begin.
+pub fn of_empty_text(language: Language) -> TextCheck {
+    let message = say!(
+        language,
+        "write or paste a program or a sequence diagram, or choose one of the examples",
+        "请输入或粘贴程序、时序图，也可以从“示例”中选一个"
+    );
+    let check = with_errors(TextCheck::default(), vec![BlockError { line: 1, message }], language);
+    TextCheck { headline: say!(language, "The text is empty.", "还没有内容。"), ..check }
+}
+
 /// Completes a check that has a figure.
 pub fn with_result(
     check: TextCheck,
