@@ -1,7 +1,8 @@
 //! The screen that is shown, and the layout that it gives the open document.
 
-use super::{Document, PageState};
-use bivalent_wire::{IdentityRc, RunView, has_graph};
+use super::{Document, OpenQuestion, PageState};
+use bivalent_wire::intervention::Action;
+use bivalent_wire::{IdentityRc, RunView, TaskRestrictions, has_graph};
 
 /// The maximum number of processes on the simple screen, except in an overlay or a story.
 const MAX_SIMPLE_PROCESSES: usize = 9;
@@ -106,6 +107,20 @@ impl PageState {
         self.screen == Screen::Play
             && self.course.open_question.is_some()
             && self.fits_simple_screen()
+    }
+
+    /// Returns the rules that limit the tools of the screen. Only an exercise has any: the
+    /// workbench keeps every tool, and its checklist says which rule an action broke.
+    pub fn tool_restrictions(&self) -> TaskRestrictions {
+        let question = self.course.open_question.as_ref().filter(|_| self.is_exercise());
+        question.and_then(OpenQuestion::restrictions).unwrap_or_default()
+    }
+
+    /// True if the screen offers the action.
+    pub fn offers(&self, action: &Action) -> bool {
+        let text = action.to_string();
+        let verb = text.split('.').next().unwrap_or_default();
+        !self.tool_restrictions().forbids(verb)
     }
 
     /// True if the card stands beside the text of a lesson or an exercise.

@@ -212,7 +212,8 @@ fn handle_shortcut(page: &PageContext, props: &MenuProps, event: &KeyboardEvent)
         return;
     }
     event.prevent_default();
-    if acts.iter().all(|act| props.refusal(act).is_none()) {
+    let state = page.session.state();
+    if acts.iter().all(|act| state.offers(act) && props.refusal(act).is_none()) {
         props.on_apply(page, acts).emit(());
     }
 }
@@ -315,6 +316,11 @@ fn position_menu(menu: &HtmlElement, at: Point, room: Size, is_tall: bool) {
 
 /// The button of a menu item, with its shortcut key or the reason why it is disabled.
 fn menu_button(page: &PageContext, props: &MenuProps, item: &MenuItem) -> Html {
+    if !page.session.state().offers(&item.intervention) {
+        // The key keeps the list of buttons keyed.
+        return html! { <key={item.intervention.to_string()}></> };
+    }
+
     let word = item.label.say(page.language);
     let refusal = props.refusal(&item.intervention);
     let on_apply = props.on_apply(page, vec![item.intervention.clone()]);

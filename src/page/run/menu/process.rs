@@ -93,25 +93,28 @@ pub fn render_process_menu(page: &PageContext, props: &MenuProps, process: &Proc
     let is_outside = node.is_some_and(|node| !node.is_member);
     let join = all.iter().filter(|_| is_outside).find(|input| input.name == JOIN);
     let (main, others) = all.split_at(if all.len() > MAX_INLINE_INPUTS { 1 } else { all.len() });
+    let rules = page.session.state().tool_restrictions();
     let more = html! {
         <>
-            if !others.is_empty() {
+            if !others.is_empty() && !rules.only_timing {
                 { group(ASK.say(page.language).to_owned(), inputs(page, props, process.id, others)) }
             }
-            { crash_during(page, props, process) }
+            if !rules.forbids("crashduring") { { crash_during(page, props, process) } }
             { timers(page, props, process) }
             { clock(page, props, process) }
             { links(page, props, process) }
-            { failures(page, props, process) }
+            if !rules.only_timing { { failures(page, props, process) } }
             <div class="buttons rest">{ for rest.iter().map(|one| menu_button(page, props, one)) }</div>
         </>
     };
     html! {
         <>
             <div class="buttons">{ for first.iter().map(|one| menu_button(page, props, one)) }</div>
-            { choices(page, props, process) }
-            { inputs(page, props, process.id, join.map_or(main, std::slice::from_ref)) }
-            { byzantine::render_byzantine_sections(page, props, process) }
+            if !rules.only_timing {
+                { choices(page, props, process) }
+                { inputs(page, props, process.id, join.map_or(main, std::slice::from_ref)) }
+                { byzantine::render_byzantine_sections(page, props, process) }
+            }
             { group(MORE.say(page.language).to_owned(), more) }
         </>
     }
@@ -269,16 +272,8 @@ fn links(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     if others.is_empty() {
         return html! {};
     }
-    let omission = |(title, action): (Phrase, Action)| {
-        let on_apply = props.on_apply(page, vec![action]);
-        html! {
-            <button type="button" class="button" onclick={on_apply.reform(|_: MouseEvent| ())}>
-                { title.say(page.language) }
-            </button>
-        }
-    };
     let omissions = [(MUTE, Action::Mute(ProcessId(id))), (DEAFEN, Action::Deafen(ProcessId(id)))]
-        .map(omission);
+        .map(|(label, action)| menu_button(page, props, &MenuItem::new(label, action, "")));
     let one_by_one = if others.len() <= MAX_BUTTONS {
         let button = |other: &u32| {
             let session = page.session.clone();

@@ -40,7 +40,8 @@ impl PointerController {
                 return;
             } else {
                 let acts = actions_for_shortcut(&controller.picture.view, &thing, &key);
-                if acts.is_empty() {
+                let state = controller.session.state();
+                if acts.is_empty() || !acts.iter().all(|act| state.offers(act)) {
                     return;
                 }
                 if !controller.is_simple() {

@@ -6,8 +6,8 @@ use bivalent_engine::run::Scenario;
 use bivalent_history::lab;
 use bivalent_overlay::open::OverlayLink;
 use bivalent_wire::fragment::LinkFragment;
-use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{TaskRestrictions, phrase};
 
 /// A scenario link's settings, and its user actions (such as injected faults) up to the step at
 /// which it opens.
@@ -22,14 +22,9 @@ pub struct LinkInterventions {
     fixed: usize,
 }
 
-const TIMING_VERBS: [&str; 13] = [
-    "delay", "hurry", "hold", "release", "next", "fire", "slow", "pause", "resume", "schedule",
-    "clock", "move", "lag",
-];
-
 /// The categories of user actions: the command words in each category, and its label.
 const KINDS: [(&[&str], Phrase); 11] = [
-    (&TIMING_VERBS, phrase!("timing", "时间")),
+    (&TaskRestrictions::TIMING_VERBS, phrase!("timing", "时间")),
     (&["crash", "crashduring", "kill", "fail"], phrase!("crashes", "崩溃")),
     (&["recover", "revive", "repair"], phrase!("recoveries", "恢复")),
     (&["drop", "mute", "deafen", "link"], phrase!("losses", "丢失")),
@@ -48,11 +43,11 @@ fn verb(act: &str) -> &str {
 
 /// True if a user action changes only the timing of events, as a delay or a pause does.
 pub fn is_timing(act: &str) -> bool {
-    TIMING_VERBS.contains(&verb(act))
+    TaskRestrictions::TIMING_VERBS.contains(&verb(act))
 }
 
 pub fn is_crash(act: &str) -> bool {
-    matches!(verb(act), "crash" | "crashduring")
+    TaskRestrictions::CRASH_VERBS.contains(&verb(act))
 }
 
 /// Counts the user actions in each category, such as crashes or partitions.

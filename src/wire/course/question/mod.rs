@@ -86,6 +86,24 @@ pub struct TaskRestrictions {
     pub program: Option<FaultBudget>,
 }
 
+impl TaskRestrictions {
+    /// The verbs of the actions that change only the timing of events.
+    pub const TIMING_VERBS: [&str; 13] = [
+        "delay", "hurry", "hold", "release", "next", "fire", "slow", "pause", "resume", "schedule",
+        "clock", "move", "lag",
+    ];
+    /// The verbs of the actions that count as crashes.
+    pub const CRASH_VERBS: [&str; 2] = ["crash", "crashduring"];
+
+    /// True if no solution may contain an action with this verb.
+    pub fn forbids(self, verb: &str) -> bool {
+        if self.only_timing {
+            return !Self::TIMING_VERBS.contains(&verb);
+        }
+        self.crashes == Some(0) && Self::CRASH_VERBS.contains(&verb)
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
     "The question in this link cannot be read, perhaps because a chat app truncated it. The run is shown without it."
