@@ -31,10 +31,13 @@ pub fn TextPane(TextPaneProps { editor, check, position }: &TextPaneProps) -> Ht
     let page = use_page_context();
     let language = page.language;
     let field = use_node_ref();
-    let (text, selection) = (editor.text.clone(), editor.selection.clone());
+    let (text, selection, opened) = (editor.text.clone(), editor.selection.clone(), editor.opened);
     use_effect_with((field.clone(), editor.revision), move |(field, revision)| {
         let Some(field) = field.cast::<HtmlTextAreaElement>() else { return };
         field.set_value(&text);
+        // Another draft clears the undo history. If rendering wrote this attribute, that could
+        // happen before the text arrives, and undo would bring back the previous draft.
+        let _ = field.set_attribute("data-draft", &opened.to_string());
         // `www/editor.js` rereads the field whenever this attribute is written.
         let _ = field.set_attribute("data-source", &revision.to_string());
         if let Some(selection) = selection {
@@ -79,7 +82,7 @@ pub fn TextPane(TextPaneProps { editor, check, position }: &TextPaneProps) -> Ht
         <section class="editor-text program-text" aria-label={LABEL.say(language)}>
             <textarea ref={field} aria-label={LABEL.say(language)} spellcheck="false" autocapitalize="off"
                 autocomplete="off" wrap="off" data-whole-text="" data-syntax={syntax} data-keys={KEYS.say(language)}
-                data-draft={editor.opened.to_string()} data-ran={ran.map(|(first, last)| format!("{first}-{last}"))}
+                data-ran={ran.map(|(first, last)| format!("{first}-{last}"))}
                 data-marked={marked.join(",")} data-mistakes={encode_diagnostics(errors)}
                 data-warnings={encode_diagnostics(warnings)} {oninput} />
             <ul class="hidden editor-messages" aria-live="polite">{ for errors.iter().chain(warnings).map(message) }</ul>
