@@ -11,4 +11,5 @@ pub const SCENE_STYLES: &str = concat!(
     include_str!("quorums.css"),
     include_str!("graph.css"),
     include_str!("ring.css"),
+    include_str!("pointer.css"),
 );

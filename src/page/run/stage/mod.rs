@@ -166,7 +166,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let class = classes!(
         "stage-drawing",
         aimed.is_some().then_some("aiming"),
-        armed.then_some("armed"),
+        if armed { "armed" } else { "is-interactive" },
         picture.glides().then_some("glides")
     );
     html! {
