@@ -7,7 +7,8 @@
 // the page around it.
 //
 // With the attribute `player`, a small recorded page plays the figure first. The frame with the engine
-// replaces it when the reader intervenes or a script calls.
+// replaces it when the reader intervenes or a script calls. A standalone copy of this script has no engine
+// beside it: it looks for one at the reader's first interaction, and offers interventions only if it finds it.
 //
 // The script also adds such an element to each rendered Markdown block of the language `bivalent`. One hidden
 // frame records the players of all blocks, and is then removed. The page's own nodes may belong to a framework,
@@ -23,9 +24,15 @@
   /** The version of the interface, which every message bears. */
   const VERSION = 1;
 
-  /** Bivalent is where this file is, unless `home` says otherwise; a bundled script is nowhere. */
+  /** True in the copy that is published with a figure's files. src/wire/link/snippet.rs changes this line. */
+  const IS_STANDALONE = false;
+
+  /** Bivalent is where this file is, unless `home` says otherwise; a bundled or standalone script is nowhere. */
   const script = document.currentScript?.src;
-  const HOME = script ? new URL(".", script).href : null;
+  let scriptHome = script && !IS_STANDALONE ? new URL(".", script).href : null;
+
+  /** Where a standalone script looks for Bivalent. */
+  const USUAL_HOME = "/bivalent/";
 
   /** The attributes that the frame is told of, as it opens and by message when one changes. */
   const SETTINGS = ["controls", "lang", "theme", "readonly", "autoplay", "height"];
@@ -164,6 +171,43 @@
     return element;
   }
 
+  /**
+   * True if `home` has a copy of Bivalent. Many hosts answer every address, so the content decides.
+   * @param {URL} home
+   * @returns {Promise<boolean>}
+   */
+  async function hasBivalent(home) {
+    // A frame would run the scripts of the site's error page, so it is used only where a request cannot be read.
+    if (home.origin !== location.origin) return playerAnswers(home);
+    try {
+      const response = await fetch(new URL("embed.html", home));
+      return response.ok && /<html data-embed[ >]/.test(await response.text());
+    } catch {
+      return playerAnswers(home);
+    }
+  }
+
+  /**
+   * True if the empty player at `home` announces itself in a hidden frame.
+   * @param {URL} home
+   * @returns {Promise<boolean>}
+   */
+  function playerAnswers(home) {
+    const frame = Object.assign(document.createElement("iframe"), { src: new URL("player.html", home).href });
+    frame.setAttribute("sandbox", "allow-scripts allow-same-origin");
+    frame.style.setProperty("display", "none", "important");
+    const listening = new AbortController();
+    return new Promise((resolve) => {
+      const hear = ({ data, source }) => source === frame.contentWindow && data?.bivalent === VERSION && resolve(true);
+      addEventListener("message", hear, { signal: listening.signal });
+      frame.addEventListener("load", () => setTimeout(resolve, FRAME_TIMEOUT, false));
+      document.documentElement.append(frame);
+    }).finally(() => {
+      listening.abort();
+      frame.remove();
+    });
+  }
+
   /** A hidden frame in which the engine records blocks, one at a time. */
   class Recorder {
     #frame = document.createElement("iframe");
@@ -241,6 +285,23 @@
     /** @type {Recorder | null} */
     static #recorder = null;
     static #isRecording = false;
+    /** @type {Map<string, Promise<boolean>>} The addresses at which a standalone script has looked for Bivalent. */
+    static #searches = new Map();
+    /** @type {Set<string>} The addresses at which it has found it. */
+    static #found = new Set();
+    /** @type {Set<BivalentRun>} */
+    static #connected = new Set();
+
+    /**
+     * Takes the address of a hosted script that loads after a standalone one, and does that script's work.
+     * @param {string} home
+     */
+    static adoptHome(home) {
+      if (!IS_STANDALONE || scriptHome) return;
+      scriptHome = home;
+      for (const run of BivalentRun.#connected) run.#sendSettings();
+      startWatchingBlocks();
+    }
 
     /** Records all blocks, the nearest first, so that the engine is loaded once and does not stay. */
     static async #recordAll() {
@@ -343,6 +404,21 @@
       return address && /^https?:$/.test(address.protocol) ? address : null;
     }
 
+    /** True unless the script is standalone, and has not found Bivalent. */
+    get #hasEngine() {
+      return !IS_STANDALONE || scriptHome !== null || BivalentRun.#found.has(this.#atHome("./")?.href ?? "");
+    }
+
+    /** Looks for Bivalent, once for each address. If it is there, the players offer what needs the engine. */
+    async #findEngine() {
+      const home = this.#atHome("./");
+      if (this.#hasEngine || !home) return;
+      if (!BivalentRun.#searches.has(home.href)) BivalentRun.#searches.set(home.href, hasBivalent(home));
+      if (!(await BivalentRun.#searches.get(home.href))) return;
+      BivalentRun.#found.add(home.href);
+      for (const run of BivalentRun.#connected) run.#sendSettings();
+    }
+
     /** @returns {Promise<Recording>} */
     async #record() {
       const address = this.#atHome("recorder.html");
@@ -411,12 +487,14 @@
     }
 
     connectedCallback() {
+      BivalentRun.#connected.add(this);
       addEventListener("message", this.#hear);
       if (typeof WebAssembly === "undefined" && !this.player) this.#place.className = "place still";
       else this.#lookOut();
     }
 
     disconnectedCallback() {
+      BivalentRun.#connected.delete(this);
       removeEventListener("message", this.#hear);
       for (const observer of this.#observers.splice(0)) observer.disconnect();
       BivalentRun.#unrecorded.delete(this);
@@ -457,7 +535,7 @@
 
     /** Where Bivalent is served; nothing if nobody said so. */
     get home() {
-      return this.getAttribute("home") ?? HOME;
+      return this.getAttribute("home") ?? scriptHome ?? (IS_STANDALONE ? USUAL_HOME : null);
     }
     set home(value) {
       this.setAttribute("home", value);
@@ -569,7 +647,7 @@
     }
 
     #sendSettings() {
-      const readonly = this.readonly || typeof WebAssembly === "undefined";
+      const readonly = this.readonly || !this.#hasEngine || typeof WebAssembly === "undefined";
       this.#tellPlayer("settings", { ...this.#settings, readonly });
       // A frame that has not started reads the settings from its address.
       if (this.#ready) this.#ask("settings", this.#settings).catch(() => {});
@@ -579,7 +657,8 @@
     start() {
       this.#ready ??= new Promise((resolve, reject) => {
         this.#waiting.set("ready", { resolve, reject });
-        this.#open();
+        if (this.#hasEngine) this.#open();
+        else this.#openIfFound();
       });
       // Whoever does not wait for it need not hear that it was taken away.
       this.#ready.catch(() => {});
@@ -718,6 +797,8 @@
 
     #playerHappened(name, detail) {
       this.#hasPlayerAnswered = true;
+      // Older players do not send "used".
+      if (name === "used" || name === "watch") this.#findEngine();
       if (name === "empty") this.#tellPlayer("show", this.#recording?.player);
       else if (name === "ready") {
         this.#sendSettings();
@@ -791,6 +872,14 @@
       this.#place.style.minHeight ||= frame.style.height;
       this.#end();
       this.#saved = saved;
+    }
+
+    async #openIfFound() {
+      const waiting = this.#waiting.get("ready");
+      await this.#findEngine();
+      if (waiting !== this.#waiting.get("ready")) return;
+      if (this.#hasEngine) this.#open();
+      else this.#fail(`there is no copy of Bivalent at ${this.home}: set home to the address of one`);
     }
 
     #open() {
@@ -1210,6 +1299,11 @@
     observer.observe(document, { childList: true, characterData: true, subtree: true });
   }
 
-  // A bundled script does not know where Bivalent is.
-  if (HOME && isFirstCopy && typeof WebAssembly !== "undefined") hydrated().then(watchBlocks);
+  function startWatchingBlocks() {
+    if (typeof WebAssembly !== "undefined") hydrated().then(watchBlocks);
+  }
+
+  // Blocks need the engine, and a bundled or standalone script does not know where that is.
+  if (scriptHome && isFirstCopy) startWatchingBlocks();
+  else if (scriptHome) customElements.get("bivalent-run").adoptHome?.(scriptHome);
 })();

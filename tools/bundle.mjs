@@ -123,7 +123,10 @@ if (isRelease) {
 if (!isPlay) template = template.replace("<!-- opening.svg -->", () => openingImages(saveOpening));
 writeFileSync(join(folder, "post", "post.css"), pageStyle("www/post/post.css"));
 await bundle("guard", "www/guard.js", { format: "iife", hashed: false });
-const raster = isRelease && !process.env.BIVALENT_DRAFT ? `./${(await program("raster", "www/raster.js")).script}` : "";
+let raster = "";
+// tools/play.mjs builds this one later.
+if (isPlay) raster = "./raster/raster.js";
+if (isRelease && !process.env.BIVALENT_DRAFT) raster = `./${(await program("raster", "www/raster.js")).script}`;
 const engine = await program("engine", "www/engine.js", { RASTER: raster });
 // A development build has only the small engines that it asks for; see tools/programs.sh.
 const small = {};

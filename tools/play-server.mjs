@@ -9,12 +9,13 @@ import { serve } from "./serve.mjs";
 
 /** @import { ServerResponse } from "node:http" */
 
-/** The parts that need the command, by their folder. The app has all of `lessons/` but the fault-tolerance table. */
+/** The parts that are built after the app, by their folder. The app has all of `lessons/` but the fault-tolerance table. */
 export const PARTS = {
   post: { en: "The sample post", zh: "示例文章" },
   manual: { en: "The manual", zh: "手册" },
   cases: { en: "This page of the cases", zh: "这个案例页面" },
   lessons: { en: "The fault-tolerance table", zh: "容错表" },
+  raster: { en: "The PNG and GIF renderer", zh: "PNG 和 GIF 的渲染器" },
 };
 
 /** @typedef {keyof typeof PARTS} Part */
@@ -71,7 +72,7 @@ export async function servePlay({ root, built, port = 0, onRebuild = () => {} })
   /** @param {ServerResponse} response */
   function changes(response) {
     response.writeHead(200, { "Content-Type": "text/event-stream", "Cache-Control": "no-store" });
-    response.write("\n");
+    response.write(states.get("raster") === "building" ? "data: raster-pending\n\n" : "\n");
     listeners.add(response);
     response.on("close", () => listeners.delete(response));
   }
@@ -85,6 +86,12 @@ export async function servePlay({ root, built, port = 0, onRebuild = () => {} })
     const part = /** @type {Part} */ (path.split("/")[1]);
     const state = states.get(part);
     if (state === undefined || state === "ready") return false;
+
+    if (part === "raster") {
+      // The export goes on by itself when the renderer arrives.
+      if (state === "building") await once(finished, part);
+      return false;
+    }
 
     if (part === "lessons") {
       // The app asks for an algorithm's name as a lesson, and expects a 404.

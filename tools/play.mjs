@@ -25,7 +25,7 @@ async function run(command) {
 const onRebuild = () => console.log(`${new Date().toLocaleTimeString()}  Rebuilt the app.`);
 const server = await onFreePort(Number(firstPort), (port) => servePlay({ root, built: "target", port, onRebuild }));
 console.log(`Bivalent is at ${server.url}  (Ctrl+C stops it)`);
-console.log("The post, the manual and the cases follow in the background.");
+console.log("The post, the manual, the cases and the PNG and GIF renderer follow in the background.");
 
 /** @type {[import("./play-server.mjs").Part, string, string][]} */
 const STEPS = [
@@ -35,9 +35,20 @@ const STEPS = [
   ["lessons", "the fault-tolerance table", "BIVALENT_NO_CHECK=1 bash tools/lessons.sh"],
 ];
 
-const hasCommand = await run("need_command");
-for (const [part, name, command] of STEPS) {
-  const hasSucceeded = hasCommand && (await run(`need_command && ${command}`));
+/**
+ * @param {import("./play-server.mjs").Part} part
+ * @param {string} name
+ * @param {boolean} hasSucceeded
+ */
+function report(part, name, hasSucceeded) {
   server.finish(part, hasSucceeded);
   console.log(hasSucceeded ? `Built ${name}.` : `Could not build ${name}. Correct the error above, and run \`make play\` again.`);
+}
+
+// The renderer does not need the command, and much of its build uses only one core.
+run("bash tools/raster.sh --play").then((hasSucceeded) => report("raster", "the PNG and GIF renderer", hasSucceeded));
+
+const hasCommand = await run("need_command");
+for (const [part, name, command] of STEPS) {
+  report(part, name, hasCommand && (await run(`need_command && ${command}`)));
 }

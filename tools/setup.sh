@@ -175,7 +175,7 @@ need_command() {
     export BIVALENT=$PWD/target/quick/bivalent
 }
 
-# Compiles the PNG renderer, which only release builds contain.
+# Compiles the PNG and GIF renderer. It is always optimized, because a GIF has hundreds of frames.
 compile_raster() {
     cargo build --quiet --locked --package bivalent-raster --bin raster --features page \
         --target wasm32-unknown-unknown --profile page

@@ -4,7 +4,7 @@
 import { compile } from "./compile.js";
 import { smallEngineFor, SwitchingWorker, unpacked } from "./engines.js";
 import { offer, tell } from "./script.js";
-import { followBuilds } from "./play.js";
+import { followBuilds, isRendererBeingBuilt } from "./play.js";
 import { advanceFirstPaint, showEngineNotice } from "./progress.js";
 import { isUpdateWaiting, keepForLater, letUpdateIn } from "./update.js";
 
@@ -187,8 +187,9 @@ globalThis.bivalentPage = Object.freeze({
   },
   /** Calls a function of www/preview.js. */
   preview: (name, ...values) => import(address(PREVIEW).href).then((preview) => preview[name](...values), console.info),
-  /** Starts a worker that makes a GIF; see www/raster.js. Only a release build has one. */
+  /** Starts a worker that makes a GIF; see www/raster.js. Quick builds and drafts have none. */
   gifEncoder: () => (RASTER ? new Worker(address(RASTER), { type: "module", name: "gif" }) : null),
+  isRendererBeingBuilt,
   isUpdateWaiting,
   letUpdateIn,
   offer,

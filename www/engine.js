@@ -39,7 +39,7 @@ globalThis.bivalentRaster = () => {
 };
 
 async function loadRaster() {
-  if (!RASTER) throw new Error("only `make dist` builds what draws pictures in pixels");
+  if (!RASTER) throw new Error("only `make play` and `make dist` build the PNG renderer");
   // A browser never asks again for a module that did not load, unless its address is another one.
   const address = new URL(`${RASTER}?${tries++}`, import.meta.url);
   const { default: start } = await import(address.href);

@@ -1,11 +1,18 @@
 // @ts-check
 // Additions to the page under `make play`. Other builds leave them out.
 
+let isRendererPending = false;
+
+/** True while requests for the PNG and GIF renderer wait for its build. */
+export const isRendererBeingBuilt = () => isRendererPending;
+
 /** Follows the builds that tools/play-server.mjs reports. Only a new build of the app itself reloads the page. */
 export function followBuilds() {
   new EventSource("changes").addEventListener("message", ({ data }) => {
     if (data === "app") location.reload();
     if (data === "cases") reloadCasePictures();
+    if (data === "raster-pending") isRendererPending = true;
+    if (data === "raster") isRendererPending = false;
   });
 }
 

@@ -1,8 +1,8 @@
 // Figures of runs, the steps that embeds and files include, and links that open as stories.
 
 import assert from "node:assert/strict";
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
 import { append, editorText, says, type } from "./editor.mjs";
@@ -57,6 +57,7 @@ function unzip(zip, folder) {
   for (let entry = zip.readUInt32LE(zip.length - 6); entry < zip.length - 22; entry += 46 + zip.readUInt16LE(entry + 28)) {
     const name = zip.toString("ascii", entry + 46, entry + 46 + zip.readUInt16LE(entry + 28));
     const start = zip.readUInt32LE(entry + 42) + 30 + name.length;
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), zip.subarray(start, start + zip.readUInt32LE(entry + 24)));
   }
 }
@@ -97,19 +98,17 @@ test("an edited figure plays its recorded what-if on another site without the en
 
   asked.length = 0;
   const article = await open("article.html", { reducedMotion: "reduce" });
-  const [player, engine] = [".plays .player", ".there .engine"].map((frame) => article.frameLocator(frame));
+  const player = article.frameLocator(".plays .player");
   await player.locator(".dark h1", { hasText: '"<b> {{ Commit }}' }).waitFor();
   const box = await article.locator("bivalent-run").boundingBox();
   assert.equal(box.width, 480);
   await player.getByRole("button", { name: "What if Ann crashes?" }).click();
   await player.locator(".endings.shown").waitFor();
   assert.deepEqual(await player.locator(".endings.shown .chip").evaluateAll((all) => all.map((it) => it.className)), ["chip holds", "chip pending"]);
-  assert.deepEqual(asked.filter((name) => name.includes("wasm")), []);
-
-  await player.getByRole("button", { name: "Try it yourself" }).click();
-  await engine.getByRole("button", { name: "Crash Ann" }).click();
-  await engine.locator(".sentence.is-stuck", { hasText: "Ann" }).waitFor();
-  assert.deepEqual(await article.locator("bivalent-run").boundingBox(), box);
+  assert.deepEqual(asked, []);
+  // The site has no copy of Bivalent, which the browser reports.
+  await assert.rejects(article.evaluate(() => document.querySelector("bivalent-run").start()), /no copy of Bivalent/);
+  article.faults = article.faults.filter((fault) => !fault.includes("404"));
 });
 
 test("the editor repeats the warnings of a figure's what-ifs", async (t) => {

@@ -108,7 +108,7 @@ impl Site {
     fn figures(&self) -> Vec<String> {
         let files = fs::read_dir(self.0.join("out/figures")).expect("a folder").flatten();
         let names = files.map(|file| file.file_name().to_string_lossy().into_owned());
-        names.filter(|name| !name.starts_with('.')).collect()
+        names.filter(|name| !name.starts_with('.') && name != "embed.js").collect()
     }
 }
 
@@ -179,6 +179,29 @@ fn only_changed_figures_are_made_again() {
     site.run("a.md --out out", 0);
     assert_eq!(site.figures().len(), 10, "no file is deleted");
     assert!(site.run("a.md --out out --lang zh-Hans", 0).contains("生成 1 张"));
+}
+
+#[test]
+fn figures_without_a_public_host_bring_their_script() {
+    let site = Site::new("standalone");
+    for address in ["", "http://127.0.0.1:8080/"] {
+        site.write("a.md", fenced(&format!("{address}{LINK}")));
+        assert!(!site.run("a.md --out out", 0).contains("warning"));
+
+        let page = site.read("out/a.md");
+        assert!(page.starts_with("<div><script src=\"./figures/embed.js\""), "{page}");
+        assert!(!page.contains("href") && !page.contains("127.0.0.1"), "{page}");
+        assert!(site.read("out/figures/embed.js").contains("const IS_STANDALONE = true;"));
+    }
+
+    site.write("out/figures/embed.js", "Somebody else's script");
+    assert!(site.run("a.md --out out", 2).contains("embed.js was edited"));
+
+    site.run("a.md --out hosted --home /app/", 0);
+    site.run("a.md --out gifs --format gif", 0);
+    for folder in ["hosted", "gifs"] {
+        assert!(!site.0.join(folder).join("figures/embed.js").exists(), "{folder}");
+    }
 }
 
 #[test]

@@ -6,7 +6,7 @@ use super::fences;
 use super::paths::relative;
 use base64ct::{Base64, Encoding};
 use bivalent_wire::say;
-use bivalent_wire::snippet::Recording;
+use bivalent_wire::snippet::{FIGURES, Recording};
 use bivalent_wire::words::Language;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -15,8 +15,6 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::{io, mem, process};
 
-/// The subfolder for the figures' files.
-pub const FIGURES: &str = "figures";
 const INDEX: &str = ".bivalent.json";
 const LOCK: &str = ".bivalent.lock";
 

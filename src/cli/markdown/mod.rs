@@ -5,15 +5,16 @@ mod figure;
 mod folder;
 mod paths;
 pub mod program_file;
+mod script;
 
 use self::fences::{Blocks, Fence};
 use self::figure::{Figure, Recorded};
-use self::folder::{Entry, FIGURES, Folder, Output};
+use self::folder::{Entry, Folder, Output};
 use super::draw::theme_parser;
 use super::{BAD_INPUT, CommandResult, NOT_WRITTEN, Report, text};
 use bivalent_playground::export::{ProgramDiagnostics, block_diagnostics};
 use bivalent_wire::block::BlockError;
-use bivalent_wire::snippet::Snippet;
+use bivalent_wire::snippet::{FIGURES, Snippet, is_local_address};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ColourTheme, phrase, say};
 use indicatif::{ProgressBar, ProgressIterator};
@@ -24,7 +25,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 const MAX_FILE_MIB: u64 = 64;
-/// The address of the app if neither `--home` nor a link names one.
+/// The address to which GIFs link if neither `--home` nor a block names one.
 const DEFAULT_HOME: &str = "/bivalent/";
 
 const SKIPPED: Phrase = phrase!(
@@ -53,8 +54,9 @@ pub struct Arguments {
     /// The replacement of each block
     #[arg(long, value_name = "FORMAT", default_value = "embed")]
     format: Format,
-    /// The address of Bivalent, which may be relative to the published page [default: the first
-    /// address in the file's blocks, or else /bivalent/]
+    /// The address of a hosted copy of Bivalent, which may be relative to the published page
+    /// [default: the first public address in the file's blocks]. Without one, `figures` contains
+    /// all that the figures need, and GIFs link to /bivalent/
     #[arg(long, value_name = "URL")]
     home: Option<String>,
     /// The address at which the subfolder `figures` is published [default: its path from each page]
@@ -74,9 +76,9 @@ pub struct Arguments {
     narrow: bool,
 }
 
-#[derive(Clone, Copy, Debug, clap::ValueEnum)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 enum Format {
-    /// A figure that readers can play and change
+    /// A figure that readers can play, and change if Bivalent is hosted
     Embed,
     /// An animation that links to the run, for sites without scripts
     Gif,
@@ -113,6 +115,8 @@ struct Page {
     block_count: usize,
     /// The figures that the folder lacked.
     new_figures: Vec<Rc<Recorded>>,
+    /// The copy of `embed.js`, if the figures have no host.
+    script: Option<Output>,
 }
 
 impl Conversion<'_> {
@@ -183,11 +187,15 @@ impl Conversion<'_> {
         if figures.len() < block_count {
             return None;
         }
-        let text = fences::replace(source, &self.replacements(path, &name, figures));
+
+        let home = self.home(path, &figures);
+        let is_standalone = home.is_none() && arguments.format == Format::Embed;
+        let script = (is_standalone && !figures.is_empty()).then(script::standalone);
+        let text = fences::replace(source, &self.replacements(&name, home.as_deref(), figures));
         let text = if arguments.html { fences::to_html(&text) } else { text };
         let output =
             Output { name, content: text.into_bytes(), source: fs::canonicalize(path).ok() };
-        Some(Page { output, block_count, new_figures })
+        Some(Page { output, block_count, new_figures, script })
     }
 
     /// Resolves a block of the file `page`, and records its figure unless it exists.
@@ -225,7 +233,7 @@ impl Conversion<'_> {
             return true;
         }
         let figure_files = page.new_figures.iter().flat_map(|figure| &figure.files);
-        for output in [&page.output].into_iter().chain(figure_files) {
+        for output in [&page.output].into_iter().chain(figure_files).chain(&page.script) {
             if let Some(why) = self.folder.conflict(output, self.language) {
                 let path = self.arguments.out.join(&output.name);
                 let path = path.display();
@@ -252,6 +260,9 @@ impl Conversion<'_> {
                 made += 1;
             }
         }
+        if let Some(script) = &page.script {
+            self.folder.add_file(script)?;
+        }
         self.folder.add_file(&page.output)?;
         let out = self.arguments.out.join(&page.output.name);
         let (out, kept) = (out.display(), page.block_count - made);
@@ -263,29 +274,39 @@ impl Conversion<'_> {
         Ok(())
     }
 
-    /// Returns the line that replaces each block of a file.
-    fn replacements(
-        &mut self,
-        path: &Path,
-        name: &str,
-        figures: Vec<(Fence, Figure, Entry)>,
-    ) -> Vec<(Fence, String)> {
-        let Arguments { home, figures_url, format, no_script, .. } = self.arguments;
-        let mut addresses = figures.iter().map(|(_, figure, _)| &figure.block.address);
-        let linked = addresses.find(|address| !address.is_empty());
-        let home = match home {
-            Some(home) => Some(folder_url(home)),
-            None => linked.map(|address| app_folder(address)),
-        };
-        if home.is_none() && !figures.is_empty() {
+    /// Returns the address of the app for the figures of a file; `None` if nothing names a host.
+    fn home(&mut self, path: &Path, figures: &[(Fence, Figure, Entry)]) -> Option<String> {
+        if let Some(home) = &self.arguments.home {
+            return Some(folder_url(home));
+        }
+
+        let is_gif = self.arguments.format == Format::Gif;
+        let addresses = figures.iter().map(|(_, figure, _)| &figure.block.address);
+        let mut named = addresses.filter(|address| !address.is_empty());
+        // A link that was copied from `make play` names the author's own computer.
+        if let Some(address) = named.find(|address| is_gif || !is_local_address(address)) {
+            return Some(app_folder(address));
+        }
+
+        if is_gif && !figures.is_empty() {
             let path = path.display();
             self.warn(&say!(
                 self.language,
-                "{path}: the figures expect Bivalent at {DEFAULT_HOME}; if it is elsewhere, give --home URL",
-                "{path}: 插图假定 Bivalent 位于 {DEFAULT_HOME}；如果不是，请用 --home URL 指定"
+                "{path}: the GIFs link to Bivalent at {DEFAULT_HOME}; if it is elsewhere, give --home URL",
+                "{path}: GIF 链接到位于 {DEFAULT_HOME} 的 Bivalent；如果它在别处，请用 --home URL 指定"
             ));
         }
-        let home = home.unwrap_or_else(|| folder_url(DEFAULT_HOME));
+        None
+    }
+
+    /// Returns the line that replaces each block of the page `name`.
+    fn replacements(
+        &self,
+        name: &str,
+        home: Option<&str>,
+        figures: Vec<(Fence, Figure, Entry)>,
+    ) -> Vec<(Fence, String)> {
+        let Arguments { figures_url, format, no_script, .. } = self.arguments;
         let folder = match (figures_url, name.matches('/').count()) {
             (Some(address), _) => folder_url(address),
             (None, 0) => format!("./{FIGURES}/"),
@@ -294,18 +315,21 @@ impl Conversion<'_> {
         let mut lines = Vec::new();
         for (fence, figure, entry) in figures {
             let snippet = Snippet {
-                home: &home,
+                home: home.unwrap_or(DEFAULT_HOME),
                 link: &figure.link,
                 title: &entry.title,
                 attributes: &figure.block.attributes,
                 folder: &folder,
                 recording: Some(&entry.recording),
             };
-            let script = (lines.is_empty() && !no_script).then(|| snippet.script());
+            let (script, element) = match home {
+                Some(_) => (snippet.script(), snippet.element()),
+                None => (snippet.standalone_script(), snippet.standalone_element()),
+            };
+            let has_script = lines.is_empty() && !no_script;
             let line = match format {
-                Format::Embed => {
-                    format!("<div>{}{}</div>", script.unwrap_or_default(), snippet.element())
-                }
+                Format::Embed if has_script => format!("<div>{script}{element}</div>"),
+                Format::Embed => format!("<div>{element}</div>"),
                 Format::Gif => snippet.markdown("gif"),
             };
             lines.push((fence, line));

@@ -8,7 +8,9 @@ mod extent;
 mod picture;
 pub mod preview;
 mod publish;
+mod renderer;
 mod snapshot;
+mod standalone;
 
 pub use self::animation::{AnimationFormat, use_animation};
 pub use self::content::ShareTarget;

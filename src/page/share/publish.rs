@@ -1,8 +1,9 @@
 //! The places where an author publishes a figure, each with its download or its code.
 
 use super::animation::{AnimationFormat, use_animation};
-use super::archive::zip;
 use super::preview::{address_at, use_preview_page};
+use super::renderer::renderer_notice;
+use super::standalone::{standalone_code, use_standalone_archive};
 use crate::components::{CopyField, LinkField, Tabs};
 use crate::context::use_page_context;
 use crate::platform::{browser, files};
@@ -11,7 +12,6 @@ use crate::state::IdentityRc;
 use crate::texts;
 use bivalent_wire::block::{Block, fenced};
 use bivalent_wire::check::CheckedFigure;
-use bivalent_wire::figure::FigureFiles;
 use bivalent_wire::snippet::{Recording, Snippet};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ColourTheme, ExportedFile, phrase};
@@ -119,6 +119,8 @@ pub fn Publish(PublishProps { text, figure }: &PublishProps) -> Html {
         _ => None,
     };
     let (made, percent) = use_animation(&link.clone().into(), format, shade, figure_language);
+    let archive = use_standalone_archive((place == Place::Site).then_some(files), language);
+    let made = made.or(archive);
     let file = made.clone().and_then(Result::ok);
 
     let (home, recording) = (browser::base_url(), Recording::from(files));
@@ -146,8 +148,7 @@ pub fn Publish(PublishProps { text, figure }: &PublishProps) -> Html {
             </>
         },
         Place::Site => {
-            let text = format!("{}\n<div>{}</div>", snippet.script(), snippet.element());
-            code(text, COPY, download(SAVE_FILES, Some(archive(files))))
+            code(standalone_code(&snippet, files), COPY, download(SAVE_FILES, file.clone()))
         }
         Place::Frame => code(snippet.iframe(), COPY, Html::default()),
         Place::Gif => {
@@ -184,14 +185,11 @@ pub fn Publish(PublishProps { text, figure }: &PublishProps) -> Html {
             <div>{ content }</div>
             if format.is_some() && made.is_none() {
                 <progress aria-label={PLACES[*open].1.say(language)} max="100" value={percent.unwrap_or(0).to_string()} />
+                if place == Place::Gif { { renderer_notice(language) } }
             }
             if let Some(remark) = made.and_then(Result::err).or(file.and_then(|file| file.remark)) {
                 <p class="warning" role="alert">{ remark }</p>
             }
         </section>
     }
-}
-
-fn archive(FigureFiles { player, poster, narrow_poster, .. }: &FigureFiles) -> ExportedFile {
-    zip(player.name.replace(".html", ".zip"), &[player, poster, narrow_poster])
 }

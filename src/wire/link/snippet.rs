@@ -4,6 +4,12 @@ use crate::block::Attribute;
 use crate::figure::FigureFiles;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
+use std::net::IpAddr;
+
+/// The folder beside a post that contains the files of its figures.
+pub const FIGURES: &str = "figures";
+/// The name of the script that defines the element.
+pub const SCRIPT_FILE: &str = "embed.js";
 
 /// The characters that would end an address in Markdown or in `srcset`.
 const NOT_IN_ADDRESS: &AsciiSet =
@@ -46,13 +52,27 @@ pub struct Snippet<'a> {
 impl Snippet<'_> {
     /// Returns the script tag. A page may repeat it for each figure.
     pub fn script(&self) -> String {
-        format!("<script src=\"{}embed.js\" async></script>", escape(self.home))
+        script_tag(self.home)
+    }
+
+    /// Returns the script tag for the copy of [`standalone_script`] among the figure's files.
+    pub fn standalone_script(&self) -> String {
+        script_tag(&address(self.folder))
     }
 
     /// Returns the element, on one line. Markdown passes it on unchanged inside a `<div>`.
     /// MDX requires every tag to be closed.
     pub fn element(&self) -> String {
-        let [home, link, title] = [self.home, self.link, self.title].map(escape);
+        self.write_element(Some(self.home))
+    }
+
+    /// Returns the element for a site without a copy of Bivalent. Its picture is not a link.
+    pub fn standalone_element(&self) -> String {
+        self.write_element(None)
+    }
+
+    fn write_element(&self, home: Option<&str>) -> String {
+        let [link, title] = [self.link, self.title].map(escape);
         let mut attributes = String::new();
         for (name, value) in self.attributes {
             attributes += &match value.as_str() {
@@ -67,11 +87,14 @@ impl Snippet<'_> {
                 &format!(" player=\"{path}.html\" height=\"{height}\" narrow-height=\"{narrow}\"");
             // Unlike a style, the attribute `width` survives feed readers and strict policies.
             fallback = format!(
-                "<a href=\"{home}{query}{link}\"><picture><source media=\"(max-width: 529px)\" \
+                "<picture><source media=\"(max-width: 529px)\" \
                  srcset=\"{path}.narrow.svg\" /><img src=\"{path}.svg\" width=\"100%\" alt=\"{}\" />\
-                 </picture></a>",
+                 </picture>",
                 escape(description),
             );
+            if let Some(home) = home.map(escape) {
+                fallback = format!("<a href=\"{home}{query}{link}\">{fallback}</a>");
+            }
         }
         format!(
             "<bivalent-run src=\"{link}\" label=\"{title}\"{attributes}>{fallback}</bivalent-run>"
@@ -114,6 +137,37 @@ impl Snippet<'_> {
     }
 }
 
+/// Converts the text of `embed.js` to a copy that does not expect Bivalent in its own folder.
+pub fn standalone_script(source: &str) -> String {
+    source.replacen("const IS_STANDALONE = false;", "const IS_STANDALONE = true;", 1)
+}
+
+/// True if a URL names this computer or a private network, so that the public cannot open it.
+pub fn is_local_address(url: &str) -> bool {
+    let Some((scheme, rest)) = url.split_once("://") else { return false };
+    if scheme == "file" {
+        return true;
+    }
+
+    let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
+    let host = match authority.strip_prefix('[') {
+        Some(bracketed) => bracketed.split(']').next(),
+        None => authority.split(':').next(),
+    };
+    let host = host.unwrap_or_default().to_ascii_lowercase();
+    match host.parse() {
+        Ok(IpAddr::V4(ip)) => {
+            ip.is_loopback() || ip.is_unspecified() || ip.is_private() || ip.is_link_local()
+        }
+        Ok(IpAddr::V6(ip)) => ip.is_loopback() || ip.is_unspecified() || ip.is_unique_local(),
+        Err(_) => matches!(host.rsplit('.').next(), Some("localhost" | "local")),
+    }
+}
+
+fn script_tag(folder: &str) -> String {
+    format!("<script src=\"{}{SCRIPT_FILE}\" async></script>", escape(folder))
+}
+
 fn address(text: &str) -> String {
     utf8_percent_encode(text, NOT_IN_ADDRESS).to_string()
 }
@@ -137,6 +191,17 @@ fn escape(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_loopback_and_private_addresses_are_local() {
+        let local = ["127.0.0.1:8080", "LocalHost", "a.localhost/b", "[::1]:80/", "192.168.0.2"];
+        for host in local {
+            assert!(is_local_address(&format!("http://{host}")), "{host}");
+        }
+        for url in ["https://a.example/localhost", "https://localhost.example", "/bivalent/"] {
+            assert!(!is_local_address(url), "{url}");
+        }
+    }
 
     #[test]
     fn snippets_are_complete_and_escape_text() {

@@ -158,6 +158,14 @@ test("the other parts say that they are being built, and arrive without reloadin
   write("lessons/tolerance.en.bin", "the table");
   server.finish("lessons", true);
   assert.equal(await (await table).text(), "the table");
+
+  const isRendererBeingBuilt = () => page.evaluate(() => bivalentPage.isRendererBeingBuilt());
+  const renderer = fetch(`${server.url}raster/raster.js`);
+  await until(isRendererBeingBuilt, "the page to know that the renderer is missing");
+  write("raster/raster.js", "the renderer");
+  server.finish("raster", true);
+  assert.equal(await (await renderer).text(), "the renderer");
+  await until(async () => !(await isRendererBeingBuilt()), "the page to know that the renderer is there");
   assert.equal(await page.evaluate(() => globalThis.isFirstLoad), true);
 
   const reloaded = page.waitForEvent("load");

@@ -11,6 +11,8 @@ function startPlayer(figure) {
   const started = createPlayer(/** @type {HTMLElement} */ (document.querySelector("main")), figure, tell);
   const { calls, slider } = started;
 
+  for (const type of ["click", "keydown"]) addEventListener(type, () => tell("used"));
+
   // A slide deck around the figure keeps its keys. The slider keeps the arrows.
   addEventListener("keydown", (press) => {
     const isPage = press.key.startsWith("Page");

@@ -1,0 +1,79 @@
+//! A figure that needs no host: the archive of its files, and the lines that show them in a page.
+
+use super::archive::zip;
+use super::exports::ExportResult;
+use crate::platform::browser;
+use bivalent_wire::figure::FigureFiles;
+use bivalent_wire::snippet::{
+    FIGURES, Recording, SCRIPT_FILE, Snippet, is_local_address, standalone_script,
+};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ExportedFile, FileContent, phrase};
+use yew::prelude::*;
+
+const NOT_LOADED: Phrase = phrase!(
+    "The figure’s script could not be loaded. Check your connection, and open this dialog again.",
+    "未能加载插图所需的脚本。请检查网络连接，然后重新打开此对话框。"
+);
+
+/// Returns the lines to paste into a page that has the unpacked archive beside it. `snippet` gives
+/// the link, the title, the attributes and the app's address.
+pub fn standalone_code(snippet: &Snippet<'_>, files: &FigureFiles) -> String {
+    let mut attributes = snippet.attributes.to_vec();
+    // Readers can change the run if they can reach this copy of the app.
+    if !is_local_address(snippet.home) {
+        attributes.push(("home", snippet.home.to_owned()));
+    }
+
+    let recording = Recording { name: unique_name(files), ..Recording::from(files) };
+    let snippet = Snippet {
+        attributes: &attributes,
+        folder: &format!("./{FIGURES}/"),
+        recording: Some(&recording),
+        ..*snippet
+    };
+    format!("<div>{}\n{}</div>", snippet.standalone_script(), snippet.standalone_element())
+}
+
+/// Returns the archive for [`standalone_code`]. It is `None` without `files`, and while the script
+/// is being fetched.
+#[hook]
+pub fn use_standalone_archive(files: Option<&FigureFiles>, language: Language) -> ExportResult {
+    let script = use_state(|| None);
+    let set_script = script.setter();
+    use_effect_with(files.is_some(), move |is_needed| {
+        if *is_needed {
+            browser::fetch(SCRIPT_FILE, move |bytes| set_script.set(Some(bytes)));
+        }
+    });
+
+    let files = files?;
+    match script.as_ref()? {
+        Some(source) => Some(Ok(archive(files, &String::from_utf8_lossy(source)))),
+        None => Some(Err(NOT_LOADED.say(language).to_owned())),
+    }
+}
+
+fn archive(files: &FigureFiles, script_source: &str) -> ExportedFile {
+    let name = unique_name(files);
+    let in_folder = |extension: &str, file: &ExportedFile| ExportedFile {
+        name: format!("{FIGURES}/{name}.{extension}"),
+        ..file.clone()
+    };
+    let script = ExportedFile {
+        name: format!("{FIGURES}/{SCRIPT_FILE}"),
+        media: "text/javascript".to_owned(),
+        content: FileContent::Text(standalone_script(script_source)),
+        remark: None,
+    };
+    let player = in_folder("html", &files.player);
+    let poster = in_folder("svg", &files.poster);
+    let narrow_poster = in_folder("narrow.svg", &files.narrow_poster);
+    zip(format!("{name}.zip"), &[&script, &player, &poster, &narrow_poster])
+}
+
+/// Returns a name with a checksum, so that the figures of one post can share a folder.
+fn unique_name(files: &FigureFiles) -> String {
+    let checksum = crc32fast::hash(files.player.content.bytes());
+    format!("{}-{checksum:08x}", Recording::from(files).name)
+}

@@ -1,0 +1,68 @@
+// Figures that are only a few files beside a post, with and without a copy of Bivalent on the same site.
+
+import assert from "node:assert/strict";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { command } from "./command.mjs";
+import { chromium, dist } from "./support.mjs";
+
+const BLOCK = "#v1/commit?n=3&at=8\nview: network\n2: Both vote yes.\nwhat if: What if p0 crashes?\n  after: 2\n  do: crash.0\n  at: 5";
+const STRICT = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self'; frame-src 'self'; img-src 'self'">`;
+
+/** Publishes a post with one figure, and opens it on a phone. `app` is the folder that the site serves at /bivalent/. */
+async function publish(t, { app, head = "" } = {}) {
+  const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const root = join(folder, "site");
+  writeFileSync(join(folder, "post.md"), `\`\`\`bivalent\n${BLOCK}\n\`\`\`\n`);
+  command("markdown", join(folder, "post.md"), "--out", root, "--html");
+  const body = readFileSync(join(root, "post.html"), "utf8");
+  writeFileSync(join(root, "post.html"), `<!doctype html><meta charset="utf-8"><meta name="viewport" content="width=device-width">${head}${body}`);
+  writeFileSync(join(root, "favicon.ico"), "");
+  // Like many hosts, this one answers a missing address with a page of its own.
+  mkdirSync(join(folder, "other"));
+  writeFileSync(join(folder, "other", "embed.html"), "<!doctype html><html><title>Not found</title>");
+
+  const asked = [];
+  const server = { host: "localhost", mounts: { "bivalent/": app ?? join(folder, "other") }, heard: (path) => asked.push(path) };
+  const { open } = await chromium(t, { root, server });
+  const page = await open("post.html", { viewport: { width: 390, height: 664 }, touch: true, reducedMotion: "reduce" });
+  const player = page.frameLocator(".plays .player");
+  await player.getByRole("button", { name: "Play" }).waitFor();
+  return { page, player, ofApp: () => asked.filter((path) => path.startsWith("/bivalent/")) };
+}
+
+const tryButton = (player) => player.getByRole("button", { name: "Try it yourself" });
+
+test("a figure plays without Bivalent, and offers nothing that needs it", async (t) => {
+  const { page, player, ofApp } = await publish(t);
+  assert.deepEqual(ofApp(), []);
+
+  await player.getByRole("button", { name: "What if p0 crashes?" }).tap();
+  await player.locator(".endings.shown").waitFor();
+  await assert.rejects(page.evaluate(() => document.querySelector("bivalent-run").start()), /no copy of Bivalent/);
+  assert.equal(await tryButton(player).count(), 0);
+  assert.deepEqual(ofApp(), ["/bivalent/embed.html"]);
+});
+
+for (const [site, head] of [["a site", ""], ["a site that forbids requests", STRICT]]) {
+  test(`on ${site}, a figure finds the copy at /bivalent/ when the reader first uses it`, async (t) => {
+    const { page, player, ofApp } = await publish(t, { app: dist, head });
+    assert.equal(await tryButton(player).count(), 0);
+    assert.deepEqual(ofApp(), []);
+
+    await player.getByRole("button", { name: "What if p0 crashes?" }).tap();
+    await tryButton(player).tap();
+    await page.frameLocator(".there .engine").getByText("Your turn.").waitFor();
+    // The browser reports the refused request.
+    if (head) page.faults = page.faults.filter((fault) => !fault.includes("bivalent/embed.html"));
+  });
+}
+
+test("a hosted script that loads after the standalone one provides the engine", async (t) => {
+  const { page, player } = await publish(t, { app: dist });
+  await page.addScriptTag({ url: "/bivalent/embed.js" });
+  await tryButton(player).waitFor();
+});
