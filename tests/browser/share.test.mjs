@@ -165,13 +165,22 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
   await sender.getByRole("button", { name: "Share" }).click();
   const address = await sender.locator(".link-field").inputValue();
 
-  // The first reader prefers the workbench, and the second got the link from the address bar.
-  for (const [target, simple] of [[address.slice(url.length), false], [link, true]]) {
-    const reader = await open(target, { ...options, simple });
-    await reader.locator(".story h1", { hasText: /the coordinator crashes, and .* blocked/ }).waitFor();
-    const { y, height } = await reader.locator(".sentence.is-stuck").boundingBox();
-    assert.ok(y + height <= options.viewport.height);
-  }
+  assert.equal(address.slice(url.length), link);
+  const reader = await open(link, { ...options, simple: true });
+  await reader.locator(".story h1", { hasText: /the coordinator crashes, and .* blocked/ }).waitFor();
+  const { y, height } = await reader.locator(".sentence.is-stuck").boundingBox();
+  assert.ok(y + height <= options.viewport.height);
+});
+
+test("a link that is shared while an action still plays ends at its outcome", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/raft?name=opening&at=31", { simple: true });
+  await page.getByRole("button", { name: "Crash the leader" }).click();
+  await page.getByRole("button", { name: "Share" }).click();
+  const address = page.locator(".link-field").last();
+  await address.waitFor();
+  const { outcome } = await runView(page);
+  assert.match(await address.inputValue(), new RegExp(`^[^?]*#v1/.*&at=${outcome.step}&`));
 });
 
 test("the sentence of a story with two pictures covers no part of the network", async (t) => {

@@ -2,6 +2,7 @@
 
 pub mod picture;
 pub mod playback;
+pub mod shared;
 pub mod story;
 pub mod what_ifs;
 

@@ -19,6 +19,7 @@ mod player;
 mod saved_runs;
 mod screen;
 pub mod search;
+mod sharing;
 mod typed_program;
 mod what_if;
 

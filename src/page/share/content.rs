@@ -4,7 +4,7 @@ use crate::state::{Document, IdentityRc, PageState};
 use bivalent_wire::overlay::OverlayPropertyStatus;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{
-    ConsistencyVerdictView, Counterexample, PropertyStatus, RunView, Story, VerdictStatus,
+    ConsistencyVerdictView, Counterexample, PropertyStatus, RunView, VerdictStatus,
 };
 use yew::prelude::*;
 
@@ -23,8 +23,6 @@ pub struct ShareTarget {
     pub later_end: Option<u32>,
     /// The result of the search that found the run, at its last step.
     pub finding: Option<Counterexample>,
-    /// True if the link should tell what the user did, and not show one step of it.
-    pub tells_actions: bool,
     /// True for a large overlay network.
     pub is_overlay: bool,
     /// The view that the user has chosen.
@@ -73,7 +71,6 @@ impl ShareTarget {
                 .current_counterexample()
                 .filter(|it| state.run_view().is_some_and(|run| run.step == it.last_step))
                 .cloned(),
-            tells_actions: state.run_view().is_some_and(|run| tells_actions(state, run)),
             is_overlay: matches!(document, Document::Overlay(_)),
             open_view: state.run_view().and_then(|view| chosen_view(state, view)),
             has_history,
@@ -83,20 +80,6 @@ impl ShareTarget {
                 .map(|name| format!("{}-{name}", document.protocol_name())),
         })
     }
-}
-
-/// True unless the user has gone to a step before the outcome, or has a note or a question to show.
-fn tells_actions(state: &PageState, run: &RunView) -> bool {
-    let last_action = run.screen.acted.last().map_or(0, |last| last.step);
-    // The simple screen is still playing on to the outcome.
-    let outcome = run.outcome.as_ref().filter(|_| !state.is_simple());
-    let is_at_end =
-        state.is_story() || run.step >= outcome.map_or(last_action, |outcome| outcome.step);
-    Story::has_actions(run)
-        && is_at_end
-        && run.notes.is_empty()
-        && !run.clocks.hidden
-        && state.course.open_question.is_none()
 }
 
 /// True if the document is its built-in scenario as published.

@@ -21,12 +21,12 @@ use self::preview::{address_at, has_previews, preview_page, use_preview_page};
 pub use self::publish::Publish;
 use crate::components::{Collapsible, LinkField, icons, use_field_value};
 use crate::context::use_page_context;
-use crate::figure::story::use_story;
+use crate::figure::shared::{SharedLink, use_shared_link};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::session::SessionHandle;
 use crate::session::import::{self, TYPED_KEY};
-use crate::state::outcome::{ends_counterexample, opens_as_story, verdict};
+use crate::state::outcome::verdict;
 use crate::state::{Dialog, IdentityRc};
 use crate::texts;
 use bivalent_wire::figure::Figure;
@@ -168,13 +168,9 @@ fn ShareLink(props: &ShareLinkProps) -> Html {
         }
     });
     let link = given.finding.as_ref().map_or_else(|| link.to_string(), |it| it.shared_link(&link));
-    let address = match given.tells_actions {
-        true => SessionHandle::story_address(&link),
-        false => browser::page_url() + &link,
-    };
+    let SharedLink { address, is_story, story } = use_shared_link(link.clone());
     let preview = use_preview_page(Some(&link), Figure::of_link(&link).title, language);
     let address = AttrValue::from(address_at(preview, address));
-    let story = use_story(given.tells_actions.then(|| link.clone()), Figure::of_link(&link).to);
     let form = |word: Phrase, value: bool| {
         let setter = packed.setter();
         let onclick = Callback::from(move |_: MouseEvent| setter.set(value));
@@ -184,16 +180,13 @@ fn ShareLink(props: &ShareLinkProps) -> Html {
             </button>
         }
     };
-    let is_story = Figure::of_link(&link).tells_a_story()
-        || given.run.as_ref().is_some_and(|run| ends_counterexample(run) || opens_as_story(run))
-        || given.tells_actions;
     let characters = address.chars().count();
     let title =
         story.as_ref().map_or_else(|| given.title.clone(), |story| story.title.clone().into());
     html! {
         <section>
             <p>{ if is_story { ABOUT_STORY } else { ABOUT }.say(language) }</p>
-            if given.tells_actions {
+            if is_story && given.run.is_some() {
                 <p class="share-title">{ story.as_ref().map(|story| story.title.clone()) }</p>
             }
             <LinkField {title} {address} />

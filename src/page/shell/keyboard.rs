@@ -164,7 +164,10 @@ fn handle_global_dialog_key(session: &SessionHandle, key: &str) -> bool {
     let dialog = match key {
         "?" => Dialog::Help,
         "/" | "g" | "G" => Dialog::Gallery,
-        "s" | "S" => Dialog::Share,
+        "s" | "S" => {
+            session.open_share_dialog();
+            return true;
+        }
         _ => return false,
     };
     open(session, dialog)

@@ -13,7 +13,7 @@ const ALGORITHM: &str = "algorithm";
 pub const TAB: &str = "tab";
 /// The parameter of older links to a run of the home page. They are never stories.
 const HOME: &str = "home";
-/// The parameter with which *Share* asks for a story, shown at its poster.
+/// The parameter of older links that asks for a story up to its outcome, shown at its poster.
 pub const STORY: &str = "story";
 
 /// The value of `tab` that names the workbench.

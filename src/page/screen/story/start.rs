@@ -21,11 +21,11 @@ impl Arrival {
         let Some(view) = state.run_view() else { return Self::default() };
         let (figure, is_shared) = (state.open_figure(), session.address_asks_for_story());
         let is_written = figure.tells_a_story() || figure.to.is_some();
-        let is_early = view.screen.acted.last().is_some_and(|last| view.step <= last.step);
         // A written story has its own end, unless its link names none.
         let has_what_ifs = figure.what_ifs.as_ref().is_some_and(|all| !all.is_empty());
         let is_open_ended = view.target == 0 && figure.to.is_none() && !has_what_ifs;
-        let is_unfinished = if is_written { is_open_ended } else { is_shared || is_early };
+        // Any other ends at its `at`. Only older links ask to play on, with `?story=1`.
+        let is_unfinished = if is_written { is_open_ended } else { is_shared || view.target == 0 };
         let plays_on = is_unfinished && Story::has_actions(view);
         Self {
             link: Some(view.link.clone()),

@@ -27,11 +27,7 @@ pub fn language_button(page: &PageContext) -> Html {
 pub fn share_button(page: &PageContext) -> Html {
     let label = texts::SHARE_LABEL.say(page.language);
     let content = html! { <>{ icons::share() }<span>{ label }</span></> };
-    session_button(&page.session, "top-share", content, |session| {
-        // The link that is shared must not change under the reader.
-        session.pause();
-        session.dispatch(LayoutAction::OpenDialog(Dialog::Share));
-    })
+    session_button(&page.session, "top-share", content, SessionHandle::open_share_dialog)
 }
 
 /// Renders a row of the menu that opens a dialog.

@@ -1,0 +1,43 @@
+//! The address under which a run is shared, and the story that its reader gets.
+
+use super::story::use_story;
+use crate::context::use_page_context;
+use crate::platform::browser;
+use crate::state::IdentityRc;
+use crate::state::outcome::{ends_counterexample, opens_as_story};
+use bivalent_wire::figure::Figure;
+use bivalent_wire::{RunView, Story};
+use yew::prelude::*;
+
+pub struct SharedLink {
+    /// The whole address. It has no query, so its run ends at its `at`.
+    pub address: String,
+    /// True if the address opens as a story.
+    pub is_story: bool,
+    /// The story of a run, with its title and its last step, once the engine has told it.
+    pub story: Option<IdentityRc<Story>>,
+}
+
+/// Returns what a reader gets from `link`, a fragment of the open document at its current step.
+///
+/// `SessionHandle::open_share_dialog` has gone to the step at which the link should end.
+#[hook]
+pub fn use_shared_link(link: String) -> SharedLink {
+    let state = use_page_context().session.state();
+    let figure = Figure::of_link(&link);
+    let run = state.run_view();
+
+    let is_told = run.is_some_and(|run| ends_counterexample(run) || opens_as_story(run));
+    let is_story = state.course.open_question.is_none() && (figure.tells_a_story() || is_told);
+
+    let told_link = (is_story && run.is_some()).then(|| link.clone());
+    let story = use_story(told_link, run.and_then(|run| last_step(run, &figure)));
+    SharedLink { address: browser::page_url() + &link, is_story, story }
+}
+
+/// Returns the last step of the story, or `None` if the link names none and so plays on.
+fn last_step(run: &RunView, figure: &Figure) -> Option<u32> {
+    let noted = run.notes.last().map_or(0, |note| note.step).max(figure.poster.unwrap_or(0));
+    let has_step = run.step > figure.from.unwrap_or(0);
+    figure.to.or(has_step.then_some(run.step.max(noted)))
+}

@@ -1,0 +1,48 @@
+//! Chooses the step at which a shared link ends.
+
+use super::SessionHandle;
+use crate::state::outcome::halting_step;
+use crate::state::{Dialog, LayoutAction, PageState};
+use bivalent_wire::Command;
+
+/// Returns the step for which the simple screen is playing: a story's end, or an action's outcome.
+fn destination(state: &PageState) -> Option<u32> {
+    let view = state.run_view()?;
+    if !state.playback.playing {
+        return None;
+    }
+
+    if state.is_story() {
+        state.figure.whole.as_ref().map(|whole| whole.step)
+    } else if view.script.is_changed {
+        halting_step(view)
+    } else {
+        None
+    }
+}
+
+impl SessionHandle {
+    /// Stops the run at the step where its link should end, and opens the share dialog.
+    ///
+    /// That is the step that the user sees, unless the simple screen is still playing after an action.
+    pub fn open_share_dialog(&self) {
+        let state = self.state();
+        if !state.is_simple() || state.run_view().is_none() {
+            self.pause();
+            return self.dispatch(LayoutAction::OpenDialog(Dialog::Share));
+        }
+
+        // The worker answers in order, so an action that is on its way has its outcome by then.
+        let session = self.clone();
+        self.send_request_then(Command::Look, move |_| {
+            let end = destination(&session.state());
+            session.pause();
+
+            let command = end.map_or(Command::Look, |step| Command::Seek { step });
+            let stopped = session.clone();
+            session.send_request_then(command, move |_| {
+                stopped.dispatch(LayoutAction::OpenDialog(Dialog::Share));
+            });
+        });
+    }
+}
