@@ -615,7 +615,8 @@
     get address() {
       const [attacked, check] = this.#played?.attack ?? [];
       const own = this.#isBlock ? this.#recording?.link : this.src.trim();
-      const link = attacked ? own?.replace(/#.*|$/s, () => attacked) : own;
+      const other = attacked ?? this.#played?.gesture?.link;
+      const link = other ? own?.replace(/#.*|$/s, () => other) : own;
       const address = link && this.#atHome(link);
       if (!address) return null;
       // Without a fragment, only Bivalent's own page names a run.
@@ -648,7 +649,7 @@
 
     #sendSettings() {
       const readonly = this.readonly || !this.#hasEngine || typeof WebAssembly === "undefined";
-      this.#tellPlayer("settings", { ...this.#settings, readonly });
+      this.#tellPlayer("settings", { ...this.#settings, readonly, takesGestures: !readonly });
       // A frame that has not started reads the settings from its address.
       if (this.#ready) this.#ask("settings", this.#settings).catch(() => {});
     }
@@ -798,7 +799,7 @@
     #playerHappened(name, detail) {
       this.#hasPlayerAnswered = true;
       // Older players do not send "used".
-      if (name === "used" || name === "watch") this.#findEngine();
+      if ((name === "used" || name === "watch") && !this.readonly) this.#findEngine();
       if (name === "empty") this.#tellPlayer("show", this.#recording?.player);
       else if (name === "ready") {
         this.#sendSettings();
@@ -813,19 +814,14 @@
       else if (name === "track") {
         Object.assign(this.#played, { track: detail, attack: null });
         this.dispatchEvent(new CustomEvent("what-if", { detail: { number: Number(detail) } }));
-      } else if (name === "attack") {
-        const [link, check] = Array.isArray(detail) ? detail.map(String) : [];
-        if (link?.startsWith("#v1") && !this.#ready) this.#played.attack = [link, check];
-      } else if (name === "watch") {
+      } else if (name === "attack") this.#noteAttack(detail);
+      else if (name === "touch" && !this.readonly) this.#touch(detail);
+      else if (name === "watch") {
         this.#sendVisiblePart();
         if (navigator.userActivation?.isActive !== false) this.#scrollTo(this.#player);
       } else if (name === "try" && !this.readonly) {
-        this.#played.isTrying = true;
-        this.#played.view = String(detail ?? "");
-        // The engine of a tall figure is as high as the screen, and sticks to it.
-        const screen = Math.max(innerHeight - this.#barHeight, LOWEST_SCREEN);
-        if (this.#place.getBoundingClientRect().height > screen) this.#played.screen = screen;
-        this.start();
+        if (!this.#ready) this.#played.gesture = null;
+        this.#handOver(detail);
       } else if (name === "search" && !this.readonly && String(detail).startsWith("#v1") && this.address) {
         const language = this.#language ? `&lang=${encodeURIComponent(this.#language)}` : "";
         window.open(new URL(`./?search=1${language}${detail}`, this.address), "_blank", "noopener");
@@ -834,6 +830,40 @@
         Object.assign(this.#played, { step: detail?.step, hasMoved: true, isPaused: name === "stop" });
         this.dispatchEvent(new CustomEvent(name, { detail }));
       }
+    }
+
+    /** @param {unknown} attack the link of a fix's run, and the result of its search */
+    #noteAttack(attack) {
+      const [link, check] = Array.isArray(attack) ? attack.map(String) : [];
+      if (link?.startsWith("#v1") && !this.#ready) this.#played.attack = [link, check];
+    }
+
+    /**
+     * Loads the engine for a click on a process or a message, if there is one.
+     * @param {{ item: string, step: number, link: string | null, attack: unknown, view: string }} click
+     */
+    async #touch({ item, step, link, attack, view }) {
+      const player = this.#player;
+      await this.#findEngine();
+      const canLoad = this.#hasEngine && typeof WebAssembly !== "undefined";
+      if (!canLoad || this.#ready || player !== this.#player) return;
+      this.#noteAttack(attack);
+      this.#played.gesture = { item, step, link: String(link).startsWith("#v1") ? link : null };
+      this.#tellPlayer("hold", { item, step });
+      this.#handOver(view);
+    }
+
+    /**
+     * Replaces the player by the engine, because the reader wants to intervene.
+     * @param {unknown} view the name of the player's picture
+     */
+    #handOver(view) {
+      this.#played.isTrying = true;
+      this.#played.view = String(view ?? "");
+      // The engine of a tall figure is as high as the screen, and sticks to it.
+      const screen = Math.max(innerHeight - this.#barHeight, LOWEST_SCREEN);
+      if (this.#place.getBoundingClientRect().height > screen) this.#played.screen = screen;
+      this.start();
     }
 
     /** Shows the what-if that the attribute names, unless the player has it already. */
@@ -915,9 +945,11 @@
     /** Brings a new engine to the state that the reader last saw. */
     async #resume() {
       const frame = this.#frame;
-      const { step, isRun, isTrying, track } = this.#played ?? {};
+      const { step, isRun, isTrying, track, gesture } = this.#played ?? {};
       const isReturn = Boolean(this.#saved);
       if (isReturn) await this.#send("restore", this.#saved).catch(() => {});
+      // An older engine does not know this call.
+      else if (gesture) await this.#send("touch", gesture).catch(() => this.#send("invite")).catch(() => {});
       else if (isTrying) await this.#send("invite").catch(() => {});
       // Without a step to seek, the call still waits until the link is open.
       else await this.#send(isRun && !track ? "seek" : "save", step).catch(() => {});

@@ -139,7 +139,7 @@ const table = Object.keys(small).length > 0 ? JSON.parse(readFileSync(join(lesso
 const sources = execFileSync(process.execPath, ["tools/inputs.mjs", "sources"], { encoding: "utf8" });
 const version = sources.slice(0, 12);
 const editor = await bundle("editor", "www/editor.js");
-const player = ["film.js", "figure/viewport.js", "figure/code.js", "figure/player.js", "figure/page.js"].map((name) => readFileSync(`src/playground/export/${name}`, "utf8"));
+const player = ["film.js", "figure/viewport.js", "figure/touch.js", "figure/code.js", "figure/player.js", "figure/page.js"].map((name) => readFileSync(`src/playground/export/${name}`, "utf8"));
 const preview = await bundle("preview", "www/preview.js", { banner: { js: player.join("") } });
 // The page around the player supplies the drawing, which therefore may not name any other script.
 await scriptPage("player", "script-src SCRIPT", { banner: { js: player.join("") } });

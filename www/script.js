@@ -33,6 +33,7 @@ const CALLS = {
   link: nothing,
   settings,
   invite: () => document.documentElement.classList.add("invited"),
+  touch: gesture,
   save: nothing,
   restore: saved,
   key: repeatKey,
@@ -130,6 +131,16 @@ function settings(wanted) {
   }
   history.replaceState(null, "", address);
   reserveHeight();
+}
+
+/**
+ * Checks the process or message that the reader has clicked in the player, and the step.
+ * @param {{ item: unknown, step: number }} click
+ * @returns {[string, number]}
+ */
+function gesture({ item, step }) {
+  if (typeof item !== "string" || item.length > LONGEST_SETTING) throw new RangeError("a process or a message is needed");
+  return [item, whole(step, 0)];
 }
 
 /** Wraps a saved run in a list, because a plain text would be taken for a command. */

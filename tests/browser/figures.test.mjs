@@ -106,6 +106,45 @@ for (const where of ["another site", "a local file"]) {
   });
 }
 
+const link = (page) => page.evaluate(() => document.querySelector("bivalent-run").link());
+const PHONE = { viewport: { width: 390, height: 664 }, touch: true, reducedMotion: "reduce" };
+
+test("a tap on a process crashes it at that step, but a swipe or a readonly figure loads nothing", async (t) => {
+  const { open, asked } = await article(t, "#v1/paxos?n=3&at=4&fig-view=network", { attributes: "readonly", gap: "<br>".repeat(40) });
+  const page = await open("article.html", PHONE);
+  const process = player(page).locator('[data-part="p1"] .body');
+  await player(page).getByRole("slider").fill("2");
+  await process.tap({ force: true });
+
+  await page.evaluate(() => void (document.querySelector("bivalent-run").readonly = false));
+  await player(page).locator(".is-interactive").waitFor();
+  const { x, y, width, height } = await process.boundingBox();
+  const swipe = { x: x + width / 2, y: y + height / 2, yDistance: -40, gestureSourceType: "touch" };
+  await (await page.context().newCDPSession(page)).send("Input.synthesizeScrollGesture", swipe);
+  assert.equal(await page.locator("bivalent-run .engine").count(), 0);
+  assert.deepEqual(asked, ["embed.js"]);
+
+  await process.tap({ force: true });
+  await player(page).getByRole("status").getByText("Loading…").waitFor();
+  await engine(page).getByRole("button", { name: "Back to the author’s run" }).waitFor();
+  assert.match(await link(page), /do=3:crash\.1\b/);
+});
+
+test("a click on an arrow of a what-if drops that message in the what-if's run", async (t) => {
+  const { open } = await article(t, "#v1/commit?n=3&at=8&fig-view=diagram&fig-if=Crash/2/do=crash.2/at=6");
+  const page = await open("article.html", { reducedMotion: "reduce", viewport: { width: 760, height: 800 } });
+  await player(page).getByRole("button", { name: "Crash" }).click();
+  const { item, position } = await player(page).locator(".picture > svg").evaluate((drawing) => {
+    const { targets, size } = JSON.parse(document.getElementById("figure").textContent).tracks[1].layouts[0];
+    const [item, , , [from, to]] = targets.findLast(([name, sent]) => !name.startsWith("p") && sent > 3);
+    const [x, y] = from.map((start, axis) => (((start + to[axis]) / 2) * drawing.clientWidth) / size[0]);
+    return { item, position: { x, y } };
+  });
+  await player(page).locator(".picture > svg").click({ position });
+  await engine(page).getByRole("button", { name: "Back to the author’s run" }).waitFor();
+  assert.match(await link(page), new RegExp(`crash\\.2;\\d+:drop\\.${item}`));
+});
+
 test("the light player is accessible in both themes", async (t) => {
   const { open, name, folder } = await article(t, PAXOS);
   writeFileSync(join(folder, "favicon.ico"), "");

@@ -61,6 +61,12 @@ for (const [site, head] of [["a site", ""], ["a site that forbids requests", STR
   });
 }
 
+test("the reader's first tap on a process finds the copy, and crashes the process", async (t) => {
+  const { page, player } = await publish(t, { app: dist });
+  await player.locator('[data-part="p1"] .body').tap({ force: true });
+  await page.frameLocator(".there .engine").locator('[data-process="1"]:is(.status-crashed, .status-stopped)').waitFor();
+});
+
 test("a hosted script that loads after the standalone one provides the engine", async (t) => {
   const { page, player } = await publish(t, { app: dist });
   await page.addScriptTag({ url: "/bivalent/embed.js" });

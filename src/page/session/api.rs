@@ -74,6 +74,15 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
                 opened.invite(move |answer| reply.settle(answer));
             });
         }
+        "touch" => {
+            let gesture = js_sys::Array::from(argument);
+            let item = gesture.get(0).as_string().unwrap_or_default();
+            let step = gesture.get(1).as_f64().unwrap_or_default() as u32;
+            let opened = session.clone();
+            return session.send_request_quietly(Command::Keep, move |_| {
+                opened.touch(item, step, move |answer| reply.settle(answer));
+            });
+        }
         "save" => {
             return session.send_request_quietly(Command::Keep, move |answer| match answer {
                 Answer::Kept(kept) => reply.resolve_with(&kept.into()),

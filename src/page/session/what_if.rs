@@ -2,8 +2,9 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
+use crate::run::shortcuts::direct_action;
 use crate::state::address::Address;
-use crate::state::{FigureAction, IdentityRc, LayoutAction, Screen};
+use crate::state::{FigureAction, IdentityRc, LayoutAction, Screen, Selection};
 use bivalent_wire::what_if::{Alternatives, Offer, WhatIfCommand};
 use bivalent_wire::{Answer, Command};
 
@@ -67,6 +68,28 @@ impl SessionHandle {
             session.dispatch(FigureAction::Invite(IdentityRc::new((**invitation).clone())));
             let rewind = WhatIfCommand::Rewind { step: invitation.step };
             session.send_request_then(Command::WhatIf(rewind), done);
+        });
+    }
+
+    /// Goes to `step`, calls `done`, and does what a click on `item` does there. That is a process as
+    /// in `p0`, or a message as in `0-3`.
+    pub(super) fn touch(&self, item: String, step: u32, done: impl FnOnce(&Answer) + 'static) {
+        let state = self.state();
+        // The reader must see a question before changing its run.
+        if state.run_view().is_none() || state.course.open_question.is_some() {
+            return done(&Answer::Nothing);
+        }
+
+        let process = item.strip_prefix('p').and_then(|id| id.parse().ok());
+        let clicked = process.map_or(Selection::Message(item), Selection::Process);
+        let session = self.clone();
+        self.send_request_then(Command::Seek { step }, move |answer| {
+            done(answer);
+            if let Answer::View(view) = answer
+                && let Some(action) = direct_action(view, &clicked)
+            {
+                session.apply_actions(&[action]);
+            }
         });
     }
 

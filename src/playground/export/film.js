@@ -5,7 +5,8 @@
 /**
  * @typedef {[string, string[], string, number[]]} SvgNode
  * @typedef {{ parts: [number, string, number | null][], moves: [string, number[]][] }} Delta
- * @typedef {{ size: [number, number], class: string, namesHeight: number, nodes: SvgNode[], deltas: Delta[] }} Layout
+ * @typedef {[item: string, first: number, last: number, corners: [number, number][]]} Target
+ * @typedef {{ size: [number, number], class: string, namesHeight: number, nodes: SvgNode[], deltas: Delta[], targets: Target[] }} Layout
  */
 
 /**
@@ -116,6 +117,7 @@ function createStage({ size: [width, height], class: classes, nodes, deltas }) {
     for (const [key, { layer, name, node, frame: since }] of parts) {
       const nextEvent = () => events.find((event) => event.layer === layer && since <= event.frame && event.frame <= frame)?.drawn ?? null;
       const drawn = shown.get(key)?.drawn ?? layers[layer].insertBefore(draw(node), nextEvent());
+      if (!shown.has(key)) drawn.dataset.part = name;
       shown.set(key, { node, drawn });
       const move = layer === MOVING_LAYER && moves.get(name);
       if (!move) continue;

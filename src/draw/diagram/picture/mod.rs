@@ -5,9 +5,11 @@ mod bands;
 mod history;
 mod key;
 mod messages;
+mod targets;
 
 pub(crate) use history::draw_history_thumbnail;
 pub use history::{HistoryBoard, draw_history, draw_history_board};
+pub use targets::ClickTarget;
 
 use super::camera::{Camera, LEFT_PADDING, Margins, RunExtent};
 use super::clocks::Timestamps;
@@ -147,6 +149,8 @@ pub struct DiagramPicture {
     /// The messages that are drawn, in words for screen readers. A long list ends with the number
     /// of those that it leaves out.
     pub messages: Vec<String>,
+    /// The processes and messages of a run on which a click acts.
+    pub targets: Vec<ClickTarget>,
     layers: [usize; 3],
 }
 
@@ -167,6 +171,7 @@ impl DiagramPicture {
             dropped_words,
             plan: DiagramPlan::default(),
             messages: Vec::new(),
+            targets: Vec::new(),
             layers,
         }
     }
@@ -279,5 +284,6 @@ pub fn draw_run(
     bands.draw(&mut picture, &camera, &cache.plan.band_ends);
     key::append(&mut picture, entries, options.padding());
     let messages = messages::list(run, language);
-    DiagramPicture { plan: cache.plan, messages, ..picture }
+    let targets = targets::list(run, &camera);
+    DiagramPicture { plan: cache.plan, messages, targets, ..picture }
 }

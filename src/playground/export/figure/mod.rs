@@ -112,10 +112,15 @@ struct Layout {
     names_height: u32,
     nodes: Vec<SvgNode>,
     deltas: Vec<StageDelta>,
+    targets: Vec<Target>,
     /// The direction of time, if the picture is a diagram.
     #[serde(skip)]
     time: Option<TimeDirection>,
 }
+
+/// A [`bivalent_draw::ClickTarget`] in short form: its item, its first and last step, and its corners
+/// in whole pixels.
+type Target = (String, u32, u32, Vec<[i64; 2]>);
 
 /// The reason why a link's figure cannot be recorded.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -20,6 +20,7 @@ use sha2::{Digest, Sha256};
 const SCRIPT: &str = concat!(
     include_str!("../film.js"),
     include_str!("viewport.js"),
+    include_str!("touch.js"),
     include_str!("code.js"),
     include_str!("player.js"),
     include_str!("page.js"),
@@ -82,6 +83,8 @@ struct Track<'a> {
     fix: Option<&'a JudgedFix>,
     /// The link of a fix's run and the result of its search, which "Try it yourself" opens.
     attack: Option<(&'a str, String)>,
+    /// The link of a what-if's run, which a click on its picture opens.
+    link: Option<&'a str>,
     code: &'a [CodeLine],
     /// The pause before the figure restarts, in milliseconds; `None` if it does not loop.
     loop_pause: Option<u32>,
@@ -119,9 +122,10 @@ impl Page {
     }
 
     pub fn render(&self, film: &Film) -> String {
-        let Self { meta, header, after, sheet, .. } = self;
-        let script = format!("{SCRIPT}{}", self.script);
-        let (script_hash, sheet_hash) = (csp_hash(&script), csp_hash(sheet));
+        let Self { meta, header, after, .. } = self;
+        let sheet = without_comments(&self.sheet);
+        let script = without_comments(&format!("{SCRIPT}{}", self.script));
+        let (script_hash, sheet_hash) = (csp_hash(&script), csp_hash(&sheet));
         let [title, heading, bugs, description] =
             [&self.title, &film.title, &film.bugs.join(" · "), &film.description]
                 .map(|it| escape(it));
@@ -140,6 +144,26 @@ impl Page {
             language_tag(film.language),
         )
     }
+}
+
+/// Removes the indentation and the lines with only a comment, which every reader would download.
+/// The player's scripts and styles have no string of several lines.
+fn without_comments(source: &str) -> String {
+    let mut code = String::new();
+    let mut is_in_comment = false;
+    for line in source.lines().map(str::trim) {
+        if is_in_comment || line == "/**" {
+            is_in_comment = !line.ends_with("*/");
+            continue;
+        }
+
+        let after_comment = line.strip_prefix("/*").and_then(|rest| rest.split_once("*/"));
+        let line = after_comment.map_or(line, |(_, after)| after);
+        if !line.is_empty() && !line.starts_with("//") {
+            code.extend([line, "\n"]);
+        }
+    }
+    code
 }
 
 /// Returns a script element that holds `data` as JSON.
@@ -183,6 +207,7 @@ fn track<'a>(film: &'a Film, alternative: Option<&'a Alternative>) -> Track<'a> 
         endings: alternative.map_or(&[], compared_endings),
         fix: alternative.and_then(|it| it.fix.as_ref()),
         attack: alternative.and_then(attack),
+        link: alternative.map(|it| it.link.as_str()),
         code: &film.code,
         loop_pause: film.looping.then_some(LOOP_PAUSE_MS),
         captions: film.captions.iter().map(|(at, text)| (*at, &**text, pause(&**text))).collect(),

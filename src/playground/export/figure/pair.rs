@@ -48,6 +48,10 @@ pub fn merge(mut first: Layout, mut second: Layout, width: u32) -> Layout {
 
 impl Layout {
     fn translate(&mut self, x: u32, y: u32) {
+        for corner in self.targets.iter_mut().flat_map(|(.., corners)| corners) {
+            *corner = [corner[0] + i64::from(x), corner[1] + i64::from(y)];
+        }
+
         let has_messages = !self.class.is_empty();
         for delta in &mut self.deltas {
             for (_, way) in &mut delta.moves {
@@ -73,6 +77,7 @@ impl Layout {
             *child += offset;
         }
         self.nodes.append(&mut other.nodes);
+        self.targets.append(&mut other.targets);
         let rename = |name: String| name + "'";
         for (delta, added) in self.deltas.iter_mut().zip(other.deltas) {
             for (layer, name, node) in added.parts {

@@ -1,12 +1,13 @@
 //! Draws each view of a run as the frames of a figure.
 
 use super::super::film::{StageDelta, StageRecorder};
-use super::{Layout, MAX_STEPS, WIDTHS, pair};
+use super::{Layout, MAX_STEPS, Target, WIDTHS, pair};
 use crate::{Session, recent_events};
 use bivalent_draw::{
-    DiagramPicture, EventCache, GraphOptions, GridOptions, GridPicture, PictureOptions, Point,
-    QuorumPicture, Shape, ShapeTone, Size, SvgElement, draw_graph, draw_grid, draw_history,
-    draw_log_grid, draw_quorums, draw_routing_table, draw_run, round_to_tenths, shapes_element,
+    ClickTarget, DiagramPicture, EventCache, GraphOptions, GridOptions, GridPicture,
+    PictureOptions, Point, QuorumPicture, Shape, ShapeTone, Size, SvgElement, draw_graph,
+    draw_grid, draw_history, draw_log_grid, draw_quorums, draw_routing_table, draw_run,
+    round_to_tenths, shapes_element,
 };
 use bivalent_history::lab::HistoryEditor;
 use bivalent_wire::figure::{Figure, FigureViews, TimeDirection};
@@ -29,6 +30,7 @@ pub struct Canvas {
     recorder: StageRecorder,
     size: (u32, u32),
     deltas: Vec<StageDelta>,
+    targets: Vec<Target>,
     names_height: u32,
     time: Option<TimeDirection>,
     /// The choices for a picture that is drawn anew at each step.
@@ -267,6 +269,7 @@ impl Canvas {
             recorder: StageRecorder::new(size, language),
             size,
             deltas: Vec::new(),
+            targets: Vec::new(),
             names_height: 0,
             time: None,
             figure: Figure::default(),
@@ -288,6 +291,7 @@ impl Canvas {
         self.time = Some(picture.time);
         self.size.1 = picture.size.height as u32;
         self.names_height = picture.names_height as u32;
+        self.targets = picture.targets.iter().map(shorten).collect();
         let first = *steps.start();
         self.deltas = steps.map(|_| StageDelta { parts: Vec::new(), moves: Vec::new() }).collect();
         let frame = |step: u32| step.saturating_sub(first) as usize;
@@ -328,6 +332,7 @@ impl Canvas {
             names_height: self.names_height,
             nodes: self.recorder.into_nodes(),
             deltas: self.deltas,
+            targets: self.targets,
             time: self.time,
         }
     }
@@ -340,6 +345,11 @@ impl Canvas {
     ) -> (usize, String, Option<usize>) {
         (layer, name.to_owned(), Some(self.recorder.intern(element)))
     }
+}
+
+fn shorten(ClickTarget { item, steps: (first, last), line }: &ClickTarget) -> Target {
+    let corners = line.iter().map(|Point { x, y }| [x.round() as i64, y.round() as i64]);
+    (item.clone(), *first, *last, corners.collect())
 }
 
 /// Draws the lines of a program around those that the last step executed.

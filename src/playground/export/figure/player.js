@@ -8,7 +8,8 @@
  * @typedef {{
  *   title: string, bugs: string, description: string, messages: string[], isUntitled: boolean,
  *   first: number, poster: number, fork: number | null,
- *   endings: { text: string, verdict: Verdict | null }[], fix: Fix | null, attack: [string, string] | null, code: CodeLine[], loopPause: number | null,
+ *   endings: { text: string, verdict: Verdict | null }[], fix: Fix | null, attack: [string, string] | null, link: string | null,
+ *   code: CodeLine[], loopPause: number | null,
  *   captions: [number, string, number | null][], moments: Moment[], layouts: Layout[],
  * }} Track
  * @typedef {{ labels: string[], verdicts: [string, string, string][], isRun: boolean, view: string, tracks: Track[] }} RecordedFigure
@@ -81,6 +82,8 @@ function createPlayer(main, figure, tell) {
   const [heading, bugs] = main.querySelectorAll("header > *");
   const picture = html("div", { class: "picture", role: "img" });
   const viewport = createViewport(main, picture);
+  const touch = createTouch(picture, () => ({ targets: currentLayout().targets, step: first + shownFrame }), onTouch);
+  const loading = html("p", { class: "loading", role: "status" });
   const messages = html("ol", { class: "messages", "aria-label": MESSAGES });
   const event = html("p", { class: "event" });
   const caption = html("div", { class: "captions", "aria-live": "polite" });
@@ -112,7 +115,7 @@ function createPlayer(main, figure, tell) {
   }
   const verdicts = html("div", { class: "verdicts" }, [...verdictLines.values()]);
   const controls = [playButton, timeline, tryButton];
-  main.append(verdicts, picture, messages, caption, ...(hasFixes ? [...controls, whatIfs] : [whatIfs, ...controls]));
+  main.append(verdicts, picture, loading, messages, caption, ...(hasFixes ? [...controls, whatIfs] : [whatIfs, ...controls]));
   if (track.code.length > 0) {
     main.classList.add("has-code");
     verdicts.before(html("div", { class: "tabs" }, tabs));
@@ -147,6 +150,7 @@ function createPlayer(main, figure, tell) {
     [last, at, hold, shownFrame, hasMoved] = [moments.length - 1, track.poster, 0, -1, false];
     heading.textContent = track.fix ? WITH_FIX.replace("{fix}", () => track.title) : track.title;
     tryButton.textContent = TRY;
+    loading.textContent = "";
     bugs.textContent = track.bugs;
     picture.setAttribute("aria-label", track.description);
     messages.replaceChildren(...track.messages.map((text) => html("li", {}, [text])));
@@ -207,9 +211,21 @@ function createPlayer(main, figure, tell) {
     return captions.findLastIndex(([start]) => since < start && start <= frame);
   }
 
-  function layOut() {
+  function currentLayout() {
     const isNarrow = main.clientWidth <= WIDEST_NARROW;
-    viewport.setLayout(track.layouts[isNarrow ? track.layouts.length - 1 : 0]);
+    return track.layouts[isNarrow ? track.layouts.length - 1 : 0];
+  }
+
+  /**
+   * Reports a click on a process or a message. If there is an engine, the answer is a call of `hold`.
+   * @param {Gesture} gesture
+   */
+  function onTouch(gesture) {
+    if (figure.isRun) tell("touch", { ...gesture, link: track.link, attack: track.attack, view: figure.view });
+  }
+
+  function layOut() {
+    viewport.setLayout(currentLayout());
     show();
   }
 
@@ -315,6 +331,7 @@ function createPlayer(main, figure, tell) {
   slider.addEventListener("change", () => tell("watch"));
   tryButton.addEventListener("click", () => {
     seek(shownFrame);
+    loading.textContent = "";
     if (track.attack) tell("attack", track.attack);
     tell("try", figure.view);
   });
@@ -338,7 +355,8 @@ function createPlayer(main, figure, tell) {
 
   /** @type {Record<string, (argument: any) => void>} */
   const calls = {
-    settings({ controls, readonly }) {
+    settings({ controls, readonly, takesGestures }) {
+      picture.classList.toggle("is-interactive", Boolean(takesGestures) && figure.isRun);
       whatIfs.hidden = controls === "none";
       playButton.hidden = timeline.hidden = controls === "none" || last === 0;
       tryButton.hidden = Boolean(readonly);
@@ -360,7 +378,16 @@ function createPlayer(main, figure, tell) {
     key({ key }) {
       if (key === "ArrowLeft" || key === "ArrowRight") seek(shownFrame + (key === "ArrowLeft" ? -1 : 1));
     },
+    hold({ item, step }) {
+      seek(step - first);
+      touch.hold(item);
+      loading.textContent = LOADING;
+    },
     loading(state) {
+      if (state === "failed" && loading.textContent) {
+        touch.hold();
+        loading.textContent = FAILED;
+      }
       tryButton.textContent = state === "failed" ? FAILED : LOADING;
     },
   };

@@ -1,0 +1,53 @@
+//! The places at which a click acts on a diagram, for a player that has only its shapes.
+
+use crate::diagram::camera::Camera;
+use crate::diagram::layout::{ArrowEnd, DiagramInput, DiagramLayout};
+use crate::scene::geometry::Point;
+
+/// The distance between the ends of a name's target and those of its margin.
+const NAME_INSET: f64 = 12.0;
+
+/// The name of a process, or the arrow of a message.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ClickTarget {
+    /// A process as in `p0`, or a message as in `0-3`.
+    pub item: String,
+    /// The first and the last step at which an action on it is possible.
+    pub steps: (u32, u32),
+    /// The corners of a line through it.
+    pub line: Vec<Point>,
+}
+
+/// Returns the names, and the arrows of the messages that are not lost already.
+pub fn list(run: DiagramInput<'_>, camera: &Camera) -> Vec<ClickTarget> {
+    let mut targets = Vec::new();
+    let turned = |point: Point| point.turned(camera.time);
+
+    // The participants of a trace cannot crash.
+    if run.view.trace.is_none() {
+        for row in 0..camera.rows {
+            let Some(process) = run.process_at(row) else { continue };
+            let ends = [NAME_INSET, camera.margins.names - NAME_INSET];
+            targets.push(ClickTarget {
+                item: format!("p{process}"),
+                steps: (0, run.view.step),
+                line: ends.map(|x| turned(Point::new(x, camera.row_to_y(row)))).into(),
+            });
+        }
+    }
+
+    for arrow in DiagramLayout::new(run, camera).visible_arrows() {
+        let last = match arrow.end {
+            ArrowEnd::Arrives => arrow.ended.saturating_sub(1),
+            ArrowEnd::InTransit(_) => run.view.step,
+            ArrowEnd::LostAtReceiver | ArrowEnd::LostInTransit => continue,
+        };
+        let corners = [arrow.from].into_iter().chain(arrow.via).chain([arrow.to]);
+        targets.push(ClickTarget {
+            item: arrow.id.to_owned(),
+            steps: (arrow.sent, last),
+            line: corners.map(turned).collect(),
+        });
+    }
+    targets
+}
