@@ -219,6 +219,11 @@ export interface ActionOutcome {
   is_unproved: boolean;
   /** The setting with which the same run neither stalls nor keeps losing its leader. */
   setting: OfferedSetting | null;
+  /**
+   * True if the run has not come to the outcome. The text then says what would happen, and
+   * `link` shows it.
+   */
+  is_forecast: boolean;
 }
 
 /** A condition that holds in the open run and could be the goal of a task. */
@@ -3100,6 +3105,8 @@ export interface Story {
    * done to the run, what it has come to by then.
    */
   outcome: ActionOutcome | null;
+  /** What happens if the run goes on, if the story stops before its outcome. */
+  forecast: ActionOutcome | null;
 }
 
 /** A topic in the gallery's search index. */

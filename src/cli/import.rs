@@ -48,7 +48,7 @@ pub fn import_run(arguments: &Arguments, language: Language) -> CommandResult {
     let opened =
         Document::import_in(&text, arguments.part.map_or(0, |it| it as usize - 1), language);
     let view = match opened.map_err(|error| error.explain(language))? {
-        Document::Run(mut run) => run.view(language),
+        Document::Run(mut run) => run.view_so_far(language),
         other => return report_overlay_or_history(other, &arguments.format, language),
     };
     let parts = (1..).zip(&view.outline.parts).map(|(nth, title)| format!("\n  {nth}  {title}"));

@@ -43,8 +43,7 @@ pub fn replay_run(arguments: &Arguments, language: Language) -> CommandResult {
     let asked = named.is_some();
     let mut session = open_at_start(link)?;
     session.seek(to);
-    let outcome = session.outcome(language);
-    let view = RunView { outcome, ..session.view(language) };
+    let view = session.view_so_far(language);
     let notices: Vec<String> = step_notice(&view, to, asked, language).into_iter().collect();
     report_run(&view, notices, &arguments.format, language)
 }
@@ -93,7 +92,7 @@ fn with_step(proposal: &Proposal) -> String {
 
 fn format_outcome(outcome: &Outcome, language: Language) -> String {
     let mut text = format!("\n{}\n", outcome.text(language));
-    if outcome.assumed.is_some() {
+    if outcome.is_forecast || outcome.assumed.is_some() {
         text += &format!("{}\n", outcome.link);
     }
     if let Some(OfferedSetting { label, parameter }) = &outcome.setting {
@@ -150,9 +149,7 @@ fn summary(view: &RunView, language: Language) -> String {
         "{title} ({protocol})\n{rules}{link}\n\nstep {step}, {now}, digest {digest}\n{happened}\n",
         "{title}（{protocol}）\n{rules}{link}\n\n第 {step} 步，{now}，摘要 {digest}\n{happened}\n",
     );
-    text.extend(
-        view.outcome.as_ref().or(view.conclusion.as_ref()).map(|it| format_outcome(it, language)),
-    );
+    text.extend(view.conclusion.iter().chain(&view.outcome).map(|it| format_outcome(it, language)));
     let properties: Vec<Vec<String>> =
         view.lanes.iter().map(|it| property_row(it, language)).collect();
     text += &format!("\n{}", text::align_columns(0, &properties));

@@ -363,6 +363,18 @@ impl Session {
         self.run.outcome(language)
     }
 
+    /// Returns the view with its outcome worded for the current step: as a forecast until it is a
+    /// fact. The view's conclusion then says what the run has come to so far.
+    pub fn view_so_far(&mut self, language: Language) -> RunView {
+        let outcome = self.run.outcome_so_far(language);
+        let mut view = RunView { outcome, ..self.view(language) };
+        if let Some(outcome) = &view.outcome {
+            let interim = || self.run.interim_conclusion(&view, language);
+            view.conclusion = if outcome.is_forecast { interim() } else { None };
+        }
+        view
+    }
+
     /// Says what the run has achieved by the current step, or why it is blocked.
     pub(crate) fn ending(&self, language: Language) -> Option<String> {
         self.run.ending(language)

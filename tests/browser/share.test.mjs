@@ -172,6 +172,17 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
   assert.ok(y + height <= options.viewport.height);
 });
 
+test("a story ends at its link's step, and plays on to its forecast", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/commit?n=3&do=crash.0&at=1", { simple: true });
+  await page.locator(".story-forecast", { hasText: "If the run goes on, p1 and p2 are blocked." }).waitFor();
+  assert.equal((await runView(page)).step, 1);
+  await page.getByRole("button", { name: "Play on" }).click();
+  await page.locator(".screen:not(.story) .sentence.is-stuck").waitFor();
+  await page.goBack();
+  await page.locator(".story-forecast").waitFor();
+});
+
 test("a link that is shared while an action still plays ends at its outcome", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/raft?name=opening&at=31", { simple: true });

@@ -25,6 +25,57 @@ fn story(run: &str, end: Option<u32>) -> Story {
 }
 
 #[test]
+fn a_story_that_stops_before_its_outcome_has_a_forecast() {
+    const TABLE: &str = "paxos?n=3&schedule=async&proposers=0&learn=off\
+        &do=ask.0.propose.X.r1;next.0-1;next.0-2;next.0-4;next.1-1;next.0-5";
+    for (link, end, ending, forecast) in [
+        (TABLE, 6, ", and no value is chosen yet", Some("If the run goes on, X is chosen.")),
+        (
+            "commit?n=3&do=5:drop.0-4;7:crash.0",
+            7,
+            ": p0's “commit” to p2 is lost, the coordinator crashes, and p0 and p1 committed so far",
+            Some("If the run goes on, every running process learns that the transaction commits."),
+        ),
+        // The participants are blocked only once they have voted.
+        (
+            "commit?n=3&do=crash.0",
+            1,
+            ": the coordinator crashes",
+            Some("If the run goes on, p1 and p2 are blocked."),
+        ),
+        ("commit?n=3&do=3:crash.0", 3, ", and p1 and p2 are blocked", None),
+        (
+            "commit?n=3&do=3:crash.0;12:recover.0",
+            5,
+            ", and p1 and p2 are blocked",
+            Some("If the run goes on as recorded, the transaction aborts."),
+        ),
+        (
+            "raft?name=opening&do=31:crash.3",
+            31,
+            ": the leader crashes",
+            Some("If the run goes on, p0 takes over."),
+        ),
+    ] {
+        let told = story(link, Some(end));
+        assert!(told.title.ends_with(ending), "{link}: {}", told.title);
+        assert_eq!(told.forecast.map(|it| it.headline).as_deref(), forecast, "{link}");
+    }
+}
+
+#[test]
+fn a_title_of_several_actions_names_them_and_does_not_judge_by_the_last() {
+    const RIVAL: &str =
+        "paxos?n=3&proposers=1&backoff=on&do=6:drop.0-6;drop.0-7;10:ask.2.propose.2;drop.2-2";
+    let title = story(RIVAL, None).title;
+    assert!(title.starts_with("Paxos: p0's “accept” to p1 and p2 is lost, p2 is asked"), "{title}");
+    assert!(!title.contains("but") && !title.contains("anyway"), "{title}");
+
+    const LIE: &str = "pbft?n=9&clients=2&do=turn.0.hand;4:forge.0-1.request.7;forge.0-3.request.7";
+    assert_eq!(story(LIE, Some(6)).title, "PBFT: p0 sends a forged “pre-prepare” to p1 and p3");
+}
+
+#[test]
 fn a_title_says_what_was_done_and_what_came_of_it() {
     for (link, ending) in [
         (PARTITION, "Raft: the leader is cut off, and its entry is overwritten"),
@@ -36,10 +87,13 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
         ("pbft?do=lag.1.2000;lag.2.2000", "PBFT: p1 and p2 are slow, and p3 is the new primary"),
         (
             "attempts?n=1&do=3:pause.0;resume.0;6:fails.0.omission",
-            "p0 pauses for a while, but X is decided anyway",
+            "p0 pauses for a while, and X is decided",
         ),
         // With so many kinds of action, only the description lists them.
-        ("paxos?proposers=1&do=3:crash.4;pause.3;lag.2.10;drop.0-2", "Paxos: X is chosen anyway"),
+        (
+            "paxos?proposers=1&do=3:crash.4;pause.3;lag.2.10;drop.0-2;move.1.10.10",
+            "Paxos: X is chosen",
+        ),
         (
             "paxos?n=3&do=crash.1;crash.2&fig-names=A,B,C",
             ": B and C crash, and no majority is left",
@@ -100,7 +154,7 @@ fn a_title_repeats_no_clause() {
 
 #[test]
 fn two_actions_without_a_result_make_a_sentence() {
-    let title = story("commit?n=3&do=5:drop.0-3;crash.0", Some(8)).title;
+    let title = story("commit?n=3&do=drop.0-1;crash.0", Some(2)).title;
     assert!(title.ends_with("is lost, and the coordinator crashes"), "{title}");
 }
 

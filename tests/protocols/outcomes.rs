@@ -195,7 +195,9 @@ fn untouched_and_large_runs_open_without_an_outcome() {
 fn a_figure_ends_with_the_outcome_only_if_it_shows_it() {
     let sentence = "cannot decide without p0";
     assert!(player("commit?n=3&do=3:crash.0&at=20").contains(sentence));
-    assert!(!player("commit?n=3&do=3:crash.0&at=3").contains(sentence));
+    assert!(player("commit?n=3&do=3:crash.0&at=3").contains(sentence));
+    // The participants have not voted yet.
+    assert!(!player("commit?n=3&do=crash.0&at=1").contains(sentence));
 }
 
 #[test]

@@ -11,16 +11,23 @@ use bivalent::run::Protocol;
 use bivalent::session::{Session, gallery};
 use bivalent::sim::{KeyedRng, RngStream};
 use bivalent::wire::{Answer, Command, Move, RunView, Story};
-use bivalent::words::Language::English;
+use bivalent::words::Language::{self, Chinese, English};
 use bivalent::worker::Worker;
 use bivalent_testing::sample;
 use std::{env, fs};
 
 const RANDOM_RUNS: u64 = 264;
+const STOPPED_RUNS: u64 = 66;
 const MAX_ACTIONS: u32 = 3;
 
 fn story(link: &str) -> Story {
-    match ask(&mut Worker::default(), Command::Story { link: link.to_owned(), end: None }) {
+    story_up_to(link, None, English)
+}
+
+fn story_up_to(link: &str, end: Option<u32>, language: Language) -> Story {
+    let mut worker = Worker::default();
+    ask(&mut worker, Command::Speak { language });
+    match ask(&mut worker, Command::Story { link: link.to_owned(), end }) {
         Answer::Story(story) => *story,
         other => panic!("{link}: {other:?}"),
     }
@@ -81,6 +88,24 @@ fn describe_random_run(seed: u64) -> String {
     format!("{link}\n{sentence}\n{title}\n{}", captions.join(" | "))
 }
 
+/// Describes a random run that its author has stopped between its first action and its outcome.
+fn describe_stopped_run(seed: u64) -> String {
+    let mut run = random_run(seed);
+    let first = run.view(English).screen.acted.first().map_or(run.at(), |first| first.step);
+    let mut rng = KeyedRng::keyed(seed, RngStream::Workload, 1, 0);
+    run.seek(first + rng.below(run.at().saturating_sub(first) + 1));
+
+    let mut link = run.link();
+    link.checks.clear();
+    let link = link.text();
+
+    let told = [English, Chinese].map(|language| {
+        let Story { title, forecast, .. } = story_up_to(&link, Some(run.at()), language);
+        format!("{title}\n{}", forecast.map(|it| it.headline).unwrap_or_default())
+    });
+    format!("{link}\n{}", told.join("\n"))
+}
+
 fn describe_scenario((name, link): (String, String)) -> String {
     let Story { title, captions, end, .. } = story(&link);
     let last = captions.last().map(|it| format!("\n{}: {}", it.step, it.text)).unwrap_or_default();
@@ -105,10 +130,19 @@ fn compare<T>(file: &str, runs: impl Iterator<Item = T>, describe: fn(T) -> Stri
     }
 }
 
+fn seeds(count: u64) -> impl Iterator<Item = u64> {
+    let first: u64 = env::var("BIVALENT_FIRST_SEED").map_or(0, |it| it.parse().expect("a number"));
+    first..first + count
+}
+
 #[test]
 fn sentences_of_random_runs_are_as_recorded() {
-    let first: u64 = env::var("BIVALENT_FIRST_SEED").map_or(0, |it| it.parse().expect("a number"));
-    compare("random.txt", first..first + RANDOM_RUNS, describe_random_run);
+    compare("random.txt", seeds(RANDOM_RUNS), describe_random_run);
+}
+
+#[test]
+fn sentences_of_stopped_runs_are_as_recorded() {
+    compare("stopped.txt", seeds(STOPPED_RUNS), describe_stopped_run);
 }
 
 #[test]

@@ -511,14 +511,14 @@ pub trait ProtocolText: Protocol {
         None
     }
 
-    /// Says which value the votes have chosen so far, or that they have chosen none. `locked` is
-    /// the value that earlier votes have settled on.
+    /// Says which value the votes have chosen so far, or that they have chosen none, and adds a
+    /// sentence on what can still be chosen. `locked` is the value that earlier votes have settled on.
     fn describe_votes(
         &self,
         _: &dyn GlobalState<Self::Process>,
         _locked: Option<Value>,
         _: Language,
-    ) -> Option<Clause> {
+    ) -> Option<(Clause, String)> {
         None
     }
 

@@ -80,6 +80,7 @@ pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome
 pub fn outcome_sentence(view: &RunView, outcome: &Outcome) -> SentenceProps {
     let all_hold = view.lanes.iter().all(|property| property.verdict == VerdictStatus::Holds);
     let tone = match outcome.kind {
+        _ if outcome.is_forecast => Tone::Open,
         OutcomeKind::Violated => Tone::Broken,
         OutcomeKind::Blocked | OutcomeKind::Partial => Tone::Stuck,
         OutcomeKind::Stalled | OutcomeKind::TooLate => Tone::Open,
@@ -87,7 +88,8 @@ pub fn outcome_sentence(view: &RunView, outcome: &Outcome) -> SentenceProps {
         _ if outcome.is_unproved => Tone::Open,
         OutcomeKind::Safe | OutcomeKind::Unchanged | OutcomeKind::Survived => Tone::Survived,
     };
-    let is_about_time = matches!(outcome.kind, OutcomeKind::Stalled | OutcomeKind::TooLate);
+    let is_about_time =
+        outcome.is_forecast || matches!(outcome.kind, OutcomeKind::Stalled | OutcomeKind::TooLate);
     SentenceProps {
         tone,
         mark: is_about_time.then(|| icons::verdict(VerdictStatus::Pending)),

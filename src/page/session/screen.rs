@@ -6,7 +6,7 @@ use crate::state::outcome::{ends_counterexample, opens_as_story};
 use crate::state::{CourseAction, LayoutAction, PageAction, Screen};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::{Answer, RunView, Story};
+use bivalent_wire::{Answer, Command, RunView, Story};
 
 /// True if the run's link sets something that only the workbench shows.
 fn asks_for_workbench(view: &RunView) -> bool {
@@ -73,6 +73,22 @@ impl SessionHandle {
         self.dispatch(LayoutAction::Close);
         self.enter(screen);
         self.push_screen_of_run();
+    }
+
+    /// Opens the link of a story's forecast, and plays it from step `start`. Back returns to the story.
+    pub fn play_beyond_story(&self, link: &str, start: u32) {
+        self.navigate_on(Screen::Play, link, false);
+        if browser::prefers_reduced_motion() {
+            return;
+        }
+
+        // The worker answers in order, so the run is open at its outcome by then.
+        let session = self.clone();
+        self.send_request_then(Command::Look, move |answer| {
+            if let Answer::View(view) = answer {
+                session.replay(start.min(view.step), view.step);
+            }
+        });
     }
 
     /// Makes a story's run the reader's own. Back returns to the story.

@@ -368,7 +368,7 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explain_decision(&TypedState(all), language),)* }
             }
 
-            fn describe_votes(&self, all: &dyn GlobalState<AnyProcess>, locked: Option<Value>, language: Language) -> Option<Clause> {
+            fn describe_votes(&self, all: &dyn GlobalState<AnyProcess>, locked: Option<Value>, language: Language) -> Option<(Clause, String)> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).describe_votes(&TypedState(all), locked, language),)* }
             }
 

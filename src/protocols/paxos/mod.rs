@@ -568,7 +568,7 @@ impl ProtocolText for Paxos {
         all: &dyn GlobalState<PaxosProcess>,
         locked: Option<Value>,
         language: Language,
-    ) -> Option<Clause> {
+    ) -> Option<(Clause, String)> {
         outlook::describe_votes(all, locked, language)
     }
 

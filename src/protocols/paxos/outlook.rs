@@ -23,19 +23,25 @@ pub fn summary(
     (!parts.is_empty()).then_some(SummaryView { title, parts })
 }
 
-/// Says which value is chosen, or that none is, if the votes show that.
+/// Says which value is chosen, or that none is and which still can be, if the votes show that.
 pub fn describe_votes(
     all: &dyn GlobalState<PaxosProcess>,
     locked: Option<Value>,
     language: Language,
-) -> Option<Clause> {
+) -> Option<(Clause, String)> {
     let outlook = Outlook::new(all, language)?;
-    Some(match locked.or_else(|| outlook.chosen()) {
-        Some(value) => {
-            Clause::starting_with_name(say!(language, "{value} is chosen", "{value} 已被选定"))
-        }
-        None => Clause::new(say!(language, "no value is chosen yet", "还没有值被选定")),
-    })
+    if let Some(value) = locked.or_else(|| outlook.chosen()) {
+        let chosen = say!(language, "{value} is chosen", "{value} 已被选定");
+        let why = outlook.only(value).and_then(|(_, mut lines)| lines.pop());
+        let why = why.map(|line| line.text).unwrap_or_default();
+        return Some((Clause::starting_with_name(chosen), why));
+    }
+
+    let none = Clause::new(say!(language, "no value is chosen yet", "还没有值被选定"));
+    let possible = outlook.possible_values(None).and_then(|section| section.answer);
+    let possible = possible
+        .map(|values| say!(language, "{values} can still be chosen.", "{values} 仍有可能被选定。"));
+    Some((none, possible.unwrap_or_default()))
 }
 
 struct Outlook<'a> {

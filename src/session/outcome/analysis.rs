@@ -175,23 +175,6 @@ impl Analysis {
         self.assumed.first().map_or(self.shown.step(), |request| request.step - 1)
     }
 
-    /// True if the steps up to this one bear out the outcome, even if messages are still in flight.
-    pub fn is_evident_at(&self, step: u32) -> bool {
-        if self.told_disruption().is_some_and(|disruption| step < disruption.step) {
-            return false;
-        }
-        self.shown.step() <= step
-            || match self.kind {
-                OutcomeKind::Survived | OutcomeKind::Unchanged => {
-                    self.trial.served_at.is_some_and(|served| served <= step)
-                }
-                OutcomeKind::Blocked | OutcomeKind::Partial => {
-                    self.trial.last_progress < step && self.obstacle != Some(Obstacle::LostLookup)
-                }
-                _ => false,
-            }
-    }
-
     /// Returns the disruption, if the outcome's sentence tells of it.
     pub fn told_disruption(&self) -> Option<Disruption> {
         match self.kind {

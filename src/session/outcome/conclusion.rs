@@ -3,9 +3,10 @@
 use super::MAX_EAGER_PROCESSES;
 use super::analysis::Analysis;
 use super::cursor::Cursor;
-use super::wording::Wording;
+use super::wording::{Sentence, Wording};
 use crate::OpenRun;
 use crate::failure::Failure;
+use bivalent_engine::run::ProtocolText;
 use bivalent_wire::property::{as_noun, describe_violation};
 use bivalent_wire::words::{Clause, Language, join_chinese};
 use bivalent_wire::{Outcome, OutcomeKind, RunView, StopKind, VerdictStatus, ViolationView, say};
@@ -47,6 +48,41 @@ impl OpenRun {
         };
         self.names().apply(&mut result);
         Some(result)
+    }
+
+    /// Says what the run of `view` has come to before its outcome: a violation, or its decisions.
+    pub fn interim_conclusion(&self, view: &RunView, language: Language) -> Option<Outcome> {
+        let failure = self.failure_of(view, language);
+        if failure.as_ref().is_some_and(|failure| failure.kind == OutcomeKind::Violated) {
+            return failure;
+        }
+
+        let Sentence { headline, reason } = self.decisions_so_far(language)?;
+        Some(Outcome {
+            kind: OutcomeKind::Stalled,
+            headline: self.with_names(join_chinese(&headline.sentence(language))),
+            reason: self.with_names(join_chinese(&reason)),
+            step: view.step,
+            ..Outcome::default()
+        })
+    }
+
+    /// Says what is chosen or decided at the current step, without names.
+    pub(super) fn decisions_so_far(&self, language: Language) -> Option<Sentence> {
+        if !self.decides_once() {
+            return None;
+        }
+
+        let state = self.tree.current_run().state();
+        let votes = self.protocol().describe_votes(state.engine(), state.locked_value(), language);
+        if let Some((headline, reason)) = votes {
+            return Some(Sentence { headline, reason });
+        }
+
+        let analysis = Analysis::of_step(Cursor::at(self, self.current_step()));
+        let decisions = Wording::new(self, &analysis, language).decisions()?;
+        let headline = Clause::new(say!(language, "{decisions} so far", "目前 {decisions}"));
+        Some(Sentence { headline, reason: String::new() })
     }
 
     /// Returns the obstacle or the achievement at the current step, without names.

@@ -6,6 +6,8 @@
 //! it looks for an `earlier` step. `wording` turns the result into a sentence, and gives only reasons
 //! that `influence`, `disruption` and `overwrite` have read from the run.
 //!
+//! Until the run has come to its outcome, that is worded as a forecast.
+//!
 //! A run to which nothing was done has a `conclusion` instead. A `story` tells a whole run.
 
 mod analysis;
@@ -59,6 +61,8 @@ struct CacheEntry {
     analysis: Option<Arc<Analysis>>,
     /// The outcome, with its language and whether it was worded as rewound and as a test.
     worded: Option<((Language, bool, bool), Outcome)>,
+    /// The same outcome as it was last worded for a step of the open run, with that step.
+    so_far: Option<(u32, Outcome)>,
 }
 
 /// The predictions of an outcome, for tests to check.
@@ -83,21 +87,46 @@ pub fn blocked_reason(scenario: &Scenario, language: Language) -> Option<String>
 }
 
 impl OpenRun {
-    /// Returns the outcome of the last intervention, unless that belongs to a built-in scenario.
+    /// Returns the outcome of the last intervention, unless that belongs to a built-in scenario. It
+    /// is worded for the step that shows it.
     pub fn outcome(&self, language: Language) -> Option<Outcome> {
         let analysis = self.analysis()?;
         let mut entry = self.outcomes.entry.borrow_mut();
-        let worded = &mut entry.as_mut()?.worded;
+        let CacheEntry { worded, so_far, .. } = entry.as_mut()?;
         let performed = self.script.performed.get(&self.tree.current_branch().id);
         let is_rewound = performed.is_some_and(|performed| performed.is_rewound);
         let wording = Wording::new(self, &analysis, language);
         let key = (language, is_rewound, wording.is_test());
 
-        worded.take_if(|(known, _)| *known != key);
+        if worded.take_if(|(known, _)| *known != key).is_some() {
+            *so_far = None;
+        }
         let (_, outcome) = worded.get_or_insert_with(|| {
             let mut outcome = wording.outcome(is_rewound);
             self.names().apply(&mut outcome);
             (key, outcome)
+        });
+        Some(outcome.clone())
+    }
+
+    /// Returns the outcome as it may be told at the current step: as a forecast, until it is a fact.
+    pub fn outcome_so_far(&self, language: Language) -> Option<Outcome> {
+        let (outcome, analysis) = (self.outcome(language)?, self.analysis()?);
+        // Beyond this step, the run has shown the outcome or lacks the request that it assumes.
+        let step = self.current_step().min(outcome.step);
+
+        let mut entry = self.outcomes.entry.borrow_mut();
+        let so_far = &mut entry.as_mut()?.so_far;
+        so_far.take_if(|(known, _)| *known != step);
+        let (_, outcome) = so_far.get_or_insert_with(|| {
+            let wording = Wording::new(self, &analysis, language);
+            if wording.is_fact_at(step) {
+                return (step, outcome);
+            }
+
+            let (headline, reason) = wording.before_outcome(step);
+            let (headline, reason) = (self.with_names(headline), self.with_names(reason));
+            (step, Outcome { headline, reason, is_forecast: true, ..outcome })
         });
         Some(outcome.clone())
     }
@@ -150,15 +179,29 @@ impl OpenRun {
         if self.views_have_outcome() {
             view.outcome = self.outcome(language);
         }
-        if view.outcome.is_none() {
-            view.conclusion = self.conclusion_of_view(view, language);
+        match &view.outcome {
+            None => view.conclusion = self.conclusion_of_view(view, language),
+            // The page shows an outcome from its step on, even if it assumes a request.
+            Some(outcome) if outcome.step <= view.step && outcome.assumed.is_some() => {
+                view.outcome = self.outcome_so_far(language);
+            }
+            Some(outcome) if view.step < outcome.step && self.is_where_author_stopped() => {
+                view.conclusion = self.interim_conclusion(view, language);
+            }
+            Some(_) => {}
         }
+
         let reached = view.outcome.as_ref().filter(|outcome| outcome.is_shown_at(view.step));
         if reached.is_some_and(|outcome| {
             matches!(outcome.kind, OutcomeKind::Blocked | OutcomeKind::Partial)
         }) {
             self.mark_stuck(view, language);
         }
+    }
+
+    /// True at the step of the link or the table that was opened.
+    fn is_where_author_stopped(&self) -> bool {
+        self.target > 0 && self.current_step() == self.target && !self.has_acted()
     }
 
     fn views_have_outcome(&self) -> bool {
@@ -192,8 +235,13 @@ impl OpenRun {
                     .then(|| self.continuation()),
             };
             let scenario = self.scenario().clone();
-            let entry =
-                CacheEntry { scenario, has_acted, analysis: analysis.map(Arc::new), worded: None };
+            let entry = CacheEntry {
+                scenario,
+                has_acted,
+                analysis: analysis.map(Arc::new),
+                worded: None,
+                so_far: None,
+            };
             self.outcomes.entry.replace(Some(entry));
         }
         self.outcomes.entry.borrow().as_ref()?.analysis.clone()

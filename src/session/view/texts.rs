@@ -97,9 +97,9 @@ texts! {
     BandToken [text] form colour variable change is_secondary;
     TimerMark [name] step is_cancelled changes_variable;
     InjectedBug [title] parameter restored;
-    Outcome [headline reason remedy earlier] kind step assumed link is_unproved setting;
+    Outcome [headline reason remedy earlier] kind step assumed link is_unproved setting is_forecast;
     Proposal [label] act step;
-    Story [title about stops outcome] bugs captions view second_view poster end;
+    Story [title about stops outcome forecast] bugs captions view second_view poster end;
     PropertyStatus [why progress] name title verdict verdict_title witness strip history is_stuck is_unproved;
     ProcessView [name glance state stable timers choices seen]
         id status status_title role x y clock clock_offset clock_drift gathering decided doomed

@@ -5,6 +5,7 @@
 //! many possible futures where a property is reported as impossible, guaranteed or not yet
 //! satisfied. `reasons` tests the claims from which verdicts argue, `statements` checks what an
 //! explanation says about the processes it names, and `sentences` checks the generated text.
+//! `forecasts` checks that no text tells the future as a fact.
 //! `outcomes` checks what is said to come of the last action and the run's story, whose claims
 //! `narration` reads back.
 //!
@@ -12,6 +13,7 @@
 //! shrunk and reported as an ordinary scenario.
 
 mod budget;
+mod forecasts;
 mod interventions;
 mod liveness;
 mod narration;

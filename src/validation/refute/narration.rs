@@ -57,7 +57,10 @@ impl Facts<'_> {
             ["is" | "was", "only", "slow", ..] | ["is", "slow", "so", ..] => {
                 all(&|process| process.lag > 0 && !process.status.is_down())
             }
-            ["voted", "yes", ..] => all(&|process| process.decided.is_none()),
+            ["voted", "yes", ..] => all(&|it| it.decided.is_none() && self.has_sent(it)),
+            ["decided", value, ..] if !matches!(value, "." | "yet") => {
+                all(&|it| it.decided.is_some_and(|own| self.view.value_name(own) == value))
+            }
             ["still", "wait" | "waits", ..] => all(&|it| waiting.contains(ProcessId(it.id))),
             ["only", count, "is" | "are", "running", ..] => {
                 Some(number(count) == Some(self.running_servers().len()))
@@ -84,6 +87,9 @@ impl Facts<'_> {
             ["value", "is", "chosen", "yet", ..] => {
                 let has_decision = self.view.processes.iter().any(|it| it.decided.is_some());
                 Some(locked.is_none() && !has_decision)
+            }
+            ["Every", "process", "decided", value, ..] => {
+                Some(self.view.processes.iter().all(|process| has_decided(process, value)))
             }
             [value, "is", "chosen", ..] => Some(
                 is_decided(value) || locked.is_some_and(|it| self.view.value_name(it.0) == value),
@@ -208,6 +214,13 @@ impl Facts<'_> {
             count += u32::from(steps_down && founder == p);
         }
         count
+    }
+
+    /// True if the process has sent a message by this step.
+    fn has_sent(&self, process: &ProcessView) -> bool {
+        let log = self.log();
+        let mut reactions = (0..=self.view.step).flat_map(|step| log.reactions(step));
+        reactions.any(|reaction| reaction.process.0 == process.id && !reaction.sent.is_empty())
     }
 
     fn has_led(&self, p: ProcessId) -> bool {

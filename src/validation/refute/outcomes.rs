@@ -4,7 +4,7 @@
 
 use super::budget::Budget;
 use super::narration::Facts;
-use super::{CheckAborted, FalseClaim, sentences};
+use super::{CheckAborted, FalseClaim, forecasts, sentences};
 use bivalent_engine::run::{Goal, ProtocolText, Purpose, RunState, Scenario};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
@@ -40,7 +40,7 @@ struct Replay {
     view: RunView,
 }
 
-fn open(scenario: Scenario) -> Option<Box<OpenRun>> {
+pub(super) fn open(scenario: Scenario) -> Option<Box<OpenRun>> {
     open_at_link_step(Link { scenario, checks: Vec::new() }).ok()
 }
 
@@ -59,10 +59,26 @@ pub fn check_outcome(scenario: &Scenario, budget: &Budget<'_>) -> Result<(), Che
     Ok(())
 }
 
-/// Checks the title of a run's story at the step of its outcome, and each caption at its own.
+/// Checks the stories that end at the run's outcome, at its last action and at its last step.
 pub fn check_story(scenario: &Scenario, budget: &Budget<'_>) -> Result<(), CheckAborted> {
+    let last_action = scenario.interventions.last().map(|last| last.step);
+    let early_end = last_action.filter(|step| *step < scenario.at);
+
+    check_story_up_to(scenario, None, budget)?;
+    for end in early_end.into_iter().chain([scenario.at]) {
+        check_story_up_to(scenario, Some(end), budget)?;
+    }
+    Ok(())
+}
+
+/// Checks the title of a story at the step of its outcome, and each caption at its own.
+fn check_story_up_to(
+    scenario: &Scenario,
+    end: Option<u32>,
+    budget: &Budget<'_>,
+) -> Result<(), CheckAborted> {
     budget.spend(OUTCOME_STEPS)?;
-    let told = story(scenario.clone(), None, English).ok();
+    let told = story(scenario.clone(), end, English).ok();
     let Some((told, mut run)) = told.zip(open(scenario.clone())) else { return Ok(()) };
     let goal = run.protocol().goal(run.scenario(), run.tree().current_run().engine());
     let horizon = run.outcome_claims().map_or(0, |claims| claims.story_horizon);
@@ -83,7 +99,9 @@ pub fn check_story(scenario: &Scenario, budget: &Budget<'_>) -> Result<(), Check
             return Err(FalseClaim { claim, description }.into());
         }
     }
-    Ok(())
+
+    run.seek(told.end);
+    Ok(forecasts::check(&mut run, &told, goal)?)
 }
 
 /// Returns the first sentence of a text about a violation, if it counts faults against a limit.

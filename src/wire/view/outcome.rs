@@ -55,6 +55,10 @@ pub struct Outcome {
     /// The setting with which the same run neither stalls nor keeps losing its leader.
     #[serde(default)]
     pub setting: Option<OfferedSetting>,
+    /// True if the run has not come to the outcome. The text then says what would happen, and
+    /// `link` shows it.
+    #[serde(default)]
+    pub is_forecast: bool,
 }
 
 impl Outcome {

@@ -29,6 +29,9 @@ pub struct Story {
     /// The outcome, if the run shows it by its last step without further requests. If nothing was
     /// done to the run, what it has come to by then.
     pub outcome: Option<Outcome>,
+    /// What happens if the run goes on, if the story stops before its outcome.
+    #[serde(default)]
+    pub forecast: Option<Outcome>,
 }
 
 impl Story {

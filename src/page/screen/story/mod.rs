@@ -1,9 +1,11 @@
 //! A shared link that tells a story: the simple screen with its title, pictures and what-ifs.
 
+mod forecast;
 mod frames;
 mod picture;
 mod start;
 
+use self::forecast::forecast;
 use self::frames::{Frames, last_frame, use_frames};
 use self::picture::StoryPicture;
 use self::start::use_original_story;
@@ -112,6 +114,9 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
         <main class="screen story">
             { super::heading(&title, "", language) }
             if !about.is_empty() { <p class="screen-about">{ about }</p> }
+            if let Some(story) = story.as_ref().filter(|_| alternative.is_none()) {
+                { forecast(session, story, language) }
+            }
             { card.render() }
             <ol class="hidden">{ for captions.iter().map(|caption| html! { <li>{ &caption.text }</li> }) }</ol>
             if let Some(view) = state.run_view().filter(|_| can_act) {
@@ -135,7 +140,8 @@ fn bands(story: &Story) -> Vec<StepNote> {
 
 /// Returns the view with the story's outcome, if its own assumes a request or comes later.
 fn with_outcome_of(story: &Story, view: &RunView) -> Option<RunView> {
-    let differs = story.outcome.is_some() && story.outcome != view.outcome;
+    let is_told = story.outcome.is_some() || story.forecast.is_some();
+    let differs = is_told && story.outcome != view.outcome;
     differs.then(|| RunView { outcome: story.outcome.clone(), ..view.clone() })
 }
 

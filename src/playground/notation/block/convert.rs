@@ -7,6 +7,7 @@ use bivalent_protocols::own;
 use bivalent_session::outcome::story;
 use bivalent_wire::EditorLink;
 use bivalent_wire::block::{Block, Subject, link_in};
+use bivalent_wire::figure::MAX_TITLE_CHARS;
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::words::Language;
 
@@ -61,7 +62,8 @@ fn block_of(mut document: Document, language: Language) -> Option<String> {
         // A link alone would not show its author where to type.
         if block.trace.is_none() && block.figure.title.is_none() {
             let told = story(run.link().scenario, Some(run.figure_end()), language);
-            block.figure.title = told.ok().map(|story| story.title);
+            let title = told.ok().map(|story| story.title);
+            block.figure.title = title.filter(|title| title.chars().count() <= MAX_TITLE_CHARS);
         }
         return Some(block.without_needless_link());
     };

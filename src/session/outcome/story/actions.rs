@@ -1,5 +1,6 @@
 //! Lists what was done to a run.
 
+use super::messages::ToldMessage;
 use crate::OpenRun;
 use crate::join::asked_to_join;
 use crate::view::describe::describe_intervention;
@@ -19,6 +20,8 @@ pub(super) struct ToldAction {
     pub kind: ActionKind,
     /// A description: `p3 crashes`.
     pub clause: String,
+    /// The message that the action affects, if it is described in full.
+    pub message: Option<ToldMessage>,
 }
 
 impl ToldAction {
@@ -63,6 +66,16 @@ pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
             return None;
         }
         let is_detailed = index.min(all.len() - index) < DETAILED_ACTIONS;
+        let id = match done.action {
+            Action::Forge(id, ..) => Some(id),
+            _ => done.action.affected_message(),
+        };
+        let message = id.filter(|_| is_detailed).and_then(|id| {
+            let (to, sent) = log.last_send(id, step)?;
+            let kind = run.protocol().kind(sent.message).1.say(language).to_owned();
+            Some(ToldMessage { from: id.from, to, kind })
+        });
+
         let clause = match &done.action {
             Action::Partition(group) => {
                 is_partitioned = true;
@@ -72,8 +85,7 @@ pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
             Action::HealAll if std::mem::take(&mut is_partitioned) => {
                 say!(language, "the partition heals", "网络恢复")
             }
-            Action::Drop(id) if is_detailed && let Some((to, sent)) = log.last_send(*id, step) => {
-                let (from, kind) = (id.from, run.protocol().kind(sent.message).1.say(language));
+            Action::Drop(_) if let Some(ToldMessage { from, to, kind }) = &message => {
                 say!(
                     language,
                     "{from}'s “{kind}” to {to} is lost",
@@ -82,7 +94,7 @@ pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
             }
             _ => describe_intervention(log, typed, if is_detailed { step } else { 0 }, language),
         };
-        Some(ToldAction { step, action: done.action.clone(), kind, clause })
+        Some(ToldAction { step, action: done.action.clone(), kind, clause, message })
     };
     all.iter().enumerate().filter_map(tell).collect()
 }

@@ -1,11 +1,12 @@
 //! Narrates a run: its title, stops, last step, view and sentence.
 //!
 //! `actions` lists what was done, `turns` finds what followed on the way, `title` puts both in one
-//! sentence, `end` chooses the last step, and `picture` how to show it all. `overlay` adds results
+//! sentence with the clauses of `messages`, `end` chooses the last step, and `picture` how to show it all. `overlay` adds results
 //! that no outcome covers.
 
 mod actions;
 mod end;
+mod messages;
 mod overlay;
 mod picture;
 mod title;
@@ -16,14 +17,14 @@ pub use end::figure_end;
 use super::analysis::Analysis;
 use super::cursor::Cursor;
 use super::disruption::Disruption;
-use super::wording::{Wording, takeover};
+use super::wording::{Scope, Sentence, Wording, takeover};
 use crate::{Link, LoadError, OpenRun, open_at_link_step};
 use actions::ToldAction;
 use bivalent_engine::run::{Goal, Scenario};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Clause, Language, join_chinese, join_sentences};
-use bivalent_wire::{OutcomeKind, RunView, ScriptView, Stop, StopKind, Story, say};
+use bivalent_wire::{Outcome, OutcomeKind, RunView, ScriptView, Stop, StopKind, Story, say};
 use turns::Turns;
 
 /// The maximum number of stops at actions.
@@ -43,8 +44,10 @@ pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result
     let mut run = open(Scenario { at, ..scenario.clone() })?;
     let mut view = run.view(language);
 
+    let mut later = None;
     if at < last_action && Story::has_actions(&view) {
-        // A story does not give away what is done after its end.
+        // Only the forecast knows what is done after the story's end.
+        later = forecast(&run, &view, language);
         let mut shown = Scenario { at, ..scenario.clone() };
         shown.interventions.retain(|intervention| intervention.step <= at);
         run = open(shown)?;
@@ -62,8 +65,26 @@ pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result
     } else {
         scripted_story(&run, &view, language)
     };
+    let has_result = story.outcome.is_some() || end::ends_counterexample(&scenario, &view);
+    story.forecast =
+        if at < last_action || has_result { later } else { forecast(&run, &view, language) };
+
     defer_to_author(&mut story, &scenario, &view);
     Ok(story)
+}
+
+/// Returns the outcome with a forecast as its only sentence, unless it is a fact at the view's step.
+fn forecast(run: &OpenRun, view: &RunView, language: Language) -> Option<Outcome> {
+    let outcome = view.outcome.clone().filter(|_| Story::has_actions(view))?;
+    let analysis = run.analysis()?;
+    let wording = Wording::new(run, &analysis, language);
+    if wording.is_fact_at(view.step) {
+        return None;
+    }
+
+    let sentence = wording.forecast(&Cursor::at(run, view.step)).sentence(language);
+    let headline = run.with_names(join_chinese(&sentence));
+    Some(Outcome { headline, reason: String::new(), is_forecast: true, ..outcome })
 }
 
 /// Returns the story of a run to which nothing was done: its scenario's, if it has one.
@@ -122,6 +143,14 @@ fn defer_to_author(story: &mut Story, scenario: &Scenario, view: &RunView) {
     story.poster = figure.poster.or(derived).unwrap_or(story.end).min(story.end);
 }
 
+/// True if the run has gone on beyond the look-ahead, and served a process that it found waiting.
+fn has_ended_stall(run: &OpenRun, analysis: &Analysis) -> bool {
+    let step = run.current_step();
+    analysis.kind == OutcomeKind::Stalled
+        && analysis.trial.cursor.step() < step
+        && !analysis.trial.waiting().without(Cursor::at(run, step).waiting()).is_empty()
+}
+
 /// The facts of a run that its story tells. Their texts still have `p0` for the names.
 struct Narrator<'a> {
     run: &'a OpenRun,
@@ -154,8 +183,11 @@ impl<'a> Narrator<'a> {
         let first_fault = actions.iter().find(|action| action.is_fault());
         let turns =
             first_fault.map(|fault| Turns::find(Cursor::at(run, fault.step - 1), run, language));
-        let analysis = analysis.filter(|analysis| analysis.is_evident_at(view.step));
-        Self {
+        let analysis = analysis.filter(|analysis| {
+            Wording::new(run, analysis, language).is_fact_at(view.step)
+                && !has_ended_stall(run, analysis)
+        });
+        let mut narrator = Self {
             goal: run.goal(),
             run,
             view,
@@ -165,9 +197,18 @@ impl<'a> Narrator<'a> {
             actions,
             turns: turns.unwrap_or_default(),
             analysis,
-            wording: analysis.map(|analysis| Wording::new(run, analysis, language)),
+            wording: None,
             language,
-        }
+        };
+
+        let scope =
+            if narrator.has_several_actions() { Scope::WholeRun } else { Scope::LastAction };
+        narrator.wording = analysis.map(|it| Wording::new(run, it, language).with_scope(scope));
+        narrator
+    }
+
+    fn has_several_actions(&self) -> bool {
+        self.actions.iter().filter(|told| !self.is_workload(told)).count() > 1
     }
 
     fn story(&self) -> Story {
@@ -200,8 +241,13 @@ impl<'a> Narrator<'a> {
                 });
             }
         }
-        let progress = self.overlay_result().or_else(|| self.votes());
-        stops.extend(progress.map(|clause| self.stop(story.end, &clause)));
+        if let Some(result) = self.overlay_result() {
+            stops.push(self.stop(story.end, &result));
+        } else if let Some(Sentence { headline, reason }) = self.decisions() {
+            let stop = self.stop(story.end, &headline);
+            let caption = join_chinese(&join_sentences(&[&stop.caption, &reason], self.language));
+            stops.push(Stop { caption, ..stop });
+        }
         story.stops = self.merged(stops);
         self.run.names().apply(&mut story);
         story

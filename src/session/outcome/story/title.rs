@@ -2,18 +2,21 @@
 
 use super::Narrator;
 use super::actions::ToldAction;
+use super::messages::{self, Fate, ToldMessage};
 use crate::join::asked_to_join;
 use crate::outcome::overwrite::Overwrite;
 use crate::outcome::request::is_usual;
-use crate::outcome::wording::{Wording, takeover};
+use crate::outcome::wording::{Sentence, Wording, takeover};
 use crate::view::roles::role;
-use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Clause, Language, agreeing, list, verbatim};
 use bivalent_wire::{ActionKind, OutcomeKind, RoleKind, say};
 
 /// The maximum number of clauses about actions. With more, the title has only the result.
-const MAX_CLAUSES: usize = 3;
+const MAX_CLAUSES: usize = 4;
+
+/// The number of clauses up to which messages of different senders or kinds have one each.
+const MAX_DETAILED_CLAUSES: usize = 3;
 
 /// The maximum number of processes that a clause names.
 const MAX_NAMED: u32 = 3;
@@ -29,9 +32,7 @@ enum Verb {
     Move,
     Lie,
     Cut,
-    Drop,
-    Delay,
-    Duplicate,
+    Tamper(Fate),
     Join,
     /// An action that keeps its own description.
     Other,
@@ -43,6 +44,7 @@ struct Group<'a> {
     first: &'a ToldAction,
     count: u32,
     processes: ProcessSet,
+    messages: Vec<&'a ToldMessage>,
 }
 
 impl<'a> Group<'a> {
@@ -58,18 +60,35 @@ impl<'a> Group<'a> {
             Action::Lag(p, _) => (Verb::Slow, one(p)),
             Action::Move(p, _) => (Verb::Move, one(p)),
             Action::SetBehaviour(group, _) => (Verb::Lie, group),
-            Action::Cut(..) => (Verb::Cut, &[]),
-            Action::Drop(_) => (Verb::Drop, &[]),
-            Action::Delay(..) | Action::Hold(_) => (Verb::Delay, &[]),
-            Action::Duplicate(_) => (Verb::Duplicate, &[]),
+            Action::Cut(from, to) => (Verb::Cut, &[*from, *to]),
+            Action::Drop(_) => (Verb::Tamper(Fate::Lost), &[]),
+            Action::Delay(..) | Action::Hold(_) => (Verb::Tamper(Fate::Delayed), &[]),
+            Action::Duplicate(_) => (Verb::Tamper(Fate::Duplicated), &[]),
+            Action::Forge(id, ..) => (Verb::Tamper(Fate::Forged), one(&id.from)),
             Action::Input(p, _) if is_overlay && asked_to_join(&told.action).is_some() => {
                 (Verb::Join, one(p))
             }
-            // Only a Byzantine process can forge a message, and its clause covers that.
+            // Only a Byzantine process can replay or invent a message, and its clause covers that.
             _ if told.kind == ActionKind::Byzantine => return None,
             _ => (Verb::Other, &[]),
         };
-        Some(Self { verb, first: told, count: 1, processes: processes.iter().copied().collect() })
+        let processes = processes.iter().copied().collect();
+        Some(Self {
+            verb,
+            first: told,
+            count: 1,
+            processes,
+            messages: told.message.iter().collect(),
+        })
+    }
+
+    /// True if one clause tells of both. With `is_detailed`, their messages must be alike.
+    fn shares_clause(&self, other: &Self, is_detailed: bool) -> bool {
+        let are_alike = match (self.messages.first(), other.messages.first()) {
+            (Some(ours), Some(theirs)) => ours.is_like(theirs),
+            _ => true,
+        };
+        self.verb == other.verb && self.verb != Verb::Other && (are_alike || !is_detailed)
     }
 }
 
@@ -100,7 +119,8 @@ impl Narrator<'_> {
         let cause = joined(&causes, language);
         let is_harmless =
             matches!(self.kind(), Some(OutcomeKind::TooLate | OutcomeKind::Unchanged))
-                && self.overwrite_as_result().is_none();
+                && self.overwrite_as_result().is_none()
+                && !self.has_several_actions();
         let sentence = match (&causes[..], result) {
             ([], None) => return subject,
             ([], Some(result)) => result.to_string(),
@@ -230,18 +250,16 @@ impl Narrator<'_> {
             }
             _ => outcome()
                 .or_else(|| Some(takeover(self.turns.leader?.process, language)))
-                .or_else(|| self.votes()),
+                .or_else(|| Some(self.decisions()?.headline)),
         }
     }
 
-    /// Says what is chosen at the last step, if the story ends before its outcome.
-    pub(super) fn votes(&self) -> Option<Clause> {
+    /// Says what is chosen or decided at the last step, if the story ends before its outcome.
+    pub(super) fn decisions(&self) -> Option<Sentence> {
         if self.kind().is_some() || self.actions.is_empty() {
             return None;
         }
-
-        let state = self.run.tree.current_run().state();
-        self.run.protocol().describe_votes(state.engine(), state.locked_value(), self.language)
+        self.run.decisions_so_far(self.language)
     }
 
     /// True for an ordinary request to a service.
@@ -254,16 +272,26 @@ impl Narrator<'_> {
     }
 
     fn groups(&self) -> Vec<Group<'_>> {
+        let detailed = self.grouped(true);
+        if detailed.len() <= MAX_DETAILED_CLAUSES { detailed } else { self.grouped(false) }
+    }
+
+    fn grouped(&self, is_detailed: bool) -> Vec<Group<'_>> {
         let mut groups: Vec<Group<'_>> = Vec::new();
         let disturbances =
             self.actions_before_result().iter().filter(|told| !self.is_workload(told));
         for new in disturbances.filter_map(|told| self.group_of(told)) {
+            // A forgery implies that its sender has turned Byzantine.
+            if new.verb == Verb::Tamper(Fate::Forged) {
+                groups.retain(|known| known.verb != Verb::Lie || known.processes != new.processes);
+            }
+
             let has_room = groups.len() <= MAX_CLAUSES;
-            match groups.iter_mut().find(|known| known.verb == new.verb && new.verb != Verb::Other)
-            {
+            match groups.iter_mut().find(|known| known.shares_clause(&new, is_detailed)) {
                 Some(known) => {
                     known.count += 1;
                     known.processes = known.processes.union(new.processes);
+                    known.messages.extend(new.messages);
                 }
                 None if has_room => groups.push(new),
                 None => {}
@@ -416,10 +444,6 @@ impl Narrator<'_> {
     /// Describes the actions that have no process as their subject.
     fn about_network(&self, group: &Group<'_>) -> Clause {
         let (language, count) = (self.language, group.count);
-        let messages = match count {
-            1 => say!(language, "a message is", "一条消息"),
-            _ => say!(language, "{count} messages are", "{count} 条消息"),
-        };
         Clause::new(match group.verb {
             Verb::Isolate => {
                 say!(
@@ -428,10 +452,12 @@ impl Narrator<'_> {
                     "发生 {count} 次网络分区"
                 )
             }
+            Verb::Cut if count > 1 && group.processes.len() <= MAX_NAMED => {
+                let ends = list(language, group.processes.iter());
+                say!(language, "links between {ends} are cut", "{ends} 之间的链路中断")
+            }
             Verb::Cut if count > 1 => say!(language, "{count} links are cut", "{count} 条链路中断"),
-            Verb::Drop if count > 1 => say!(language, "{messages} lost", "{messages}丢失"),
-            Verb::Delay => say!(language, "{messages} delayed", "{messages}被延迟"),
-            Verb::Duplicate => say!(language, "{messages} duplicated", "{messages}被重复发送"),
+            Verb::Tamper(fate) => return messages::describe(&group.messages, fate, language),
             Verb::Other if self.has_ended(group) => {
                 say!(language, "all messages are late for a while", "所有消息一度晚到")
             }

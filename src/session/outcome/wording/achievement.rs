@@ -1,6 +1,6 @@
 //! The phrases for a protocol's progress: `X is chosen`, `p0 commits the command`.
 
-use super::{Sentence, Wording};
+use super::{Scope, Sentence, Wording};
 use crate::outcome::request::Lookup;
 use bivalent_engine::check::{Value, VerdictStatus};
 use bivalent_engine::run::{Answer, Decision, Protocol, ProtocolText, Purpose};
@@ -13,8 +13,8 @@ impl Wording<'_> {
     /// Says what the run has achieved, and whether it did so despite a fault.
     pub(super) fn achievement(&self, is_despite_fault: bool) -> Clause {
         let (language, trial) = (self.language, &self.analysis.trial);
-        let anyway =
-            if is_despite_fault { say!(language, " anyway", "仍然") } else { String::new() };
+        let says_anyway = is_despite_fault && self.scope == Scope::LastAction;
+        let anyway = if says_anyway { say!(language, " anyway", "仍然") } else { String::new() };
 
         if let Some(owner) = trial.lookup.as_ref().and_then(|lookup| lookup.trace.owner) {
             return self.successful_lookup(ProcessId(owner), &anyway);
@@ -91,7 +91,7 @@ impl Wording<'_> {
     }
 
     /// Says who has decided what.
-    pub(super) fn decisions(&self) -> Option<Clause> {
+    pub fn decisions(&self) -> Option<Clause> {
         let language = self.language;
         let clause = |(value, group): (Value, ProcessSet)| {
             let who = match group.len() == self.now.scenario.processes {

@@ -6,6 +6,7 @@ mod achievement;
 mod clocks;
 mod context;
 mod equivocation;
+mod forecast;
 mod lookup;
 mod proposal;
 mod quorum;
@@ -39,6 +40,17 @@ pub(super) struct Sentence {
     pub reason: String,
 }
 
+/// What a sentence is about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Scope {
+    /// The last action, compared with the same run without it.
+    LastAction,
+    /// Several actions. "Anyway" or "too late" would seem to judge them all, and so are not said.
+    WholeRun,
+    /// What lies ahead, after a condition that names any further request.
+    Forecast,
+}
+
 pub(super) struct Wording<'a> {
     run: &'a OpenRun,
     analysis: &'a Analysis,
@@ -47,6 +59,7 @@ pub(super) struct Wording<'a> {
     purpose: Purpose,
     text: &'static dyn GoalText,
     language: Language,
+    scope: Scope,
     replay: OnceCell<Option<Box<OpenRun>>>,
     overwrite: OnceCell<Option<Overwrite>>,
 }
@@ -56,12 +69,17 @@ impl<'a> Wording<'a> {
         let now = &analysis.shown;
         let (purpose, text) = (now.goal.purpose, run.protocol().goal_text());
         let (replay, overwrite) = Default::default();
-        Self { run, analysis, now, purpose, text, language, replay, overwrite }
+        let scope = Scope::LastAction;
+        Self { run, analysis, now, purpose, text, language, scope, replay, overwrite }
+    }
+
+    pub fn with_scope(self, scope: Scope) -> Self {
+        Self { scope, ..self }
     }
 
     /// Returns the wording for another step of the same analysis.
     fn at(&self, now: &'a Cursor) -> Self {
-        Self { now, ..Self::new(self.run, self.analysis, self.language) }
+        Self { now, scope: self.scope, ..Self::new(self.run, self.analysis, self.language) }
     }
 
     /// Returns the outcome, without the names of processes and values.
@@ -70,15 +88,7 @@ impl<'a> Wording<'a> {
         let Sentence { headline, reason } = self.with_assumption(self.sentence());
         let headline = if is_rewound { self.with_condition(headline) } else { headline };
 
-        let is_unproved = self.run.is_unproved();
-        let doubt = is_unproved.then(|| {
-            say!(
-                self.language,
-                "In Python, this program may behave differently.",
-                "这个程序在 Python 中的行为可能不同。"
-            )
-        });
-        let reason = [Some(reason), self.interrupted_request(), self.added_request(), doubt];
+        let reason = [Some(reason), self.interrupted_request(), self.added_request(), self.doubt()];
 
         let requests: Vec<String> = assumed.iter().map(ToString::to_string).collect();
         Outcome {
@@ -90,15 +100,27 @@ impl<'a> Wording<'a> {
             earlier: self.earlier(),
             assumed: (!requests.is_empty()).then(|| requests.join(";")),
             link: link_of(self.now.scenario_here()),
-            is_unproved,
+            is_unproved: self.run.is_unproved(),
             setting: self.setting(),
+            is_forecast: false,
         }
+    }
+
+    fn doubt(&self) -> Option<String> {
+        self.run.is_unproved().then(|| {
+            say!(
+                self.language,
+                "In Python, this program may behave differently.",
+                "这个程序在 Python 中的行为可能不同。"
+            )
+        })
     }
 
     /// Describes the step at which the analysis starts: why it is stuck, or else what it has achieved.
     pub fn result_at_start(&self) -> Option<Outcome> {
-        let Analysis { start, trial, obstacle, kind, .. } = self.analysis;
-        let is_stuck = obstacle.is_some() && trial.last_progress == start.step();
+        let Analysis { start, obstacle, kind, .. } = self.analysis;
+        let is_stuck =
+            obstacle.is_some() && (self.now.step() == start.step() || self.is_obstructed(start));
         let (kind, Sentence { headline, reason }) = match is_stuck {
             true => (*kind, self.with_assumption(self.sentence())),
             false => self.at(start).achieved_so_far()?,
@@ -120,6 +142,9 @@ impl<'a> Wording<'a> {
             OutcomeKind::Stalled => self.stalled(),
             OutcomeKind::Partial => self.partial(),
             OutcomeKind::Blocked => self.blocked(),
+            OutcomeKind::TooLate | OutcomeKind::Unchanged if self.scope != Scope::LastAction => {
+                self.survived()
+            }
             OutcomeKind::TooLate => self.too_late(),
             OutcomeKind::Unchanged => self.unchanged(),
             OutcomeKind::Survived => self.survived(),
@@ -129,6 +154,10 @@ impl<'a> Wording<'a> {
     /// True if the app has added the trial's request. In a link, every request is its author's.
     pub fn is_test(&self) -> bool {
         let Some((_, step)) = self.analysis.trial.test else { return false };
+        if self.scope == Scope::Forecast && !self.analysis.assumed.is_empty() {
+            return false;
+        }
+
         let added = self.run.performed().into_iter().flat_map(|it| &it.added_requests);
         added.chain(&self.analysis.assumed).any(|request| request.step == step)
     }

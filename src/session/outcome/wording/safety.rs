@@ -78,18 +78,18 @@ impl Wording<'_> {
         } else if let Some(clocks) = self.logical_clocks() {
             clocks
         } else if end.engine().is_quiescent() || end.running().is_empty() {
-            say!(
+            self.foreseen(say!(
                 language,
-                "The run ends with no property violated.",
-                "直到运行结束，都没有违反任何性质。"
-            )
+                "no property is violated to the end",
+                "直到结束都没有违反任何性质"
+            ))
         } else {
             let horizon = self.horizon();
-            say!(
+            self.foreseen(say!(
                 language,
-                "No property is violated in the next {horizon}.",
-                "接下来的 {horizon}内没有违反任何性质。"
-            )
+                "no property is violated within {horizon}",
+                "{horizon}内没有违反任何性质"
+            ))
         };
         Sentence { headline, reason }
     }

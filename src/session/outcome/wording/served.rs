@@ -1,6 +1,6 @@
 //! The sentences for runs that serve every running process.
 
-use super::{Sentence, Wording};
+use super::{Scope, Sentence, Wording};
 use crate::outcome::request::affected;
 use bivalent_engine::run::{Epoch, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::{Action, ProcessStatus};
@@ -77,8 +77,10 @@ impl Wording<'_> {
         let kind = self.analysis.action().and_then(Action::kind);
         let is_plain_move = matches!(self.analysis.action(), Some(Action::Move(..)));
         let is_fault = !matches!(kind, None | Some(ActionKind::Repair | ActionKind::Request));
-        let headline = self.other_value();
-        let headline = headline.unwrap_or_else(|| self.achievement(is_fault && !is_plain_move));
+        let headline = match self.other_value() {
+            Some(headline) if self.scope == Scope::LastAction => headline,
+            _ => self.achievement(is_fault && !is_plain_move),
+        };
 
         let cause = (self.ignored())
             .or_else(|| self.join_of_newcomer())
@@ -127,8 +129,8 @@ impl Wording<'_> {
         (self.now.goal.has_clients && !waiting.is_empty()).then(|| {
             say!(
                 self.language,
-                "{who} still wait{s}, and get{s} an answer later.",
-                "{who} 还在等待，稍后才得到应答。"
+                "{who} still wait{s}. If the run goes on, the answer comes later.",
+                "{who} 还在等待。如果继续运行，稍后会得到应答。"
             )
         })
     }

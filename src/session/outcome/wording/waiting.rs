@@ -45,7 +45,12 @@ impl Wording<'_> {
             return Sentence { headline, reason };
         }
 
-        let headline = match self.purpose {
+        Sentence { headline: self.partial_achievement(), reason }
+    }
+
+    pub(super) fn partial_achievement(&self) -> Clause {
+        let (language, achievement) = (self.language, self.achievement(false));
+        match self.purpose {
             Purpose::Decision => achievement.followed_by(&say!(
                 language,
                 ", but not all know it",
@@ -57,8 +62,7 @@ impl Wording<'_> {
                 "，但有进程跟不上"
             )),
             _ => Clause::new(say!(language, "only some get an answer", "只有部分进程得到应答")),
-        };
-        Sentence { headline, reason }
+        }
     }
 
     /// Says that no process which knows the decision can tell it. Learning it needs no quorum.
@@ -193,42 +197,42 @@ impl Wording<'_> {
 
         let wait = match self.purpose {
             Purpose::Properties if count > 0 => {
-                let (goals, does) = (capitalize(&goals), agreeing(count, "does", "do"));
-                return say!(
+                let does = agreeing(count, "does", "do");
+                return self.foreseen(say!(
                     language,
-                    "{goals} still {does} not hold after {horizon}.",
-                    "{horizon}之后，{goals}仍不成立。"
-                );
+                    "{goals} still {does} not hold after {horizon}",
+                    "{horizon}之后{goals}仍不成立"
+                ));
             }
             Purpose::Decision if !is_partly_served && late_ms > 0 => {
-                return say!(
+                return self.foreseen(say!(
                     language,
-                    "With messages {late_ms} ms late, they still have none after {horizon}.",
-                    "消息都晚到 {late_ms} 毫秒，{horizon}之后仍没有结果。"
-                );
+                    "they still have none after {horizon}, with messages {late_ms} ms late",
+                    "消息都晚到 {late_ms} 毫秒，{horizon}之后仍没有结果"
+                ));
             }
             Purpose::Decision if waiting.len() == self.now.scenario.processes => {
-                return say!(
+                return self.foreseen(say!(
                     language,
-                    "They still have none after {horizon}.",
-                    "{horizon}之后仍没有结果。"
-                );
+                    "they still have none after {horizon}",
+                    "{horizon}之后仍没有结果"
+                ));
             }
             Purpose::Log if is_leaderless => {
-                say!(language, "No server leads after {horizon}.", "{horizon}之后仍没有领导者。")
+                say!(language, "no server leads after {horizon}", "{horizon}之后仍没有领导者")
             }
             _ if waiting.is_empty() || self.purpose == Purpose::Log && !is_partly_served => {
-                say!(language, "The wait goes on after {horizon}.", "{horizon}之后仍在等待。")
+                say!(language, "there is still no result after {horizon}", "{horizon}之后仍在等待")
             }
             _ => say!(
                 language,
-                "{who} {is} still waiting after {horizon}.",
-                "{horizon}之后 {who} 仍在等待。"
+                "{who} {is} still waiting after {horizon}",
+                "{horizon}之后 {who} 仍在等待"
             ),
         };
         let doubt =
             is_open.then(|| say!(language, "The run may only be slow.", "也可能只是运行得慢。"));
-        self.join([Some(wait), doubt])
+        self.join([Some(self.foreseen(wait)), doubt])
     }
 
     /// Says why the waiting processes cannot be served, if there is a reason.

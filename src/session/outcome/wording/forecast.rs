@@ -1,0 +1,169 @@
+//! Tells what a run has come to from what lies ahead, and words the latter as a forecast.
+
+use super::summary::takeover;
+use super::{Scope, Sentence, Wording};
+use crate::outcome::analysis::Analysis;
+use crate::outcome::cursor::Cursor;
+use crate::outcome::obstacle::Obstacle;
+use bivalent_engine::run::Purpose;
+use bivalent_wire::words::{Clause, join_chinese};
+use bivalent_wire::{OutcomeKind, say};
+
+impl Wording<'_> {
+    /// True if the open run bears out the outcome by this step, even if messages are still in flight.
+    pub fn is_fact_at(&self, step: u32) -> bool {
+        let Analysis { kind, shown, trial, assumed, was_violated, .. } = self.analysis;
+        if self.analysis.told_disruption().is_some_and(|disruption| step < disruption.step) {
+            return false;
+        }
+        if assumed.is_empty() && shown.step() <= step {
+            return true;
+        }
+
+        match kind {
+            OutcomeKind::Blocked | OutcomeKind::Partial => {
+                self.is_obstructed(&Cursor::at(self.run, step))
+            }
+            OutcomeKind::Survived | OutcomeKind::Unchanged => {
+                assumed.is_empty() && trial.served_at.is_some_and(|served| served <= step)
+            }
+            OutcomeKind::Violated => *was_violated && self.analysis.start.step() <= step,
+            OutcomeKind::Safe | OutcomeKind::Stalled | OutcomeKind::TooLate => false,
+        }
+    }
+
+    /// True if the reason for which processes stay blocked already holds at `now`.
+    pub(super) fn is_obstructed(&self, now: &Cursor) -> bool {
+        let Analysis { kind, start, shown, trial, obstacle, assumed, .. } = self.analysis;
+        if now.step() < start.step() {
+            return false;
+        }
+
+        // Without a quorum, a service is blocked whether or not a request is waiting.
+        let lacks_quorum = *kind == OutcomeKind::Blocked
+            && matches!(obstacle, Some(Obstacle::TooFew(_) | Obstacle::Fragmented));
+        let has_stopped = assumed.is_empty()
+            && trial.last_progress <= now.step()
+            && (*kind == OutcomeKind::Blocked || now.leader() == shown.leader());
+        if !has_stopped && !lacks_quorum {
+            return false;
+        }
+
+        let here = self.at(now);
+        now.running() == shown.running()
+            && Obstacle::find(now, trial.waiting()) == *obstacle
+            && here.obstacle() == self.obstacle()
+            && here.broken_assumption().is_some() == self.broken_assumption().is_some()
+    }
+
+    /// Returns the headline and the reason for a step at which the outcome is no fact yet.
+    ///
+    /// Its own reasons are left out, because they tell of later steps as if they were past.
+    pub fn before_outcome(&self, step: u32) -> (String, String) {
+        let (language, now) = (self.language, Cursor::at(self.run, step));
+        let forecast = self.forecast(&now);
+
+        let here = self.at(&now);
+        let assumption = here.broken_assumption().map(|it| it.sentence(language));
+        let facts = self.join([assumption, here.equivocation()]);
+        let Sentence { headline, reason } = match self.takeover() {
+            Some(headline) if self.has_new_leader(&now) => Sentence {
+                headline,
+                reason: self.join([Some(facts), Some(forecast.sentence(language))]),
+            },
+            _ => Sentence { headline: forecast, reason: facts },
+        };
+
+        let reason = self.join([Some(reason), self.doubt()]);
+        (join_chinese(&headline.sentence(language)), join_chinese(&reason))
+    }
+
+    /// Says in one clause what happens if the run goes on from `now`.
+    pub fn forecast(&self, now: &Cursor) -> Clause {
+        let language = self.language;
+        let result = Self { scope: Scope::Forecast, ..self.at(self.now) }.prediction(now);
+
+        let condition = if now.step() < self.run.last_intervention_step() {
+            say!(language, "if the run goes on as recorded", "如果按记录继续运行")
+        } else if self.analysis.assumed.is_empty() || self.awaits_new_leader(now) {
+            say!(language, "if the run goes on", "如果继续运行")
+        } else if self.purpose == Purpose::Lookup {
+            say!(language, "if the run goes on with a new lookup", "如果继续运行并发起新的查找")
+        } else {
+            say!(language, "if the run goes on with a new request", "如果继续运行并发出新的请求")
+        };
+        Clause::new(say!(language, "{condition}, {result}", "{condition}，结果是：{result}"))
+    }
+
+    fn prediction(&self, now: &Cursor) -> Clause {
+        let (language, analysis) = (self.language, self.analysis);
+        if let Some(leader) = analysis.new_leader().filter(|_| self.awaits_new_leader(now)) {
+            return takeover(leader.process, language);
+        }
+        let is_disruption_ahead = analysis.told_disruption().is_some_and(|it| now.step() < it.step);
+        if is_disruption_ahead && let Some(deposing) = self.deposing() {
+            return deposing;
+        }
+
+        // To forecast that a value is chosen would suggest that it is not chosen yet.
+        let is_settled = self.purpose.decides_once()
+            && (now.state.locked_value().is_some() || !self.at(now).deciders().is_empty());
+        match analysis.kind {
+            OutcomeKind::Survived | OutcomeKind::Unchanged | OutcomeKind::TooLate if is_settled => {
+                let result = self.achievement(false);
+                Clause::new(say!(
+                    language,
+                    "every running process learns that {result}",
+                    "运行中的进程都得知 {result}"
+                ))
+            }
+            OutcomeKind::Survived | OutcomeKind::Unchanged | OutcomeKind::TooLate => {
+                self.achievement(false)
+            }
+            OutcomeKind::Violated
+                if analysis.violated.is_some_and(|it| now.violated().contains(&it)) =>
+            {
+                Clause::new(say!(language, "the violation remains", "性质仍然不成立"))
+            }
+            OutcomeKind::Partial => self.partial_achievement(),
+            OutcomeKind::Stalled if !self.is_partly_served() => {
+                let horizon = self.horizon();
+                Clause::new(say!(
+                    language,
+                    "there is still no result after {horizon}",
+                    "{horizon}之后仍没有结果"
+                ))
+            }
+            _ => self.clause().unwrap_or_else(|| self.sentence().headline),
+        }
+    }
+
+    fn has_new_leader(&self, now: &Cursor) -> bool {
+        self.analysis.new_leader().is_some_and(|leader| now.leader() == Some(leader))
+    }
+
+    /// True if another process takes over after `now`, and needs no further request for that.
+    fn awaits_new_leader(&self, now: &Cursor) -> bool {
+        let Analysis { kind, start, shown, assumed, .. } = self.analysis;
+        let is_served = matches!(kind, OutcomeKind::Survived | OutcomeKind::Partial);
+        if !is_served || self.analysis.new_leader().is_none() || self.has_new_leader(now) {
+            return false;
+        }
+        if assumed.is_empty() {
+            return true;
+        }
+
+        let mut before_request = start.following(shown);
+        before_request.seek(self.analysis.step());
+        self.has_new_leader(&before_request)
+    }
+
+    /// Words what the look-ahead has found, as a forecast if it went beyond the step that is described.
+    pub(super) fn foreseen(&self, finding: String) -> String {
+        let language = self.language;
+        if self.analysis.trial.cursor.step() <= self.now.step() {
+            return Clause::new(finding).sentence(language);
+        }
+        say!(language, "If the run goes on, {finding}.", "如果继续运行，{finding}。")
+    }
+}

@@ -1,0 +1,79 @@
+//! Checks that a text states as fact only what has happened by its step, and that a story which
+//! stops early has a forecast that comes true.
+
+use super::narration::Facts;
+use super::outcomes::open;
+use super::{FalseClaim, sentences};
+use bivalent_engine::run::Goal;
+use bivalent_session::{Link, OpenRun};
+use bivalent_wire::words::Language::{Chinese, English};
+use bivalent_wire::{Outcome, OutcomeKind, Story};
+
+/// The words with which every forecast begins.
+const CONDITION: &str = "If the run goes on";
+
+/// Checks the forecast of a story, and the outcome's sentence. The run is at the story's last step.
+pub fn check(run: &mut OpenRun, story: &Story, goal: Goal) -> Result<(), FalseClaim> {
+    if let Some(forecast) = &story.forecast {
+        check_comes_true(forecast, goal)?;
+    }
+
+    let view = run.view(English);
+    let Some(outcome) = run.outcome_so_far(English) else { return Ok(()) };
+    let text = outcome.text(English);
+    let fail = |flaw: &str| {
+        let description = format!("at step {}, {flaw}: {text}", view.step);
+        Err(FalseClaim { claim: "a forecast", description })
+    };
+
+    let chinese = run.outcome_so_far(Chinese).unwrap_or_default().text(Chinese);
+    if let Some(gap) = sentences::gap(&text).or_else(|| sentences::gap(&chinese)) {
+        return fail(&gap);
+    }
+    if outcome.is_forecast && !text.contains(CONDITION) {
+        return fail("it does not say that it is one");
+    }
+    let is_open = story.outcome.is_none() && view.failed_property.is_none();
+    if outcome.is_forecast && is_open && Story::has_actions(&view) && story.forecast.is_none() {
+        return fail("the story lacks it");
+    }
+
+    // An outcome that has been reached is checked at its own step.
+    if outcome.step < view.step || outcome.kind == OutcomeKind::Violated {
+        return Ok(());
+    }
+    let facts = Facts { run, view: &view, goal, answer: None, has_added_request: None };
+    match facts.false_claim(&stated_facts(&text)) {
+        Some(rest) => fail(&format!("`{rest}` has not happened")),
+        None => Ok(()),
+    }
+}
+
+/// Returns the sentences of a text that are no forecasts.
+fn stated_facts(text: &str) -> String {
+    text.split_inclusive(". ").filter(|sentence| !sentence.starts_with(CONDITION)).collect()
+}
+
+fn check_comes_true(forecast: &Outcome, goal: Goal) -> Result<(), FalseClaim> {
+    let text = forecast.text(English);
+    let fail = |flaw: String| {
+        Err(FalseClaim { claim: "a forecast", description: format!("{flaw}: {text}") })
+    };
+    if !text.starts_with(CONDITION) {
+        return fail("it does not say that it is one".to_owned());
+    }
+
+    let Some(mut run) = Link::read(&forecast.link).ok().and_then(|link| open(link.scenario)) else {
+        return fail("its link does not open".to_owned());
+    };
+    // Verdicts word violations, and are checked elsewhere.
+    if forecast.kind == OutcomeKind::Violated {
+        return Ok(());
+    }
+    let view = run.view_without_outcome(English);
+    let facts = Facts { run: &run, view: &view, goal, answer: None, has_added_request: None };
+    match facts.false_claim(&text) {
+        Some(rest) => fail(format!("its link differs at `{rest}`")),
+        None => Ok(()),
+    }
+}
