@@ -3219,6 +3219,8 @@ export interface TimerView {
   set: number;
   /** The virtual time at which the timer fires, in microseconds. */
   due: number;
+  /** True if the timer is drawn from its start, and not only in its second half. */
+  is_prominent: boolean;
 }
 
 /** An author's colour without its lightness, so that texts stay legible on it in both themes. */

@@ -86,8 +86,8 @@ test("an acceptor that forgets breaks agreement: by hand", NOT_IN_DRAFT, async (
   await toProcess(page, 2, "Isolate from all others");
   await page.locator(".region").first().waitFor();
   assert.equal(await page.locator(".region").count(), 2);
-  await run(page, '[data-process="0"] .decided-ring');
-  assert.equal(await process(page, 1).locator(".decided-ring").count(), 0);
+  await run(page, '[data-process="0"] .decision');
+  assert.equal(await process(page, 1).locator(".decision").count(), 0);
 
   // p1 loses its memory; then it is p0 that hears nothing.
   await toProcess(page, 1, "Crash");
@@ -105,7 +105,7 @@ test("an acceptor that forgets breaks agreement: by hand", NOT_IN_DRAFT, async (
   await handle(page, 2).click();
   await menu(page).getByLabel("value").fill("9");
   await menu(page).getByLabel("value").press("Enter");
-  await run(page, '[data-process="2"] .decided-ring');
+  await run(page, '[data-process="2"] .decision');
   await until(async () => (await lane(page, "agreement").innerText()) === "violated", "the proof");
 });
 
@@ -133,7 +133,7 @@ test("two proposers duel: by hand, by keyboard alone", async (t) => {
   await deliver(page, /^accept Y in ballot 2, from p1 to p2/);
   assert.match(await page.locator(".happened").innerText(), /ignores it/);
   assert.match(await process(page, 2).locator(".glance").textContent(), /promised.4/);
-  assert.equal(await page.locator(".decided-ring").count(), 0);
+  assert.equal(await page.locator(".decision").count(), 0);
   assert.equal(await lane(page, "termination").innerText(), "0 of 3 decided");
   assert.equal(await lane(page, "agreement").innerText(), "holds");
 });

@@ -113,7 +113,7 @@ test("a run of Paxos plays to its end, and its promises are judged", async (t) =
 
   // Fast, to the end: everybody decides, and the page says that nothing more will happen.
   await page.locator(".speed select").selectOption({ label: "Fastest" });
-  await until(async () => (await page.locator(".process .decided-ring").count()) === 5, "decisions");
+  await until(async () => (await page.locator(".process .decision").count()) === 5, "decisions");
   const words = page.locator(".lane .verdict-word");
   await until(
     async () => (await words.allTextContents()).every((word) => word === "holds"),

@@ -57,7 +57,7 @@ test("a process shows its role, its vote, its quorum and its decision", async (t
   assert.match(await process(page, 0).locator(".need").textContent(), /^\d\/2$/);
   await page.keyboard.press("Shift+ArrowRight");
   await page.keyboard.press("Shift+ArrowRight");
-  await until(async () => (await page.locator(".decided-ring").count()) === 3, "all to decide");
+  await until(async () => (await page.locator(".decision").count()) === 3, "all to decide");
 });
 
 test("messages on one way lie beside each other, and many are one with their number", async (t) => {
@@ -162,7 +162,7 @@ test("a link that loses or is slow shows it, with a word, one way", async (t) =>
   assert.equal(await page.locator('[data-link="0-2"] .link-label').count(), 0);
 });
 
-test("distance is time: a scale, and latencies while a process is dragged", async (t) => {
+test("distance is time: a scale, and the change of latency while a process is dragged", async (t) => {
   const { open } = await chromium(t);
   const page = await at(open, "#v1/paxos?n=3", 1);
   assert.match(await page.locator(".scale").textContent(), /10 ms/);
@@ -170,10 +170,9 @@ test("distance is time: a scale, and latencies while a process is dragged", asyn
   await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
   await page.mouse.down();
   await page.mouse.move(box.x + 80, box.y + 60, { steps: 4 });
-  await until(async () => (await page.locator(".latencies text").count()) === 2, "two latencies");
-  assert.match(await page.locator(".latencies text").first().textContent(), /^\d+\.\d ms$/);
+  await page.locator(".callout", { hasText: /^\d+ ms faster$/ }).waitFor();
   await inPlace(page, () => page.mouse.up());
-  await until(async () => (await page.locator(".latencies").count()) === 0, "the drag to end");
+  await until(async () => (await page.locator(".callout, .drag-marks").count()) === 0, "the drag to end");
   await page.locator(".happened", { hasText: /p0 moves and is now \d+ ms from p1 and \d+ ms from p2/ }).waitFor();
 });
 
@@ -304,9 +303,37 @@ test("on the simple screen a process is slow at the edge, until it is moved back
   const stage = await page.locator(".stage-drawing").boundingBox();
   await page.mouse.down();
   await page.mouse.move(stage.x + 5, centre(stage).y, { steps: 3 });
-  await page.locator(".edge-zone.reached").waitFor();
+  await page.locator(".callout", { hasText: "Very slow" }).waitFor();
   await page.mouse.up();
   await process(page, 2).getByText("slow: +600 ms").waitFor();
   await handle(page, 2).press("ArrowRight");
   await linked(page, /lag\.2\.0/);
+});
+
+test("a process answers hover, focus, press, drag and crash without the engine", async (t) => {
+  const { open } = await chromium(t);
+  for (const link of ["#v1/paxos?at=3", "#v1/pastry?at=3"]) {
+    const page = await open(link, simple);
+    const scaled = (factor) =>
+      until(async () => (await handle(page, 1).evaluate((it) => getComputedStyle(it).scale)) === factor, `scale ${factor}`);
+    const callout = (text) => page.locator(".callout", { hasText: text }).waitFor();
+    const { x, y } = centre(await handle(page, 1).boundingBox());
+    await page.evaluate(() => (Worker.prototype.postMessage = () => {}));
+
+    await handle(page, 1).focus();
+    await callout("Space to crash");
+    await page.mouse.move(x, y);
+    await callout("Click to crash, drag to slow");
+    await scaled("1.08");
+    await page.mouse.down();
+    await scaled("0.95");
+    await page.mouse.up();
+    await page.locator('[data-process="1"].is-down .crash-sign').waitFor();
+
+    await page.mouse.down();
+    await page.mouse.move(x - 30, y + 30, { steps: 3 });
+    await scaled("1.12");
+    await page.locator(".home-spot").waitFor();
+    assert.equal(await page.locator(".callout").count(), 1);
+  }
 });

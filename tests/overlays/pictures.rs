@@ -214,9 +214,7 @@ fn violation_dims_the_nodes_that_its_verdict_does_not_cite() {
             StageScene { picture, language: English, highlights: &StageHighlights::default() };
         let processes = picture.view.processes.iter();
         processes
-            .filter(|process| {
-                !has_class(&draw_process(&scene, process).unwrap().children[0], "id-dimmed")
-            })
+            .filter(|process| !has_class(&draw_process(&scene, process).unwrap(), "id-dimmed"))
             .map(|process| process.id)
             .collect()
     };

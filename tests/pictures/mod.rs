@@ -2,6 +2,7 @@
 
 mod annotations;
 mod causes;
+mod discs;
 mod drawing;
 mod gestures;
 mod labelled_diagram;

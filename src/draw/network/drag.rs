@@ -3,21 +3,28 @@
 
 use super::layout::StageLayout;
 use super::viewport::StageViewport;
-use crate::scene::element::{SvgElement, group_element, path_element, rect_element};
 use crate::scene::geometry::{Point, Rect};
-use crate::scene::path::round_to_tenths;
 use crate::scene::ring_parts::distance;
 use bivalent_wire::intervention::{Action, CanvasPosition, ProcessId, Time};
 use bivalent_wire::{ProcessView, RunView};
 
-/// The width of the edge zone at each side, as a fraction of the stage's width.
-const ZONE_SHARE: f64 = 0.09;
+/// The distance of the slow line from each side, as a fraction of the stage's width.
+const SLOW_LINE_SHARE: f64 = 0.09;
 
-/// The height of the edge zone at the top and at the bottom.
-const ZONE_HEIGHT: f64 = 22.0;
+/// The distance of the slow line from the top and from the bottom.
+const SLOW_LINE_MARGIN: f64 = 22.0;
 
 /// The least distance between a process's outline and the edge of the stage.
 const EDGE_GAP: f64 = 12.0;
+
+/// An edge of the stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Edge {
+    Left,
+    Right,
+    Top,
+    Bottom,
+}
 
 /// The place to which the user drags a process.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -29,6 +36,8 @@ pub struct ProcessDrag {
     pub at: Point,
     /// The lag that the process gets there, in milliseconds.
     pub lag: u32,
+    /// The edge whose slow line is nearest, or has been crossed.
+    pub(super) edge: Edge,
 }
 
 impl ProcessDrag {
@@ -40,6 +49,21 @@ impl ProcessDrag {
             actions.push(Action::Lag(p, Time::millis(self.lag.into())));
         }
         actions
+    }
+
+    /// Returns the mean change of the latencies between the process and the others, in microseconds.
+    pub fn latency_change(&self, view: &RunView) -> i64 {
+        let Some(process) = view.process(self.id) else { return 0 };
+        let start = CanvasPosition { x: process.x, y: process.y };
+
+        let mut farther = 0;
+        for other in view.processes.iter().filter(|other| other.id != self.id) {
+            let other = CanvasPosition { x: other.x, y: other.y };
+            farther += self.position.distance(other) as i64 - start.distance(other) as i64;
+        }
+        let others = (view.processes.len() as i64 - 1).max(1);
+        let lag = i64::from(self.lag) - i64::from(process.lag);
+        farther * view.per_unit as i64 / others + lag * 1000
     }
 }
 
@@ -58,10 +82,22 @@ fn is_on_border(CanvasPosition { x, y }: CanvasPosition) -> bool {
 }
 
 impl StageViewport {
-    /// Returns the area that the edge zone surrounds.
-    fn timely_area(&self) -> Rect {
-        let half_width = self.width * (0.5 - ZONE_SHARE);
-        Rect::from_centre(self.bounds().centre(), half_width, self.height / 2.0 - ZONE_HEIGHT)
+    /// Returns the area within the slow line. A process that is dragged out of it gets a lag.
+    pub(super) fn timely_area(&self) -> Rect {
+        let half_width = self.width * (0.5 - SLOW_LINE_SHARE);
+        Rect::from_centre(self.bounds().centre(), half_width, self.height / 2.0 - SLOW_LINE_MARGIN)
+    }
+
+    /// Returns the edge whose slow line a point is nearest to, or farthest beyond.
+    fn nearest_edge(&self, Point { x, y }: Point) -> Edge {
+        let Rect { min, max } = self.timely_area();
+        let distances = [
+            (Edge::Left, x - min.x),
+            (Edge::Right, max.x - x),
+            (Edge::Top, y - min.y),
+            (Edge::Bottom, max.y - y),
+        ];
+        distances.into_iter().min_by(|a, b| a.1.total_cmp(&b.1)).map_or(Edge::Left, |it| it.0)
     }
 
     /// Returns the nearest point at which a whole process is visible.
@@ -107,16 +143,30 @@ impl StageLayout {
             current => current,
         };
         let at = self.viewport.world_to_pixels(x, y);
-        Some(ProcessDrag { id, position: CanvasPosition { x, y }, at, lag })
+        let edge = self.viewport.nearest_edge(target);
+        Some(ProcessDrag { id, position: CanvasPosition { x, y }, at, lag, edge })
+    }
+
+    /// Moves a dragged process away from its place. Its label moves with it.
+    pub(super) fn lift_process(&mut self, drag: ProcessDrag) {
+        let index = drag.id as usize;
+        let Some(point) = self.points.get_mut(index) else { return };
+        self.drag = Some((drag, std::mem::replace(point, drag.at)));
+        if let Some(layout) = &mut self.id_layout {
+            layout.is_home[index] = false;
+        }
+    }
+
+    pub(super) fn is_dragged(&self, id: u32) -> bool {
+        self.drag.is_some_and(|(drag, _)| drag.id == id)
     }
 
     /// Moves each slow process to the nearest edge, if there is room.
-    pub(super) fn move_slow_processes(&mut self, drag: Option<ProcessDrag>) {
+    pub(super) fn move_slow_processes(&mut self) {
         let StageViewport { width, height, radius, .. } = self.viewport;
         for (index, process) in self.view.processes.iter().enumerate() {
             let node = self.view.overlay.as_ref().and_then(|space| space.nodes.get(index));
-            let is_dragged = drag.is_some_and(|drag| drag.id == process.id);
-            if process.lag == 0 || is_dragged || node.is_some_and(|node| !node.is_moved) {
+            if process.lag == 0 || node.is_some_and(|node| !node.is_moved) {
                 continue;
             }
             let (at, side) = (self.points[index], slow_side(process));
@@ -131,16 +181,4 @@ impl StageLayout {
             }
         }
     }
-}
-
-/// Shades the zone in which a dragged process becomes slow, if latencies affect the run.
-pub fn draw_edge_zone(picture: &StageLayout, drag: ProcessDrag) -> Option<SvgElement> {
-    let outline = |Rect { min, max }: Rect| {
-        let [left, top, right, bottom] = [min.x, min.y, max.x, max.y].map(round_to_tenths);
-        format!("M{left} {top}H{right}V{bottom}H{left}z")
-    };
-    let inner = picture.viewport.timely_area();
-    let frame = path_element("", outline(picture.viewport.bounds()) + &outline(inner));
-    let zone = group_element("edge-zone").with_class_if(drag.lag > 0, "reached").aria_hidden();
-    (picture.view.edge_lag > 0).then(|| zone.with_children([frame, rect_element("", inner, 0.0)]))
 }

@@ -16,7 +16,7 @@ use crate::scene::geometry::{Point, Rect};
 use crate::scene::id_spaces::id_space_of;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
-use bivalent_wire::{IdentityRc, MessageView, ProcessView, RunView};
+use bivalent_wire::{IdentityRc, MessageView, RunView};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Up to this many messages are separate, focusable elements. More are merged into a few SVG paths,
@@ -102,6 +102,8 @@ pub struct StageLayout {
     pub(super) id_layout: Option<IdLayout>,
     /// The area and the text of the sentence about a quorum's band.
     pub(super) band_caption: Option<(Rect, String)>,
+    /// The drag in progress, and the point from which its process was lifted.
+    pub(super) drag: Option<(ProcessDrag, Point)>,
     /// The slow links that carry several messages, as (sender, receiver).
     queues: BTreeSet<(u32, u32)>,
     is_crowded: bool,
@@ -121,10 +123,6 @@ impl StageLayout {
         motion: Option<StageMotion>,
         before: &PreviousFrame,
     ) -> Self {
-        let at = |process: &ProcessView| match moved {
-            Some(drag) if drag.id == process.id => drag.at,
-            _ => viewport.process_position(process),
-        };
         let links = messages_by_link(view);
         let count = view.messages.len();
         let can_bundle = count <= MAX_BUNDLED.0
@@ -146,7 +144,7 @@ impl StageLayout {
         let mut picture = Self {
             view: view.clone(),
             viewport,
-            points: view.processes.iter().map(at).collect(),
+            points: view.processes.iter().map(|it| viewport.process_position(it)).collect(),
             channels: Vec::new(),
             radius,
             buttons: buttons.to_vec(),
@@ -157,21 +155,26 @@ impl StageLayout {
             losses: Vec::new(),
             id_layout: None,
             band_caption: None,
+            drag: None,
             queues,
             is_crowded,
             glides,
             motion,
         };
         if let Some(space) = id_space_of(view) {
-            picture.place_nodes(space, moved);
-            picture.move_slow_processes(moved);
+            picture.place_nodes(space);
+            picture.move_slow_processes();
             picture.place_overlay_labels(space);
         } else {
-            picture.move_slow_processes(moved);
+            picture.move_slow_processes();
             picture.place_process_labels();
         }
         picture.band_caption = picture.place_band_caption();
         picture.taken.extend(picture.band_caption.as_ref().map(|(area, _)| *area));
+        // The labels are placed first, so that they stay where they are during a drag.
+        if let Some(drag) = moved {
+            picture.lift_process(drag);
+        }
         picture.process_areas = process_areas(&picture);
         picture.taken.extend(link_label_areas(&picture));
         picture.place_losses(before);
@@ -228,11 +231,6 @@ impl StageLayout {
         self.id_layout.as_ref()
     }
 
-    /// True if there are few enough processes to draw a line between every two.
-    pub(super) fn is_sparse(&self) -> bool {
-        self.points.len() <= MAX_MESH_PROCESSES
-    }
-
     /// True on an algorithm's first screen, where the sentence and the other picture give the details.
     pub(super) fn is_terse(&self) -> bool {
         self.viewport.is_simple && self.view.screen.is_opening
@@ -240,7 +238,7 @@ impl StageLayout {
 
     /// True if every network link is drawn. An overlay shows its pointers instead.
     pub fn shows_all_links(&self) -> bool {
-        self.is_sparse() && self.id_layout().is_none()
+        self.points.len() <= MAX_MESH_PROCESSES && self.id_layout().is_none()
     }
 
     /// Returns the position of a process.
@@ -500,7 +498,7 @@ mod tests {
     use super::*;
     use crate::network::spacing::HIT_RADIUS;
     use crate::scene::geometry::{Size, vector_length};
-    use bivalent_wire::NextStep;
+    use bivalent_wire::{NextStep, ProcessView};
     use std::rc::Rc;
 
     fn process(id: u32, x: i32, y: i32) -> ProcessView {

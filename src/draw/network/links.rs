@@ -145,6 +145,7 @@ impl LinkPainter<'_> {
         let link = group_element("link-of")
             .with_key(&name)
             .with_class_if(parted, "parted")
+            .with_class_if(self.is_down(there.from) || self.is_down(there.to), "to-crashed")
             .with_class_if(self.scene.highlights.selected == Some(thing), "chosen")
             .with_attribute("data-link", name)
             .with_children(whole)
@@ -152,6 +153,11 @@ impl LinkPainter<'_> {
             .with_children([reach])
             .with_children(labels.map(LinkLabel::draw));
         Some(link)
+    }
+
+    fn is_down(&self, id: u32) -> bool {
+        self.scene.highlights.struck.contains(&Selection::Process(id))
+            || self.view.process(id).is_some_and(|process| process.status.is_down())
     }
 
     fn aria_label(&self, there: DirectedLink, back: DirectedLink) -> String {

@@ -139,6 +139,11 @@ impl LossMark {
     }
 }
 
+/// Draws the cross into which a message shrinks when the user drops it.
+pub fn draw_drop_cross() -> SvgElement {
+    path_element("drop-cross", CROSS_PATH)
+}
+
 /// Returns the fraction of its way at which the previous frame showed a message or its cross.
 fn last_seen(loss: &LossView, before: &PreviousFrame) -> Option<f64> {
     let layout = before.layout.as_ref()?;

@@ -5,8 +5,10 @@
 
 mod band;
 mod batch;
+mod callout;
+mod disc;
 mod drag;
-mod invitation;
+mod drag_marks;
 mod layout;
 mod links;
 mod losses;
@@ -20,25 +22,30 @@ mod scale;
 mod selection;
 mod small_overlay;
 mod spacing;
+mod timers;
 mod tokens;
 mod track;
 mod viewport;
 
 pub use batch::{batch_paths, draw_message_batch};
-pub use drag::{ProcessDrag, draw_edge_zone};
-pub use invitation::{draw_invitation, invited_process};
+pub use callout::{draw_callout, draw_invitation, invited_process};
+pub use disc::BOLT_PATH;
+pub use drag::ProcessDrag;
+pub use drag_marks::{draw_drag_callout, draw_drag_marks};
 pub use layout::{ChannelLayout, MessageToken, StageLayout, partition_groups};
 pub use links::{describe_link_quality, draw_links, visible_links};
+pub use losses::draw_drop_cross;
 pub use motion::{Playhead, PreviousFrame, StageMotion, is_under_way};
 pub use pill::is_tampered_with;
-pub use process::{draw_process, is_process_unchanged, timer_dashes};
+pub use process::{draw_process, is_process_unchanged};
 pub use quorums::{
     QuorumPicture, draw_quorum_sets, draw_quorums, quorum_conclusion, shared_and_correct,
 };
-pub use scale::{draw_latencies, draw_link_legend, draw_scale_bar};
+pub use scale::{draw_link_legend, draw_scale_bar};
 pub use selection::Selection;
 pub use small_overlay::{IdLayout, describe_lookup, key_name, lookup_class};
 pub use spacing::HIT_RADIUS;
+pub use timers::{draw_still_timers, draw_timer_buttons, timer_dashes};
 pub use tokens::{draw_bare_message, draw_message, draw_other_form, draw_tracks};
 pub use viewport::StageViewport;
 
@@ -50,8 +57,12 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StageHighlights {
     pub selected: Option<Selection>,
-    /// The process at which the event under the pointer happened.
+    /// The process under the pointer, or the one at which the event under the pointer happened.
     pub hovered: Option<u32>,
+    /// The process on which a pointer is down.
+    pub pressed: Option<u32>,
+    /// The processes and messages that the user has crashed or dropped, before the view shows it.
+    pub struck: Vec<Selection>,
     /// The processes whose steps show why the highlighted property holds or is violated.
     pub witnesses: BTreeSet<u32>,
     /// The process or message that a hint points to.
@@ -62,17 +73,31 @@ pub struct StageHighlights {
     pub focused_link: Option<(u32, u32)>,
 }
 
-impl StageHighlights {
-    fn hints_at_process(&self, id: u32) -> bool {
-        self.hinted == Some(Selection::Process(id))
-    }
+/// The highlights of one process.
+#[derive(PartialEq)]
+struct ProcessHighlights {
+    is_selected: bool,
+    is_hovered: bool,
+    is_pressed: bool,
+    is_crashing: bool,
+    is_witness: bool,
+    is_hinted: bool,
+    /// `None` unless the user draws a partition line.
+    is_cut_off: Option<bool>,
+}
 
-    /// Returns whether a process is (selected, hovered, in `witnesses`, cut off by the partition
-    /// being drawn).
-    fn of_process(&self, id: u32) -> (bool, bool, bool, Option<bool>) {
-        let is_off = self.cut_off.as_ref().map(|off| off.contains(&id));
-        let is_chosen = self.selected == Some(Selection::Process(id));
-        (is_chosen, self.hovered == Some(id), self.witnesses.contains(&id), is_off)
+impl StageHighlights {
+    fn of_process(&self, id: u32) -> ProcessHighlights {
+        let process = Selection::Process(id);
+        ProcessHighlights {
+            is_selected: self.selected.as_ref() == Some(&process),
+            is_hovered: self.hovered == Some(id),
+            is_pressed: self.pressed == Some(id),
+            is_crashing: self.struck.contains(&process),
+            is_witness: self.witnesses.contains(&id),
+            is_hinted: self.hinted.as_ref() == Some(&process),
+            is_cut_off: self.cut_off.as_ref().map(|off| off.contains(&id)),
+        }
     }
 }
 

@@ -2,8 +2,8 @@
 //!
 //! A label that does not fit loses lines. No line is ever truncated.
 
+use super::disc::Disc;
 use super::layout::StageLayout;
-use super::process::decision_bounds;
 use crate::scene::element::{
     SvgElement, badge_with_text, group_element, name_size, rect_element, term_class, text_element,
 };
@@ -167,10 +167,6 @@ impl StageLayout {
         if view.processes.len() > MAX_LABELLED {
             return;
         }
-        for (process, at) in view.processes.iter().zip(&self.points) {
-            let decision = decision_bounds(&view, process, self.viewport.radius);
-            self.taken.extend(decision.map(|area| area.translated_by(*at)));
-        }
         // If the first labels leave no room for a later one, all become shorter.
         let fixed = self.taken.len();
         for most in usize::from(!self.viewport.has_side_space)..DETAILS.len() {
@@ -270,7 +266,9 @@ impl StageLayout {
         lines.extend(lag_label(self.language, process).map(|text| Line::plain(text, "faulty")));
         let role = process.role.as_ref();
         let class = if process.is_leader() { "changed" } else { "quiet" };
-        let titled = role.filter(|role| !role.title.is_empty());
+        // A decision replaces the role, except that of a process that is down.
+        let has_role = process.decided.is_none() || process.status.is_down();
+        let titled = role.filter(|role| has_role && !role.title.is_empty());
         lines.extend(titled.map(|role| Line::plain(capitalized(&role.title), class)));
         if process.status == ProcessStatus::Paused || role.is_none() && process.status.is_down() {
             lines.push(Line::plain(capitalized(&process.status_title), "quiet"));
@@ -278,6 +276,13 @@ impl StageLayout {
         if let Some(full) = byzantine_label(self.language, process) {
             let short = BYZANTINE_LABEL.say(self.language).to_owned();
             lines.push(Line::plain(if detail == Detail::Full { full } else { short }, "faulty"));
+        }
+        if let Some(value) = process.decided {
+            lines.push(self.decision_line(process, value, detail));
+            if detail == Detail::Minimal {
+                lines.truncate(1);
+            }
+            return lines;
         }
         if shows_only_role && titled.is_some() {
             return lines;
@@ -296,15 +301,13 @@ impl StageLayout {
                 lines.extend(is_member.then(|| Line::plain(field.title.clone(), "quiet")));
                 lines.push(self.field_line(field, false));
             }
-        } else if let Some(decision) = self.decision_field(process, fields) {
-            lines.push(self.field_line(&decision, detail < Detail::Terse));
         } else if detail == Detail::Full {
             lines.extend(fields.iter().map(line));
         } else {
             let proposal = fields.iter().rfind(|field| field.mark.is_some());
             lines.extend(proposal.or(fields.first()).map(line));
         }
-        let quorum = process.gathering.as_ref().filter(|_| process.decided.is_none());
+        let quorum = process.gathering.as_ref();
         lines.extend(quorum.filter(|_| detail <= Detail::Brief).map(|quorum| Line::Text {
             name: quorum.title.clone(),
             value: format!("{}/{}", quorum.have.len(), quorum.need),
@@ -317,18 +320,20 @@ impl StageLayout {
         lines
     }
 
-    /// Returns the decision of a process, which replaces the values among its `fields`.
-    fn decision_field(&self, process: &ProcessView, fields: &[StateField]) -> Option<StateField> {
-        let has_values = self.view.ledger.is_none() && fields.iter().any(|it| it.mark.is_some());
-        let value = process.decided.filter(|_| has_values)?;
-        Some(StateField {
-            title: say!(self.language, "decided", "已决定"),
+    /// Returns the word "decided", and the value if the disc does not show it.
+    fn decision_line(&self, process: &ProcessView, value: u32, detail: Detail) -> Line {
+        let word = say!(self.language, "decided", "已决定");
+        let disc = Disc { view: &self.view, process, viewport: &self.viewport };
+        if disc.shown_value().is_some() {
+            return Line::plain(word, "quiet");
+        }
+
+        Line::Text {
+            name: if detail < Detail::Terse { word } else { String::new() },
             value: value_name(&self.view.values, value),
-            mark: Some(value),
-            name: String::new(),
-            changed: false,
-            was: None,
-        })
+            class: "changed",
+            badge: None,
+        }
     }
 
     fn field_line(&self, field: &StateField, is_named: bool) -> Line {

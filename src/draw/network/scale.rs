@@ -1,18 +1,13 @@
-//! The network drawing's scale bar (distance as latency), the latencies of a dragged process, and
-//! the legend of link styles.
+//! The network drawing's scale bar (distance as latency), and the legend of link styles.
 
 use super::StageScene;
-use super::drag::ProcessDrag;
 use super::layout::StageLayout;
 use super::viewport::StageViewport;
 use crate::scene::element::{SvgElement, group_element, path_element, text_element};
 use crate::scene::geometry::{Point, Rect};
-use crate::scene::labels::format_virtual_time;
-use crate::scene::path::{line_path, round_to_tenths};
-use bivalent_wire::intervention::CanvasPosition;
+use crate::scene::path::round_to_tenths;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{ProcessView, RunView};
-use bivalent_wire::{phrase, say};
+use bivalent_wire::{RunView, phrase, say};
 
 const LOSSY: Phrase = phrase!("lossy", "会丢消息");
 const SLOW: Phrase = phrase!("slow", "慢");
@@ -96,23 +91,4 @@ pub fn draw_link_legend(scene: &StageScene<'_>) -> SvgElement {
         ]
     };
     group_element("legend").aria_hidden().with_children(shown.enumerate().flat_map(sign))
-}
-
-/// Draws the minimum latencies between the dragged process and the others.
-pub fn draw_latencies(scene: &StageScene<'_>, moved: Option<ProcessDrag>) -> Option<SvgElement> {
-    let picture = scene.picture;
-    let ProcessDrag { id, position, lag, .. } = moved.filter(|_| picture.is_sparse())?;
-    let from = picture.position_of_process(id)?;
-    let one = |process: &ProcessView| {
-        let to = picture.position_of_process(process.id).unwrap_or(from);
-        let apart = position.distance(CanvasPosition { x: process.x, y: process.y });
-        let latency =
-            picture.view.base + apart * picture.view.per_unit + u64::from(lag + process.lag) * 1000;
-        let middle: Point = Point::new(f64::midpoint(from.x, to.x), f64::midpoint(from.y, to.y));
-        let latency = text_element("", middle, format_virtual_time(scene.language, latency))
-            .with_attribute("dy", "0.36em");
-        [path_element("", line_path(from, to)), latency]
-    };
-    let others = picture.view.processes.iter().filter(|process| process.id != id);
-    Some(group_element("latencies").aria_hidden().with_children(others.flat_map(one)))
 }

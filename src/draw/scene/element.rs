@@ -171,15 +171,6 @@ pub fn draw_value_badge(
     badge_with_text(value_look(names, value), &badge_text(names, value), at, radius, double)
 }
 
-/// Draws a value's full name in a rounded rectangle.
-pub fn draw_value_name(value: u32, name: &str, area: Rect) -> SvgElement {
-    let (at, radius) = (area.centre(), area.size().height / 2.0);
-    let shape = rect_element("badge-shape", area, radius);
-    group_element("badge")
-        .with_class(&value_class(value))
-        .with_children([shape, text_element("", Point::new(at.x, at.y + radius * 0.4), name)])
-}
-
 /// Draws a badge in the colour and shape of `value`, labelled with `letters`.
 pub fn badge_with_text(
     value: u32,
@@ -203,13 +194,18 @@ pub fn name_size(name: &str, radius: f64) -> Option<u32> {
     (fitting >= 9.0 || name.len() <= 3).then(|| fitting.min(radius * 0.3 + 7.5).max(8.0) as u32)
 }
 
-/// Draws a name in a circle, `down` from its centre. A long one is abbreviated, so that it differs
-/// from the abbreviations of `all` other names.
-pub fn name_element(name: &str, all: &[&str], radius: f64, down: f64) -> SvgElement {
-    let text = match name_size(name, radius) {
+/// Returns a name if it fits into a circle, or else an abbreviation that differs from those of `all`
+/// other names.
+pub fn shortened_name(name: &str, all: &[&str], radius: f64) -> String {
+    match name_size(name, radius) {
         Some(_) => name.to_owned(),
         None => super::labels::abbreviation(name, all),
-    };
+    }
+}
+
+/// Draws a [`shortened_name`] in a circle, `down` from its centre.
+pub fn name_element(name: &str, all: &[&str], radius: f64, down: f64) -> SvgElement {
+    let text = shortened_name(name, all, radius);
     let size = name_size(&text, radius).unwrap_or(9);
     text_element("process-name", Point::new(0.0, down + f64::from(size) * 0.34), text)
         .with_attribute("font-size", size)

@@ -241,6 +241,12 @@ pub trait ProtocolText: Protocol {
         self.timer_title(timer)
     }
 
+    /// True if the network view draws a timer from its start, because its race with those of other
+    /// processes is part of the algorithm.
+    fn is_timer_prominent(&self, _: <Self::Process as Process>::Timer) -> bool {
+        false
+    }
+
     /// Describes a request to `p`.
     fn describe_input(
         &self,

@@ -3,6 +3,7 @@
 use crate::components::{IconButton, format_tenths, icons};
 use crate::context::use_page_context;
 use crate::figure::playback::FigurePlayback;
+use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::session::SessionHandle;
 use crate::texts;
@@ -21,6 +22,8 @@ const PILL_WIDTH: f64 = 31.0;
 const CHARACTER_WIDTH: f64 = 6.8;
 /// The share of the track that the actions may cover before they are merged into one mark.
 const MAX_COVERED: f64 = 0.6;
+/// The time in which the thumb slides back after a rewind, in milliseconds.
+const REWIND_MS: f64 = 300.0;
 
 #[derive(PartialEq, Properties)]
 pub struct TrackProps {
@@ -101,11 +104,27 @@ fn place(
     pills
 }
 
+/// Returns true for a moment after an action has moved the run back. A seek does not count, so that
+/// the thumb stays under the pointer.
+#[hook]
+fn use_rewinding(step: u32, actions: &[UserAction]) -> bool {
+    let before = use_mut_ref(|| (step, actions.to_vec()));
+    let rewound_at = use_mut_ref(|| f64::NEG_INFINITY);
+
+    let (step_before, actions_before) = before.replace((step, actions.to_vec()));
+    if step < step_before && actions != actions_before {
+        rewound_at.replace(browser::now_ms());
+    }
+    let elapsed = browser::now_ms() - *rewound_at.borrow();
+    elapsed < REWIND_MS
+}
+
 #[component]
 pub fn Track(TrackProps { steps, step, stops, actions, onseek }: &TrackProps) -> Html {
     let language = use_page_context().language;
     let room = use_node_ref();
     let width = use_element_size(&room).width;
+    let is_rewinding = use_rewinding(*step, actions);
     let (first, last) = (*steps.start(), *steps.end());
     let x = |step: u32| {
         let length = last.saturating_sub(first).max(1);
@@ -135,18 +154,19 @@ pub fn Track(TrackProps { steps, step, stops, actions, onseek }: &TrackProps) ->
         })
     };
     let marks: Html = current.into_iter().chain(0..stops.len()).filter_map(stop).collect();
+    let thumb = format_tenths(x(*step));
     let oninput = onseek.filter_reform(|event: InputEvent| {
         event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()
     });
     html! {
-        <div class="track" ref={room}>
+        <div class={classes!("track", is_rewinding.then_some("is-rewinding"))} ref={room}>
             <input type="range" min={first.to_string()} max={last.to_string()} value={step.to_string()}
                 oninput={move |event| { oninput.emit(event); }} aria-label={texts::TIMELINE_LABEL.say(language)}
                 aria-valuetext={texts::format_step_of_total(language, *step, last)} />
             <svg aria-hidden="true">
                 <line x2="100%" />
-                <line class="played" x2={format_tenths(x(*step))} />
-                <rect class="track-thumb" x={format_tenths(x(*step) - 3.5)} y="-9" width="7" height="18" rx="3.5" />
+                <line class="played" x2="100%" stroke-dasharray={format!("{thumb} 9999")} />
+                <rect class="track-thumb" transform={format!("translate({thumb})")} x="-3.5" y="-9" width="7" height="18" rx="3.5" />
                 <g>{ marks }</g>
                 <g>{ for pills.iter().map(Pill::render) }</g>
             </svg>

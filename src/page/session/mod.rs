@@ -20,6 +20,7 @@ mod saved_runs;
 mod screen;
 pub mod search;
 mod sharing;
+mod strikes;
 mod typed_program;
 mod what_if;
 
@@ -28,6 +29,7 @@ use self::overlay::OverlayBatchSizer;
 use self::player::Player;
 pub use self::player::PlayheadListener;
 use self::saved_runs::SavedRuns;
+use self::strikes::{Strikes, struck_item};
 use crate::platform::browser;
 use crate::platform::client::{AnswerCallback, EngineClient, PendingRequest};
 use crate::state::event_log::{EventConsumer, EventFetcher};
@@ -62,6 +64,7 @@ pub struct PageSession {
     /// The number of times the worker was replaced after a failure.
     restarts: Cell<u32>,
     player: RefCell<Player>,
+    strikes: RefCell<Strikes>,
     fetcher: RefCell<EventFetcher>,
     address: UrlState,
     /// The branch trees of recent runs, saved in the browser, including that of the open run.
@@ -103,6 +106,7 @@ impl SessionHandle {
             is_watchdog_set: Cell::default(),
             restarts: Cell::default(),
             player: RefCell::default(),
+            strikes: RefCell::default(),
             fetcher: RefCell::default(),
             address: UrlState::default(),
             saved_runs: RefCell::new(SavedRuns::load()),
@@ -182,7 +186,17 @@ impl SessionHandle {
         self.client.borrow_mut().mark_from_script(id);
     }
 
+    /// Sends a command of the page itself. A crash or a drop shows at once.
     fn send(&self, command: Command, listener: Option<AnswerCallback>) -> u32 {
+        let struck = struck_item(&command);
+        let id = self.submit(command, listener);
+        if let Some(item) = struck {
+            self.strike(item, id);
+        }
+        id
+    }
+
+    fn submit(&self, command: Command, listener: Option<AnswerCallback>) -> u32 {
         let state = self.state();
         let command = if state.reveals_answer(&command) {
             self.report_error(texts::ANSWER_REQUIRED_NOTICE.say(state.language).to_owned());
@@ -228,6 +242,7 @@ impl SessionHandle {
     /// Handles a response. During playback, the response to a step request is deferred to the next
     /// frame, so that the page renders once per frame.
     fn receive(&self, response: Response) {
+        let Some(response) = self.strikes.borrow_mut().hold(response) else { return };
         let state = self.state();
         if state.failure == Some(EngineFailure::Unresponsive) {
             self.dispatch(PageAction::Recover);
@@ -313,6 +328,7 @@ impl SessionHandle {
             | Answer::Checked(_)
             | Answer::Nothing => {}
         }
+        self.settle_strikes(id, has_opened);
         self.continue_seek(id);
         self.fetch();
     }
@@ -404,7 +420,7 @@ impl SessionHandle {
             self.enter(Screen::Play);
         }
         self.prepare(&command);
-        let id = self.send(command, Some(Box::new(then)));
+        let id = self.submit(command, Some(Box::new(then)));
         // Visitors of a host page did not write its scripts, so they are not shown the errors.
         if browser::is_embedded() {
             self.client.borrow_mut().mark_from_script(id);

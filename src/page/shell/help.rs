@@ -9,6 +9,7 @@ use crate::platform::browser;
 use crate::run::shortcuts::NETWORK_VIEW_SHORTCUTS;
 use crate::state::{PageAction, SHORTCUTS_STORAGE_KEY};
 use crate::texts;
+use bivalent_draw::BOLT_PATH;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ProcessStatus, VerdictStatus};
@@ -38,7 +39,12 @@ const QUORUM: Phrase = phrase!(
     "Around a process: the replies that it is waiting for, filled in as they arrive",
     "进程周围的圆环：正在等待的应答，每收到一个就填满一段"
 );
-const TIMER: Phrase = phrase!("A pending timer", "将要到期的定时器");
+const TIMER: Phrase =
+    phrase!("A timer, whose arc grows until it fires", "定时器：圆弧逐渐变长，走满一圈即到期");
+const DECIDED: Phrase = phrase!(
+    "A process that has decided, in the colour of its value",
+    "已决定的进程，颜色与所决定的值相同"
+);
 const HELD: Phrase = phrase!("A message that is held back", "被挂起的消息");
 const VALUES: Phrase = phrase!("Proposed values, and a decided one", "提议的值，以及已决定的值");
 
@@ -260,6 +266,7 @@ fn legend(language: Language) -> Html {
             <h3>{ texts::LEGEND_TITLE.say(language) }</h3>
             <ul class="plain signs">
                 { for STATUSES.iter().map(|(one, word)| status(*one, word.say(language))) }
+                <li>{ decided_disc() }{ DECIDED.say(language) }</li>
                 { for VerdictStatus::ALL.iter().map(|verdict| html! {
                     <li>{ icons::verdict(*verdict) }{ verdict.title().say(language) }</li>
                 }) }
@@ -329,14 +336,26 @@ fn gestures(language: Language) -> Html {
     }
 }
 
+fn decided_disc() -> Html {
+    html! {
+        <svg class="icon" viewBox="-10 -10 20 20" aria-hidden="true">
+            <g class="process is-decided value-1">
+                <circle class="body" r="7" />
+                <circle class="decision" r="6.25" />
+            </g>
+        </svg>
+    }
+}
+
 fn status(status: ProcessStatus, word: &str) -> Html {
     html! {
         <li>
             <svg class="icon" viewBox="-10 -10 20 20" aria-hidden="true">
-                <g class={classes!("process", format!("status-{status}"))}>
+                <g class={classes!("process", format!("status-{status}"), status.is_down().then_some("is-down"))}>
                     <circle class="body" r="7" />
                     if status == ProcessStatus::Paused { <circle class="hatched" r="7" /> }
-                    if status == ProcessStatus::Stopped { <path class="crossed" d="M-5 -5L5 5M5 -5L-5 5" /> }
+                    if status.is_down() { <path class="crash-sign" d={BOLT_PATH} transform="scale(0.4)" /> }
+                    if status == ProcessStatus::Stopped { <path class="crossed" d="M5 5l4 4m0-4l-4 4" /> }
                 </g>
             </svg>
             { word }

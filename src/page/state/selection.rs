@@ -26,6 +26,8 @@ pub struct SelectionState {
     pub hovered_step: Option<u32>,
     /// The property whose supporting events are highlighted.
     pub highlight: Option<PropertyHighlight>,
+    /// The processes and messages that the user has crashed or dropped, until the engine answers.
+    pub struck: Vec<Selection>,
 }
 
 /// A change of the [`SelectionState`].
@@ -47,6 +49,9 @@ pub enum SelectionAction {
     ToggleHighlight(PropertyHighlight),
     /// Sets or clears the highlighted property.
     SetHighlight(Option<PropertyHighlight>),
+    /// Shows a process as crashed, or a message as dropped.
+    Strike(Selection),
+    ClearStrikes,
 }
 
 impl SelectionState {
@@ -63,6 +68,8 @@ impl SelectionState {
             SelectionAction::HoverStep(step) => self.hovered_step = step,
             SelectionAction::ToggleHighlight(highlight) => self.toggle_highlight(highlight),
             SelectionAction::SetHighlight(highlight) => self.highlight = highlight,
+            SelectionAction::Strike(thing) => self.struck.push(thing),
+            SelectionAction::ClearStrikes => self.struck.clear(),
         }
     }
 

@@ -6,7 +6,7 @@
 use bivalent_draw::{
     Playhead, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageMotion, StageScene,
     StageViewport, SvgElement, draw_bare_message, draw_links, draw_message, draw_process,
-    draw_tracks, hatch_pattern, is_process_unchanged,
+    draw_still_timers, draw_tracks, hatch_pattern, is_process_unchanged,
 };
 use bivalent_wire::words::Language;
 use bivalent_wire::{IdentityRc, RunView};
@@ -146,6 +146,9 @@ impl StageRecorder {
             let drawn = || draw_process(&scene, one);
             let node = known.or_else(|| drawn().map(|element| self.intern(element)));
             now.extend(node.map(|node| (name, node)));
+            if let Some(timers) = draw_still_timers(&shot.picture, one) {
+                now.insert((1, format!("t{}", one.id)), self.intern(timers));
+            }
         }
         for track in draw_tracks(&shot.picture) {
             let name = track.key.clone().unwrap_or_default();

@@ -200,6 +200,10 @@ macro_rules! define_any_protocol {
                 }
             }
 
+            fn is_timer_prominent(&self, timer: AnyTimer) -> bool {
+                match timer { $(AnyTimer::$Protocol(it) => linked!($module, $module::$Protocol).is_timer_prominent(it),)* }
+            }
+
             fn describe_input(&self, p: ProcessId, input: &AnyInput, language: Language) -> String {
                 match input { $(AnyInput::$Protocol(it) => linked!($module, $module::$Protocol).describe_input(p, it, language),)* }
             }

@@ -392,6 +392,10 @@ impl ProtocolText for Raft {
         }
     }
 
+    fn is_timer_prominent(&self, timer: Timer) -> bool {
+        matches!(timer, Timer::Election)
+    }
+
     fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
             Timer::Election => phrase!("election timeout", "选举超时"),

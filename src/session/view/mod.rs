@@ -255,6 +255,7 @@ impl OpenRun {
                 .to_owned(),
             set: log.step_record(log.step_of_effect(pending.origin)).map_or(0, |step| step.time.0),
             due: pending.due.0,
+            is_prominent: self.protocol().is_timer_prominent(pending.timer),
         });
         let options = slot.choices.first().copied().unwrap_or_default();
         ProcessView {

@@ -105,7 +105,7 @@ texts! {
         id status status_title role x y clock clock_offset clock_drift gathering decided doomed
         fails traitor conduct lag;
     StateField [value was] name title mark changed;
-    TimerView [title] id set due;
+    TimerView [title] id set due is_prominent;
     ReplayableMessage [title text] id from to;
     MessageView [title text label] id from to kind mark sent due held is_delayed sent_step forged parts;
     MessageLabel [name detail] accepts terms is_routine;

@@ -126,6 +126,9 @@ pub struct TimerView {
     pub set: u64,
     /// The virtual time at which the timer fires, in microseconds.
     pub due: u64,
+    /// True if the timer is drawn from its start, and not only in its second half.
+    #[serde(default)]
+    pub is_prominent: bool,
 }
 
 /// A message in transit.

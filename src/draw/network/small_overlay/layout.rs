@@ -8,7 +8,6 @@ use super::lanes::Lanes;
 use super::names::{NameStyle, largest_name};
 use super::nodes::NodeLook;
 use super::{dimmed_nodes, draw_fixed_parts, shows_neighbours};
-use crate::network::drag::ProcessDrag;
 use crate::network::layout::{StageLayout, partition_groups};
 use crate::network::viewport::StageViewport;
 use crate::scene::geometry::{Point, Rect, Size, point_at_turn, unit_direction};
@@ -59,7 +58,7 @@ pub struct IdLayout {
     /// The position of each process along the outline, in turns.
     pub(super) along: Vec<f64>,
     /// For each process: true if it is drawn on the outline.
-    pub(super) is_home: Vec<bool>,
+    pub(in crate::network) is_home: Vec<bool>,
     pub(super) ranges: Vec<KeyRange>,
     pub(super) name_style: NameStyle,
     /// The distance by which every second name of a crowded tree is lower.
@@ -139,11 +138,7 @@ impl StageLayout {
     }
 
     /// Moves the processes to their identifiers, and fits the viewport to the ring or tree.
-    pub(in crate::network) fn place_nodes(
-        &mut self,
-        space: &IdSpaceView,
-        dragged: Option<ProcessDrag>,
-    ) {
+    pub(in crate::network) fn place_nodes(&mut self, space: &IdSpaceView) {
         let count = space.nodes.len();
         if count == 0 || count != self.points.len() {
             return;
@@ -179,13 +174,11 @@ impl StageLayout {
         for (rank, &node) in order.iter().enumerate() {
             layout.along[node] = layout.anchors[rank].1;
             let process = &self.view.processes[node];
-            self.points[node] = match dragged {
-                Some(drag) if drag.id == process.id => drag.at,
-                _ if space.nodes[node].is_moved => self.viewport.process_position(process),
-                _ => {
-                    layout.is_home[node] = true;
-                    layout.point(layout.along[node], 0.0)
-                }
+            layout.is_home[node] = !space.nodes[node].is_moved;
+            self.points[node] = if layout.is_home[node] {
+                layout.point(layout.along[node], 0.0)
+            } else {
+                self.viewport.process_position(process)
             };
         }
         for (node, state) in space.nodes.iter().enumerate() {

@@ -1,11 +1,13 @@
 //! Keyboard input in the network view.
 
-use super::pointer::{PointerController, selection_from_event};
+use super::offer::Click;
+use super::pointer::{Attention, PointerController, selection_from_event};
 use crate::platform::browser;
-use crate::run::shortcuts::{actions_for_shortcut, direct_action, is_direct_key};
+use crate::run::shortcuts::{actions_for_shortcut, is_direct_key};
 use crate::state::{Selection, SelectionAction};
 use bivalent_draw::{StageLayout, id_space_of, visible_links};
 use bivalent_wire::intervention::CanvasPosition;
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The distance that an arrow key moves a process, in layout units.
@@ -25,9 +27,8 @@ impl PointerController {
             }
             let key = event.key();
             if controller.is_simple()
-                && !controller.session.state().is_exercise()
                 && is_direct_key(&key)
-                && let Some(action) = direct_action(&controller.picture.view, &thing)
+                && let Some(Click::Apply(action)) = controller.offer(&thing).click
             {
                 if !event.repeat() {
                     controller.session.apply_actions(&[action]);
@@ -53,8 +54,29 @@ impl PointerController {
         })
     }
 
+    /// Returns the `focusin` handler, which notes an item that the keyboard has reached.
+    pub fn on_focus_in(&self) -> Callback<FocusEvent> {
+        let attention = self.attention.clone();
+        Callback::from(move |event: FocusEvent| {
+            let target = event.target_dyn_into::<Element>();
+            if target.is_some_and(|target| target.matches(":focus-visible").unwrap_or(false)) {
+                attention.set(selection_from_event(&event).map(Attention::Focus));
+            }
+        })
+    }
+
+    pub fn on_focus_out(&self) -> Callback<FocusEvent> {
+        let attention = self.attention.clone();
+        Callback::from(move |_| {
+            if matches!(*attention, Some(Attention::Focus(_))) {
+                attention.set(None);
+            }
+        })
+    }
+
     fn arrow(&self, thing: Selection, (dx, dy): (i32, i32)) {
         match thing {
+            Selection::Process(_) if self.offer(&thing).drag.is_none() => {}
             Selection::Process(id) => self.nudge(id, (dx, dy)),
             Selection::Message(id) => {
                 let Some(next) = adjacent_message(&self.picture, &id, dx + dy) else { return };

@@ -7,14 +7,18 @@
 mod hooks;
 mod keys;
 mod motion;
+mod offer;
 mod parts;
 mod pointer;
 
 use self::hooks::{
     use_aimed_message, use_focus_retention, use_message_animation, use_network_layout,
 };
+use self::offer::Offer;
 use self::parts::{InFlightMessages, ProcessNode};
-use self::pointer::{DragPreview, PointerController, RovingFocus, split_processes_by_line};
+use self::pointer::{
+    Attention, DragPreview, PointerController, RovingFocus, split_processes_by_line,
+};
 use super::menu::ContextMenu;
 use super::menu::network::summarize_network_settings;
 use crate::components::fitted::max_zoom;
@@ -29,10 +33,10 @@ use crate::state::{
 };
 use crate::texts;
 use bivalent_draw::{
-    EventCache, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageScene,
-    StageViewport, draw_edge_zone, draw_invitation, draw_latencies, draw_link_legend, draw_links,
-    draw_message_batch, draw_scale_bar, extend_line, hatch_pattern, invited_process, line_path,
-    partition_groups, round_to_tenths,
+    EventCache, HIT_RADIUS, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageScene,
+    StageViewport, SvgElement, draw_callout, draw_drag_callout, draw_drag_marks, draw_invitation,
+    draw_link_legend, draw_links, draw_message_batch, draw_scale_bar, extend_line, hatch_pattern,
+    invited_process, line_path, partition_groups, round_to_tenths,
 };
 use bivalent_wire::RunView;
 use bivalent_wire::intervention::{Action, ProcessId};
@@ -54,6 +58,9 @@ const DRAW_HINT: Phrase = phrase!(
 const ONE_SIDE: Phrase =
     phrase!("All processes are on one side of the line.", "所有进程都在线的同一侧。");
 
+/// The distance from the outline of a process or a message to its callout.
+const CALLOUT_GAP: f64 = 14.0;
+
 /// Renders the drawing of the processes and messages in flight.
 pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Html {
     let is_first_screen = state.is_simple()
@@ -70,7 +77,7 @@ pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Htm
     html! {
         <NetworkView view={view.clone()} armed={state.layout.is_drawing_partition} log={state.log.clone()}
             selected={state.selection.selected.clone()} menu={state.selection.is_menu_in_network()} refusals={state.refusals.clone()}
-            max_zoom={state.is_simple().then(|| max_zoom(state))} {invites} hinted={state.hinted_item()}
+            max_zoom={state.is_simple().then(|| max_zoom(state))} {invites} hinted={state.hinted_item()} struck={state.selection.struck.clone()}
             playing={state.playback.playing} hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
     }
 }
@@ -87,6 +94,8 @@ pub struct NetworkViewProps {
     pub invites: bool,
     pub hinted: Option<Selection>,
     pub selected: Option<Selection>,
+    /// The processes and messages that the user has crashed or dropped, until the engine answers.
+    pub struck: Vec<Selection>,
     /// True if the menu of the selected item is open.
     pub menu: bool,
     /// For each user action checked: why it is currently impossible, if it is.
@@ -115,6 +124,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let roving = use_state_eq(|| None);
     let roving_link = use_state_eq(|| None);
     let aimed = use_aimed_message(&props.view);
+    let attention = use_state_eq(|| None);
     let presses = use_memo((), |()| Cell::new(0));
     let frame = match props.max_zoom {
         Some(max_zoom) => StageViewport::simple(size, &props.view.processes, max_zoom),
@@ -134,7 +144,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         }
     });
     use_message_animation(&picture, (*roving).clone(), &drawing_ref, &crowd_layer, &drawn);
-    let (takes_focus, onfocusin) = use_focus_retention(&props.view, (*roving).clone());
+    let (takes_focus, retain_focus) = use_focus_retention(&props.view, (*roving).clone());
 
     let controller = PointerController {
         session: page.session.clone(),
@@ -146,6 +156,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         drag,
         preview: pull.setter(),
         aimed: aimed.clone(),
+        attention: attention.clone(),
         presses,
         roving: RovingFocus { message: roving.setter(), takes_focus, link: roving_link.setter() },
     };
@@ -157,7 +168,19 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
             done.emit(event);
         })
     };
-    let renderer = StageRenderer { page, props, picture: &picture, pull: *pull };
+    let note_focus = controller.on_focus_in();
+    let onfocusin = move |event: FocusEvent| {
+        retain_focus.emit(event.clone());
+        note_focus.emit(event);
+    };
+    let renderer = StageRenderer {
+        page,
+        props,
+        picture: &picture,
+        pull: *pull,
+        attention: (*attention).as_ref(),
+        aimed: aimed.as_deref(),
+    };
     let marks = Rc::new(renderer.marks(*roving_link));
     let scene = StageScene { picture: &picture, language: page.language, highlights: &marks };
     let view_box =
@@ -167,6 +190,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         "stage-drawing",
         aimed.is_some().then_some("aiming"),
         if armed { "armed" } else { "is-interactive" },
+        pull.dragged_process().is_some().then_some("dragging"),
         picture.glides().then_some("glides")
     );
     html! {
@@ -183,7 +207,8 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                         onpointerdown={controller.on_pointer_down()} onpointermove={controller.on_pointer_move()}
                         onpointerup={up} onpointercancel={controller.on_pointer_cancel()}
                         onpointerleave={controller.on_pointer_leave()} oncontextmenu={frame.is_simple.then(|| controller.on_context_menu())}
-                        onclick={controller.on_click()} onkeydown={controller.on_keydown()} {onfocusin}>
+                        onclick={controller.on_click()} onkeydown={controller.on_keydown()} {onfocusin}
+                        onfocusout={controller.on_focus_out()}>
                         <Drawing element={hatch_pattern()} />
                         <Drawing element={draw_links(&scene)} />
                         { for around.iter().flatten().map(render_svg_element) }
@@ -197,7 +222,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                         <g>{ renderer.invitation() }</g>
                         <InFlightMessages picture={picture.clone()} marks={marks.clone()} roving={(*roving).clone()} aimed={(*aimed).clone()} />
                         // A changing number of siblings would replace the process under the finger.
-                        { draw_latencies(&scene, pull.dragged_process()).as_ref().map(render_svg_element).unwrap_or_default() }
+                        { renderer.callout().as_ref().map(render_svg_element).unwrap_or_default() }
                     </svg>
                 }
                 { renderer.drag_status(armed) }
@@ -243,13 +268,23 @@ struct StageRenderer<'a> {
     props: &'a NetworkViewProps,
     picture: &'a StageLayout,
     pull: DragPreview,
+    attention: Option<&'a Attention>,
+    /// The id of the message under the mouse.
+    aimed: Option<&'a str>,
 }
 
 impl StageRenderer<'_> {
     fn marks(&self, focused_link: Option<(u32, u32)>) -> StageHighlights {
+        let (hovered, pressed) = match self.attention {
+            Some(Attention::Hover(id)) => (Some(*id), None),
+            Some(Attention::Press(id)) => (None, Some(*id)),
+            _ => (self.hovered_process(), None),
+        };
         StageHighlights {
             selected: self.props.selected.clone(),
-            hovered: self.hovered_process(),
+            hovered,
+            pressed,
+            struck: self.props.struck.clone(),
             witnesses: self.witness_processes(),
             cut_off: self.sides().map(|(off, _)| off),
             focused_link,
@@ -277,10 +312,62 @@ impl StageRenderer<'_> {
         }
     }
 
-    /// The callout at one process. A click on it crashes the process too.
+    /// Returns the callout that gives the effect of a drag, or names the gestures of the item that
+    /// the user's hand is on.
+    fn callout(&self) -> Option<SvgElement> {
+        let picture = self.picture;
+        if self.pull != DragPreview::Nothing {
+            return draw_drag_callout(picture);
+        }
+        if !picture.viewport.is_simple || self.props.menu || self.props.armed {
+            return None;
+        }
+
+        let item = match (self.aimed, self.attention) {
+            (_, Some(Attention::Hover(id))) => Selection::Process(*id),
+            // A callout would lag behind a message that moves.
+            (_, Some(Attention::Focus(Selection::Message(_)))) if self.props.playing => {
+                return None;
+            }
+            (_, Some(Attention::Focus(item))) => item.clone(),
+            (Some(id), None) => Selection::Message(id.to_owned()),
+            _ => return None,
+        };
+        if self.props.struck.contains(&item) {
+            return None;
+        }
+
+        let offer = Offer::of(&self.page.session.state(), &picture.view, &item);
+        let text = match self.attention {
+            Some(Attention::Focus(_)) => offer.for_keyboard(self.page.language)?,
+            _ => offer.for_pointer(self.page.language)?,
+        };
+        let (at, radius) = match &item {
+            Selection::Process(id) => (picture.position_of_process(*id)?, picture.viewport.radius),
+            Selection::Message(id) => (self.message_position(id)?, HIT_RADIUS / 2.0),
+            _ => return None,
+        };
+        Some(draw_callout(picture, at, radius + CALLOUT_GAP, &text))
+    }
+
+    fn message_position(&self, id: &str) -> Option<Point> {
+        let index = self.picture.view.messages.iter().position(|message| message.id == id)?;
+        let motion = self.page.session.animation_state();
+        let playhead = motion.map_or(self.picture.start_playhead(), |motion| motion.playhead);
+        self.picture.message_positions(playhead).get(index).copied()
+    }
+
+    /// The standing callout at one process. A click on it crashes the process too.
     fn invitation(&self) -> Option<Html> {
-        let is_shown = self.props.invites && self.pull == DragPreview::Nothing;
-        let id = invited_process(self.picture).filter(|_| is_shown)?;
+        let is_engaged = self.attention.is_some()
+            || self.aimed.is_some()
+            || self.pull != DragPreview::Nothing
+            || !self.props.struck.is_empty();
+        if !self.props.invites || is_engaged {
+            return None;
+        }
+
+        let id = invited_process(self.picture)?;
         let text = if browser::has_coarse_pointer() { TAP_TO_CRASH } else { CLICK_TO_CRASH };
         let callout = draw_invitation(self.picture, id, text.say(self.page.language))?;
         let session = self.page.session.clone();
@@ -291,13 +378,10 @@ impl StageRenderer<'_> {
         Some(html! { <g {onclick}>{ render_svg_element(&callout) }</g> })
     }
 
-    /// The edge zone of a dragged process, or the partition line or message being drawn.
+    /// The marks of a dragged process, or the partition line or message being drawn.
     fn drag_preview(&self) -> Html {
-        if let DragPreview::Process(drag) = self.pull {
-            return draw_edge_zone(self.picture, drag)
-                .as_ref()
-                .map(render_svg_element)
-                .unwrap_or_default();
+        if let Some(marks) = draw_drag_marks(self.picture) {
+            return render_svg_element(&marks);
         }
         if let DragPreview::Message(from, to) = self.pull {
             let Some(way) = self.picture.track_between(from, to) else { return html! {} };
@@ -318,28 +402,13 @@ impl StageRenderer<'_> {
         }
     }
 
-    /// A status line that describes the effect of the current drag.
+    /// A status line that describes the partition line or message being drawn.
     fn drag_status(&self, armed: bool) -> Html {
         let language = self.page.language;
         let view = &self.props.view;
         let words = match self.sides() {
             _ if let DragPreview::Message(from, to) = self.pull => {
                 texts::describe_message_send(language, &view.name(from), &view.name(to))
-            }
-            _ if let Some(drag) = self.pull.dragged_process().filter(|_| view.edge_lag > 0) => {
-                let name = view.name(drag.id);
-                match drag.lag {
-                    0 => say!(
-                        language,
-                        "At the edge, {name} is very slow",
-                        "拖到边缘，{name} 会变得很慢"
-                    ),
-                    lag => say!(
-                        language,
-                        "{name}'s messages take {lag} ms longer",
-                        "{name} 收发的消息多用 {lag} 毫秒"
-                    ),
-                }
             }
             Some((off, rest)) if !off.is_empty() && !rest.is_empty() => {
                 let who = |ids: &[u32]| list(language, ids.iter().map(|id| view.name(*id)));

@@ -3,8 +3,9 @@
 use crate::components::render_svg_element;
 use crate::context::use_page_context;
 use bivalent_draw::{
-    MessageToken, StageHighlights, StageLayout, StageScene, draw_message, draw_other_form,
-    draw_process, draw_tracks, is_process_unchanged,
+    MessageToken, Selection, StageHighlights, StageLayout, StageScene, draw_drop_cross,
+    draw_message, draw_other_form, draw_process, draw_timer_buttons, draw_tracks,
+    is_process_unchanged,
 };
 use bivalent_wire::words::Language;
 use std::rc::Rc;
@@ -36,9 +37,9 @@ impl PartialEq for ProcessNodeProps {
 #[component]
 pub fn ProcessNode(props: &ProcessNodeProps) -> Html {
     let scene = props.scene(use_page_context().language);
-    let found = props.picture.view.process(props.id);
-    let element = found.and_then(|found| draw_process(&scene, found));
-    element.as_ref().map_or_else(Html::default, render_svg_element)
+    let Some(process) = props.picture.view.process(props.id) else { return Html::default() };
+    let parts = [draw_process(&scene, process), draw_timer_buttons(&props.picture, process)];
+    html! { <g>{ for parts.iter().flatten().map(render_svg_element) }</g> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -71,9 +72,14 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
     let draw = |one: &MessageToken| {
         let is_entry = entry.is_some_and(|entry| entry.message_index == one.message_index);
         let at = places.get(one.message_index).copied().unwrap_or_default();
+        let id = &messages[one.message_index].id;
+        let is_dropped = highlights.struck.contains(&Selection::Message(id.clone()));
+        let other_form =
+            if is_dropped { Some(draw_drop_cross()) } else { draw_other_form(picture, one) };
         let token = draw_message(&scene, one, at, is_entry)
-            .with_class_if(aimed.as_ref() == Some(&messages[one.message_index].id), "aimed")
-            .with_children(draw_other_form(picture, one));
+            .with_class_if(aimed.as_ref() == Some(id), "aimed")
+            .with_class_if(is_dropped, "is-dropped")
+            .with_children(other_form);
         render_svg_element(&token)
     };
     if picture.is_crowded() {

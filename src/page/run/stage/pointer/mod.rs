@@ -44,12 +44,21 @@ impl DragPreview {
     }
 }
 
+/// The process or message that the user's hand is on. A message under the mouse is
+/// [`PointerController::aimed`] instead.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Attention {
+    Hover(u32),
+    Press(u32),
+    Focus(Selection),
+}
+
 /// The item on which a drag started.
 #[derive(Clone, Copy, Debug)]
 enum DragSource {
     Process(u32),
-    /// A message, which cannot be dragged.
-    Message,
+    /// An item that cannot be dragged, such as a message.
+    Fixed,
     Background,
 }
 
@@ -118,6 +127,7 @@ pub struct PointerController {
     pub roving: RovingFocus,
     /// The message near the pointer, for which the clock stands still.
     pub aimed: UseStateHandle<Option<String>>,
+    pub attention: UseStateHandle<Option<Attention>>,
     /// The number of presses so far, by which a long press recognizes its own.
     pub presses: Rc<Cell<u32>>,
 }
@@ -155,7 +165,8 @@ impl PointerController {
                     return controller.session.pause();
                 }
             };
-            if matches!(source, DragSource::Process(_)) {
+            if let DragSource::Process(id) = source {
+                controller.attention.set((event.button() == 0).then_some(Attention::Press(id)));
                 controller.session.pause();
             }
             if event.button() == 0 {
@@ -178,7 +189,7 @@ impl PointerController {
             };
             let preview = match source {
                 DragSource::Process(id) => controller.process_preview(id, at),
-                DragSource::Message => return,
+                DragSource::Fixed => return,
                 DragSource::Background => DragPreview::Line(start, at),
             };
             if latest.replace(Some(preview)).is_none() {
@@ -216,7 +227,7 @@ impl PointerController {
         let drag = drag.as_mut().filter(|drag| drag.phase != DragPhase::Released)?;
         let is_new = drag.phase == DragPhase::Pressed;
         let threshold = match drag.source {
-            DragSource::Message => return None,
+            DragSource::Fixed => return None,
             DragSource::Background if self.is_simple() => simple::LINE_THRESHOLD,
             _ => DRAG_THRESHOLD,
         };
@@ -262,7 +273,7 @@ impl PointerController {
         let controller = self.clone();
         Callback::from(move |event: PointerEvent| {
             let at = controller.point_of(&event);
-            controller.set_aim(None);
+            controller.let_go();
             let Some(mut drag) = controller.drag.take() else { return };
             if !drag.is_dragging() {
                 controller
@@ -289,7 +300,7 @@ impl PointerController {
                         DragPreview::Nothing | DragPreview::Line(..) => {}
                     }
                 }
-                DragSource::Message => {}
+                DragSource::Fixed => {}
                 DragSource::Background => {
                     controller.preview.set(DragPreview::Nothing);
                     let (off, rest) = split_processes_by_line(&controller.picture, start, at);
@@ -312,7 +323,7 @@ impl PointerController {
         let controller = self.clone();
         Callback::from(move |_| {
             controller.drag.take();
-            controller.set_aim(None);
+            controller.let_go();
             controller.preview.set(DragPreview::Nothing);
         })
     }

@@ -1,10 +1,10 @@
 //! The gestures of the simple screen. A click acts at once, a right click or a long press opens a
 //! menu, and the clock stands still while the user aims.
 
-use super::{DragPhase, DragSource, DragState, PointerController, StageTarget};
+use super::{Attention, DragPhase, DragSource, DragState, PointerController, StageTarget};
 use crate::platform::browser;
 use crate::platform::touch::LONG_PRESS_MS;
-use crate::run::shortcuts::direct_action;
+use crate::run::stage::offer::{Click, Offer};
 use crate::state::{Selection, SelectionAction};
 use bivalent_draw::Point;
 use yew::prelude::*;
@@ -18,6 +18,10 @@ pub(super) const LINE_THRESHOLD: f64 = 48.0;
 impl PointerController {
     pub fn is_simple(&self) -> bool {
         self.picture.viewport.is_simple
+    }
+
+    pub fn offer(&self, item: &Selection) -> Offer {
+        Offer::of(&self.session.state(), &self.picture.view, item)
     }
 
     /// Returns the process under the pointer, or else a message near it, or else what lies below.
@@ -36,27 +40,35 @@ impl PointerController {
         self.message_within(AIM_RADIUS, at).map_or(below, Selection::Message)
     }
 
-    /// Stops the clock if the pointer has moved near a message. A resting pointer does not catch
-    /// the messages that pass it, or the run would seem to hang.
+    /// Notes the item to which the pointer has moved, and stops the clock if it is a message. A
+    /// resting pointer does not catch the messages that pass it, or the run would seem to hang.
     pub(super) fn aim(&self, event: &PointerEvent, at: Point) {
-        if self.is_simple() && event.buttons() == 0 {
-            self.set_aim(match self.aimed_item(event, at) {
-                Selection::Message(id) => Some(id),
-                _ => None,
-            });
+        if !self.is_simple() || event.buttons() != 0 {
+            return;
         }
-    }
 
-    pub(super) fn set_aim(&self, message: Option<String>) {
+        let (process, message) = match self.aimed_item(event, at) {
+            Selection::Process(id) => (Some(id), None),
+            Selection::Message(id) => (None, Some(id)),
+            _ => (None, None),
+        };
+        self.attention.set(process.map(Attention::Hover));
         self.session.hold_clock(message.is_some());
         self.aimed.set(message);
+    }
+
+    /// Ends a hover or a press, and releases the clock.
+    pub(super) fn let_go(&self) {
+        self.attention.set(None);
+        self.session.hold_clock(false);
+        self.aimed.set(None);
     }
 
     pub fn on_pointer_leave(&self) -> Callback<PointerEvent> {
         let controller = self.clone();
         Callback::from(move |_| {
             controller.drag.borrow_mut().take_if(|drag| drag.phase == DragPhase::Pressed);
-            controller.set_aim(None);
+            controller.let_go();
         })
     }
 
@@ -67,10 +79,13 @@ impl PointerController {
         let item = self.aimed_item(event, start);
         let source = match item {
             _ if self.is_cut_mode => DragSource::Background,
-            Selection::Process(id) => DragSource::Process(id),
-            Selection::Message(_) => DragSource::Message,
+            Selection::Process(id) if self.offer(&item).drag.is_some() => DragSource::Process(id),
+            Selection::Process(_) | Selection::Message(_) => DragSource::Fixed,
             _ => DragSource::Background,
         };
+        if let Selection::Process(id) = item {
+            self.attention.set(Some(Attention::Press(id)));
+        }
         let pointer = event.pointer_id();
         self.drag.replace(Some(DragState { source, pointer, start, phase: DragPhase::Pressed }));
         self.session.hold_clock(true);
@@ -91,11 +106,10 @@ impl PointerController {
     pub(super) fn click_simple(&self, event: &MouseEvent, at: Point) {
         let state = self.session.state();
         let item = self.aimed_item(event, at);
-        match direct_action(&self.picture.view, &item) {
+        match self.offer(&item).click {
             _ if state.selection.is_menu_open => self.session.dispatch(SelectionAction::Deselect),
-            Some(_) if state.is_exercise() => self.session.select_and_pause(item),
-            Some(action) => self.session.apply_actions(&[action]),
-            None if matches!(item, Selection::Key(_)) => self.session.select_and_pause(item),
+            Some(Click::Apply(action)) => self.session.apply_actions(&[action]),
+            Some(Click::OpenMenu) => self.session.select_and_pause(item),
             None => self.session.dispatch(SelectionAction::Deselect),
         }
     }
@@ -117,7 +131,7 @@ impl PointerController {
         if let Some(drag) = self.drag.borrow_mut().as_mut() {
             drag.phase = DragPhase::Released;
         }
-        self.set_aim(None);
+        self.let_go();
         self.session.select_and_pause(item);
     }
 }

@@ -1,0 +1,145 @@
+//! Tests what the disc of a process and its label show, at rest and during a drag.
+
+use bivalent::draw::{
+    Point, PreviousFrame, ProcessDrag, Selection, Size, StageHighlights, StageLayout, StageScene,
+    StageViewport, SvgElement, draw_drag_callout, draw_drag_marks, draw_links, draw_process,
+    draw_still_timers,
+};
+use bivalent::session::open;
+use bivalent::wire::{IdentityRc, RunView};
+use bivalent::words::Language::English;
+
+const DESK: Size = Size::new(700.0, 400.0);
+const SMALL: Size = Size::new(370.0, 200.0);
+const PAXOS: &str = "#v1/paxos?n=3&proposers=1";
+
+fn view_at(link: &str, step: u32) -> IdentityRc<RunView> {
+    let mut run = open(link).expect("a valid link");
+    run.seek(step);
+    IdentityRc::new(run.view(English))
+}
+
+fn lay_out(view: &IdentityRc<RunView>, panel: Size, drag: Option<ProcessDrag>) -> StageLayout {
+    let viewport = StageViewport::simple(panel, &view.processes, 1.5);
+    StageLayout::new(view, viewport, English, &[], drag, None, &PreviousFrame::default())
+}
+
+fn process(picture: &StageLayout, id: usize) -> SvgElement {
+    let scene = StageScene { picture, language: English, highlights: &StageHighlights::default() };
+    draw_process(&scene, &picture.view.processes[id]).expect("the process exists")
+}
+
+fn text(element: &SvgElement) -> String {
+    let parts = [element.text.clone()].into_iter().chain(element.children.iter().map(text));
+    parts.collect::<Vec<_>>().join(" ").split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Counts the elements of a drawing that have a class.
+fn count(element: &SvgElement, class: &str) -> usize {
+    let classes = element.attributes.iter().filter(|(name, _)| *name == "class");
+    let own = classes.flat_map(|(_, all)| all.split(' ')).filter(|it| *it == class).count();
+    own + element.children.iter().map(|child| count(child, class)).sum::<usize>()
+}
+
+#[test]
+fn decision_is_on_the_disc_or_else_in_the_label() {
+    for (link, panel, words) in [
+        (PAXOS, DESK, "p1 X decided"),
+        (PAXOS, SMALL, "p1 decided X"),
+        ("#v1/commit?n=3", DESK, "p1 decided commit"),
+    ] {
+        let disc = process(&lay_out(&view_at(link, 60), panel, None), 1);
+        assert_eq!(text(&disc), words);
+        assert_eq!([count(&disc, "decision"), count(&disc, "badge")], [1, 0]);
+    }
+}
+
+#[test]
+fn decided_leader_keeps_its_crown() {
+    let view = view_at("#v1/commit?n=3", 60);
+    for panel in [DESK, SMALL] {
+        let disc = process(&lay_out(&view, panel, None), 0);
+        assert_eq!([count(&disc, "decision"), count(&disc, "crown")], [1, 1]);
+    }
+}
+
+#[test]
+fn crashed_process_keeps_its_decision() {
+    let mut run = open(PAXOS).expect("a valid link");
+    run.seek(60);
+    run.act("crash.1").expect("p1 is up");
+
+    let disc = process(&lay_out(&IdentityRc::new(run.view(English)), DESK, None), 1);
+    assert_eq!(text(&disc), "p1 X Crashed decided");
+    assert_eq!([count(&disc, "decision"), count(&disc, "is-down")], [1, 1]);
+}
+
+#[test]
+fn crash_is_drawn_before_the_view_has_it() {
+    let picture = &lay_out(&view_at(PAXOS, 3), DESK, None);
+    let struck = vec![Selection::Process(1)];
+    let highlights = &StageHighlights { struck, ..StageHighlights::default() };
+    let scene = StageScene { picture, language: English, highlights };
+
+    let disc = draw_process(&scene, &picture.view.processes[1]).expect("p1 exists");
+    assert_eq!([count(&disc, "is-down"), count(&disc, "crash-sign")], [1, 1]);
+    assert_eq!(count(&draw_links(&scene), "to-crashed"), 2);
+}
+
+#[test]
+fn recording_has_an_arc_only_for_a_late_timer_or_an_election() {
+    let arcs = |view: &IdentityRc<RunView>| {
+        let picture = lay_out(view, DESK, None);
+        view.processes.iter().filter_map(|it| draw_still_timers(&picture, it)).count()
+    };
+    let paxos = view_at(PAXOS, 4);
+    assert!(paxos.processes.iter().any(|process| !process.timers.is_empty()));
+    assert_eq!(arcs(&paxos), 0);
+
+    let raft = view_at("#v1/raft", 60);
+    for process in &raft.processes {
+        let prominent = process.timers.iter().filter(|timer| timer.is_prominent).count();
+        assert_eq!(prominent, usize::from(!process.is_leader()), "{}", process.name);
+    }
+    assert!((1..12).any(|step| arcs(&view_at("#v1/raft", step)) > 0));
+}
+
+#[test]
+fn drag_has_one_callout_and_one_line() {
+    let view = view_at("#v1/paxos", 3);
+    let rest = lay_out(&view, DESK, None);
+    let Point { x, y } = rest.points[1];
+    for (to, effect, line) in [
+        (x + 60.0, "ms slower", "very slow →"),
+        (x - 40.0, "ms faster", "very slow"),
+        (rest.viewport.width - 2.0, "Very slow", "very slow →"),
+        (2.0, "Very slow", "← very slow"),
+    ] {
+        let picture = lay_out(&view, DESK, rest.drag_to(1, Point::new(to, y)));
+        let callout = text(&draw_drag_callout(&picture).expect("p1 is dragged"));
+        assert!(callout.ends_with(effect), "{callout}");
+
+        let marks = draw_drag_marks(&picture).expect("p1 is dragged");
+        assert!(text(&marks).contains(line), "{}", text(&marks));
+        assert_eq!(count(&marks, "slow-line"), 1);
+    }
+}
+
+#[test]
+fn drag_moves_no_label_but_that_of_its_process() {
+    for link in ["#v1/paxos", "#v1/pbft", "#v1/pastry", "#v1/chord", "#v1/kademlia"] {
+        let view = view_at(link, 3);
+        let rest = lay_out(&view, DESK, None);
+        let dragged = lay_out(&view, DESK, rest.drag_to(1, Point::new(500.0, 60.0)));
+        assert_ne!(rest.points[1], dragged.points[1], "{link}");
+
+        // The first child is the disc. The others are placed relative to it.
+        for id in 0..view.processes.len() {
+            let [before, after] = [&rest, &dragged].map(|picture| process(picture, id));
+            if id != 1 || rest.id_layout().is_none() {
+                assert_eq!(before.children[1], after.children[1], "{link}: p{id}");
+            }
+            assert_eq!(before.children.get(2), after.children.get(2), "{link}: p{id}");
+        }
+    }
+}
