@@ -312,7 +312,7 @@ test("on the simple screen a process is slow at the edge, until it is moved back
 
 test("a process answers hover, focus, press, drag and crash without the engine", async (t) => {
   const { open } = await chromium(t);
-  for (const link of ["#v1/paxos?at=3", "#v1/pastry?at=3"]) {
+  for (const link of ["#v1/paxos?at=3", "#v1/pastry?ids=0010,0210,1020,2001,3110&at=3"]) {
     const page = await open(link, simple);
     const scaled = (factor) =>
       until(async () => (await handle(page, 1).evaluate((it) => getComputedStyle(it).scale)) === factor, `scale ${factor}`);

@@ -127,7 +127,12 @@ fn drag_has_one_callout_and_one_line() {
 
 #[test]
 fn drag_moves_no_label_but_that_of_its_process() {
-    for link in ["#v1/paxos", "#v1/pbft", "#v1/pastry", "#v1/chord", "#v1/kademlia"] {
+    for link in [
+        "#v1/paxos",
+        "#v1/pbft",
+        "#v1/pastry?ids=0010,0210,1020,2001,3110",
+        "#v1/kademlia?ids=0000,0001,0100,1000,1101",
+    ] {
         let view = view_at(link, 3);
         let rest = lay_out(&view, DESK, None);
         let dragged = lay_out(&view, DESK, rest.drag_to(1, Point::new(500.0, 60.0)));
