@@ -28,7 +28,8 @@ impl PointerController {
             let key = event.key();
             if controller.is_simple()
                 && is_direct_key(&key)
-                && let Some(Click::Apply(action)) = controller.offer(&thing).click
+                && let Some(Click::Apply(action) | Click::Explain(action)) =
+                    controller.offer(&thing).click
             {
                 if !event.repeat() {
                     controller.session.apply_actions(&[action]);

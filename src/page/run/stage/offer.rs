@@ -5,11 +5,13 @@ use crate::run::shortcuts::direct_action;
 use crate::state::{PageState, Selection};
 use bivalent_wire::intervention::Action;
 use bivalent_wire::words::Language;
-use bivalent_wire::{RunView, say};
+use bivalent_wire::{FailureModel, ProcessStatus, RunView, say};
 
 /// The effect of a click, a tap or the space bar.
 pub enum Click {
     Apply(Action),
+    /// Tries an action that the engine refuses with a reason. No callout proposes it.
+    Explain(Action),
     OpenMenu,
 }
 
@@ -17,7 +19,7 @@ pub enum Click {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Drag {
     Slow,
-    /// Moves the process in a run that latencies do not affect.
+    /// Moves a process that is down, or one in a run that latencies do not affect.
     Move,
 }
 
@@ -32,13 +34,16 @@ impl Offer {
         let click = match direct_action(view, item) {
             // The menu has only the actions that the exercise allows.
             Some(_) if state.is_exercise() => Some(Click::OpenMenu),
+            Some(action) if is_refused(view, &action) => Some(Click::Explain(action)),
             Some(action) => Some(Click::Apply(action)),
             None if matches!(item, Selection::Key(_)) => Some(Click::OpenMenu),
             None => None,
         };
         let drag = match item {
-            Selection::Process(_) if view.edge_lag > 0 => Some(Drag::Slow),
-            Selection::Process(_) => Some(Drag::Move),
+            Selection::Process(id) => view.process(*id).map(|process| {
+                let has_effect = view.edge_lag > 0 && !process.status.is_down();
+                if has_effect { Drag::Slow } else { Drag::Move }
+            }),
             _ => None,
         };
         Self { click, drag }
@@ -46,44 +51,52 @@ impl Offer {
 
     /// Returns the callout for the item under the mouse.
     pub fn for_pointer(&self, language: Language) -> Option<String> {
-        let slows = self.drag == Some(Drag::Slow);
-        let Some(click) = &self.click else {
-            return slows.then(|| say!(language, "Drag to slow", "拖动使其变慢"));
-        };
-
-        let effect = click.effect(language);
-        // A process that is down or paused has no messages to slow.
-        let is_running = !matches!(click, Click::Apply(Action::Recover(..) | Action::Resume(_)));
-        Some(if slows && is_running {
-            say!(language, "Click {effect}, drag to slow", "点击{effect}，拖动使其变慢")
-        } else {
-            say!(language, "Click {effect}", "点击{effect}")
-        })
+        let effect = self.click.as_ref().and_then(|click| click.effect(language));
+        match (effect, self.drag) {
+            (Some(effect), Some(Drag::Slow)) => {
+                Some(say!(language, "Click {effect}, drag to slow", "点击{effect}，拖动使其变慢"))
+            }
+            (Some(effect), _) => Some(say!(language, "Click {effect}", "点击{effect}")),
+            (None, Some(Drag::Slow)) => Some(say!(language, "Drag to slow", "拖动使其变慢")),
+            (None, _) => None,
+        }
     }
 
     /// Returns the callout for the item that has the keyboard focus.
     pub fn for_keyboard(&self, language: Language) -> Option<String> {
-        let effect = self.click.as_ref()?.effect(language);
+        let effect = self.click.as_ref()?.effect(language)?;
         Some(say!(language, "Space {effect}", "按空格键{effect}"))
     }
 }
 
 impl Click {
-    fn effect(&self, language: Language) -> String {
-        match self {
+    fn effect(&self, language: Language) -> Option<String> {
+        Some(match self {
             Self::Apply(Action::Crash(_)) => say!(language, "to crash", "使其崩溃"),
             Self::Apply(Action::Recover(..)) => say!(language, "to restart", "使其重启"),
             Self::Apply(Action::Resume(_)) => say!(language, "to resume", "使其继续运行"),
             Self::Apply(Action::Drop(_)) => say!(language, "to drop", "丢弃这条消息"),
-            Self::Apply(_) => say!(language, "to act", "执行操作"),
             Self::OpenMenu => say!(language, "for actions", "打开菜单"),
+            Self::Apply(_) | Self::Explain(_) => return None,
+        })
+    }
+}
+
+/// True if the failure model of its process rules an action out.
+fn is_refused(view: &RunView, action: &Action) -> bool {
+    match action {
+        Action::Crash(p) => view.process(p.0).is_some_and(|it| it.fails == FailureModel::Correct),
+        Action::Recover(p, _) => {
+            view.process(p.0).is_some_and(|it| it.status == ProcessStatus::Stopped)
         }
+        _ => false,
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use bivalent_wire::ProcessView;
     use bivalent_wire::intervention::ProcessId;
 
     #[test]
@@ -97,8 +110,19 @@ mod tests {
 
         assert_eq!(callout(crash(), Some(Drag::Slow)), "Click to crash, drag to slow");
         assert_eq!(callout(crash(), Some(Drag::Move)), "Click to crash");
-        assert_eq!(callout(restart, Some(Drag::Slow)), "Click to restart");
+        assert_eq!(callout(restart, Some(Drag::Move)), "Click to restart");
         assert_eq!(callout(None, Some(Drag::Slow)), "Drag to slow");
         assert_eq!(callout(None, None), "");
+    }
+
+    #[test]
+    fn only_a_permanent_crash_rules_out_a_restart() {
+        let refuses = |status| {
+            let processes = vec![ProcessView { status, ..ProcessView::default() }];
+            let view = RunView { processes, ..RunView::default() };
+            is_refused(&view, &Action::Recover(ProcessId(0), None))
+        };
+        assert!(refuses(ProcessStatus::Stopped));
+        assert!(!refuses(ProcessStatus::Crashed));
     }
 }

@@ -108,7 +108,9 @@ impl PointerController {
         let item = self.aimed_item(event, at);
         match self.offer(&item).click {
             _ if state.selection.is_menu_open => self.session.dispatch(SelectionAction::Deselect),
-            Some(Click::Apply(action)) => self.session.apply_actions(&[action]),
+            Some(Click::Apply(action) | Click::Explain(action)) => {
+                self.session.apply_actions(&[action])
+            }
             Some(Click::OpenMenu) => self.session.select_and_pause(item),
             None => self.session.dispatch(SelectionAction::Deselect),
         }
