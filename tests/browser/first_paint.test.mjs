@@ -31,7 +31,7 @@ const sourceOf = (image) => image.evaluate(async (it) => (await fetch(it.current
 function processPlaces(root) {
   const names = [...root.querySelectorAll("text")].filter((text) => /^p\d$/.test(text.textContent));
   const visible = names.filter((text) => text.getBoundingClientRect().width > 0 && getComputedStyle(text).visibility === "visible");
-  const boxes = visible.map((text) => text.closest("g").querySelectorAll("circle")[1].getBoundingClientRect());
+  const boxes = visible.map((text) => text.parentElement.parentElement.querySelectorAll("circle")[1].getBoundingClientRect());
   return boxes.map(({ x, y, width }) => [x + width / 2, y + width / 2, width]).sort(([a], [b]) => a - b);
 }
 

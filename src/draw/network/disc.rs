@@ -2,8 +2,8 @@
 
 use super::viewport::StageViewport;
 use crate::scene::element::{
-    SvgElement, circle_element, name_element, path_element, rect_element, shape_element,
-    shortened_name, text_element,
+    SvgElement, circle_element, mark_class, name_element, path_element, rect_element,
+    shape_element, shortened_name, text_element,
 };
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::value_name;
@@ -64,18 +64,15 @@ impl Disc<'_> {
         parts
     }
 
-    /// Draws the name, with a decision or a bolt below it, or a crown above it.
+    /// Draws the name, with a crown above it, or with a bolt or room for the decision below it.
     pub fn draw_face(&self, is_down: bool) -> Vec<SvgElement> {
         let radius = self.viewport.radius;
         let is_decided = self.process.decided.is_some();
         let has_crown = self.has_crown() && !is_down;
 
         let mut parts = Vec::new();
-        if let Some(value) = self.shown_value() {
+        if self.shown_value().is_some() {
             parts.extend(self.upper_name());
-            let size = (radius * 0.88).min(radius * 1.2 / bold_width(&value, 1.0));
-            let letter = text_element("decided-letter", Point::new(0.0, radius * 0.62), value);
-            parts.push(letter.with_attribute("font-size", size as u32));
         } else if is_down && radius >= MIN_RADIUS_FOR_BOLT {
             parts.push(self.upper_name().unwrap_or_else(|| self.name(-radius * 0.15)));
             let (down, scale) = (radius * 0.42, radius / 34.0);
@@ -97,6 +94,16 @@ impl Disc<'_> {
             parts.push(placed(path_element("crown on-top", CROWN_PATH), -radius - 3.0, scale));
         }
         parts
+    }
+
+    /// Draws the name of the decision, if the disc has room for it.
+    pub fn draw_value(&self) -> Option<SvgElement> {
+        let value = self.shown_value()?;
+        let radius = self.viewport.radius;
+        let size = (radius * 0.88).min(radius * 1.2 / bold_width(&value, 1.0));
+        let text = text_element("decided-letter", Point::new(0.0, radius * 0.62), value)
+            .with_class(&mark_class(&self.view.values, self.process.decided));
+        Some(text.with_attribute("font-size", size as u32))
     }
 
     /// Draws the bolt of an overlay's node, whose name is beside it.

@@ -49,6 +49,9 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
         .aria_hidden()
         .with_children(quorum.map(|quorum| quorum_ring(view, quorum, picture.viewport.radius)))
         .with_children(label);
+    // The visible text of a button must be a part of its label, so the value lies on top of it.
+    let disc = Disc { view, process, viewport: &picture.viewport };
+    let value = disc.draw_value().map(|value| value.with_key("value").aria_hidden());
     // A name beside a dot is no part of its button, whose centre must stay on the dot.
     let name = node.and_then(|node| node.name.clone());
 
@@ -72,16 +75,17 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
         .with_class(side)
         .with_attribute("data-process", id)
         .translated_to(at)
-        .with_children([button(scene, process, is_down), around])
+        .with_children([button(scene, &disc, is_down)])
+        .with_children(value)
+        .with_children([around])
         .with_children(name.map(|name| name.with_key("name").aria_hidden()));
     Some(whole)
 }
 
 /// Draws the disc and its halo, which respond to the pointer together.
-fn button(scene: &StageScene<'_>, process: &ProcessView, is_down: bool) -> SvgElement {
-    let picture = scene.picture;
+fn button(scene: &StageScene<'_>, disc: &Disc<'_>, is_down: bool) -> SvgElement {
+    let (picture, process) = (scene.picture, disc.process);
     let radius = picture.viewport.radius;
-    let disc = Disc { view: &picture.view, process, viewport: &picture.viewport };
 
     let halo =
         picture.id_layout().map_or((radius + 13.0).max(MIN_HIT_RADIUS), |layout| layout.reach);
