@@ -840,6 +840,7 @@ export type Command =
         rewinds: boolean;
       };
     }
+  | { edit: { action: Move } }
   | {
       story: {
         link: string;
@@ -1646,6 +1647,10 @@ export interface InputView {
   is_process: boolean;
   /** True if the request's argument is a key, written in the base of the overlay's identifiers. */
   is_key: boolean;
+  /** The argument that a form proposes. If it can, it differs from those of earlier requests. */
+  proposed: number;
+  /** The arguments that have names, with `proposed` last. Empty if the argument is a number. */
+  choices: Array<[number, string]>;
 }
 
 /** The point at which a reader takes over a run. */
@@ -2359,6 +2364,8 @@ export interface Part {
   title: string;
   /** The field's current value, if that is a number. */
   value: number | null;
+  /** Another value that the sender can give the field now, if one is known. */
+  proposed: number | null;
   /**
    * The display names of the values that the field can take, by number; empty if it takes any
    * number.

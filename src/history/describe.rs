@@ -15,6 +15,10 @@ pub(super) const UNTIMED: Phrase = phrase!(
     "This history has no times, so linearizability does not apply. To give times, write operations as |--W(x)1--|.",
     "这段历史没有时间信息，因此不检查线性一致性。要给出时间，请把操作写成 |--W(x)1--|。"
 );
+pub(super) const ASSUMED_QUEUE: Phrase = phrase!(
+    "The object is read as a FIFO queue: add enqueues, and pop or poll dequeues.",
+    "这个对象按先进先出的队列处理：add 是入队，pop 或 poll 是出队。"
+);
 
 /// A data model whose operations can be described in text.
 pub trait DescribeAction: DataModel {
@@ -121,6 +125,9 @@ impl RecordedHistory {
     /// Says how the notation of a textbook was understood. Empty for other histories.
     pub fn conventions(&self, language: Language) -> Vec<String> {
         let mut all = Vec::from_iter(self.is_untimed.then(|| UNTIMED.say(language).to_owned()));
+        if self.assumes_queue {
+            all.push(ASSUMED_QUEUE.say(language).to_owned());
+        }
         if let (TimeBase::Columns, TypedHistory::Register(history)) =
             (&self.time_base, &self.operations)
         {

@@ -26,7 +26,7 @@ pub use bivalent_consistency::{ConsistencyVerdict, DEFAULT_LIMIT, OrderFlaw};
 pub use consistency_model::ConsistencyModel;
 pub use evidence::Evidence;
 pub use foreign::FileKind;
-pub use read::{is_history, read};
+pub use read::{is_history, read, unknown_operations};
 
 use action::parse_value;
 use bivalent_consistency::{
@@ -154,6 +154,8 @@ pub struct RecordedHistory {
     time_base: TimeBase,
     /// True if timestamps only order the operations of each client.
     is_untimed: bool,
+    /// True if `add` was taken for an enqueue.
+    assumes_queue: bool,
 }
 
 /// The meaning of a history's timestamps.
@@ -203,6 +205,7 @@ impl RecordedHistory {
             exclusions: InitialValueExclusions::default(),
             time_base: TimeBase::Timed(0),
             is_untimed: false,
+            assumes_queue: false,
         }
     }
 

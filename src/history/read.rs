@@ -20,6 +20,11 @@ pub fn is_history(text: &str) -> bool {
     is_recorded(text) || textbook::is_textbook(text)
 }
 
+/// Returns an error that names the operations, if the text consists of lines such as `P1: inc(x)`.
+pub fn unknown_operations(text: &str) -> Option<HistoryError> {
+    textbook::vocabulary::explain_unread(&textbook::normalize(text))
+}
+
 /// True if the text is meant to be in one of the formats that programs write.
 fn is_recorded(text: &str) -> bool {
     let signs = ["\"bivalent-history\"", "\"operations\"", ":process", "\"process\""];
@@ -66,7 +71,7 @@ pub fn read(text: &str, model: Option<DataModelKind>) -> Result<RecordedHistory,
         }
     };
     if source.entries.is_empty() {
-        return Err(other_kind(&text, HistoryError::Empty));
+        return Err(other_kind(&text, unknown_operations(&text).unwrap_or(HistoryError::Empty)));
     }
     interpret(source, model)
 }
@@ -248,8 +253,17 @@ fn build_history<O: FileCodec>(
     model: DataModelKind,
     source: RawHistory,
 ) -> Result<RecordedHistory, HistoryError> {
-    let RawHistory { clients, entries, lines, indices, decimals, has_rows, is_untimed, .. } =
-        source;
+    let RawHistory {
+        clients,
+        entries,
+        lines,
+        indices,
+        decimals,
+        has_rows,
+        is_untimed,
+        assumes_queue,
+        ..
+    } = source;
     let shares_lines = lines.windows(2).any(|pair| pair[0] == pair[1])
         || !has_rows && entries.windows(2).any(|pair| pair[0].line == pair[1].line);
     let mut numbers: BTreeMap<String, u32> = BTreeMap::new();
@@ -257,6 +271,7 @@ fn build_history<O: FileCodec>(
     let mut record = RecordedHistory {
         clients: clients.into_names(),
         is_untimed,
+        assumes_queue,
         ..RecordedHistory::empty(model)
     };
     let enqueued = entries.iter().filter(|entry| entry.action.name == "enqueue").count();

@@ -25,6 +25,8 @@ pub struct RawHistory<'a> {
     pub has_rows: bool,
     /// True if timestamps only order the operations of each client.
     pub is_untimed: bool,
+    /// True if `add` was taken for an enqueue.
+    pub assumes_queue: bool,
 }
 
 /// An operation as read from a file.

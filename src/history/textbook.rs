@@ -5,6 +5,7 @@
 
 pub mod initial;
 mod syntax;
+pub mod vocabulary;
 
 use super::HistoryError;
 use super::edn::EdnForm;
@@ -112,7 +113,7 @@ pub fn read(text: &str) -> Result<RawHistory<'_>, HistoryError> {
         let is_row =
             similar.contains(&line) || row.begins_with(is_operation) || row.begins_with(is_call);
         if is_row || has_two_labels {
-            reader.read_row(row)?;
+            reader.read_row(row).map_err(|error| vocabulary::explain(error, text))?;
         } else if let Some(found) = found {
             return Err(HistoryError::Line { line, expected: NAME, found: clip(found) });
         } else if rest.contains(char::is_alphanumeric)
@@ -123,6 +124,7 @@ pub fn read(text: &str) -> Result<RawHistory<'_>, HistoryError> {
         }
     }
     reader.check_names()?;
+    vocabulary::read_additions(&mut reader.history)?;
     let initial = initial::stated(text, &reader.history.entries)?;
     Ok(RawHistory { initial, has_rows: true, ..reader.history })
 }

@@ -33,9 +33,10 @@ impl ManualPage {
     pub fn for_command(command: &Command) -> Option<Self> {
         Some(match command {
             Command::Open { .. } | Command::Mend { .. } | Command::WhatIf(_) => Self::Links,
-            Command::Act { .. } | Command::Intervene { .. } | Command::Perform { .. } => {
-                Self::Interventions
-            }
+            Command::Act { .. }
+            | Command::Intervene { .. }
+            | Command::Perform { .. }
+            | Command::Edit { .. } => Self::Interventions,
             Command::Set { .. } => Self::Parameters,
             Command::Overlay(_) => Self::Overlays,
             Command::Explore { .. } | Command::Search { .. } => Self::Search,

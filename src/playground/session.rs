@@ -210,13 +210,30 @@ impl Session {
         rewinds: bool,
         language: Language,
     ) -> Result<(), String> {
-        self.exploration = None;
         let challenge = self.challenge().filter(|it| it.applies_to(self.run.scenario()));
         let timing = match rewinds {
             true if challenge.is_some_and(|it| it.spec().waits) => Timing::Forward,
             true => Timing::Rewind,
             false => Timing::Insert,
         };
+        self.perform_with(action, timing, language)
+    }
+
+    /// Acts as a paused workbench does. See [`bivalent_wire::Command::Edit`].
+    ///
+    /// # Errors
+    /// If the action is not possible, with the reason in `language`. The run is then unchanged.
+    pub fn edit(&mut self, action: &Move, language: Language) -> Result<(), String> {
+        self.perform_with(action, Timing::Exact, language)
+    }
+
+    fn perform_with(
+        &mut self,
+        action: &Move,
+        timing: Timing,
+        language: Language,
+    ) -> Result<(), String> {
+        self.exploration = None;
         self.run.perform(action, timing).map_err(|error| match error {
             PerformError::Run(error) => self.explain(&error, language),
             PerformError::Unavailable(reason) => reason.say(language).to_owned(),

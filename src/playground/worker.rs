@@ -222,6 +222,10 @@ impl Worker {
                 self.run()?.perform(&action, rewinds, language)?;
                 self.view()
             }
+            Command::Edit { action } => {
+                self.run()?.edit(&action, language)?;
+                self.view()
+            }
             Command::Set { parameter, value } => {
                 self.opened()?.set(&parameter, &value, language)?;
                 self.view()

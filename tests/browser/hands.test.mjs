@@ -103,8 +103,7 @@ test("an acceptor that forgets breaks agreement: by hand", NOT_IN_DRAFT, async (
 
   // p2 proposes another value, and the two of them decide it.
   await handle(page, 2).click();
-  await menu(page).getByLabel("value").fill("9");
-  await menu(page).getByLabel("value").press("Enter");
+  await deed(page, "propose a value").click();
   await run(page, '[data-process="2"] .decision');
   await until(async () => (await lane(page, "agreement").innerText()) === "violated", "the proof");
 });

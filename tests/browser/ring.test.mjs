@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { chooseTab } from "./navigation.mjs";
-import { inPlace, outcomeReached, phone } from "./story.mjs";
+import { inPlace, outcomeReached, phone, playedOn } from "./story.mjs";
 import { chromium } from "./support.mjs";
 
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
@@ -40,7 +40,7 @@ test("a student enters a ring, reads a table and a path, and repairs a crash", a
   await key.press("Enter");
   assert.equal(await page.locator(".key-form [role=alert]").innerText(), "Enter a number from 0 to 63.");
   await key.fill("3");
-  await key.press("Enter");
+  await playedOn(page, () => key.press("Enter"));
   await page.locator(".lookup-path", { hasText: /N7 → N50 → N0.*result: N4/ }).waitFor();
   await outcomeReached(page);
 
@@ -48,7 +48,7 @@ test("a student enters a ring, reads a table and a path, and repairs a crash", a
   await page.keyboard.press("Escape");
   await inPlace(page, () => button(page, "Crash N12").click());
   await page.locator('.id-space[aria-label*="Keys 8–12: no owner"]').waitFor();
-  await button(page, "Stabilize").click();
+  await playedOn(page, () => button(page, "Stabilize").click());
   await page.locator(".id-space .id-pointer.id-dead").waitFor({ state: "detached" });
 });
 
@@ -57,7 +57,7 @@ async function lookUp(page, from, key) {
   await page.getByLabel("From node").selectOption({ label: from });
   const field = page.getByLabel("Key", { exact: true });
   await field.fill(key);
-  await field.press("Enter");
+  await playedOn(page, () => field.press("Enter"));
 }
 
 test("a student who starts from the list of algorithms gets the answer for their own ring and key", async (t) => {
@@ -82,7 +82,7 @@ test("a student who starts from the list of algorithms gets the answer for their
   assert.equal(await page.locator(".lookup-path").innerText(), "Lookup of 60: N16 → N48 → N0; result: N0");
 });
 
-test("a lookup in a paused run plays to its answer, and a wrong answer is not green", async (t) => {
+test("a wrong answer to a lookup is not green", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/chord?ids=0,4,7,12,32,50&joins=45&do=ask.6.join;10:ask.1.lookup.20&at=10", { panels: "" });
   await page.locator(".lookup-path", { hasText: "Lookup of 20: N4; in progress" }).waitFor();

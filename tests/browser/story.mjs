@@ -57,16 +57,20 @@ export const outcomeReached = (page) =>
     return view.step === view.outcome?.step;
   }, "the outcome");
 
-/**
- * Calls `perform`, which makes `count` interventions in a paused run, and rewinds from their outcome
- * to the last of them.
- */
+/** Calls `perform`, which makes `count` interventions in a paused workbench, and waits for the last of them. */
 export async function inPlace(page, perform, count = 1) {
   const before = await runView(page);
   await perform();
   await until(async () => (await runView(page)).link !== before.link, "the action");
-  await page.evaluate((target) => bivalent.seek(target), before.step + count);
   await stepIs(page, before.step + count);
+}
+
+/** Calls `perform`, which acts in a paused workbench, and then presses Play. */
+export async function playedOn(page, perform) {
+  const before = await runView(page);
+  await perform();
+  await until(async () => (await step(page)) > before.step, "the action");
+  await page.locator(".timeline").getByRole("button", { name: /^Play/ }).click();
 }
 
 /** Crashes a process from its menu, and stays at that step. */

@@ -301,3 +301,62 @@ fn opening_keeps_the_bug_of_the_open_run() {
     let view = open(&link).expect("it opens").view(English);
     assert!(view.screen.is_opening && view.broken_rules.len() == 1 && link.contains("no-op=off"));
 }
+
+#[test]
+fn edit_adds_only_its_own_interventions_as_one_undo_entry() {
+    for (protocol, step) in
+        [("paxos", 20), ("pbft", 29), ("raft", 40), ("register", 9), ("chord", 0)]
+    {
+        let mut session = opening(protocol);
+        session.seek(step);
+        let (step, before) = (session.at(), interventions(&session));
+
+        session.edit(&gesture("crash.1;recover.1"), English).expect(protocol);
+        assert_eq!(session.at(), step + 2, "{protocol}");
+        let after = interventions(&session);
+        let own = [format!("{}:crash.1", step + 1), format!("{}:recover.1", step + 2)];
+        assert!(own.iter().all(|action| after.contains(action)), "{protocol}: {after:?}");
+        assert!(after.len() <= before.len() + own.len(), "{protocol}: {after:?}");
+        assert!(session.view(English).outcome.is_some(), "{protocol}");
+
+        session.undo();
+        assert_eq!((session.at(), interventions(&session)), (step, before), "{protocol}");
+    }
+}
+
+#[test]
+fn form_proposes_the_next_value_by_its_name() {
+    let last_choice = |session: &mut Session| session.view(English).inputs[0].choices.pop();
+    for link in ["#v1/paxos?proposers=1", "#v1/attempts?proposers=1"] {
+        let mut session = open(link).expect(link);
+        assert_eq!(last_choice(&mut session), Some((2, "Y".to_owned())), "{link}");
+
+        session.edit(&gesture("ask.1.propose.2"), English).expect(link);
+        assert_eq!(session.value_names(English)[2], "Y", "{link}");
+        assert_eq!(last_choice(&mut session), Some((3, "Z".to_owned())), "{link}");
+    }
+
+    let numbered =
+        open("#v1/paxos?proposers=0&do=ask.0.propose.7").expect("it opens").view(English);
+    assert_eq!((numbered.inputs[0].proposed, numbered.inputs[0].choices.len()), (8, 0));
+}
+
+#[test]
+fn forgery_of_a_request_is_proposed_or_refused_for_its_real_cause() {
+    let mut session = open("#v1/pbft?n=9&clients=2&do=turn.0.hand&at=2").expect("it opens");
+    session.seek(2);
+    for (client, cause) in [
+        (7, "no request of p7 has reached p0 yet"),
+        (8, "already has the only request of p8"),
+        (3, "p3 is not a client"),
+    ] {
+        let refusal = session.edit(&gesture(&format!("forge.0-1.request.{client}")), English);
+        assert!(refusal.as_ref().is_err_and(|it| it.contains(cause)), "{refusal:?}");
+    }
+
+    session.seek(3);
+    let view = session.view(English);
+    let fields = &view.message("0-1").expect("it is in flight").parts;
+    let request = fields.iter().find(|field| field.name == "request").expect("it has the field");
+    assert_eq!((request.value, request.proposed), (Some(8), Some(7)));
+}

@@ -44,7 +44,13 @@ impl LocalizedError for InterventionRefusal {
             }
             InterventionRefusal::Recorded => "轨迹只包含文本中写出的事件：请编辑文本".to_owned(),
             InterventionRefusal::InvalidMessage => "协议中没有这种类型和参数的消息".to_owned(),
-            InterventionRefusal::UnknownValue(_) => "发送者不知道这个数字对应的值".to_owned(),
+            InterventionRefusal::NotClient(p) => format!("{p} 不是客户端"),
+            InterventionRefusal::NoRequest { sender, client } => {
+                format!("{sender} 还没有收到 {client} 的请求，也无法伪造 {client} 的签名")
+            }
+            InterventionRefusal::SameRequest { sender, client } => {
+                format!("{sender} 只收到了 {client} 的一个请求，消息里已经是这个请求")
+            }
             InterventionRefusal::NotRemembered(_) => "没有拜占庭节点记录过这条消息".to_owned(),
             InterventionRefusal::FifoViolation(..) => {
                 "必须等更早的消息先到：这里的链路是 FIFO 的".to_owned()

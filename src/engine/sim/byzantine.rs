@@ -68,8 +68,12 @@ pub enum ForgeError {
     NoSuchField,
     /// Another process signed the field.
     SignedBy(ProcessId),
-    /// The requested number does not denote a value that the sender knows.
-    Unknown,
+    /// The field would take a request of this process, which makes none.
+    NotClient(ProcessId),
+    /// The sender has received no request of this client.
+    NoRequest(ProcessId),
+    /// The sender has received no request of this client but the one in the message.
+    SameRequest(ProcessId),
 }
 
 /// A field of a message that a Byzantine sender may try to forge.

@@ -70,9 +70,15 @@ pub enum InterventionRefusal {
         /// The signer of the field.
         signer: ProcessId,
     },
-    /// The forged field would get a value that the sender does not know.
-    #[error("the sender knows no value with this number")]
-    UnknownValue(MessageId),
+    /// The forged field would get a request of a process that makes none.
+    #[error("{0} is not a client")]
+    NotClient(ProcessId),
+    /// The forged field would get a request that the sender does not have.
+    #[error("no request of {client} has reached {sender} yet, and only {client} can sign one")]
+    NoRequest { sender: ProcessId, client: ProcessId },
+    /// The forged field would get the request that it already has.
+    #[error("the message already has the only request of {client} that has reached {sender}")]
+    SameRequest { sender: ProcessId, client: ProcessId },
     /// The text of a `send` denotes no message of the protocol.
     #[error("the protocol has no message of this kind with these arguments")]
     InvalidMessage,

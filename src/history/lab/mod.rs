@@ -53,6 +53,8 @@ pub struct HistoryEditor {
     salvage_error: Option<HistoryEditorError>,
     /// The imported file, as long as the history has not been edited.
     imported: Option<ImportedHistory>,
+    /// True if the imported text has `add`, which was taken for an enqueue.
+    assumes_queue: bool,
     /// The presentation of the history in an article.
     figure: Figure,
 }
@@ -177,11 +179,12 @@ impl HistoryEditor {
     /// Returns an error if the file cannot be read as a history.
     pub fn import(text: &str) -> Result<Self, HistoryEditorError> {
         let record = read(text, None)?;
+        let assumes_queue = record.assumes_queue;
         if let Some((history, figure)) = import::draw_textbook(&record) {
-            return Ok(Self { figure, ..Self::of(history) });
+            return Ok(Self { figure, assumes_queue, ..Self::of(history) });
         }
         let (history, imported) = import::check_and_draw(record);
-        Ok(Self { imported: Some(imported), ..Self::of(history) })
+        Ok(Self { imported: Some(imported), assumes_queue, ..Self::of(history) })
     }
 
     fn of(current: DrawnHistory) -> Self {
@@ -191,6 +194,7 @@ impl HistoryEditor {
             redo_stack: Vec::new(),
             salvage_error: None,
             imported: None,
+            assumes_queue: false,
             figure: Figure::default(),
         }
     }

@@ -4,7 +4,7 @@ use super::gallery::find_built_in;
 use super::import::{ImportedHistory, client_titles};
 use super::{HistoryEditor, HistoryEditorError};
 use crate::RecordedHistory;
-use crate::describe::UNTIMED;
+use crate::describe::{ASSUMED_QUEUE, UNTIMED};
 use bivalent_wire::figure::replace_numbered;
 use bivalent_wire::fragment::{PARTIAL_LINK_WARNING, shareable_link};
 use bivalent_wire::what_if::WhatIf;
@@ -12,7 +12,7 @@ use bivalent_wire::words::{Language, LocalizedError, Phrase, VALUE_MARK, join_ch
 use bivalent_wire::{
     ConsistencyVerdictView, HistoryValue, HistoryView, OperationView, VerdictStatus,
 };
-use bivalent_wire::{phrase, say};
+use bivalent_wire::{ObjectType, phrase, say};
 
 pub(super) const CUSTOM_TITLE: Phrase = phrase!("Your own history", "你画的操作历史");
 const CUSTOM_ABOUT: Phrase = phrase!(
@@ -38,10 +38,14 @@ impl HistoryEditor {
             }
             Some(_) => PARTIAL_LINK_WARNING.say(language).to_owned(),
         };
-        let (title, about) = match &self.imported {
+        let (title, mut about) = match &self.imported {
             Some(imported) => (imported.title(language), imported.description(language)),
             None => (title.say(language).to_owned(), about),
         };
+        if self.assumes_queue && self.current.object() == ObjectType::Queue {
+            about = [ASSUMED_QUEUE.say(language), &about].join(language.gap());
+        }
+
         let mut record = self.with_named_values().unwrap_or_else(|| self.current.to_recorded());
         record.client_titles = client_titles(0.., &self.figure);
         let renamed = self

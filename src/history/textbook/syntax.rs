@@ -9,13 +9,17 @@ use bivalent_wire::notation::{MAX_NAME_CHARS, Scanner};
 const PROCESS_NOUNS: [&str; 8] =
     ["process ", "processor ", "client ", "thread ", "node ", "进程 ", "客户端 ", "线程 "];
 
+/// The operation that is an enqueue only in a history that also removes elements.
+pub const ADD: &str = "add";
+
 /// The spellings of each operation, longest first.
-const VERBS: [(&str, &[&str]); 5] = [
+const VERBS: [(&str, &[&str]); 6] = [
     ("write", &["write", "store", "put", "set", "w", "写入", "写"]),
     ("read", &["read", "load", "get", "r", "读取", "读"]),
     ("cas", &["cas"]),
     ("enqueue", &["enqueue", "enq", "入队"]),
-    ("dequeue", &["dequeue", "deq", "出队"]),
+    ("dequeue", &["dequeue", "deq", "poll", "pop", "出队"]),
+    (ADD, &["add"]),
 ];
 
 /// True if an operation comes next, or the start of one such as `W(`.
@@ -104,7 +108,7 @@ pub fn operation<'a>(scanner: &mut Scanner<'a>) -> Option<(Option<&'a str>, RawA
             }
             ("cas", _) => return None,
             ("dequeue", "empty") => words.push("nil"),
-            ("enqueue", "ok" | "void") => {}
+            ("enqueue", "ok" | "void") | (ADD, "ok" | "void" | "true") => {}
             ("write", "ok" | "void")
                 if words.len() == 2 || value(words.first()?).as_name().is_none() => {}
             _ => words.push(word),
@@ -113,7 +117,7 @@ pub fn operation<'a>(scanner: &mut Scanner<'a>) -> Option<(Option<&'a str>, RawA
     let last = value(words.pop()?);
     match name {
         "read" | "dequeue" => action.result = Some(last),
-        "write" | "enqueue" => action.argument = Some(last),
+        "write" | "enqueue" | ADD => action.argument = Some(last),
         _ => action.argument = Some(EdnForm::List(vec![value(words.pop()?), last])),
     }
     (words.len() == 1 || words.is_empty() && !has_receiver).then(|| (words.pop(), action))
@@ -173,6 +177,21 @@ pub fn without_remark(name: &str) -> &str {
 pub fn is_call(mut scanner: Scanner<'_>) -> bool {
     let name = scanner.take_while(|c| c.is_ascii_alphabetic() || c == '.');
     !name.is_empty() && scanner.rest.starts_with('(')
+}
+
+/// Returns the names of the calls in a text that are no known operation: `inc` of `c.inc(1)`.
+pub fn unknown_calls(text: &str) -> impl Iterator<Item = &str> {
+    let is_in_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
+    let names = text
+        .match_indices('(')
+        .filter_map(move |(at, _)| text[..at].rsplit(|c| !is_in_name(c)).next());
+
+    names.filter(|name| {
+        let without_arguments = format!("{name}()");
+        let is_known =
+            call(&mut Scanner { line: 0, column: 0, rest: &without_arguments }).is_some();
+        name.starts_with(char::is_alphabetic) && !is_known
+    })
 }
 
 /// Returns the first operation anywhere in a line, as it is written.

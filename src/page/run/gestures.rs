@@ -9,6 +9,11 @@ use yew::prelude::*;
 // Asterisks enclose the verb.
 const CRASH: Phrase = phrase!("Click a process to *crash* it", "点击进程使其*崩溃*");
 const CRASH_NODE: Phrase = phrase!("Click a node to *crash* it", "点击节点使其*崩溃*");
+const OPEN_MENU: Phrase =
+    phrase!("*Click* a process or a message for its menu", "*点击*进程或消息，打开它的菜单");
+const OPEN_NODE_MENU: Phrase =
+    phrase!("*Click* a node or a message for its menu", "*点击*节点或消息，打开它的菜单");
+const BRIEF_MENU: Phrase = phrase!("*Click* for a menu, or *drag*", "*点击*打开菜单，或*拖动*");
 const DROP: Phrase = phrase!("Click a message to *drop* it", "点击消息将其*丢弃*");
 const DRAG: Phrase = phrase!("*Drag* a process to slow it", "*拖动*进程使其变慢");
 const DRAG_NODE: Phrase = phrase!("*Drag* a node to slow it", "*拖动*节点使其变慢");
@@ -18,7 +23,14 @@ const SEND: Phrase = phrase!("Drag between lines to *send*", "在两条线之间
 const DROP_ARROW: Phrase = phrase!("Click an arrow to *drop* it", "点击箭头将其*丢弃*");
 const BRIEF_ARROW: Phrase = phrase!("*Drag* or *drop* an arrow", "*拖动*或*丢弃*箭头");
 
-/// Renders the hints of a picture, and a few words that replace them where they do not fit.
+/// Renders the hints of the workbench's network, where a click opens a menu.
+pub fn workbench_hints(view: &RunView, language: Language) -> Html {
+    let (click, drag) =
+        if view.overlay.is_some() { (OPEN_NODE_MENU, DRAG_NODE) } else { (OPEN_MENU, DRAG) };
+    render_hints(vec![(icons::more(), click), (icons::drag(), drag)], BRIEF_MENU, language)
+}
+
+/// Renders the hints of a picture in which a click acts at once.
 pub fn gesture_hints(picture: ViewKind, view: &RunView, language: Language) -> Html {
     let (crash, drag) =
         if view.overlay.is_some() { (CRASH_NODE, DRAG_NODE) } else { (CRASH, DRAG) };
@@ -32,6 +44,11 @@ pub fn gesture_hints(picture: ViewKind, view: &RunView, language: Language) -> H
         ),
         _ => return Html::default(),
     };
+    render_hints(hints.into(), brief, language)
+}
+
+/// Renders hints, and a few words that replace them where they do not fit.
+fn render_hints(hints: Vec<(Html, Phrase)>, brief: Phrase, language: Language) -> Html {
     let hint = |class: &'static str, icon: Html, text: Phrase| {
         let part = |(nth, part): (usize, &str)| match nth % 2 {
             0 => html! { { part } },
@@ -42,7 +59,7 @@ pub fn gesture_hints(picture: ViewKind, view: &RunView, language: Language) -> H
     };
     html! {
         <p class="gestures">
-            { for hints.map(|(icon, text)| hint("gesture", icon, text)) }
+            { for hints.into_iter().map(|(icon, text)| hint("gesture", icon, text)) }
             { hint("gestures-brief", Html::default(), brief) }
         </p>
     }

@@ -1,4 +1,4 @@
-//! Applies the user's actions, and plays on to their outcome.
+//! Applies the user's actions, and plays on to their outcome, except in a paused workbench.
 
 use super::SessionHandle;
 use crate::platform::browser;
@@ -28,13 +28,28 @@ fn count_actions(link: &str) -> usize {
 }
 
 impl SessionHandle {
-    /// Applies a gesture or a button, and plays on to its outcome.
+    /// True in a workbench that the user has paused, where an action adds only its own interventions.
+    pub(super) fn is_paused_workbench(&self) -> bool {
+        let state = self.state();
+        !state.is_simple() && !state.playback.playing && !self.is_interrupted()
+    }
+
+    /// Applies a gesture or a button, and plays on to its outcome unless the workbench is paused.
     pub fn perform(&self, action: Move) {
+        self.perform_move(action, self.is_paused_workbench());
+    }
+
+    fn perform_move(&self, action: Move, stays_paused: bool) {
         self.leave_story();
         let was_playing = self.state().playback.playing;
         // A step that playback requested now would follow the action, and could pass its outcome.
         self.pause();
-        let command = Command::Perform { action, rewinds: self.state().is_simple() };
+
+        let command = if stays_paused {
+            Command::Edit { action }
+        } else {
+            Command::Perform { action, rewinds: self.state().is_simple() }
+        };
         let session = self.clone();
         self.send_request_quietly(command, move |answer| {
             if let Answer::Error { message } = answer {
@@ -50,16 +65,32 @@ impl SessionHandle {
             {
                 session.dispatch(ChallengeAction::Act { misses: !verdict.is_solved });
             }
-            session.player.borrow_mut().expect_outcome();
+            if !stays_paused {
+                session.player.borrow_mut().expect_outcome();
+            }
         });
     }
 
     /// Applies user actions, given in text form, at the current step.
     pub fn apply_action_text(&self, act: impl Into<String>) {
-        let (state, act) = (self.state(), act.into());
+        self.apply_text(act.into(), self.is_paused_workbench());
+    }
+
+    /// Goes to a step, and applies a user action there.
+    pub fn apply_at_step(&self, step: u32, action: Action) {
+        // The seek pauses playback, so only the state before it shows what the user wants.
+        let stays_paused = self.is_paused_workbench();
+        let session = self.clone();
+        self.send_request_then(Command::Seek { step }, move |_| {
+            session.apply_text(action.to_string(), stays_paused);
+        });
+    }
+
+    fn apply_text(&self, act: String, stays_paused: bool) {
+        let state = self.state();
         let is_overlay = state.run_view().is_some_and(|view| view.overlay.is_some());
         let resumes = state.course.open_lesson.is_some() || (is_overlay && act.starts_with("ask."));
-        self.perform_or_edit(act, resumes);
+        self.perform_or_edit(act, resumes, stays_paused);
     }
 
     /// Applies user actions, such as injected faults, at the current step, as one undo entry.
@@ -70,7 +101,7 @@ impl SessionHandle {
     /// Makes one process send a message to another, after a drag between them.
     pub fn send_message(&self, from: u32, to: u32) {
         let request = Action::Input(ProcessId(from), format!("send.{to}"));
-        self.perform_or_edit(request.to_string(), true);
+        self.perform_or_edit(request.to_string(), true, self.is_paused_workbench());
     }
 
     /// Applies user actions at the current step, and stays there.
@@ -87,10 +118,10 @@ impl SessionHandle {
 
     /// Performs actions in free play, and otherwise only applies them. With `resumes`, a run that
     /// had finished then plays again.
-    fn perform_or_edit(&self, act: String, resumes: bool) {
+    fn perform_or_edit(&self, act: String, resumes: bool, stays_paused: bool) {
         let state = self.state();
         if state.is_free_play() && (state.is_simple() || !is_single_step(&act)) {
-            return self.perform(Move::Gesture(act));
+            return self.perform_move(Move::Gesture(act), stays_paused);
         }
         // A round of maintenance plays like a lookup, even if the run was paused.
         let is_upkeep = act.ends_with(".upkeep");

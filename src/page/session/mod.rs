@@ -441,10 +441,15 @@ impl SessionHandle {
         {
             self.pause();
         }
-        if matches!(
-            command,
-            Command::Undo | Command::Redo | Command::Branch { .. } | Command::Set { .. }
-        ) {
+
+        // Playback must not stop at a step that was chosen for another branch.
+        let changes_branch = match command {
+            Command::Undo | Command::Redo | Command::Branch { .. } => true,
+            Command::Set { .. } | Command::Edit { .. } => true,
+            Command::Intervene { .. } => self.is_paused_workbench(),
+            _ => false,
+        };
+        if changes_branch {
             self.player.borrow_mut().prepare_for_open(false);
         }
         if command.opens() || matches!(command, Command::Set { .. }) {
@@ -507,7 +512,7 @@ impl SessionHandle {
     /// Selects a process, message or other item, and pauses playback so that the user can act on
     /// it.
     pub fn select_and_pause(&self, thing: Selection) {
-        self.pause();
+        self.pause_for_menu();
         self.dispatch(SelectionAction::Select(thing));
     }
 

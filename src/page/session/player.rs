@@ -21,6 +21,9 @@ use std::rc::Rc;
 /// cancelling.
 const RUN_UNTIL_BATCH_STEPS: u32 = 500;
 
+/// The selector of the menus and forms that offer actions.
+const MENUS: &str = ".menu, .arrow-menu";
+
 /// A callback that receives the playback position on every frame.
 pub type PlayheadListener = Rc<dyn Fn(Playhead)>;
 
@@ -28,6 +31,14 @@ pub type PlayheadListener = Rc<dyn Fn(Playhead)>;
 enum AfterLookup {
     Pause,
     Continue,
+}
+
+/// The reason for a pause that only serves to choose an action.
+#[derive(Clone, Copy, PartialEq)]
+enum Interruption {
+    /// The pointer has pressed a process, or is dragging.
+    Gesture,
+    Menu,
 }
 
 fn has_running_lookup(view: &RunView) -> bool {
@@ -43,6 +54,11 @@ fn keeps_running(view: &RunView) -> bool {
         && view.script.is_changed
         && reached_outcome(view).is_some_and(has_survived)
         && !verdict(view).is_some_and(|verdict| verdict.is_solved)
+}
+
+/// True if the user has acted, and none of those actions is still to come.
+fn has_passed_actions(view: &RunView, step: u32) -> bool {
+    view.script.is_changed && view.screen.acted.last().is_some_and(|last| last.step <= step)
 }
 
 /// True if the goal of the open exercise is the violation of a property that still holds.
@@ -61,6 +77,8 @@ pub(super) struct Player {
     autoplay: bool,
     /// True if the next view is that of an action, and plays on to its outcome.
     expects_outcome: bool,
+    /// The reason for the last pause, unless the user asked for it.
+    interruption: Option<Interruption>,
     /// The step at which playback should pause.
     stop_at: Option<u32>,
     /// The last step of the figure that is shown. Its own playback pauses or repeats there.
@@ -174,13 +192,16 @@ impl SessionHandle {
         self.dispatch(PlaybackAction::Play(true));
         {
             let player = &mut *self.player.borrow_mut();
-            // An author's figure has its own end.
-            let is_open_ended = state.is_free_play()
-                && state.is_simple()
-                && player.figure_end.is_none()
-                && (view.script.is_changed || !browser::is_embedded());
-            let ahead =
-                halting_step(&view).filter(|end| is_open_ended && *end > step.unwrap_or(view.step));
+            let start = step.unwrap_or(view.step);
+            let seeks_outcome = if state.is_simple() {
+                // An author's figure has its own end.
+                player.figure_end.is_none() && (view.script.is_changed || !browser::is_embedded())
+            } else {
+                // Until then, the workbench pauses at each stop.
+                has_passed_actions(&view, start)
+            };
+            let is_open_ended = state.is_free_play() && seeks_outcome;
+            let ahead = halting_step(&view).filter(|end| is_open_ended && *end > start);
             player.stop_at = player.stop_at.or(ahead);
             let within_ms =
                 if std::mem::take(&mut player.expects_outcome) { OUTCOME_MS } else { PLAY_TO_MS };
@@ -250,9 +271,40 @@ impl SessionHandle {
 
     pub fn pause(&self) {
         self.player.borrow_mut().after_lookup = None;
+        self.player.borrow_mut().interruption = None;
         if self.state().playback.playing {
             self.dispatch(PlaybackAction::Play(false));
             self.fetch();
+        }
+    }
+
+    /// Pauses while a menu is open. Its action then counts as taken during playback.
+    pub fn pause_for_menu(&self) {
+        self.interrupt(Interruption::Menu);
+    }
+
+    /// Pauses until a press becomes a click or [`Self::end_gesture`] is called. An action before
+    /// that counts as taken during playback.
+    pub fn pause_for_gesture(&self) {
+        self.interrupt(Interruption::Gesture);
+    }
+
+    pub fn end_gesture(&self) {
+        self.player.borrow_mut().interruption.take_if(|it| *it == Interruption::Gesture);
+    }
+
+    fn interrupt(&self, interruption: Interruption) {
+        let was_playing = self.state().playback.playing || self.is_interrupted();
+        self.pause();
+        self.player.borrow_mut().interruption = was_playing.then_some(interruption);
+    }
+
+    /// True if playback is paused only because the user is choosing an action.
+    pub(super) fn is_interrupted(&self) -> bool {
+        match self.player.borrow().interruption {
+            Some(Interruption::Gesture) => true,
+            Some(Interruption::Menu) => browser::has_element(MENUS),
+            None => false,
         }
     }
 

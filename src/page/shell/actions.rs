@@ -71,7 +71,7 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
             Some(action) if opens => session.apply_actions(&[action]),
             _ => {
                 if opens {
-                    session.pause();
+                    session.pause_for_menu();
                 }
                 open.set(opens.then_some(form));
             }

@@ -68,6 +68,10 @@ pub(crate) fn unrecognized(text: &str, error: OpenError) -> OpenError {
     if is_object || !matches!(error, OpenError::File(RunFileError::NotJson { .. })) {
         return error;
     }
+    if let Some(error) = bivalent_history::unknown_operations(text) {
+        return NotationError::new(None, |language| error.explain(language)).into();
+    }
+
     let reason = phrase!(
         "this is not a JSON file, and it has no link, Mermaid `sequenceDiagram`, vector clocks, Paxos table or history",
         "这不是 JSON 文件，其中也没有链接、Mermaid 的 `sequenceDiagram`、向量时钟、Paxos 表格或操作历史"

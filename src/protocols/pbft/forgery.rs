@@ -156,8 +156,9 @@ pub fn forge_message(
             Message::Request(Arc::new(cx.sign(forge_request(request, field, value))))
         }
         Message::PrePrepare(vote, _) if field == "request" || field == "body" => {
-            let other = replica.and_then(|replica| other_request(replica, vote.digest, value));
-            let (digest, request) = other.ok_or(ForgeError::Unknown)?;
+            let client = ProcessId(value);
+            let replica = replica.ok_or(ForgeError::NoRequest(client))?;
+            let (digest, request) = other_request(replica, vote.digest, client)?;
             let digest = if field == "body" { vote.digest } else { digest };
             Message::PrePrepare(cx.sign(Vote { digest, ..**vote }), Some(request))
         }
@@ -272,12 +273,17 @@ fn operation_of_kind(kind: u32, key: StoreKey, value: u32) -> KeyValueOperation 
 fn other_request(
     replica: &ReplicaState,
     besides: Digest,
-    client: u32,
-) -> Option<(Digest, SignedRequest)> {
-    let known = replica.bodies.iter();
-    let known = known.filter(|(digest, r)| r.signer() == ProcessId(client) && **digest != besides);
-    let latest = known.max_by_key(|(_, request)| request.timestamp);
-    latest.map(|(digest, request)| (*digest, Arc::clone(request)))
+    client: ProcessId,
+) -> Result<(Digest, SignedRequest), ForgeError> {
+    let mut known = replica.bodies.iter().filter(|(_, it)| it.signer() == client).peekable();
+    if known.peek().is_none() {
+        return Err(ForgeError::NoRequest(client));
+    }
+
+    let others = known.filter(|(digest, _)| **digest != besides);
+    let latest = others.max_by_key(|(_, request)| request.timestamp);
+    let (digest, request) = latest.ok_or(ForgeError::SameRequest(client))?;
+    Ok((*digest, Arc::clone(request)))
 }
 
 fn forge_change(cx: Context, change: &ViewChange, field: &str, value: u32) -> ViewChange {

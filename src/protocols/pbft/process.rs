@@ -251,8 +251,16 @@ impl Process for PbftProcess {
         field: &str,
         value: u32,
     ) -> Result<Message, ForgeError> {
-        let state = self.as_replica().map(|replica| &*replica.state);
-        forgery::forge_message(state, cx, message, field, value)
+        let replica = self.as_replica();
+        let is_client = |p: ProcessId| {
+            p.0 < cx.processes && replica.is_some_and(|replica| !replica.config.is_replica(p))
+        };
+
+        let state = replica.map(|replica| &*replica.state);
+        match forgery::forge_message(state, cx, message, field, value) {
+            Err(ForgeError::NoRequest(p)) if !is_client(p) => Err(ForgeError::NotClient(p)),
+            result => result,
+        }
     }
 }
 

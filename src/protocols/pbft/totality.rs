@@ -9,6 +9,7 @@ use super::state::ReplicaState;
 use super::termination::{can_execute_up_to, is_left_alone, persisted_state};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus};
+use bivalent_wire::property::TOTALITY;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
@@ -81,7 +82,7 @@ fn lag_reasons(
 
 impl Monitor<PbftProcess> for Totality {
     fn name(&self) -> &'static str {
-        "totality"
+        TOTALITY
     }
 
     fn title(&self) -> Phrase {

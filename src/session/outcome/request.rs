@@ -184,6 +184,8 @@ impl Request {
             && after.now().0 == 0;
         match action {
             _ if after.step() < after.last_planned_step() => due,
+            // The lie is about a request that is under way.
+            Action::Forge(..) if !after.waiting().is_empty() => Self::default(),
             Action::Input(p, _)
                 if after.effects.ignored.is_none()
                     && (purpose != Purpose::Log || is_usual(action, after.goal)) =>

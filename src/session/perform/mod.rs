@@ -49,6 +49,8 @@ pub enum Timing {
     Rewind,
     /// A gesture applies at the current step, and the user's own run keeps its later interventions.
     Insert,
+    /// Like `Insert`, but the run takes no step before the gesture, and gets no request after it.
+    Exact,
     /// The run never goes back, even for a button whose moment has passed.
     Forward,
 }
@@ -100,15 +102,21 @@ impl OpenRun {
                 Draft::earlier(self, &earlier)?
             }
         };
-        if timing == Timing::Insert && !draft.is_replayed && !self.tree.is_manual() {
+
+        let inserts = matches!(timing, Timing::Insert | Timing::Exact);
+        if inserts && !draft.is_replayed && !self.tree.is_manual() {
+            // The scenario's requests that are due now follow a gesture that has not waited for them.
+            let due = if timing == Timing::Exact { self.after_scripted_requests() } else { 0 };
             let mut later = self.later_script(&draft.applied);
-            later.retain(|planned| !self.script.is_built_in(&planned.action));
+            later
+                .retain(|planned| planned.step <= due || !self.script.is_built_in(&planned.action));
             // A remedy comes after the script, which is then in the draft already.
             later.retain(|planned| !draft.run.scenario().interventions.contains(planned));
             draft.keep(later)?;
         }
+
         draft.performed.moves = [self.moves(), std::slice::from_ref(action)].concat();
-        Ok(self.adopt(draft)?)
+        Ok(self.adopt(draft, timing)?)
     }
 
     /// Returns the moves that have led to the current branch.
@@ -117,8 +125,8 @@ impl OpenRun {
     }
 
     fn draft_gesture(&self, actions: &[Action], timing: Timing) -> Result<Draft, RunError> {
-        let is_request = actions.iter().any(is_request);
-        let step = if is_request { self.current_step() } else { self.after_scripted_requests() };
+        let is_immediate = timing == Timing::Exact || actions.iter().any(is_request);
+        let step = if is_immediate { self.current_step() } else { self.after_scripted_requests() };
         let mut draft = Draft::at(self, step)?;
         let is_late = timing == Timing::Rewind && draft.run.has_chosen();
         draft.apply(actions)?;
@@ -160,11 +168,11 @@ impl OpenRun {
         now + due.count() as u32
     }
 
-    /// Makes a draft the current branch, with the requests that its outcome needs.
-    fn adopt(&mut self, draft: Draft) -> Result<(), RunError> {
+    /// Makes a draft the current branch, with the requests that its outcome needs and `timing` allows.
+    fn adopt(&mut self, draft: Draft, timing: Timing) -> Result<(), RunError> {
         let Draft { run, mut performed, cause, is_replayed, applied } = draft;
         let mut scenario = run.scenario().clone();
-        if !applied.is_empty() {
+        if !applied.is_empty() && timing != Timing::Exact {
             let requests = run.outcome_requests();
             scenario.interventions.extend(requests.iter().cloned());
             performed.added_requests.extend(requests);
@@ -201,7 +209,7 @@ impl OpenRun {
             draft.run.seek(0);
         }
         draft.performed.is_clean_run = true;
-        self.adopt(draft)
+        self.adopt(draft, Timing::Exact)
     }
 
     /// True if an action has created the current branch of a run with properties. It has an outcome

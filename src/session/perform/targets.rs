@@ -236,7 +236,7 @@ impl OpenRun {
     }
 
     /// Returns a number above those of all requests and of the initial proposals.
-    fn unused_value(&self) -> u32 {
+    pub(crate) fn unused_value(&self) -> u32 {
         let scenario = self.scenario();
         let requested = scenario.interventions.iter().filter_map(|done| match &done.action {
             Action::Input(_, request) => request.rsplit_once('.')?.1.parse::<u32>().ok(),

@@ -3,7 +3,7 @@
 
 use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::{
-    Configuration, Envelope, HONEST_BEHAVIOUR, MessageField, Process, ProcessState,
+    Action, Engine, Envelope, HONEST_BEHAVIOUR, MessageField, Process, ProcessState,
 };
 use bivalent_protocols::{AnyMessage, AnyProcess, AnyProtocol};
 use bivalent_wire::phrase;
@@ -54,11 +54,11 @@ pub fn replayable_messages(
 /// Returns the fields of a message that the user can forge. Empty unless its sender is Byzantine.
 pub fn forgeable_fields(
     protocol: &AnyProtocol,
-    configuration: &Configuration<AnyProcess>,
+    engine: &Engine<AnyProcess>,
     envelope: &Envelope<AnyMessage>,
     language: Language,
 ) -> Vec<ForgeableField> {
-    if configuration.state_of(envelope.id.from).behaviour().is_none() {
+    if engine.configuration().state_of(envelope.id.from).behaviour().is_none() {
         return Vec::new();
     }
     let option = |words: &Phrase| words.say(language).to_owned();
@@ -70,10 +70,33 @@ pub fn forgeable_fields(
             .map_or(part.name, |field| field.say(language))
             .to_owned(),
         value: part.value,
+        proposed: other_value(protocol, engine, envelope, part),
         sealed: part.signer.map(|signer| signer.0),
     };
     AnyProcess::forgeable_fields(envelope.id.from, &envelope.message)
         .into_iter()
         .map(show)
         .collect()
+}
+
+/// Returns a value with which a field can be forged: the next number, or else a process.
+fn other_value(
+    protocol: &AnyProtocol,
+    engine: &Engine<AnyProcess>,
+    envelope: &Envelope<AnyMessage>,
+    field: MessageField,
+) -> Option<u32> {
+    if field.signer.is_some() {
+        return None;
+    }
+
+    let options = protocol.field_options(field.name);
+    let is_possible = |value: &u32| {
+        let is_listed = options.is_empty() || (*value as usize) < options.len();
+        let forgery = Action::Forge(envelope.id, field.name.to_owned(), *value);
+        is_listed && field.value != Some(*value) && engine.check_action(&forgery).is_ok()
+    };
+
+    let next = field.value.unwrap_or(0).wrapping_add(1);
+    std::iter::once(next).chain(0..engine.configuration().process_count()).find(is_possible)
 }

@@ -5,6 +5,7 @@ mod annotations;
 mod branches;
 mod byzantine;
 pub mod describe;
+mod inputs;
 mod latencies;
 pub(crate) mod matrix;
 mod names;
@@ -37,7 +38,7 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, verbatim};
 use bivalent_wire::{FLP_LESSON, FLP_TITLE, has_graph};
 use bivalent_wire::{
-    InputView, LinkQualityView, MessageView, NetworkLinkView, NextStep, OperationView, ProcessView,
+    LinkQualityView, MessageView, NetworkLinkView, NextStep, OperationView, ProcessView,
     PropertyStatus, RunView, StateField, StepNote, TimerView, VerdictStatus,
 };
 use parameters::parameter_views;
@@ -119,12 +120,7 @@ impl OpenRun {
             warnings: self.warnings(language),
             notes: self.scenario().notes.iter().map(note).collect(),
             parameters: parameter_views(self.scenario(), language),
-            inputs: self
-                .protocol()
-                .inputs(&self.scenario().settings)
-                .iter()
-                .map(|form| input(form, language))
-                .collect(),
+            inputs: self.input_views(language),
             schedule: engine.schedule().to_string(),
             schedule_title: describe_schedule(engine.schedule(), language),
             crashes: engine.crash_semantics().to_string(),
@@ -312,12 +308,7 @@ impl OpenRun {
                 is_delayed: flight.is_delayed,
                 sent_step: log.step_of_effect(flight.origin),
                 forged: envelope.forged,
-                parts: byzantine::forgeable_fields(
-                    self.protocol(),
-                    engine.configuration(),
-                    envelope,
-                    language,
-                ),
+                parts: byzantine::forgeable_fields(self.protocol(), engine, envelope, language),
             }
         };
         let buffer = &engine.configuration().buffer;
@@ -589,17 +580,6 @@ fn links(network: &Network) -> Vec<NetworkLinkView> {
         quality: quality(network.quality(from, to), network.extra_latency(from, to)),
     };
     own.into_iter().map(show).collect()
-}
-
-fn input(form: &bivalent_engine::run::InputSpec, language: Language) -> InputView {
-    InputView {
-        name: form.name.to_owned(),
-        title: form.title.say(language).to_owned(),
-        number: form.number.map(|number| number.say(language).to_owned()),
-        high: form.high,
-        is_process: form.is_process,
-        is_key: form.takes_key(),
-    }
 }
 
 /// Returns (identifier, display name) for each message kind of the protocol.

@@ -86,6 +86,9 @@ pub struct ForgeableField {
     pub title: String,
     /// The field's current value, if that is a number.
     pub value: Option<u32>,
+    /// Another value that the sender can give the field now, if one is known.
+    #[serde(default)]
+    pub proposed: Option<u32>,
     /// The display names of the values that the field can take, by number; empty if it takes any
     /// number.
     pub options: Vec<String>,

@@ -31,6 +31,9 @@ pub const NO_FAULT: &str = "no-fault";
 /// The name of Raft's property that a leader has every committed entry.
 pub const LEADER_COMPLETENESS: &str = "leader-completeness";
 
+/// The name of PBFT's property that every correct replica executes what one has.
+pub const TOTALITY: &str = "totality";
+
 /// One-Hop's assumption that no join overlaps with another membership event.
 pub const SEPARATE_JOINS: &str = "separate-joins";
 

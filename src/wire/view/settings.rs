@@ -147,6 +147,12 @@ pub struct InputView {
     /// True if the request's argument is a key, written in the base of the overlay's identifiers.
     #[serde(default)]
     pub is_key: bool,
+    /// The argument that a form proposes. If it can, it differs from those of earlier requests.
+    #[serde(default)]
+    pub proposed: u32,
+    /// The arguments that have names, with `proposed` last. Empty if the argument is a number.
+    #[serde(default)]
+    pub choices: Vec<(u32, String)>,
 }
 
 impl InputView {

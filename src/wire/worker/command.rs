@@ -244,6 +244,9 @@ pub enum Command {
         /// True to rewind a run that has already decided to where the action matters.
         rewinds: bool,
     },
+    /// Acts as a paused workbench does: like `perform`, but a gesture applies at the current step,
+    /// and no request is added.
+    Edit { action: Move },
     /// Returns the title, captions, view and poster of the run at `link`. The open run is unchanged.
     Story {
         link: String,

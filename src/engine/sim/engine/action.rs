@@ -286,7 +286,13 @@ impl<P: Process> Engine<P> {
         slot.process.forge(cx, &envelope.message, field, value).map_err(|why| match why {
             ForgeError::NoSuchField => InterventionRefusal::NoSuchField(id),
             ForgeError::SignedBy(signer) => InterventionRefusal::Unforgeable { id, signer },
-            ForgeError::Unknown => InterventionRefusal::UnknownValue(id),
+            ForgeError::NotClient(p) => InterventionRefusal::NotClient(p),
+            ForgeError::NoRequest(client) => {
+                InterventionRefusal::NoRequest { sender: id.from, client }
+            }
+            ForgeError::SameRequest(client) => {
+                InterventionRefusal::SameRequest { sender: id.from, client }
+            }
         })
     }
 

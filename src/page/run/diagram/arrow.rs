@@ -1,12 +1,14 @@
-//! The menu of a message arrow, which drops the message or moves its delivery without dragging.
+//! The menu of a message arrow, which drops or forges the message, or moves its delivery without dragging.
 
 use crate::components::{IconButton, icons, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
+use crate::run::menu::byzantine::render_forgery_section;
 use crate::session::SessionHandle;
+use crate::state::IdentityRc;
 use crate::texts;
 use bivalent_draw::MovableDelivery;
-use bivalent_wire::Command;
+use bivalent_wire::RunView;
 use bivalent_wire::intervention::{Action, MessageId};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -28,8 +30,7 @@ pub struct ArrowMenuProps {
     pub node: NodeRef,
     /// The message and its arrival.
     pub delivery: MovableDelivery,
-    /// The last step of the run computed so far.
-    pub last: u32,
+    pub view: IdentityRc<RunView>,
     /// Called to close the menu.
     pub onclose: Callback<()>,
 }
@@ -44,19 +45,17 @@ pub fn act_in_flight(
     let Some(action) = MessageId::parse(&delivery.message).map(action) else { return };
     let now = session.state().run_view().map_or(0, |view| view.step);
     let step = now.min(delivery.arrival.map_or(u32::MAX, |step| step - 1)).max(delivery.sent);
-    let handle = session.clone();
-    session.pause();
-    session.send_request_then(Command::Seek { step }, move |_| handle.apply_actions(&[action]));
+    session.apply_at_step(step, action);
 }
 
-/// Controls that drop a message or move its delivery to another step.
+/// Controls that drop or forge a message, or move its delivery to another step.
 #[component]
 pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let MovableDelivery { message, sent, arrival, text, .. } = &props.delivery;
     let error = use_state_eq(|| None::<String>);
-    let now = arrival.unwrap_or(props.last + 1);
+    let now = arrival.unwrap_or(props.view.steps + 1);
     let wanted = use_field_value(now.to_string());
     use_effect_with((props.node.clone(), message.clone()), |(node, _)| {
         if let Some(menu) = node.cast::<HtmlElement>() {
@@ -118,12 +117,15 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
                 { icons::close() }<span>{ texts::DROP_MESSAGE_LABEL.say(language) }</span>
             </button>
             <p class="quiet">{ text }{ " " }{ timing_text(language, *sent, *arrival) }</p>
+            if let Some(in_flight) = props.view.message(message) {
+                { render_forgery_section(page, &props.view, in_flight, &props.onclose) }
+            }
             <form class="arrival" novalidate=true {onsubmit}>
                 { step(EARLIER, icons::step_back(), now.saturating_sub(1)) }
                 <label>
                     <span>{ AT.say(language) }</span>
                     <input ref={wanted} type="number" min={(sent + 1).to_string()}
-                        max={(props.last + 1).to_string()} />
+                        max={(props.view.steps + 1).to_string()} />
                 </label>
                 { step(LATER, icons::step_forward(), now + 1) }
                 <button type="submit" class="chip">{ MOVE.say(language) }</button>

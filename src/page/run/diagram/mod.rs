@@ -341,7 +341,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     onpointerleave={scene.on_pointer(DiagramCanvas::handle_pointer_leave)} onwheel={can_scroll.then(|| scene.on_wheel())}
                     oncontextmenu={scene.on_context_menu()} />
                 if let Some(delivery) = delivery {
-                    <ArrowMenu node={menu} {delivery} last={props.view.steps}
+                    <ArrowMenu node={menu} {delivery} view={props.view.clone()}
                         onclose={scene.on_close_menu()} />
                 }
             </div>

@@ -1,7 +1,8 @@
 //! The menu sections for Byzantine faults: making a process Byzantine, forging its messages and
 //! replaying old ones.
 
-use super::{MenuProps, NumberForm, group};
+use super::forms::{ChoiceForm, NumberForm};
+use super::{MenuProps, group};
 use crate::components::{CheckedProcesses, ValueBadge, icons, process_checkbox};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{ActionRejectionReasons, IdentityRc};
@@ -9,7 +10,7 @@ use bivalent_wire::compact::CompactSort;
 use bivalent_wire::intervention::{Action, MessageId, ProcessId};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, Phrase, list, or_dash};
+use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{ForgeableField, MessageView, ProcessView, ReplayableMessage, RunView};
 use std::collections::{BTreeMap, BTreeSet};
 use web_sys::HtmlSelectElement;
@@ -278,8 +279,9 @@ fn ReplayForm(props: &ByzantineFormProps) -> Html {
 /// and those that a signature protects.
 pub fn render_forgery_section(
     page: &PageContext,
-    props: &MenuProps,
+    view: &RunView,
     message: &MessageView,
+    ondone: &Callback<()>,
 ) -> Html {
     if message.parts.is_empty() {
         return html! {};
@@ -288,23 +290,22 @@ pub fn render_forgery_section(
     let language = page.language;
     let (sealed, free): (Vec<&ForgeableField>, Vec<&ForgeableField>) =
         message.parts.iter().partition(|part| part.sealed.is_some());
-    let sender = props.name(message.from);
+    let sender = view.name(message.from);
     let part = |part: &&ForgeableField| {
         let name = part.name.clone();
         let session = page.session.clone();
-        let on_submit = Callback::from(move |value: i64| {
+        let on_submit = ondone.reform(move |value: i64| {
             session.apply_actions(&[Action::Forge(id, name.clone(), value as u32)])
         });
-        let buttons = vec![(FORGE.say(language).into(), on_submit.clone())];
-        match part.options.is_empty() {
-            true => html! {
-                <NumberForm key={part.name.clone()} label={part.title.clone()} high={MAX_FIELD_VALUE}
-                    value={i64::from(part.value.unwrap_or_default())} {buttons} />
-            },
-            false => html! {
-                <ForgeChoice key={part.name.clone()} part={(*part).clone()} word={FORGE.say(language)}
-                    {on_submit} />
-            },
+        let (key, label, word) = (part.name.clone(), part.title.clone(), FORGE.say(language));
+        let value = part.proposed.or(part.value).unwrap_or_default();
+
+        if part.options.is_empty() {
+            let buttons = vec![(word.into(), on_submit)];
+            html! { <NumberForm {key} {label} high={MAX_FIELD_VALUE} value={i64::from(value)} {buttons} /> }
+        } else {
+            let options: Vec<(u32, String)> = (0..).zip(part.options.iter().cloned()).collect();
+            html! { <ChoiceForm {key} {label} {options} {value} {word} {on_submit} /> }
         }
     };
     // Group the protected fields by signer.
@@ -318,7 +319,7 @@ pub fn render_forgery_section(
                 { icons::padlock() }
                 <span>
                     <b>{ list(language, parts) }</b>{ " " }
-                    { signed(&props.name(*signer), &sender, language) }
+                    { signed(&view.name(*signer), &sender, language) }
                 </span>
             </li>
         }
@@ -336,51 +337,6 @@ pub fn render_forgery_section(
                 <ul class="plain seals">{ for seals.iter().map(seal) }</ul>
             }
         </div>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct ForgeChoiceProps {
-    part: ForgeableField,
-    /// The label of the submit button.
-    word: AttrValue,
-    /// Called with the index of the chosen option.
-    on_submit: Callback<i64>,
-}
-
-/// A form that forges a message field with a fixed set of options.
-#[component]
-fn ForgeChoice(props: &ForgeChoiceProps) -> Html {
-    let choice = use_node_ref();
-    let onsubmit = {
-        let choice = choice.clone();
-        let on_submit = props.on_submit.clone();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            if let Some(choice) = choice.cast::<HtmlSelectElement>()
-                && let Ok(number) = choice.value().parse()
-            {
-                on_submit.emit(number);
-            }
-        })
-    };
-    let now = props.part.value;
-    let option = |(number, words): (u32, &String)| {
-        html! {
-            <option value={number.to_string()} selected={now == Some(number)}>{ words }</option>
-        }
-    };
-    html! {
-        <form class="ask" {onsubmit}>
-            <button class="button">{ &props.word }</button>
-            <label>
-                <span>{ &props.part.title }</span>
-                <select ref={choice} required=true>
-                    if now.is_none() { <option value="" selected=true>{ or_dash(None::<String>) }</option> }
-                    { for (0..).zip(&props.part.options).map(option) }
-                </select>
-            </label>
-        </form>
     }
 }
 

@@ -17,7 +17,7 @@ pub fn open_menu_at(session: &SessionHandle, thing: Selection, event: &MouseEven
         (0, 0, Some(control)) => Point::new(control.right(), control.top()),
         (x, y, _) => Point::new(f64::from(x), f64::from(y)),
     };
-    session.pause();
+    session.pause_for_menu();
     session.dispatch(match browser::is_embedded() {
         true => SelectionAction::Select(thing),
         false => SelectionAction::SelectAt(thing, at),

@@ -1,6 +1,7 @@
 //! The context menu of a message.
 
-use super::{MORE, MenuItem, MenuProps, NumberForm, byzantine, group, menu_button};
+use super::forms::NumberForm;
+use super::{MORE, MenuItem, MenuProps, byzantine, group, menu_button};
 use crate::components::ValueBadge;
 use crate::context::PageContext;
 use crate::state::{Selection, SelectionAction};
@@ -13,6 +14,7 @@ use yew::prelude::*;
 
 const DELIVER: Phrase = phrase!("Deliver now", "立即送达");
 const DUPLICATE: Phrase = phrase!("Duplicate", "复制");
+const DROP_OTHERS: Phrase = phrase!("Drop all but this one", "只保留这一份");
 const BY: Phrase = phrase!("change its arrival by (ms)", "改变送达时间（毫秒）");
 const DELAY: Phrase = phrase!("Delay", "延迟");
 const LATER: Phrase = phrase!("Later", "推迟");
@@ -73,10 +75,37 @@ pub fn render_message_menu(page: &PageContext, props: &MenuProps, message: &Mess
     };
     html! {
         <>
-            <div class="buttons">{ for main.iter().map(|one| menu_button(page, props, one)) }</div>
-            { byzantine::render_forgery_section(page, props, message) }
+            <div class="buttons">
+                { for main.iter().map(|one| menu_button(page, props, one)) }
+                { drop_other_copies(page, props, message) }
+            </div>
+            { byzantine::render_forgery_section(page, &props.view, message, &props.on_done(page)) }
             { group(MORE.say(language).to_owned(), more) }
         </>
+    }
+}
+
+/// Renders the workbench's button that lets a broadcast reach only the receiver of `message`.
+fn drop_other_copies(page: &PageContext, props: &MenuProps, message: &MessageView) -> Html {
+    let is_copy = |other: &&MessageView| {
+        let is_same_broadcast = (other.from, other.sent_step) == (message.from, message.sent_step);
+        is_same_broadcast && other.kind == message.kind && other.to != message.to
+    };
+    let copies = props.view.messages.iter().filter(is_copy);
+    let drops: Vec<Action> =
+        copies.filter_map(|copy| MessageId::parse(&copy.id)).map(Action::Drop).collect();
+
+    // The view of a crowded network omits messages, which would then still arrive.
+    let is_complete = props.view.unlisted() == 0;
+    if drops.is_empty() || !is_complete || page.session.state().is_simple() {
+        return html! { <key="others"></> };
+    }
+
+    let onclick = props.on_apply(page, drops).reform(|_: MouseEvent| ());
+    html! {
+        <button key="others" type="button" class="button" {onclick}>
+            <span>{ DROP_OTHERS.say(page.language) }</span>
+        </button>
     }
 }
 

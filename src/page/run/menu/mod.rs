@@ -5,6 +5,7 @@
 pub mod action_forms;
 pub mod byzantine;
 pub mod floating;
+mod forms;
 pub mod identifiers;
 mod link;
 mod message;
@@ -13,7 +14,7 @@ mod process;
 
 use self::network::NetworkForm;
 use super::shortcuts::actions_for_shortcut;
-use crate::components::{IconButton, icons, use_field_value};
+use crate::components::{IconButton, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::{browser, keys};
 use crate::session::SessionHandle;
@@ -24,7 +25,7 @@ use bivalent_wire::RunView;
 use bivalent_wire::intervention::Action;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use web_sys::{HtmlElement, HtmlInputElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 const NETWORK: Phrase = phrase!("The network", "网络");
@@ -363,62 +364,5 @@ fn group(title: String, content: Html) -> Html {
             <summary>{ title }</summary>
             { content }
         </details>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct NumberFormProps {
-    /// The label of the number field.
-    label: AttrValue,
-    #[prop_or_default]
-    low: i64,
-    high: i64,
-    /// The initial value.
-    value: i64,
-    /// The buttons, each with a label and a callback that receives the number.
-    buttons: Vec<(AttrValue, Callback<i64>)>,
-}
-
-/// A number field with buttons that submit its value. Enter triggers the first button.
-#[component]
-fn NumberForm(props: &NumberFormProps) -> Html {
-    let field = use_field_value(props.value.to_string());
-    let number = |field: &NodeRef| {
-        let field = field.cast::<HtmlInputElement>()?;
-        field.report_validity().then(|| field.value_as_number() as i64)
-    };
-    let press = |on_submit: &Callback<i64>| {
-        let field = field.clone();
-        let on_submit = on_submit.clone();
-        move || {
-            if let Some(number) = number(&field) {
-                on_submit.emit(number);
-            }
-        }
-    };
-    let onsubmit = {
-        let first = props.buttons.first().map(|(_, on_submit)| press(on_submit));
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            if let Some(first) = &first {
-                first();
-            }
-        })
-    };
-    let button = |(word, on_submit): &(AttrValue, Callback<i64>)| {
-        let press = press(on_submit);
-        html! {
-            <button type="button" class="button" onclick={move |_: MouseEvent| press()}>{ word }</button>
-        }
-    };
-    html! {
-        <form class="ask" {onsubmit}>
-            { for props.buttons.iter().map(button) }
-            <label>
-                <span>{ &props.label }</span>
-                <input ref={field.clone()} type="number" min={props.low.to_string()}
-                    max={props.high.to_string()} required=true />
-            </label>
-        </form>
     }
 }

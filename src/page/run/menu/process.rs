@@ -1,7 +1,8 @@
 //! The context menu of a process.
 
+use super::forms::{ChoiceForm, NumberForm};
 use super::identifiers::{JOIN, KeyForm, key_request};
-use super::{MORE, MenuItem, MenuProps, NumberForm, byzantine, close_menu, group, menu_button};
+use super::{MORE, MenuItem, MenuProps, byzantine, close_menu, group, menu_button};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{Selection, SelectionAction};
 use crate::texts;
@@ -195,14 +196,20 @@ fn input_control(page: &PageContext, props: &MenuProps, id: u32, input: &InputVi
             </div>
         };
     }
-    let buttons = vec![(
-        input.title.clone().into(),
-        props.on_apply_with(page, move |number| {
-            Action::Input(ProcessId(id), format!("{name}.{number}"))
-        }),
-    )];
+
+    let on_submit = props.on_apply_with(page, move |number| {
+        Action::Input(ProcessId(id), format!("{name}.{number}"))
+    });
+    if !input.choices.is_empty() {
+        return html! {
+            <ChoiceForm key={input.name.clone()} label={number.clone()} options={input.choices.clone()}
+                value={input.proposed} word={input.title.clone()} {on_submit} />
+        };
+    }
+
+    let buttons = vec![(input.title.clone().into(), on_submit)];
     html! {
-        <NumberForm key={input.name.clone()} label={number.clone()} high={i64::from(input.high)} value={page.values.len().max(1) as i64}
+        <NumberForm key={input.name.clone()} label={number.clone()} high={i64::from(input.high)} value={i64::from(input.proposed)}
             {buttons} />
     }
 }

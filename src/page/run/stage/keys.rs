@@ -46,10 +46,11 @@ impl PointerController {
                 if acts.is_empty() || !acts.iter().all(|act| state.offers(act)) {
                     return;
                 }
+                // The action comes first, since it depends on whether the run was playing.
+                controller.session.apply_actions(&acts);
                 if !controller.is_simple() {
                     controller.session.pause();
                 }
-                controller.session.apply_actions(&acts);
             }
             event.prevent_default();
         })

@@ -231,7 +231,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
             </div>
             if !frame.is_simple && props.view.trace.is_none() && props.view.opens.0 != ViewKind::Game
                 && !page.session.state().is_simple() {
-                { super::gestures::gesture_hints(ViewKind::Network, &props.view, page.language) }
+                { super::gestures::workbench_hints(&props.view, page.language) }
             }
         </section>
     }

@@ -1,15 +1,54 @@
 //! The sentence about a Byzantine process that has sent conflicting values.
 
 use super::Wording;
-use bivalent_engine::check::Value;
-use bivalent_engine::run::ProtocolText;
-use bivalent_engine::sim::{ProcessId, ProcessSet};
+use crate::OpenRun;
+use bivalent_engine::check::{Value, VerdictStatus};
+use bivalent_engine::run::{Intervention, ProtocolText};
+use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
+use bivalent_protocols::AnyMessage;
+use bivalent_wire::property::TOTALITY;
 use bivalent_wire::say;
 use bivalent_wire::words::verbatim;
 use std::collections::BTreeMap;
+use std::iter::successors;
+
+/// A message that the user has changed in flight.
+struct Forgery<'a> {
+    /// The step that sent the original.
+    sent: u32,
+    from: ProcessId,
+    to: ProcessId,
+    message: &'a AnyMessage,
+}
+
+/// Returns the forgeries of a run, in their order.
+fn forgeries(run: &OpenRun) -> Vec<Forgery<'_>> {
+    let log = run.tree.current_run().log();
+    let forgery = |done: &Intervention| {
+        let Action::Forge(id, ..) = done.action else { return None };
+        let (to, forged) = log.last_send(id, done.step + 1)?;
+
+        // Each forgery of a message counts as another send.
+        let sends = successors(Some(forged.step), |step| log.send_step_before(id, *step));
+        Some(Forgery { sent: sends.last()?, from: id.from, to, message: forged.message })
+    };
+    run.scenario().interventions.iter().filter_map(forgery).collect()
+}
 
 impl Wording<'_> {
-    /// Describes the first step since the action in which a Byzantine process sent conflicting values.
+    /// Says which replicas a forgery has left behind.
+    pub(super) fn left_behind(&self) -> Option<String> {
+        if !matches!(self.analysis.action(), Some(Action::Forge(..))) {
+            return None;
+        }
+
+        let totality = self.now.state.monitors().iter().find(|it| it.name() == TOTALITY)?;
+        let verdict = totality.verdict(self.now.engine(), self.language);
+        (verdict.status != VerdictStatus::Holds).then_some(verdict.why)
+    }
+
+    /// Describes the first step in which a Byzantine process sent conflicting values, from the
+    /// action on, or from the sending of the message that the action forged.
     pub(super) fn equivocation(&self) -> Option<String> {
         let byzantine = self.now.processes(|state| state.behaviour().is_some());
         let replay = (!byzantine.is_empty()).then(|| self.replay())??;
@@ -17,9 +56,16 @@ impl Wording<'_> {
         let is_server =
             |p: ProcessId| self.now.goal.quorum.is_none_or(|quorum| quorum.servers.contains(p));
         let names = replay.drawn_value_names(self.language);
-        let steps =
-            (self.analysis.start.step()..=self.now.step()).flat_map(|step| log.reactions(step));
-        steps.filter(|step| byzantine.contains(step.process)).find_map(|step| {
+
+        let forgeries = forgeries(replay);
+        let since = match (self.analysis.action(), forgeries.last()) {
+            (Some(Action::Forge(..)), Some(last)) => last.sent,
+            _ => self.analysis.start.step(),
+        };
+        let steps = (since..=self.now.step())
+            .flat_map(|at| log.reactions(at).into_iter().map(move |step| (at, step)));
+
+        steps.filter(|(_, step)| byzantine.contains(step.process)).find_map(|(at, step)| {
             let (_, first) = step.sent.first()?;
             let (kind, value) = (protocol.kind(first).0, protocol.proposed_value(first)?);
             let mut told = BTreeMap::new();
@@ -28,6 +74,13 @@ impl Wording<'_> {
                     told.entry(*to).or_insert(protocol.proposed_value(message));
                 }
             }
+            for forgery in &forgeries {
+                let is_same_send = (forgery.sent, forgery.from) == (at, step.process);
+                if is_same_send && protocol.kind(forgery.message).0 == kind {
+                    told.insert(forgery.to, protocol.proposed_value(forgery.message));
+                }
+            }
+
             let receivers = |of: Option<Value>| -> ProcessSet {
                 told.iter().filter(|(_, sent)| **sent == of).map(|(to, _)| *to).collect()
             };

@@ -50,7 +50,12 @@ impl Wording<'_> {
             let result = self.takeover().map_or(achieved, |it| it.sentence(language));
             return Sentence {
                 headline: Clause::new(say!(language, "the lie fails", "欺骗没有得逞")),
-                reason: self.join([Some(lie), Some(result), self.served_later()]),
+                reason: self.join([
+                    Some(lie),
+                    Some(result),
+                    self.served_later(),
+                    self.left_behind(),
+                ]),
             };
         }
         if let Some(headline) = self.deposing() {

@@ -187,7 +187,7 @@ impl DiagramCanvas {
             let state = self.0.borrow();
             (state.session.clone(), state.on_select_message.clone())
         };
-        session.pause();
+        session.pause_for_menu();
         session.dispatch(SelectionAction::Inspect(Selection::Message(message.clone())));
         choose.emit(Some(message));
     }
@@ -442,7 +442,7 @@ impl CanvasState {
         let left = (x + 18.0).min(room.width - width - 8.0).max(camera.margins.names);
         // Keep the menu off the process's line.
         let is_low = y + 16.0 + height > room.height;
-        let top = if is_low { y - 16.0 - height } else { y + 16.0 };
+        let top = if is_low { (y - 16.0 - height).max(0.0) } else { y + 16.0 };
         browser::set_style(&menu, "left", &format!("{left:.0}px"));
         browser::set_style(&menu, "top", &format!("{top:.0}px"));
     }

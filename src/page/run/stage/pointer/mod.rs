@@ -167,7 +167,7 @@ impl PointerController {
             };
             if let DragSource::Process(id) = source {
                 controller.attention.set((event.button() == 0).then_some(Attention::Press(id)));
-                controller.session.pause();
+                controller.session.pause_for_gesture();
             }
             if event.button() == 0 {
                 let pointer = event.pointer_id();
@@ -237,7 +237,7 @@ impl PointerController {
         if is_new {
             drag.phase = DragPhase::Dragging;
             if !self.is_simple() {
-                self.session.pause();
+                self.session.pause_for_gesture();
             }
             // If the capture fails, the drag merely ends at the edge.
             let _ = self.drawing.cast::<Element>()?.set_pointer_capture(drag.pointer);
@@ -309,6 +309,8 @@ impl PointerController {
                     }
                 }
             }
+            controller.session.end_gesture();
+
             // The `click` that follows ends the drag and must not select anything.
             let ended = controller.drag.clone();
             browser::next_frame(move |_| {
@@ -322,6 +324,7 @@ impl PointerController {
     pub fn on_pointer_cancel(&self) -> Callback<PointerEvent> {
         let controller = self.clone();
         Callback::from(move |_| {
+            controller.session.end_gesture();
             controller.drag.take();
             controller.let_go();
             controller.preview.set(DragPreview::Nothing);

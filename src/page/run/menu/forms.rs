@@ -1,0 +1,106 @@
+//! The forms in which a menu asks for the argument of an action.
+
+use crate::components::use_field_value;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct NumberFormProps {
+    /// The label of the number field.
+    pub label: AttrValue,
+    #[prop_or_default]
+    pub low: i64,
+    pub high: i64,
+    /// The initial value.
+    pub value: i64,
+    /// The buttons, each with a label and a callback that receives the number.
+    pub buttons: Vec<(AttrValue, Callback<i64>)>,
+}
+
+/// A number field with buttons that submit its value. Enter triggers the first button.
+#[component]
+pub fn NumberForm(props: &NumberFormProps) -> Html {
+    let field = use_field_value(props.value.to_string());
+    let number = |field: &NodeRef| {
+        let field = field.cast::<HtmlInputElement>()?;
+        field.report_validity().then(|| field.value_as_number() as i64)
+    };
+    let press = |on_submit: &Callback<i64>| {
+        let field = field.clone();
+        let on_submit = on_submit.clone();
+        move || {
+            if let Some(number) = number(&field) {
+                on_submit.emit(number);
+            }
+        }
+    };
+    let onsubmit = {
+        let first = props.buttons.first().map(|(_, on_submit)| press(on_submit));
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            if let Some(first) = &first {
+                first();
+            }
+        })
+    };
+    let button = |(word, on_submit): &(AttrValue, Callback<i64>)| {
+        let press = press(on_submit);
+        html! {
+            <button type="button" class="button" onclick={move |_: MouseEvent| press()}>{ word }</button>
+        }
+    };
+    html! {
+        <form class="ask" {onsubmit}>
+            { for props.buttons.iter().map(button) }
+            <label>
+                <span>{ &props.label }</span>
+                <input ref={field.clone()} type="number" min={props.low.to_string()}
+                    max={props.high.to_string()} required=true />
+            </label>
+        </form>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct ChoiceFormProps {
+    /// The label of the list.
+    pub label: AttrValue,
+    /// The numbers on offer, with their names.
+    pub options: Vec<(u32, String)>,
+    /// The number that is selected at first.
+    pub value: u32,
+    /// The label of the submit button.
+    pub word: AttrValue,
+    /// Called with the selected number.
+    pub on_submit: Callback<i64>,
+}
+
+/// A list of named numbers with a button that submits the selected one.
+#[component]
+pub fn ChoiceForm(props: &ChoiceFormProps) -> Html {
+    let choice = use_node_ref();
+    let onsubmit = {
+        let choice = choice.clone();
+        let on_submit = props.on_submit.clone();
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            if let Some(choice) = choice.cast::<HtmlSelectElement>()
+                && let Ok(number) = choice.value().parse()
+            {
+                on_submit.emit(number);
+            }
+        })
+    };
+    let option = |(number, name): &(u32, String)| {
+        html! { <option value={number.to_string()} selected={props.value == *number}>{ name }</option> }
+    };
+    html! {
+        <form class="ask" {onsubmit}>
+            <button class="button">{ &props.word }</button>
+            <label>
+                <span>{ &props.label }</span>
+                <select ref={choice}>{ for props.options.iter().map(option) }</select>
+            </label>
+        </form>
+    }
+}
