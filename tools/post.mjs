@@ -40,7 +40,7 @@ for (const [index, { name, language }] of PAGES.entries()) {
     <meta property="og:type" content="article" />
     <meta property="og:title" content="${title}" />
     <meta property="og:description" content="${description}" />
-    <meta property="og:image" content="${base}preview.png" />
+    <meta property="og:image" content="${base}${language === "en" ? "preview" : `preview.${language}`}.png" />
     <meta name="twitter:card" content="summary_large_image" />
     <link rel="icon" href="icon.svg" type="image/svg+xml" />
     <link rel="stylesheet" href="post.css" />

@@ -27,7 +27,6 @@ if [ "$TRUNK_PROFILE" = release ]; then
     programs=$!
     node tools/cases.mjs --previews ${BIVALENT_DRAFT:+--home}
     bash tools/previews.sh
-    cp "$TRUNK_STAGING_DIR/previews/paxos-vote-amnesia.png" "$TRUNK_STAGING_DIR/post/preview.png"
     bash tools/manual.sh
     node tools/licenses.mjs "$TRUNK_STAGING_DIR/licenses.txt"
     wait "$programs"

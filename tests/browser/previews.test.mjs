@@ -7,8 +7,8 @@ import { test } from "node:test";
 import { NOT_IN_DRAFT, chromium, dist, until } from "./support.mjs";
 
 const folder = join(dist, "previews");
-/** The mean size of a preview, with both pictures and both pages, in bytes. */
-const MAX_BYTES = 80_000;
+/** The mean size of a preview, with both pages and its share of the cards, in bytes. */
+const MAX_BYTES = 12_000;
 
 test("every scenario and every lesson has a page with title, description and picture in both languages", NOT_IN_DRAFT, () => {
   const names = readdirSync(folder);
@@ -17,14 +17,15 @@ test("every scenario and every lesson has a page with title, description and pic
   for (const lesson of lessons) assert.ok(pictures.includes(`lesson-${lesson}`), lesson);
   assert.ok(pictures.length > 40, `${pictures.length} pictures`);
   for (const name of pictures) {
-    for (const [language, image] of [["en", `${name}.png`], ["zh-Hans", `${name}.zh-Hans.png`]]) {
-      const png = readFileSync(join(folder, image));
-      const size = [png.readUInt32BE(16), png.readUInt32BE(20)];
+    for (const language of ["en", "zh-Hans"]) {
       const page = readFileSync(join(folder, `${name}.${language}.html`), "utf8");
       const meta = (property) => new RegExp(`property="og:${property}" content="([^"]+)"`).exec(page)?.[1];
+      const image = meta("image").split("/").at(-1);
+      const png = readFileSync(join(folder, image));
+      const size = [png.readUInt32BE(16), png.readUInt32BE(20)];
       assert.ok(meta("title"), `${name}: a title`);
       assert.ok(meta("description"), `${name}: a description`);
-      assert.ok(meta("image").endsWith(image));
+      assert.equal(image.endsWith(".zh-Hans.png"), language === "zh-Hans", name);
       assert.deepEqual([meta("image:width"), meta("image:height")].map(Number), size, name);
     }
   }
@@ -44,11 +45,20 @@ test("each scenario's page says what the gallery says, and leads to that scenari
         const html = readFileSync(join(folder, `${name}-${scenario}.${language}.html`), "utf8");
         const meta = (property) => plain(new RegExp(`property="og:${property}" content="([^"]+)"`).exec(html)[1]);
         assert.deepEqual([meta("title"), meta("description")], [title, about]);
+        assert.equal(meta("image").split("/").at(-1).split(".")[0], name, "it shows its algorithm's card");
         assert.equal(plain(/<a href="([^"]+)"/.exec(html)[1]), `../?lang=${language}${link}`);
       }
     }
     await page.release();
   }
+});
+
+test("a challenge's link passes through its algorithm's page, and a tracking parameter changes nothing", async (t) => {
+  const { open, url } = await chromium(t);
+  const page = await open("previews/commit.en.html?exercise=commit-abort");
+  await until(() => page.url().startsWith(`${url}?exercise=commit-abort`), "the challenge");
+  await page.goto(`${url}previews/paxos-duel.en.html?utm_source=chat`);
+  await until(() => page.url().includes("name=duel"), "the scenario");
 });
 
 test("nobody who opens the playground is made to fetch them", () => {

@@ -230,6 +230,11 @@ impl Film {
         )
     }
 
+    /// Returns the picture of the poster for a phone as SVG, without title, verdicts or caption.
+    pub fn bare_poster(&self, theme: ColourTheme) -> String {
+        still::render_bare(self, self.narrowest(), self.poster, theme)
+    }
+
     /// Returns the poster for a phone.
     pub fn narrow_poster_file(&self, theme: ColourTheme) -> ExportedFile {
         let svg = still::render(self, self.narrowest(), self.poster, StillKind::Poster, theme);

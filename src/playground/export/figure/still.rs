@@ -142,6 +142,13 @@ fn clamp(mut lines: Vec<String>, count: usize) -> Vec<String> {
     lines
 }
 
+/// Renders only the picture of a frame.
+pub fn render_bare(film: &Film, layout: &Layout, index: usize, theme: ColourTheme) -> String {
+    let mut still = Still::new(film, index, theme);
+    still.picture(layout, Point::ZERO);
+    still.finish(Size::new(f64::from(layout.size.0), f64::from(layout.size.1)))
+}
+
 pub fn render(
     film: &Film,
     layout: &Layout,
