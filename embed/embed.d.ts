@@ -1204,6 +1204,8 @@ export interface FigureFiles {
   size: [number, number];
   /** The frame at the requested step, as SVG. */
   preview: string;
+  /** The same frame without its title, caption and verdicts, as SVG. */
+  thumbnail: string;
   /** The first step, the step of the picture, and the last step. */
   steps: [number, number, number];
   /** The still picture for phones. */

@@ -10,7 +10,7 @@ import { readFileSync } from "node:fs";
  * @typedef {{ label: Text, markdown: Text }} Objection
  * @typedef {{ name: string, code: RealCode | null, objection: Objection | null }} Fix
  * @typedef {{
- *   name: string, title: Text, symptom: Text, home: boolean, gallery: boolean, markdown: Text, editor: Text, fixes: Fix[],
+ *   name: string, title: Text, symptom: Text, home: boolean, gallery: boolean, editor: Text, fixes: Fix[],
  * }} Case
  * @typedef {{ title: Text, cases: Case[] }} Group
  */

@@ -29,11 +29,6 @@ const TEXTS = {
     lead: "Watch a failure, and pick a fix. The model checker judges it.",
     write: "Write your own case",
     all: "All cases",
-    copyLink: "Copy link",
-    copyFix: "Copy link to this fix",
-    copyMarkdown: "Copy as Markdown",
-    copied: "Copied.",
-    blocked: "Your browser blocked copying. The text is selected: copy it yourself.",
     edit: "Edit this case",
     realCode: "In {system}. The tick is about the model, and does not cover this line.",
     attack: "Attack this fix",
@@ -47,11 +42,6 @@ const TEXTS = {
     lead: "先看故障如何发生，再选一种修复，由模型检测器判断它是否有效。",
     write: "编写自己的案例",
     all: "全部案例",
-    copyLink: "复制链接",
-    copyFix: "复制这种修复的链接",
-    copyMarkdown: "复制为 Markdown",
-    copied: "已复制。",
-    blocked: "浏览器不允许自动复制。内容已选中，请手动复制。",
     edit: "编辑这个案例",
     realCode: "{system} 中的写法。检测的对象是模型，不包括这一行。",
     attack: "挑战这种修复",
@@ -108,7 +98,7 @@ async function convert(name, file, language) {
  * @param {string} [page.name] the case that the page is about
  * @param {string} [page.image] the image of its link preview
  * @param {"cases"} [page.current] the header's current tab
- * @param {string} [page.share] the content of the header's *Share*
+ * @param {string} [page.share] the address to which the header's *Share* leads
  */
 function html({ language, title, heading = title, description, content, name, image, current, share }) {
   const other = language === "en" ? "zh-Hans" : "en";
@@ -202,20 +192,6 @@ async function tools({ name, fixes, editor }, language) {
 }
 
 /**
- * Returns the ways to copy a case, which the header's *Share* offers.
- * @param {Case} one
- * @param {Language} language
- */
-function shareMenu({ markdown }, language) {
-  const texts = TEXTS[language];
-  return `<button type="button" class="tool" id="copy-link" data-case="${texts.copyLink}" data-one-fix="${texts.copyFix}">${texts.copyLink}</button>
-<button type="button" class="tool" id="copy-markdown" data-text="${escape(markdown[language])}">${texts.copyMarkdown}</button>
-<div class="copy-result" data-copied="${texts.copied}" data-blocked="${texts.blocked}">
-<p role="status"></p><textarea readonly hidden aria-label="${texts.copyMarkdown}"></textarea>
-</div>`;
-}
-
-/**
  * Writes a case's page and pictures.
  * @param {Case} one
  * @param {Case | undefined} next
@@ -243,7 +219,7 @@ async function writeCase(one, next, language) {
   const onward = next ? `<a href="${pageFile(next.name, language)}">${texts.next}${escape(next.title[language])}</a>` : "";
   const content = `${body}<nav class="next"><a href="${texts.index}">${texts.all}</a>${onward}</nav>`;
   const description = escape(symptom[language]);
-  const share = shareMenu(one, language);
+  const share = `../?lang=${language}&amp;tab=share${escape(one.editor[language])}`;
   const page = html({ language, title, heading: escape(heading[language]), description, content, name, image, current: "cases", share });
   writeFileSync(`${FOLDER}/${pageFile(name, language)}`, page);
 }

@@ -95,7 +95,7 @@ ${rows}
  * @param {string} page.translation the address of the page in the other language
  * @param {string} [page.root] the relative address of the app
  * @param {"cases" | "manual"} [page.current] the tab to which the page belongs
- * @param {string} [page.share] the rows of the menu that *Share* opens
+ * @param {string} [page.share] the address at which the app shares this page
  */
 export function header({ language, translation, root = "../", current, share }) {
   const texts = TEXTS[language];
@@ -121,7 +121,7 @@ export function header({ language, translation, root = "../", current, share }) 
 <div class="top-tools">
 <a class="top-tool" href="${translation}" lang="${other}" hreflang="${other}">${texts.otherLanguage}</a>
 ${popover("top-tool top-more", "more", texts.more, more)}
-${share ? popover("top-share", "share", texts.share, share) : ""}
+${share ? `<a class="top-share" href="${share}">${icon("share")}<span>${texts.share}</span></a>` : ""}
 </div>
 </header>`;
 }

@@ -55,8 +55,8 @@ const expand = async (page) => {
   if (await page.locator(".side-sheet").isHidden()) await page.locator(".side-opener").click();
 };
 const action = (nth) => click(`.actions .action >> nth=${nth}`);
-/** A part of the share sheet. */
-const part = (nth) => click(`.share summary >> nth=${nth}`);
+/** A tab of the share dialog. */
+const shareTab = (nth) => click(`.share .tab >> nth=${nth}`);
 const group = (nth) => click(`.menu summary >> nth=${nth}`);
 const overlayTab = (nth) => click(`.place-second [role=tab] >> nth=${nth}`);
 
@@ -126,14 +126,14 @@ export const SCREENS = [
   { name: "setup", link: RUN, steps: [settings] },
   { name: "setup-open", link: CUT, steps: [settings, unfold], height: 1600 },
   { name: "setup-broken-rule", link: FORGETS, steps: [settings, see(".provoked")] },
-  { name: "share", link: RUN, steps: [press("s")] },
-  { name: "share-question", link: RUN, steps: [press("s"), part(1), fill(".ask-text textarea", QUESTION),
+  { name: "share", link: RUN, steps: [press("s"), see(".share-poster img")] },
+  { name: "share-question", link: RUN, steps: [press("s"), click(".share-annotate"), fill(".ask-text textarea", QUESTION),
     fill(".ask-answer >> nth=0 >> input[type=text] >> nth=0", "p0"), fill(".ask-answer >> nth=1 >> input[type=text] >> nth=0", "p1"),
     click(".ask-answer input[type=checkbox]"), see(".ask-form .link-field")] },
-  { name: "share-task", link: RUN, steps: [press("s"), part(1), click(".ask-form .segment, .ask-form button >> nth=1"),
+  { name: "share-task", link: RUN, steps: [press("s"), click(".share-annotate"), click(".ask-form .segment, .ask-form button >> nth=1"),
     see(".ask-ticks")] },
-  { name: "share-embed", link: RUN, steps: [press("s"), click(".share-figure button"), see(".figure-preview .picture")] },
-  { name: "share-file", link: RUN, steps: [press("s"), part(2), see(".export-preview img")] },
+  { name: "share-embed", link: RUN, steps: [press("s"), shareTab(1), see(".share-poster img")] },
+  { name: "share-file", link: RUN, steps: [press("s"), shareTab(3), see(".share-preview img")] },
   { name: "keys", link: RUN, steps: [press("?")], height: 1600 },
   { name: "branches", link: RUN, steps: [crash, press("b"), see(".branch")] },
   { name: "until", link: RUN, steps: [press("u")] },

@@ -176,7 +176,6 @@ globalThis.bivalentPage = Object.freeze({
   },
   loadFullEngine,
   isEngineThere: () => firstDownload.isReady && awaited === 0,
-  isReload: () => performance.getEntriesByType("navigation")[0]?.type === "reload",
   /** Puts an editor in place of a text field. Without it the field does. */
   async edit(field) {
     try {

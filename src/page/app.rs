@@ -86,7 +86,8 @@ pub fn App() -> Html {
     if is_editor {
         return html! {
             <ContextProvider<PageContext> key="editor" context={page}>
-                <EditorScreen editor={state.editor.clone()} theme={state.theme} header={HeaderProps::of(&state)} />
+                <EditorScreen editor={state.editor.clone()} theme={state.theme} header={HeaderProps::of(&state)}
+                    dialog={state.layout.dialog} />
                 <>{ state.layout.dialog.is_none().then(|| render_error_toast(&state)) }</>
                 <ActiveDialog state={(*state).clone()} />
             </ContextProvider<PageContext>>

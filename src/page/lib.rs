@@ -22,7 +22,7 @@
 //! | `run` | the views of a simulation run |
 //! | `history` | the editor for histories of operations |
 //! | `figure` | the picture, playback and what-ifs of a figure |
-//! | `share` | links, embed snippets, exported files |
+//! | `share` | the dialog *Share*: links, embed code, pictures and exported files |
 //! | `course` | lessons, questions, exercises, worksheets |
 //! | `overlay` | the views of an overlay network |
 //! | `shell` | the header; the workbench's layout; dialogs, keyboard shortcuts |

@@ -75,7 +75,7 @@ impl ManualPage {
         }
     }
 
-    fn title(self) -> Phrase {
+    pub fn title(self) -> Phrase {
         match self {
             Self::Contents => phrase!("All pages", "目录"),
             Self::Tutorial => phrase!("Ten-minute tutorial", "十分钟入门"),

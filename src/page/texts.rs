@@ -124,7 +124,7 @@ pub const SETTINGS_HELP_TEXT: Phrase = phrase!(
 pub const OWN_NETWORK_LABEL: Phrase = phrase!("Your own network", "自定义网络");
 pub const NEW_SEED_LABEL: Phrase = phrase!("New seed", "换一个种子");
 pub const SCENARIO_URL_LABEL: Phrase = phrase!("Link", "链接");
-pub const RUN_DIGEST_LABEL: Phrase = phrase!("Digest of the run", "运行摘要");
+pub const COPY_LINK_LABEL: Phrase = phrase!("Copy the link", "复制链接");
 
 pub const RELOAD_PAGE_LABEL: Phrase = phrase!("Reload the page", "重新加载页面");
 
@@ -174,11 +174,6 @@ pub fn omitted_messages_notice(language: Language, view: &RunView) -> Option<Str
 /// Describes the message that dragging from one process to another sends.
 pub fn describe_message_send(language: Language, from: &str, to: &str) -> String {
     say!(language, "{from} sends a message to {to}", "{from} 向 {to} 发送消息")
-}
-
-/// Formats the length of a scenario URL, such as "120 characters".
-pub fn format_character_count(language: Language, characters: usize) -> String {
-    say!(language, "{characters} characters", "{characters} 个字符")
 }
 
 /// Returns the label of a pane's maximize button.

@@ -144,7 +144,6 @@ fn case_page(case: &Case) -> Value {
         "symptom": in_both(|it| case.symptom.say(it)),
         "home": case.is_on_home_page,
         "gallery": case.is_in_gallery,
-        "markdown": in_both(|it| fenced(&case.block(it))),
         "editor": in_both(|it| EditorLink::write(&case.block(it), None)),
         "fixes": (1..).zip(&what_ifs).map(fix).collect::<Value>(),
     })

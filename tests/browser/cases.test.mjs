@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { append } from "./editor.mjs";
+import { openShare, sharedText } from "./sharing.mjs";
 import { chromium, ready, until } from "./support.mjs";
 
 const player = (page) => page.locator("bivalent-run").first().frameLocator(".plays .player");
@@ -66,21 +67,30 @@ test("a reader takes over the run of a fix, and returns to the fixes", async (t)
   await until(() => page.url().endsWith("cache.html"), "the address of the case");
 });
 
-test("Share copies the link to a fix, and offers the text where there is no clipboard", async (t) => {
+test("the page of a fix names its failure, and Share gives its link and returns to it", async (t) => {
   const { open, url } = await chromium(t);
   const before = (page) =>
     page.addInitScript(() => Object.defineProperty(navigator, "clipboard", { get: () => globalThis.clipboard }));
   const page = await open("cases/cache.html#leases", { reducedMotion: "reduce", before });
-  const share = page.getByRole("dialog", { name: "Share" });
-  await page.getByRole("button", { name: "Share" }).click();
-  await share.getByRole("button", { name: "Copy as Markdown" }).click();
-  await share.getByText("Your browser blocked copying").waitFor();
-  assert.match(await share.getByRole("textbox").inputValue(), /```bivalent/);
+  const failure = await page.locator("bivalent-run").first().getAttribute("label");
+  await page.getByRole("heading", { name: failure, level: 1, exact: true }).waitFor();
 
-  await page.evaluate(() => (globalThis.clipboard = { writeText: (text) => (globalThis.copied = text) }));
-  await share.getByRole("button", { name: "Copy link to this fix" }).click();
+  await page.getByRole("link", { name: "Share" }).click();
+  const share = page.getByRole("dialog", { name: "Share" });
+  await share.waitFor();
+  assert.match(await sharedText(page, "Embed", "Markdown"), /^```bivalent[^]*<script /);
+  await share.getByRole("button", { name: "Copy the code" }).click();
+  await share.getByText("Your browser blocked copying").waitFor();
+
+  await page.evaluate(() => (globalThis.clipboard = { writeText: async (text) => (globalThis.copied = text) }));
+  await openShare(page);
+  await share.getByText(`${failure}. With the fix: Hand out leases`).waitFor();
+  await share.getByRole("button", { name: "Copy the link" }).click();
   await share.getByText("Copied.").waitFor();
   assert.equal(await page.evaluate(() => globalThis.copied), `${url}cases/cache.html#leases`);
+
+  await share.getByRole("button", { name: "Close" }).click();
+  await page.waitForURL(`${url}cases/cache.html#leases`);
 });
 
 test("the pages of cases are accessible, and fit a phone", async (t) => {

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { closeShare, openShare, sharedText } from "./sharing.mjs";
 import { handle, opened } from "./story.mjs";
 import { chromium, ready, until } from "./support.mjs";
 
@@ -89,20 +90,35 @@ test("a third miss gives the hint, and Show me earns no star", async (t) => {
   await hasStars(page, 2);
 });
 
-test("the link of a win replays it for another reader, who gets no star", async (t) => {
+test("Share offers the challenge, then the win, which its reader gets as a story without a star", async (t) => {
   const { open, url } = await chromium(t);
   const page = await opened(open, "?exercise=commit-in-doubt", STILL);
+  assert.match(await sharedText(page), /\?exercise=commit-in-doubt$/);
+  await closeShare(page);
+
   await button(page, "Crash the coordinator").click();
   await solved(page);
-  await button(page, "Share").click();
-  const address = await page.locator(".share-challenge .link-field").inputValue();
+  const address = await sharedText(page);
+  assert.match(address, /\?exercise=commit-in-doubt#v1.*crash/);
+  await (await openShare(page)).getByLabel("Send only the challenge").check();
+  assert.match(await sharedText(page), /\?exercise=commit-in-doubt$/);
 
-  const reader = await opened(open, address.slice(url.length), { simple: true });
-  await solved(reader);
-  assert.equal(await stars(reader), 0);
-  await button(reader, "Try it yourself").click();
+  const reader = await open(address.slice(url.length), STILL);
+  await reader.locator(".story", { hasText: "These are the sender's moves. They solve the challenge" }).waitFor();
+  await button(reader, "Try the challenge yourself").click();
+  await reader.locator(".screen:not(.story)").waitFor();
   await reader.locator(".status-crashed").waitFor({ state: "detached" });
-  await until(() => reader.url().endsWith("?exercise=commit-in-doubt"), "the address of the challenge");
+  assert.equal(await stars(reader), 0);
+  assert.ok(reader.url().endsWith("?exercise=commit-in-doubt"));
+});
+
+test("a run that does not extend its challenge is a plain story with a button to it", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?exercise=commit-in-doubt#v1/paxos?n=3&do=crash.0;crash.2&at=2", STILL);
+  await page.locator(".story h1", { hasText: "p0 and p2 crash" }).waitFor();
+  await page.getByText("These are the sender's moves.", { exact: true }).waitFor();
+  await button(page, "Try the challenge yourself").click();
+  await button(page, "Crash the coordinator").waitFor();
 });
 
 test("free play has no verdict, and Back returns to the challenge", async (t) => {

@@ -1,11 +1,11 @@
 // The editor: a text is checked while it is typed, can be shared, and is never lost.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { isWhole } from "../../www/editor/pasting.js";
 import { accessible } from "./axe.mjs";
 import { FIRST_EXAMPLE, append, editorText, paste, says, type } from "./editor.mjs";
+import { download, openShare } from "./sharing.mjs";
 import { opened, phone, runView } from "./story.mjs";
 import { chromium, slowly, until } from "./support.mjs";
 
@@ -44,9 +44,10 @@ test("the first example shows both verdicts, and its link opens the chosen fix o
   await press(page, /Check while buying/);
   await page.locator(".own-fix", { hasText: "if atomic and buyers" }).waitFor();
   await until(() => page.url().endsWith("&fix=atomic"), "the address to name the fix");
-  await press(page, "Share");
-  const [picture] = await Promise.all([page.waitForEvent("download"), press(page, "SVG")]);
-  assert.match(readFileSync(await picture.path(), "utf8"), /sold out/);
+  const share = await openShare(page);
+  await share.locator("figcaption", { hasText: /.+\. With the fix: Check while buying/ }).waitFor();
+  await openShare(page, "Picture", "SVG");
+  assert.match((await download(page)).bytes.toString(), /sold out/);
 
   const reader = await open(new URL(page.url()).hash, { viewport: phone, touch: true, reducedMotion: "reduce" });
   await reader.locator(".results > .shown", { hasText: "No run breaks it" }).waitFor();

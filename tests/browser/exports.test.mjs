@@ -9,6 +9,8 @@ import { pathToFileURL } from "node:url";
 import puppeteer from "puppeteer-core";
 import { accessible } from "./axe.mjs";
 import { command } from "./command.mjs";
+import { useTool } from "./frame.mjs";
+import { download, openShare, sharedText } from "./sharing.mjs";
 import { NOT_IN_DRAFT, chromium, firefox, until } from "./support.mjs";
 
 const folder = mkdtempSync(join(tmpdir(), "bivalent-exports-"));
@@ -16,41 +18,18 @@ const folder = mkdtempSync(join(tmpdir(), "bivalent-exports-"));
 /** A run with everything in it that a file has to tell. */
 const RUN =
   "#v1/paxos?n=3&seed=4&loss=100&do=6:crash.0;14:recover.0;dup.1-4&at=30&notes=6:%3Cb%3Ehere%3C%2Fb%3E%3B%23";
+/** The kinds of file under Data that the command writes too. */
 const KINDS = [
-  ["Web page", "html"],
-  ["SVG", "svg"],
-  ["PNG", "png"],
-  // Animations have their own test.
-  ["GIF"],
-  ["Animated SVG"],
-  // So do pictures of the stage.
-  ["Stage (SVG)"],
-  ["Stage (PNG)"],
-  ["Text", "text"],
-  ["Mermaid", "mermaid"],
-  ["PlantUML", "plantuml"],
-  ["JSON", "json"],
+  ["Web page", "网页", "html"],
+  ["Diagram (SVG)", "示意图（SVG）", "svg"],
+  ["Diagram (PNG)", "示意图（PNG）", "png"],
+  ["Text", "文本", "text"],
+  ["Mermaid", "Mermaid", "mermaid"],
+  ["PlantUML", "PlantUML", "plantuml"],
+  ["JSON", "JSON", "json"],
 ];
 
-/** The parts of the share sheet that open on demand, by their places. */
-const [NOTE, , FILE, OPEN] = [0, 1, 2, 3];
-
-/** Opens the share sheet, and a part of it. */
-const sheet = async (page, part = FILE) => {
-  await page.locator('[data-process="0"]').waitFor();
-  await page.keyboard.press("s");
-  await page.locator(".share summary").nth(part).click();
-};
-
-/** Downloads the file that is chosen, and gives its name and its text. */
-async function download(page) {
-  const coming = page.waitForEvent("download");
-  await page.locator(".export-buttons .button:enabled").click();
-  const file = await coming;
-  return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
-}
-
-const digest = (page) => page.locator(".digest").first().textContent();
+const digest = async (page) => (await page.evaluate(() => bivalent.view())).digest;
 const link = (page) => page.evaluate(() => location.hash);
 
 /** A run with notes in two languages, and one character that the font of pictures has not. */
@@ -66,16 +45,12 @@ function written(run, format, language, theme) {
   return readFileSync(file);
 }
 
-const choose = (page, kind) =>
-  page.locator(".exports > .chips .chip").nth(KINDS.findIndex(([name]) => name === kind)).click();
-
 test("the page and the command write the same bytes, in both languages and both themes", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   for (const [language, theme] of LOOKS) {
     const page = await open(`?lang=${language}&tab=play${NOTED}`, { theme });
-    await sheet(page);
-    for (const [kind, format] of KINDS.filter(([, format]) => format)) {
-      await choose(page, kind);
+    for (const [english, chinese, format] of KINDS) {
+      await openShare(page, "Data", language === "en" ? english : chinese);
       const { name, bytes } = await download(page);
       const expected = written(NOTED, format, language, theme);
       assert.ok(bytes.equals(expected), `${format}, ${language}, ${theme}`);
@@ -93,9 +68,7 @@ test("animations can be cancelled and made again, and equal the command's", NOT_
   const page = await open(`?lang=en&tab=play${figure}`, {
     before: (page) => page.context().route("**/raster*.wasm", (route) => allowed.then(() => route.continue()).catch(() => {})),
   });
-  await sheet(page);
-  await choose(page, "GIF");
-  const panel = page.locator(".exports");
+  const panel = await openShare(page, "Picture", "GIF");
   const isEncoder = (worker) => worker.url().includes("raster");
   await until(() => page.workers().some(isEncoder), "the encoder to start");
   await panel.getByRole("progressbar").waitFor();
@@ -103,14 +76,14 @@ test("animations can be cancelled and made again, and equal the command's", NOT_
   await panel.getByRole("button", { name: "Cancel" }).click();
   await until(() => !page.workers().some(isEncoder), "the encoder to end");
   allow();
-  await panel.getByRole("button", { name: "Make the file" }).click();
+  await panel.getByRole("button", { name: "Try again" }).click();
   await panel.getByRole("status").filter({ hasText: "appear as boxes: 🎉" }).waitFor();
   const gif = await download(page);
   assert.match(gif.name, /^paxos-\w+\.gif$/);
   assert.ok(gif.bytes.equals(written(figure, "gif", "en", "light")));
 
-  await choose(page, "Animated SVG");
-  await page.locator('.export-preview img[src^="data:image/svg"]').waitFor();
+  await openShare(page, "Picture", "Animated SVG");
+  await page.locator('.share-preview img[src^="data:image/svg"]').waitFor();
   assert.ok((await download(page)).bytes.equals(written(figure, "animated-svg", "en", "light")));
 });
 
@@ -118,8 +91,7 @@ test("the stage is saved at the current step, with its styles and without what o
   const { open } = await chromium(t);
   for (const link of [RUN, "#v1/paxos?n=50&proposers=6&at=30"]) {
     const page = await open(`?tab=play${link}`);
-    await sheet(page);
-    await choose(page, "Stage (SVG)");
+    await openShare(page, "Data", "Stage (SVG)");
     const svg = await download(page);
     assert.match(svg.name, /^paxos-step30-stage\.svg$/);
     const text = svg.bytes.toString();
@@ -127,8 +99,8 @@ test("the stage is saved at the current step, with its styles and without what o
     assert.match(text, /fill="#/);
     assert.match(text, />p0</);
     assert.doesNotMatch(text, /class=|data-message|tabindex/);
-    await choose(page, "Stage (PNG)");
-    await page.locator('.export-preview img[src^="data:image/png"]').waitFor();
+    await openShare(page, "Data", "Stage (PNG)");
+    await page.locator('.share-preview img[src^="data:image/png"]').waitFor();
     const png = await download(page);
     const width = Number(/ width="([\d.]+)"/.exec(text)[1]);
     assert.ok(Math.abs(png.bytes.readUInt32BE(16) - 2 * width) <= 2, "two of its pixels for one");
@@ -147,15 +119,15 @@ test("a PNG has the same bytes in Firefox too", NOT_IN_DRAFT, async (t) => {
       HTMLAnchorElement.prototype.click = () => {};
     });
     await page.keyboard.press("s");
-    await page.waitForSelector(".share summary");
+    await page.waitForSelector(".share");
     const press = (selector, nth) =>
       page.evaluate((selector, nth) => document.querySelectorAll(selector)[nth].click(), selector, nth);
-    await press(".share summary", FILE);
-    await page.waitForSelector(".exports");
-    await press(".exports > .chips .chip", KINDS.findIndex(([kind]) => kind === "PNG"));
-    await press(".export-buttons .chips .chip", THEMES.indexOf(theme));
-    await page.waitForSelector('.export-preview img[src^="data:image/png"]');
-    await press(".export-buttons .button", 0);
+    await press(".share .tab", 3);
+    await page.waitForSelector(".digest");
+    await press(".share-panel .chip", KINDS.findIndex(([, , format]) => format === "png"));
+    await press(".share-panel > .chips:has(+ .quiet) .chip", THEMES.indexOf(theme));
+    await page.waitForSelector('.share-preview img[src^="data:image/png"]');
+    await press(".share-actions .primary", 0);
     const bytes = await page.evaluate(async () => [...new Uint8Array(await globalThis.saved.arrayBuffer())]);
     const expected = written(NOTED, "png", language, theme);
     assert.ok(Buffer.from(bytes).equals(expected), `${language}, ${theme}`);
@@ -173,20 +145,20 @@ test("what draws in pixels comes once somebody asks for a PNG, and trouble is to
         return comes ? route.continue() : route.abort();
       }),
   });
-  await sheet(page);
-  await page.locator(".export-preview img").waitFor();
+  await openShare(page, "Data");
+  await page.locator(".share-preview img").waitFor();
   assert.deepEqual(asked, []);
-  await choose(page, "PNG");
-  await page.locator('.exports [role="alert"]', { hasText: "check your connection" }).waitFor();
-  assert.equal(await page.locator(".export-buttons .button").isDisabled(), true);
+  await openShare(page, "Data", "Diagram (PNG)");
+  await page.locator('.share [role="alert"]', { hasText: "check your connection" }).waitFor();
+  assert.equal(await page.locator(".share-actions .primary").isDisabled(), true);
   assert.ok(asked.length > 0);
   page.faults = page.faults.filter((fault) => !/Failed to load resource/.test(fault));
   comes = true;
-  await choose(page, "Text");
-  await page.locator("pre.export-preview").waitFor();
-  await choose(page, "PNG");
-  await page.locator('.export-preview img[src^="data:image/png"]').waitFor();
-  const remark = await page.locator('.exports .export-about[role="status"]').textContent();
+  await openShare(page, "Data", "Text");
+  await page.locator(".share-preview pre").waitFor();
+  await openShare(page, "Data", "Diagram (PNG)");
+  await page.locator('.share-preview img[src^="data:image/png"]').waitFor();
+  const remark = await page.locator('.share-panel > [role="status"]').textContent();
   assert.match(remark, /^1 character is missing from the image's font/);
   const { bytes } = await download(page);
   const [, width, height] = /width="([\d.]+)" height="([\d.]+)"/.exec(command("export", NOTED, "--format", "svg"));
@@ -206,7 +178,7 @@ test("a file comes back as the same run by the picker, by dropping and by pastin
   };
 
   const picking = await open("");
-  await sheet(picking, OPEN);
+  await useTool(picking, "Open a file");
   await picking.locator('input[type="file"]').setInputFiles(file);
   await arrived(picking);
   await picking.locator("dialog").waitFor({ state: "detached" });
@@ -245,37 +217,17 @@ test("a file that is none is told in words, in both languages, and the run stays
     ["zh-Hans", [["{", /截断或改动/], ["{}", /不是 Bivalent 的运行文件/], ['{"format":"bivalent-run","version":7}', /版本是 7/]]],
   ]) {
     const page = await open(`?lang=${language}&tab=play${RUN}`);
-    await sheet(page, OPEN);
+    await page.locator('[data-process="0"]').waitFor();
+    await useTool(page, language === "en" ? "Open a file" : "打开文件");
     const before = await digest(page);
     for (const [text, words] of cases) {
       writeFileSync(bad, text);
       await page.locator('input[type="file"]').setInputFiles(bad);
-      await page.locator('.share [role="alert"]', { hasText: words }).waitFor();
+      await page.locator('dialog .warning', { hasText: words }).waitFor();
       assert.equal(await digest(page), before);
     }
     await page.release();
   }
-});
-
-test("the link is offered in both forms with its length, and a note goes with it", async (t) => {
-  const { open } = await chromium(t);
-  const page = await open(`?tab=play${RUN}`);
-  await sheet(page, NOTE);
-  const field = page.locator(".link-field");
-  await until(async () => (await field.inputValue()).includes("#v1/"), "the readable form");
-  const readable = await field.inputValue();
-  assert.equal(await page.locator(".share-length").textContent(), `${readable.length} characters`);
-  await page.locator("#share-note").fill("look at p1 <here>");
-  await page.getByRole("button", { name: "Save the note" }).click();
-  await until(async () => (await field.inputValue()).includes("30:look%20at%20p1%20%3Chere%3E"), "the note in the link");
-  await page.getByRole("button", { name: "Packed" }).click();
-  await until(async () => (await field.inputValue()).includes("#v1z/"), "the packed form");
-  const packed = await field.inputValue();
-  const shown = await digest(page);
-  const there = await open(`?tab=play${new URL(packed).hash}`);
-  await there.locator(".note", { hasText: "look at p1 <here>" }).first().waitFor();
-  await sheet(there, NOTE);
-  assert.equal(await digest(there), shown, "the same run at the same step");
 });
 
 test("a link is handed over to other programs where the browser can", async (t) => {
@@ -288,19 +240,18 @@ test("a link is handed over to other programs where the browser can", async (t) 
         };
       }),
   });
-  await sheet(page, NOTE);
+  const address = await sharedText(page);
   await page.getByRole("button", { name: "Share…" }).click();
   const handed = await until(() => page.evaluate(() => globalThis.handed), "what was handed over");
-  assert.equal(handed.url, await page.locator(".link-field").inputValue());
+  assert.equal(handed.url, address);
 });
 
-test("of an overlay there is a picture, as a file and in the lines for somebody's page", async (t) => {
+test("of an overlay there is a picture as a file", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/pastry?nodes=64&seed=7&do=route.3.9f2c");
   await page.locator(".overlay-picture canvas").first().waitFor();
-  await page.keyboard.press("s");
-  await page.locator(".share summary", { hasText: "Download a file" }).click();
-  assert.deepEqual(await page.locator(".exports > .chips .chip").allTextContents(), ["SVG", "PNG", "GIF", "Animated SVG"]);
+  const kinds = (await openShare(page, "Data")).getByRole("group", { name: "Kind of file" }).getByRole("button");
+  assert.deepEqual(await kinds.allTextContents(), ["Diagram (SVG)", "Diagram (PNG)"]);
   const { name, bytes } = await download(page);
   assert.equal(name, "pastry.svg");
   assert.match(bytes.toString(), /^<svg [^]*Pastry/);

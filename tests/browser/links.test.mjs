@@ -3,25 +3,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { chooseTab } from "./navigation.mjs";
+import { sharedText } from "./sharing.mjs";
 import { NOT_IN_DRAFT, chromium, firefox, until } from "./support.mjs";
 
 const where = (page) =>
   page.evaluate(() => Number(/\d+/.exec(document.querySelector(".where")?.textContent ?? "")?.[0]));
 const there = (page) => page.locator('[data-process="0"]').waitFor();
 const warning = (page) => page.locator(".warning").first().textContent();
-
-/** Opens the share sheet, and gives what it says of the link: its fragment, and its length in words. */
-async function share(page, form) {
-  await page.keyboard.press("s");
-  const field = page.locator(".link-field");
-  await field.waitFor();
-  await page.getByRole("button", { name: form, exact: true }).click();
-  const begins = form === "Packed" ? "#v1z/" : "#v1/";
-  await until(async () => (await field.inputValue()).includes(begins), `the ${form} form`);
-  const address = await field.inputValue();
-  assert.equal(await page.locator(".share-length").textContent(), `${address.length} characters`);
-  return address.slice(address.indexOf("#"));
-}
 
 test("a note is written at any step, and the link opens paused where it was shared", async (t) => {
   const { open } = await chromium(t);
@@ -32,7 +20,7 @@ test("a note is written at any step, and the link opens paused where it was shar
     await globalThis.bivalent.command({ note: { text: "three promises" } });
     await globalThis.bivalent.seek(9);
   });
-  const link = await share(page, "Readable");
+  const link = new URL(await sharedText(page)).hash;
   assert.match(link, /at=9\b/);
 
   const other = await open(link);

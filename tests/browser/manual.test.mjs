@@ -173,6 +173,7 @@ test("errors, Help and Share link to their pages of the manual", NOT_IN_DRAFT, a
   const run = await opened(open, "#v1/paxos", { language: "zh-CN" });
   for (const [name, target] of [["帮助", "tutorial"], ["分享", "embedding"]]) {
     await useTool(run, name);
+    if (target === "embedding") await dialog(run).getByRole("tab", { name: "嵌入" }).click();
     await dialog(run).locator(`a[href="manual/zh-Hans/${target}.html"]`).waitFor();
     await closed(run);
   }

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { openMore, showView } from "./frame.mjs";
 import { openResult } from "./navigation.mjs";
+import { sharedDigest } from "./sharing.mjs";
 import { act, fragment, handle, inPlace, menu, opened, phone, rewritten, step, stepIs } from "./story.mjs";
 import { chromium, slowly, until } from "./support.mjs";
 
@@ -21,11 +22,7 @@ async function stoppedAt(open, least) {
 
 /** The digest that the page would share. */
 async function digest(page) {
-  await page.locator(".top-tools").getByRole("button", { name: /Share|分享/ }).click();
-  await page.locator("dialog[open]").waitFor();
-  const digest = await page.locator("dialog .digest").innerText();
-  await page.keyboard.press("Escape");
-  await page.locator("dialog").waitFor({ state: "detached" });
+  const digest = await sharedDigest(page);
   assert.match(digest, /^[0-9a-f]{16}$/);
   return digest;
 }

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { sharedText } from "./sharing.mjs";
 import { NOT_IN_DRAFT, chromium, dist, until } from "./support.mjs";
 
 const folder = join(dist, "previews");
@@ -77,16 +78,9 @@ test("such a page opens the playground, and the share sheet leads to it", async 
   await page.locator(".lesson-beat h1").waitFor();
   const sharing = await open(`?lang=en${scenario}`);
   await sharing.locator('[data-process="0"]').waitFor();
-  await sharing.keyboard.press("s");
-  const link = sharing.locator('.share a[href^="previews/"]');
-  await link.waitFor();
-  assert.equal((await sharing.request.get(url + (await link.getAttribute("href")))).status(), 200);
   await sharing.evaluate(() => bivalent.command({ intervene: { act: "crash.1" } }));
-  await link.waitFor({ state: "detached" });
-
-  const field = sharing.locator(".share .link-field");
-  await until(async () => (await field.inputValue()).includes("crash.1"), "the link of the changed run");
-  const shared = await field.inputValue();
+  const shared = await sharedText(sharing);
+  assert.match(shared, /crash\.1/);
   assert.ok(shared.startsWith(`${url}previews/paxos.en.html`), shared);
   await page.goto(shared);
   await until(() => page.url() === url + shared.split(".html")[1], "the same query and fragment");

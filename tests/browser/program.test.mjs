@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
 import { editorText as text, type } from "./editor.mjs";
+import { openQuestionForm } from "./sharing.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const TWO_LEADERS = `leader = None
@@ -189,8 +190,7 @@ def never_forgotten(processes):
   const { open, url } = await chromium(t);
   const author = await open(link("start.py", right.replace("heard = True", "pass")));
   await author.locator('[data-process="0"]').waitFor();
-  await author.keyboard.press("s");
-  await author.locator(".share summary", { hasText: "Make this a question" }).click();
+  await openQuestionForm(author);
   await author.getByRole("button", { name: "Set a task" }).click();
   await author.getByLabel("Task", { exact: true }).fill("Let everybody hear.");
   await author.getByLabel("A duplicated message").click();

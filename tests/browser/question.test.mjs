@@ -4,17 +4,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { chooseTab } from "./navigation.mjs";
+import { openQuestionForm } from "./sharing.mjs";
 import { handle, menu, phone } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 const where = (page) => page.evaluate(() => globalThis.bivalent.view().then(({ step, steps }) => [step, steps]));
 const command = (page, command) => page.evaluate((command) => globalThis.bivalent.command(command), command);
-
-/** Opens the form for questions in the share sheet. */
-async function ask(page) {
-  await page.keyboard.press("s");
-  await page.locator(".share summary", { hasText: "Make this a question" }).click();
-}
 
 test("a teacher makes a question, and a student sees nothing of what follows before answering it", async (t) => {
   const { open, url } = await chromium(t);
@@ -24,7 +19,7 @@ test("a teacher makes a question, and a student sees nothing of what follows bef
     await globalThis.bivalent.seek(30);
     await globalThis.bivalent.seek(9);
   });
-  await ask(teacher);
+  await openQuestionForm(teacher);
   await teacher.getByLabel("Question", { exact: true }).fill("Who decides <b>first</b>?");
   for (const [i, text] of ["p0", "p1", "nobody"].entries()) await teacher.getByLabel(`Answer ${i + 1}`, { exact: true }).fill(text);
   await teacher.getByLabel("Feedback on answer 1").fill("p0 is <i>late</i>.");
@@ -65,13 +60,13 @@ test("a task that its author has solved is solved, signed and handed in", async 
   const { open, url } = await chromium(t);
   const teacher = await open("#v1/attempts?n=3&rule=all-but-one&values=odd-one-out");
   await teacher.locator('[data-process="0"]').waitFor();
-  await ask(teacher);
+  await openQuestionForm(teacher);
   await teacher.getByRole("button", { name: "Set a task" }).click();
   await teacher.getByText("You have not intervened yet").waitFor();
   await teacher.keyboard.press("Escape");
   await command(teacher, { act: { act: "delay.0-2.300" } });
   await teacher.evaluate(() => globalThis.bivalent.seek(9));
-  await ask(teacher);
+  await openQuestionForm(teacher);
   await teacher.getByRole("button", { name: "Set a task" }).click();
   await teacher.getByLabel("Task", { exact: true }).fill("Break agreement.");
   assert.equal(await teacher.getByLabel("termination: violated").count(), 0, "what can never be is not on offer");

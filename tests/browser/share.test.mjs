@@ -1,30 +1,30 @@
 // Figures of runs, the steps that embeds and files include, and links that open as stories.
 
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { command } from "./command.mjs";
 import { append, editorText, says, type } from "./editor.mjs";
+import { useTool } from "./frame.mjs";
 import { chooseTab } from "./navigation.mjs";
+import { closeShare, download, editFigure, openShare, sharedText } from "./sharing.mjs";
 import { fragment, opened, outcomeReached, runView, stepIs } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 import { weblog } from "./weblog.mjs";
 
-/** Opens a section of Share at step 2 of a built-in scenario. Returns the page and the scenario's length. */
-async function share(t, section) {
+/** Opens step 2 of a built-in scenario. Returns the page and the scenario's length. */
+async function atStepTwo(t) {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?name=two-proposers", { reducedMotion: "reduce" });
   const { script } = await page.evaluate(() => bivalent.seek(2).then(() => bivalent.view()));
   assert.ok(script.length > 2);
   await stepIs(page, 2);
-  await page.keyboard.press("s");
-  await page.locator(".share :is(summary, .share-figure button)", { hasText: section }).click();
   return { page, length: script.length };
 }
 
 test("a figure has the whole scenario, unless its author types less", async (t) => {
-  const { page, length } = await share(t, "Figure");
+  const { page, length } = await atStepTwo(t);
+  await editFigure(page);
   const endsAt = (last) => page.locator(`.figure-preview [type=range][max="${last}"]`).waitFor();
   await endsAt(length);
   await append(page, "to: 5");
@@ -34,22 +34,44 @@ test("a figure has the whole scenario, unless its author types less", async (t) 
 });
 
 test("a file has the whole scenario, unless its author chooses less", NOT_IN_DRAFT, async (t) => {
-  const { page, length } = await share(t, "Download a file");
-  const download = async (name) => {
-    await page.locator(".export-buttons", { hasText: name }).waitFor();
-    const coming = page.waitForEvent("download");
-    await page.locator(".export-buttons .primary").click();
-    return readFileSync(await (await coming).path(), "utf8");
+  const { page, length } = await atStepTwo(t);
+  const share = await openShare(page, "Data", "JSON");
+  const exportedStep = async (step) => {
+    await share.getByText(`step${step}.bivalent.json`).waitFor();
+    return JSON.parse((await download(page)).bytes.toString()).step;
   };
-  const choose = (name) => page.locator(".exports").getByRole("button", { name, exact: true }).click();
-  await choose("JSON");
-  const whole = JSON.parse(await download(`step${length}.bivalent.json`));
-  assert.equal(whole.step, length);
-  await choose("Animated SVG");
-  assert.equal(await download("animated.svg"), command("export", whole.link, "--format", "animated-svg"));
-  await choose("JSON");
-  await choose("Only to step 2");
-  assert.equal(JSON.parse(await download("step2.bivalent.json")).step, 2);
+  assert.equal(await exportedStep(length), length);
+  await share.getByRole("button", { name: "Only to step 2" }).click();
+  assert.equal(await exportedStep(2), 2);
+});
+
+test("a run, a history and an overlay have embed code, and a local address starts at the files", async (t) => {
+  const { open } = await chromium(t);
+  for (const link of ["#v1/commit?n=3&at=6", "#v1/history?ops=0.w1.0-4;1.r0.6-9", "#v1/pastry?nodes=64&seed=7&do=route.3.9f2c"]) {
+    const page = await open(link, { reducedMotion: "reduce" });
+    const share = await openShare(page);
+    await share.getByText("no one else can open a link or an iframe").waitFor();
+    await share.locator(".share-poster img").waitFor();
+    assert.match(await sharedText(page, "Embed"), /<script src="\.\/figures\/embed\.js"/);
+    assert.match(await sharedText(page, "Embed", "Any web page"), new RegExp(`^<iframe src=".*${link.split("?")[0]}`));
+    await page.release();
+  }
+});
+
+test("a lesson and an exercise are shared as themselves until the reader acts", async (t) => {
+  const { open } = await chromium(t);
+  for (const address of ["?lesson=paxos&beat=2", "?exercise=one-late-message"]) {
+    const page = await open(address, { reducedMotion: "reduce" });
+    await page.locator(".card-picture").first().waitFor();
+    assert.ok((await sharedText(page)).endsWith(address));
+    await closeShare(page);
+
+    await page.evaluate(() => bivalent.command({ intervene: { act: "crash.1" } }));
+    assert.match(await sharedText(page), /#v1\/.*crash\.1/);
+    await page.getByLabel("without my moves").check();
+    assert.ok((await sharedText(page)).endsWith(address));
+    await page.release();
+  }
 });
 
 /** Unpacks the files that the directory of an uncompressed ZIP archive lists. */
@@ -68,8 +90,7 @@ test("an edited figure plays its recorded what-if on another site without the en
   const page = await open("blank.html", { reducedMotion: "reduce" });
   await page.goto(`${home.url}#v1/commit?n=3&at=6`);
   const press = (name) => page.getByRole("button", { name, exact: true }).click();
-  await press("Share");
-  await press("Figure");
+  await editFigure(page);
   await says(page, "up to step 6");
   const [link] = (await editorText(page)).split("\n");
   await type(page, link);
@@ -82,13 +103,9 @@ test("an edited figure plays its recorded what-if on another site without the en
   await page.evaluate(() => bivalent.command({ intervene: { act: "crash.0" } }));
   await press("Done");
   await page.locator(".figure-preview:not(.stale)").getByRole("button", { name: "What if Ann crashes?" }).waitFor();
-  await press("Share");
-  await page.getByRole("button", { name: "More ways to embed" }).click();
-  assert.match(await page.getByLabel("Embed code").inputValue(), /^title: "<b> \{\{ Commit }}$[^]*^what if: What if Ann crashes\?\n {2}after: /m);
-  await page.getByRole("tab", { name: "HTML" }).click();
-  const [archive] = await Promise.all([page.waitForEvent("download"), press("Download the files")]);
-  unzip(readFileSync(await archive.path()), folder);
-  const code = await page.getByLabel("Embed code").inputValue();
+  assert.match(await sharedText(page, "Embed", "Markdown"), /^title: "<b> \{\{ Commit }}$[^]*^what if: What if Ann crashes\?\n {2}after: /m);
+  const code = await sharedText(page, "Embed", "Files");
+  unzip((await download(page)).bytes, folder);
   assert.doesNotMatch(code, /<b>|\{\{/);
   writeFileSync(join(folder, "article.html"), `<!doctype html><meta charset="utf-8"><link rel="icon" href="icon.svg">${code}`);
   await page.close();
@@ -114,7 +131,7 @@ test("an edited figure plays its recorded what-if on another site without the en
 test("the editor repeats the warnings of a figure's what-ifs", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/commit?n=3&at=6&fig-if=Lost/2/do=drop.0-9", { reducedMotion: "reduce" });
-  for (const name of ["Share", "Figure"]) await page.getByRole("button", { name, exact: true }).click();
+  await editFigure(page);
   await page.locator(".own-message-warning", { hasText: "In “Lost”: Step 3 was not possible" }).waitFor();
 });
 
@@ -162,8 +179,7 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
   await until(async () => (await fragment(sender)) === link, "the address");
   await sender.reload();
   await sender.locator(".screen:not(.story) .sentence.is-stuck").waitFor();
-  await sender.getByRole("button", { name: "Share" }).click();
-  const address = await sender.locator(".link-field").inputValue();
+  const address = await sharedText(sender);
 
   assert.equal(address.slice(url.length), link);
   const reader = await open(link, { ...options, simple: true });
@@ -210,7 +226,8 @@ test("steps that are played while recording a what-if do not extend the original
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/commit?n=3&do=5:drop.0-3;crash.0&at=8", { reducedMotion: "reduce" });
   const press = (name) => page.getByRole("button", { name, exact: true }).click();
-  for (const name of ["Share", "Figure", "What-if"]) await press(name);
+  await editFigure(page);
+  await press("What-if");
   await page.locator(".recording").waitFor();
   for (const to of [13, 2]) await page.evaluate((target) => bivalent.seek(target), to);
   await page.evaluate(() => bivalent.command({ intervene: { act: "crash.0" } }));
@@ -232,8 +249,7 @@ test("the story of a history plays its operations", async (t) => {
 test("a typed Paxos table gets an error at its entry, and then says what can be chosen", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/paxos?at=1", { panels: "" });
-  await page.getByRole("button", { name: "Share" }).click();
-  await page.getByText("Open a file", { exact: true }).click();
+  await useTool(page, "Open a file");
   const submit = async (value) => {
     await page.getByLabel("Or type").fill(`S1: p10 a10A\nS2: p10 a10A p11\nS3: p11 a11${value}`);
     await page.getByRole("button", { name: "Open the text" }).click();

@@ -111,6 +111,14 @@ fn last_verdict(track: &Value) -> &Value {
 }
 
 #[test]
+fn link_of_a_fix_names_the_failure() {
+    let fields = format!("{STALE_RUN}&fig-title=Stale&fig-if=Delete/0/delete_first=on");
+    let figure = Figure::of_link(&played(&judged(CACHE, &fields))[0].link);
+    assert_eq!(figure.title.as_deref(), Some("Delete"));
+    assert_eq!(figure.about.as_deref(), Some("The failure to fix: Stale"));
+}
+
+#[test]
 fn a_real_fix_replays_the_failing_order_although_it_adds_a_message() {
     let link = judged(CACHE, &format!("{STALE_RUN}&fig-if=Q/0/leases=on/verbose=on"));
     assert_eq!(results(&link), [FixResult::HoldsInAllRuns]);

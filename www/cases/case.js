@@ -1,5 +1,5 @@
 // @ts-check
-// Keeps the chosen fix in the address of a case's page, shows its objection and its real code, and copies the case.
+// Keeps the chosen fix in the address of a case's page, and shows its objection and its real code.
 
 (() => {
   // A shared run or text names its case's page, so that chat programs show that preview.
@@ -8,11 +8,12 @@
   /** @param {string} selector */
   const find = (selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
 
-  const [figure, result, copyLink, copyMarkdown] = ["bivalent-run", ".copy-result", "#copy-link", "#copy-markdown"].map(find);
-  const edit = /** @type {HTMLAnchorElement} */ (find("#edit"));
+  const figure = find("bivalent-run");
+  // Both links lead to the case's text in the app.
+  const links = /** @type {HTMLAnchorElement[]} */ (["#edit", ".top-share"].map(find));
   const translation = /** @type {HTMLAnchorElement} */ (find("header a[hreflang]"));
   const fixes = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("[data-fix]")]);
-  const editor = edit.href.replace(/&$/, "");
+  const text = links[0].hash.replace(/&$/, "");
 
   /**
    * Shows a fix, counted from 1, or the original (0).
@@ -22,31 +23,19 @@
     const name = fixes[number - 1]?.dataset.fix;
     fixes.forEach((fix, index) => (fix.hidden = index + 1 !== number));
     figure.setAttribute("what-if", String(number));
-    copyLink.textContent = (name ? copyLink.dataset.oneFix : copyLink.dataset.case) ?? "";
-    edit.href = name ? `${editor}&fix=${name}` : `${editor}&`;
+    for (const link of links) link.hash = name ? `${text}&fix=${name}` : `${text}&`;
     translation.hash = name ?? "";
     history.replaceState(null, "", name ? `#${name}` : location.pathname + location.search);
   }
 
-  const showAddressed = () => show(fixes.findIndex((fix) => `#${fix.dataset.fix}` === location.hash) + 1);
-
-  /** @param {string} text */
-  async function copy(text) {
-    const field = /** @type {HTMLTextAreaElement} */ (result.querySelector("textarea"));
-    const status = find(".copy-result [role=status]");
-    try {
-      await navigator.clipboard.writeText(text);
-      [field.hidden, status.textContent] = [true, result.dataset.copied ?? ""];
-    } catch {
-      // A page without HTTPS has no clipboard.
-      [field.hidden, field.value, status.textContent] = [false, text, result.dataset.blocked ?? ""];
-      field.select();
-    }
+  function showAddressed() {
+    const number = fixes.findIndex((fix) => `#${fix.dataset.fix}` === location.hash) + 1;
+    // The figure then shows the fix, so a reader who arrives here has not seen the failure's title.
+    if (number > 0) find("h1").textContent = figure.getAttribute("label");
+    show(number);
   }
 
   figure.addEventListener("what-if", (event) => show(/** @type {CustomEvent} */ (event).detail.number));
-  copyLink.addEventListener("click", () => copy(location.href));
-  copyMarkdown.addEventListener("click", () => copy(copyMarkdown.dataset.text ?? ""));
   addEventListener("hashchange", showAddressed);
   showAddressed();
 })();

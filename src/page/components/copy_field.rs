@@ -20,12 +20,6 @@ pub struct CopyFieldProps {
     pub text: AttrValue,
     /// The label of the copy button.
     pub copy: Phrase,
-    /// The number of visible lines.
-    #[prop_or(1)]
-    pub rows: u32,
-    /// The label and the text of a second button, which copies more than the field shows.
-    #[prop_or_default]
-    pub longer: Option<(Phrase, AttrValue)>,
     /// Extra buttons after the copy button.
     #[prop_or_default]
     pub children: Html,
@@ -34,41 +28,66 @@ pub struct CopyFieldProps {
 /// A read-only text field with a button that copies its text.
 #[component]
 pub fn CopyField(props: &CopyFieldProps) -> Html {
-    let CopyFieldProps { label, text, copy, rows, longer, children } = props;
-    let language = use_page_context().language;
-    let field = use_node_ref();
-    let outcome = use_state_eq(|| None::<Phrase>);
-    let copying = |text: &AttrValue| {
-        let field = field.clone();
-        let text = text.clone();
-        let outcome = outcome.setter();
-        Callback::from(move |_: MouseEvent| {
-            select(&field);
-            let outcome = outcome.clone();
-            browser::copy_to_clipboard(&text, move |copied| {
-                outcome.set(Some(if copied { COPIED } else { COPY_BLOCKED }));
-            });
-        })
-    };
+    let CopyFieldProps { label, text, copy, children } = props;
+    let parts = use_copy_field(label.clone(), text.clone(), *copy, 1);
     html! {
         <>
-            <div class={classes!("link-row", (*rows > 1).then_some("lines"))}>
-                if *rows > 1 {
-                    <textarea ref={&field} class="link-field" readonly=true rows={rows.to_string()}
-                        spellcheck="false" value={text.clone()} aria-label={label.clone()} />
-                } else {
-                    <input ref={&field} type="text" class="link-field" readonly=true value={text.clone()}
-                        aria-label={label.clone()} />
-                }
-                <button type="button" class="button primary" onclick={copying(text)}>{ copy.say(language) }</button>
-                if let Some((label, text)) = longer {
-                    <button type="button" class="button" onclick={copying(text)}>{ label.say(language) }</button>
-                }
-                { children.clone() }
-            </div>
-            <p role="status">{ (*outcome).map(|phrase| phrase.say(language)) }</p>
+            <div class="link-row">{ parts.field.clone() }{ parts.button("button primary") }{ children.clone() }</div>
+            { parts.status }
         </>
     }
+}
+
+/// The parts of a [`CopyField`], for a layout that separates them.
+pub struct CopyParts {
+    pub field: Html,
+    /// The line that says whether the text was copied.
+    pub status: Html,
+    label: &'static str,
+    is_empty: bool,
+    onclick: Callback<MouseEvent>,
+}
+
+impl CopyParts {
+    pub fn button(&self, class: &'static str) -> Html {
+        html! { <button type="button" {class} disabled={self.is_empty} onclick={&self.onclick}>{ self.label }</button> }
+    }
+}
+
+/// Returns a field of `rows` lines named `label`, and the button `copy` that copies its text.
+#[hook]
+pub fn use_copy_field(label: AttrValue, text: AttrValue, copy: Phrase, rows: u32) -> CopyParts {
+    let language = use_page_context().language;
+    let node = use_node_ref();
+    // The text that the user tried to copy last, and whether the browser allowed it.
+    let copied = use_state_eq(|| None::<(AttrValue, bool)>);
+
+    let (selected, wanted, set_copied) = (node.clone(), text.clone(), copied.setter());
+    let onclick = Callback::from(move |_| {
+        select(&selected);
+        let (text, set_copied) = (wanted.clone(), set_copied.clone());
+        browser::copy_to_clipboard(&wanted, move |is_done| {
+            set_copied.set(Some((text.clone(), is_done)));
+        });
+    });
+
+    let status = match &*copied {
+        Some((copied, true)) if *copied == text => COPIED.say(language),
+        Some((copied, false)) if *copied == text => COPY_BLOCKED.say(language),
+        _ => "",
+    };
+    let status = html! { <p role="status">if !status.is_empty() { { status } }</p> };
+
+    let is_empty = text.is_empty();
+    let field = html! {
+        if rows > 1 {
+            <textarea ref={node} class="link-field" readonly=true rows={rows.to_string()} wrap="off"
+                spellcheck="false" value={text} aria-label={label} />
+        } else {
+            <input ref={node} type="text" class="link-field" readonly=true value={text} aria-label={label} />
+        }
+    };
+    CopyParts { field, status, label: copy.say(language), is_empty, onclick }
 }
 
 fn select(field: &NodeRef) {

@@ -102,16 +102,19 @@ pub fn DraftMenu(DraftMenuProps { editor, onclose }: &DraftMenuProps) -> Html {
     }
 }
 
-/// Downloads the text in the format that other programs know it by, even if it has errors.
 fn save_file(session: &SessionHandle) {
-    let text = session.state().editor.text.to_string();
+    download_file(&text_file(session.state().editor.text.to_string()));
+}
+
+/// Returns the text in the format that other programs know it by, even if it has errors.
+pub fn text_file(text: String) -> ExportedFile {
     let (name, media, text) = match text.trim_start().starts_with("sequenceDiagram") {
         true => ("diagram.mmd", "text/vnd.mermaid", text),
         false if is_bare_program(&text) => ("program.py", "text/x-python", text),
         false => ("figure.md", "text/markdown", fenced(&text)),
     };
     let (name, media) = (name.to_owned(), media.to_owned());
-    download_file(&ExportedFile { name, media, content: FileContent::Text(text), remark: None });
+    ExportedFile { name, media, content: FileContent::Text(text), remark: None }
 }
 
 #[cfg(test)]

@@ -20,7 +20,7 @@ pub use self::recording::recording_bar;
 
 use self::check::use_check;
 use self::figure::{FigurePane, Position};
-use self::share::ShareMenu;
+use self::share::EditorShare;
 use self::status::status_line;
 use self::text::TextPane;
 use self::title_row::TitleRow;
@@ -31,7 +31,7 @@ use crate::platform::theme::Theme;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::program::reference;
 use crate::shell::header::{Header, HeaderProps};
-use crate::state::EditorState;
+use crate::state::{Dialog, EditorState};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use std::slice;
@@ -45,10 +45,12 @@ pub struct EditorScreenProps {
     pub editor: EditorState,
     pub theme: Theme,
     pub header: HeaderProps,
+    pub dialog: Option<Dialog>,
 }
 
 #[component]
-pub fn EditorScreen(EditorScreenProps { editor, theme, header }: &EditorScreenProps) -> Html {
+pub fn EditorScreen(props: &EditorScreenProps) -> Html {
+    let EditorScreenProps { editor, theme, header, dialog } = props;
     let page = &use_page_context();
     let language = page.language;
     let is_narrow = use_is_narrow_layout();
@@ -93,11 +95,10 @@ pub fn EditorScreen(EditorScreenProps { editor, theme, header }: &EditorScreenPr
         shows_figure.then_some("shows-figure"),
         shows_reference.then_some("shows-reference")
     );
-    let share = html! { <ShareMenu text={editor.text.clone()} check={check.clone()} position={*position} /> };
-    let header = header.clone().with_share(share);
+    let is_case = *dialog == Some(Dialog::ShareCase);
     html! {
         <>
-            <Header ..header />
+            <Header ..header.clone() />
             <main {class}>
                 <TitleRow editor={editor.clone()} check={check.clone()} position={*position} />
                 <div class="editor-tabs">
@@ -113,6 +114,9 @@ pub fn EditorScreen(EditorScreenProps { editor, theme, header }: &EditorScreenPr
                     if *shows_reference { { reference(language, before, after) } }
                 </div>
             </main>
+            if is_case || *dialog == Some(Dialog::Share) {
+                <EditorShare editor={editor.clone()} {check} {is_case} />
+            }
         </>
     }
 }

@@ -1,157 +1,166 @@
-//! The menu *Share*: the editor's link, the text as Markdown, or a picture.
+//! Shares the editor's text and its figure, or the case whose page the user has come from.
 
 use super::check::{Check, Phase};
-use super::drafts::title;
-use super::figure::Position;
-use crate::components::{CopyField, Dialog, Popover, icons};
+use super::drafts::{text_file, title};
+use crate::components::Dialog;
 use crate::context::use_page_context;
-use crate::manual::{ManualPage, manual_links};
+use crate::gallery::results::case_address;
 use crate::platform::browser;
-use crate::platform::files::download_file;
+use crate::platform::client::WORKER_NOT_LOADED;
+use crate::session::catalog::fetch_data;
 use crate::share::preview::{address_at, use_preview_page};
-use crate::share::{AnimationFormat, Publish, download_png, use_animation};
+use crate::share::{FilePanel, OfferedLink, Recorded, SharePanel, SharedFigure, link_choice};
+use crate::state::{EditorState, IdentityRc, LayoutAction};
 use crate::texts;
-use bivalent_wire::block::fenced;
-use bivalent_wire::check::CheckedTrack;
-use bivalent_wire::words::Phrase;
-use bivalent_wire::{ColourTheme, phrase};
+use bivalent_wire::catalog::CaseBlock;
+use bivalent_wire::check::CheckedFigure;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
-const LINK: Phrase = phrase!("Copy link", "复制链接");
-const ABOUT_LINK: Phrase =
-    phrase!("Opens this screen, with your text", "链接会打开此界面，并带上你的文本");
-const MARKDOWN: Phrase = phrase!("Copy as Markdown", "复制为 Markdown");
-const ABOUT_MARKDOWN: Phrase =
-    phrase!("Your text in a bivalent block", "把文本放进 bivalent 代码块");
-const PICTURE: Phrase = phrase!("Save a picture", "保存图片");
-const ABOUT_PICTURE: Phrase = phrase!("Of the run shown", "保存当前显示的运行");
-const EMBED: Phrase = phrase!("More ways to embed", "更多嵌入方式");
-const ABOUT_EMBED: Phrase = phrase!("For a blog, a wiki or slides", "用于博客、Wiki 或幻灯片");
-const COPIED: Phrase = phrase!("Copied.", "已复制。");
-const COPY: Phrase = phrase!("Copy", "复制");
-const MAKING_GIF: Phrase = phrase!("Making the GIF", "正在生成 GIF");
-const CANCEL: Phrase = phrase!("Cancel", "取消");
+const ABOUT_EDITOR: Phrase = phrase!(
+    "It opens the editor, with your text and its figure.",
+    "对方会打开编辑器，看到你的文本和插图。"
+);
+const ABOUT_FIGURE: Phrase = phrase!(
+    "It plays your figure, and its reader can take over.",
+    "对方可以播放你的插图，也可以接着操作。"
+);
+const ABOUT_CASE: Phrase = phrase!("It opens the page of this case.", "对方会打开这个案例的页面。");
+const ONLY_FIGURE: Phrase =
+    phrase!("Send only the figure, without the editor", "只发送插图，不带编辑器");
+const ABOUT_TEXT: Phrase = phrase!(
+    "The text, which the editor can open again. To export the events of its run, choose Workbench, and then Share.",
+    "这份文本，以后可以在编辑器里重新打开。要导出运行中的事件，请先进入“工作台”，再选择“分享”。"
+);
+const NO_FIGURE: Phrase = phrase!(
+    "This text has no figure. Close this dialog, and see the status line.",
+    "这份文本还没有插图。请关闭对话框，查看状态栏的提示。"
+);
+
+/// The entries that lie between a case's page and its open dialog in the browser's history: the
+/// editor's and the dialog's.
+const ENTRIES_AFTER_CASE: i32 = 2;
 
 #[derive(PartialEq, Properties)]
-pub struct ShareMenuProps {
-    pub text: AttrValue,
+pub struct EditorShareProps {
+    pub editor: EditorState,
     pub check: Check,
-    pub position: Position,
+    /// True if the user has pressed *Share* on the page of a case.
+    pub is_case: bool,
 }
 
 #[component]
-pub fn ShareMenu(ShareMenuProps { text, check, position }: &ShareMenuProps) -> Html {
-    let language = use_page_context().language;
-    let is_open = use_state_eq(|| false);
-    let is_embedding = use_state_eq(|| false);
-    let track = check.current_figure().map(|figure| position.track_of(figure).clone());
-    // A published figure must have the verdicts that its readers would get.
-    let finished = check.current_figure().filter(|_| check.phase == Phase::Done).cloned();
-
-    let (set_open, set_embedding) = (is_open.setter(), is_embedding.setter());
-    let embed = move |_| {
-        set_open.set(false);
-        set_embedding.set(true);
-    };
-    let (set_open, set_embedding) = (is_open.setter(), is_embedding.setter());
-    html! {
-        <div class="editor-share">
-            <Popover class="top-share" icon={icons::share()} label={texts::SHARE_LABEL.say(language)}
-                is_open={*is_open} ontoggle={move |opens| set_open.set(opens)}>
-                <div class="screen-menu editor-menu">
-                    <CopyRows {text} start={check.answer.as_ref().and_then(|answer| answer.start.clone())} />
-                    if let Some(track) = track { <PictureRow {track} /> }
-                    <button type="button" class="row" disabled={finished.is_none()} onclick={embed}>
-                        <b>{ EMBED.say(language) }</b><small>{ ABOUT_EMBED.say(language) }</small>
-                    </button>
-                </div>
-            </Popover>
-            if let Some(figure) = finished.filter(|_| *is_embedding) {
-                <Dialog title={EMBED.say(language)} class="wide" onclose={move |()| set_embedding.set(false)}>
-                    <Publish {text} {figure} />
-                    { manual_links(&[ManualPage::Embedding, ManualPage::Exports], language) }
-                </Dialog>
-            }
-        </div>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct CopyRowsProps {
-    text: AttrValue,
-    /// The link of the text's run.
-    start: Option<String>,
-}
-
-#[component]
-fn CopyRows(CopyRowsProps { text, start }: &CopyRowsProps) -> Html {
+pub fn EditorShare(EditorShareProps { editor, check, is_case }: &EditorShareProps) -> Html {
     let page = use_page_context();
     let language = page.language;
-    let preview = use_preview_page(start.as_deref(), Some(title(text, language)), language);
-    let address = address_at(preview, browser::page_url() + &page.session.editor_link());
-
-    // The row that was pressed, and whether the browser has allowed it.
-    let copied = use_state_eq(|| None::<(Phrase, bool)>);
-    let row = |label: Phrase, about: Phrase, text: String| {
-        let (set_copied, copy) = (copied.setter(), text.clone());
-        let onclick = move |_| {
-            let set_copied = set_copied.clone();
-            browser::copy_to_clipboard(&copy, move |is_done| {
-                set_copied.set(Some((label, is_done)))
-            });
-        };
-        let about = if *copied == Some((label, true)) { COPIED } else { about };
-        html! {
-            <>
-                <button type="button" class="row" {onclick}>
-                    <b>{ label.say(language) }</b><small aria-live="polite">{ about.say(language) }</small>
-                </button>
-                if *copied == Some((label, false)) { <CopyField label={label.say(language)} {text} copy={COPY} rows={2} /> }
-            </>
-        }
-    };
-    html! {
-        <>
-            { row(LINK, ABOUT_LINK, address) }
-            { row(MARKDOWN, ABOUT_MARKDOWN, fenced(text)) }
-        </>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct PictureRowProps {
-    track: CheckedTrack,
-}
-
-#[component]
-fn PictureRow(PictureRowProps { track }: &PictureRowProps) -> Html {
-    let page = use_page_context();
-    let language = page.language;
-    let wants_gif = use_state_eq(|| false);
-    let format = wants_gif.then_some(AnimationFormat::Gif);
-    let (made, percent) =
-        use_animation(&track.link.clone().into(), format, ColourTheme::Light, language);
-    let (session, set_wants_gif) = (page.session.clone(), wants_gif.setter());
-    use_effect_with(made, move |made| {
-        let Some(result) = made else { return };
-        set_wants_gif.set(false);
-        match result {
-            Ok(file) => download_file(file),
-            Err(why) => session.report_error(why.clone()),
-        }
+    let omits_editor = use_state_eq(|| false);
+    let figure = use_memo((editor.clone(), check.clone(), language), |(editor, check, _)| {
+        shared_figure(editor, check, language)
     });
 
-    let (png, svg) = (track.poster.clone(), track.poster.clone());
-    let (is_making, set_wants_gif) = (*wants_gif, wants_gif.setter());
+    let start = check.answer.as_ref().and_then(|answer| answer.start.as_deref());
+    let preview = use_preview_page(start, Some(title(&editor.text, language)), language);
+    let case_page = use_case_page(is_case.then(|| editor.text.clone()), language);
+    let app_address = |link: &str| address_at(preview, browser::page_url() + link);
+
+    let title_with_fix = title_with_fix(&figure.title, editor, check, language);
+    let (title, address, about) = if *is_case {
+        let fix = editor.fix.as_ref().map(|fix| format!("#{fix}")).unwrap_or_default();
+        let address = case_page.map(|page| format!("{}{page}{fix}", browser::base_url()));
+        (
+            title_with_fix,
+            address.unwrap_or_else(|| app_address(&page.session.editor_link())),
+            ABOUT_CASE,
+        )
+    } else if *omits_editor && !figure.link.is_empty() {
+        (figure.title.clone(), app_address(&figure.link), ABOUT_FIGURE)
+    } else {
+        (title_with_fix, app_address(&page.session.editor_link()), ABOUT_EDITOR)
+    };
+    let link = OfferedLink { title, address: address.into(), about };
+    let has_choice = !*is_case && !figure.link.is_empty();
+    let choice =
+        html! { if has_choice { { link_choice(ONLY_FIGURE.say(language), &omits_editor) } } };
+
+    let data = html! {
+        <FilePanel result={Some(Ok(text_file(editor.text.to_string())))}>
+            <p>{ ABOUT_TEXT.say(language) }</p>
+        </FilePanel>
+    };
+    let is_case = *is_case;
+    let onclose = move |()| {
+        page.session.dispatch(LayoutAction::Close);
+        if is_case {
+            browser::go_back_by(ENTRIES_AFTER_CASE);
+        }
+    };
     html! {
-        <div class="editor-pictures" role="group" aria-label={PICTURE.say(language)}>
-            <p><b>{ PICTURE.say(language) }</b><small>{ ABOUT_PICTURE.say(language) }</small></p>
-            <button type="button" class="chip" onclick={move |_| download_png(&page.session, &png)}>{ "PNG" }</button>
-            <button type="button" class="chip" onclick={move |_| download_file(&svg)}>{ "SVG" }</button>
-            <button type="button" class="chip" onclick={move |_| set_wants_gif.set(!is_making)}>
-                { if is_making { CANCEL.say(language) } else { "GIF" } }
-            </button>
-            if is_making { <progress aria-label={MAKING_GIF.say(language)} max="100" value={percent.unwrap_or(0).to_string()} /> }
-        </div>
+        <Dialog title={texts::SHARE_LABEL.say(language)} {onclose}>
+            <SharePanel {link} thumbnail={figure.files.clone()} {choice} figure={(*figure).clone()} {data} />
+        </Dialog>
     }
+}
+
+fn shared_figure(editor: &EditorState, check: &Check, language: Language) -> SharedFigure {
+    // A published figure must have the verdicts that its readers would get.
+    let finished = if check.phase == Phase::Done { check.current_figure() } else { None };
+    let files: Recorded = match (finished, check.phase) {
+        (Some(figure), _) => Some(Ok(IdentityRc::new(figure.files.clone()))),
+        (None, Phase::Waiting | Phase::Loading | Phase::Searching) => None,
+        (None, Phase::Unavailable) => Some(Err(WORKER_NOT_LOADED.say(language).to_owned())),
+        (None, Phase::Done | Phase::Stopped) => Some(Err(NO_FIGURE.say(language).to_owned())),
+    };
+
+    let current = check.current_figure();
+    let what_if = current.and_then(|figure| figure.tracks.get(what_if_index(editor, figure)? + 1));
+    SharedFigure {
+        title: current.map_or_else(|| title(&editor.text, language), |it| it.title.clone()).into(),
+        link: finished.map(|figure| figure.link.clone()).unwrap_or_default().into(),
+        block: editor.text.clone(),
+        files,
+        what_if: what_if.map(|track| (track.link.clone().into(), track.poster.clone())),
+        page_language: language,
+    }
+}
+
+/// Returns the position of the selected fix among the figure's what-ifs.
+fn what_if_index(editor: &EditorState, figure: &CheckedFigure) -> Option<usize> {
+    figure.tracks.iter().skip(1).position(|track| track.key == editor.fix)
+}
+
+/// Returns the title of a link to the selected fix, which names the failure first.
+fn title_with_fix(
+    title: &AttrValue,
+    editor: &EditorState,
+    check: &Check,
+    language: Language,
+) -> AttrValue {
+    let figure = check.current_figure();
+    match figure.and_then(|figure| figure.files.what_ifs.get(what_if_index(editor, figure)?)) {
+        Some(selected) if selected.fix.is_some() => {
+            let (title, fix) = (title.trim_end_matches(['.', '。']), &selected.what_if.question);
+            say!(language, "{title}. With the fix: {fix}", "{title}。修复之后：{fix}").into()
+        }
+        _ => title.clone(),
+    }
+}
+
+/// Returns the path of the page of the case with this text, once the list of cases has arrived.
+#[hook]
+fn use_case_page(text: Option<AttrValue>, language: Language) -> Option<String> {
+    let page = use_state_eq(|| None);
+    let set_page = page.setter();
+    use_effect_with((text, language), move |(text, _)| {
+        let Some(text) = text.clone() else { return };
+        fetch_data(
+            "case-blocks",
+            texts::language_tag(language),
+            move |cases: Option<Vec<CaseBlock>>| {
+                let case = cases.into_iter().flatten().find(|case| *case.text == *text);
+                set_page.set(case.map(|case| case_address(&case.name, language)));
+            },
+        );
+    });
+    (*page).clone()
 }

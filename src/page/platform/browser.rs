@@ -331,9 +331,13 @@ pub fn history_entry() -> Option<HistoryEntry> {
 
 /// Goes back one history entry.
 pub fn go_back() {
+    go_back_by(1);
+}
+
+/// Goes back in the browser's history. Does nothing if it has fewer earlier entries.
+pub fn go_back_by(entries: i32) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
-        // This does nothing at the first entry.
-        let _ = history.back();
+        let _ = history.go_with_delta(-entries);
     }
 }
 
@@ -400,11 +404,6 @@ pub fn is_engine_loaded() -> bool {
 pub async fn load_full_engine() -> bool {
     let Some(loading) = call_boot_script("loadFullEngine", &[]) else { return false };
     wasm_bindgen_futures::JsFuture::from(js_sys::Promise::resolve(&loading)).await.is_ok()
-}
-
-/// Returns true if the page was loaded by reloading its tab.
-pub fn is_reload() -> bool {
-    call_boot_script("isReload", &[]).is_some_and(|answer| answer.is_truthy())
 }
 
 /// Returns true if a new version of the page is waiting to be activated.

@@ -220,9 +220,11 @@ impl SessionHandle {
         browser::query_parameter(STORY).is_some()
     }
 
-    /// Returns the address that opens `link` as a story, at its poster.
-    pub fn story_address(link: &str) -> String {
-        format!("{}?{STORY}=1{link}", browser::page_url())
+    /// Returns the address of the open lesson or exercise, without this user's screen and language.
+    pub fn own_address() -> String {
+        let url = current_url(&[(TAB, None), ("lang", None)]);
+        let query_and_fragment = url.find(['?', '#']).map_or("", |start| &url[start..]);
+        browser::page_url() + query_and_fragment
     }
 
     /// Returns the address that opens `link` and searches it for a counterexample.

@@ -22,7 +22,7 @@ enum Entry {
     /// The visitor has not seen the algorithm yet.
     Arrival,
     Start,
-    /// The link of an attempt, which may be somebody else's.
+    /// The link of the visitor's own attempt.
     Link(String),
 }
 
@@ -75,10 +75,22 @@ impl SessionHandle {
         self.open_challenge(&ladder.name, index, Entry::Arrival, Screen::Play);
     }
 
-    /// Opens the challenge that the address names, with the attempt in its fragment.
+    /// Opens the challenge that the address names, with the attempt in its fragment. An attempt that
+    /// this page has not written is somebody else's, and opens as a story.
     pub(super) fn open_addressed_challenge(&self, ladder: &Ladder, index: usize, fragment: String) {
-        let entry = if fragment.len() > 1 { Entry::Link(fragment) } else { Entry::Arrival };
-        self.open_challenge(&ladder.name, index, entry, Screen::Play);
+        if fragment.is_empty() {
+            self.open_challenge(&ladder.name, index, Entry::Arrival, Screen::Play);
+        } else if self.is_arrival() {
+            self.open_on(Screen::Story, &fragment, false);
+        } else {
+            self.open_challenge(&ladder.name, index, Entry::Link(fragment), Screen::Play);
+        }
+    }
+
+    /// Opens a challenge of any ladder at its start, in a new history entry.
+    pub fn start_challenge(&self, ladder: &Ladder, index: usize) {
+        self.push_address(&Address::of_challenge(&ladder.steps[index].name, ""));
+        self.open_challenge(&ladder.name, index, Entry::Start, Screen::Play);
     }
 
     /// Opens a challenge of the open run's ladder at its start.
@@ -139,15 +151,13 @@ impl SessionHandle {
 
         if let Entry::Link(_) = entry {
             let is_win = verdict(view).is_some_and(|verdict| verdict.is_solved);
-            let is_shared = self.is_arrival() && !browser::is_reload();
-            // Reloading a shared win must not earn its star either.
-            let has_star = self.state().challenge.is_solved(&challenge.name);
-            let is_others = is_win && (is_shared || !has_star);
-            open(if is_others { ChallengeStage::Demonstration } else { ChallengeStage::Attempt });
-            if is_win && is_shared {
-                self.replay_win(view);
-            }
-            return;
+            // Reloading the result of *Show me* must not earn its star.
+            let is_shown = is_win && !self.state().challenge.is_solved(&challenge.name);
+            return open(if is_shown {
+                ChallengeStage::Demonstration
+            } else {
+                ChallengeStage::Attempt
+            });
         }
 
         let can_play = !browser::prefers_reduced_motion() && !has_graph(view.scenario.as_deref());

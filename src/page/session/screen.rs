@@ -2,6 +2,7 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
+use crate::state::address::EXERCISE;
 use crate::state::outcome::{ends_counterexample, opens_as_story};
 use crate::state::{CourseAction, LayoutAction, PageAction, Screen};
 use bivalent_wire::figure::Figure;
@@ -53,6 +54,7 @@ impl SessionHandle {
 
         match requested {
             Screen::Story | Screen::Play if has_question || has_challenge => Screen::Play,
+            Screen::Story if browser::query_parameter(EXERCISE).is_some() => Screen::Story,
             Screen::Story if has_written_story() || view.is_some_and(is_told) => Screen::Story,
             Screen::Story | Screen::Play if view.is_some_and(asks_for_workbench) => {
                 Screen::Workbench

@@ -3,7 +3,7 @@
 //! The work runs in dedicated workers, so that the page stays usable and can cancel it: an engine
 //! makes the animated SVG, and the raster program converts that to a GIF.
 
-use super::exports::ExportResult;
+use super::download::ExportResult;
 use crate::platform::browser;
 use crate::platform::client::WorkerConnection;
 use bivalent_wire::figure::GifSummary;
@@ -34,17 +34,19 @@ pub enum AnimationFormat {
 }
 
 /// Exports the figure of `link`, and again whenever it changes. Returns the result and the
-/// percentage done, if it is known. A `format` of `None` cancels the export.
+/// percentage done, if it is known. A `format` of `None` cancels the export, and another
+/// `attempt` repeats it.
 #[hook]
 pub fn use_animation(
     link: &AttrValue,
     format: Option<AnimationFormat>,
     shade: ColourTheme,
     language: Language,
+    attempt: u32,
 ) -> (ExportResult, Option<u32>) {
     let file = use_state_eq(ExportResult::default);
     let percent = use_state_eq(|| None);
-    use_effect_with((link.clone(), format, shade, language), {
+    use_effect_with((link.clone(), format, shade, language, attempt), {
         let listener = Listener { file: file.setter(), percent: percent.setter(), language };
         move |(link, format, ..)| {
             listener.file.set(None);

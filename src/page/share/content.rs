@@ -29,8 +29,6 @@ pub struct ShareTarget {
     pub open_view: Option<ViewKind>,
     /// True if the shared item has a history of client operations.
     pub has_history: bool,
-    /// The unchanged built-in scenario as `protocol-scenario`, the name of its link-preview page.
-    pub scenario: Option<String>,
 }
 
 impl ShareTarget {
@@ -74,21 +72,7 @@ impl ShareTarget {
             is_overlay: matches!(document, Document::Overlay(_)),
             open_view: state.run_view().and_then(|view| chosen_view(state, view)),
             has_history,
-            scenario: document
-                .scenario_name()
-                .filter(|_| is_unchanged(document))
-                .map(|name| format!("{}-{name}", document.protocol_name())),
         })
-    }
-}
-
-/// True if the document is its built-in scenario as published.
-fn is_unchanged(document: &Document) -> bool {
-    match document {
-        Document::Run(view) => view.script.is_built_in,
-        Document::Overlay(overlay) => !overlay.view.can_undo,
-        // An edited history has no scenario.
-        Document::History(_) => true,
     }
 }
 

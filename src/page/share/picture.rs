@@ -1,57 +1,145 @@
-//! The button that downloads a picture to send with a link.
+//! The tab *Picture*: a figure as a PNG, a GIF, an SVG or panels for print.
 
-use super::extent::at;
-use super::snapshot::rasterize;
+use super::animation::{AnimationFormat, use_animation};
+use super::download::{FilePanel, kind_chips, theme_chips};
+use super::figure::SharedFigure;
+use super::renderer::renderer_notice;
+use super::still::{Still, use_still};
+use crate::components::use_copy_field;
 use crate::context::use_page_context;
-use crate::platform::files;
-use crate::session::SessionHandle;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Answer, ColourTheme, Command, ExportedFile, FileContent, phrase};
-use wasm_bindgen_futures::spawn_local;
+use bivalent_wire::{ExportFormat, phrase};
 use yew::prelude::*;
 
-const SAVE: Phrase = phrase!("Picture to send with it", "下载配图");
-const DRAWING: Phrase = phrase!("Drawing the picture", "正在绘制配图");
-const FAILED: Phrase = phrase!(
-    "The picture could not be made. Under Figure, limit its steps with from: and to:.",
-    "无法生成配图。请在“插图”中用 from: 和 to: 减少步数。"
-);
+const NARROW: Phrase = phrase!("Layout for phones", "手机版式");
+const MARKDOWN: Phrase = phrase!("Markdown", "Markdown");
+const COPY_MARKDOWN: Phrase = phrase!("Copy the Markdown", "复制 Markdown");
+const CANCEL: Phrase = phrase!("Cancel", "取消");
+const CANCELLED: Phrase = phrase!("Cancelled.", "已取消。");
+const RETRY: Phrase = phrase!("Try again", "重试");
+
+#[derive(Clone, Copy, PartialEq)]
+enum Kind {
+    Poster(ExportFormat),
+    Animation(AnimationFormat),
+}
+
+const GIF: Kind = Kind::Animation(AnimationFormat::Gif);
+
+/// Each kind of picture with its name and its description.
+const KINDS: [(Kind, Phrase, Phrase); 5] = [
+    (
+        Kind::Poster(ExportFormat::Png),
+        phrase!("PNG", "PNG"),
+        phrase!("A still picture, for chats and slides.", "静态图片，适合聊天和幻灯片。"),
+    ),
+    (
+        GIF,
+        phrase!("GIF", "GIF"),
+        phrase!(
+            "An animation, for sites that allow no scripts, such as GitHub.",
+            "动图，适合公众号、知乎、GitHub 等不允许脚本的网站。"
+        ),
+    ),
+    (
+        Kind::Poster(ExportFormat::Svg),
+        phrase!("SVG", "SVG"),
+        phrase!("A still picture, sharp at every size.", "静态图片，任意放大都清晰。"),
+    ),
+    (
+        Kind::Animation(AnimationFormat::Svg),
+        phrase!("Animated SVG", "SVG 动画"),
+        phrase!(
+            "The GIF's animation, sharp at every size. It needs no scripts.",
+            "与 GIF 相同的动画，任意放大都清晰，无需脚本。"
+        ),
+    ),
+    (
+        Kind::Animation(AnimationFormat::Panels),
+        phrase!("Panels", "分图"),
+        phrase!(
+            "An SVG for print, with one panel for each caption.",
+            "适合印刷的 SVG，每条说明文字对应一幅分图。"
+        ),
+    ),
+];
 
 #[derive(PartialEq, Properties)]
-pub struct LinkPictureProps {
-    /// The last step to draw; `None` for the current one.
-    pub step: Option<u32>,
+pub struct PictureTabProps {
+    pub figure: SharedFigure,
 }
 
-/// Downloads the figure's poster as a PNG. Chat programs cannot preview the run in a link.
 #[component]
-pub fn LinkPicture(&LinkPictureProps { step }: &LinkPictureProps) -> Html {
-    let page = use_page_context();
-    let language = page.language;
-    let is_drawing = use_state_eq(|| false);
-    let label = if *is_drawing { DRAWING } else { SAVE };
-    let onclick = move |_| {
-        is_drawing.set(true);
-        let (session, is_drawing) = (page.session.clone(), is_drawing.setter());
-        let query = Command::Figure { shade: ColourTheme::Light, language, step: None };
-        page.session.send_request_then(at(step, query), move |answer| {
-            is_drawing.set(false);
-            let Answer::Figure(figure) = answer else { return };
-            download_png(&session, &figure.poster);
-        });
-    };
-    html! { <button type="button" class="button" {onclick}>{ label.say(language) }</button> }
-}
+pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
+    let language = use_page_context().language;
+    let chosen = use_state_eq(|| 0);
+    let shade = use_state_eq(|| figure.theme());
+    let is_narrow = use_state_eq(|| false);
+    // The kind whose export the user has cancelled.
+    let cancelled = use_state_eq(|| None);
+    let attempt = use_state_eq(|| 0);
 
-/// Downloads an SVG file as a PNG.
-pub fn download_png(session: &SessionHandle, svg: &ExportedFile) {
-    let (session, name) = (session.clone(), svg.name.replace(".svg", ".png"));
-    let svg = String::from_utf8_lossy(svg.content.bytes()).into_owned();
-    spawn_local(async move {
-        let Some(content) = rasterize(&svg).await.map(FileContent::Bytes) else {
-            return session.report_error(FAILED.say(session.state().language).to_owned());
-        };
-        let media = "image/png".to_owned();
-        files::download_file(&ExportedFile { name, media, content, remark: None });
-    });
+    let (kind, _, about) = KINDS[*chosen];
+    let is_cancelled = *cancelled == Some(kind);
+    let (link, poster) = figure.shown();
+    let (still, format, animation) = match kind {
+        _ if poster.is_none() || is_cancelled => (None, ExportFormat::Svg, None),
+        Kind::Poster(format) if *shade == figure.theme() => {
+            (poster.cloned().map(Still::Drawn), format, None)
+        }
+        Kind::Poster(format) => (Some(Still::Poster(link.clone())), format, None),
+        GIF if *is_narrow => (None, ExportFormat::Svg, Some(AnimationFormat::NarrowGif)),
+        Kind::Animation(format) => (None, ExportFormat::Svg, Some(format)),
+    };
+    let of_poster = use_still(still, format, *shade, figure.language());
+    let (of_animation, percent) =
+        use_animation(&link, animation, *shade, figure.language(), *attempt);
+
+    let has_failed = matches!(of_animation, Some(Err(_)));
+    let is_animating = animation.is_some() && of_animation.is_none();
+    let result = match kind {
+        _ if let Some(Err(error)) = &figure.files => Some(Err(error.clone())),
+        _ if is_cancelled => Some(Err(CANCELLED.say(language).to_owned())),
+        Kind::Poster(_) => of_poster,
+        Kind::Animation(_) => of_animation,
+    };
+
+    let gif = match &result {
+        Some(Ok(file)) if kind == GIF => Some(file),
+        _ => None,
+    };
+    let markdown = gif.map(|gif| figure.markdown_for(gif)).unwrap_or_default();
+    let copy = use_copy_field(MARKDOWN.say(language).into(), markdown.into(), COPY_MARKDOWN, 1);
+    let has_markdown = gif.is_some();
+
+    let set_cancelled = cancelled.setter();
+    let toggle = move |_| {
+        set_cancelled.set(is_animating.then_some(kind));
+        attempt.set(*attempt + 1);
+    };
+    let actions = html! {
+        if has_markdown {
+            { copy.button("button") }
+        } else if is_animating || is_cancelled || has_failed {
+            <button type="button" class="button" onclick={toggle}>
+                { if is_animating { CANCEL } else { RETRY }.say(language) }
+            </button>
+        }
+    };
+
+    let (checked, set_narrow) = (*is_narrow, is_narrow.setter());
+    html! {
+        <FilePanel {result} {percent} {actions}>
+            { kind_chips(KINDS.iter().map(|kind| kind.1), &chosen, language) }
+            <p>{ about.say(language) }</p>
+            { theme_chips(&shade, language) }
+            if kind == GIF {
+                <label class="tick">
+                    <input type="checkbox" {checked} onchange={move |_| set_narrow.set(!checked)} />{ NARROW.say(language) }
+                </label>
+            }
+            if kind == GIF && is_animating { { renderer_notice(language) } }
+            if has_markdown { { copy.field }{ copy.status } }
+        </FilePanel>
+    }
 }

@@ -1,7 +1,7 @@
 //! A figure that needs no host: the archive of its files, and the lines that show them in a page.
 
 use super::archive::zip;
-use super::exports::ExportResult;
+use super::download::ExportResult;
 use crate::platform::browser;
 use bivalent_wire::figure::FigureFiles;
 use bivalent_wire::snippet::{

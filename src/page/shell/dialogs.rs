@@ -3,6 +3,7 @@
 use super::header::Place;
 use super::help::HelpContent;
 use super::identifiers::{FIELDS, identifier_form};
+use super::open_file::{CORRECTION_TITLE, OpenFileForm};
 use super::run_layout::LayoutProps;
 use super::setup::ScenarioSettingsForm;
 use super::toast::render_error_toast;
@@ -18,8 +19,8 @@ use crate::run::note::NoteForm;
 use crate::run::side_by_side::{self, ProtocolComparison};
 use crate::run::until::UntilForm;
 use crate::session::SessionHandle;
-use crate::share::{CORRECTION_TITLE, OpenFileForm, SharePanel, ShareTarget};
-use crate::state::{Dialog, Document, LayoutAction, PageState};
+use crate::share::{DocumentShare, ShareTarget};
+use crate::state::{Dialog, Document, LayoutAction, PageState, Screen};
 use crate::{components, texts};
 use bivalent_draw::id_space_of;
 use bivalent_wire::phrase;
@@ -53,7 +54,6 @@ pub fn ActiveDialog(props: &LayoutProps) -> Html {
         Dialog::Branches
             | Dialog::Help
             | Dialog::Lessons
-            | Dialog::Share
             | Dialog::FaultTolerance
             | Dialog::Exercises
     );
@@ -69,7 +69,6 @@ pub fn ActiveDialog(props: &LayoutProps) -> Html {
 /// Returns the pages of the manual that explain a dialog.
 fn manual_pages(dialog: Dialog, state: &PageState) -> &'static [ManualPage] {
     match (dialog, &state.document) {
-        (Dialog::Share, _) => &[ManualPage::Links, ManualPage::Embedding, ManualPage::Exports],
         (Dialog::Exercises, _) => &[ManualPage::Courses],
         (Dialog::Setup, Some(Document::Run(_))) => &[ManualPage::Parameters],
         (Dialog::Setup, Some(Document::Overlay(_))) => &[ManualPage::Overlays],
@@ -108,10 +107,13 @@ fn title_and_content(
             };
             (texts::SETTINGS_LABEL, setup(session, state, about, parameters))
         }
+        // The editor shares its text, and not the document behind it.
+        Dialog::Share if state.screen == Screen::Editor => return None,
+        Dialog::ShareCase => return None,
         Dialog::Share => {
-            let given = ShareTarget::from_page_state(state)?;
-            let authoring = html! { <QuestionForm given={given.clone()} /> };
-            (texts::SHARE_LABEL, html! { <SharePanel {theme} {given} {authoring} /> })
+            let target = ShareTarget::from_page_state(state)?;
+            let question_form = html! { <QuestionForm given={target.clone()} /> };
+            (texts::SHARE_LABEL, html! { <DocumentShare {theme} {target} {question_form} /> })
         }
         Dialog::OpenFile => (texts::OPEN_FILE_LABEL, html! { <OpenFileForm /> }),
         Dialog::Correction => (CORRECTION_TITLE, html! { <OpenFileForm /> }),

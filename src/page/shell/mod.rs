@@ -10,6 +10,7 @@ mod identifiers;
 pub mod injected_bugs;
 pub mod keyboard;
 mod model;
+mod open_file;
 pub mod preferences;
 pub mod run_layout;
 pub mod setup;

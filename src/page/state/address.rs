@@ -28,11 +28,12 @@ const LISTS: [(&str, Menu); 4] = [
 ];
 
 /// The values of `tab` to which the header of a static page links.
-const DIALOGS: [(&str, Dialog); 4] = [
+const DIALOGS: [(&str, Dialog); 5] = [
     ("algorithms", Dialog::Gallery),
     ("lessons", Dialog::Lessons),
     ("help", Dialog::Help),
     ("open", Dialog::OpenFile),
+    ("share", Dialog::ShareCase),
 ];
 
 /// The lesson that continues the home page.
@@ -237,6 +238,7 @@ mod tests {
             ("?story=1#v1/raft?do=crash.0", Screen::Story, Subject::Link, None),
             ("?home=1#v1/raft?do=crash.0", Screen::Play, Subject::Link, None),
             ("?tab=play#v1/write", Screen::Editor, Subject::Link, None),
+            ("?tab=share#v1/write", Screen::Editor, Subject::Link, Some(Dialog::ShareCase)),
         ] {
             let address = read(text, true);
             assert_eq!((address.screen, address.subject), (screen, subject), "{text}");

@@ -29,7 +29,7 @@ pub enum ChallengeStage {
     Introduction,
     #[default]
     Attempt,
-    /// The run is somebody else's solution, and earns no star.
+    /// The page shows the solution, which earns no star.
     Demonstration,
 }
 

@@ -19,6 +19,8 @@ pub enum Dialog {
     /// The nodes and keys of one's own small overlay.
     Network,
     Share,
+    /// *Share* for the page of a case, to which closing it returns. The editor shows it.
+    ShareCase,
     OpenFile,
     /// A table that could not be opened, for correction.
     Correction,

@@ -114,7 +114,16 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
         }
         // A caption at the last step is the answer, and moves into the comparison.
         let mut own = Figure::of_link(&link);
+        // The title names only the fix, and the link may reach a reader without its original.
+        if let Some(failure) = &figure.title
+            && has_failure
+            && fix.is_some()
+        {
+            own.about =
+                Some(say!(language, "The failure to fix: {failure}", "要修复的故障：{failure}"));
+        }
         let answer = own.captions.pop_if(|it| it.step >= end);
+        let is_figure_changed = answer.is_some() || own.about.is_some();
         if let Some(last) = conclusion.filter(|_| answer.is_some() || endings[0].text.is_empty()) {
             endings[0].text.clone_from(&last.text);
         }
@@ -124,6 +133,8 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
                 own.set_caption(end, &answer.text);
             }
             endings[1].text = answer.text;
+        }
+        if is_figure_changed {
             changed.set(Figure::PARAMETER, &own.fields().join("&"), language)?;
         }
         let link = changed.link(LinkEncoding::Readable);

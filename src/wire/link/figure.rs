@@ -643,6 +643,9 @@ pub struct FigureFiles {
     pub size: (u32, u32),
     /// The frame at the requested step, as SVG.
     pub preview: String,
+    /// The same frame without its title, caption and verdicts, as SVG.
+    #[serde(default)]
+    pub thumbnail: String,
     /// The first step, the step of the picture, and the last step.
     pub steps: (u32, u32, u32),
     /// The still picture for phones.

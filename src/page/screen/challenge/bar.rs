@@ -8,7 +8,7 @@ use crate::run::narration::{comments_on_game, narrate, stop_captions};
 use crate::session::SessionHandle;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::outcome::reached_verdict;
-use crate::state::{ChallengeAction, ChallengeStage, Dialog, LayoutAction, PageState};
+use crate::state::{ChallengeAction, ChallengeStage, PageState};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ChallengeView, Ladder, Move, RunView, phrase, say};
@@ -124,9 +124,11 @@ impl Bar<'_> {
             let label = say!(language, "Next: {title}", "下一个：{title}");
             Some(self.next_button(&label, move |session| session.go_to_algorithm(&name)))
         });
-        let share = self.button(SECONDARY, texts::SHARE_LABEL.say(language), |session| {
-            session.dispatch(LayoutAction::OpenDialog(Dialog::Share))
-        });
+        let share = self.button(
+            SECONDARY,
+            texts::SHARE_LABEL.say(language),
+            SessionHandle::open_share_dialog,
+        );
         html! { <>{ share }{ next }</> }
     }
 

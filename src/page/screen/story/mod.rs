@@ -1,10 +1,12 @@
 //! A shared link that tells a story: the simple screen with its title, pictures and what-ifs.
 
+mod challenge;
 mod forecast;
 mod frames;
 mod picture;
 mod start;
 
+use self::challenge::{Attribution, StoryChallenge};
 use self::forecast::forecast;
 use self::frames::{Frames, last_frame, use_frames};
 use self::picture::StoryPicture;
@@ -78,6 +80,7 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     let captions = figure.captions.clone();
     let bands = story.as_deref().map(bands).unwrap_or_default();
     let can_act = state.fits_simple_screen() && state.is_free_play();
+    let challenge = StoryChallenge::addressed(page);
     let picture = |view| {
         let content = html! { <StoryPicture state={state.clone()} figure={figure.clone()} {view} bands={bands.clone()} {frame} /> };
         // An inert diagram would hide its list of messages from screen readers.
@@ -100,7 +103,10 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
         card.properties = card::properties(state, view, &figure);
         let told = story.as_ref().and_then(|story| with_outcome_of(story, view));
         let told = told.as_ref().unwrap_or(view);
-        card.sentence = card::search_or(state, card::sentence(session, told, &captions, can_act));
+        // The button of a challenge takes the place of the outcome's.
+        let has_button = can_act && challenge.is_none();
+        card.sentence =
+            card::search_or(state, card::sentence(session, told, &captions, has_button));
         card.track = html! { <>{ play }{ run_track(session, view, steps, &captions) }</> };
     } else {
         let stops: Vec<u32> = captions.iter().map(|caption| caption.step.min(last)).collect();
@@ -110,9 +116,13 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
             what_if_comparison(state).unwrap_or_else(|| frame_caption(&captions, frame));
         card.track = html! { if last > 0 { { play }<Track steps={0..=last} step={frame.unwrap_or(last)} {stops} {onseek} /> } };
     }
+    if let Some(challenge) = challenge.clone() {
+        card.sentence = html! { <>{ card.sentence }{ challenge.invitation(page) }</> };
+    }
     html! {
         <main class="screen story">
             { super::heading(&title, "", language) }
+            if let Some(challenge) = challenge { <Attribution ..challenge /> }
             if !about.is_empty() { <p class="screen-about">{ about }</p> }
             if let Some(story) = story.as_ref().filter(|_| alternative.is_none()) {
                 { forecast(session, story, language) }

@@ -38,8 +38,6 @@ pub struct HeaderProps {
     is_workbench: bool,
     has_settings: bool,
     can_search: bool,
-    /// The editor's own *Share*.
-    share: Option<Html>,
 }
 
 impl HeaderProps {
@@ -57,12 +55,7 @@ impl HeaderProps {
             is_workbench,
             has_settings: is_workbench && has_parameters,
             can_search: state.screen == Screen::Play && !is_workbench && state.is_free_play(),
-            share: None,
         }
-    }
-
-    pub fn with_share(self, share: Html) -> Self {
-        Self { share: Some(share), ..self }
     }
 }
 
@@ -75,7 +68,6 @@ pub fn Header(props: &HeaderProps) -> Html {
     let title = html! { <><span>{ &place.title }</span>{ icons::chevron_down() }</> };
     let open_switcher =
         |session: &SessionHandle| session.dispatch(LayoutAction::OpenDialog(Dialog::Gallery));
-    let share = props.share.clone().unwrap_or_else(|| tools::share_button(page));
     html! {
         <header class="top">
             <>{ skip_button(page, props) }</>
@@ -89,7 +81,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             <div class="top-tools">
                 { tools::language_button(page) }
                 { more_menu(page, props, is_narrow) }
-                if !is_home { { share } }
+                if !is_home { { tools::share_button(page) } }
             </div>
         </header>
     }

@@ -255,6 +255,12 @@ impl Film {
         self.file(ExportFormat::Panels, still::render_panels(self, self.narrowest(), theme))
     }
 
+    /// Returns the layout that is largest when it is scaled to fit a square.
+    fn most_compact(&self) -> &Layout {
+        let longer_side = |layout: &&Layout| layout.size.0.max(layout.size.1);
+        self.layouts.iter().min_by_key(longer_side).unwrap_or(&self.layouts[0])
+    }
+
     fn narrowest(&self) -> &Layout {
         &self.layouts[self.layouts.len() - 1]
     }
@@ -268,19 +274,15 @@ impl Film {
     /// Its warnings are left to [`figure_warnings`], because the author may read another language.
     pub fn files(&self, theme: ColourTheme, preview: Option<u32>) -> FigureFiles {
         let preview = preview.map_or(self.poster, |step| step.saturating_sub(self.first) as usize);
+        let preview = preview.min(self.frame_count() - 1);
         let step = |index: usize| self.first + index as u32;
         FigureFiles {
             poster: self.poster_file(theme),
             player: self.player_file(),
             description: self.description.clone(),
             size: still::size(self, &self.layouts[0], StillKind::Poster),
-            preview: still::render(
-                self,
-                &self.layouts[0],
-                preview.min(self.frame_count() - 1),
-                StillKind::Poster,
-                theme,
-            ),
+            preview: still::render(self, &self.layouts[0], preview, StillKind::Poster, theme),
+            thumbnail: still::render_thumbnail(self, self.most_compact(), preview, theme),
             steps: (self.first, step(self.poster), step(self.frame_count() - 1)),
             narrow_poster: self.narrow_poster_file(theme),
             heights: page::heights(self),

@@ -188,6 +188,13 @@ pub fn render(
     still.finish(Size::new(width, height))
 }
 
+/// Renders only the picture of a frame.
+pub fn render_thumbnail(film: &Film, layout: &Layout, index: usize, theme: ColourTheme) -> String {
+    let mut still = Still::new(film, index, theme);
+    still.picture(layout, Point::new(0.0, 0.0));
+    still.finish(Size::new(f64::from(layout.size.0), f64::from(layout.size.1)))
+}
+
 /// Renders a panel for each caption, or for the poster if there is none.
 pub fn render_panels(film: &Film, layout: &Layout, theme: ColourTheme) -> String {
     let stops: Vec<usize> =

@@ -1,0 +1,239 @@
+//! The tab *Data* of an open run, overlay network or history: its exports and its digest.
+
+use super::content::ShareTarget;
+use super::download::{ExportResult, FilePanel, chip, kind_chips, theme_chips};
+use super::renderer::renderer_notice;
+use super::still::{Still, use_still};
+use crate::context::use_page_context;
+use crate::platform::theme::Theme;
+use crate::platform::viewport::use_resolved_theme;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Answer, ColourTheme, Command, ExportFormat, FigureOptions, phrase, say};
+use std::cell::Cell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const DIGEST: Phrase = phrase!("Digest of the run", "运行摘要");
+const RING_SVG: Phrase =
+    phrase!("The identifier ring, sharp at every size.", "标识符环，任意放大都清晰。");
+const RING_PNG: Phrase = phrase!(
+    "The identifier ring in pixels. The first one downloads about 2 MB of drawing code and fonts.",
+    "标识符环的位图。第一次需要下载绘图程序和字体，约 2 MB。"
+);
+
+/// An export option with its title and description.
+#[derive(Clone, Copy)]
+struct ExportKind {
+    format: ExportFormat,
+    source: Source,
+    title: Phrase,
+    about: Phrase,
+}
+
+/// The subject of an export.
+#[derive(Clone, Copy, PartialEq)]
+enum Source {
+    /// The open run, overlay network or history.
+    Document,
+    /// The network at the current step.
+    Stage,
+}
+
+const KINDS: [ExportKind; 10] = [
+    ExportKind {
+        format: ExportFormat::Html,
+        source: Source::Document,
+        title: phrase!("Web page", "网页"),
+        about: phrase!(
+            "A single file that works offline: play, pause, step, scrub.",
+            "单个文件，无需网络即可播放：前进、后退、播放、拖动。"
+        ),
+    },
+    ExportKind {
+        format: ExportFormat::Svg,
+        source: Source::Document,
+        title: phrase!("Diagram (SVG)", "示意图（SVG）"),
+        about: phrase!("The space-time diagram, sharp at every size.", "时空图，任意放大都清晰。"),
+    },
+    ExportKind {
+        format: ExportFormat::Png,
+        source: Source::Document,
+        title: phrase!("Diagram (PNG)", "示意图（PNG）"),
+        about: phrase!(
+            "The space-time diagram in pixels. The first one downloads about 2 MB of drawing code and fonts.",
+            "时空图的位图。第一次需要下载绘图程序和字体，约 2 MB。"
+        ),
+    },
+    ExportKind {
+        format: ExportFormat::Svg,
+        source: Source::Stage,
+        title: phrase!("Stage (SVG)", "网络视图（SVG）"),
+        about: phrase!(
+            "The stage at the current step, sharp at every size.",
+            "网络视图现在的样子，任意放大都清晰。"
+        ),
+    },
+    ExportKind {
+        format: ExportFormat::Png,
+        source: Source::Stage,
+        title: phrase!("Stage (PNG)", "网络视图（PNG）"),
+        about: phrase!(
+            "The stage at the current step, in pixels, for slides.",
+            "网络视图现在样子的位图，适合放进幻灯片。"
+        ),
+    },
+    ExportKind {
+        format: ExportFormat::Text,
+        source: Source::Document,
+        title: phrase!("Text", "文本"),
+        about: phrase!("One line per event, then the verdicts.", "每个事件一行，最后是各项判定。"),
+    },
+    ExportKind {
+        format: ExportFormat::Mermaid,
+        source: Source::Document,
+        title: phrase!("Mermaid", "Mermaid"),
+        about: phrase!(
+            "A sequence diagram for Markdown: GitHub, GitLab, Notion and others draw it.",
+            "用于 Markdown 的时序图：GitHub、GitLab、Notion 等都能显示。"
+        ),
+    },
+    ExportKind {
+        format: ExportFormat::Plantuml,
+        source: Source::Document,
+        title: phrase!("PlantUML", "PlantUML"),
+        about: phrase!("A sequence diagram for PlantUML.", "用于 PlantUML 的时序图。"),
+    },
+    ExportKind {
+        format: ExportFormat::Json,
+        source: Source::Document,
+        title: phrase!("JSON", "JSON"),
+        about: phrase!(
+            "Everything, for scripts: scenario, events, verdicts. You can open it here again.",
+            "供脚本使用的全部内容：场景、事件、判定。可以在这里重新打开。"
+        ),
+    },
+    ExportKind {
+        format: ExportFormat::Edn,
+        source: Source::Document,
+        title: phrase!("Jepsen (EDN)", "Jepsen（EDN）"),
+        about: phrase!(
+            "The operations of the clients, for Jepsen, Porcupine and other checkers. You can open it here again.",
+            "各客户端的操作，供 Jepsen、Porcupine 等检查工具使用。可以在这里重新打开。"
+        ),
+    },
+];
+
+impl ExportKind {
+    fn fits(&self, target: &ShareTarget) -> bool {
+        match self.format {
+            ExportFormat::Edn => target.has_history,
+            _ if target.run.is_some() => true,
+            format => format.is_picture() && self.source == Source::Document,
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct DataTabProps {
+    pub theme: Theme,
+    pub target: ShareTarget,
+}
+
+#[component]
+pub fn DataTab(DataTabProps { theme, target }: &DataTabProps) -> Html {
+    let language = use_page_context().language;
+    let page_theme = use_resolved_theme(*theme);
+    let shade = use_state_eq(|| page_theme);
+    let is_whole = use_state_eq(|| true);
+    let chosen = use_state_eq(|| 0);
+
+    let kinds: Vec<ExportKind> = KINDS.into_iter().filter(|kind| kind.fits(target)).collect();
+    let ExportKind { format, source, about, .. } = kinds[*chosen];
+    let about = match format {
+        ExportFormat::Svg if target.is_overlay => RING_SVG,
+        ExportFormat::Png if target.is_overlay => RING_PNG,
+        _ => about,
+    };
+
+    let is_stage = source == Source::Stage;
+    let last = if *is_whole { target.later_end } else { None };
+    let of_document = use_exported_file(target, last, (!is_stage).then_some(format), *shade);
+    let stage = match &target.run {
+        Some(run) if is_stage => Some(Still::Stage(run.clone())),
+        _ => None,
+    };
+    let of_stage = use_still(stage, format, *shade, language);
+
+    let result = if is_stage { of_stage } else { of_document };
+    let awaits_renderer = format == ExportFormat::Png && !is_stage && result.is_none();
+    html! {
+        <FilePanel {result}>
+            { kind_chips(kinds.iter().map(|kind| kind.title), &chosen, language) }
+            <p>{ about.say(language) }</p>
+            if !is_stage { { extent_chips(target, &is_whole, language) } }
+            if format.is_picture() || format == ExportFormat::Html { { theme_chips(&shade, language) } }
+            if awaits_renderer { { renderer_notice(language) } }
+            if let Some(run) = &target.run {
+                <p class="quiet">{ DIGEST.say(language) }{ " " }<code class="digest">{ &run.digest }</code></p>
+            }
+        </FilePanel>
+    }
+}
+
+/// Renders the choice between the whole run and its steps so far, if they differ.
+fn extent_chips(
+    target: &ShareTarget,
+    is_whole: &UseStateHandle<bool>,
+    language: Language,
+) -> Option<Html> {
+    let (current, end) = (target.run.as_ref()?.step, target.later_end?);
+    let whole = say!(language, "Whole run, to step {end}", "整个运行，到第 {end} 步");
+    let part = say!(language, "Only to step {current}", "只到第 {current} 步");
+    Some(html! {
+        <div class="chips" role="group" aria-label={say!(language, "Steps to include", "包含的步骤")}>
+            { chip(&whole, is_whole, true) }{ chip(&part, is_whole, false) }
+        </div>
+    })
+}
+
+/// Exports `target` up to step `last` as a file, and again whenever it changes. Does nothing if
+/// `format` is `None`.
+#[hook]
+fn use_exported_file(
+    target: &ShareTarget,
+    last: Option<u32>,
+    format: Option<ExportFormat>,
+    shade: ColourTheme,
+) -> ExportResult {
+    let page = &use_page_context();
+    let file = use_state_eq(ExportResult::default);
+    use_effect_with((format, shade, last, page.language, target.link.clone()), {
+        let session = page.session.clone();
+        let file = file.setter();
+        move |&(format, shade, last, ..)| {
+            file.set(None);
+            let is_wanted = Rc::new(Cell::new(true));
+            let figure = FigureOptions { shade, small: false, ..FigureOptions::default() };
+            let on_answer = {
+                let is_wanted = is_wanted.clone();
+                move |answer: &Answer| match answer {
+                    Answer::File(made) if is_wanted.get() => file.set(Some(Ok(made.clone()))),
+                    Answer::Error { message } if is_wanted.get() => {
+                        file.set(Some(Err(message.clone())));
+                    }
+                    _ => {}
+                }
+            };
+            if let Some(format) = format {
+                let export = Command::Export { format, figure };
+                let command = match last {
+                    Some(step) => Command::At { step, query: Box::new(export) },
+                    None => export,
+                };
+                session.send_request_then(command, on_answer);
+            }
+            move || is_wanted.set(false)
+        }
+    });
+    (*file).clone()
+}

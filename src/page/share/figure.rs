@@ -1,0 +1,152 @@
+//! The figure that the tabs *Embed* and *Picture* publish.
+
+use crate::context::use_page_context;
+use crate::platform::browser;
+use crate::platform::client::{WORKER_NOT_LOADED, WorkerConnection};
+use crate::state::IdentityRc;
+use crate::texts;
+use bivalent_wire::block::{Attribute, Block};
+use bivalent_wire::figure::{Figure, FigureFiles};
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::snippet::{Recording, Snippet};
+use bivalent_wire::words::Language;
+use bivalent_wire::{Answer, ColourTheme, Command, ExportedFile};
+use yew::prelude::*;
+
+/// The files of a figure, or the reason why it has none. `None` while they are being made.
+pub type Recorded = Option<Result<IdentityRc<FigureFiles>, String>>;
+
+#[derive(Clone, PartialEq)]
+pub struct SharedFigure {
+    pub title: AttrValue,
+    /// The link that opens the figure. It is empty while the editor has none.
+    pub link: AttrValue,
+    /// The text of its block.
+    pub block: AttrValue,
+    pub files: Recorded,
+    /// The link and the poster of the what-if that the user is looking at.
+    pub what_if: Option<(AttrValue, ExportedFile)>,
+    /// The language of the page, which the block may override.
+    pub page_language: Language,
+}
+
+impl SharedFigure {
+    pub(super) fn recorded(&self) -> Option<&FigureFiles> {
+        self.files.as_ref()?.as_deref().ok()
+    }
+
+    /// Returns the link and the poster of the run that a picture shows.
+    pub(super) fn shown(&self) -> (AttrValue, Option<&ExportedFile>) {
+        match &self.what_if {
+            Some((link, poster)) => (link.clone(), Some(poster)),
+            None => (self.link.clone(), self.recorded().map(|files| &files.poster)),
+        }
+    }
+
+    pub(super) fn theme(&self) -> ColourTheme {
+        if self.has_attribute("theme", "dark") { ColourTheme::Dark } else { ColourTheme::Light }
+    }
+
+    pub(super) fn language(&self) -> Language {
+        if self.has_attribute("lang", "en") { Language::English } else { Language::Chinese }
+    }
+
+    fn has_attribute(&self, name: &str, value: &str) -> bool {
+        self.attributes().iter().any(|it| it.0 == name && it.1 == value)
+    }
+
+    /// Returns the attributes of the block, which always include its language.
+    fn attributes(&self) -> Vec<Attribute> {
+        // A bare program has no attributes.
+        let parsed = Block::parse(&self.block, self.page_language);
+        let mut block = parsed.map(|(block, _)| block).unwrap_or_default();
+        if block.attribute("lang").is_none() {
+            let tag = texts::language_tag(self.page_language);
+            block.attributes.insert(0, ("lang", tag.to_owned()));
+        }
+        block.attributes
+    }
+
+    /// Returns the embed code that `write` generates.
+    pub(super) fn code(&self, write: impl FnOnce(Snippet<'_>) -> String) -> String {
+        write(Snippet {
+            home: &browser::base_url(),
+            link: &self.link,
+            title: &self.title,
+            attributes: &self.attributes(),
+            folder: "./",
+            recording: self.recorded().map(Recording::from).as_ref(),
+        })
+    }
+
+    /// Returns the Markdown for a GIF of the run that is shown.
+    pub(super) fn markdown_for(&self, gif: &ExportedFile) -> String {
+        let (link, _) = self.shown();
+        let name = gif.name.trim_end_matches(".gif").to_owned();
+        let recording = self.recorded().map(|files| Recording { name, ..Recording::from(files) });
+        self.code(|snippet| {
+            Snippet { link: &link, recording: recording.as_ref(), ..snippet }.markdown("gif")
+        })
+    }
+}
+
+/// A figure to record: that of a link, or one view of its run at one step.
+#[derive(Clone, PartialEq)]
+pub struct Shot {
+    pub link: AttrValue,
+    pub frame: Option<(ViewKind, u32)>,
+}
+
+impl Shot {
+    /// Returns the commands whose last answer has the figure's files.
+    pub fn commands(&self, shade: ColourTheme, language: Language) -> Vec<Command> {
+        let mut commands = vec![Command::Open { link: self.link.to_string() }];
+        if let Some((view, step)) = self.frame {
+            let figure = Figure {
+                view: Some(view),
+                second_view: None,
+                from: Some(step),
+                to: Some(step),
+                poster: None,
+                what_ifs: Some(Vec::new()),
+                ..Figure::of_link(&self.link)
+            };
+            let value = figure.fields().join("&");
+            commands.push(Command::Set { parameter: Figure::PARAMETER.to_owned(), value });
+        }
+        commands.push(Command::Figure { shade, language, step: None });
+        commands
+    }
+}
+
+/// Records a figure in a worker of its own, so that closing the dialog cancels it.
+#[hook]
+pub fn use_recorded(shot: Option<Shot>) -> Recorded {
+    let language = use_page_context().language;
+    let recorded = use_state_eq(Recorded::default);
+    let set_recorded = recorded.setter();
+    use_effect_with((shot, language), move |(shot, _)| {
+        set_recorded.set(None);
+        let engine = shot.as_ref().and_then(|shot| record(shot, language, &set_recorded));
+        move || drop(engine)
+    });
+    (*recorded).clone()
+}
+
+fn record(
+    shot: &Shot,
+    language: Language,
+    set_recorded: &UseStateSetter<Recorded>,
+) -> Option<WorkerConnection> {
+    let commands = shot.commands(ColourTheme::Light, language);
+    let set_answer = set_recorded.clone();
+    let engine = WorkerConnection::for_commands(language, commands, move |answer| match answer {
+        Ok(Answer::Figure(files)) => set_answer.set(Some(Ok(IdentityRc::new(*files)))),
+        Ok(_) => {}
+        Err(message) => set_answer.set(Some(Err(message))),
+    });
+    if engine.is_none() {
+        set_recorded.set(Some(Err(WORKER_NOT_LOADED.say(language).to_owned())));
+    }
+    engine
+}

@@ -1,0 +1,81 @@
+//! The tab *Link*.
+
+use crate::components::{system_share_button, use_copy_field};
+use crate::context::use_page_context;
+use crate::platform::browser;
+use crate::texts;
+use bivalent_wire::phrase;
+use bivalent_wire::snippet::is_local_address;
+use bivalent_wire::words::{Language, Phrase};
+use yew::prelude::*;
+
+const LONG: Phrase = phrase!(
+    "Some chat programs cut off links longer than 2,000 characters. Data has a file to send instead.",
+    "有些聊天软件会截断超过 2000 个字符的链接，可以改为发送“数据”里的文件。"
+);
+const LOCAL: Phrase = phrase!(
+    "This address is local, so no one else can open a link or an iframe. To publish, choose Embed, and then Files.",
+    "这是本地地址，别人打不开链接和 iframe。要发布，请选择“嵌入”里的“文件”。"
+);
+/// The length above which some chat programs truncate a URL.
+const LONG_LINK_CHARS: usize = 2000;
+
+/// A link, and what its reader gets.
+#[derive(Clone, PartialEq)]
+pub struct OfferedLink {
+    pub title: AttrValue,
+    /// The full URL.
+    pub address: AttrValue,
+    /// The sentence that says what the link opens.
+    pub about: Phrase,
+}
+
+pub fn is_app_local() -> bool {
+    is_local_address(&browser::base_url())
+}
+
+/// Renders the notice that readers cannot reach this copy of the app, if that is so.
+pub fn local_notice(language: Language) -> Html {
+    html! { if is_app_local() { <p class="share-local">{ LOCAL.say(language) }</p> } }
+}
+
+/// Renders the checkbox that chooses another link.
+pub fn link_choice(label: &str, is_checked: &UseStateHandle<bool>) -> Html {
+    let (checked, setter) = (**is_checked, is_checked.setter());
+    html! {
+        <label class="tick">
+            <input type="checkbox" {checked} onchange={move |_| setter.set(!checked)} />{ label }
+        </label>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct LinkTabProps {
+    pub link: OfferedLink,
+    pub choice: Html,
+    /// The control at the start of the row of buttons.
+    pub more: Html,
+}
+
+#[component]
+pub fn LinkTab(LinkTabProps { link, choice, more }: &LinkTabProps) -> Html {
+    let language = use_page_context().language;
+    let OfferedLink { title, address, about } = link;
+    let label = texts::SCENARIO_URL_LABEL.say(language);
+    let copy = use_copy_field(label.into(), address.clone(), texts::COPY_LINK_LABEL, 1);
+    html! {
+        <div class="share-panel">
+            <p>{ about.say(language) }</p>
+            { copy.field.clone() }
+            <>{ choice.clone() }</>
+            if address.len() > LONG_LINK_CHARS { <p class="warning">{ LONG.say(language) }</p> }
+            <>{ local_notice(language) }</>
+            { copy.status.clone() }
+            <div class="share-actions">
+                <span>{ more.clone() }</span>
+                { system_share_button(title, address, language) }
+                { copy.button("button primary") }
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,139 @@
+//! Exports a still picture, as SVG or PNG: a figure's poster, or the network at one step.
+
+use super::download::ExportResult;
+use super::figure::Shot;
+use crate::platform::client::WorkerConnection;
+use crate::platform::{browser, files};
+use crate::state::IdentityRc;
+use base64ct::{Base64, Encoding};
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{
+    Answer, ColourTheme, ExportFormat, ExportedFile, FileContent, RunView, phrase,
+};
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
+use yew::prelude::*;
+
+/// The number of PNG pixels per CSS pixel.
+const PNG_SCALE: u32 = 2;
+
+const NO_PNG: Phrase = phrase!(
+    "This browser could not make the PNG. Choose SVG instead.",
+    "浏览器无法生成这张 PNG，请改用 SVG。"
+);
+
+/// The subject of a still picture.
+#[derive(Clone, PartialEq)]
+pub enum Still {
+    /// A poster that is already drawn, as SVG.
+    Drawn(ExportedFile),
+    /// The poster of the figure at this link.
+    Poster(AttrValue),
+    /// The network of a run at its current step.
+    Stage(IdentityRc<RunView>),
+}
+
+/// Exports `still`, and again whenever it changes.
+#[hook]
+pub fn use_still(
+    still: Option<Still>,
+    format: ExportFormat,
+    shade: ColourTheme,
+    language: Language,
+) -> ExportResult {
+    let file = use_state_eq(ExportResult::default);
+    let set_file = file.setter();
+    use_effect_with((still, format, shade, language), move |(still, ..)| {
+        set_file.set(None);
+
+        let is_wanted = Rc::new(Cell::new(true));
+        let is_current = is_wanted.clone();
+        let finish = move |svg: Result<ExportedFile, String>| {
+            let (set_file, is_current) = (set_file.clone(), is_current.clone());
+            spawn_local(async move {
+                let image = match svg {
+                    Ok(svg) if format == ExportFormat::Png => {
+                        png_of(&svg).await.ok_or_else(|| NO_PNG.say(language).to_owned())
+                    }
+                    other => other,
+                };
+                if is_current.get() {
+                    set_file.set(Some(image));
+                }
+            });
+        };
+
+        let engine = still.clone().and_then(|still| draw(still, shade, language, finish));
+        move || {
+            is_wanted.set(false);
+            drop(engine);
+        }
+    });
+    (*file).clone()
+}
+
+/// Passes the picture to `then`, as SVG. Returns the worker that draws it, if it needs one.
+fn draw(
+    still: Still,
+    shade: ColourTheme,
+    language: Language,
+    then: impl Fn(Result<ExportedFile, String>) + Clone + 'static,
+) -> Option<WorkerConnection> {
+    let (shot, stage_name) = match still {
+        Still::Drawn(svg) => {
+            then(Ok(svg));
+            return None;
+        }
+        Still::Poster(link) => (Shot { link, frame: None }, None),
+        Still::Stage(run) => {
+            let shot =
+                Shot { link: run.link.clone().into(), frame: Some((ViewKind::Network, run.step)) };
+            (shot, Some(format!("{}-step{}-stage.svg", run.protocol, run.step)))
+        }
+    };
+
+    let commands = shot.commands(shade, language);
+    WorkerConnection::for_commands(language, commands, move |answer| {
+        match (answer, stage_name.clone()) {
+            (Ok(Answer::Figure(files)), None) => then(Ok(files.poster)),
+            (Ok(Answer::Figure(files)), Some(name)) => {
+                let content = FileContent::Text(files.preview);
+                then(Ok(ExportedFile { name, content, ..files.poster }));
+            }
+            (Ok(_), _) => {}
+            (Err(message), _) => then(Err(message)),
+        }
+    })
+}
+
+async fn png_of(svg: &ExportedFile) -> Option<ExportedFile> {
+    let bytes = rasterize(&String::from_utf8_lossy(svg.content.bytes())).await?;
+    Some(ExportedFile {
+        name: svg.name.replace(".svg", ".png"),
+        media: ExportFormat::Png.media().to_owned(),
+        content: FileContent::Bytes(bytes),
+        remark: None,
+    })
+}
+
+/// Rasterizes SVG text to a PNG.
+async fn rasterize(svg: &str) -> Option<Vec<u8>> {
+    let image = HtmlImageElement::new().ok()?;
+    image.set_src(&files::svg_data_url(svg));
+    JsFuture::from(image.decode()).await.ok()?;
+    let canvas = browser::document()?.create_element("canvas").ok()?;
+    let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
+    let width = image.natural_width() * PNG_SCALE;
+    let height = image.natural_height() * PNG_SCALE;
+    canvas.set_width(width);
+    canvas.set_height(height);
+    let to: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
+    let width = f64::from(width);
+    let height = f64::from(height);
+    to.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height).ok()?;
+    Base64::decode_vec(canvas.to_data_url().ok()?.split_once(',')?.1).ok()
+}

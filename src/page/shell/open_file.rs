@@ -1,0 +1,90 @@
+//! The dialog that opens a file or a typed text.
+
+use crate::context::use_page_context;
+use crate::platform::browser;
+use crate::session::import::{self, TYPED_KEY};
+use crate::state::Dialog;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+const OPEN_ABOUT: Phrase = phrase!(
+    "Choose a Mermaid sequence diagram, logs with vector clocks, a run exported as JSON, or a history of operations that Jepsen or another test recorded. You can also drop the file anywhere on the page, or paste its text or a link.",
+    "选择 Mermaid 时序图、带向量时钟的日志、以 JSON 导出的运行，或者 Jepsen 等测试记录的操作历史；也可以把文件拖放到页面任意处，或粘贴其内容或链接。"
+);
+const CHOOSE: Phrase = phrase!("Choose a file", "选择文件");
+const TYPE: Phrase = phrase!(
+    "Or type a Paxos table, a history or a sequence diagram",
+    "也可以输入 Paxos 表格、操作历史或时序图"
+);
+const OPEN_TEXT: Phrase = phrase!("Open the text", "打开文本");
+const EXAMPLES: &str = "S1: p1 a1X\nS2: p1 p2\n\nP1: W(x)1\nP2: R(x)1";
+pub const CORRECTION_TITLE: Phrase = phrase!("Correct the text", "修改文本");
+
+/// A file picker and a text field that open a run or a history.
+#[component]
+pub fn OpenFileForm() -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let error = use_state_eq(|| {
+        let state = page.session.state();
+        let refusal =
+            state.toast.clone().filter(|_| state.layout.dialog == Some(Dialog::Correction));
+        refusal.map(|(_, why)| AttrValue::from(why))
+    });
+    let onchange = {
+        let session = page.session.clone();
+        let error = error.setter();
+        Callback::from(move |event: Event| {
+            let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
+            error.set(None);
+            let error = error.clone();
+            import::import_files(&session, field.files(), move |why| {
+                error.set(Some(why.to_owned().into()))
+            });
+            // Clear the field, so that the same file can be picked again after it is fixed.
+            field.set_value("");
+        })
+    };
+    let text = use_node_ref();
+    use_effect_with(text.clone(), |text| {
+        if let Some(field) = text.cast::<HtmlTextAreaElement>() {
+            field.set_value(&browser::load_session(TYPED_KEY).unwrap_or_default());
+        }
+    });
+    let oninput = |event: InputEvent| {
+        browser::save_session(
+            TYPED_KEY,
+            &event.target_unchecked_into::<HtmlTextAreaElement>().value(),
+        );
+    };
+    let (session, field, set_error) = (page.session.clone(), text.clone(), error.setter());
+    let onsubmit = move |event: SubmitEvent| {
+        event.prevent_default();
+        let set_error = set_error.clone();
+        if let Some(field) = field.cast::<HtmlTextAreaElement>() {
+            session
+                .import_run(field.value(), move |why| set_error.set(Some(why.to_owned().into())));
+        }
+    };
+    html! {
+        <section>
+            <p class="quiet" id="open-about">{ OPEN_ABOUT.say(language) }</p>
+            <label class="button file">
+                { CHOOSE.say(language) }
+                <input type="file" class="hidden" multiple=true accept=".py,.mmd,.mermaid,.md,.json,.jsonl,.edn,.txt,.log,application/json,text/plain,application/octet-stream" {onchange}
+                    aria-describedby="open-about" />
+            </label>
+            <form class="note-form" {onsubmit}>
+                <label for="open-text">{ TYPE.say(language) }</label>
+                <textarea id="open-text" ref={text} rows="5" wrap="off" required=true spellcheck="false"
+                    autocapitalize="off" placeholder={EXAMPLES} {oninput} />
+                <div class="buttons"><button class="button">{ OPEN_TEXT.say(language) }</button></div>
+            </form>
+            if let Some(error) = &*error {
+                <p class="warning" role="alert">{ error }</p>
+            }
+        </section>
+    }
+}
