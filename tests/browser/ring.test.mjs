@@ -49,6 +49,9 @@ test("a student enters a ring, reads a table and a path, and repairs a crash", a
   await inPlace(page, () => button(page, "Crash N12").click());
   await page.locator('.id-space[aria-label*="Keys 8–12: no owner"]').waitFor();
   await playedOn(page, () => button(page, "Stabilize").click());
+  // The timeouts that reveal the crash come after the outcome.
+  await outcomeReached(page);
+  await page.locator(".timeline").getByRole("button", { name: /^Play/ }).click();
   await page.locator(".id-space .id-pointer.id-dead").waitFor({ state: "detached" });
 });
 
@@ -127,7 +130,7 @@ test("a free identifier is chosen with the keyboard or the pointer, and a node j
   const radius = Number(await ring.getAttribute("r"));
   const { x, y, width, height } = await ring.boundingBox();
   await page.mouse.click(x + width / 2 - radius, y + height / 2);
-  await page.getByRole("button", { name: "Join here, as a node with identifier 48" }).click();
+  await playedOn(page, () => button(page, "Join here, as a node with identifier 48").click());
   await node(page, "N48").and(page.locator(":not(.outside)")).waitFor();
 });
 

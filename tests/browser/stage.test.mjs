@@ -181,7 +181,7 @@ test("the three properties of consensus and the gestures are named, also on a ph
   for (const options of [still, { ...still, viewport: phone, touch: true }]) {
     const page = await at(open, "#v1/paxos?n=3", 1, options);
     assert.deepEqual(await page.locator(".lane-title:visible").allTextContents(), ["agreement", "validity", "termination"]);
-    assert.match(await page.locator(".gestures").innerText(), /crash.*drop.*drag/is);
+    assert.match(await page.locator(".gestures").innerText(), /click.*menu.*drag/is);
     await page.release();
   }
 });
