@@ -60,7 +60,8 @@ pub fn EditorShare(EditorShareProps { editor, check, is_case }: &EditorShareProp
     });
 
     let start = check.answer.as_ref().and_then(|answer| answer.start.as_deref());
-    let preview = use_preview_page(start, Some(title(&editor.text, language)), language);
+    // An edited case keeps its title, but its poster would show another program.
+    let preview = use_preview_page(start, None, language);
     let case_page = use_case_page(is_case.then(|| editor.text.clone()), language);
     let app_address = |link: &str| address_at(preview, browser::page_url() + link);
 
