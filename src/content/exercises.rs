@@ -1,11 +1,11 @@
-//! The format of `exercises.toml`: the quizzes, tasks and challenges about an algorithm.
+//! The format of `exercises.toml`: the quizzes and tasks about an algorithm.
 
 use crate::file::{Content, Error, LinkText, Text, check_names, read};
-use crate::rust::{option, slice};
+use crate::rust::slice;
 use serde::Deserialize;
 use std::path::Path;
 
-/// A file of exercises. Those with a group become a `&[Exercise]`.
+/// A file of exercises. It becomes a `&[Exercise]`.
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Exercises {
@@ -17,12 +17,11 @@ pub struct Exercises {
 #[serde(deny_unknown_fields)]
 struct Exercise {
     name: String,
-    /// Absent from a challenge, like `position` and `minutes`.
-    group: Option<String>,
-    position: Option<u32>,
-    minutes: Option<u32>,
+    group: String,
+    position: u32,
+    minutes: u32,
     title: Text,
-    text: Option<Text>,
+    text: Text,
     start: LinkText,
     quiz: Option<Quiz>,
     task: Option<Task>,
@@ -62,41 +61,7 @@ struct Task {
     #[serde(default)]
     setup: bool,
     hint: Text,
-    solution: Option<LinkText>,
-
-    // The rest belongs to challenges.
-    #[serde(default)]
-    waits: bool,
-    lead: Option<Text>,
-    #[serde(default)]
-    moves: Vec<Move>,
-    solved: Option<Solved>,
-    #[serde(default)]
-    unmet: Vec<Unmet>,
-}
-
-/// The variants of `MoveSpec`.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "lowercase")]
-enum Move {
-    #[serde(rename = "do")]
-    Gesture(String),
-    Button(String),
-}
-
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Solved {
-    headline: Text,
-    text: Text,
-}
-
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Unmet {
-    #[serde(rename = "if")]
-    condition: String,
-    text: Text,
+    solution: LinkText,
 }
 
 #[derive(Debug, Deserialize)]
@@ -129,30 +94,16 @@ impl Quiz {
 
 impl Task {
     fn to_rust(&self) -> String {
-        let Self { condition, hint, .. } = self;
-        let solution = self.solution.as_ref().map_or("", |link| &link.0);
-        let allowed = self.restrictions();
+        let Self { condition, only_timing, max_crashes, max_interventions, setup, hint, .. } = self;
+        let solution = &self.solution.0;
+        let allowed = format!(
+            "TaskRestrictions {{ only_timing: {only_timing}, crashes: {max_crashes:?}, \
+             acts: {max_interventions:?}, setup: {setup}, search: false, program: None }}"
+        );
         format!(
             "ExerciseKind::Task {{ condition: {condition:?}, hint: {hint}, \
              solution: {solution:?}, allowed: {allowed} }}"
         )
-    }
-
-    fn restrictions(&self) -> String {
-        let Self { only_timing, max_crashes, max_interventions, setup, .. } = self;
-        format!(
-            "TaskRestrictions {{ only_timing: {only_timing}, crashes: {max_crashes:?}, \
-             acts: {max_interventions:?}, setup: {setup}, search: false, program: None }}"
-        )
-    }
-}
-
-impl Move {
-    fn to_rust(&self) -> String {
-        match self {
-            Self::Gesture(actions) => format!("MoveSpec::Gesture({actions:?})"),
-            Self::Button(name) => format!("MoveSpec::Button({name:?})"),
-        }
     }
 }
 
@@ -175,38 +126,13 @@ impl Exercise {
         quiz.chain(task).chain(self.program.iter().map(Program::to_rust)).collect()
     }
 
-    /// Returns the `Exercise`, if it has all that the list of exercises needs.
-    fn listed(&self) -> Option<String> {
-        let Self { name, title, .. } = self;
-        let (group, text) = (self.group.as_ref()?, self.text.as_ref()?);
-        let (position, minutes) = (self.position?, self.minutes?);
-        if self.task.as_ref().is_some_and(|task| task.solution.is_none()) {
-            return None;
-        }
-
+    fn to_rust(&self) -> String {
+        let Self { name, group, position, minutes, title, text, .. } = self;
         let (start, kind) = (&self.start.0, self.kinds().concat());
-        Some(format!(
+        format!(
             "Exercise {{ name: {name:?}, group: {group:?}, position: {position}, \
              minutes: {minutes}, title: {title}, text: {text}, start: {start:?}, kind: {kind} }}"
-        ))
-    }
-
-    /// Returns the `ChallengeSpec`, if it has all that a challenge needs.
-    fn challenge(&self) -> Option<String> {
-        let task = self.task.as_ref().filter(|task| !task.moves.is_empty())?;
-        let Solved { headline, text } = task.solved.as_ref()?;
-        let Task { condition, waits, hint, .. } = task;
-        let (name, title, start) = (&self.name, &self.title, &self.start.0);
-
-        let (premise, lead) = (option(self.text.as_ref()), option(task.lead.as_ref()));
-        let allowed = task.restrictions();
-        let moves = slice(task.moves.iter().map(Move::to_rust));
-        let unmet = slice(task.unmet.iter().map(|it| format!("({:?}, {})", it.condition, it.text)));
-        Some(format!(
-            "ChallengeSpec {{ name: {name:?}, premise: {premise}, title: {title}, lead: {lead}, \
-             start: {start:?}, waits: {waits}, condition: {condition:?}, allowed: {allowed}, \
-             hint: {hint}, moves: {moves}, solved: ({headline}, {text}), unmet: {unmet} }}"
-        ))
+        )
     }
 }
 
@@ -218,11 +144,6 @@ impl Exercises {
     pub fn of_folder(folder: &Path) -> Result<Self, Error> {
         let path = folder.join("exercises.toml");
         if path.exists() { read(&path) } else { Ok(Self::default()) }
-    }
-
-    /// Returns the challenges as a `&[ChallengeSpec]`.
-    pub fn challenges_to_rust(&self) -> String {
-        slice(self.all.iter().filter_map(Exercise::challenge))
     }
 }
 
@@ -236,22 +157,12 @@ impl Content for Exercises {
             if quiz.as_ref().is_some_and(|quiz| !quiz.answers.iter().any(|it| it.correct)) {
                 return Err(format!("exercise `{name}` has no answer with `correct = true`"));
             }
-            if exercise.group.is_some() && exercise.listed().is_none() {
-                return Err(format!(
-                    "exercise `{name}` needs `position`, `minutes`, `text` and, in a task, `solution`"
-                ));
-            }
-            if exercise.group.is_none() && exercise.challenge().is_none() {
-                return Err(format!(
-                    "exercise `{name}` needs a `group`, or a task with `moves` and `solved`"
-                ));
-            }
         }
         Ok(())
     }
 
     fn to_rust(&self) -> String {
-        slice(self.all.iter().filter_map(Exercise::listed))
+        slice(self.all.iter().map(Exercise::to_rust))
     }
 }
 
@@ -286,8 +197,7 @@ answer = [{ correct = true, text = { en = "3", zh = "3" }, feedback = { en = "Al
             (&*FILE.replace("correct = true, ", ""), "`how-many` has no answer"),
             (&FILE[..FILE.find("[exercise.quiz]").unwrap()], "`how-many` needs one of"),
             (&format!("{FILE}{task}"), "`how-many` needs one of"),
-            (&FILE.replace("minutes = 5", ""), "`how-many` needs `position`, `minutes`"),
-            (&FILE.replace("group = \"paxos\"", ""), "`how-many` needs a `group`, or a task"),
+            (&FILE.replace("minutes = 5", ""), "missing field `minutes`"),
             (&FILE.replace("correct", "right"), "unknown field `right`"),
         ] {
             let error = parse::<Exercises>(text).unwrap_err();

@@ -7,6 +7,7 @@
 
 pub mod cases;
 pub mod catalog;
+pub mod challenges;
 pub mod exercises;
 mod file;
 pub mod gallery;

@@ -210,12 +210,7 @@ impl Session {
         rewinds: bool,
         language: Language,
     ) -> Result<(), String> {
-        let challenge = self.challenge().filter(|it| it.applies_to(self.run.scenario()));
-        let timing = match rewinds {
-            true if challenge.is_some_and(|it| it.spec().waits) => Timing::Forward,
-            true => Timing::Rewind,
-            false => Timing::Insert,
-        };
+        let timing = if rewinds { Timing::Rewind } else { Timing::Insert };
         self.perform_with(action, timing, language)
     }
 
@@ -234,7 +229,15 @@ impl Session {
         language: Language,
     ) -> Result<(), String> {
         self.exploration = None;
-        self.run.perform(action, timing).map_err(|error| match error {
+
+        // The workbench allows every action. One that the challenge does not allow ends the attempt.
+        let done = match &self.challenge {
+            Some(challenge) if timing == Timing::Rewind && self.is_attempt() => {
+                challenge.make(&mut self.run, action)
+            }
+            _ => self.run.perform(action, timing),
+        };
+        done.map_err(|error| match error {
             PerformError::Run(error) => self.explain(&error, language),
             PerformError::Unavailable(reason) => reason.say(language).to_owned(),
         })
@@ -291,7 +294,16 @@ impl Session {
 
     /// Undoes the last user action, such as an injected fault or a parameter change.
     pub fn undo(&mut self) {
+        let was_attempt = self.is_attempt();
         self.run.undo();
+
+        // To a run, the interventions that set a challenge's scene are the user's too.
+        if let Some(challenge) =
+            self.challenge.as_ref().filter(|_| was_attempt && !self.is_attempt())
+        {
+            // The scenario has opened before, so it is valid.
+            let _ = self.run.fork(challenge.first_scenario());
+        }
     }
 
     pub fn redo(&mut self) {
@@ -319,6 +331,11 @@ impl Session {
 
     pub(crate) fn challenge(&self) -> Option<&Challenge> {
         self.challenge.as_ref()
+    }
+
+    /// True if a challenge is open, and the run is an attempt at it.
+    fn is_attempt(&self) -> bool {
+        self.challenge().is_some_and(|challenge| challenge.applies_to(self.run.scenario()))
     }
 
     /// Sets the figure. Its captions replace the notes.

@@ -2,7 +2,7 @@
 
 use bivalent_content::cases::cases_to_rust;
 use bivalent_content::catalog::{Groups, algorithm_to_rust};
-use bivalent_content::exercises::Exercises;
+use bivalent_content::challenges::Challenges;
 use bivalent_content::ladder::Ladders;
 use bivalent_content::scenarios::Scenarios;
 use bivalent_content::screen::Screen;
@@ -20,7 +20,7 @@ fn main() {
             let algorithm = algorithm_to_rust(&folder, &format!("src/protocols/{name}"))?;
             let screen = match folder.join("screen.toml") {
                 path if path.exists() => {
-                    let challenges = Exercises::of_folder(&folder)?.challenges_to_rust();
+                    let challenges = Challenges::of_folder(&folder)?.to_rust();
                     let screen = read::<Screen>(&path)?.to_rust();
                     format!(
                         "{{ const CHALLENGES: &[ChallengeSpec] = {challenges}; Some({screen}) }}"

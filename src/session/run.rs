@@ -258,6 +258,18 @@ impl OpenRun {
         self.apply(actions, false)
     }
 
+    /// Replaces the interventions after the current step by `actions`, one per step, and runs to the
+    /// last. As in a link, an impossible action takes its step without an effect.
+    ///
+    /// # Errors
+    /// Returns an error if a request is invalid or the run gets too long. The run is then unchanged.
+    pub fn replace_future(&mut self, actions: Vec<Action>) -> Result<(), RunError> {
+        let now = self.current_step();
+        let end = now + actions.len() as u32;
+        let planned = (now + 1..).zip(actions).map(|(step, action)| Intervention { step, action });
+        self.tree.continue_with(planned.collect(), end)
+    }
+
     /// Applies user actions like [`Self::parse_and_apply`], but keeps the later scripted
     /// interventions that remain possible.
     ///

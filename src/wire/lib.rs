@@ -67,7 +67,9 @@ pub use text::notation;
 pub use text::words;
 pub use view::annotation::{ArrowLabel, BarChange, BarTone, EventLabel, LabelTone, PhaseView};
 pub use view::branches::{BranchComparison, BranchView, ComparedBranch, CounterpartRun, StepNote};
-pub use view::challenge::{ChallengeVerdict, ChallengeView, HOME_LADDER, Ladder, LadderStep};
+pub use view::challenge::{
+    ChallengeVerdict, ChallengeView, Gesture, HOME_LADDER, Ladder, LadderStep,
+};
 pub use view::curve::{Series, TimeSeriesView};
 pub use view::events::{
     EventBatch, EventMessage, EventView, MessageComplexityView, MessageMatrix, MessageMatrixCell,
@@ -87,7 +89,8 @@ pub use view::hybrid::HybridTimestamp;
 pub use view::outcome::{OfferedSetting, Outcome, OutcomeKind, Proposal};
 pub use view::presentation;
 pub use view::process::{
-    ForgeableField, LossView, MessageView, ProcessView, ReplayableMessage, StateField, TimerView,
+    ForgeableField, Lie, LossView, MessageView, ProcessView, ReplayableMessage, StateField,
+    TimerView,
 };
 pub use view::property;
 pub use view::quorums::QuorumSystem;

@@ -1,7 +1,9 @@
 //! Tests every challenge of the first screens through the worker, as the page plays it.
 
 use bivalent::session::{Condition, Link};
-use bivalent::wire::{Answer, ChallengeVerdict, Command, Move, Request, RunView, has_graph};
+use bivalent::wire::{
+    Answer, ChallengeVerdict, ChallengeView, Command, Gesture, Move, Request, RunView,
+};
 use bivalent::worker::Worker;
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::challenge::{ChallengeSpec, LADDERS, MoveSpec};
@@ -9,7 +11,15 @@ use bivalent_testing::sample;
 use std::collections::BTreeSet;
 
 /// The number of steps for which a run goes on without an action.
-const IDLE_STEPS: u32 = 150;
+const IDLE_STEPS: u32 = 200;
+
+/// A challenge with its ladder and its position there.
+#[derive(Clone, Copy)]
+struct Entry {
+    ladder: &'static str,
+    index: u32,
+    spec: &'static ChallengeSpec,
+}
 
 /// A worker with an open run, and its latest view.
 struct Player {
@@ -24,8 +34,12 @@ impl Player {
         player
     }
 
-    fn of_challenge(ladder: &str, index: usize) -> Self {
-        Self::open(Command::Challenge { ladder: ladder.into(), index: index as u32, link: None })
+    fn at_start(entry: Entry) -> Self {
+        Self::with_link(entry, None)
+    }
+
+    fn with_link(Entry { ladder, index, .. }: Entry, link: Option<String>) -> Self {
+        Self::open(Command::Challenge { ladder: ladder.into(), index, link })
     }
 
     fn ask(&mut self, command: Command) -> Answer {
@@ -43,20 +57,33 @@ impl Player {
         }
     }
 
-    /// Makes a move, and goes on to its outcome.
-    fn make(&mut self, next: MoveSpec) {
-        if let MoveSpec::Gesture(act) = next
-            && has_graph(self.view.scenario.as_deref())
-        {
-            return self.send(Command::Act { act: act.to_owned() });
+    /// Makes a move, and goes on to the verdict unless time still stands still.
+    fn make(&mut self, next: Move) {
+        self.send(Command::Perform { action: next, rewinds: true });
+        if let Some(step) = self.verdict().map(|verdict| verdict.step) {
+            self.send(Command::Seek { step });
         }
-        self.send(Command::Perform { action: next.into(), rewinds: true });
-        let step = self.view.outcome.as_ref().expect("every action has an outcome").step;
-        self.send(Command::Seek { step });
+    }
+
+    fn gesture(&mut self, act: &str) {
+        self.make(Move::Gesture(act.to_owned()));
+    }
+
+    /// Lets time pass, as *Play* does, and returns the verdict.
+    fn finish(&mut self) -> ChallengeVerdict {
+        if self.verdict().is_none() {
+            self.send(Command::Step { steps: 1 });
+        }
+        self.verdict().unwrap_or_else(|| panic!("no verdict in {}", self.view.link)).clone()
+    }
+
+    #[track_caller]
+    fn challenge(&self) -> &ChallengeView {
+        self.view.challenge.as_ref().unwrap_or_else(|| panic!("free play: {}", self.view.link))
     }
 
     fn verdict(&self) -> Option<&ChallengeVerdict> {
-        self.view.challenge.as_ref()?.verdict.as_ref()
+        self.challenge().verdict.as_ref()
     }
 
     fn has_won(&self) -> bool {
@@ -69,153 +96,287 @@ impl Player {
             other => panic!("{other:?}"),
         }
     }
+
+    /// Returns the moves that the picture accepts now.
+    fn possible_moves(&self) -> Vec<String> {
+        let (view, challenge) = (&self.view, self.challenge());
+        let mut moves = Vec::new();
+        let mut offer = |gesture, act: String| {
+            if challenge.accepts(gesture) {
+                moves.push(act);
+            }
+        };
+
+        for process in &view.processes {
+            let id = process.id;
+            if process.status.is_down() {
+                offer(Gesture::Crash, format!("recover.{id}"));
+                continue;
+            }
+            offer(Gesture::Crash, format!("crash.{id}"));
+            if process.lag == 0 {
+                offer(Gesture::Drag, format!("lag.{id}.{}", view.edge_lag));
+            }
+            for timer in &process.timers {
+                offer(Gesture::Timeout, format!("fire.{}", timer.id));
+            }
+        }
+
+        // A lie is chosen once for each message.
+        for message in view.messages.iter().filter(|message| !message.forged) {
+            let id = &message.id;
+            offer(Gesture::Deliver, format!("next.{id}"));
+            match &message.lie {
+                Some(lie) => {
+                    offer(Gesture::Lie, lie.act.clone());
+                    offer(Gesture::Lie, format!("drop.{id}"));
+                }
+                None => offer(Gesture::Drop, format!("drop.{id}")),
+            }
+        }
+        moves
+    }
 }
 
-/// Returns every challenge with its ladder and its position there.
-fn all() -> Vec<(&'static str, usize, &'static ChallengeSpec)> {
+fn all() -> Vec<Entry> {
     let mut all = Vec::new();
     for ladder in LADDERS {
         let specs = ladder.resolve().unwrap_or_else(|| panic!("{} has a wrong name", ladder.name));
-        all.extend(specs.into_iter().enumerate().map(|(index, spec)| (ladder.name, index, spec)));
+        all.extend((0..).zip(specs).map(|(index, spec)| Entry {
+            ladder: ladder.name,
+            index,
+            spec,
+        }));
     }
     all
 }
 
-fn named(name: &str) -> Player {
-    let (ladder, index, _) = all().into_iter().rfind(|it| it.2.name == name).expect(name);
-    Player::of_challenge(ladder, index)
+fn named(name: &str) -> Entry {
+    all().into_iter().rfind(|entry| entry.spec.name == name).expect(name)
 }
 
-fn opening_end(view: &RunView) -> u32 {
-    let screen = AnyProtocol::from_name(&view.protocol).and_then(AnyProtocol::screen);
-    screen.expect("a challenge is on a first screen").opening.until
+/// Returns every sequence of moves within a challenge's budget. Of those that differ only in an order
+/// that does not matter, it returns one.
+fn attempts(entry: Entry) -> Vec<Vec<String>> {
+    fn extend(player: &mut Player, made: &mut Vec<String>, found: &mut Vec<Vec<String>>) {
+        let ChallengeView { gestures, budget, spent, .. } = player.challenge().clone();
+        for next in player.possible_moves() {
+            made.push(next.clone());
+            let is_new = gestures.contains(&Gesture::Deliver) || made.is_sorted();
+            if is_new {
+                found.push(made.clone());
+            }
+            if is_new && budget > Some(spent + 1) {
+                player.gesture(&next);
+                extend(player, made, found);
+                player.send(Command::Undo);
+            }
+            made.pop();
+        }
+    }
+
+    let mut found = Vec::new();
+    extend(&mut Player::at_start(entry), &mut Vec::new(), &mut found);
+    found
 }
 
-/// Returns the challenge's start without its bug, if it has one.
-fn without_bug(spec: &ChallengeSpec, view: &RunView) -> Option<String> {
+/// Returns the link of a run without its bug, if it has one.
+fn without_bug(view: &RunView) -> Option<String> {
     let bug = view.broken_rules.first()?;
-    let mut link = Link::read(spec.start).expect("the start opens");
+    let mut link = Link::read(&view.link).expect("the link of a view opens");
     link.scenario.set(&bug.parameter, &bug.restored).expect("a bug can be removed");
-    Some(link.write())
+    Some(Link { checks: Vec::new(), ..link }.write())
 }
 
 #[test]
-fn moves_win_but_not_without_the_bug_and_doing_nothing_does_not() {
-    for (ladder, index, spec) in all() {
+fn the_solution_wins_but_not_without_the_bug_and_doing_nothing_loses() {
+    for entry @ Entry { spec, .. } in all() {
         let name = spec.name;
-        let mut player = Player::of_challenge(ladder, index);
+        let mut player = Player::at_start(entry);
         assert!(!player.view.by_hand, "{name} would open in the workbench");
-        let correct = without_bug(spec, &player.view);
-        let last_start = if spec.waits { player.view.step } else { opening_end(&player.view) };
+        assert_eq!(player.verdict(), None, "{name} has a verdict at its start");
 
         player.send(Command::Step { steps: IDLE_STEPS });
-        assert_eq!(player.verdict(), None, "{name} has a verdict without an action");
         assert!(!player.meets(spec.condition), "{name} is met by doing nothing");
+        if !spec.plays && player.view.step > player.challenge().start {
+            assert_eq!(player.finish().headline, "You made no move.", "{name}");
+        }
 
+        // The worker refuses a move that is none of the challenge's gestures.
         player.send(Command::Solve);
-        assert!(player.has_won(), "the moves do not win {name}: {:?}", player.verdict());
+        let verdict = player.finish();
+        assert!(verdict.is_solved, "the moves do not win {name}: {verdict:?}");
+        assert!(!verdict.ring.is_empty(), "the win of {name} marks nothing");
 
-        if let Some(link) = correct {
+        if let Some(link) = without_bug(&player.view) {
             let mut player = Player::open(Command::Open { link });
-            player.send(Command::Seek { step: last_start });
-            spec.moves.iter().for_each(|next| player.make(*next));
+            player.send(Command::Seek { step: verdict.step + IDLE_STEPS });
             assert!(!player.meets(spec.condition), "{name} is met without its bug");
         }
     }
 }
 
+/// Plays an attempt, and checks that the page can say why it wins or misses.
+fn play(entry: Entry, moves: &[String]) -> ChallengeVerdict {
+    let Entry { spec, .. } = entry;
+    let mut player = Player::at_start(entry);
+    moves.iter().for_each(|next| player.gesture(next));
+
+    let has_moves_left = player.challenge().accepts_moves;
+    let verdict = player.finish();
+    let about = format!("{} {}", spec.name, moves.join(";"));
+    println!("{about}: {} {} | {}", verdict.step, verdict.headline, verdict.text);
+
+    player.send(Command::Seek { step: verdict.step });
+    if verdict.is_solved {
+        assert!(player.meets(spec.stop.unwrap_or(spec.condition)), "{about}");
+    } else if !(has_moves_left && spec.gestures.contains(&Gesture::Deliver)) {
+        let has_reason = spec.unmet.iter().any(|(condition, _)| player.meets(condition));
+        assert!(has_reason, "no reason is true where {about} stops");
+    }
+    verdict
+}
+
+#[test]
+fn a_sample_of_attempts_gets_reasons() {
+    for entry in sample(all().into_iter().filter(|entry| entry.spec.budget.is_some())) {
+        for next in sample(Player::at_start(entry).possible_moves()) {
+            play(entry, &[next]);
+        }
+    }
+}
+
+/// With `--nocapture`, this prints the sentences of all attempts.
+#[test]
+#[ignore = "slow"]
+fn at_most_one_attempt_in_three_wins_and_every_miss_has_a_reason() {
+    for entry in all().into_iter().filter(|entry| entry.spec.budget.is_some()) {
+        let attempts = attempts(entry);
+        let wins = attempts.iter().filter(|moves| play(entry, moves).is_solved).count();
+
+        let share = format!("{}: {wins} of {} attempts win", entry.spec.name, attempts.len());
+        println!("{share}");
+        assert!(wins > 0 && 3 * wins <= attempts.len(), "{share}");
+    }
+}
+
 #[test]
 fn a_challenge_that_plays_can_be_begun_at_any_moment() {
-    for (ladder, index, spec) in sample(all().into_iter().filter(|(.., spec)| !spec.waits)) {
-        let end = opening_end(&Player::of_challenge(ladder, index).view);
+    for entry in sample(all().into_iter().filter(|entry| entry.spec.plays)) {
+        let protocol = AnyProtocol::from_name(&Player::at_start(entry).view.protocol);
+        let end = protocol.and_then(AnyProtocol::screen).expect("a first screen").opening.until;
+
         for step in [0, end / 3, 2 * end / 3] {
-            let mut player = Player::of_challenge(ladder, index);
+            let mut player = Player::at_start(entry);
             player.send(Command::Seek { step });
-            spec.moves.iter().for_each(|next| player.make(*next));
-            assert!(player.has_won(), "{} from step {step}: {:?}", spec.name, player.verdict());
+            entry.spec.moves.iter().for_each(|next| player.make((*next).into()));
+            assert!(player.has_won(), "{} from {step}: {:?}", entry.spec.name, player.verdict());
         }
     }
 }
 
 #[test]
-fn every_challenge_is_in_a_ladder_and_has_its_own_name_and_valid_conditions() {
-    let listed: BTreeSet<&str> = all().iter().map(|(.., spec)| spec.name).collect();
+fn every_challenge_is_in_a_ladder_and_has_its_own_names_and_valid_conditions() {
+    let listed: BTreeSet<&str> = all().iter().map(|entry| entry.spec.name).collect();
     let mut names = BTreeSet::new();
     for protocol in AnyProtocol::ALL {
         for exercise in protocol.content().exercises {
             assert!(names.insert(exercise.name), "{} is used twice", exercise.name);
         }
         for spec in protocol.screen().iter().flat_map(|screen| screen.challenges) {
-            assert!(names.insert(spec.name), "{} is used twice", spec.name);
+            for name in spec.replaces.iter().chain([&spec.name]) {
+                assert!(names.insert(name), "{name} is used twice");
+            }
             assert!(listed.contains(spec.name), "{} is in no ladder", spec.name);
             for (condition, _) in spec.unmet {
                 assert_eq!(condition.parse::<Condition>().err(), None, "{}", spec.name);
+            }
+            for next in spec.moves {
+                let is_hidden = matches!(next, MoveSpec::Button(it) if !spec.buttons.contains(it));
+                assert!(!is_hidden, "the solution of {} presses a hidden button", spec.name);
             }
         }
     }
 }
 
 #[test]
-fn a_miss_gives_its_reason_and_another_challenge_with_the_same_start_counts() {
-    let mut player = named("commit-abort");
-    player.make(MoveSpec::Button("crash-coordinator"));
-
-    let verdict = player.verdict().expect("every action is judged");
-    assert!(!verdict.is_solved && !verdict.headline.is_empty(), "{verdict:?}");
-    assert_eq!(verdict.also_solved, [1]);
-}
-
-#[test]
-fn a_challenge_that_waits_never_rewinds() {
-    let mut player = named("paxos-adopt");
+fn time_stands_still_until_the_budget_is_spent() {
+    let mut player = Player::at_start(named("paxos-two-values"));
     let start = player.view.step;
-    assert_eq!(
-        player.view.challenge.as_ref().unwrap().next_move,
-        Some(Move::Gesture("crash.0".into()))
-    );
+    assert!(player.view.losses.is_empty() && player.view.screen.acted.is_empty());
 
-    player.make(MoveSpec::Gesture("crash.1"));
-    player.make(MoveSpec::Button("crash"));
-    assert!(
-        player.view.screen.acted.iter().all(|action| action.step >= start && !action.is_replayed)
-    );
-    assert!(!player.has_won());
-    assert_eq!(player.view.challenge.unwrap().next_move, None, "the moment has passed");
+    player.gesture("crash.1");
+    let challenge = player.challenge();
+    assert_eq!((challenge.spent, challenge.moment), (1, Some(start + 1)));
+    assert_eq!(challenge.verdict, None);
+    assert_eq!(challenge.next_move, Some(Move::Gesture("recover.1".into())));
+
+    player.send(Command::Undo);
+    player.send(Command::Undo);
+    assert_eq!((player.view.step, player.challenge().spent), (start, 0), "the start stays");
+
+    player.gesture("crash.0");
+    assert_eq!(player.challenge().next_move, None, "the solution is out of reach");
+    player.gesture("recover.0");
+    assert!(!player.finish().is_solved && !player.challenge().accepts_moves);
 }
 
 #[test]
-fn a_win_by_violation_halts_where_its_property_fails() {
-    let mut player = named("raft-lose-committed");
+fn a_move_is_refused_if_it_is_no_gesture_of_the_challenge_or_comes_late() {
+    let mut player = Player::at_start(named("paxos-adopt"));
+    let mut refuses = |next: Move, steps| {
+        player.send(Command::Step { steps });
+        let answer = player.ask(Command::Perform { action: next, rewinds: true });
+        matches!(answer, Answer::Error { .. })
+    };
+
+    assert!(refuses(Move::Gesture("lag.1.600".into()), 0));
+    assert!(refuses(Move::Button("crash".into()), 0));
+    assert!(refuses(Move::Gesture("crash.0;crash.1".into()), 0));
+    assert!(refuses(Move::Gesture("crash.1".into()), 1));
+}
+
+#[test]
+fn a_win_stops_on_its_event_and_marks_its_process() {
+    let mut player = Player::at_start(named("raft-lose-committed"));
     player.send(Command::Solve);
 
-    let step = player.verdict().expect("it is solved").step;
-    assert!(step < player.view.step, "a main property fails later");
-    for (step, is_met) in [(step - 1, false), (step, true)] {
+    let verdict = player.finish();
+    assert_eq!(verdict.ring, [2]);
+    for (step, is_met) in [(verdict.step - 1, false), (verdict.step, true)] {
         player.send(Command::Seek { step });
         assert_eq!(player.meets("leader-completeness is violated"), is_met);
     }
 }
 
 #[test]
-fn another_setting_or_a_found_counterexample_is_free_play() {
-    let mut player = named("paxos-two-values");
-    player.send(Command::Set { parameter: "seed".into(), value: "9".into() });
-    assert_eq!(player.view.challenge, None);
-    player.send(Command::Undo);
-    assert!(player.view.challenge.is_some());
+fn any_run_but_an_attempt_is_free_play() {
+    let mut player = Player::at_start(named("paxos-two-values"));
+    for change in [
+        Command::Set { parameter: "seed".into(), value: "9".into() },
+        Command::Act { act: "pause.1".into() },
+    ] {
+        player.send(change);
+        assert_eq!(player.view.challenge, None);
+        player.send(Command::Undo);
+        assert!(player.view.challenge.is_some());
+    }
 
     player.send(Command::Solve);
     player.send(Command::Fork { link: player.view.link.clone() });
-    assert_eq!(player.view.challenge, None);
+    assert_eq!(player.view.challenge, None, "a counterexample of the search is no solution");
 }
 
 #[test]
 fn the_link_of_a_win_is_judged_as_a_win() {
-    let mut player = named("raft-lose-entry");
+    let entry = named("one-hop-second-try");
+    let mut player = Player::at_start(entry);
     player.send(Command::Solve);
 
-    let link = Some(player.view.link.clone());
-    let reader = Player::open(Command::Challenge { ladder: "raft".into(), index: 1, link });
+    let mut reader = Player::with_link(entry, Some(player.view.link.clone()));
     assert!(reader.has_won());
     assert_eq!(reader.verdict(), player.verdict());
+
+    reader.send(Command::Undo);
+    assert_eq!(reader.challenge().spent, 0);
 }

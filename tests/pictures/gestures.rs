@@ -27,7 +27,7 @@ fn lay_out(run: &mut Session, panel: Size) -> StageLayout {
 fn drag(run: &mut Session, panel: Size, id: u32, pointer: Point) {
     let picture = lay_out(run, panel);
     let drag = picture.drag_to(id, pointer).expect("there is room");
-    run.act(&format_actions(&drag.actions(&picture.view))).expect("a process can move");
+    run.act(&format_actions(&picture.drag_actions(drag))).expect("a process can move");
 }
 
 fn texts(element: &SvgElement) -> Vec<String> {
@@ -70,7 +70,7 @@ fn only_the_edge_makes_a_process_slow() {
     let picture = lay_out(&mut run_at("#v1/paxos", 3), PHONE);
     for (id, at) in (0..).zip(&picture.points) {
         let small = picture.drag_to(id, Point::new(at.x + 8.0, at.y + 8.0)).expect("there is room");
-        assert_eq!(small.actions(&picture.view).len(), 1, "p{id}");
+        assert_eq!(picture.drag_actions(small).len(), 1, "p{id}");
     }
     let lag_after = |y| picture.drag_by(0, CanvasPosition { x: 0, y }).expect("there is room").lag;
     assert_eq!([-25, -125].map(lag_after), [0, picture.view.edge_lag]);

@@ -19,6 +19,9 @@ const PADDING: f64 = 9.0;
 const RING_GAP: f64 = 6.0;
 const CALLOUT_GAP: f64 = 12.0;
 
+/// The distance from the outline of a process to the ring of a win.
+const WIN_RING_GAP: f64 = 8.0;
+
 /// The least distance from a callout to the edge of the stage.
 const MARGIN: f64 = 3.0;
 
@@ -57,6 +60,20 @@ pub fn draw_invitation(picture: &StageLayout, id: u32, text: &str) -> Option<Svg
         path_element("", arrowhead(nearest, towards(at, nearest, radius + RING_GAP), CALLOUT_GAP)),
     ];
     Some(callout(area, text).with_class("invitation").with_children(pointer))
+}
+
+/// Draws a ring around each process that a win is about, and `text`, if any, beside the first.
+pub fn draw_win(picture: &StageLayout, processes: &[u32], text: &str) -> SvgElement {
+    let radius = picture.viewport.radius + WIN_RING_GAP;
+    let places: Vec<Point> =
+        processes.iter().filter_map(|id| picture.position_of_process(*id)).collect();
+
+    let rings = places.iter().map(|at| circle_element("win-ring", radius).translated_to(*at));
+    let mut marks: Vec<SvgElement> = rings.collect();
+    if let Some(first) = places.first().filter(|_| !text.is_empty()) {
+        marks.push(draw_callout(picture, *first, radius + RING_GAP, text));
+    }
+    group_element("win").aria_hidden().with_children(marks)
 }
 
 /// Draws a callout at `clearance` from a point, if possible where it covers no process or label.

@@ -17,6 +17,10 @@ const SLOW_LINE_MARGIN: f64 = 22.0;
 /// The least distance between a process's outline and the edge of the stage.
 const EDGE_GAP: f64 = 12.0;
 
+/// The distance of a challenge's slow line from the process, in radii and at least in pixels.
+const NEAR_LINE_RADII: f64 = 2.0;
+const NEAR_LINE_MIN: f64 = 48.0;
+
 /// An edge of the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Edge {
@@ -41,16 +45,6 @@ pub struct ProcessDrag {
 }
 
 impl ProcessDrag {
-    /// Returns the interventions that complete the drag.
-    pub fn actions(&self, view: &RunView) -> Vec<Action> {
-        let p = ProcessId(self.id);
-        let mut actions = vec![Action::Move(p, self.position)];
-        if view.process(self.id).is_some_and(|process| process.lag != self.lag) {
-            actions.push(Action::Lag(p, Time::millis(self.lag.into())));
-        }
-        actions
-    }
-
     /// Returns the mean change of the latencies between the process and the others, in microseconds.
     pub fn latency_change(&self, view: &RunView) -> i64 {
         let Some(process) = view.process(self.id) else { return 0 };
@@ -108,8 +102,57 @@ impl StageViewport {
 }
 
 impl StageLayout {
+    /// Returns the radius of the slow line if that is a circle around the dragged process's place.
+    ///
+    /// It is in a challenge with a budget. There a drag is a move only if it crosses the line, and then
+    /// it changes nothing but the lag.
+    pub(super) fn near_line(&self) -> Option<f64> {
+        let has_budget = self.view.challenge.as_ref().is_some_and(|it| it.budget.is_some());
+        let radius = (NEAR_LINE_RADII * self.viewport.radius).max(NEAR_LINE_MIN);
+        (has_budget && self.viewport.is_simple).then_some(radius)
+    }
+
+    /// Returns the interventions that complete a drag. There are none if it is no move.
+    pub fn drag_actions(&self, drag: ProcessDrag) -> Vec<Action> {
+        let p = ProcessId(drag.id);
+        let mut actions = Vec::new();
+        if self.near_line().is_none() {
+            actions.push(Action::Move(p, drag.position));
+        }
+        if self.view.process(drag.id).is_some_and(|process| process.lag != drag.lag) {
+            actions.push(Action::Lag(p, Time::millis(drag.lag.into())));
+        }
+        actions
+    }
+
+    /// Returns a drag that leaves the position as it is. Across the line, a slow process becomes
+    /// timely again, and any other slow.
+    fn drag_in_place(&self, id: u32, at: Point, is_across: bool) -> Option<ProcessDrag> {
+        let process = self.view.process(id)?;
+        let lag = match process.lag {
+            current if !is_across => current,
+            0 => self.view.edge_lag,
+            _ => 0,
+        };
+        let position = CanvasPosition { x: process.x, y: process.y };
+        Some(ProcessDrag { id, position, at, lag, edge: self.viewport.nearest_edge(at) })
+    }
+
+    /// Returns the place of a process, from which a drag may have lifted it.
+    fn home_of(&self, id: u32) -> Option<Point> {
+        match self.drag {
+            Some((drag, home)) if drag.id == id => Some(home),
+            _ => self.position_of_process(id),
+        }
+    }
+
     /// Returns the result of dragging a process to `pointer`; `None` if no position is free.
     pub fn drag_to(&self, id: u32, pointer: Point) -> Option<ProcessDrag> {
+        if let Some(radius) = self.near_line() {
+            let is_across = distance(self.home_of(id)?, pointer) > radius;
+            return self.drag_in_place(id, self.viewport.keep_inside(pointer), is_across);
+        }
+
         let is_at_edge = self.viewport.timely_area().distance_to(pointer) > 0.0;
         let mut drag = self.drag_near(id, pointer, is_at_edge)?;
         if is_at_edge || is_on_border(drag.position) {
@@ -121,6 +164,10 @@ impl StageLayout {
     /// Returns the result of moving a process by an offset, as the arrow keys do. The last position
     /// in any direction counts as the edge.
     pub fn drag_by(&self, id: u32, offset: CanvasPosition) -> Option<ProcessDrag> {
+        if self.near_line().is_some() {
+            return self.drag_in_place(id, self.home_of(id)?, true);
+        }
+
         let process = self.view.process(id)?;
         let target = CanvasPosition { x: process.x + offset.x, y: process.y + offset.y };
         self.drag_near(id, self.viewport.world_to_pixels(target.x, target.y), is_on_border(target))

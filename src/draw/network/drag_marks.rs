@@ -28,7 +28,13 @@ pub fn draw_drag_marks(picture: &StageLayout) -> Option<SvgElement> {
         circle_element("home-spot", picture.viewport.radius).translated_to(start),
         path_element("stretched", links),
     ];
-    if picture.view.edge_lag > 0 {
+    if let Some(radius) = picture.near_line() {
+        let line = circle_element("", radius).translated_to(start);
+        let is_reached = !picture.drag_actions(drag).is_empty();
+        marks.push(
+            group_element("slow-line").with_class_if(is_reached, "reached").with_children([line]),
+        );
+    } else if picture.view.edge_lag > 0 {
         marks.push(slow_line(picture, drag));
     }
     Some(group_element("drag-marks").aria_hidden().with_children(marks))
@@ -45,6 +51,13 @@ fn describe_drag(picture: &StageLayout, drag: ProcessDrag) -> String {
     let language = picture.language;
     if picture.view.edge_lag == 0 {
         return say!(language, "Distance has no effect here", "这里的距离不影响运行");
+    }
+    let has_near_line = picture.near_line().is_some();
+    if has_near_line && picture.drag_actions(drag).is_empty() {
+        return say!(language, "Drag past the line", "拖到虚线之外");
+    }
+    if has_near_line && drag.lag == 0 {
+        return say!(language, "Fast again", "恢复正常速度");
     }
     if drag.lag > 0 {
         return say!(language, "Very slow", "非常慢");

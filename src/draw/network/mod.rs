@@ -28,7 +28,7 @@ mod track;
 mod viewport;
 
 pub use batch::{batch_paths, draw_message_batch};
-pub use callout::{draw_callout, draw_invitation, invited_process};
+pub use callout::{draw_callout, draw_invitation, draw_win, invited_process};
 pub use disc::BOLT_PATH;
 pub use drag::ProcessDrag;
 pub use drag_marks::{draw_drag_callout, draw_drag_marks};

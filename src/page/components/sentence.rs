@@ -64,9 +64,9 @@ pub struct SentenceProps {
     pub is_failure: bool,
     #[prop_or_default]
     pub text: AttrValue,
-    /// True if the text is a hint.
+    /// A challenge's hint, which follows the text.
     #[prop_or_default]
-    pub is_hint: bool,
+    pub hint: AttrValue,
     /// True if the text is a second, smaller line.
     #[prop_or_default]
     pub is_stacked: bool,
@@ -98,7 +98,10 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     html! {
         <div class={classes!("sentence", props.tone.class(), props.is_stacked.then_some("is-stacked"))}>
             <span class="sentence-mark" aria-hidden="true">{ mark.unwrap_or_default() }</span>
-            <p tabindex="0" aria-atomic="true"><b>{ headline }</b>{ gap }<span class={classes!(props.is_hint.then_some("is-hint"))}>{ with_code(&props.text) }</span></p>
+            <p tabindex="0" aria-atomic="true">
+                <b>{ headline }</b>{ gap }<span>{ with_code(&props.text) }</span>
+                if !props.hint.is_empty() { <span class="is-hint">{ &props.hint }</span> }
+            </p>
             <div class="sentence-buttons" aria-live="off">{ props.children.clone() }</div>
         </div>
     }

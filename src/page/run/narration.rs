@@ -4,29 +4,14 @@
 use super::graph::game_sentence;
 use crate::components::sentence::{SentenceProps, Tone};
 use crate::components::{icons, outcome_sentence};
-use crate::platform::browser;
 use crate::search::without_bug_sentence;
-use crate::state::outcome::{failed_property, reached_outcome, reached_verdict};
-use crate::state::{ChallengeStage, PageState};
-use crate::texts;
+use crate::state::PageState;
+use crate::state::outcome::{failed_property, reached_outcome};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{
-    ChallengeVerdict, ChallengeView, Outcome, RunView, StepNote, Stop, StopKind, Story, phrase, say,
-};
+use bivalent_wire::{Outcome, RunView, StepNote, Stop, StopKind, Story, phrase};
 
 const BEGINNING: Phrase = phrase!("The run begins.", "运行开始。");
-const WAITING: Phrase = phrase!("Time stands still until you act.", "你不动手，时间就不会前进。");
-const MOUSE_GESTURES: Phrase = phrase!(
-    "Click a message to drop it, or a computer to crash it.",
-    "点击消息可以丢弃它，点击计算机可以让它崩溃。"
-);
-const TOUCH_GESTURES: Phrase = phrase!(
-    "Tap a message to drop it, or a computer to crash it.",
-    "轻触消息可以丢弃它，轻触计算机可以让它崩溃。"
-);
-const TALKING: Phrase =
-    phrase!("The computers can only send each other messages.", "计算机之间只能靠消息通信。");
 
 /// Returns the sentence at the current step, without its buttons. The first rule that applies wins.
 ///
@@ -38,19 +23,8 @@ pub fn narrate(
     captions: &[StepNote],
     section: Option<&Story>,
 ) -> SentenceProps {
-    let challenge = state.open_challenge();
-    let verdict = challenge.and(reached_verdict(view));
-    if let Some(verdict) = verdict.filter(|verdict| verdict.is_solved) {
-        return win(state, view, verdict);
-    }
     if comments_on_game(state, view) {
         return game_sentence(view, &state.game, state.language);
-    }
-    if let Some(verdict) = verdict {
-        return with_hint(state, miss(state, view, verdict));
-    }
-    if let Some(challenge) = challenge.filter(|_| state.is_time_stopped()) {
-        return with_hint(state, waiting(state, challenge));
     }
 
     if is_section_end(state, view) {
@@ -62,16 +36,12 @@ pub fn narrate(
         return readers_outcome(state, view).unwrap_or_else(|| event(state, view));
     }
 
-    let sentence = if state.is_replay_without_bug() && failed_property(view).is_none() {
+    if state.is_replay_without_bug() && failed_property(view).is_none() {
         without_bug_sentence(state.language)
     } else if let Some(outcome) = shown_outcome(state, view) {
         outcome_sentence(view, outcome)
     } else {
         commentary(state, view, captions)
-    };
-    match challenge {
-        Some(challenge) => before_verdict(state, view, challenge, sentence),
-        None => sentence,
     }
 }
 
@@ -206,90 +176,4 @@ fn event(state: &PageState, view: &RunView) -> SentenceProps {
 /// Returns the stops that get letters. They belong to the section's run, and not to the reader's.
 pub fn lettered<'a>(view: &RunView, stops: &'a [u32]) -> &'a [u32] {
     if view.script.is_changed || stops.len() < 2 { &[] } else { stops }
-}
-
-/// Adapts the sentence of a run to a challenge that has no verdict yet.
-fn before_verdict(
-    state: &PageState,
-    view: &RunView,
-    challenge: &ChallengeView,
-    mut sentence: SentenceProps,
-) -> SentenceProps {
-    // A result that the visitor has not caused must not look like a win.
-    if sentence.tone != Tone::Watching {
-        (sentence.tone, sentence.mark) = (Tone::Watching, None);
-    }
-
-    // The captions of an opening do not describe the run with a bug.
-    if let Some(bug) = view.broken_rules.first().filter(|_| challenge.verdict.is_none()) {
-        let title = &bug.title;
-        sentence = plain(&say!(state.language, "{title}.", "{title}。"));
-    }
-
-    let is_introduction = state.challenge.stage == ChallengeStage::Introduction;
-    if is_introduction && !view.screen.is_opening && sentence.headline.is_empty() {
-        sentence.text = TALKING.say(state.language).into();
-    }
-    sentence
-}
-
-fn waiting(state: &PageState, challenge: &ChallengeView) -> SentenceProps {
-    // The home page shows the lead beside the card, and has no room for the gestures above it.
-    let text = match (state.shows_home(), browser::has_coarse_pointer()) {
-        (true, true) => TOUCH_GESTURES.say(state.language),
-        (true, false) => MOUSE_GESTURES.say(state.language),
-        (false, _) => &challenge.lead,
-    };
-    let headline = WAITING.say(state.language).into();
-    SentenceProps { mark: Some(icons::pause()), headline, is_stacked: true, ..plain(text) }
-}
-
-fn miss(state: &PageState, view: &RunView, verdict: &ChallengeVerdict) -> SentenceProps {
-    let language = state.language;
-    let is_news = |index: &&u32| {
-        let ladder = view.screen.ladder.as_ref();
-        ladder.is_some_and(|it| state.challenge.is_newly_solved(&it.steps[**index as usize].name))
-    };
-    let mut text = verdict.text.clone();
-    if let Some(index) = verdict.also_solved.iter().find(is_news) {
-        let number = index + 1;
-        let aside =
-            say!(language, "That solves challenge {number}.", "这次操作完成了挑战 {number}。");
-        text = [aside, text].join(language.gap());
-    }
-
-    let headline = verdict.headline.clone().into();
-    SentenceProps { headline, is_failure: verdict.is_failure, ..plain(&text) }
-        .judged(false, language)
-}
-
-/// Replaces the text by the challenge's hint, if the visitor has asked for it.
-fn with_hint(state: &PageState, sentence: SentenceProps) -> SentenceProps {
-    let is_asked =
-        state.challenge.shows_hint() && state.challenge.stage != ChallengeStage::Demonstration;
-    match state.open_challenge() {
-        Some(ChallengeView { hint, .. }) if is_asked => {
-            let text = say!(state.language, "Hint: {hint}", "提示：{hint}").into();
-            SentenceProps { text, is_hint: true, ..sentence }
-        }
-        _ => sentence,
-    }
-}
-
-fn win(state: &PageState, view: &RunView, verdict: &ChallengeVerdict) -> SentenceProps {
-    let headline = verdict.headline.clone().into();
-    let mut sentence =
-        SentenceProps { headline, ..plain(&verdict.text) }.judged(true, state.language);
-
-    let is_own = state.challenge.stage != ChallengeStage::Demonstration;
-    if is_own && state.next_challenge().is_none() {
-        let answer = match view.screen.ladder.as_ref().map_or(1, |ladder| ladder.steps.len()) {
-            1 => texts::SOLVED,
-            2 => phrase!("Both solved.", "两个挑战都完成了。"),
-            3 => phrase!("All three solved.", "三个挑战都完成了。"),
-            _ => phrase!("All solved.", "所有挑战都完成了。"),
-        };
-        sentence.answer = answer.say(state.language).into();
-    }
-    sentence
 }

@@ -1,5 +1,6 @@
 //! The card: gestures and properties, the pictures, the sentence and the track.
 
+use super::challenge::legend;
 use crate::components::sentence::{Sentence, SentenceProps};
 use crate::components::{Tabs, outcome_button};
 use crate::context::use_page_context;
@@ -132,7 +133,11 @@ pub fn RunCard(props: &RunCardProps) -> Html {
                 if has_tabs {
                     <Tabs label={VIEWS.say(language)} {words} {open} onopen={move |index| tab.set(index)} />
                 }
-                { for shown.first().map(|first| gesture_hints(*first, view, language)) }
+                if let Some(challenge) = state.open_challenge() {
+                    { legend(challenge, view.overlay.is_some(), language) }
+                } else {
+                    { for shown.first().map(|first| gesture_hints(*first, view, language)) }
+                }
             </>
         },
         properties: properties(state, view, &Figure::default()),

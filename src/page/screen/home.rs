@@ -82,8 +82,7 @@ struct TileProgress {
 
 impl TileProgress {
     fn of(ladder: &Ladder, progress: &ChallengeState, language: Language) -> Option<Self> {
-        let solved: Vec<bool> =
-            ladder.steps.iter().map(|it| progress.is_solved(&it.name)).collect();
+        let solved: Vec<bool> = ladder.steps.iter().map(|it| progress.is_solved(it)).collect();
         let (count, total) = (solved.iter().filter(|it| **it).count(), solved.len());
         if count == 0 {
             return None;

@@ -16,7 +16,7 @@ const TABLES: Phrase = phrase!("Tables", "各节点的表");
 
 /// True for an overlay that is no built-in scenario, so that the user chooses its keys and nodes.
 pub fn is_own_network(view: &RunView) -> bool {
-    view.overlay.is_some() && view.scenario.is_none()
+    view.overlay.is_some() && view.scenario.is_none() && view.challenge.is_none()
 }
 
 /// Returns whether the nodes' tables are shown. They are until there is a route or an event to
@@ -68,7 +68,9 @@ pub fn links(page: &PageContext, view: &RunView, shows_tables: &UseStateHandle<b
     let shows_tables = shows_tables.clone();
     html! {
         <p class="overlay-links">
-            { session_button(&page.session, "text-link", texts::OWN_NETWORK_LABEL.say(language).into(), open_form) }
+            if view.challenge.is_none() {
+                { session_button(&page.session, "text-link", texts::OWN_NETWORK_LABEL.say(language).into(), open_form) }
+            }
             <button type="button" class="text-link" aria-pressed={pressed} onclick={move |_| shows_tables.set(!*shows_tables)}>{ TABLES.say(language) }</button>
             if view.challenge.is_none() { { large_overlay_link(page, &space.large_link) } }
         </p>

@@ -1,7 +1,7 @@
 //! An algorithm's first screen, with a challenge or in free play. It also shows scenarios and bugs.
 
 use super::card::{RunCard, sentence};
-use super::challenge::{ChallengeBar, Steps, introduction};
+use super::challenge::{ChallengeBar, Steps, invitation};
 use super::heading;
 use super::overlay;
 use super::track::{play_button, run_track, undo_button};
@@ -12,7 +12,7 @@ use crate::figure::what_ifs::what_if_buttons;
 use crate::gallery::bugs::injected_bug;
 use crate::platform::browser;
 use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
-use crate::run::graph::game_actions;
+use crate::run::graph::{GraphSearch, game_actions};
 use crate::run::narration::stop_captions;
 use crate::run::track::last_step;
 use crate::search::find_counterexample;
@@ -32,7 +32,7 @@ const START_OVER: Phrase = phrase!("Start over", "从头再来");
 /// Returns how an unchanged run plays, with time to read: an opening in a loop, and a scenario once.
 fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
     if state.open_challenge().is_some_and(|challenge| challenge.waits) {
-        return introduction(state);
+        return None;
     }
     let view = state.run_view().filter(|view| view.outcome.is_none() && !view.script.is_changed)?;
     // An opening that never ends has no length, but its captions need their pauses too.
@@ -69,7 +69,7 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
     };
     let track = html! {
         <>
-            { play_button(&playback, language) }
+            if !state.is_stepped() { { play_button(&playback, language) } }
             { run_track(session, view, 0..=last_step(view), &captions) }
             { undo_button(session, view, language) }
             <IconButton icon={icons::skip_to_start()} label={START_OVER.say(language)} worded=true onclick={start_over} />
@@ -77,13 +77,16 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
     };
     let sentence = match challenge {
         Some(_) => html! { <ChallengeBar state={state.clone()} /> },
+        None if state.invites_to_challenge() => invitation(page, state, view),
         None => sentence(session, view, &captions, true),
     };
     html! {
         <main class="screen">
             <div class="screen-head">{ title(page, state, view) }<Steps state={state.clone()} /></div>
             <RunCard state={state.clone()} view={view.clone()} pictures={overlay::pictures(view, *shows_tables, is_phone)} {sentence} {track} />
-            if is_game {
+            if state.is_stepped() {
+                <GraphSearch view={view.clone()} game={state.game.clone()} />
+            } else if is_game {
                 { game_actions(page, state, view, Html::default()) }
             } else {
                 { action_row(page, state, view) }
@@ -115,6 +118,16 @@ pub(super) fn title(page: &PageContext, state: &PageState, view: &RunView) -> Ht
 /// Renders a scenario's what-ifs, or else the algorithm's named actions, and the search.
 pub(super) fn action_row(page: &PageContext, state: &PageState, view: &RunView) -> Html {
     let (session, language) = (&page.session, page.language);
+
+    // A challenge has only the buttons that no gesture replaces.
+    if state.open_challenge().is_some() {
+        return html! {
+            if !view.screen.buttons.is_empty() {
+                <div class="screen-actions" role="group" aria-label={ACTIONS.say(language)}>{ named_buttons(session, view) }</div>
+            }
+        };
+    }
+
     let what_ifs =
         what_if_buttons(session, state).filter(|_| !view.screen.is_opening || state.is_story());
     let search = labelled(icons::explore(), texts::FIND_COUNTEREXAMPLE_LABEL.say(language));

@@ -2,8 +2,7 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::outcome::verdict;
-use crate::state::{ChallengeAction, PageAction, SelectionAction};
+use crate::state::{PageAction, SelectionAction};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::intervention::{Action, ProcessId, format_actions};
 use bivalent_wire::{Answer, Command, Move};
@@ -60,11 +59,7 @@ impl SessionHandle {
             }
             session.dispatch(PageAction::Search(None));
             session.dispatch(SelectionAction::SetHighlight(None));
-            if let Answer::View(view) = answer
-                && let Some(verdict) = verdict(view)
-            {
-                session.dispatch(ChallengeAction::Act { misses: !verdict.is_solved });
-            }
+            session.count_move(answer);
             if !stays_paused {
                 session.player.borrow_mut().expect_outcome();
             }
@@ -120,7 +115,8 @@ impl SessionHandle {
     /// had finished then plays again.
     fn perform_or_edit(&self, act: String, resumes: bool, stays_paused: bool) {
         let state = self.state();
-        if state.is_free_play() && (state.is_simple() || !is_single_step(&act)) {
+        let plays_on = state.is_free_play() && (state.is_simple() || !is_single_step(&act));
+        if plays_on || state.open_challenge().is_some() {
             return self.perform_move(Move::Gesture(act), stays_paused);
         }
         // A round of maintenance plays like a lookup, even if the run was paused.

@@ -128,9 +128,7 @@ impl SessionHandle {
         let state = self.state();
         match state.open_challenge() {
             // Until the visitor acts, the name says it all.
-            Some(challenge) if challenge.verdict.is_none() => {
-                Address::of_challenge(&challenge.name, "")
-            }
+            Some(challenge) if challenge.spent == 0 => Address::of_challenge(&challenge.name, ""),
             Some(challenge) => Address::of_challenge(&challenge.name, link),
             None => Address::of_link(state.screen, link),
         }

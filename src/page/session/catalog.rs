@@ -102,11 +102,11 @@ impl SessionHandle {
         browser::close_open_dialog();
         self.dispatch(LayoutAction::Close);
         match ladder {
-            Some(ladder) => {
+            Some(ladder) if !self.state().challenge.begins_with_opening(ladder) => {
                 self.push_address(&Address::default());
                 self.open_ladder(ladder);
             }
-            None => {
+            _ => {
                 let opened_before = self.opened_count();
                 self.navigate_on(Screen::Play, link, false);
                 self.play_opening(opened_before);
@@ -131,6 +131,7 @@ impl SessionHandle {
             // The workbench has no challenges.
             if let Some(ladder) = ladder
                 && screen != Screen::Workbench
+                && !session.state().challenge.begins_with_opening(ladder)
             {
                 return session.open_ladder(ladder);
             }

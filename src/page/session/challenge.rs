@@ -111,6 +111,25 @@ impl SessionHandle {
         self.open_challenge(&ladder.name, index, Entry::Start, Screen::Play);
     }
 
+    /// Ends the moment at which the open challenge waits, and plays on to the verdict.
+    pub fn let_time_pass(&self) {
+        let session = self.clone();
+        self.send_request_then(Command::Step { steps: 1 }, move |answer| {
+            session.count_move(answer);
+            session.player.borrow_mut().expect_outcome();
+        });
+    }
+
+    /// Records a move in the open challenge, given the answer to it.
+    pub(super) fn count_move(&self, answer: &Answer) {
+        if let Answer::View(view) = answer
+            && view.challenge.is_some()
+        {
+            let misses = verdict(view).is_some_and(|verdict| !verdict.is_solved);
+            self.dispatch(ChallengeAction::Act { misses });
+        }
+    }
+
     /// Starts the open challenge again, and plays its solution.
     pub fn show_solution(&self) {
         self.leave_run(false);
@@ -146,13 +165,18 @@ impl SessionHandle {
 
     /// Chooses the stage of a challenge that was just opened, and starts its playback.
     fn begin_challenge(&self, view: &RunView, entry: &Entry) {
-        let Some(challenge) = &view.challenge else { return };
+        let Some((challenge, ladder)) = view.challenge.as_ref().zip(view.screen.ladder.as_ref())
+        else {
+            return;
+        };
         let open = |stage| self.dispatch(ChallengeAction::Open(challenge.name.clone(), stage));
 
         if let Entry::Link(_) = entry {
             let is_win = verdict(view).is_some_and(|verdict| verdict.is_solved);
             // Reloading the result of *Show me* must not earn its star.
-            let is_shown = is_win && !self.state().challenge.is_solved(&challenge.name);
+            let step = ladder.steps.get(challenge.index as usize);
+            let has_star = step.is_some_and(|step| self.state().challenge.is_solved(step));
+            let is_shown = is_win && !has_star;
             return open(if is_shown {
                 ChallengeStage::Demonstration
             } else {
@@ -160,9 +184,8 @@ impl SessionHandle {
             });
         }
 
-        let can_play = !browser::prefers_reduced_motion() && !has_graph(view.scenario.as_deref());
-        let is_first = *entry == Entry::Arrival && challenge.index == 0;
-        let introduces = challenge.waits && is_first && can_play;
+        let can_play = !browser::prefers_reduced_motion();
+        let introduces = ladder.name == HOME_LADDER && *entry == Entry::Arrival && can_play;
         open(if introduces { ChallengeStage::Introduction } else { ChallengeStage::Attempt });
         if introduces || !challenge.waits && can_play {
             // Playback needs the view, which is shown after this returns.

@@ -3,7 +3,7 @@
 use super::SessionHandle;
 use crate::platform::browser;
 use crate::platform::client::PendingRequest;
-use crate::state::outcome::{halting_step, reached_outcome, verdict};
+use crate::state::outcome::{halting_step, reached_outcome};
 use crate::state::pacing::{Destination, OUTCOME_MS, PLAY_TO_MS, PacingDecision, Playback};
 use crate::state::{
     PageAction, PageState, PlaybackAction, PropertyHighlight, Selection, SelectionAction,
@@ -46,14 +46,15 @@ fn has_running_lookup(view: &RunView) -> bool {
     lookup.is_some_and(|lookup| lookup.status == LookupStatus::Running)
 }
 
-/// True if the protocol never ends, and has got over the user's last action. A win stays in view.
+/// True if the protocol never ends, and has got over the user's last action. A challenge's verdict
+/// stays in view.
 fn keeps_running(view: &RunView) -> bool {
     let has_survived =
         |outcome: &Outcome| matches!(outcome.kind, OutcomeKind::Survived | OutcomeKind::Unchanged);
     view.screen.is_endless
         && view.script.is_changed
         && reached_outcome(view).is_some_and(has_survived)
-        && !verdict(view).is_some_and(|verdict| verdict.is_solved)
+        && view.challenge.is_none()
 }
 
 /// True if the user has acted, and none of those actions is still to come.
@@ -177,7 +178,14 @@ impl SessionHandle {
 
     /// Starts playback. A finished run restarts from step 0.
     pub fn play(&self) {
-        let is_over = self.state().run_view().is_some_and(|view| view.quiescent);
+        let state = self.state();
+        let is_over = state.run_view().is_some_and(|view| view.quiescent);
+        if state.is_stepped() {
+            return;
+        }
+        if state.is_time_stopped() && !is_over {
+            return self.let_time_pass();
+        }
         self.play_from(is_over.then_some(0));
     }
 
@@ -220,7 +228,7 @@ impl SessionHandle {
     pub fn play_to(&self, step: u32) {
         let state = self.state();
         let is_over = state.run_view().is_none_or(|view| view.quiescent || view.step >= step);
-        if is_over || browser::prefers_reduced_motion() {
+        if is_over || state.is_stepped() || browser::prefers_reduced_motion() {
             return self.seek(step);
         }
         self.player.borrow_mut().stop_at = Some(step);
@@ -402,6 +410,7 @@ impl SessionHandle {
         if end > view.step {
             self.play_to(end);
         } else if (view.outcome.is_none() || keeps_running(view))
+            && view.challenge.is_none()
             && !browser::prefers_reduced_motion()
         {
             self.play_from(None);

@@ -12,7 +12,6 @@ use crate::figure::shared::{SharedLink, use_shared_link};
 use crate::platform::theme::Theme;
 use crate::session::SessionHandle;
 use crate::state::PageState;
-use crate::state::outcome::reached_verdict;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -76,8 +75,7 @@ impl Assignment {
                 choice: ONLY_CHALLENGE,
                 start: challenge.start,
                 question: None,
-                // A reloaded attempt has a verdict, but is as it was opened.
-                has_moves: has_moves || challenge.verdict.is_some(),
+                has_moves: challenge.spent > 0,
             });
         }
         if let Some(open) = &state.course.open_lesson {
@@ -193,7 +191,7 @@ fn run_link(
         }
     };
 
-    let verdict = target.run.as_deref().and_then(reached_verdict);
+    let verdict = state.reached_verdict();
     let (address, about) = match state.open_challenge() {
         Some(challenge) if verdict.is_some_and(|verdict| verdict.is_solved) => {
             (SessionHandle::challenge_address(&challenge.name, fragment), ABOUT_WIN)

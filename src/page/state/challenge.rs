@@ -3,7 +3,9 @@
 use super::{PageAction, PageState, Selection, progress};
 use bivalent_wire::catalog::Catalog;
 use bivalent_wire::intervention::Action;
-use bivalent_wire::{ChallengeView, HOME_LADDER, Ladder, Move};
+use bivalent_wire::{
+    ChallengeVerdict, ChallengeView, Gesture, HOME_LADDER, Ladder, LadderStep, Move, Valency,
+};
 use std::collections::BTreeSet;
 
 /// The number of misses after which the hint appears by itself.
@@ -13,8 +15,6 @@ const MISSES_BEFORE_HINT: u32 = 3;
 pub struct ChallengeState {
     /// The names of the challenges that the visitor has solved.
     solved: BTreeSet<String>,
-    /// Those of them that the last action has added.
-    newly_solved: BTreeSet<String>,
     /// The name of the challenge that the misses and the hint belong to.
     name: String,
     pub stage: ChallengeStage,
@@ -25,7 +25,7 @@ pub struct ChallengeState {
 /// The part that the visitor has in the run of a challenge.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub enum ChallengeStage {
-    /// The run plays in a loop, before a challenge that waits.
+    /// The run plays in a loop, before the home page's first challenge.
     Introduction,
     #[default]
     Attempt,
@@ -68,7 +68,6 @@ impl ChallengeState {
             ChallengeAction::Enter(stage) => self.stage = stage,
             ChallengeAction::Act { misses } => {
                 self.misses += u32::from(misses);
-                self.newly_solved.clear();
                 if self.stage == ChallengeStage::Introduction {
                     self.stage = ChallengeStage::Attempt;
                 }
@@ -78,20 +77,21 @@ impl ChallengeState {
                 if name == self.name {
                     (self.misses, self.has_asked_for_hint) = (0, false);
                 }
-                if !self.is_solved(&name) {
-                    self.newly_solved.insert(name.clone());
+                if !self.solved.contains(&name) {
                     self.solved = progress::add_solved_challenge(name);
                 }
             }
         }
     }
 
-    pub fn is_solved(&self, name: &str) -> bool {
-        self.solved.contains(name)
+    /// True if the visitor has solved a challenge, or one that it replaces.
+    pub fn is_solved(&self, challenge: &LadderStep) -> bool {
+        challenge.names().any(|name| self.solved.contains(name))
     }
 
-    pub fn is_newly_solved(&self, name: &str) -> bool {
-        self.newly_solved.contains(name)
+    /// True if a ladder's tile shows the algorithm at work before it sets a challenge.
+    pub fn begins_with_opening(&self, ladder: &Ladder) -> bool {
+        ladder.follows_opening && !ladder.steps.iter().any(|step| self.is_solved(step))
     }
 
     pub fn shows_hint(&self) -> bool {
@@ -103,7 +103,7 @@ impl ChallengeState {
     pub fn unsolved(&self, ladder: &Ladder, first: usize) -> Option<usize> {
         let count = ladder.steps.len();
         let mut order = (first..first + count).map(|index| index % count);
-        order.find(|index| !self.is_solved(&ladder.steps[*index].name))
+        order.find(|index| !self.is_solved(&ladder.steps[*index]))
     }
 
     /// Returns the first unfinished ladder of an algorithm after the one with this name.
@@ -122,18 +122,47 @@ impl PageState {
         self.run_view()?.challenge.as_ref().filter(|_| is_shown)
     }
 
-    /// True if the open challenge waits for a first move, and the visitor has made none.
-    pub fn awaits_move(&self) -> bool {
-        let has_begun = self.challenge.stage != ChallengeStage::Introduction;
-        has_begun && self.open_challenge().is_some_and(|it| it.waits && it.verdict.is_none())
+    /// Returns the open challenge's verdict, once the run has reached its step.
+    pub fn reached_verdict(&self) -> Option<&ChallengeVerdict> {
+        let step = self.run_view()?.step;
+        let verdict = self.open_challenge()?.verdict.as_ref()?;
+        let is_introduction = self.challenge.stage == ChallengeStage::Introduction;
+        (verdict.step <= step && !is_introduction).then_some(verdict)
     }
 
-    /// True if the run stands at the step at which the open challenge waits for that move.
+    /// True if the run stands at the step at which the open challenge waits for a move.
     pub fn is_time_stopped(&self) -> bool {
-        let start = self.open_challenge().map(|challenge| challenge.start);
-        self.awaits_move()
-            && !self.playback.playing
-            && self.run_view().map(|view| view.step) == start
+        let Some((view, challenge)) = self.run_view().zip(self.open_challenge()) else {
+            return false;
+        };
+        let has_begun = self.challenge.stage != ChallengeStage::Introduction;
+        has_begun && !self.playback.playing && challenge.moment == Some(view.step)
+    }
+
+    /// True if only the visitor's moves take the open challenge's run forward.
+    pub fn is_stepped(&self) -> bool {
+        self.open_challenge().is_some_and(|it| it.gestures.contains(&Gesture::Deliver))
+    }
+
+    /// Returns the one value that such a run can still decide, once the search has found that. The
+    /// attempt is lost then.
+    pub fn only_possible_value(&self) -> Option<u32> {
+        let graph = self.game.current_graph(self.run_view()?)?;
+        match graph.valency() {
+            Valency::Univalent(value) if self.is_stepped() && self.is_time_stopped() => Some(value),
+            _ => None,
+        }
+    }
+
+    /// True if an untouched opening run is shown to a visitor who has no star in its ladder.
+    pub fn invites_to_challenge(&self) -> bool {
+        let Some(view) = self.run_view() else { return false };
+        let is_untouched = view.screen.is_opening
+            && view.screen.acted.is_empty()
+            && view.broken_rules.is_empty()
+            && view.challenge.is_none();
+        let ladder = view.screen.ladder.as_ref();
+        is_untouched && ladder.is_some_and(|ladder| self.challenge.begins_with_opening(ladder))
     }
 
     /// Returns the index of the ladder's next unsolved challenge other than the open one, whose star
@@ -158,6 +187,8 @@ impl PageState {
             Action::Crash(p) | Action::Recover(p, _) | Action::Lag(p, _) | Action::Input(p, _) => {
                 Some(Selection::Process(p.0))
             }
+            Action::Fire(timer) => Some(Selection::Process(timer.process.0)),
+            Action::Forge(id, ..) => Some(Selection::Message(id.to_string())),
             action => action.affected_message().map(|id| Selection::Message(id.to_string())),
         }
     }
@@ -166,11 +197,14 @@ impl PageState {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_wire::LadderStep;
 
     fn ladder(name: &str, steps: &[&str]) -> Ladder {
-        let step = |name: &&str| LadderStep { name: (*name).to_owned(), title: String::new() };
-        Ladder { name: name.to_owned(), steps: steps.iter().map(step).collect() }
+        let step = |name: &&str| LadderStep { name: (*name).to_owned(), ..LadderStep::default() };
+        Ladder {
+            name: name.to_owned(),
+            steps: steps.iter().map(step).collect(),
+            ..Ladder::default()
+        }
     }
 
     #[test]

@@ -12,10 +12,13 @@ pub fn verdict(view: &RunView) -> Option<&ChallengeVerdict> {
     view.challenge.as_ref()?.verdict.as_ref()
 }
 
-/// Returns the step at which playback halts after an action. A win may come before the outcome.
+/// Returns the step at which playback halts: where a challenge waits, at its verdict, or else at the
+/// outcome of the last action.
 pub fn halting_step(view: &RunView) -> Option<u32> {
-    let outcome = view.outcome.as_ref()?;
-    Some(verdict(view).map_or(outcome.step, |verdict| verdict.step))
+    let moment = view.challenge.as_ref().and_then(|challenge| challenge.moment);
+    let moment = moment.filter(|moment| *moment >= view.step);
+    let verdict = verdict(view).map(|verdict| verdict.step);
+    moment.or(verdict).or(view.outcome.as_ref().map(|outcome| outcome.step))
 }
 
 /// Returns the property that the engine reports as failed.
@@ -43,9 +46,4 @@ pub fn opens_as_story(view: &RunView) -> bool {
     let needs_tools = view.clocks.hidden || view.program.is_some() && view.script.is_counterexample;
     let has_only_settings = view.screen.is_opening && view.screen.acted.is_empty();
     Story::has_actions(view) && !needs_tools && !has_only_settings
-}
-
-/// Returns the challenge's verdict, once the run has reached its step.
-pub fn reached_verdict(view: &RunView) -> Option<&ChallengeVerdict> {
-    verdict(view).filter(|verdict| verdict.step <= view.step)
 }

@@ -1,8 +1,9 @@
 //! The challenges of the first screens, and their ladders. `docs/content.md` has the format.
 
 use crate::AnyProtocol;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Ladder, LadderStep, Move, TaskRestrictions};
+use bivalent_wire::{Gesture, Ladder, LadderStep, Move};
 
 /// The ladders, in the order in which the page offers them.
 pub const LADDERS: &[LadderSpec] = include!(concat!(env!("OUT_DIR"), "/ladders.rs"));
@@ -17,24 +18,59 @@ pub struct LadderSpec {
 /// A task that the simple screen sets and judges.
 pub struct ChallengeSpec {
     pub name: &'static str,
+    /// The names of deleted challenges, whose addresses and stars lead to this one.
+    pub replaces: &'static [&'static str],
     /// The first half of the title, in place of the algorithm's promise.
     pub premise: Option<Phrase>,
     pub title: Phrase,
-    /// An explanation for beginners, of the algorithm or of a gesture.
+    /// What the picture cannot show, such as the winner of a race.
     pub lead: Option<Phrase>,
+
     pub start: &'static str,
-    /// True if the run stands still until the visitor acts, and is never rewound.
-    pub waits: bool,
+    /// True if the run plays until the visitor acts, and is rewound for an action that comes late.
+    pub plays: bool,
+    /// The pictures, if they are not the algorithm's usual ones.
+    pub pictures: &'static [ViewKind],
+    pub gestures: &'static [Gesture],
+    /// The named actions that are shown, because no gesture does what they do.
+    pub buttons: &'static [&'static str],
+    /// The number of moves, between which no time passes. Without it, each move plays on.
+    pub budget: Option<u32>,
+    /// The requests that follow the moves.
+    pub then: &'static [&'static str],
+
     /// The goal. Its first clause is the main one.
     pub condition: &'static str,
-    pub allowed: TaskRestrictions,
-    pub hint: Phrase,
+    /// The condition at whose first step a win stops, if that is not the goal.
+    pub stop: Option<&'static str>,
     /// One solution.
     pub moves: &'static [MoveSpec],
-    /// The headline and the text of a win.
+    pub hint: Phrase,
+
+    /// The processes that the picture of a win marks.
+    pub ring: &'static [Ring],
+    /// A few words beside the first of those processes.
+    pub callout: Option<Phrase>,
+    /// The sentences of a win: what has happened, and what that teaches.
     pub solved: (Phrase, Phrase),
     /// The reasons for a miss, each with the condition under which it is true.
     pub unmet: &'static [(&'static str, Phrase)],
+}
+
+/// A rule that selects processes at the step of a win.
+#[derive(Clone, Copy)]
+pub enum Ring {
+    /// The process of the event that wins.
+    Event,
+    /// The processes that the visitor has crashed or dragged.
+    Moved,
+    Leaders,
+    Decided,
+    /// The running processes that have not decided.
+    Undecided,
+    /// The processes of the events that prove the violation which the goal asks for.
+    Witnesses,
+    Process(u32),
 }
 
 /// A move of a solution.
@@ -69,11 +105,19 @@ impl LadderSpec {
 
     /// Returns the names and titles of the challenges.
     pub fn view(&self, language: Language) -> Option<Ladder> {
-        let step = |spec: &ChallengeSpec| LadderStep {
+        let step = |spec: &&ChallengeSpec| LadderStep {
             name: spec.name.to_owned(),
             title: spec.title.say(language).to_owned(),
+            former_names: spec.replaces.iter().map(ToString::to_string).collect(),
         };
-        let steps = self.resolve()?.into_iter().map(step).collect();
-        Some(Ladder { name: self.name.to_owned(), steps })
+        let all = self.resolve()?;
+
+        // FLP and the home page have no opening run of their own.
+        let has_opening = AnyProtocol::from_name(self.name).is_some();
+        Some(Ladder {
+            name: self.name.to_owned(),
+            steps: all.iter().map(step).collect(),
+            follows_opening: has_opening && !all.first()?.plays,
+        })
     }
 }

@@ -2,12 +2,12 @@
 //!
 //! Each is a separate static, so that a program contains only those that it uses.
 
-use super::challenge::{ChallengeSpec, MoveSpec};
+use super::challenge::{ChallengeSpec, MoveSpec, Ring};
 use super::screen::{ButtonSpec, Moment, Promise, ScreenSpec};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Caption, RunSpec, ScenarioSpec};
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{ActionKind, FaultBudget, TaskRestrictions};
+use bivalent_wire::{ActionKind, FaultBudget, Gesture, TaskRestrictions};
 
 include!(concat!(env!("OUT_DIR"), "/content.rs"));
 

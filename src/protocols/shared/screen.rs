@@ -16,7 +16,6 @@ pub type Guard = &'static [(&'static str, &'static str)];
 pub struct ScreenSpec {
     /// The first promise whose guard holds is shown.
     pub promises: &'static [Promise],
-    /// The challenges among the protocol's exercises.
     pub challenges: &'static [ChallengeSpec],
     pub pictures: &'static [ViewKind],
     pub is_wide: bool,

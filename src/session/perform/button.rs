@@ -1,7 +1,7 @@
 //! Presses a named button: finds its moment, and applies its actions there.
 
 use super::draft::Draft;
-use super::{PerformError, Timing, is_request, unlisted};
+use super::{PerformError, is_request, unlisted};
 use crate::{OpenRun, process_summaries};
 use bivalent_engine::run::{BranchCause, IdSpace, Protocol, RunError, Scenario, ScenarioError};
 use bivalent_engine::sim::Action;
@@ -88,16 +88,11 @@ impl OpenRun {
 }
 
 impl Draft {
-    pub(super) fn press(
-        &mut self,
-        button: &ButtonSpec,
-        timing: Timing,
-    ) -> Result<(), PerformError> {
+    pub(super) fn press(&mut self, button: &ButtonSpec) -> Result<(), PerformError> {
         if let ([(ADD_NODE, id)], Some(space)) = (button.settings, self.run.id_space()) {
             return self.add_node(button, &space, id);
         }
-        let goes_to_start = button.moment == Moment::Start && timing != Timing::Forward;
-        if goes_to_start || !button.settings.is_empty() {
+        if button.moment == Moment::Start || !button.settings.is_empty() {
             if let Some((parameter, value)) = button.settings.first() {
                 let value = self.run.fill(value)?;
                 self.cause = BranchCause::Set { parameter: (*parameter).to_owned(), value };
@@ -106,7 +101,7 @@ impl Draft {
         }
         let templates: Vec<&str> = button.actions.split_terminator(';').collect();
         let Some(first) = templates.first() else { return Ok(()) };
-        self.go_to_moment(button, first, timing)?;
+        self.go_to_moment(button, first)?;
         for (index, template) in templates.iter().enumerate() {
             self.run.play_until(|run| run.fill(template).is_ok());
             let action: Action = self.run.fill(template)?.parse().map_err(RunError::from)?;
@@ -155,12 +150,7 @@ impl Draft {
 
     /// Plays on to the button's moment, or rewinds a protocol that decides once if it has passed.
     /// If the moment never comes, the button acts as soon as it can.
-    fn go_to_moment(
-        &mut self,
-        button: &ButtonSpec,
-        action: &str,
-        timing: Timing,
-    ) -> Result<(), RunError> {
+    fn go_to_moment(&mut self, button: &ButtonSpec, action: &str) -> Result<(), RunError> {
         let is_ready = |run: &OpenRun| run.is_at(button.moment) && run.fill(action).is_ok();
         let is_in_time = |run: &OpenRun| button.moment == Moment::Chosen || !run.has_chosen();
 
@@ -168,7 +158,7 @@ impl Draft {
         let awaits_choice = button.moment == Moment::Chosen && !self.run.has_chosen();
         let may_rewind =
             !self.is_replayed && button.kind != ActionKind::Repair && self.run.decides_once();
-        if awaits_choice || !may_rewind || timing == Timing::Forward {
+        if awaits_choice || !may_rewind {
             self.run.play_until(is_ready);
         } else if !self.run.play_until(|run| is_ready(run) && is_in_time(run)) {
             *self = self.replayed(self.run.scenario().clone())?;

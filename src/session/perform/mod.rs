@@ -51,8 +51,6 @@ pub enum Timing {
     Insert,
     /// Like `Insert`, but the run takes no step before the gesture, and gets no request after it.
     Exact,
-    /// The run never goes back, even for a button whose moment has passed.
-    Forward,
 }
 
 /// The facts about a performed action that its branch's scenario does not record.
@@ -91,7 +89,7 @@ impl OpenRun {
             Move::Button(name) => {
                 let button = self.button(name).ok_or(PerformError::Unavailable(NO_BUTTON))?;
                 let mut draft = Draft::at(self, self.after_scripted_requests())?;
-                draft.press(&button, timing)?;
+                draft.press(&button)?;
                 draft
             }
             Move::Remedy => self.draft_remedy()?,

@@ -308,6 +308,7 @@ impl OpenRun {
                 is_delayed: flight.is_delayed,
                 sent_step: log.step_of_effect(flight.origin),
                 forged: envelope.forged,
+                lie: None,
                 parts: byzantine::forgeable_fields(self.protocol(), engine, envelope, language),
             }
         };

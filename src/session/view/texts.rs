@@ -107,7 +107,7 @@ texts! {
     StateField [value was] name title mark changed;
     TimerView [title] id set due is_prominent;
     ReplayableMessage [title text] id from to;
-    MessageView [title text label] id from to kind mark sent due held is_delayed sent_step forged parts;
+    MessageView [title text label] id from to kind mark sent due held is_delayed sent_step forged parts lie;
     MessageLabel [name detail] accepts terms is_routine;
     LossView [title] from to count is_dropped is_at_receiver id mark;
     BranchView [title] id parent at steps current;

@@ -2,7 +2,7 @@
 //! the page on demand.
 
 use crate::course::lesson::LessonEntry;
-use crate::view::challenge::Ladder;
+use crate::view::challenge::{Ladder, LadderStep};
 use serde::{Deserialize, Serialize};
 
 /// The page's navigation data. Its file also holds the [`Gallery`](crate::Gallery), which has the
@@ -35,12 +35,14 @@ impl Catalog {
         self.ladders.iter().find(|ladder| ladder.name == name)
     }
 
-    /// Finds a challenge by its name, and returns its ladder and its position there. The home
-    /// page's ladder, which comes first and repeats some challenges, is the last resort.
+    /// Finds a challenge by any of its names, and returns its ladder and its position there. The
+    /// home page's ladder, which comes first and repeats some challenges, is the last resort.
     pub fn challenge(&self, name: &str) -> Option<(&Ladder, usize)> {
-        self.ladders.iter().rev().find_map(|ladder| {
-            Some((ladder, ladder.steps.iter().position(|step| step.name == name)?))
-        })
+        let has_name = |step: &LadderStep| step.names().any(|known| known == name);
+        self.ladders
+            .iter()
+            .rev()
+            .find_map(|ladder| Some((ladder, ladder.steps.iter().position(has_name)?)))
     }
 
     /// Finds a lesson by its identifier, or by a name of the algorithm that it teaches.

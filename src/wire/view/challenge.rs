@@ -13,6 +13,9 @@ pub struct Ladder {
     /// The algorithm's name in the catalog, or `home`.
     pub name: String,
     pub steps: Vec<LadderStep>,
+    /// True if a newcomer watches the algorithm's opening run before the first challenge.
+    #[serde(default)]
+    pub follows_opening: bool,
 }
 
 /// A challenge as its ladder lists it.
@@ -23,6 +26,37 @@ pub struct LadderStep {
     pub name: String,
     /// The goal: `Get two leaders at once.`
     pub title: String,
+    /// The names of the deleted challenges that this one replaces.
+    #[serde(default)]
+    pub former_names: Vec<String>,
+}
+
+impl LadderStep {
+    /// Returns the name, and then the former names.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        std::iter::once(&self.name).chain(&self.former_names).map(String::as_str)
+    }
+}
+
+/// A kind of move on the picture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum Gesture {
+    /// A click crashes a process, and another restarts it.
+    Crash,
+    /// A click drops a message.
+    Drop,
+    /// A drag makes a process slower than the protocol's timeouts.
+    Drag,
+    /// A click changes or withholds a message of a Byzantine process.
+    Lie,
+    /// A click delivers a message. Nothing else arrives, except what a process sends to itself.
+    Deliver,
+    /// A click fires a timer.
+    Timeout,
+    /// A drag between two lines of the diagram sends a message.
+    Send,
 }
 
 /// The open challenge.
@@ -35,17 +69,40 @@ pub struct ChallengeView {
     /// The first half of the title: `Five servers keep one log.`
     pub premise: String,
     pub title: String,
-    /// An explanation for beginners. Empty for most challenges.
+    /// What the picture cannot show. Empty for some challenges.
     pub lead: String,
     pub hint: String,
     /// True if the run stands still until the user acts, and is never rewound.
     pub waits: bool,
     /// The step at which the challenge begins.
     pub start: u32,
+    /// The kinds of move that the picture accepts.
+    #[serde(default)]
+    pub gestures: Vec<Gesture>,
+    /// The number of moves, between which no time passes. Null if each move plays on.
+    #[serde(default)]
+    pub budget: Option<u32>,
+    /// The number of moves that the user has made.
+    #[serde(default)]
+    pub spent: u32,
+    /// The step at which time stands still for the user's next move, if there is one.
+    #[serde(default)]
+    pub moment: Option<u32>,
+    /// True if the picture accepts a move at the current step.
+    #[serde(default)]
+    pub accepts_moves: bool,
     /// The next move of a solution, if it can be made now.
     pub next_move: Option<Move>,
-    /// The verdict on the user's last action, which may lie ahead. Null before the first.
+    /// The verdict on the user's moves, which may lie ahead. Null before the first move, and until
+    /// the run has passed `moment`.
     pub verdict: Option<ChallengeVerdict>,
+}
+
+impl ChallengeView {
+    /// True if the picture accepts this gesture at the current step.
+    pub fn accepts(&self, gesture: Gesture) -> bool {
+        self.accepts_moves && self.gestures.contains(&gesture)
+    }
 }
 
 /// The answer to whether a run meets a challenge.
@@ -55,11 +112,17 @@ pub struct ChallengeVerdict {
     /// The step at which the run shows the verdict.
     pub step: u32,
     pub is_solved: bool,
-    /// The lesson of a win, or the reason for a miss.
+    /// What has happened in a win, or the reason for a miss.
     pub headline: String,
     pub text: String,
     /// True if the headline of a miss reports a property that has failed.
     pub is_failure: bool,
-    /// The positions of the ladder's other challenges that the run solves.
-    pub also_solved: Vec<u32>,
+    /// The processes that the picture of a win marks.
+    #[serde(default)]
+    pub ring: Vec<u32>,
+    /// A few words beside the first of those processes, or nothing.
+    #[serde(default)]
+    pub callout: String,
+    /// Always empty. Scripts may still read it.
+    pub also_solved: [u32; 0],
 }

@@ -170,6 +170,17 @@ pub struct MessageView {
     pub forged: bool,
     /// The message's fields that can be forged, if its sender is Byzantine.
     pub parts: Vec<ForgeableField>,
+    /// The other version of the message, if its sender is Byzantine and has one to tell.
+    #[serde(default)]
+    pub lie: Option<Lie>,
+}
+
+/// The other version of a Byzantine process's message.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Lie {
+    /// The action that tells it: `forge.0-3.request.4`.
+    pub act: String,
 }
 
 /// The messages that were recently lost on one network link.

@@ -26,8 +26,10 @@ impl PointerController {
                 return;
             }
             let key = event.key();
+            let has_menus = !controller.is_in_challenge();
+            let clicks = is_direct_key(&key) || key == "Enter" && !has_menus;
             if controller.is_simple()
-                && is_direct_key(&key)
+                && clicks
                 && let Some(Click::Apply(action) | Click::Explain(action)) =
                     controller.offer(&thing).click
             {
@@ -35,10 +37,12 @@ impl PointerController {
                     controller.session.apply_actions(&[action]);
                 }
             } else if matches!(key.as_str(), "Enter" | " ") {
-                controller.session.select_and_pause(thing);
+                if has_menus {
+                    controller.session.select_and_pause(thing);
+                }
             } else if let Some(step) = direction(&key).filter(|_| !event.shift_key()) {
                 controller.arrow(thing, step);
-            } else if !controller.session.state().shortcuts {
+            } else if !controller.session.state().shortcuts || !has_menus {
                 return;
             } else {
                 let acts = actions_for_shortcut(&controller.picture.view, &thing, &key);
@@ -106,7 +110,7 @@ impl PointerController {
         let step = if self.is_simple() { SIMPLE_KEY_STEP } else { KEY_STEP };
         if let Some(drag) = self.picture.drag_by(id, CanvasPosition { x: dx * step, y: dy * step })
         {
-            self.session.apply_actions(&drag.actions(&self.picture.view));
+            self.session.apply_actions(&self.picture.drag_actions(drag));
         }
     }
 

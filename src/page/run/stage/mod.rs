@@ -4,6 +4,7 @@
 //! `draw::network` defines its appearance. This module re-renders the parts that changed, animates
 //! them during playback, and turns pointer and keyboard input into actions on the run.
 
+mod challenge;
 mod hooks;
 mod keys;
 mod motion;
@@ -11,6 +12,7 @@ mod offer;
 mod parts;
 mod pointer;
 
+use self::challenge::challenge_marks;
 use self::hooks::{
     use_aimed_message, use_focus_retention, use_message_animation, use_network_layout,
 };
@@ -72,7 +74,8 @@ pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Htm
         && !state.layout.is_presenting()
         && view.screen.is_opening
         && view.screen.acted.is_empty()
-        && state.hinted_move().is_none()
+        && view.challenge.is_none()
+        && !state.invites_to_challenge()
         && !view.script.is_changed;
     html! {
         <NetworkView view={view.clone()} armed={state.layout.is_drawing_partition} log={state.log.clone()}
@@ -221,6 +224,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                         </g>
                         <g>{ renderer.invitation() }</g>
                         <InFlightMessages picture={picture.clone()} marks={marks.clone()} roving={(*roving).clone()} aimed={(*aimed).clone()} />
+                        <g>{ challenge_marks(page, &picture) }</g>
                         // A changing number of siblings would replace the process under the finger.
                         { renderer.callout().as_ref().map(render_svg_element).unwrap_or_default() }
                     </svg>

@@ -3,9 +3,9 @@
 
 use crate::run::shortcuts::direct_action;
 use crate::state::{PageState, Selection};
-use bivalent_wire::intervention::Action;
+use bivalent_wire::intervention::{Action, MessageId};
 use bivalent_wire::words::Language;
-use bivalent_wire::{FailureModel, ProcessStatus, RunView, say};
+use bivalent_wire::{ChallengeView, FailureModel, Gesture, ProcessStatus, RunView, say};
 
 /// The effect of a click, a tap or the space bar.
 pub enum Click {
@@ -31,6 +31,10 @@ pub struct Offer {
 
 impl Offer {
     pub fn of(state: &PageState, view: &RunView, item: &Selection) -> Self {
+        if let Some(challenge) = state.open_challenge() {
+            return Self::in_challenge(state, view, challenge, item);
+        }
+
         let click = match direct_action(view, item) {
             // The menu has only the actions that the exercise allows.
             Some(_) if state.is_exercise() => Some(Click::OpenMenu),
@@ -49,6 +53,34 @@ impl Offer {
         Self { click, drag }
     }
 
+    fn in_challenge(
+        state: &PageState,
+        view: &RunView,
+        challenge: &ChallengeView,
+        item: &Selection,
+    ) -> Self {
+        let is_lost = state.only_possible_value().is_some();
+        let accepts = |gesture| challenge.accepts(gesture) && !is_lost;
+
+        let action = match item {
+            Selection::Process(_) if accepts(Gesture::Crash) => direct_action(view, item),
+            Selection::Message(_) if accepts(Gesture::Drop) => direct_action(view, item),
+            Selection::Message(id) if accepts(Gesture::Deliver) => {
+                MessageId::parse(id).map(Action::Deliver)
+            }
+            _ => None,
+        };
+        let click = action.map(|action| {
+            if is_refused(view, &action) { Click::Explain(action) } else { Click::Apply(action) }
+        });
+
+        let is_running = match item {
+            Selection::Process(id) => view.process(*id).is_some_and(|it| !it.status.is_down()),
+            _ => false,
+        };
+        Self { click, drag: (is_running && accepts(Gesture::Drag)).then_some(Drag::Slow) }
+    }
+
     /// Returns the callout for the item under the mouse.
     pub fn for_pointer(&self, language: Language) -> Option<String> {
         let effect = self.click.as_ref().and_then(|click| click.effect(language));
@@ -64,8 +96,13 @@ impl Offer {
 
     /// Returns the callout for the item that has the keyboard focus.
     pub fn for_keyboard(&self, language: Language) -> Option<String> {
-        let effect = self.click.as_ref()?.effect(language)?;
-        Some(say!(language, "Space {effect}", "按空格键{effect}"))
+        match (self.click.as_ref().and_then(|click| click.effect(language)), self.drag) {
+            (Some(effect), _) => Some(say!(language, "Space {effect}", "按空格键{effect}")),
+            (None, Some(Drag::Slow)) => {
+                Some(say!(language, "Arrow key to slow", "按方向键使其变慢"))
+            }
+            (None, _) => None,
+        }
     }
 }
 
@@ -76,6 +113,7 @@ impl Click {
             Self::Apply(Action::Recover(..)) => say!(language, "to restart", "使其重启"),
             Self::Apply(Action::Resume(_)) => say!(language, "to resume", "使其继续运行"),
             Self::Apply(Action::Drop(_)) => say!(language, "to drop", "丢弃这条消息"),
+            Self::Apply(Action::Deliver(_)) => say!(language, "to deliver", "送达这条消息"),
             Self::OpenMenu => say!(language, "for actions", "打开菜单"),
             Self::Apply(_) | Self::Explain(_) => return None,
         })

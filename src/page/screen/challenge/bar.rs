@@ -1,17 +1,17 @@
 //! The buttons beside the sentence of a challenge, and its stars.
 
+use super::sentence::sentence;
 use crate::components::sentence::{Sentence, SentenceProps};
 use crate::components::session_button;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_is_narrow_layout;
-use crate::run::narration::{comments_on_game, narrate, stop_captions};
+use crate::run::narration::{narrate, stop_captions};
 use crate::session::SessionHandle;
 use crate::shell::run_layout::LayoutProps;
-use crate::state::outcome::reached_verdict;
 use crate::state::{ChallengeAction, ChallengeStage, PageState};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ChallengeView, Ladder, Move, RunView, phrase, say};
+use bivalent_wire::{ChallengeView, Ladder, RunView, phrase, say};
 use yew::prelude::*;
 
 const LET_ME_TRY: Phrase = phrase!("Let me try", "我来试试");
@@ -20,6 +20,7 @@ const SHOW_ME: Phrase = phrase!("Show me", "演示给我看");
 const TRY_AGAIN: Phrase = phrase!("Try again", "再试一次");
 const TRY_IT: Phrase = phrase!("Try it yourself", "自己试试");
 const NEXT_CHALLENGE: Phrase = phrase!("Next challenge", "下一个挑战");
+const LESSON: Phrase = phrase!("Take the lesson", "去上这一课");
 const NEXT: Phrase = phrase!("Next", "下一个");
 
 const PRIMARY: &str = "button primary";
@@ -30,37 +31,39 @@ const SECONDARY: &str = "button";
 pub fn ChallengeBar(LayoutProps { state }: &LayoutProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
-    use_effect_with((page.session.clone(), earned_stars(state)), |(session, names)| {
-        names.iter().for_each(|name| session.dispatch(ChallengeAction::Award(name.clone())));
+    use_effect_with((page.session.clone(), earned_star(state)), |(session, name)| {
+        if let Some(name) = name {
+            session.dispatch(ChallengeAction::Award(name.clone()));
+        }
     });
     let Some((view, challenge)) = state.run_view().zip(state.open_challenge()) else {
         return Html::default();
     };
     let Some(ladder) = &view.screen.ladder else { return Html::default() };
 
-    let bar = Bar { page, state, view, ladder, challenge, language: page.language, is_narrow };
-    let sentence = narrate(state, view, &stop_captions(view), None);
-    let props = SentenceProps { children: bar.buttons(), ..sentence };
+    let bar = Bar { page, state, ladder, challenge, language: page.language, is_narrow };
+    let props = SentenceProps { children: bar.buttons(), ..sentence(state, view, challenge) };
     html! { <Sentence ..props /> }
 }
 
-/// Returns the names of the challenges that the visitor's own run has solved by now.
-fn earned_stars(state: &PageState) -> Vec<String> {
-    let earned = || {
-        let (view, challenge) = (state.run_view()?, state.open_challenge()?);
-        let (verdict, ladder) = (reached_verdict(view)?, view.screen.ladder.as_ref()?);
-        let solved =
-            verdict.also_solved.iter().chain(verdict.is_solved.then_some(&challenge.index));
-        Some(solved.map(|index| ladder.steps[*index as usize].name.clone()).collect::<Vec<_>>())
-    };
+/// Renders the sentence of an opening run, with the button that starts the first challenge.
+pub fn invitation(page: &PageContext, state: &PageState, view: &RunView) -> Html {
+    let label = LET_ME_TRY.say(page.language).into();
+    let children = session_button(&page.session, PRIMARY, label, |it| it.go_to_challenge(0));
+    let props = SentenceProps { children, ..narrate(state, view, &stop_captions(view), None) };
+    html! { <Sentence ..props /> }
+}
+
+/// Returns the name of the challenge that the visitor's own run has solved by now.
+fn earned_star(state: &PageState) -> Option<String> {
     let is_own = state.challenge.stage != ChallengeStage::Demonstration;
-    earned().filter(|_| is_own).unwrap_or_default()
+    let is_won = is_own && state.reached_verdict()?.is_solved;
+    is_won.then_some(state.open_challenge()?.name.clone())
 }
 
 struct Bar<'a> {
     page: &'a PageContext,
     state: &'a PageState,
-    view: &'a RunView,
     ladder: &'a Ladder,
     challenge: &'a ChallengeView,
     language: Language,
@@ -70,35 +73,32 @@ struct Bar<'a> {
 impl Bar<'_> {
     fn buttons(&self) -> Html {
         let state = self.state;
-        match reached_verdict(self.view) {
-            Some(verdict) if verdict.is_solved => self.after_win(),
-            _ if comments_on_game(state, self.view) => Html::default(),
-            Some(_) => html! { <>{ self.after_miss() }{ self.help() }</> },
-            None if state.is_time_stopped() => self.help(),
-            None if state.awaits_move() => self.restart_button(TRY_AGAIN),
-            None if state.challenge.stage == ChallengeStage::Introduction => {
-                self.restart_button(LET_ME_TRY)
-            }
-            None => Html::default(),
+        let verdict = state.reached_verdict();
+
+        if verdict.is_some_and(|verdict| verdict.is_solved) {
+            self.after_win()
+        } else if verdict.is_some() || state.only_possible_value().is_some() {
+            html! { <>{ self.help() }{ self.try_again() }</> }
+        } else if state.is_time_stopped() {
+            self.help()
+        } else if state.challenge.stage == ChallengeStage::Introduction {
+            self.restart_button(PRIMARY, LET_ME_TRY)
+        } else {
+            Html::default()
         }
     }
 
-    fn after_miss(&self) -> Html {
-        let remedy = self.view.outcome.as_ref().and_then(|outcome| outcome.remedy.as_ref());
-        match remedy {
-            // The visitor has begun the solution, and only lacks a further move.
-            _ if self.challenge.waits && self.challenge.next_move.is_some() => Html::default(),
-            _ if self.challenge.waits => self.restart_button(TRY_AGAIN),
-            Some(remedy) => self.button(SECONDARY, &remedy.label, |it| it.perform(Move::Remedy)),
-            None => Html::default(),
-        }
+    fn try_again(&self) -> Html {
+        // A visitor who has begun the solution only lacks a further move.
+        let is_on_the_way = self.challenge.next_move.is_some();
+        self.restart_button(if is_on_the_way { SECONDARY } else { PRIMARY }, TRY_AGAIN)
     }
 
     /// Renders the button for the hint, or after the hint that for the solution.
     fn help(&self) -> Html {
         let language = self.language;
         if self.state.challenge.stage == ChallengeStage::Demonstration {
-            self.restart_button(TRY_IT)
+            self.restart_button(PRIMARY, TRY_IT)
         } else if self.state.challenge.shows_hint() {
             self.button(SECONDARY, SHOW_ME.say(language), SessionHandle::show_solution)
         } else {
@@ -108,28 +108,38 @@ impl Bar<'_> {
 
     fn after_win(&self) -> Html {
         if self.state.challenge.stage == ChallengeStage::Demonstration {
-            return self.restart_button(TRY_IT);
+            return self.restart_button(PRIMARY, TRY_IT);
         }
         let Some(next) = self.state.next_challenge() else { return self.final_buttons() };
         self.next_button(NEXT_CHALLENGE.say(self.language), move |it| it.go_to_challenge(next))
     }
 
-    /// Renders *Share*, and the way to the next algorithm that has an unsolved challenge.
+    /// Renders the ways on from a finished ladder: its lesson, and the next unfinished ladder.
     fn final_buttons(&self) -> Html {
-        let language = self.language;
-        let next = self.page.catalog.as_ref().and_then(|catalog| {
+        let (language, catalog) = (self.language, self.page.catalog.as_deref());
+        let algorithm = catalog.and_then(|catalog| catalog.algorithm(&self.ladder.name));
+        let has_lesson = algorithm.is_some_and(|algorithm| !algorithm.lessons.is_empty());
+
+        let next = catalog.and_then(|catalog| {
             let ladder = self.state.challenge.next_ladder(catalog, &self.ladder.name)?;
             let algorithm = catalog.algorithm(&ladder.name)?;
             let (name, title) = (algorithm.name.clone(), &algorithm.title);
             let label = say!(language, "Next: {title}", "下一个：{title}");
-            Some(self.next_button(&label, move |session| session.go_to_algorithm(&name)))
+            let open = move |session: &SessionHandle| session.go_to_algorithm(&name);
+            Some(if has_lesson {
+                self.button(SECONDARY, &label, open)
+            } else {
+                self.next_button(&label, open)
+            })
         });
-        let share = self.button(
-            SECONDARY,
-            texts::SHARE_LABEL.say(language),
-            SessionHandle::open_share_dialog,
-        );
-        html! { <>{ share }{ next }</> }
+
+        if has_lesson {
+            let name = self.ladder.name.clone();
+            let open = move |session: &SessionHandle| session.go_to_lesson_of(&name);
+            return html! { <>{ next }{ self.button(PRIMARY, LESSON.say(language), open) }</> };
+        }
+        let share = texts::SHARE_LABEL.say(language);
+        html! { <>{ self.button(SECONDARY, share, SessionHandle::open_share_dialog) }{ next }</> }
     }
 
     /// Renders the way on. On a phone, the lesson needs the room of a longer label.
@@ -137,9 +147,9 @@ impl Bar<'_> {
         self.button(PRIMARY, if self.is_narrow { NEXT.say(self.language) } else { label }, open)
     }
 
-    fn restart_button(&self, label: Phrase) -> Html {
+    fn restart_button(&self, class: &'static str, label: Phrase) -> Html {
         let index = self.challenge.index as usize;
-        self.button(PRIMARY, label.say(self.language), move |it| it.go_to_challenge(index))
+        self.button(class, label.say(self.language), move |it| it.go_to_challenge(index))
     }
 
     fn button(

@@ -1,16 +1,19 @@
 //! The parts of a screen that sets a challenge: the bar with its verdict, and the ladder's steps.
 
 mod bar;
+mod legend;
+mod sentence;
 mod steps;
 
-pub use bar::ChallengeBar;
+pub use bar::{ChallengeBar, invitation};
+pub use legend::legend;
 pub use steps::{Steps, step_buttons};
 
 use crate::state::{ChallengeStage, PageState};
 use bivalent_wire::figure::Figure;
 use std::rc::Rc;
 
-/// Returns the loop in which the run plays until the visitor starts a challenge that waits.
+/// Returns the loop in which the run plays until the visitor starts the home page's challenge.
 pub fn introduction(state: &PageState) -> Option<Rc<Figure>> {
     let (view, challenge) = (state.run_view()?, state.open_challenge()?);
     if state.challenge.stage != ChallengeStage::Introduction || state.search.is_some() {

@@ -63,7 +63,7 @@ pub fn step_buttons(page: &PageContext, state: &PageState, last: Html) -> Html {
     let button = |index: usize| {
         let (number, step) = (index + 1, &ladder.steps[index]);
         let title = &step.title;
-        let label = match state.challenge.is_solved(&step.name) {
+        let label = match state.challenge.is_solved(step) {
             true => say!(
                 language,
                 "Challenge {number}, solved: {title}",
@@ -84,7 +84,7 @@ pub fn step_buttons(page: &PageContext, state: &PageState, last: Html) -> Html {
 
 /// Renders the number of a challenge, or its star.
 fn mark(state: &PageState, ladder: &Ladder, index: usize) -> Html {
-    let is_solved = state.challenge.is_solved(&ladder.steps[index].name);
+    let is_solved = state.challenge.is_solved(&ladder.steps[index]);
     html! {
         <i class={classes!("step-mark", is_solved.then_some("is-solved"))}>
             if is_solved { { icons::star() }<span class="hidden">{ index + 1 }</span> } else { { index + 1 } }

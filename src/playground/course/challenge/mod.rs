@@ -1,186 +1,179 @@
-//! Challenges: the tasks that the simple screen sets, and judges after each action.
+//! Challenges: the tasks that the simple screen sets and judges.
+//!
+//! Everything about a challenge's state follows from the run's scenario: an `attempt` is the start,
+//! the visitor's moves, and the requests that follow them. Any other run is free play. So undo,
+//! reloads and shared links need no bookkeeping.
 
+mod attempt;
+mod moves;
+mod ring;
 mod verdict;
 
-use crate::task::LinkInterventions;
 use crate::{Link, OpenError, Session, open_at_link_step, salvage};
-use bivalent_engine::run::Scenario;
-use bivalent_protocols::AnyProtocol;
-use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec, MoveSpec};
+use attempt::Attempt;
+use bivalent_engine::run::{Intervention, Scenario};
+use bivalent_engine::sim::Action;
+use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};
 use bivalent_session::OpenRun;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ChallengeVerdict, ChallengeView, Move, Outcome, RunView, has_graph};
+use bivalent_wire::{ChallengeVerdict, ChallengeView, Gesture, RunView};
 
 /// A challenge by which a run is judged.
 #[derive(Clone)]
 pub struct Challenge {
     ladder: &'static LadderSpec,
-    /// The challenges of the ladder. Those with the same start are judged too.
-    all: Vec<&'static ChallengeSpec>,
-    index: usize,
+    index: u32,
+    spec: &'static ChallengeSpec,
     start: Scenario,
-    /// The last verdict. It takes a replay, and every step of playback asks for it.
-    judged: Option<(Judged, Option<ChallengeVerdict>)>,
+    /// The requests that follow the visitor's moves.
+    then: Vec<Action>,
+    /// The IDs of the messages that are shown as lost at the start.
+    earlier_losses: Vec<String>,
+    /// The latest attempt. Every step of playback asks for it, and judging takes a replay.
+    judged: Option<Judged>,
 }
 
-/// The run that a verdict is about.
-#[derive(Clone, PartialEq)]
+#[derive(Clone)]
 struct Judged {
-    link: String,
-    outcome: Option<Outcome>,
-    language: Language,
+    attempt: Attempt,
+    /// The verdict and its language, once a view has needed it.
+    verdict: Option<(Language, Option<ChallengeVerdict>)>,
 }
 
 impl Challenge {
     /// Finds a challenge by its ladder and its position there.
     pub fn find(ladder: &str, index: u32) -> Option<Self> {
         let ladder = LadderSpec::named(ladder)?;
-        Self::new(ladder, ladder.resolve()?, index as usize)
-    }
-
-    /// Chooses one of `all`, which stand in for the ladder's own challenges.
-    pub fn new(
-        ladder: &'static LadderSpec,
-        all: Vec<&'static ChallengeSpec>,
-        index: usize,
-    ) -> Option<Self> {
-        let start = Link::read(all.get(index)?.start).ok()?.scenario;
-        Some(Self { ladder, all, index, start, judged: None })
-    }
-
-    pub fn spec(&self) -> &'static ChallengeSpec {
-        self.all[self.index]
+        let spec = *ladder.resolve()?.get(index as usize)?;
+        let start = Link::read(spec.start).ok()?.scenario;
+        let then = spec.then.iter().map(|text| text.parse().ok()).collect::<Option<_>>()?;
+        Some(Self { ladder, index, spec, start, then, earlier_losses: Vec::new(), judged: None })
     }
 
     /// Opens the link of an attempt, or else the challenge's start.
     ///
     /// # Errors
     /// If no part of the link can be read.
-    pub fn open(self, attempt: Option<&str>) -> Result<Box<Session>, OpenError> {
-        let mut session = match attempt {
-            Some(link) => salvage(link)?,
-            None => open_at_link_step(Link { scenario: self.start.clone(), checks: Vec::new() })?,
-        };
+    pub fn open(mut self, attempt: Option<&str>) -> Result<Box<Session>, OpenError> {
+        let link = Link { scenario: self.first_scenario(), checks: Vec::new() };
+        let mut session = open_at_link_step(link)?;
+        let losses = session.network_view(Language::English).losses;
+        self.earlier_losses = losses.into_iter().map(|loss| loss.id).collect();
+
+        if let Some(link) = attempt {
+            session = salvage(link)?;
+        }
         session.set_challenge(self);
         Ok(session)
     }
 
-    /// Opens the challenge and makes the moves of its solution.
-    ///
-    /// # Errors
-    /// If a move is not possible, with the reason.
-    pub fn solved(self, language: Language) -> Result<Box<Session>, String> {
-        let (spec, is_game) = (self.spec(), self.is_game());
-        let opening = AnyProtocol::from_name(self.start.protocol).and_then(AnyProtocol::screen);
-        let mut session = self.open(None).map_err(|error| error.to_string())?;
-        if let Some(screen) = opening.filter(|_| !spec.waits) {
-            session.seek(screen.opening.until);
-        }
-
-        for next in spec.moves {
-            match *next {
-                MoveSpec::Gesture(actions) if is_game => {
-                    session.act(actions).map_err(|error| session.explain(&error, language))?;
-                }
-                next => {
-                    session.perform(&next.into(), true, language)?;
-                    let outcome = session.outcome(language);
-                    session.seek(outcome.map_or(session.at(), |outcome| outcome.step));
-                }
-            }
-        }
-        Ok(session)
+    /// Returns the run without moves. The requests of `then` are planned in it from the beginning,
+    /// so that they come however the visitor lets time pass.
+    pub(crate) fn first_scenario(&self) -> Scenario {
+        let mut scenario = self.start.clone();
+        let steps = self.start.at + 1..;
+        let requests = self.then.iter().cloned().zip(steps);
+        scenario.interventions.extend(requests.map(|(action, step)| Intervention { step, action }));
+        scenario
     }
 
-    /// True for FLP's game, whose moves take one step each and have no outcome.
-    fn is_game(&self) -> bool {
-        has_graph(self.start.name.as_deref())
-    }
-
-    /// True unless the run has settings that the challenge does not allow. It is free play then.
+    /// True if the run is an attempt at the challenge. It is free play otherwise.
     pub(crate) fn applies_to(&self, run: &Scenario) -> bool {
-        let start = &self.start;
-        if self.spec().allowed.setup {
-            return run.protocol == start.protocol
-                && run.settings.bug_settings() == start.settings.bug_settings();
-        }
-        let settings = |of: &Scenario| LinkInterventions::of_scenario(of.clone()).settings;
-        settings(run) == settings(start)
+        Attempt::read(self, run).is_some()
+    }
+
+    /// True if nothing happens but the visitor's moves, each of which is judged at once.
+    fn is_stepped(&self) -> bool {
+        self.spec.gestures.contains(&Gesture::Deliver)
     }
 
     /// Adds the challenge and its verdict to the view of `run`.
     pub(crate) fn add_to(&mut self, view: &mut RunView, run: &OpenRun, language: Language) {
-        if !self.applies_to(run.scenario()) {
-            return;
-        }
-        let spec = self.spec();
-        let premise = spec.premise.map_or(&*view.screen.promise, |it| it.say(language)).to_owned();
+        let known = self.judged.take().filter(|it| it.attempt.scenario == *run.scenario());
+        let read = || Some(Judged { attempt: Attempt::read(self, run.scenario())?, verdict: None });
+        let Some(mut judged) = known.or_else(read) else { return };
+
+        let (moment, verdict) = self.progress(&mut judged, view.step, language);
+        let accepts_moves = match self.spec.budget {
+            Some(budget) => moment == Some(view.step) && judged.attempt.spent < budget,
+            None => true,
+        };
+
+        let spec = self.spec;
         view.challenge = Some(ChallengeView {
-            index: self.index as u32,
+            index: self.index,
             name: spec.name.to_owned(),
-            premise,
+            premise: spec.premise.map_or(&*view.screen.promise, |it| it.say(language)).to_owned(),
             title: spec.title.say(language).to_owned(),
             lead: spec.lead.map_or("", |lead| lead.say(language)).to_owned(),
             hint: spec.hint.say(language).to_owned(),
-            waits: spec.waits,
+            waits: !spec.plays,
             start: self.start.at,
-            next_move: self.next_move(run),
-            verdict: self.verdict(view, run, language),
+            gestures: spec.gestures.to_vec(),
+            budget: spec.budget,
+            spent: judged.attempt.spent,
+            moment,
+            accepts_moves,
+            next_move: accepts_moves.then(|| self.next_move(&judged.attempt, run)).flatten(),
+            verdict,
         });
+
+        self.set_scene(view, &judged.attempt, language);
+        self.judged = Some(judged);
+    }
+
+    /// Returns the step at which time stands still, and the verdict as seen from `step`.
+    fn progress(
+        &self,
+        judged: &mut Judged,
+        step: u32,
+        language: Language,
+    ) -> (Option<u32>, Option<ChallengeVerdict>) {
+        let Judged { attempt, verdict } = judged;
+        let mut judge = || {
+            verdict.take_if(|(known, _)| *known != language);
+            let judge = || (language, verdict::judge(self, attempt, language));
+            verdict.get_or_insert_with(judge).1.clone()
+        };
+
+        // Lies are chosen together, and wait until the visitor sends them.
+        let chooses_lies = self.spec.gestures.contains(&Gesture::Lie);
+        let can_go_on = match self.spec.budget {
+            Some(budget) => attempt.spent < budget || chooses_lies,
+            None => attempt.own.is_empty(),
+        };
+        let last = attempt.last_step(self.start.at);
+
+        if !can_go_on {
+            (None, judge())
+        } else if self.spec.plays {
+            (None, None)
+        } else if self.is_stepped() && judge().is_some_and(|verdict| verdict.is_solved) {
+            (None, judge())
+        } else if step <= last {
+            (Some(last), None)
+        } else {
+            (Some(last), judge())
+        }
+    }
+
+    /// Makes a view show the challenge's pictures and buttons, and hides how its start came about.
+    fn set_scene(&self, view: &mut RunView, attempt: &Attempt, language: Language) {
+        let spec = self.spec;
         view.screen.ladder = self.ladder.view(language);
+        view.screen.buttons.retain(|button| spec.buttons.contains(&button.name.as_str()));
+        if let [first, rest @ ..] = spec.pictures {
+            view.screen.pictures = spec.pictures.to_vec();
+            view.screen.is_wide &= !rest.is_empty();
+            view.opens.0 = *first;
+        }
+
+        let is_own = |step: u32| attempt.own.iter().any(|done| done.step == step);
+        view.screen.acted.retain(|action| is_own(action.step));
+        view.losses.retain(|loss| !self.earlier_losses.contains(&loss.id));
+        view.can_undo &= !attempt.own.is_empty();
+
         // A run that has only requests would otherwise be drawn by hand, in the workbench.
         view.by_hand = false;
-    }
-
-    fn verdict(
-        &mut self,
-        view: &RunView,
-        run: &OpenRun,
-        language: Language,
-    ) -> Option<ChallengeVerdict> {
-        // The interventions that set the scene have an outcome too.
-        if run.scenario().interventions == self.start.interventions {
-            return None;
-        }
-        let outcome = view.outcome.clone().filter(|_| !self.is_game());
-        let link = match &outcome {
-            Some(outcome) => outcome.link.clone(),
-            None if self.is_game() => view.link.clone(),
-            None => return None,
-        };
-
-        let judged = Judged { link, outcome, language };
-        self.judged.take_if(|(known, _)| *known != judged);
-        if self.judged.is_none() {
-            let verdict = verdict::judge(self, &judged);
-            self.judged = Some((judged, verdict));
-        }
-        self.judged.as_ref()?.1.clone()
-    }
-
-    /// Returns the first move of the solution that the user has not made, if it is possible now.
-    fn next_move(&self, run: &OpenRun) -> Option<Move> {
-        let spec = self.spec();
-        let mut unmatched = run.moves().to_vec();
-        let mut is_made = |next: &&MoveSpec| match **next {
-            // A button, or a drag with its change of position, may have applied the same actions.
-            MoveSpec::Gesture(actions) => actions.split(';').all(|action| {
-                run.scenario().interventions.iter().any(|done| done.action.to_string() == action)
-            }),
-            button => {
-                let position = unmatched.iter().position(|made| *made == button.into());
-                position.map(|position| unmatched.remove(position)).is_some()
-            }
-        };
-        let made = spec.moves.iter().take_while(|next| is_made(next)).count();
-
-        // Without a rewind, the moment for the solution is over after any other move.
-        if spec.waits && run.moves().len() > made {
-            return None;
-        }
-        match *spec.moves.get(made)? {
-            MoveSpec::Gesture(actions) if run.check_action(actions).is_err() => None,
-            next => Some(next.into()),
-        }
     }
 }

@@ -1,115 +1,189 @@
-//! Grades a run against a challenge, and words the result.
+//! Judges an attempt, finds the step that shows the verdict, and words it.
 
-use super::{Challenge, Judged};
-use crate::course::task::{LinkInterventions, grade_run};
-use crate::{Condition, ConditionFacts, Link, Session, open_at_link_step};
+use super::attempt::Attempt;
+use super::{Challenge, ring};
+use crate::{Condition, ConditionFacts, Link, Session, open_at_start};
 use bivalent_protocols::shared::challenge::ChallengeSpec;
-use bivalent_wire::words::Language;
-use bivalent_wire::{ChallengeVerdict, Outcome, OutcomeKind, TaskAttempt, VerdictStatus, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ChallengeVerdict, Outcome, OutcomeKind, VerdictStatus, phrase, say};
+use std::ops::RangeInclusive;
 
-/// A copy of a run at the step where it is judged.
-struct Attempt {
+/// The number of steps after the moves at which a goal is judged.
+const HORIZON: u32 = 200;
+
+/// The fewest steps for which a miss plays, so that the visitor sees the moves take effect.
+const MIN_SHOWN_STEPS: u32 = 8;
+
+/// The place of the first marked process in the sentences of a win.
+const PROCESS: &str = "{process}";
+
+const NO_MOVE: Phrase = phrase!("You made no move.", "你还没有动手。");
+const RAN_ON: Phrase =
+    phrase!("Only your own moves count here.", "在这里，只有你亲手走的那几步才算数。");
+const GOAL_NOT_MET: Phrase = phrase!("The goal is not met.", "还没有达到目标。");
+
+/// A copy of an attempt's run, in which the verdict is sought.
+struct Judge<'a> {
+    spec: &'static ChallengeSpec,
+    attempt: &'a Attempt,
+    goal: Condition,
     run: Box<Session>,
-    facts: ConditionFacts,
-    start: LinkInterventions,
+    /// The outcome of the visitor's last move, unless it would take a further request.
+    outcome: Option<Outcome>,
+    /// The steps from the last move to the one at which the goal is judged.
+    steps: RangeInclusive<u32>,
     language: Language,
 }
 
-pub(super) fn judge(challenge: &Challenge, judged: &Judged) -> Option<ChallengeVerdict> {
-    let (spec, language) = (challenge.spec(), judged.language);
-    let mut run = open_at_link_step(Link::read(&judged.link).ok()?).ok()?;
-    let facts =
-        ConditionFacts::of(&mut run).with_outcome(judged.outcome.as_ref().map(|it| it.kind));
-    let start = LinkInterventions::of_scenario(challenge.start.clone());
-    let mut attempt = Attempt { run, facts, start, language };
+pub(super) fn judge(
+    challenge: &Challenge,
+    attempt: &Attempt,
+    language: Language,
+) -> Option<ChallengeVerdict> {
+    let spec = challenge.spec;
+    let goal: Condition = spec.condition.parse().ok()?;
+    let last = attempt.last_step(challenge.start.at);
 
-    let mut also_solved = Vec::new();
-    for (index, other) in challenge.all.iter().enumerate() {
-        let is_sibling = index != challenge.index && other.start == spec.start;
-        if is_sibling && attempt.grade(other)?.solved {
-            also_solved.push(index as u32);
-        }
+    let link = Link { scenario: attempt.scenario.clone(), checks: Vec::new() };
+    let mut run = open_at_start(link).ok()?;
+    run.seek(last);
+
+    // An outcome takes a look ahead, which most challenges with a budget do not need.
+    let needs_outcome = goal.tests_outcome() || spec.budget.is_none();
+    let outcome =
+        if needs_outcome && !attempt.own.is_empty() { run.outcome(language) } else { None };
+    let outcome = outcome.filter(|outcome| outcome.assumed.is_none());
+
+    let end = match &outcome {
+        _ if challenge.is_stepped() => last,
+        Some(outcome) if goal.tests_outcome() => outcome.step.max(last),
+        _ => last + run.step(HORIZON),
+    };
+    let mut judge = Judge { spec, attempt, goal, run, outcome, steps: last..=end, language };
+
+    let facts = judge.facts_at(end);
+    if !attempt.own.is_empty() && judge.goal.holds(&facts) {
+        return judge.win();
     }
 
-    let grade = attempt.grade(spec)?;
-    let verdict = match (grade.solved, &judged.outcome) {
-        (true, _) => attempt.win(spec)?,
-        (false, Some(outcome)) => attempt.miss(spec, outcome, grade.refused),
-        // The game has its own sentence.
-        (false, None) => ChallengeVerdict { step: attempt.run.at(), ..ChallengeVerdict::default() },
-    };
-    Some(ChallengeVerdict { also_solved, ..verdict })
+    // Such an attempt is over only when its moves are spent, or the visitor has let the run play.
+    let has_moves_left = spec.budget.is_some_and(|budget| attempt.spent < budget);
+    if challenge.is_stepped() && has_moves_left {
+        let headline = RAN_ON.say(language).to_owned();
+        return Some(ChallengeVerdict { step: last + 1, headline, ..ChallengeVerdict::default() });
+    }
+    Some(judge.miss(&facts))
 }
 
-impl Attempt {
-    fn grade(&self, spec: &ChallengeSpec) -> Option<TaskAttempt> {
-        let result = spec.condition.parse::<Condition>().ok()?.judge(&self.facts);
-        let now = LinkInterventions::of_scenario(self.run.link().scenario);
-        Some(grade_run(spec.allowed, result, &self.start, now, Some(&self.run), self.language))
+impl Judge<'_> {
+    fn facts_at(&mut self, step: u32) -> ConditionFacts {
+        self.run.seek(step);
+        let shown = self.outcome.as_ref().filter(|outcome| outcome.is_shown_at(step));
+        ConditionFacts::of(&mut self.run).with_outcome(shown.map(|outcome| outcome.kind))
     }
 
-    fn win(&mut self, spec: &ChallengeSpec) -> Option<ChallengeVerdict> {
-        let (headline, text) = spec.solved;
+    /// Returns the step from `from` on at which a condition comes to hold. It must hold at the end.
+    fn first_step(&mut self, condition: &Condition, from: u32) -> u32 {
+        let (mut low, mut high) = (from, *self.steps.end());
+        while low < high {
+            let middle = low.midpoint(high);
+            if condition.holds(&self.facts_at(middle)) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        high
+    }
+
+    fn win(&mut self) -> Option<ChallengeVerdict> {
+        let stop: Condition = self.spec.stop.unwrap_or(self.spec.condition).parse().ok()?;
+        let step = self.first_step(&stop, *self.steps.start());
+        self.run.seek(step);
+
+        let ring = ring::select(self.spec.ring, &self.goal, self.attempt, &mut self.run);
+        let subject = ring.first().map(|id| format!("p{id}")).unwrap_or_default();
+        let word = |text: Phrase| self.say(&text.say(self.language).replace(PROCESS, &subject));
+
+        let (headline, text) = self.spec.solved;
         Some(ChallengeVerdict {
-            step: self.winning_step(&spec.condition.parse().ok()?),
+            step,
             is_solved: true,
-            headline: headline.say(self.language).to_owned(),
-            text: text.say(self.language).to_owned(),
+            headline: word(headline),
+            text: word(text),
+            callout: self.spec.callout.map(word).unwrap_or_default(),
+            ring,
             ..ChallengeVerdict::default()
         })
     }
 
-    /// Returns the step at which the goal's property fails, if the whole goal holds there. The
-    /// outcome may come later, with the failure of another property.
-    fn winning_step(&mut self, goal: &Condition) -> u32 {
-        let end = self.run.at();
-        let properties = self.run.view_without_outcome(self.language).lanes;
-        let sought = properties.iter().filter(|it| goal.properties().any(|name| name == it.name));
-        let changes = sought.filter_map(|property| property.strip.last());
-        let violations = changes.filter(|(_, verdict)| *verdict == VerdictStatus::Violated);
-        let Some(step) = violations.map(|(step, _)| *step).max().filter(|step| *step < end) else {
-            return end;
+    /// Words a miss, given the facts at the end. The reason comes first, and then what has happened.
+    fn miss(&mut self, facts: &ConditionFacts) -> ChallengeVerdict {
+        let mut step = self.shown_step();
+        let reason = if self.attempt.own.is_empty() {
+            Some(NO_MOVE.say(self.language).to_owned())
+        } else if let Some((condition, text)) = self.unmet(facts) {
+            step = self.first_step(&condition, step);
+            Some(self.say(text.say(self.language)))
+        } else {
+            self.still_needed(facts)
         };
-
         self.run.seek(step);
-        let facts = ConditionFacts::of(&mut self.run).with_outcome(None);
-        if goal.holds(&facts) { step } else { end }
+
+        // An outcome is about one move, so it would mislead about several that were made together.
+        let outcome = self.outcome.as_ref().filter(|it| it.step == step && self.attempt.spent == 1);
+        let outcome = if self.spec.budget.is_some() { outcome } else { self.outcome.as_ref() };
+        let miss = ChallengeVerdict { step, ..ChallengeVerdict::default() };
+
+        match (reason, outcome) {
+            (Some(headline), Some(outcome)) => {
+                ChallengeVerdict { headline, text: outcome.text(self.language), ..miss }
+            }
+            (None, Some(outcome)) => ChallengeVerdict {
+                headline: outcome.headline.clone(),
+                text: outcome.reason.clone(),
+                is_failure: matches!(
+                    outcome.kind,
+                    OutcomeKind::Violated | OutcomeKind::Blocked | OutcomeKind::Partial
+                ),
+                ..miss
+            },
+            (reason, None) => ChallengeVerdict {
+                headline: reason.unwrap_or_else(|| GOAL_NOT_MET.say(self.language).to_owned()),
+                text: self.run.ending(self.language).unwrap_or_default(),
+                ..miss
+            },
+        }
     }
 
-    /// Words a miss. Its reason comes first, and then what has happened instead.
-    fn miss(
-        &mut self,
-        spec: &ChallengeSpec,
-        outcome: &Outcome,
-        refusal: Option<String>,
-    ) -> ChallengeVerdict {
-        let step = outcome.step;
-        let reason = self.unmet(spec).or(refusal).or_else(|| self.still_needed(spec));
-        let has_failed = matches!(
-            outcome.kind,
-            OutcomeKind::Violated | OutcomeKind::Blocked | OutcomeKind::Partial
-        );
-        let (headline, text, is_failure) = match reason {
-            Some(reason) => (reason, outcome.text(self.language), false),
-            None => (outcome.headline.clone(), outcome.reason.clone(), has_failed),
+    /// Returns the earliest step at which a miss may stop.
+    fn shown_step(&self) -> u32 {
+        let (last, end) = (*self.steps.start(), *self.steps.end());
+        let step = match &self.outcome {
+            Some(outcome) => outcome.step,
+            None => self.run.ending_step().max(last + MIN_SHOWN_STEPS),
         };
-        ChallengeVerdict { step, headline, text, is_failure, ..ChallengeVerdict::default() }
+        step.clamp(last, end)
     }
 
-    /// Returns the first of the challenge's own reasons that is true of the run.
-    fn unmet(&self, spec: &ChallengeSpec) -> Option<String> {
-        let holds = |text: &str| text.parse::<Condition>().is_ok_and(|it| it.holds(&self.facts));
-        let (_, text) = spec.unmet.iter().find(|(condition, _)| holds(condition))?;
-        Some(text.say(self.language).to_owned())
+    /// Returns the first of the challenge's own reasons that is true of the run, with its condition.
+    fn unmet(&self, facts: &ConditionFacts) -> Option<(Condition, Phrase)> {
+        let parse = |(text, reason): &(&str, Phrase)| Some((text.parse().ok()?, *reason));
+        let mut reasons = self.spec.unmet.iter().filter_map(parse);
+        reasons.find(|(condition, _): &(Condition, _)| condition.holds(facts))
     }
 
     /// Names a side condition that fails, if the main goal is met.
-    fn still_needed(&mut self, spec: &ChallengeSpec) -> Option<String> {
-        let goal: Condition = spec.condition.parse().ok()?;
-        let clauses = goal.run_checklist(&self.facts, &mut self.run, self.language);
+    fn still_needed(&mut self, facts: &ConditionFacts) -> Option<String> {
+        let clauses = self.goal.run_checklist(facts, &mut self.run, self.language);
         let unmet = clauses.iter().position(|clause| clause.status != VerdictStatus::Holds)?;
 
         let text = &clauses[unmet].text;
         (unmet > 0).then(|| say!(self.language, "Still needed: {text}.", "还需要满足：{text}。"))
+    }
+
+    /// Gives the processes in a text their names.
+    fn say(&self, text: &str) -> String {
+        self.run.with_names(text.to_owned())
     }
 }

@@ -166,6 +166,11 @@ impl Condition {
         })
     }
 
+    /// True if the condition tests the outcome of the last action.
+    pub(crate) fn tests_outcome(&self) -> bool {
+        self.0.iter().any(|clause| matches!(clause.fact, Fact::Outcome(_)))
+    }
+
     pub fn holds(&self, facts: &ConditionFacts) -> bool {
         self.0.iter().all(|clause| facts.holds(&clause.fact) != clause.negated)
     }

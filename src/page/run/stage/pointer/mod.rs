@@ -290,9 +290,7 @@ impl PointerController {
                     let preview = controller.process_preview(id, at);
                     controller.preview.set(preview);
                     match preview {
-                        DragPreview::Process(drag) => controller
-                            .session
-                            .apply_actions(&drag.actions(&controller.picture.view)),
+                        DragPreview::Process(drag) => controller.finish_drag(drag),
                         DragPreview::Message(from, to) => {
                             controller.preview.set(DragPreview::Nothing);
                             controller.session.send_message(from, to);
@@ -317,6 +315,15 @@ impl PointerController {
                 ended.take();
             });
         })
+    }
+
+    fn finish_drag(&self, drag: ProcessDrag) {
+        let actions = self.picture.drag_actions(drag);
+        if actions.is_empty() {
+            self.preview.set(DragPreview::Nothing);
+        } else {
+            self.session.apply_actions(&actions);
+        }
     }
 
     /// Returns the `pointercancel` handler, which runs when the browser takes over, for example to

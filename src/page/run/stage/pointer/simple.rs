@@ -81,6 +81,8 @@ impl PointerController {
             _ if self.is_cut_mode => DragSource::Background,
             Selection::Process(id) if self.offer(&item).drag.is_some() => DragSource::Process(id),
             Selection::Process(_) | Selection::Message(_) => DragSource::Fixed,
+            // No challenge has a partition among its gestures.
+            _ if self.is_in_challenge() => DragSource::Fixed,
             _ => DragSource::Background,
         };
         if let Selection::Process(id) = item {
@@ -129,7 +131,15 @@ impl PointerController {
         })
     }
 
+    /// True if a challenge is open. It has no menus and no shortcuts, but only its gestures.
+    pub fn is_in_challenge(&self) -> bool {
+        self.session.state().open_challenge().is_some()
+    }
+
     fn open_menu(&self, item: Selection) {
+        if self.is_in_challenge() {
+            return;
+        }
         if let Some(drag) = self.drag.borrow_mut().as_mut() {
             drag.phase = DragPhase::Released;
         }

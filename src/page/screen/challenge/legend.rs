@@ -1,0 +1,92 @@
+//! The words for the gestures that a challenge accepts, and the dots for its moves.
+
+use bivalent_wire::words::{Language, Phrase, capitalize};
+use bivalent_wire::{ChallengeView, Gesture, phrase, say};
+use yew::prelude::*;
+
+/// Returns what a gesture does, as a verb phrase.
+fn effect(gesture: Gesture, is_overlay: bool) -> Phrase {
+    match gesture {
+        Gesture::Crash if is_overlay => phrase!("crash a node", "让节点崩溃"),
+        Gesture::Crash => phrase!("crash a process", "让进程崩溃"),
+        Gesture::Drop => phrase!("drop a message", "丢弃消息"),
+        Gesture::Drag if is_overlay => phrase!("drag a node away", "把节点拖远"),
+        Gesture::Drag => phrase!("drag a process away", "把进程拖远"),
+        Gesture::Lie => phrase!("change your messages", "篡改你的消息"),
+        Gesture::Deliver => phrase!("deliver a message", "送达消息"),
+        Gesture::Timeout => phrase!("time out a proposer", "让提案者超时"),
+        Gesture::Send => phrase!("drag between lines to send", "在两条线之间拖动，发送消息"),
+    }
+}
+
+/// Lists the gestures as alternatives. Two that act on a process name it once.
+fn alternatives(gestures: &[Gesture], is_overlay: bool, language: Language) -> String {
+    let has_both = gestures.contains(&Gesture::Crash) && gestures.contains(&Gesture::Drag);
+    let mut parts = Vec::new();
+    for &gesture in gestures {
+        let part = match gesture {
+            Gesture::Drag if has_both => continue,
+            Gesture::Crash if has_both && is_overlay => {
+                phrase!("crash or drag a node", "让节点崩溃或把它拖远")
+            }
+            Gesture::Crash if has_both => {
+                phrase!("crash or drag a process", "让进程崩溃或把它拖远")
+            }
+            _ => effect(gesture, is_overlay),
+        };
+        parts.push(part.say(language));
+    }
+
+    let or = if has_both { phrase!(", or ", "，也可以") } else { phrase!(" or ", "，或者") };
+    parts.join(or.say(language))
+}
+
+/// Renders the gestures, with a dot for each move of the budget.
+pub fn legend(challenge: &ChallengeView, is_overlay: bool, language: Language) -> Html {
+    if challenge.gestures.is_empty() {
+        return Html::default();
+    }
+    let gestures = alternatives(&challenge.gestures, is_overlay, language);
+
+    // Lies are sent together, so counting them would only distract.
+    let budget = challenge.budget.filter(|_| !challenge.gestures.contains(&Gesture::Lie));
+    let Some(budget) = budget else {
+        return html! { <p class="allowed">{ capitalize(&gestures) }</p> };
+    };
+
+    let text = match budget {
+        1 => say!(language, "One move: {gestures}", "只走一步：{gestures}"),
+        _ => say!(language, "{budget} moves: {gestures}", "最多 {budget} 步：{gestures}"),
+    };
+    let left = budget - challenge.spent;
+    let label = say!(language, "{left} left", "还剩 {left} 步");
+    let dot = |index| html! { <i class={classes!((index >= left).then_some("is-spent"))} /> };
+    html! {
+        <p class="allowed">
+            <span>{ text }</span>
+            <span class="moves-left" role="img" aria-label={label}>{ for (0..budget).map(dot) }</span>
+        </p>
+    }
+}
+
+/// Says how each gesture is made, for a visitor who has made none yet.
+pub(super) fn instructions(gestures: &[Gesture], is_touch: bool, language: Language) -> String {
+    let click = if is_touch { phrase!("Tap", "轻触") } else { phrase!("Click", "点击") };
+    let click = click.say(language);
+    let instruction = |gesture: &Gesture| match gesture {
+        Gesture::Crash => {
+            Some(say!(language, "{click} a circle to crash it.", "{click}圆圈，它就会崩溃。"))
+        }
+        Gesture::Drop => {
+            Some(say!(language, "{click} a message to drop it.", "{click}消息，它就会丢失。"))
+        }
+        Gesture::Drag => {
+            Some(say!(language, "Drag a circle to make it slow.", "把圆圈拖远，它就会变得很慢。"))
+        }
+        Gesture::Deliver => {
+            Some(say!(language, "{click} a message to deliver it.", "{click}消息，它才会送达。"))
+        }
+        Gesture::Lie | Gesture::Timeout | Gesture::Send => None,
+    };
+    gestures.iter().filter_map(instruction).collect::<Vec<_>>().join(language.gap())
+}

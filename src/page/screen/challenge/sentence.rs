@@ -1,0 +1,146 @@
+//! The sentence of a challenge: what the visitor can do now, or the verdict.
+
+use super::legend::instructions;
+use crate::components::icons;
+use crate::components::sentence::{SentenceProps, Tone};
+use crate::platform::browser;
+use crate::run::narration::{narrate, stop_captions};
+use crate::state::{ChallengeStage, PageState};
+use crate::texts;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{ChallengeVerdict, ChallengeView, Gesture, RunView, Valency, phrase, say};
+
+const WAITING: Phrase = phrase!("Time stands still until you act.", "你不动手，时间就不会前进。");
+const GOING_ON: Phrase = phrase!("Make another move, or press Play.", "再走一步，或者点击播放。");
+const RUNNING: Phrase = phrase!("Time goes on.", "时间继续前进。");
+const MOUSE_GESTURES: Phrase = phrase!(
+    "Click a message to drop it, or a computer to crash it.",
+    "点击消息可以丢弃它，点击计算机可以让它崩溃。"
+);
+const TOUCH_GESTURES: Phrase = phrase!(
+    "Tap a message to drop it, or a computer to crash it.",
+    "轻触消息可以丢弃它，轻触计算机可以让它崩溃。"
+);
+const TALKING: Phrase =
+    phrase!("The computers can only send each other messages.", "计算机之间只能靠消息通信。");
+
+/// Returns the sentence at the current step, without its buttons.
+pub(super) fn sentence(
+    state: &PageState,
+    view: &RunView,
+    challenge: &ChallengeView,
+) -> SentenceProps {
+    let language = state.language;
+    let sentence = if let Some(verdict) = state.reached_verdict() {
+        if verdict.is_solved {
+            return win(state, view, verdict);
+        }
+        let headline = verdict.headline.clone().into();
+        SentenceProps { headline, is_failure: verdict.is_failure, ..plain(&verdict.text) }
+            .judged(false, language)
+    } else if let Some(value) = state.only_possible_value() {
+        let value = view.value_name(value);
+        let headline =
+            say!(language, "Now only {value} can be chosen.", "现在只有 {value} 还可能被选定。");
+        SentenceProps { headline: headline.into(), ..plain(&view.happened) }.judged(false, language)
+    } else if state.is_time_stopped() {
+        waiting(state, view, challenge)
+    } else {
+        return before_verdict(state, view, challenge);
+    };
+
+    if !state.challenge.shows_hint() {
+        return sentence;
+    }
+    let hint = &challenge.hint;
+    SentenceProps { hint: say!(language, "Hint: {hint}", "提示：{hint}").into(), ..sentence }
+}
+
+fn plain(text: &str) -> SentenceProps {
+    SentenceProps { text: text.to_owned().into(), ..SentenceProps::default() }
+}
+
+fn waiting(state: &PageState, view: &RunView, challenge: &ChallengeView) -> SentenceProps {
+    let (language, is_touch) = (state.language, browser::has_coarse_pointer());
+    let is_stepped = challenge.gestures.contains(&Gesture::Deliver);
+    let last_move = view.screen.acted.last().filter(|_| !is_stepped);
+
+    let text = if state.shows_home() {
+        // The home page shows the lead beside the card, and has no room for a legend.
+        let gestures = if is_touch { TOUCH_GESTURES } else { MOUSE_GESTURES };
+        gestures.say(language).to_owned()
+    } else if is_stepped && challenge.spent > 0 {
+        view.happened.clone()
+    } else if last_move.is_some() && !challenge.gestures.contains(&Gesture::Lie) {
+        GOING_ON.say(language).to_owned()
+    } else if challenge.lead.is_empty() {
+        instructions(&challenge.gestures, is_touch, language)
+    } else {
+        challenge.lead.clone()
+    };
+
+    let valency = state.game.current_graph(view).map(|graph| graph.valency());
+    let headline = match (valency, last_move) {
+        (Some(Valency::Bivalent), _) => say!(
+            language,
+            "Bivalent: both values can still be chosen.",
+            "二价：两个值都还可能被选定。"
+        ),
+        (_, Some(action)) => action.text.clone(),
+        _ => WAITING.say(language).to_owned(),
+    };
+
+    let (mark, headline) = (Some(icons::pause()), headline.into());
+    SentenceProps { mark, headline, is_stacked: true, ..plain(&text) }
+}
+
+/// Returns the sentence while the run is on its way to the moment or to the verdict.
+fn before_verdict(state: &PageState, view: &RunView, challenge: &ChallengeView) -> SentenceProps {
+    let language = state.language;
+
+    // An outcome is about one move, and may assume a request that the challenge does not make.
+    if challenge.budget.is_some() {
+        let made = view.screen.acted.iter().filter(|action| action.step <= view.step);
+        let made: Vec<&str> = made.map(|action| action.text.as_str()).collect();
+        return match made[..] {
+            _ if !state.playback.playing && view.step > 0 => plain(&view.happened),
+            [] => plain(RUNNING.say(language)),
+            _ => plain(&made.join(language.gap())),
+        };
+    }
+
+    // The captions of an opening do not describe the run with a bug.
+    if let Some(bug) = view.broken_rules.first().filter(|_| challenge.spent == 0) {
+        let title = &bug.title;
+        return plain(&say!(language, "{title}.", "{title}。"));
+    }
+
+    // A result that the visitor has not caused must not look like a win.
+    let mut sentence = narrate(state, view, &stop_captions(view), None);
+    if sentence.tone != Tone::Watching {
+        (sentence.tone, sentence.mark) = (Tone::Watching, None);
+    }
+
+    if state.challenge.stage == ChallengeStage::Introduction && sentence.headline.is_empty() {
+        sentence.text = TALKING.say(language).into();
+    }
+    sentence
+}
+
+fn win(state: &PageState, view: &RunView, verdict: &ChallengeVerdict) -> SentenceProps {
+    let headline = verdict.headline.clone().into();
+    let mut sentence =
+        SentenceProps { headline, ..plain(&verdict.text) }.judged(true, state.language);
+
+    let is_own = state.challenge.stage != ChallengeStage::Demonstration;
+    if is_own && state.next_challenge().is_none() {
+        let answer = match view.screen.ladder.as_ref().map_or(1, |ladder| ladder.steps.len()) {
+            1 => texts::SOLVED,
+            2 => phrase!("Both solved.", "两个挑战都完成了。"),
+            3 => phrase!("All three solved.", "三个挑战都完成了。"),
+            _ => phrase!("All solved.", "所有挑战都完成了。"),
+        };
+        sentence.answer = answer.say(state.language).into();
+    }
+    sentence
+}

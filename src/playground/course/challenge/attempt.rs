@@ -1,0 +1,103 @@
+//! Reads the visitor's moves from a run of a challenge.
+
+use super::Challenge;
+use crate::task::LinkInterventions;
+use crate::{Link, open_at_start};
+use bivalent_engine::run::{Intervention, Scenario};
+use bivalent_engine::sim::Action;
+use bivalent_wire::Gesture;
+use bivalent_wire::words::Language;
+
+/// What the visitor has done in a challenge.
+#[derive(Clone)]
+pub(super) struct Attempt {
+    pub scenario: Scenario,
+    /// The visitor's interventions.
+    pub own: Vec<Intervention>,
+    /// The number of moves that they amount to.
+    pub spent: u32,
+}
+
+impl Attempt {
+    /// Reads a run. Returns `None` unless it extends the challenge's start, and only by allowed moves.
+    pub fn read(challenge: &Challenge, scenario: &Scenario) -> Option<Self> {
+        let (spec, start) = (challenge.spec, &challenge.start);
+        let settings = |of: &Scenario| LinkInterventions::of_scenario(of.clone()).settings;
+        if settings(scenario) != settings(start) {
+            return None;
+        }
+
+        let added = scenario.interventions.strip_prefix(&start.interventions[..])?;
+        let (own, then) = added.split_at(added.len().checked_sub(challenge.then.len())?);
+        let has_requests = then.iter().map(|request| &request.action).eq(&challenge.then);
+        let begins_in_time = own.first().is_none_or(|first| first.step > start.at);
+        if !has_requests || !begins_in_time {
+            return None;
+        }
+
+        // A button chooses its own actions.
+        let are_allowed = own.iter().all(|done| challenge.allows(&done.action));
+        if !are_allowed && spec.buttons.is_empty() {
+            return None;
+        }
+
+        let spent = (own.len() - local_deliveries(scenario, own)) as u32;
+        if let Some(budget) = spec.budget {
+            let is_instant = added.iter().zip(start.at + 1..).all(|(done, step)| done.step == step);
+            if spent > budget || !is_instant {
+                return None;
+            }
+        }
+        Some(Self { scenario: scenario.clone(), own: own.to_vec(), spent })
+    }
+
+    /// Returns the step of the visitor's last intervention, or else `start`.
+    pub fn last_step(&self, start: u32) -> u32 {
+        self.own.last().map_or(start, |last| last.step)
+    }
+}
+
+impl Challenge {
+    /// True if one of the challenge's gestures consists of this action.
+    pub(super) fn allows(&self, action: &Action) -> bool {
+        let gesture = match action {
+            Action::Crash(_) | Action::Recover(_, None) => Gesture::Crash,
+            Action::Drop(message) if self.is_liar(message.from.0) => Gesture::Lie,
+            Action::Drop(_) => Gesture::Drop,
+            // Only the lag counts in a challenge with a budget, whose attempts are all tested.
+            Action::Move(..) if self.spec.budget.is_none() => Gesture::Drag,
+            Action::Lag(..) => Gesture::Drag,
+            Action::Forge(..) => Gesture::Lie,
+            Action::Deliver(_) => Gesture::Deliver,
+            Action::Fire(_) => Gesture::Timeout,
+            Action::Input(..) => Gesture::Send,
+            _ => return false,
+        };
+        self.spec.gestures.contains(&gesture)
+    }
+
+    /// True if the start makes this process Byzantine.
+    fn is_liar(&self, process: u32) -> bool {
+        self.start.interventions.iter().any(|done| match &done.action {
+            Action::SetBehaviour(group, _) => group.iter().any(|member| member.0 == process),
+            _ => false,
+        })
+    }
+}
+
+/// Counts the interventions that deliver a message which a process has sent to itself.
+fn local_deliveries(scenario: &Scenario, own: &[Intervention]) -> usize {
+    let is_delivery = |done: &&Intervention| matches!(done.action, Action::Deliver(_));
+    let deliveries: Vec<u32> = own.iter().filter(is_delivery).map(|done| done.step).collect();
+    let Some(&last) = deliveries.last() else { return 0 };
+
+    let link = Link { scenario: scenario.clone(), checks: Vec::new() };
+    let Ok(mut run) = open_at_start(link) else { return 0 };
+    run.seek(last);
+
+    let is_local = |step: &&u32| {
+        let event = run.events(**step, **step + 1, Language::English).events.pop();
+        event.and_then(|event| event.received).is_some_and(|message| message.from == message.to)
+    };
+    deliveries.iter().filter(is_local).count()
+}

@@ -1,0 +1,158 @@
+//! Makes the moves of a challenge: the visitor's, and those of its solution.
+
+use super::Challenge;
+use super::attempt::Attempt;
+use crate::Session;
+use bivalent_engine::sim::{Action, MessageId};
+use bivalent_protocols::AnyProtocol;
+use bivalent_protocols::shared::challenge::MoveSpec;
+use bivalent_session::{OpenRun, PerformError, Timing, open_at_link_step};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Move, phrase};
+use std::cmp::Ordering;
+
+/// The most messages that a process sends to itself because of one move.
+const MAX_LOCAL_MESSAGES: usize = 8;
+
+const NOT_ALLOWED: Phrase = phrase!(
+    "This challenge does not allow that move. Free play allows every move.",
+    "这个挑战不允许这样操作。在“自由探索”里可以随意尝试。"
+);
+const TOO_EARLY: Phrase = phrase!(
+    "The challenge begins later. Press Play to get there.",
+    "挑战还没有开始。点击播放，就会停在该动手的地方。"
+);
+const TOO_LATE: Phrase = phrase!(
+    "The moment has passed. Press Try again to return to it.",
+    "时机已经过去了。点击“再试一次”回到起点。"
+);
+const NO_MOVES_LEFT: Phrase = phrase!(
+    "That takes more moves than you have left. Undo one, or start over.",
+    "剩下的步数不够了。请撤销一步，或者从头再来。"
+);
+
+impl Challenge {
+    /// Checks a move of the visitor in a run that is an attempt, and returns its actions. There are
+    /// none if the challenge plays, where a move finds its own step as it does in free play.
+    fn admit(&self, run: &OpenRun, next: &Move) -> Result<Option<Vec<Action>>, Phrase> {
+        let text = match next {
+            Move::Gesture(text) => text,
+            // Scripts may press the buttons that a challenge hides.
+            _ if self.spec.plays => return Ok(None),
+            _ => return Err(NOT_ALLOWED),
+        };
+        let allowed = |text: &str| text.parse().ok().filter(|action| self.allows(action));
+        let actions: Option<Vec<Action>> = text.split(';').map(allowed).collect();
+        let actions = actions.ok_or(NOT_ALLOWED)?;
+        if self.spec.plays {
+            return Ok(None);
+        }
+
+        if let Some(budget) = self.spec.budget {
+            let attempt = Attempt::read(self, run.scenario()).ok_or(NOT_ALLOWED)?;
+            match run.current_step().cmp(&attempt.last_step(self.start.at)) {
+                Ordering::Less => return Err(TOO_EARLY),
+                Ordering::Greater => return Err(TOO_LATE),
+                Ordering::Equal => {}
+            }
+            if attempt.spent as usize + actions.len() > budget as usize {
+                return Err(NO_MOVES_LEFT);
+            }
+        }
+        Ok(Some(actions))
+    }
+
+    /// Makes a move of the visitor in a run that is an attempt.
+    pub(crate) fn make(&self, run: &mut OpenRun, next: &Move) -> Result<(), PerformError> {
+        let Some(mut actions) = self.admit(run, next).map_err(PerformError::Unavailable)? else {
+            return run.perform(next, Timing::Rewind);
+        };
+
+        // The home page's loop begins before the start, and accepts a move there too.
+        run.seek(run.current_step().max(self.start.at));
+
+        // A run skips an impossible action in silence, so a copy tries the visitor's first.
+        let copy = open_at_link_step(run.scenario_link());
+        let mut copy = copy.map_err(|_| PerformError::Unavailable(NOT_ALLOWED))?;
+        copy.apply_actions(&actions)?;
+        if self.is_stepped() {
+            actions.extend(deliver_local_messages(&mut copy));
+        }
+
+        actions.extend_from_slice(&self.then);
+        run.replace_future(actions)?;
+        run.seek(copy.current_step());
+        Ok(())
+    }
+
+    /// Opens the challenge, makes the moves of its solution, and goes to the step that wins.
+    ///
+    /// # Errors
+    /// If a move is not possible, with the reason.
+    pub fn solved(self, language: Language) -> Result<Box<Session>, String> {
+        let spec = self.spec;
+        let screen = AnyProtocol::from_name(self.start.protocol).and_then(AnyProtocol::screen);
+        let mut session = self.open(None).map_err(|error| error.to_string())?;
+        if let Some(screen) = screen.filter(|_| spec.plays) {
+            session.seek(screen.opening.until);
+        }
+
+        for next in spec.moves {
+            session.perform(&(*next).into(), true, language)?;
+            if spec.budget.is_none() {
+                session.seek_verdict(language);
+            }
+        }
+
+        // A solution may leave some of the budget unspent.
+        if session.view(language).challenge.is_some_and(|it| it.verdict.is_none()) {
+            session.step(1);
+        }
+        session.seek_verdict(language);
+        Ok(session)
+    }
+
+    /// Returns the first move of the solution that the visitor has not made, if it is possible now.
+    pub(super) fn next_move(&self, attempt: &Attempt, run: &OpenRun) -> Option<Move> {
+        let mut pressed = run.moves().to_vec();
+        let mut is_made = |next: &MoveSpec| match *next {
+            MoveSpec::Gesture(text) => attempt.own.iter().any(|it| it.action.to_string() == text),
+            button @ MoveSpec::Button(_) => {
+                let position = pressed.iter().position(|made| *made == button.into());
+                position.map(|position| pressed.remove(position)).is_some()
+            }
+        };
+        let (made, open): (Vec<MoveSpec>, Vec<_>) =
+            self.spec.moves.iter().partition(|next| is_made(next));
+
+        // Without a rewind, the solution is out of reach after any other move.
+        if !self.spec.plays && attempt.spent as usize > made.len() {
+            return None;
+        }
+        match *open.first()? {
+            MoveSpec::Gesture(text) if run.check_action(text).is_err() => None,
+            next => Some(next.into()),
+        }
+    }
+}
+
+impl Session {
+    fn seek_verdict(&mut self, language: Language) {
+        if let Some(verdict) = self.view(language).challenge.and_then(|it| it.verdict) {
+            self.seek(verdict.step);
+        }
+    }
+}
+
+/// Delivers the messages that processes have sent to themselves, and returns those actions.
+fn deliver_local_messages(run: &mut OpenRun) -> Vec<Action> {
+    let deliver_one = || {
+        let messages = run.network_view(Language::English).messages;
+        let local = messages.iter().find(|message| message.from == message.to)?;
+
+        let delivery = Action::Deliver(MessageId::parse(&local.id)?);
+        run.apply_actions(std::slice::from_ref(&delivery)).ok()?;
+        Some(delivery)
+    };
+    std::iter::from_fn(deliver_one).take(MAX_LOCAL_MESSAGES).collect()
+}
