@@ -47,20 +47,6 @@ pub fn actions_for_shortcut(view: &RunView, thing: &Selection, key: &str) -> Vec
     }
 }
 
-/// Returns the action of a click on the simple screen: it crashes, restarts or resumes a process,
-/// or drops a message.
-pub fn direct_action(view: &RunView, thing: &Selection) -> Option<Action> {
-    match thing {
-        Selection::Message(id) => MessageId::parse(id).map(Action::Drop),
-        &Selection::Process(id) => Some(match view.process(id)?.status {
-            ProcessStatus::Up => Action::Crash(ProcessId(id)),
-            ProcessStatus::Paused => Action::Resume(ProcessId(id)),
-            ProcessStatus::Crashed | ProcessStatus::Stopped => Action::Recover(ProcessId(id), None),
-        }),
-        _ => None,
-    }
-}
-
 /// True for the keys that do what a click does on the simple screen.
 pub fn is_direct_key(key: &str) -> bool {
     matches!(key, " " | "Delete" | "Backspace")

@@ -2,9 +2,8 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::run::shortcuts::direct_action;
 use crate::state::address::Address;
-use crate::state::{FigureAction, IdentityRc, LayoutAction, Screen, Selection};
+use crate::state::{FigureAction, IdentityRc, LayoutAction, Screen, Selection, direct_action};
 use bivalent_wire::what_if::{Alternatives, Offer, WhatIfCommand};
 use bivalent_wire::{Answer, Command};
 

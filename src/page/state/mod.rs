@@ -41,7 +41,7 @@ pub use self::question::{OpenQuestion, QuestionStart, TaskSearch};
 pub use self::reading::OpenLesson;
 pub use self::screen::Screen;
 pub use self::search::{SearchGoal, SearchRequest, SearchState, SearchStatus};
-pub use self::selection::{PropertyHighlight, SelectionAction, SelectionState};
+pub use self::selection::{PropertyHighlight, SelectionAction, SelectionState, direct_action};
 use crate::manual::ManualPage;
 use crate::platform::browser;
 use crate::platform::theme::Theme;

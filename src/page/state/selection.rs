@@ -1,6 +1,8 @@
 //! The selection, the hovered step and the highlighted property.
 
 use bivalent_draw::{Point, Selection};
+use bivalent_wire::intervention::{Action, MessageId, ProcessId};
+use bivalent_wire::{ProcessStatus, RunView};
 
 /// A highlighted property, with the steps that prove its verdict. The highlight persists while the
 /// user moves through the run.
@@ -89,5 +91,19 @@ impl SelectionState {
             .as_ref()
             .is_some_and(|before| before.is_expanded && before.property == highlight.property);
         self.highlight = (!again).then_some(highlight);
+    }
+}
+
+/// Returns the action of a click on the simple screen: it crashes, restarts or resumes a process,
+/// or drops a message.
+pub fn direct_action(view: &RunView, thing: &Selection) -> Option<Action> {
+    match thing {
+        Selection::Message(id) => MessageId::parse(id).map(Action::Drop),
+        &Selection::Process(id) => Some(match view.process(id)?.status {
+            ProcessStatus::Up => Action::Crash(ProcessId(id)),
+            ProcessStatus::Paused => Action::Resume(ProcessId(id)),
+            ProcessStatus::Crashed | ProcessStatus::Stopped => Action::Recover(ProcessId(id), None),
+        }),
+        _ => None,
     }
 }

@@ -2,9 +2,8 @@
 
 use super::{ContextMenu, close_menu};
 use crate::platform::browser;
-use crate::run::shortcuts::direct_action;
 use crate::session::SessionHandle;
-use crate::state::{PageState, Selection, SelectionAction};
+use crate::state::{PageState, Selection, SelectionAction, direct_action};
 use bivalent_draw::{Point, Size};
 use web_sys::Element;
 use yew::prelude::*;

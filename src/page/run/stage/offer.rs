@@ -1,8 +1,7 @@
 //! The gestures that a process or a message accepts on the simple screen, and the callout that names
 //! them. The pointer, the keyboard and the callout all ask here, so they cannot disagree.
 
-use crate::run::shortcuts::direct_action;
-use crate::state::{PageState, Selection};
+use crate::state::{PageState, Selection, direct_action};
 use bivalent_wire::intervention::{Action, MessageId};
 use bivalent_wire::words::Language;
 use bivalent_wire::{ChallengeView, FailureModel, Gesture, ProcessStatus, RunView, say};
