@@ -204,9 +204,9 @@ export const SCREENS = [
   { name: "new-version", link: RUN, steps: [(page) => page.evaluate(() => dispatchEvent(new Event("bivalent-update")))] },
 
   // The simple screen
-  { name: "simple-paxos", link: "?algorithm=paxos", simple: true, steps: [see(".screen-actions")] },
+  { name: "simple-paxos", link: "?exercise=paxos-adopt", simple: true, steps: [see(".allowed")] },
   { name: "simple-reason", link: RUN, simple: true, steps: [click(".lane-head"), see(".explanation")] },
-  { name: "simple-blocked", link: "?algorithm=commit", simple: true, steps: [click(".screen-actions .move"), see(".sentence.is-missed")] },
+  { name: "simple-blocked", link: "?algorithm=commit", simple: true, steps: [click(".screen-actions .move"), see(".sentence.is-stuck")] },
   { name: "simple-menu", link: "?algorithm=raft", simple: true, steps: [click(".top-more"), see(".top-menu")] },
   { name: "simple-puzzle", link: "", simple: true,
     steps: [see(".steps [aria-current]"), click('[data-message="0-2"] .body-of'), see(".sentence.is-solved")] },

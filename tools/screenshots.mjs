@@ -34,25 +34,35 @@ async function filmWin(locale, language) {
   const frames = mkdtempSync(join(tmpdir(), "bivalent-"));
   /** @type {string[]} */
   const sequence = [];
-  /** @type {(step: number, delay: number) => Promise<void>} */
-  const shoot = async (step, delay) => {
-    await page.evaluate(`bivalent.command({ seek: { step: ${step} } })`);
-    const path = join(frames, `${step}.png`);
+  /** @type {(delay: number) => Promise<void>} */
+  const shoot = async (delay) => {
+    const path = join(frames, `${sequence.length}.png`);
     await page.screenshot({ path });
     sequence.push("-delay", String(delay), path);
   };
 
   await page.goto(`${server.url}?exercise=raft-two-leaders`);
-  const start = Number(await page.getByRole("slider").getAttribute("max"));
-  await page.locator(".screen-actions .move").nth(1).hover();
-  await shoot(start, DELAYS.first);
-  await page.locator(".screen-actions .move").nth(1).click();
+  const leader = await page.locator('[data-process="0"] .body-of').boundingBox();
+  if (!leader) throw new Error("the challenge shows no leader");
+  const start = Number(await page.getByRole("slider").inputValue());
+
+  const [x, y] = [leader.x + leader.width / 2, leader.y + leader.height / 2];
+  await page.mouse.move(x, y);
+  await shoot(DELAYS.first);
+  await page.mouse.down();
+  for (const distance of [25, 50, 75, 100, 125]) {
+    await page.mouse.move(x - distance, y + distance / 8);
+    await shoot(distance === 125 ? DELAYS.first : DELAYS.between);
+  }
+  await page.mouse.up();
   await page.locator(".sentence.is-solved").waitFor();
   await page.mouse.move(0, 0);
 
   const end = Number(await page.getByRole("slider").inputValue());
-  for (let step = start + 1; step < end; step += 3) await shoot(step, DELAYS.between);
-  await shoot(end, DELAYS.last);
+  for (let step = start + 1; step <= end; step += 1) {
+    await page.evaluate(`bivalent.command({ seek: { step: ${step} } })`);
+    await shoot(step === end ? DELAYS.last : DELAYS.between);
+  }
   execFileSync("convert", ["-loop", "0", ...sequence, "+dither", "-layers", "Optimize", `${folder}screen.${language}.gif`]);
   rmSync(frames, { recursive: true });
 }

@@ -14,6 +14,13 @@ const title = (page, name) => page.getByRole("heading", { name }).waitFor();
 const missed = (page, hasText) => page.locator(".sentence.is-missed", { hasText }).waitFor();
 const solved = (page, hasText) => page.locator(".sentence.is-solved", { hasText }).waitFor();
 const waiting = (page) => page.locator(".sentence", { hasText: "Time stands still" }).waitFor();
+const drag = async (page, id, distance) => {
+  const { x, y, width, height } = await handle(page, id).boundingBox();
+  await page.mouse.move(x + width / 2, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2 + distance, y + height / 2, { steps: 3 });
+  await page.mouse.up();
+};
 const stars = (page) => page.locator(".steps .is-solved").count();
 const hasStars = (page, count) => until(async () => (await stars(page)) === count, `${count} stars`);
 
@@ -53,9 +60,9 @@ test("the home page's four challenges lead to Paxos, and its tile then shows a s
   await title(page, "Now they run Paxos.");
   await page.reload();
   const tile = page.locator('.tiles [data-algorithm="paxos"]');
-  await tile.getByRole("img", { name: "1 of 3 solved" }).waitFor();
-  await tile.filter({ hasText: "Next: Make p4 propose X" }).click();
-  await title(page, "X is chosen, but no process knows yet.");
+  await tile.getByRole("img", { name: "1 of 4 solved" }).waitFor();
+  await tile.filter({ hasText: "Next: Get Y chosen instead" }).click();
+  await title(page, "X needs one more vote.");
 });
 
 test("the place in the former ladder carries over", async (t) => {
@@ -66,42 +73,84 @@ test("the place in the former ladder carries over", async (t) => {
   await hasStars(page, 2);
 });
 
-test("a third miss gives the hint, and Show me earns no star", async (t) => {
+test("a tile shows the algorithm at work, until its ladder has a star", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "", STILL);
+  await page.locator('.tiles [data-algorithm="raft"]').click();
+  await title(page, "Five servers keep one log.");
+  await button(page, "Let me try").click();
+  await waiting(page);
+
+  // A drag that stays within the line is no move.
+  await drag(page, 0, 20);
+  await waiting(page);
+  await drag(page, 0, 150);
+  await solved(page, "Two leaders");
+  assert.equal(await page.locator(".win-ring").count(), 2);
+  await accessible(page);
+
+  await page.locator(".top .brand").click();
+  await page.locator('.tiles [data-algorithm="raft"]').click();
+  await title(page, "Only p0 has command 7.");
+});
+
+test("a third miss gives the hint beside its reason, and Show me earns no star", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "?exercise=raft-two-leaders", STILL);
-  for (let miss = 1; miss <= 3; miss += 1) {
-    await button(page, "Send a command").click();
-    await until(async () => (await page.evaluate(() => bivalent.view())).screen.acted.length === miss, "the command");
-    await missed(page, miss < 3 ? "commits" : "Hint:");
+  assert.equal(await page.locator(".screen-actions, .invitation").count(), 0);
+  for (let miss = 1; miss <= 2; miss += 1) {
+    await button(page, "Play").click();
+    await missed(page, "You made no move.");
+    await button(page, "Try again").click();
+    await waiting(page);
   }
-  await page.locator(".move.hinted", { hasText: "Cut off the leader" }).waitFor();
+  await handle(page, 0).click();
+  await missed(page, /does not count[^]*Hint:/);
 
   await button(page, "Show me").click();
   await solved(page, "Two leaders");
-  await until(() => page.url().includes("split"), "the address of the solution");
+  await until(() => page.url().includes("lag"), "the address of the solution");
   await page.reload();
   await button(page, "Try it yourself").waitFor();
   assert.equal(await stars(page), 0);
 
   await button(page, "Try it yourself").click();
-  await button(page, "Cut off the leader").click();
+  await waiting(page);
+  await handle(page, 0).press("ArrowLeft");
   await hasStars(page, 1);
-  await button(page, "Heal the network").click();
-  await hasStars(page, 2);
+});
+
+test("in FLP the visitor delivers each message, and a univalent run is a miss at once", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "?exercise=flp-three-rounds", STILL);
+  const message = (id) => page.locator(`[data-message="${id}"] .body-of`);
+  const spent = (count) => until(async () => (await page.locator(".is-spent").count()) === count, `${count} moves`);
+  await page.locator(".sentence", { hasText: "Bivalent:" }).waitFor();
+  await message("2-7").click();
+  await missed(page, "Now only Y can be chosen.");
+
+  await button(page, "Try again").click();
+  await spent(0);
+  await button(page, "Time out p0").press("Enter");
+  for (const [index, id] of ["2-6", "0-11", "2-7"].entries()) {
+    await spent(index + 1);
+    await message(id).press("Space");
+  }
+  await solved(page, "nothing is chosen");
 });
 
 test("Share offers the challenge, then the win, which its reader gets as a story without a star", async (t) => {
   const { open, url } = await chromium(t);
-  const page = await opened(open, "?exercise=commit-in-doubt", STILL);
-  assert.match(await sharedText(page), /\?exercise=commit-in-doubt$/);
+  const page = await opened(open, "?exercise=one-hop-second-try", STILL);
+  assert.match(await sharedText(page), /\?exercise=one-hop-second-try$/);
   await closeShare(page);
 
-  await button(page, "Crash the coordinator").click();
+  await handle(page, 6).click();
   await solved(page);
   const address = await sharedText(page);
-  assert.match(address, /\?exercise=commit-in-doubt#v1.*crash/);
+  assert.match(address, /\?exercise=one-hop-second-try#v1.*crash/);
   await (await openShare(page)).getByLabel("Send only the challenge").check();
-  assert.match(await sharedText(page), /\?exercise=commit-in-doubt$/);
+  assert.match(await sharedText(page), /\?exercise=one-hop-second-try$/);
 
   const reader = await open(address.slice(url.length), STILL);
   await reader.locator(".story", { hasText: "These are the sender's moves. They solve the challenge" }).waitFor();
@@ -109,22 +158,22 @@ test("Share offers the challenge, then the win, which its reader gets as a story
   await reader.locator(".screen:not(.story)").waitFor();
   await reader.locator(".status-crashed").waitFor({ state: "detached" });
   assert.equal(await stars(reader), 0);
-  assert.ok(reader.url().endsWith("?exercise=commit-in-doubt"));
+  assert.ok(reader.url().endsWith("?exercise=one-hop-second-try"));
 });
 
 test("a run that does not extend its challenge is a plain story with a button to it", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?exercise=commit-in-doubt#v1/paxos?n=3&do=crash.0;crash.2&at=2", STILL);
+  const page = await open("?exercise=one-hop-second-try#v1/paxos?n=3&do=crash.0;crash.2&at=2", STILL);
   await page.locator(".story h1", { hasText: "p0 and p2 crash" }).waitFor();
   await page.getByText("These are the sender's moves.", { exact: true }).waitFor();
   await button(page, "Try the challenge yourself").click();
-  await button(page, "Crash the coordinator").waitFor();
+  await waiting(page);
 });
 
 test("free play has no verdict, and Back returns to the challenge", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, "?algorithm=commit", STILL);
-  await title(page, "Make the transaction abort.");
+  const page = await opened(open, "?exercise=commit-abort", STILL);
+  await waiting(page);
   await button(page, "Free play").click();
   await page.locator(".free-play[aria-current]").waitFor();
   await button(page, "Crash the coordinator").click();
@@ -132,7 +181,7 @@ test("free play has no verdict, and Back returns to the challenge", async (t) =>
   assert.doesNotMatch(page.url(), /exercise=/);
 
   await page.goBack();
-  await title(page, "Make the transaction abort.");
+  await waiting(page);
 });
 
 test("the keyboard sends a message in a diagram", async (t) => {
@@ -147,10 +196,12 @@ test("the keyboard sends a message in a diagram", async (t) => {
 test("on a phone, one button lists the challenges", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "?algorithm=paxos", { ...STILL, touch: true, viewport: { width: 390, height: 664 } });
-  await button(page, "1 of 3").tap();
+  await button(page, "1 of 4").tap();
   await accessible(page);
-  await button(page, "3 Get two values chosen.").tap();
+  await button(page, "4 Get Y chosen as well as X.").tap();
   await waiting(page);
-  await handle(page, 0).tap();
-  await solved(page, "Two values are chosen.");
+  await handle(page, 1).tap();
+  await page.locator(".sentence", { hasText: "Make another move" }).waitFor();
+  await handle(page, 1).tap();
+  await solved(page, "X and Y are both chosen.");
 });

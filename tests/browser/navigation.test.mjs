@@ -96,7 +96,7 @@ test("the search works by keyboard, also with a term of the other language", asy
   await field.fill("2pc");
   await page.locator(".results .scenario").first().waitFor();
   await page.keyboard.press("Enter");
-  await at(page, /\?exercise=commit-/);
+  await at(page, /#v1\/commit/);
 });
 
 test("an underlined term is explained by click and by keyboard", async (t) => {

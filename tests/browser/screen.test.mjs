@@ -62,7 +62,7 @@ test("an opening plays by itself and repeats, and a button plays on to its outco
   await letter.filter({ hasText: "d" }).waitFor();
   await letter.filter({ hasText: /[abc]/ }).waitFor();
   await button(page, "Crash the coordinator").click();
-  await page.locator(".sentence.is-missed", { hasText: /voted yes/ }).waitFor();
+  await page.locator(".sentence.is-stuck", { hasText: /voted yes/ }).waitFor();
   await button(page, "Play").waitFor();
 });
 

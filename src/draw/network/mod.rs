@@ -9,6 +9,7 @@ mod callout;
 mod disc;
 mod drag;
 mod drag_marks;
+mod key_hints;
 mod layout;
 mod links;
 mod losses;

@@ -149,7 +149,10 @@ impl StageLayout {
         let has_value =
             first.mark.is_some_and(|value| !is_named_after_value(&self.view, &first.title, value))
                 || !first.label.terms.is_empty();
-        let is_nameless = is_routine(first) || self.viewport.is_narrow() && has_value;
+        // A challenge's texts refer to the messages by name.
+        let needs_name = self.view.challenge.as_ref().is_some_and(|it| it.awaits_counted_move());
+        let is_nameless =
+            is_routine(first) || self.viewport.is_narrow() && has_value && !needs_name;
         let recedes = members.iter().all(|index| self.recedes(&self.view.messages[*index]));
         if recedes || members.len() == 1 && (is_routine(first) || form == PillForm::Count) {
             return Pill::dot(first, form);

@@ -2,6 +2,7 @@
 
 use super::StageScene;
 use super::disc::{Disc, role_kind};
+use super::key_hints::PROCESS_KEYS;
 use super::process_label::ProcessLabel;
 use super::small_overlay::NodeLook;
 use crate::scene::element::{
@@ -180,6 +181,7 @@ fn aria_label(scene: &StageScene<'_>, process: &ProcessView) -> String {
     parts.dedup();
     let summary = parts.join(&say!(language, ", ", "，"));
     let hint = if scene.picture.viewport.is_simple { DIRECT_HINT } else { MENU_HINT }.say(language);
+    let hint = scene.picture.challenge_keys(PROCESS_KEYS).unwrap_or_else(|| hint.to_owned());
     say!(language, "{summary}. {hint}", "{summary}。{hint}")
 }
 

@@ -2,6 +2,7 @@
 
 use super::StageScene;
 use super::batch::{draw_single_marker, draw_single_track};
+use super::key_hints::MESSAGE_KEYS;
 use super::layout::{ChannelLayout, MessageToken, StageLayout};
 use super::pill::{Pill, PillForm, is_routine};
 use super::selection::Selection;
@@ -82,6 +83,7 @@ pub fn draw_message(
     let message = &view.messages[token.message_index];
     let description = describe_message(language, view, message, token.count);
     let hint = if picture.viewport.is_simple { DIRECT_HINT } else { MENU_HINT }.say(language);
+    let hint = picture.challenge_keys(MESSAGE_KEYS).unwrap_or_else(|| hint.to_owned());
     let label = say!(language, "{description}. {hint}", "{description}。{hint}");
     let pill = token
         .pill

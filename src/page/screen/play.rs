@@ -60,7 +60,10 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
     let is_phone = use_is_narrow_layout() && !is_upright;
     let Some(view) = state.run_view() else { return Html::default() };
     let is_game = view.opens.0 == ViewKind::Game;
-    let captions = stop_captions(view);
+
+    // The stops of a challenge's start would be noise on its track.
+    let has_budget = state.open_challenge().is_some_and(|challenge| challenge.budget.is_some());
+    let captions = if has_budget { Vec::new() } else { stop_captions(view) };
     let challenge = state.open_challenge().map(|challenge| challenge.index as usize);
     let (restarting, opening) = (session.clone(), view.screen.opening.clone());
     let start_over = move |()| match challenge {

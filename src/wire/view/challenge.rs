@@ -103,6 +103,11 @@ impl ChallengeView {
     pub fn accepts(&self, gesture: Gesture) -> bool {
         self.accepts_moves && self.gestures.contains(&gesture)
     }
+
+    /// True if time stands still for one of the moves of a budget.
+    pub fn awaits_counted_move(&self) -> bool {
+        self.accepts_moves && self.budget.is_some()
+    }
 }
 
 /// The answer to whether a run meets a challenge.

@@ -77,6 +77,8 @@ test("the app works before any other part is built", async (t) => {
     await t.test(`the tile "${name}" opens${name in OPENED ? "" : ", and its first action has an outcome"}`, async () => {
       await openTile(page, name);
       if (name in OPENED) return;
+      // This tile opens on a challenge, which has no buttons.
+      if (name === "paxos") await button(page, "Free play").click();
       await page.locator(".screen-actions .move").first().click();
       await page.locator(".sentence:not(.is-watching)").waitFor();
     });

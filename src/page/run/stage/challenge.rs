@@ -15,7 +15,8 @@ pub(super) fn challenge_marks(page: &PageContext, picture: &StageLayout) -> Html
     let state = page.session.state();
     let Some(challenge) = state.open_challenge() else { return Html::default() };
 
-    if let Some(verdict) = state.reached_verdict().filter(|it| it.step == picture.view.step) {
+    let win = state.reached_verdict().filter(|verdict| verdict.is_solved);
+    if let Some(verdict) = win.filter(|verdict| verdict.step == picture.view.step) {
         return render_svg_element(&draw_win(picture, &verdict.ring, &verdict.callout));
     }
     if !challenge.accepts(Gesture::Timeout) || state.only_possible_value().is_some() {

@@ -19,6 +19,18 @@ fn effect(gesture: Gesture, is_overlay: bool) -> Phrase {
     }
 }
 
+/// Returns a gesture's name, for a phone.
+fn name(gesture: Gesture) -> Phrase {
+    match gesture {
+        Gesture::Crash => phrase!("crash", "崩溃"),
+        Gesture::Drop => phrase!("drop", "丢消息"),
+        Gesture::Drag => phrase!("drag", "拖远"),
+        Gesture::Deliver => phrase!("deliver", "送达"),
+        Gesture::Timeout => phrase!("time out", "超时"),
+        other => effect(other, false),
+    }
+}
+
 /// Lists the gestures as alternatives. Two that act on a process name it once.
 fn alternatives(gestures: &[Gesture], is_overlay: bool, language: Language) -> String {
     let has_both = gestures.contains(&Gesture::Crash) && gestures.contains(&Gesture::Drag);
@@ -58,35 +70,52 @@ pub fn legend(challenge: &ChallengeView, is_overlay: bool, language: Language) -
         1 => say!(language, "One move: {gestures}", "只走一步：{gestures}"),
         _ => say!(language, "{budget} moves: {gestures}", "最多 {budget} 步：{gestures}"),
     };
+    let names: Vec<&str> = challenge.gestures.iter().map(|it| name(*it).say(language)).collect();
+    let brief = capitalize(&names.join(" / "));
+
     let left = budget - challenge.spent;
     let label = say!(language, "{left} left", "还剩 {left} 步");
     let dot = |index| html! { <i class={classes!((index >= left).then_some("is-spent"))} /> };
     html! {
         <p class="allowed">
-            <span>{ text }</span>
+            <span class="allowed-full">{ text }</span>
+            <span class="allowed-brief">{ brief }</span>
             <span class="moves-left" role="img" aria-label={label}>{ for (0..budget).map(dot) }</span>
         </p>
     }
 }
 
 /// Says how each gesture is made, for a visitor who has made none yet.
-pub(super) fn instructions(gestures: &[Gesture], is_touch: bool, language: Language) -> String {
+pub(super) fn instructions(
+    challenge: &ChallengeView,
+    is_touch: bool,
+    language: Language,
+) -> String {
     let click = if is_touch { phrase!("Tap", "轻触") } else { phrase!("Click", "点击") };
     let click = click.say(language);
-    let instruction = |gesture: &Gesture| match gesture {
-        Gesture::Crash => {
-            Some(say!(language, "{click} a circle to crash it.", "{click}圆圈，它就会崩溃。"))
-        }
-        Gesture::Drop => {
-            Some(say!(language, "{click} a message to drop it.", "{click}消息，它就会丢失。"))
-        }
-        Gesture::Drag => {
-            Some(say!(language, "Drag a circle to make it slow.", "把圆圈拖远，它就会变得很慢。"))
-        }
-        Gesture::Deliver => {
-            Some(say!(language, "{click} a message to deliver it.", "{click}消息，它才会送达。"))
-        }
-        Gesture::Lie | Gesture::Timeout | Gesture::Send => None,
+    let can_restart = challenge.gestures == [Gesture::Crash] && challenge.budget > Some(1);
+
+    let instruction = |gesture: &Gesture| {
+        Some(match gesture {
+            Gesture::Crash if can_restart => say!(
+                language,
+                "{click} a circle to crash it, and again to restart it.",
+                "{click}圆圈，它就会崩溃；再来一次则会重启。"
+            ),
+            Gesture::Crash => {
+                say!(language, "{click} a circle to crash it.", "{click}圆圈，它就会崩溃。")
+            }
+            Gesture::Drop => {
+                say!(language, "{click} a message to drop it.", "{click}消息，它就会丢失。")
+            }
+            Gesture::Drag => {
+                say!(language, "Drag a circle to slow it.", "把圆圈拖远，它就会变慢。")
+            }
+            Gesture::Deliver => {
+                say!(language, "{click} a message to deliver it.", "{click}消息，它才会送达。")
+            }
+            _ => return None,
+        })
     };
-    gestures.iter().filter_map(instruction).collect::<Vec<_>>().join(language.gap())
+    challenge.gestures.iter().filter_map(instruction).collect::<Vec<_>>().join(language.gap())
 }

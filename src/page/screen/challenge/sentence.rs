@@ -73,8 +73,8 @@ fn waiting(state: &PageState, view: &RunView, challenge: &ChallengeView) -> Sent
         view.happened.clone()
     } else if last_move.is_some() && !challenge.gestures.contains(&Gesture::Lie) {
         GOING_ON.say(language).to_owned()
-    } else if challenge.lead.is_empty() {
-        instructions(&challenge.gestures, is_touch, language)
+    } else if challenge.lead.is_empty() && !state.challenge.shows_hint() {
+        instructions(challenge, is_touch, language)
     } else {
         challenge.lead.clone()
     };

@@ -7,6 +7,7 @@
 mod attempt;
 mod moves;
 mod ring;
+mod scene;
 mod verdict;
 
 use crate::{Link, OpenError, Session, open_at_link_step, salvage};
@@ -16,7 +17,7 @@ use bivalent_engine::sim::Action;
 use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};
 use bivalent_session::OpenRun;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ChallengeVerdict, ChallengeView, Gesture, RunView};
+use bivalent_wire::{ChallengeVerdict, ChallengeView, Gesture, LossView, RunView};
 
 /// A challenge by which a run is judged.
 #[derive(Clone)]
@@ -27,8 +28,8 @@ pub struct Challenge {
     start: Scenario,
     /// The requests that follow the visitor's moves.
     then: Vec<Action>,
-    /// The IDs of the messages that are shown as lost at the start.
-    earlier_losses: Vec<String>,
+    /// The messages that are shown as lost at the start.
+    earlier_losses: Vec<LossView>,
     /// The latest attempt. Every step of playback asks for it, and judging takes a replay.
     judged: Option<Judged>,
 }
@@ -57,8 +58,7 @@ impl Challenge {
     pub fn open(mut self, attempt: Option<&str>) -> Result<Box<Session>, OpenError> {
         let link = Link { scenario: self.first_scenario(), checks: Vec::new() };
         let mut session = open_at_link_step(link)?;
-        let losses = session.network_view(Language::English).losses;
-        self.earlier_losses = losses.into_iter().map(|loss| loss.id).collect();
+        self.earlier_losses = session.network_view(Language::English).losses;
 
         if let Some(link) = attempt {
             session = salvage(link)?;
@@ -155,25 +155,5 @@ impl Challenge {
         } else {
             (Some(last), judge())
         }
-    }
-
-    /// Makes a view show the challenge's pictures and buttons, and hides how its start came about.
-    fn set_scene(&self, view: &mut RunView, attempt: &Attempt, language: Language) {
-        let spec = self.spec;
-        view.screen.ladder = self.ladder.view(language);
-        view.screen.buttons.retain(|button| spec.buttons.contains(&button.name.as_str()));
-        if let [first, rest @ ..] = spec.pictures {
-            view.screen.pictures = spec.pictures.to_vec();
-            view.screen.is_wide &= !rest.is_empty();
-            view.opens.0 = *first;
-        }
-
-        let is_own = |step: u32| attempt.own.iter().any(|done| done.step == step);
-        view.screen.acted.retain(|action| is_own(action.step));
-        view.losses.retain(|loss| !self.earlier_losses.contains(&loss.id));
-        view.can_undo &= !attempt.own.is_empty();
-
-        // A run that has only requests would otherwise be drawn by hand, in the workbench.
-        view.by_hand = false;
     }
 }

@@ -125,8 +125,11 @@ impl Challenge {
         let (made, open): (Vec<MoveSpec>, Vec<_>) =
             self.spec.moves.iter().partition(|next| is_made(next));
 
-        // Without a rewind, the solution is out of reach after any other move.
-        if !self.spec.plays && attempt.spent as usize > made.len() {
+        // Without a rewind, the solution is out of reach after any other move. Where each move takes
+        // a step, it is also after a move out of turn.
+        let is_in_turn = self.spec.moves[..made.len()].iter().all(is_made);
+        let has_strayed = attempt.spent as usize > made.len() || self.is_stepped() && !is_in_turn;
+        if has_strayed && !self.spec.plays {
             return None;
         }
         match *open.first()? {
