@@ -43,7 +43,7 @@ pub use quorums::{
     QuorumPicture, draw_quorum_sets, draw_quorums, quorum_conclusion, shared_and_correct,
 };
 pub use scale::{draw_link_legend, draw_scale_bar};
-pub use selection::Selection;
+pub use selection::{LieChoice, Selection};
 pub use small_overlay::{IdLayout, describe_lookup, key_name, lookup_class};
 pub use spacing::HIT_RADIUS;
 pub use timers::{draw_still_timers, draw_timer_buttons, timer_dashes};
@@ -51,7 +51,7 @@ pub use tokens::{draw_bare_message, draw_message, draw_other_form, draw_tracks};
 pub use viewport::StageViewport;
 
 use bivalent_wire::words::Language;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The parts of the network drawing that are highlighted, such as the selection and the process
 /// under the pointer.
@@ -64,6 +64,8 @@ pub struct StageHighlights {
     pub pressed: Option<u32>,
     /// The processes and messages that the user has crashed or dropped, before the view shows it.
     pub struck: Vec<Selection>,
+    /// The messages, by ID, whose lie a click chooses.
+    pub lies: BTreeMap<String, LieChoice>,
     /// The processes whose steps show why the highlighted property holds or is violated.
     pub witnesses: BTreeSet<u32>,
     /// The process or message that a hint points to.

@@ -136,11 +136,11 @@ impl Pill {
         parts.extend(message.forged.then_some(Part::Forged));
         parts.extend(label.accepts.map(Part::Sign));
         parts.extend(message.is_delayed.then_some(Part::Delayed));
-        if !is_token && !name.is_empty() {
+        if !is_token && !name.is_empty() && label.claim.is_none() {
             let name = message_kind_label(language, name, message.forged);
             parts.push(Part::Text(capitalized(&name), "kind"));
         }
-        if form == PillForm::Detailed && count == 1 {
+        if form == PillForm::Detailed && count == 1 && label.claim.is_none() {
             parts.extend(
                 detail(view, message).map(|detail| Part::Text(detail.to_owned(), "content")),
             );
@@ -160,6 +160,7 @@ impl Pill {
         parts.extend(
             value.map(|value| Part::Value(value_look(&view.values, value), letters(value))),
         );
+        parts.extend(label.claim.clone().map(|claim| Part::Text(claim, "kind")));
         parts.extend((count > 1).then(|| Part::Text(format!("×{count}"), "count")));
         Self { parts, ..Self::dot(message, form) }
     }

@@ -166,6 +166,7 @@ fn aria_label(scene: &StageScene<'_>, process: &ProcessView) -> String {
     let mut parts = vec![process.name.clone(), process.status_title.clone()];
     let role = process.role.as_ref().filter(|_| !process.status.is_down());
     parts.extend(role.map(|role| role.title.clone()));
+    parts.extend(process.caption.clone().filter(|caption| !caption.is_empty()));
     parts.extend(process.glance.iter().map(|field| format!("{} {}", field.title, field.value)));
     parts.extend(process.gathering.as_ref().map(|gathering| {
         describe_quorum_progress(language, &gathering.title, gathering.have.len(), gathering.need)

@@ -13,7 +13,7 @@ use crate::scene::labels::{
     BYZANTINE_LABEL, byzantine_label, lag_label, network_badge_text, value_look, value_name,
 };
 use crate::scene::text::{bold_width, capitalized, text_width};
-use bivalent_wire::{ProcessStatus, ProcessView, StateField, say};
+use bivalent_wire::{ProcessStatus, ProcessView, QuorumProgress, StateField, say};
 
 /// With more processes than this, a label appears only for the process under the pointer.
 const MAX_LABELLED: usize = 13;
@@ -255,6 +255,10 @@ impl StageLayout {
     }
 
     fn label_lines(&self, process: &ProcessView, detail: Detail) -> Vec<Line> {
+        if let Some(caption) = &process.caption {
+            return caption_lines(process, caption, detail);
+        }
+
         let mut lines = Vec::new();
         let is_overlay = id_space_of(&self.view).is_some();
         if is_overlay || name_size(&process.name, self.viewport.radius).is_none() {
@@ -308,12 +312,7 @@ impl StageLayout {
             lines.extend(proposal.or(fields.first()).map(line));
         }
         let quorum = process.gathering.as_ref();
-        lines.extend(quorum.filter(|_| detail <= Detail::Brief).map(|quorum| Line::Text {
-            name: quorum.title.clone(),
-            value: format!("{}/{}", quorum.have.len(), quorum.need),
-            class: "need",
-            badge: None,
-        }));
+        lines.extend(quorum.filter(|_| detail <= Detail::Brief).map(quorum_line));
         if detail == Detail::Minimal {
             lines.truncate(1);
         }
@@ -358,5 +357,30 @@ impl StageLayout {
             Some(rest) => Line::Joined(Box::new([line, Line::plain(rest.to_owned(), class)])),
             None => line,
         }
+    }
+}
+
+/// Returns the role and the caption, or else the quorum. The shortest label has only the caption.
+fn caption_lines(process: &ProcessView, caption: &str, detail: Detail) -> Vec<Line> {
+    let mut lines = Vec::new();
+    if caption.is_empty() || detail < Detail::Terse {
+        let class = if process.is_leader() { "changed" } else { "quiet" };
+        lines.extend(process.role.iter().map(|role| Line::plain(capitalized(&role.title), class)));
+    }
+
+    if !caption.is_empty() {
+        lines.push(Line::plain(caption.to_owned(), if process.traitor { "faulty" } else { "" }));
+    } else if detail <= Detail::Brief {
+        lines.extend(process.gathering.as_ref().map(quorum_line));
+    }
+    lines
+}
+
+fn quorum_line(quorum: &QuorumProgress) -> Line {
+    Line::Text {
+        name: quorum.title.clone(),
+        value: format!("{}/{}", quorum.have.len(), quorum.need),
+        class: "need",
+        badge: None,
     }
 }

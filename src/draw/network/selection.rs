@@ -17,6 +17,25 @@ pub enum Selection {
     Network,
 }
 
+/// The version of a Byzantine process's message that the user means to send.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LieChoice {
+    AsSent,
+    OtherVersion,
+    Withheld,
+}
+
+impl LieChoice {
+    /// Returns the choice after a click.
+    pub fn next(self) -> Self {
+        match self {
+            Self::AsSent => Self::OtherVersion,
+            Self::OtherVersion => Self::Withheld,
+            Self::Withheld => Self::AsSent,
+        }
+    }
+}
+
 impl Selection {
     /// Selects the network link between two processes, given in either order.
     pub fn from_link_ends(a: u32, b: u32) -> Self {

@@ -4,8 +4,9 @@ use super::StageScene;
 use super::batch::{draw_single_marker, draw_single_track};
 use super::key_hints::MESSAGE_KEYS;
 use super::layout::{ChannelLayout, MessageToken, StageLayout};
+use super::losses::draw_drop_cross;
 use super::pill::{Pill, PillForm, is_routine};
-use super::selection::Selection;
+use super::selection::{LieChoice, Selection};
 use super::small_overlay::has_arrow;
 use super::spacing::HIT_RADIUS;
 use crate::scene::element::{
@@ -25,6 +26,10 @@ const MENU_HINT: Phrase = phrase!(
 const DIRECT_HINT: Phrase = phrase!(
     "Space drops it; the arrow keys go to the other messages; Enter opens the menu.",
     "空格键丢弃它；方向键选择其他消息；回车键打开菜单。"
+);
+const LIE_HINT: Phrase = phrase!(
+    "Space changes what it says; the arrow keys go to the other messages.",
+    "空格键改变它的内容；方向键选择其他消息。"
 );
 
 /// With more links in use than this, all arrows are drawn lightly.
@@ -81,14 +86,33 @@ pub fn draw_message(
     let language = scene.language;
     let view = &picture.view;
     let message = &view.messages[token.message_index];
+    let choice = scene.highlights.lies.get(&message.id).copied();
+    let other = other_version(message, choice);
+    let message = other.as_ref().unwrap_or(message);
+
     let description = describe_message(language, view, message, token.count);
-    let hint = if picture.viewport.is_simple { DIRECT_HINT } else { MENU_HINT }.say(language);
-    let hint = picture.challenge_keys(MESSAGE_KEYS).unwrap_or_else(|| hint.to_owned());
+    let description = match choice {
+        Some(LieChoice::OtherVersion) => {
+            say!(language, "Changed: {description}", "已篡改：{description}")
+        }
+        Some(LieChoice::Withheld) => {
+            say!(language, "Withheld: {description}", "已扣下：{description}")
+        }
+        Some(LieChoice::AsSent) | None => description,
+    };
+    let hint = if choice.is_some() {
+        LIE_HINT.say(language).to_owned()
+    } else {
+        let usual = if picture.viewport.is_simple { DIRECT_HINT } else { MENU_HINT };
+        picture.challenge_keys(MESSAGE_KEYS).unwrap_or_else(|| usual.say(language).to_owned())
+    };
     let label = say!(language, "{description}. {hint}", "{description}。{hint}");
-    let pill = token
-        .pill
-        .clone()
-        .unwrap_or_else(|| Pill::new(view, message, 1, PillForm::Named, language));
+
+    let pill = match &token.pill {
+        Some(pill) if other.is_some() => Pill::new(view, message, 1, pill.form, language),
+        Some(pill) => pill.clone(),
+        None => Pill::new(view, message, 1, PillForm::Named, language),
+    };
     let half_width = pill.bounds(Point::ZERO).max.x.max(HIT_RADIUS);
     let reach =
         rect_element("body-of", Rect::from_centre(Point::ZERO, half_width, HIT_RADIUS), HIT_RADIUS)
@@ -106,7 +130,22 @@ pub fn draw_message(
         .with_class_if(token.pill.is_none(), "on-demand")
         .aria_hidden()
         .with_children([marker]);
-    token_group(scene, message, at).with_children([tooltip_element(description), reach, around])
+
+    let is_withheld = choice == Some(LieChoice::Withheld);
+    token_group(scene, message, at)
+        .with_class_if(other.is_some(), "is-lie")
+        .with_class_if(is_withheld, "is-withheld")
+        .with_children([tooltip_element(description), reach, around])
+        .with_children(is_withheld.then(draw_drop_cross))
+}
+
+/// Returns a message with the content of its lie, if the user has chosen that.
+fn other_version(message: &MessageView, choice: Option<LieChoice>) -> Option<MessageView> {
+    if choice != Some(LieChoice::OtherVersion) {
+        return None;
+    }
+    let lie = message.lie.clone()?;
+    Some(MessageView { text: lie.text, mark: lie.mark, label: lie.label, ..message.clone() })
 }
 
 /// Draws the form that a marker takes on demand: the value of a label that has no room, or the name

@@ -19,6 +19,16 @@ use bivalent_wire::{
     RoleView, SummaryView,
 };
 
+/// What a process wants or has done, for a picture that omits the rest of its state.
+#[derive(Clone, Copy, Debug)]
+pub struct Sketch {
+    /// A few words, in which `{value}` stands for the name of the value.
+    pub caption: Phrase,
+    pub value: Option<Value>,
+    /// True if the process has settled on the value.
+    pub is_final: bool,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StateEntry {
     /// The name by which scripts refer to the entry. It must not change.
@@ -152,6 +162,30 @@ pub trait ProtocolText: Protocol {
             is_routine: self.arrow_label(message, language).is_minor,
             ..MessageLabel::default()
         }
+    }
+
+    /// Returns the field and the value that make the other version of a Byzantine process's message.
+    /// A click on the message chooses that version.
+    fn lie(
+        &self,
+        _sender: &Self::Process,
+        _: &<Self::Process as Process>::Message,
+    ) -> Option<(&'static str, u32)> {
+        None
+    }
+
+    /// Returns the word that tells the versions of a message apart, together with its value.
+    fn claim(&self, _: &<Self::Process as Process>::Message, _: Language) -> Option<String> {
+        None
+    }
+
+    /// Returns what a challenge with lies says of a process, given its outputs so far.
+    fn sketch(
+        &self,
+        _: &Self::Process,
+        _outputs: &[&<Self::Process as Process>::Output],
+    ) -> Option<Sketch> {
+        None
     }
 
     /// Returns the labels of a step in the diagram; none if it does not matter by itself. By default,

@@ -49,9 +49,10 @@ impl FigurePlayback {
         let hold = self.holds.get();
         browser::set_timeout(milliseconds as i32, move || {
             if playback.holds.get() == hold {
-                // A reader who opened a menu is about to intervene.
+                // A reader who opened a menu or chose a lie is about to intervene.
                 let state = playback.session.state();
-                if !state.selection.is_menu_open && state.layout.dialog.is_none() {
+                let intervenes = state.selection.is_menu_open || state.has_chosen_lies();
+                if !intervenes && state.layout.dialog.is_none() {
                     playback.session.play_from(from);
                 }
                 playback.cancel_hold();

@@ -3,6 +3,7 @@
 use super::card::{RunCard, sentence};
 use super::challenge::{ChallengeBar, Steps, invitation};
 use super::heading;
+use super::lies;
 use super::overlay;
 use super::track::{play_button, run_track, undo_button};
 use crate::components::{ACTIONS, IconButton, icons, labelled, named_buttons, session_button};
@@ -80,6 +81,7 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
     };
     let sentence = match challenge {
         Some(_) => html! { <ChallengeBar state={state.clone()} /> },
+        None if state.has_chosen_lies() => lies::sentence(session, state, view),
         None if state.invites_to_challenge() => invitation(page, state, view),
         None => sentence(session, view, &captions, true),
     };

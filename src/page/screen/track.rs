@@ -208,9 +208,10 @@ pub fn play_button(playback: &FigurePlayback, language: Language) -> Html {
 
 pub fn undo_button(session: &SessionHandle, view: &RunView, language: Language) -> Html {
     let session = session.clone();
+    let can_undo = view.can_undo || session.state().has_chosen_lies();
     html! {
         <IconButton icon={icons::undo()} label={texts::UNDO_LABEL.say(language)} worded=true
-            disabled={!view.can_undo} onclick={move |()| session.execute_command(Command::Undo)} />
+            disabled={!can_undo} onclick={move |()| session.execute_command(Command::Undo)} />
     }
 }
 

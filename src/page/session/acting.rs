@@ -59,6 +59,10 @@ impl SessionHandle {
             }
             session.dispatch(PageAction::Search(None));
             session.dispatch(SelectionAction::SetHighlight(None));
+            // Only a challenge stands still after an action, so that the lies can still be sent.
+            if session.state().open_challenge().is_none() {
+                session.dispatch(SelectionAction::ForgetLies);
+            }
             session.count_move(answer);
             if !stays_paused {
                 session.player.borrow_mut().expect_outcome();

@@ -13,6 +13,7 @@ mod editor;
 pub mod import;
 pub mod layout;
 pub mod lesson;
+mod lies;
 mod opening;
 mod overlay;
 mod player;
@@ -401,6 +402,9 @@ impl SessionHandle {
     pub fn execute_command(&self, command: Command) {
         if let Command::Seek { step } = command {
             return self.seek(step);
+        }
+        if matches!(command, Command::Undo) && self.undo_lies() {
+            return;
         }
         self.prepare(&command);
         self.send_request(command);

@@ -183,6 +183,9 @@ impl SessionHandle {
         if state.is_stepped() {
             return;
         }
+        if state.has_chosen_lies() {
+            return self.send_lies();
+        }
         if state.is_time_stopped() && !is_over {
             return self.let_time_pass();
         }

@@ -183,7 +183,16 @@ impl PageState {
     /// Returns the process or the message that the hint points at.
     pub fn hinted_item(&self) -> Option<Selection> {
         let Move::Gesture(actions) = self.hinted_move()? else { return None };
-        match actions.split(';').next()?.parse().ok()? {
+
+        // The visitor must take back a lie that the solution lacks, and need not repeat one of its own.
+        let (mut actions, lies) = (actions.split(';'), self.chosen_lies());
+        let wrong = lies.iter().find(|(_, lie)| !actions.clone().any(|it| it == lie.as_str()));
+        if let Some((message, _)) = wrong {
+            return Some(Selection::Message(message.id.clone()));
+        }
+
+        let is_open = |action: &&str| !lies.iter().any(|(_, lie)| lie.as_str() == *action);
+        match actions.find(is_open)?.parse().ok()? {
             Action::Crash(p) | Action::Recover(p, _) | Action::Lag(p, _) | Action::Input(p, _) => {
                 Some(Selection::Process(p.0))
             }

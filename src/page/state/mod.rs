@@ -12,6 +12,7 @@ mod figure;
 mod focus;
 mod game;
 mod layout;
+mod lies;
 mod navigation;
 pub mod outcome;
 pub mod overlay;
@@ -33,6 +34,7 @@ pub use self::editor::{Edit, EditorAction, EditorState, OpenedText, Storage};
 pub use self::figure::{FigureAction, FigureState, Recording, Version};
 pub use self::game::{GameAction, GameState};
 pub use self::layout::{Dialog, LayoutAction, LayoutState, Menu, Pane};
+pub use self::lies::other_claim;
 pub use self::navigation::NavigationState;
 use self::overlay::OverlayState;
 pub use self::panes::tab_title;
@@ -413,6 +415,8 @@ impl Reducible for PageState {
                     state.figure.whole = Some(view.clone());
                 }
                 state.search.take_if(|search| !search.applies_to(&view));
+                let has_lie = |id: &str| view.message(id).is_some_and(|it| it.lie.is_some());
+                state.selection.lies.retain(|id, _| has_lie(id));
                 state.document = Some(Document::Run(view));
                 state.refusals.clear();
             }

@@ -1,8 +1,9 @@
 //! The selection, the hovered step and the highlighted property.
 
-use bivalent_draw::{Point, Selection};
+use bivalent_draw::{LieChoice, Point, Selection};
 use bivalent_wire::intervention::{Action, MessageId, ProcessId};
 use bivalent_wire::{ProcessStatus, RunView};
+use std::collections::BTreeMap;
 
 /// A highlighted property, with the steps that prove its verdict. The highlight persists while the
 /// user moves through the run.
@@ -30,6 +31,8 @@ pub struct SelectionState {
     pub highlight: Option<PropertyHighlight>,
     /// The processes and messages that the user has crashed or dropped, until the engine answers.
     pub struck: Vec<Selection>,
+    /// The messages, by ID, that the user has changed or withheld, but not sent yet.
+    pub lies: BTreeMap<String, LieChoice>,
 }
 
 /// A change of the [`SelectionState`].
@@ -54,6 +57,9 @@ pub enum SelectionAction {
     /// Shows a process as crashed, or a message as dropped.
     Strike(Selection),
     ClearStrikes,
+    /// Chooses a version of the message with this ID.
+    ChooseLie(String, LieChoice),
+    ForgetLies,
 }
 
 impl SelectionState {
@@ -72,6 +78,13 @@ impl SelectionState {
             SelectionAction::SetHighlight(highlight) => self.highlight = highlight,
             SelectionAction::Strike(thing) => self.struck.push(thing),
             SelectionAction::ClearStrikes => self.struck.clear(),
+            SelectionAction::ChooseLie(id, LieChoice::AsSent) => {
+                self.lies.remove(&id);
+            }
+            SelectionAction::ChooseLie(id, choice) => {
+                self.lies.insert(id, choice);
+            }
+            SelectionAction::ForgetLies => self.lies.clear(),
         }
     }
 

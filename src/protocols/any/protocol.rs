@@ -133,6 +133,33 @@ macro_rules! define_any_protocol {
                 match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).message_label(it, language),)* }
             }
 
+            fn lie(&self, sender: &AnyProcess, message: &AnyMessage) -> Option<(&'static str, u32)> {
+                match (sender, message) {
+                    $((AnyProcess::$Protocol(it), AnyMessage::$Protocol(message)) => {
+                        linked!($module, $module::$Protocol).lie(&it.process, message)
+                    })*
+                    _ => None,
+                }
+            }
+
+            fn claim(&self, message: &AnyMessage, language: Language) -> Option<String> {
+                match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).claim(it, language),)* }
+            }
+
+            fn sketch(&self, process: &AnyProcess, outputs: &[&AnyOutput]) -> Option<bivalent_engine::run::Sketch> {
+                match process {
+                    $(AnyProcess::$Protocol(it) => {
+                        let mut own: Vec<&<<$module::$Protocol as Protocol>::Process as bivalent_engine::sim::Process>::Output> = Vec::new();
+                        for output in outputs {
+                            if let AnyOutput::$Protocol(output) = *output {
+                                own.push(output);
+                            }
+                        }
+                        linked!($module, $module::$Protocol).sketch(&it.process, &own)
+                    })*
+                }
+            }
+
             fn labels(&self, step: &Step<'_, AnyProcess>, language: Language) -> Vec<EventLabel> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).labels(&downcast_step(step), language),)* }
             }

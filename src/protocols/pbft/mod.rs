@@ -81,6 +81,7 @@ pub mod config;
 pub mod digest;
 mod execution;
 pub mod forgery;
+mod lies;
 pub mod messages;
 pub mod monitors;
 mod normal;

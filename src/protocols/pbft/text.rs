@@ -3,6 +3,7 @@
 use super::Pbft;
 use super::client::Client;
 use super::digest::{Digest, display_value};
+use super::lies;
 use super::messages::{
     FetchTarget, Input, Message, Output, Phase, Reason, ReplyResult, SignedRequest, Timer, Vote,
 };
@@ -15,7 +16,7 @@ use super::views::{self, PHASE_LABELS};
 use bivalent_engine::check::{KEY_COUNT, KeyValueOperation, Value};
 use bivalent_engine::run::{self, MessageComplexity, ProcessSummary, ProtocolText, StateEntry};
 use bivalent_engine::run::{Cause, Trace};
-use bivalent_engine::run::{Goal, GoalText, Purpose, Scenario, Step};
+use bivalent_engine::run::{Goal, GoalText, Purpose, Scenario, Sketch, Step};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
 use bivalent_wire::{ArrowLabel, EventLabel};
@@ -273,6 +274,18 @@ impl ProtocolText for Pbft {
 
     fn arrow_label(&self, message: &Message, language: Language) -> ArrowLabel {
         picture::arrow_label(message, language)
+    }
+
+    fn lie(&self, sender: &PbftProcess, message: &Message) -> Option<(&'static str, u32)> {
+        lies::lie(sender, message)
+    }
+
+    fn claim(&self, message: &Message, language: Language) -> Option<String> {
+        lies::claim(message, language)
+    }
+
+    fn sketch(&self, process: &PbftProcess, outputs: &[&Output]) -> Option<Sketch> {
+        lies::sketch(process, outputs)
     }
 
     fn kind_of(&self, message: &Message) -> usize {

@@ -8,7 +8,7 @@ use bivalent_engine::sim::{
 use bivalent_protocols::{AnyMessage, AnyProcess, AnyProtocol};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ForgeableField, ReplayableMessage};
+use bivalent_wire::{ForgeableField, Lie, MessageLabel, ReplayableMessage};
 
 /// The maximum number of replayable messages shown for a Byzantine process.
 const MAX_REPLAYABLE: usize = 40;
@@ -49,6 +49,30 @@ pub fn replayable_messages(
         text: protocol.describe_message(&envelope.message, language),
     };
     seen.map(show).collect()
+}
+
+/// Returns the other version of a message, if its sender is Byzantine and can tell one.
+pub fn lie(
+    protocol: &AnyProtocol,
+    engine: &Engine<AnyProcess>,
+    envelope: &Envelope<AnyMessage>,
+    language: Language,
+) -> Option<Lie> {
+    let sender = engine.configuration().state_of(envelope.id.from);
+    sender.behaviour()?;
+
+    let (field, value) = protocol.lie(&sender.process, &envelope.message)?;
+    let other = engine.forge_message(envelope.id, field, value).ok()?;
+    let forgery: Action = Action::Forge(envelope.id, field.to_owned(), value);
+    Some(Lie {
+        act: forgery.to_string(),
+        text: protocol.describe_message(&other, language),
+        mark: protocol.proposed_value(&other).map(|value| value.0),
+        label: MessageLabel {
+            claim: protocol.claim(&other, language),
+            ..protocol.message_label(&other, language)
+        },
+    })
 }
 
 /// Returns the fields of a message that the user can forge. Empty unless its sender is Byzantine.

@@ -14,6 +14,7 @@ pub(crate) mod roles;
 pub(crate) mod screen;
 mod sentence;
 mod side_by_side;
+mod sketch;
 mod texts;
 mod traffic;
 pub(crate) mod value_bands;
@@ -267,6 +268,7 @@ impl OpenRun {
             clock_offset: clock.offset,
             clock_drift: clock.drift,
             glance: fields(summary.highlights, before.map(|b| &b.highlights), language),
+            caption: None,
             state: fields(summary.state, before.map(|b| &b.state), language),
             stable: fields(summary.stable, before.map(|b| &b.stable), language),
             timers: timers.collect(),
@@ -308,7 +310,7 @@ impl OpenRun {
                 is_delayed: flight.is_delayed,
                 sent_step: log.step_of_effect(flight.origin),
                 forged: envelope.forged,
-                lie: None,
+                lie: byzantine::lie(self.protocol(), engine, envelope, language),
                 parts: byzantine::forgeable_fields(self.protocol(), engine, envelope, language),
             }
         };

@@ -7,7 +7,7 @@ use bivalent_wire::routing::{JoinView, RoutedHop, RoutingChoice, SpreadView};
 use bivalent_wire::{
     ActionButton, ArrowLabel, BandSegment, BandToken, BarChange, BranchView, ComparedBranch,
     DataFlow, EventLabel, EventMessage, EventView, GridCell, GridGroup, GridQuorum, GridRemark,
-    GridRow, GridView, InjectedBug, KeyLine, LogEntryView, LogRowView, LossView, MessageLabel,
+    GridRow, GridView, InjectedBug, KeyLine, Lie, LogEntryView, LogRowView, LossView, MessageLabel,
     MessageTokens, MessageView, Outcome, ParameterView, ProcessView, PropertyStatus, Proposal,
     ReadVariable, ReplayableMessage, ReplicaView, ReplicatedLogView, RunView, ScreenView,
     ScriptView, ScriptedFault, StateField, Stop, StopKind, Story, SummaryLineView,
@@ -101,14 +101,15 @@ texts! {
     Proposal [label] act step;
     Story [title about stops outcome forecast] bugs captions view second_view poster end;
     PropertyStatus [why progress] name title verdict verdict_title witness strip history is_stuck is_unproved;
-    ProcessView [name glance state stable timers choices seen]
+    ProcessView [name glance caption state stable timers choices seen]
         id status status_title role x y clock clock_offset clock_drift gathering decided doomed
         fails traitor conduct lag;
     StateField [value was] name title mark changed;
     TimerView [title] id set due is_prominent;
     ReplayableMessage [title text] id from to;
-    MessageView [title text label] id from to kind mark sent due held is_delayed sent_step forged parts lie;
-    MessageLabel [name detail] accepts terms is_routine;
+    MessageView [title text label lie] id from to kind mark sent due held is_delayed sent_step forged parts;
+    Lie [text label] act mark;
+    MessageLabel [name detail] claim accepts terms is_routine;
     LossView [title] from to count is_dropped is_at_receiver id mark;
     BranchView [title] id parent at steps current;
     ComparedBranch [branch parts_with lanes] step time messages decided;

@@ -34,6 +34,9 @@ pub struct ProcessView {
     pub clock_drift: i32,
     /// The most important values of the process's state.
     pub glance: Vec<StateField>,
+    /// A few words that the network drawing shows in place of the state: `wants X`.
+    #[serde(default)]
+    pub caption: Option<String>,
     /// The process's volatile state, which a crash erases.
     pub state: Vec<StateField>,
     /// The process's state in stable storage.
@@ -181,6 +184,12 @@ pub struct MessageView {
 pub struct Lie {
     /// The action that tells it: `forge.0-3.request.4`.
     pub act: String,
+    /// A description of its content.
+    pub text: String,
+    /// The proposed value that it carries, if any.
+    pub mark: Option<u32>,
+    /// Its label in the network drawing.
+    pub label: MessageLabel,
 }
 
 /// The messages that were recently lost on one network link.

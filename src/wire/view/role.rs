@@ -53,6 +53,9 @@ pub struct MessageLabel {
     pub name: Option<String>,
     /// The most important field, such as `matchIndex 4`.
     pub detail: Option<String>,
+    /// A word that follows the value and replaces the name, however little room there is: `first`.
+    #[serde(default)]
+    pub claim: Option<String>,
     /// For a reply: whether it accepts the request.
     pub accepts: Option<bool>,
     /// The terms of the log entries in the message.

@@ -269,7 +269,10 @@ impl<P: Process> Engine<P> {
     }
 
     /// Returns a copy of a Byzantine process's message in transit with one field forged.
-    pub(super) fn forge_message(
+    ///
+    /// # Errors
+    /// If the message is not in transit, or its sender cannot forge that field.
+    pub fn forge_message(
         &self,
         id: MessageId,
         field: &str,

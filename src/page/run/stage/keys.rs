@@ -30,11 +30,11 @@ impl PointerController {
             let clicks = is_direct_key(&key) || key == "Enter" && !has_menus;
             if controller.is_simple()
                 && clicks
-                && let Some(Click::Apply(action) | Click::Explain(action)) =
-                    controller.offer(&thing).click
+                && let Some(click) = controller.offer(&thing).click
+                && !matches!(click, Click::OpenMenu)
             {
                 if !event.repeat() {
-                    controller.session.apply_actions(&[action]);
+                    controller.carry_out(click, thing);
                 }
             } else if matches!(key.as_str(), "Enter" | " ") {
                 if has_menus {

@@ -35,10 +35,10 @@ use crate::state::{
 };
 use crate::texts;
 use bivalent_draw::{
-    EventCache, HIT_RADIUS, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageScene,
-    StageViewport, SvgElement, draw_callout, draw_drag_callout, draw_drag_marks, draw_invitation,
-    draw_link_legend, draw_links, draw_message_batch, draw_scale_bar, extend_line, hatch_pattern,
-    invited_process, line_path, partition_groups, round_to_tenths,
+    EventCache, HIT_RADIUS, LieChoice, Point, PreviousFrame, Size, StageHighlights, StageLayout,
+    StageScene, StageViewport, SvgElement, draw_callout, draw_drag_callout, draw_drag_marks,
+    draw_invitation, draw_link_legend, draw_links, draw_message_batch, draw_scale_bar, extend_line,
+    hatch_pattern, invited_process, line_path, partition_groups, round_to_tenths,
 };
 use bivalent_wire::RunView;
 use bivalent_wire::intervention::{Action, ProcessId};
@@ -46,7 +46,7 @@ use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::cell::Cell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -80,7 +80,7 @@ pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Htm
     html! {
         <NetworkView view={view.clone()} armed={state.layout.is_drawing_partition} log={state.log.clone()}
             selected={state.selection.selected.clone()} menu={state.selection.is_menu_in_network()} refusals={state.refusals.clone()}
-            max_zoom={state.is_simple().then(|| max_zoom(state))} {invites} hinted={state.hinted_item()} struck={state.selection.struck.clone()}
+            max_zoom={state.is_simple().then(|| max_zoom(state))} {invites} hinted={state.hinted_item()} struck={state.selection.struck.clone()} lies={state.lie_choices()}
             playing={state.playback.playing} hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
     }
 }
@@ -99,6 +99,8 @@ pub struct NetworkViewProps {
     pub selected: Option<Selection>,
     /// The processes and messages that the user has crashed or dropped, until the engine answers.
     pub struck: Vec<Selection>,
+    /// The messages, by ID, whose lie a click chooses.
+    pub lies: BTreeMap<String, LieChoice>,
     /// True if the menu of the selected item is open.
     pub menu: bool,
     /// For each user action checked: why it is currently impossible, if it is.
@@ -289,6 +291,7 @@ impl StageRenderer<'_> {
             hovered,
             pressed,
             struck: self.props.struck.clone(),
+            lies: self.props.lies.clone(),
             witnesses: self.witness_processes(),
             cut_off: self.sides().map(|(off, _)| off),
             focused_link,

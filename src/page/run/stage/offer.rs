@@ -1,7 +1,8 @@
 //! The gestures that a process or a message accepts on the simple screen, and the callout that names
 //! them. The pointer, the keyboard and the callout all ask here, so they cannot disagree.
 
-use crate::state::{PageState, Selection, direct_action};
+use crate::state::{PageState, Selection, direct_action, other_claim};
+use bivalent_draw::LieChoice;
 use bivalent_wire::intervention::{Action, MessageId};
 use bivalent_wire::words::Language;
 use bivalent_wire::{ChallengeView, FailureModel, Gesture, ProcessStatus, RunView, say};
@@ -11,6 +12,14 @@ pub enum Click {
     Apply(Action),
     /// Tries an action that the engine refuses with a reason. No callout proposes it.
     Explain(Action),
+    /// Chooses the next version of a message. `claim` names its other version, if a word can.
+    Lie {
+        id: String,
+        next: LieChoice,
+        claim: Option<String>,
+    },
+    /// Says that the chosen lies leave no move for this one.
+    OverBudget,
     OpenMenu,
 }
 
@@ -30,6 +39,9 @@ pub struct Offer {
 
 impl Offer {
     pub fn of(state: &PageState, view: &RunView, item: &Selection) -> Self {
+        if let Some(click) = lie_click(state, view, item) {
+            return Self { click: Some(click), drag: None };
+        }
         if let Some(challenge) = state.open_challenge() {
             return Self::in_challenge(state, view, challenge, item);
         }
@@ -70,7 +82,13 @@ impl Offer {
             _ => None,
         };
         let click = action.map(|action| {
-            if is_refused(view, &action) { Click::Explain(action) } else { Click::Apply(action) }
+            if state.lies_spend_budget() {
+                Click::OverBudget
+            } else if is_refused(view, &action) {
+                Click::Explain(action)
+            } else {
+                Click::Apply(action)
+            }
         });
 
         let is_running = match item {
@@ -114,9 +132,29 @@ impl Click {
             Self::Apply(Action::Drop(_)) => say!(language, "to drop", "丢弃这条消息"),
             Self::Apply(Action::Deliver(_)) => say!(language, "to deliver", "送达这条消息"),
             Self::OpenMenu => say!(language, "for actions", "打开菜单"),
-            Self::Apply(_) | Self::Explain(_) => return None,
+            Self::Lie { next: LieChoice::OtherVersion, claim: Some(claim), .. } => {
+                say!(language, "to say {claim}", "改说 {claim}")
+            }
+            Self::Lie { next: LieChoice::OtherVersion, .. } => say!(language, "to lie", "撒谎"),
+            Self::Lie { next: LieChoice::Withheld, .. } => {
+                say!(language, "to withhold", "扣下这条消息")
+            }
+            Self::Lie { next: LieChoice::AsSent, .. } => say!(language, "to restore", "恢复原样"),
+            Self::Apply(_) | Self::Explain(_) | Self::OverBudget => return None,
         })
     }
+}
+
+/// Returns the click on a message whose lie the user may choose.
+fn lie_click(state: &PageState, view: &RunView, item: &Selection) -> Option<Click> {
+    let Selection::Message(id) = item else { return None };
+    let message = view.message(id)?;
+    let choice = state.lie_choice(message)?;
+
+    if choice == LieChoice::AsSent && state.lies_spend_budget() {
+        return Some(Click::OverBudget);
+    }
+    Some(Click::Lie { id: id.clone(), next: choice.next(), claim: other_claim(view, message) })
 }
 
 /// True if the failure model of its process rules an action out.

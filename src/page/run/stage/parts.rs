@@ -3,7 +3,7 @@
 use crate::components::render_svg_element;
 use crate::context::use_page_context;
 use bivalent_draw::{
-    MessageToken, Selection, StageHighlights, StageLayout, StageScene, draw_drop_cross,
+    LieChoice, MessageToken, Selection, StageHighlights, StageLayout, StageScene, draw_drop_cross,
     draw_message, draw_other_form, draw_process, draw_timer_buttons, draw_tracks,
     is_process_unchanged,
 };
@@ -74,8 +74,12 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
         let at = places.get(one.message_index).copied().unwrap_or_default();
         let id = &messages[one.message_index].id;
         let is_dropped = highlights.struck.contains(&Selection::Message(id.clone()));
-        let other_form =
-            if is_dropped { Some(draw_drop_cross()) } else { draw_other_form(picture, one) };
+        let other_form = match highlights.lies.get(id) {
+            // The other form would show the message as it was sent.
+            Some(LieChoice::OtherVersion | LieChoice::Withheld) => None,
+            _ if is_dropped => Some(draw_drop_cross()),
+            _ => draw_other_form(picture, one),
+        };
         let token = draw_message(&scene, one, at, is_entry)
             .with_class_if(aimed.as_ref() == Some(id), "aimed")
             .with_class_if(is_dropped, "is-dropped")

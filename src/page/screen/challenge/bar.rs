@@ -6,12 +6,13 @@ use crate::components::session_button;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::narration::{narrate, stop_captions};
+use crate::screen::lies::send_button;
 use crate::session::SessionHandle;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::{ChallengeAction, ChallengeStage, PageState};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ChallengeView, Ladder, RunView, phrase, say};
+use bivalent_wire::{ChallengeView, Gesture, Ladder, RunView, phrase, say};
 use yew::prelude::*;
 
 const LET_ME_TRY: Phrase = phrase!("Let me try", "我来试试");
@@ -79,6 +80,8 @@ impl Bar<'_> {
             self.after_win()
         } else if verdict.is_some() || state.only_possible_value().is_some() {
             html! { <>{ self.help() }{ self.try_again() }</> }
+        } else if state.is_time_stopped() && self.challenge.gestures.contains(&Gesture::Lie) {
+            html! { <>{ self.help() }{ send_button(&self.page.session, self.language) }</> }
         } else if state.is_time_stopped() {
             self.help()
         } else if state.challenge.stage == ChallengeStage::Introduction {

@@ -5,6 +5,7 @@ use crate::components::icons;
 use crate::components::sentence::{SentenceProps, Tone};
 use crate::platform::browser;
 use crate::run::narration::{narrate, stop_captions};
+use crate::screen::lies;
 use crate::state::{ChallengeStage, PageState};
 use crate::texts;
 use bivalent_wire::words::Phrase;
@@ -12,6 +13,10 @@ use bivalent_wire::{ChallengeVerdict, ChallengeView, Gesture, RunView, Valency, 
 
 const WAITING: Phrase = phrase!("Time stands still until you act.", "你不动手，时间就不会前进。");
 const GOING_ON: Phrase = phrase!("Make another move, or press Play.", "再走一步，或者点击播放。");
+const CLICK_TO_LIE: Phrase =
+    phrase!("Click your messages to change what they say.", "点击你的消息，改变它的内容。");
+const TAP_TO_LIE: Phrase =
+    phrase!("Tap your messages to change them.", "轻触你的消息，改变它的内容。");
 const RUNNING: Phrase = phrase!("Time goes on.", "时间继续前进。");
 const MOUSE_GESTURES: Phrase = phrase!(
     "Click a message to drop it, or a computer to crash it.",
@@ -81,6 +86,11 @@ fn waiting(state: &PageState, view: &RunView, challenge: &ChallengeView) -> Sent
 
     let valency = state.game.current_graph(view).map(|graph| graph.valency());
     let headline = match (valency, last_move) {
+        _ if let Some(summary) = lies::summary(state, view) => summary,
+        (_, None) if challenge.gestures.contains(&Gesture::Lie) => {
+            let instruction = if is_touch { TAP_TO_LIE } else { CLICK_TO_LIE };
+            instruction.say(language).to_owned()
+        }
         (Some(Valency::Bivalent), _) => say!(
             language,
             "Bivalent: both values can still be chosen.",

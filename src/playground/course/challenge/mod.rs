@@ -119,6 +119,9 @@ impl Challenge {
         });
 
         self.set_scene(view, &judged.attempt, language);
+        if spec.gestures.contains(&Gesture::Lie) {
+            run.sketch(view, language);
+        }
         self.judged = Some(judged);
     }
 

@@ -8,7 +8,7 @@ use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::challenge::MoveSpec;
 use bivalent_session::{OpenRun, PerformError, Timing, open_at_link_step};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Move, phrase};
+use bivalent_wire::{Gesture, Move, phrase};
 use std::cmp::Ordering;
 
 /// The most messages that a process sends to itself because of one move.
@@ -134,6 +134,14 @@ impl Challenge {
         }
         match *open.first()? {
             MoveSpec::Gesture(text) if run.check_action(text).is_err() => None,
+            // The page holds lies back until they are sent, so it needs all that remain.
+            _ if self.spec.gestures.contains(&Gesture::Lie) => {
+                let texts = open.iter().filter_map(|next| match *next {
+                    MoveSpec::Gesture(text) => Some(text),
+                    MoveSpec::Button(_) => None,
+                });
+                Some(Move::Gesture(texts.collect::<Vec<_>>().join(";")))
+            }
             next => Some(next.into()),
         }
     }

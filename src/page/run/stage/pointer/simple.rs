@@ -5,9 +5,16 @@ use super::{Attention, DragPhase, DragSource, DragState, PointerController, Stag
 use crate::platform::browser;
 use crate::platform::touch::LONG_PRESS_MS;
 use crate::run::stage::offer::{Click, Offer};
-use crate::state::{Selection, SelectionAction};
+use crate::state::{PageAction, Selection, SelectionAction};
 use bivalent_draw::Point;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use yew::prelude::*;
+
+const OVER_BUDGET: Phrase = phrase!(
+    "You have no moves left. Press Send, or Undo.",
+    "步数已经用完了。请点击“发送”或“撤销”。"
+);
 
 /// The distance within which the pointer aims at a message.
 const AIM_RADIUS: f64 = 24.0;
@@ -110,11 +117,20 @@ impl PointerController {
         let item = self.aimed_item(event, at);
         match self.offer(&item).click {
             _ if state.selection.is_menu_open => self.session.dispatch(SelectionAction::Deselect),
-            Some(Click::Apply(action) | Click::Explain(action)) => {
-                self.session.apply_actions(&[action])
-            }
-            Some(Click::OpenMenu) => self.session.select_and_pause(item),
+            Some(click) => self.carry_out(click, item),
             None => self.session.dispatch(SelectionAction::Deselect),
+        }
+    }
+
+    pub fn carry_out(&self, click: Click, item: Selection) {
+        match click {
+            Click::Apply(action) | Click::Explain(action) => self.session.apply_actions(&[action]),
+            Click::Lie { id, next, .. } => self.session.choose_lie(id, next),
+            Click::OverBudget => {
+                let text = OVER_BUDGET.say(self.session.state().language);
+                self.session.dispatch(PageAction::ShowToast(text.to_owned()));
+            }
+            Click::OpenMenu => self.session.select_and_pause(item),
         }
     }
 
