@@ -60,6 +60,8 @@ enum Gesture {
     Deliver,
     Timeout,
     Send,
+    Slide,
+    Flip,
 }
 
 /// The variants of `MoveSpec`.

@@ -4,14 +4,15 @@
 //! Its responses depend only on the requests, so it is tested natively. The transport (the
 //! browser's `postMessage`) lives elsewhere.
 
-use crate::challenge::Challenge;
+use crate::challenge::{Challenge, HistoryChallenge};
 use crate::export::{Rasterizer, export, export_history, export_overlay, link_svg, session_svg};
 use crate::notation::block::TextChecker;
-use crate::parts::{OVERLAYS, RUNS};
+use crate::parts::{HISTORIES, OVERLAYS, RUNS};
 use crate::{
     Condition, Document, Link, OpenError, Session, failure_table_row, gallery, task, what_if,
 };
 use bivalent_engine::run::RunError;
+use bivalent_history::lab;
 use bivalent_protocols::own::compile_errors;
 use bivalent_wire::DiagnosticView;
 use bivalent_wire::fragment::LinkEncoding;
@@ -20,7 +21,9 @@ use bivalent_wire::say;
 use bivalent_wire::trace::TEXT_FIELD;
 use bivalent_wire::what_if::WhatIfCommand;
 use bivalent_wire::words::{Language, LocalizedError};
-use bivalent_wire::{Answer, Command, ExportFormat, FigureOptions, LogUpdate, Request, Response};
+use bivalent_wire::{
+    Answer, Command, ExportFormat, FigureOptions, LogUpdate, Move, Request, Response,
+};
 use std::rc::Rc;
 
 /// The maximum number of steps, before and after the current step, whose events a response
@@ -33,6 +36,8 @@ pub(crate) const NOT_LINKED: &str = "this command needs the full engine";
 #[derive(Default)]
 pub struct Worker {
     opened: Option<Document>,
+    /// The challenge that the open history was opened for. A run keeps its own.
+    history_challenge: Option<HistoryChallenge>,
     pub(crate) language: Language,
     raster: Option<Rc<Rasterizer>>,
     /// The check of the editor's text, while it has stages left.
@@ -193,7 +198,7 @@ impl Worker {
         match command {
             Command::Speak { language } => {
                 self.language = language;
-                Ok(self.opened.as_mut().map_or(Answer::Nothing, |opened| opened.look(language)))
+                if self.opened.is_some() { self.view() } else { Ok(Answer::Nothing) }
             }
 
             Command::Open { link } => self.replace_opened(Document::open(&link)),
@@ -218,10 +223,7 @@ impl Worker {
                 self.view()
             }
             Command::Intervene { act } => self.try_update(|run| run.intervene(&act)),
-            Command::Perform { action, rewinds } => {
-                self.run()?.perform(&action, rewinds, language)?;
-                self.view()
-            }
+            Command::Perform { action, rewinds } => self.perform(&action, rewinds),
             Command::Edit { action } => {
                 self.run()?.edit(&action, language)?;
                 self.view()
@@ -339,14 +341,41 @@ impl Worker {
         index: u32,
         link: Option<&str>,
     ) -> Result<Answer, String> {
+        if ladder == lab::NAME
+            && HISTORIES.is_linked()
+            && let Some(challenge) = HistoryChallenge::find(index)
+        {
+            self.replace_opened(Document::mend(link.unwrap_or(challenge.start_link())))?;
+            self.history_challenge = Some(challenge);
+            return self.view();
+        }
+
         let Some(challenge) = Challenge::find(ladder, index) else {
             return Err(say!(self.language, "there is no such challenge", "没有这个挑战"));
         };
         self.replace_opened(RUNS.require(challenge).open(link).map(Document::Run))
     }
 
+    fn perform(&mut self, action: &Move, rewinds: bool) -> Result<Answer, String> {
+        let language = self.language;
+        if let Some(challenge) = &self.history_challenge
+            && let Some(Document::Lab(editor)) = &mut self.opened
+        {
+            HISTORIES.require(challenge).make(editor, action, language)?;
+        } else {
+            self.run()?.perform(action, rewinds, language)?;
+        }
+        self.view()
+    }
+
     fn solve(&mut self) -> Result<Answer, String> {
         let language = self.language;
+        if let Some(challenge) = &self.history_challenge {
+            let solved = HISTORIES.require(challenge).solved(language)?;
+            self.opened = Some(Document::Lab(Box::new(solved)));
+            return self.view();
+        }
+
         let Some(challenge) = self.run()?.challenge().cloned() else {
             return Err(say!(language, "no challenge is open", "尚未打开任何挑战"));
         };
@@ -463,6 +492,7 @@ impl Worker {
     /// Replaces whatever is open with `opened` and returns its view.
     fn replace_opened(&mut self, opened: Result<Document, OpenError>) -> Result<Answer, String> {
         self.opened = Some(opened.map_err(|error| error.explain(self.language))?);
+        self.history_challenge = None;
         self.view()
     }
 
@@ -472,7 +502,13 @@ impl Worker {
 
     fn view(&mut self) -> Result<Answer, String> {
         let language = self.language;
-        Ok(self.opened()?.look(language))
+        let mut answer = self.opened()?.look(language);
+        if let Answer::Lab(history) = &mut answer {
+            let challenge = HISTORIES.require(self.history_challenge.as_ref());
+            history.challenge = challenge.and_then(|it| it.view(history, language));
+            history.ladder = HistoryChallenge::ladder(language);
+        }
+        Ok(answer)
     }
 
     fn opened(&mut self) -> Result<&mut Document, String> {

@@ -17,11 +17,12 @@ const verdicts = (page) =>
 const says = (page, expected) =>
   until(async () => (await verdicts(page)) === expected, `the verdicts ${expected}`);
 
-test("the tile opens a history that fills the card, and its workbench has the weaker models", async (t) => {
+test("free play opens a history that fills the card, and its workbench has the weaker models", async (t) => {
   const { open } = await chromium(t);
   const page = await open("");
   await page.locator("#skeleton").waitFor({ state: "detached" });
   await page.locator('[data-algorithm="history"]').click();
+  await page.getByRole("button", { name: "Free play" }).click();
   await says(page, "no,yes");
   const sentence = page.locator('.card-sentence[aria-live="polite"]');
   await sentence.getByText("Client 1 read 0 after 1 had been written.").waitFor();

@@ -140,7 +140,8 @@ impl Player {
 
 fn all() -> Vec<Entry> {
     let mut all = Vec::new();
-    for ladder in LADDERS {
+    // `history_challenges.rs` tests the ladder that has no runs.
+    for ladder in LADDERS.iter().filter(|ladder| ladder.name != "history") {
         let specs = ladder.resolve().unwrap_or_else(|| panic!("{} has a wrong name", ladder.name));
         all.extend((0..).zip(specs).map(|(index, spec)| Entry {
             ladder: ladder.name,

@@ -3,5 +3,6 @@
 mod challenges;
 pub mod content;
 mod course;
+mod history_challenges;
 mod lessons;
 mod mark;

@@ -89,6 +89,8 @@ impl HistoryEditor {
             what_ifs: what_if.into_iter().collect(),
             objects: self.current.objects.clone(),
             is_untimed: self.current.is_untimed,
+            ladder: None,
+            challenge: None,
         };
         self.name_clients(&mut view, language);
         view

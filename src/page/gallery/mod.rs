@@ -10,4 +10,5 @@ pub mod lessons;
 mod papers;
 pub mod results;
 pub mod scenarios;
+pub mod stars;
 pub mod switcher;

@@ -4,6 +4,7 @@ use super::data::catalog_notice;
 use super::fault_tolerance::FAULT_TABLE_LABEL;
 use super::filter::Query;
 use super::results::SearchResults;
+use super::stars::{ladder_progress, ladder_stars, total};
 use crate::components::icons;
 use crate::context::{PageContext, use_page_context};
 use crate::manual::ManualPage;
@@ -59,6 +60,9 @@ pub fn Switcher(props: &SwitcherProps) -> Html {
     html! {
         <div class="switcher" onkeydown={handle_key}>
             { search_field(PLACEHOLDER.say(language), query.setter()) }
+            <div class="switcher-total">
+                if let Some(catalog) = &page.catalog { { total(&catalog.ladders, &page.session.state().challenge, language) } }
+            </div>
             <div class="switcher-body">
                 <SearchResults query={(*query).clone()} />
                 if Query::new(&query).is_none() {
@@ -120,15 +124,19 @@ fn algorithm_link(page: &PageContext, algorithm: &Algorithm, current: &str) -> H
     let (session, name) = (page.session.clone(), algorithm.name.clone());
     let href = format!("?algorithm={name}");
     let is_current = name == current;
+    let state = page.session.state();
+    let ladder = page.catalog.as_ref().and_then(|catalog| catalog.ladder(&name));
+    let title = ladder.map(|ladder| ladder_progress(ladder, &state.challenge, page.language));
+
     let onclick = move |event: MouseEvent| {
         if intercept_click(&event) {
             session.go_to_algorithm(&name);
         }
     };
     html! {
-        <a {href} {onclick} aria-current={is_current.then_some("page")}>
+        <a {href} {onclick} {title} aria-current={is_current.then_some("page")}>
             { &algorithm.title }
-            if is_current { { icons::done() } }
+            if let Some(ladder) = ladder { { ladder_stars(ladder, &state.challenge) } }
         </a>
     }
 }

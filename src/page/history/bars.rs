@@ -49,7 +49,7 @@ pub struct BarContext<'a> {
     pub page: &'a PageContext,
     pub axis_end: &'a AxisEnd,
     pub drag: &'a Rc<RefCell<Option<BarDrag>>>,
-    pub set_selected: &'a UseStateSetter<Option<usize>>,
+    pub set_selected: &'a Callback<Option<usize>>,
     /// The consistency verdict whose valid order or conflicting operations are marked on the bars.
     pub check: Option<&'a ConsistencyVerdictView>,
     /// The order of operations that the user is proposing, if any.
@@ -60,23 +60,35 @@ pub struct BarContext<'a> {
 }
 
 impl BarContext<'_> {
+    /// Returns the position of an operation in the verdict's order.
+    fn position_in_order(&self, place: usize) -> Option<usize> {
+        self.check?.order.iter().position(|it| *it as usize == place)
+    }
+
     pub fn render_bar(&self, place: usize, operation: &OperationView, is_chosen: bool) -> Html {
-        let nth = |check: &ConsistencyVerdictView| {
-            check.order.iter().position(|it| *it as usize == place)
-        };
-        let nth = self.check.and_then(nth);
+        let nth = self.position_in_order(place);
         let is_in_conflict =
             self.check.is_some_and(|check| check.conflict.contains(&(place as u32)));
         let class =
             classes!("lab-bar", is_in_conflict.then_some("guilty"), is_chosen.then_some("chosen"));
-        let may_return =
-            self.check.filter(|_| self.proposed.is_none()).map(|_| &operation.may_return);
         let is_pressed = if self.proposed.is_some() { nth.is_some() } else { is_chosen };
         html! {
             <button type="button" key={place} data-place={place.to_string()} {class}
                 aria-pressed={is_pressed.to_string()} onclick={self.onclick(place)} onkeydown={self.onkey(place, operation)}
                 onpointerdown={self.ondown(place, operation)} onpointermove={self.onmove()} onpointerup={self.onup()}
                 onpointercancel={self.onup()}>
+                { self.render_marks(place, operation) }
+            </button>
+        }
+    }
+
+    /// Renders an operation's description, its number in the order, and the results that it may have.
+    pub fn render_marks(&self, place: usize, operation: &OperationView) -> Html {
+        let nth = self.position_in_order(place);
+        let may_return =
+            self.check.filter(|_| self.proposed.is_none()).map(|_| &operation.may_return);
+        html! {
+            <>
                 <span class="hidden">{ &operation.told }</span>
                 <span class="unsaid" aria-hidden="true">
                     if let Some(nth) = nth { <span class="lab-nth">{ nth + 1 }</span> }
@@ -84,7 +96,7 @@ impl BarContext<'_> {
                         <span class="lab-may">{ for values.iter().map(render_history_value) }</span>
                     }
                 </span>
-            </button>
+            </>
         }
     }
 
@@ -96,7 +108,7 @@ impl BarContext<'_> {
             return Callback::from(move |_| {
                 // After a drag, the form would take room from the picture that the user is reading.
                 if drag.borrow().is_none() {
-                    chosen.set(Some(place));
+                    chosen.emit(Some(place));
                 }
             });
         };
@@ -197,7 +209,7 @@ impl BarContext<'_> {
                 "ArrowDown" => (0, 1),
                 "Delete" | "Backspace" => {
                     event.prevent_default();
-                    chosen.set(None);
+                    chosen.emit(None);
                     return session.apply_action_text(format!("remove.{place}"));
                 }
                 _ => return,
@@ -205,7 +217,7 @@ impl BarContext<'_> {
             event.prevent_default();
             let now = dragged(&operation, part, time.turn(by));
             if now != operation {
-                session.apply_action_text(format!("set.{place}.{}", now.text()));
+                session.apply_action_text(now.edit_at(place));
             }
         })
     }
@@ -221,11 +233,11 @@ fn render_history_value(value: &HistoryValue) -> Html {
 }
 
 /// Returns the pointer's position along time and across the lines.
-fn position(event: &PointerEvent, time: TimeDirection) -> Point {
+pub fn position(event: &PointerEvent, time: TimeDirection) -> Point {
     Point::new(f64::from(event.client_x()), f64::from(event.client_y())).turned(time)
 }
 
-fn bar_of(event: &PointerEvent) -> Option<Element> {
+pub fn bar_of(event: &PointerEvent) -> Option<Element> {
     event.target_dyn_into::<Element>()?.closest(".lab-bar").ok()?
 }
 

@@ -3,21 +3,23 @@
 
 mod bars;
 mod form;
+mod moves;
 
 use self::bars::{AxisEnd, BarContext, BarDrag};
 use self::form::{OperationForm, add_operation_button, object_select};
+use self::moves::{Held, MoveBar, Slide, hinted_operation};
 use crate::components::{Drawing, IconButton, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
-use crate::state::IdentityRc;
+use crate::state::{IdentityRc, PageState};
 use crate::texts;
 use bivalent_draw::{PictureOptions, Point, Rect, Size, draw_history_board, shapes_element};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
-    Command, ConsistencyVerdictView, HistoryValue, HistoryView, ObjectType, OperationKind,
-    VerdictStatus,
+    ChallengeView, Command, ConsistencyVerdictView, HistoryValue, HistoryView, ObjectType,
+    OperationKind, VerdictStatus,
 };
 use bivalent_wire::{phrase, say};
 use wasm_bindgen::JsCast;
@@ -134,9 +136,11 @@ impl Editor {
 
     /// Renders the diagram. With `is_fitted`, it is scaled to fill its box.
     pub fn board(&self, is_fitted: bool) -> Html {
+        let set_chosen = self.chosen.setter();
+        let choose = Callback::from(move |place| set_chosen.set(place));
         html! {
             <Board view={self.view.clone()} check={self.explained().cloned()} is_picking={self.is_picking()}
-                chosen={self.chosen.clone()} {is_fitted} />
+                chosen={*self.chosen} {choose} {is_fitted} />
         }
     }
 
@@ -216,33 +220,90 @@ pub fn HistoryEditor(HistoryEditorProps { view, waits }: &HistoryEditorProps) ->
     }
 }
 
+/// Renders the diagram of a challenge. It explains a consistency model only with the verdict.
+pub fn challenge_board(
+    state: &PageState,
+    view: &IdentityRc<HistoryView>,
+    challenge: &ChallengeView,
+) -> Html {
+    let model = challenge.verdict.as_ref().map(|verdict| &verdict.model);
+    let check = view.lanes.iter().find(|it| Some(&it.name) == model).cloned();
+    html! {
+        <Board view={view.clone()} {check} is_fitted=true challenge={Some(challenge.clone())} hinted={hinted_operation(state)} />
+    }
+}
+
+/// Returns a history as its challenge shows it. Until the win, it lacks what gives the answer.
+fn shown_in_challenge(
+    view: &HistoryView,
+    challenge: &ChallengeView,
+    held: Option<&Held>,
+) -> HistoryView {
+    let mut shown = view.clone();
+    if let Some(held) = held
+        && let Some(operation) = shown.operations.get_mut(held.place)
+    {
+        operation.clone_from(&held.operation);
+    }
+
+    if !challenge.verdict.as_ref().is_some_and(|verdict| verdict.is_solved) {
+        shown.zones.clear();
+        shown.operations.iter_mut().for_each(|operation| operation.may_return.clear());
+    }
+    shown
+}
+
 #[derive(PartialEq, Properties)]
 struct BoardProps {
     view: IdentityRc<HistoryView>,
     /// The verdict whose linearization or conflict is drawn.
     check: Option<ConsistencyVerdictView>,
     /// True while the user proposes an order.
+    #[prop_or_default]
     is_picking: bool,
-    chosen: UseStateHandle<Option<usize>>,
+    /// The index of the operation whose form is open.
+    #[prop_or_default]
+    chosen: Option<usize>,
+    #[prop_or_default]
+    choose: Callback<Option<usize>>,
     is_fitted: bool,
+    /// The challenge whose gestures replace those of the editor.
+    #[prop_or_default]
+    challenge: Option<ChallengeView>,
+    /// The index of the operation that the challenge's hint points at.
+    #[prop_or_default]
+    hinted: Option<usize>,
 }
 
 /// The diagram of a history, with a button over each operation.
 #[component]
-fn Board(BoardProps { view, check, is_picking, chosen, is_fitted }: &BoardProps) -> Html {
+fn Board(props: &BoardProps) -> Html {
+    let BoardProps { view, check, is_picking, chosen, choose, is_fitted, challenge, hinted } =
+        props;
     let page = &use_page_context();
     let drag = use_mut_ref(|| None::<BarDrag>);
     let room = use_node_ref();
     let size = use_element_size(&room);
     let width = if size.width > 0.0 { size.width } else { DEFAULT_WIDTH };
 
+    let slide = Slide { held: use_state_eq(|| None), pressed_at: use_mut_ref(|| None) };
+    let release = slide.held.setter();
+    use_effect_with(view.clone(), move |_| release.set(None));
+    let staged = challenge.as_ref().map(|it| shown_in_challenge(view, it, slide.held.as_ref()));
+    let shown: &HistoryView = staged.as_ref().unwrap_or(view);
+
+    // A challenge keeps its first time scale, so that only the moved operation changes its place.
+    let name = challenge.as_ref().map(|challenge| challenge.name.clone());
+    let first_end = use_memo(name, |name| name.as_ref().map_or(0, |_| axis_end(view)));
+
     // Freeze the time scale and the height during a drag, or the operation would move away from the pointer.
     let frozen = use_state_eq(|| None::<u32>);
-    let end = AxisEnd { now: frozen.unwrap_or_else(|| axis_end(view)), freeze: frozen.setter() };
+    let now = frozen.unwrap_or_else(|| axis_end(view).max(*first_end));
+    let end = AxisEnd { now, freeze: frozen.setter() };
     let figure = Figure::of_link(&view.link);
     let draw = |width: f64| {
         let options = PictureOptions::new(&figure, width, page.language);
-        draw_history_board(view, check.as_ref(), end.now, &options)
+        draw_history_board(shown, check.as_ref(), end.now, &options)
     };
     let fitted_height = use_mut_ref(|| 0.0_f64);
     if *is_fitted && frozen.is_none() {
@@ -264,21 +325,27 @@ fn Board(BoardProps { view, check, is_picking, chosen, is_fitted }: &BoardProps)
         place_buttons(room, bars, *zoom)
     });
 
-    let (picture, set_selected) = (board.picture, &chosen.setter());
+    let picture = board.picture;
     let height = if *is_fitted { fitted_height } else { picture.size.height };
     let context = BarContext {
         page,
         axis_end: &end,
         drag: &drag,
-        set_selected,
+        set_selected: choose,
         check: check.as_ref(),
         proposed: is_picking.then_some(&view.proposed),
         time: picture.time,
         unit: Point::new(board.unit.x * zoom, board.unit.y * zoom),
     };
-    let buttons = view.operations.iter().enumerate();
-    let buttons = buttons.map(|(place, it)| context.render_bar(place, it, **chosen == Some(place)));
-    let zones = view.zones.iter().filter(|_| check.is_some());
+    let buttons = shown.operations.iter().enumerate().map(|(place, operation)| match challenge {
+        Some(challenge) => {
+            let original = &view.operations[place];
+            let bar = MoveBar { context: &context, slide: &slide, place, operation: original };
+            bar.render(challenge, operation, *hinted == Some(place))
+        }
+        None => context.render_bar(place, operation, *chosen == Some(place)),
+    });
+    let zones = shown.zones.iter().filter(|_| check.is_some());
     html! {
         <section ref={room} class={classes!("lab-room", is_fitted.then_some("is-fitted"))} data-time={picture.time.name()}
             aria-label={OPERATIONS.say(page.language)}>

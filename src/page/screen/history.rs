@@ -1,20 +1,63 @@
-//! The card of a history of operations, and the buttons below it.
+//! The card of a history of operations, in a challenge or with the buttons that edit it.
 
 use super::card::{Card, picture};
+use super::challenge::{self, ChallengeBar, Steps};
+use super::heading;
 use crate::components::sentence::Sentence;
 use crate::components::{ACTIONS, IconButton, icons, labelled};
 use crate::context::use_page_context;
+use crate::figure::verdict_chip;
 use crate::history::{
-    DRAG_HINT, Editor, ORDER_HINT, initial_state_text, legend, use_editor, verdict_word,
+    DRAG_HINT, Editor, ORDER_HINT, challenge_board, initial_state_text, legend, use_editor,
+    verdict_word,
 };
 use crate::state::{IdentityRc, PageState};
 use crate::texts;
 use bivalent_draw::capitalized;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Command, ConsistencyVerdictView, HistoryView, VerdictStatus, phrase};
+use bivalent_wire::{
+    ChallengeView, Command, ConsistencyVerdictView, HistoryView, VerdictStatus, phrase, say,
+};
 use yew::prelude::*;
 
 const CLOSE: Phrase = phrase!("Close the form", "关闭表单");
+
+/// Renders the simple screen of a history.
+pub(super) fn screen(state: &PageState, view: &IdentityRc<HistoryView>) -> Html {
+    let (title, card) = match state.open_challenge() {
+        Some(open) => {
+            (heading(&open.premise, &open.title, state.language), challenge_card(state, view, open))
+        }
+        None => (
+            heading(&view.title, "", state.language),
+            html! { <HistoryCard state={state.clone()} view={view.clone()} /> },
+        ),
+    };
+    html! {
+        <main class="screen">
+            <div class="screen-head">{ title }<Steps state={state.clone()} /></div>
+            { card }
+        </main>
+    }
+}
+
+/// Renders the card of a challenge. Its verdicts are no buttons, because their reasons would give
+/// the answer.
+fn challenge_card(state: &PageState, view: &IdentityRc<HistoryView>, open: &ChallengeView) -> Html {
+    let chip = |verdict: &ConsistencyVerdictView| {
+        let (model, language) = (&verdict.title, state.language);
+        let word = verdict_word(verdict.status).say(language);
+        verdict_chip((verdict.status, say!(language, "{model}: {word}", "{model}：{word}")))
+    };
+    let card = Card {
+        tools: challenge::legend(open, false, state.language),
+        properties: view.lanes.iter().map(chip).collect(),
+        pictures: picture(challenge_board(state, view, open), false),
+        sentence: html! { <ChallengeBar state={state.clone()} /> },
+        ..Card::default()
+    };
+    html! { <div class="history-card">{ card.render() }</div> }
+}
 
 #[derive(PartialEq, Properties)]
 pub struct HistoryCardProps {

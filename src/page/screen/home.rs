@@ -7,6 +7,7 @@ use super::track::play_button;
 use crate::components::icons::STAR;
 use crate::context::use_page_context;
 use crate::figure::playback::use_figure_playback;
+use crate::gallery::stars::ladder_progress;
 use crate::gallery::switcher::intercept_click;
 use crate::glossary;
 use crate::platform::browser;
@@ -94,7 +95,7 @@ impl TileProgress {
         };
         let stars: String = solved.iter().map(star).collect();
         let class = if count == total { "tile-stars is-complete" } else { "tile-stars" };
-        let label = say!(language, "{count} of {total} solved", "已完成 {count} 个，共 {total} 个");
+        let label = ladder_progress(ladder, progress, language);
 
         let next = progress.unsolved(ladder, 0).map(|index| {
             let title = ladder.steps[index].title.replace('&', "&amp;").replace('<', "&lt;");

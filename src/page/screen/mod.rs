@@ -31,12 +31,7 @@ pub fn content(state: &PageState) -> Html {
             html! { <story::StoryPage key={state.figure.opened} state={state.clone()} /> }
         }
         _ if state.is_exercise() => html! { <lesson::LessonScreen {state} /> },
-        _ if let Some(Document::History(view)) = &state.document => html! {
-            <main class="screen">
-                { heading(&view.title, "", state.language) }
-                <history::HistoryCard state={state.clone()} view={view.clone()} />
-            </main>
-        },
+        _ if let Some(Document::History(view)) = &state.document => history::screen(&state, view),
         _ => html! { <play::FirstScreen {state} /> },
     }
 }

@@ -3,9 +3,11 @@
 use super::SessionHandle;
 use crate::platform::browser;
 use crate::state::address::Address;
-use crate::state::outcome::verdict;
+use crate::state::outcome::{challenge_in, verdict};
 use crate::state::{ChallengeAction, ChallengeStage, CourseAction, Screen};
-use bivalent_wire::{Answer, Command, HOME_LADDER, Ladder, RunView, has_graph};
+use bivalent_wire::{
+    Answer, ChallengeView, Command, HOME_LADDER, Ladder, Move, RunView, has_graph,
+};
 
 /// The key in session storage of the position of the home page's open challenge.
 const HOME_KEY: &str = "bivalent.home";
@@ -93,12 +95,10 @@ impl SessionHandle {
         self.open_challenge(&ladder.name, index, Entry::Start, Screen::Play);
     }
 
-    /// Opens a challenge of the open run's ladder at its start.
+    /// Opens a challenge of the open ladder at its start.
     pub fn go_to_challenge(&self, index: usize) {
         let state = self.state();
-        let Some(ladder) = state.run_view().and_then(|view| view.screen.ladder.clone()) else {
-            return;
-        };
+        let Some(ladder) = state.ladder().cloned() else { return };
         if state.screen == Screen::Home {
             return self.open_home_challenge(index, Entry::Start);
         }
@@ -120,12 +120,17 @@ impl SessionHandle {
         });
     }
 
+    /// Makes a move in the open challenge about a history, given as an edit.
+    pub fn make_history_move(&self, edit: String) {
+        let session = self.clone();
+        let command = Command::Perform { action: Move::Gesture(edit), rewinds: false };
+        self.send_request_then(command, move |answer| session.count_move(answer));
+    }
+
     /// Records a move in the open challenge, given the answer to it.
     pub(super) fn count_move(&self, answer: &Answer) {
-        if let Answer::View(view) = answer
-            && view.challenge.is_some()
-        {
-            let misses = verdict(view).is_some_and(|verdict| !verdict.is_solved);
+        if let Some(challenge) = challenge_in(answer) {
+            let misses = challenge.verdict.as_ref().is_some_and(|verdict| !verdict.is_solved);
             self.dispatch(ChallengeAction::Act { misses });
         }
     }
@@ -154,7 +159,14 @@ impl SessionHandle {
         self.send_request_then(command, move |answer| match answer {
             Answer::View(view) => {
                 enter(answer);
-                session.begin_challenge(view, &entry);
+                session.begin_challenge(
+                    view.challenge.as_ref().zip(view.screen.ladder.as_ref()),
+                    &entry,
+                );
+            }
+            Answer::Lab(view) => {
+                enter(answer);
+                session.begin_challenge(view.challenge.as_ref().zip(view.ladder.as_ref()), &entry);
             }
             // The stored position is past the end of the ladder.
             _ if is_home && index > 0 => session.open_home_challenge(0, Entry::Start),
@@ -164,15 +176,12 @@ impl SessionHandle {
     }
 
     /// Chooses the stage of a challenge that was just opened, and starts its playback.
-    fn begin_challenge(&self, view: &RunView, entry: &Entry) {
-        let Some((challenge, ladder)) = view.challenge.as_ref().zip(view.screen.ladder.as_ref())
-        else {
-            return;
-        };
+    fn begin_challenge(&self, opened: Option<(&ChallengeView, &Ladder)>, entry: &Entry) {
+        let Some((challenge, ladder)) = opened else { return };
         let open = |stage| self.dispatch(ChallengeAction::Open(challenge.name.clone(), stage));
 
         if let Entry::Link(_) = entry {
-            let is_win = verdict(view).is_some_and(|verdict| verdict.is_solved);
+            let is_win = challenge.verdict.as_ref().is_some_and(|verdict| verdict.is_solved);
             // Reloading the result of *Show me* must not earn its star.
             let step = ladder.steps.get(challenge.index as usize);
             let has_star = step.is_some_and(|step| self.state().challenge.is_solved(step));

@@ -184,9 +184,10 @@ fn run_link(
     fragment: &str,
     shared: SharedLink,
 ) -> OfferedLink {
-    let title = match shared.story {
-        Some(story) => story.title.clone().into(),
-        None => {
+    let title = match (shared.story, state.open_challenge()) {
+        (Some(story), _) => story.title.clone().into(),
+        (None, Some(challenge)) => challenge.title.clone().into(),
+        (None, None) => {
             Figure::of_link(fragment).title.map_or_else(|| target.title.clone(), AttrValue::from)
         }
     };

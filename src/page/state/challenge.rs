@@ -1,6 +1,6 @@
 //! The visitor's stars, and the help that the open challenge has given so far.
 
-use super::{PageAction, PageState, Selection, progress};
+use super::{Document, PageAction, PageState, Selection, progress};
 use bivalent_wire::catalog::Catalog;
 use bivalent_wire::intervention::Action;
 use bivalent_wire::{
@@ -89,6 +89,14 @@ impl ChallengeState {
         challenge.names().any(|name| self.solved.contains(name))
     }
 
+    /// Returns the number of solved challenges, and that of all. One that is in two ladders counts once.
+    pub fn count(&self, ladders: &[Ladder]) -> (usize, usize) {
+        let all: Vec<&LadderStep> = ladders.iter().flat_map(|ladder| &ladder.steps).collect();
+        let is_first = |index: &usize| all[..*index].iter().all(|it| it.name != all[*index].name);
+        let distinct: Vec<usize> = (0..all.len()).filter(is_first).collect();
+        (distinct.iter().filter(|index| self.is_solved(all[**index])).count(), distinct.len())
+    }
+
     /// True if a ladder's tile shows the algorithm at work before it sets a challenge.
     pub fn begins_with_opening(&self, ladder: &Ladder) -> bool {
         ladder.follows_opening && !ladder.steps.iter().any(|step| self.is_solved(step))
@@ -119,12 +127,46 @@ impl PageState {
     /// Returns the open challenge. The workbench and a presentation show its run without it.
     pub fn open_challenge(&self) -> Option<&ChallengeView> {
         let is_shown = self.is_simple_at_desk() && !self.layout.is_presenting();
-        self.run_view()?.challenge.as_ref().filter(|_| is_shown)
+        let challenge = match self.document.as_ref()? {
+            Document::Run(view) => &view.challenge,
+            Document::History(view) => &view.challenge,
+            Document::Overlay(_) => return None,
+        };
+        challenge.as_ref().filter(|_| is_shown)
+    }
+
+    /// Returns the ladder of the open run or history.
+    pub fn ladder(&self) -> Option<&Ladder> {
+        match self.document.as_ref()? {
+            Document::Run(view) => view.screen.ladder.as_ref(),
+            Document::History(view) => view.ladder.as_ref(),
+            Document::Overlay(_) => None,
+        }
+    }
+
+    /// Returns the ladder that follows the open lesson. Of the algorithms that the lesson teaches, it
+    /// prefers the one that is shown, and then those for which the lesson is most relevant.
+    pub fn ladder_of_lesson(&self) -> Option<&Ladder> {
+        let lesson = &self.course.open_lesson.as_ref()?.id;
+        let catalog = self.navigation.catalog.as_ref()?;
+        let shown = self.document.as_ref().map(Document::page_name);
+
+        let ranked = catalog.ladders.iter().filter_map(|ladder| {
+            let rank =
+                catalog.algorithm(&ladder.name)?.lessons.iter().position(|it| it == lesson)?;
+            Some(((shown != Some(ladder.name.as_str()), rank), ladder))
+        });
+        ranked.min_by_key(|(rank, _)| *rank).map(|(_, ladder)| ladder)
+    }
+
+    /// Returns the current step. A history has no steps, and its challenges use step 0.
+    fn current_step(&self) -> u32 {
+        self.run_view().map_or(0, |view| view.step)
     }
 
     /// Returns the open challenge's verdict, once the run has reached its step.
     pub fn reached_verdict(&self) -> Option<&ChallengeVerdict> {
-        let step = self.run_view()?.step;
+        let step = self.current_step();
         let verdict = self.open_challenge()?.verdict.as_ref()?;
         let is_introduction = self.challenge.stage == ChallengeStage::Introduction;
         (verdict.step <= step && !is_introduction).then_some(verdict)
@@ -132,11 +174,9 @@ impl PageState {
 
     /// True if the run stands at the step at which the open challenge waits for a move.
     pub fn is_time_stopped(&self) -> bool {
-        let Some((view, challenge)) = self.run_view().zip(self.open_challenge()) else {
-            return false;
-        };
+        let Some(challenge) = self.open_challenge() else { return false };
         let has_begun = self.challenge.stage != ChallengeStage::Introduction;
-        has_begun && !self.playback.playing && challenge.moment == Some(view.step)
+        has_begun && !self.playback.playing && challenge.moment == Some(self.current_step())
     }
 
     /// True if only the visitor's moves take the open challenge's run forward.
@@ -169,7 +209,7 @@ impl PageState {
     /// is awarded only after its win has rendered.
     pub fn next_challenge(&self) -> Option<usize> {
         let index = self.open_challenge()?.index as usize;
-        let ladder = self.run_view()?.screen.ladder.as_ref()?;
+        let ladder = self.ladder()?;
         self.challenge.unsolved(ladder, index + 1).filter(|next| *next != index)
     }
 
@@ -229,6 +269,14 @@ mod tests {
         assert_eq!(state.unsolved(&catalog.ladders[3], 0), None);
         let next = |name| state.next_ladder(&catalog, name).map(|it| it.name.as_str());
         assert_eq!([next("a"), next("b")], [Some("b"), Some("a")]);
+    }
+
+    #[test]
+    fn a_challenge_in_two_ladders_counts_once() {
+        let solved = ["shared", "b", "deleted"].map(str::to_owned).into();
+        let state = ChallengeState { solved, ..ChallengeState::default() };
+        let ladders = [ladder("one", &["shared", "a"]), ladder("two", &["shared", "b"])];
+        assert_eq!(state.count(&ladders), (2, 3));
     }
 
     #[test]

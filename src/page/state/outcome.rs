@@ -1,6 +1,8 @@
 //! Reads from a view how its run has turned out. It uses no browser APIs.
 
-use bivalent_wire::{ChallengeVerdict, Outcome, PropertyStatus, RunView, Story, VerdictStatus};
+use bivalent_wire::{
+    Answer, ChallengeVerdict, ChallengeView, Outcome, PropertyStatus, RunView, Story, VerdictStatus,
+};
 
 /// Returns the outcome of the last action, once the run has reached it.
 pub fn reached_outcome(view: &RunView) -> Option<&Outcome> {
@@ -10,6 +12,15 @@ pub fn reached_outcome(view: &RunView) -> Option<&Outcome> {
 /// Returns the verdict of the run's challenge, which may lie ahead.
 pub fn verdict(view: &RunView) -> Option<&ChallengeVerdict> {
     view.challenge.as_ref()?.verdict.as_ref()
+}
+
+/// Returns the challenge of the run or history that the engine has answered with.
+pub fn challenge_in(answer: &Answer) -> Option<&ChallengeView> {
+    match answer {
+        Answer::View(view) => view.challenge.as_ref(),
+        Answer::Lab(view) => view.challenge.as_ref(),
+        _ => None,
+    }
 }
 
 /// Returns the step at which playback halts: where a challenge waits, at its verdict, or else at the

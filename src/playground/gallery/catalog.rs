@@ -4,10 +4,12 @@ use super::algorithms::algorithms;
 use super::examples::example_programs;
 use super::glossary::GlossaryEntry;
 use crate::Document;
+use crate::challenge::HistoryChallenge;
 use crate::exercises::exercises;
 use bivalent_draw::sentence_case;
+use bivalent_history::lab;
 use bivalent_protocols::AnyProtocol;
-use bivalent_protocols::shared::challenge::LADDERS;
+use bivalent_protocols::shared::challenge::{LADDERS, LadderSpec};
 use bivalent_protocols::shared::content::{AlgorithmContent, Exercise};
 use bivalent_session::built_in_link_at;
 use bivalent_wire::catalog::{Algorithm, Bug, Catalog, compact};
@@ -59,7 +61,11 @@ pub fn catalog(
     algorithms.extend(example_programs().map(|example| example.algorithm(language)));
     let marked = glossary.iter().filter(|entry| entry.is_marked);
     let terms = marked.map(|entry| entry.term(language)).collect();
-    let ladders = LADDERS.iter().filter_map(|ladder| ladder.view(language)).collect();
+    let ladder = |spec: &LadderSpec| match spec.name {
+        lab::NAME => HistoryChallenge::ladder(language),
+        _ => spec.view(language),
+    };
+    let ladders = LADDERS.iter().filter_map(ladder).collect();
     Catalog { algorithms, ladders, lessons, terms, lacks_examples: false }
 }
 

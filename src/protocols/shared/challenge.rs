@@ -3,7 +3,7 @@
 use crate::AnyProtocol;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Gesture, Ladder, LadderStep, Move};
+use bivalent_wire::{ChallengeView, Gesture, Ladder, LadderStep, Move};
 
 /// The ladders, in the order in which the page offers them.
 pub const LADDERS: &[LadderSpec] = include!(concat!(env!("OUT_DIR"), "/ladders.rs"));
@@ -89,12 +89,41 @@ impl From<MoveSpec> for Move {
     }
 }
 
+impl ChallengeSpec {
+    /// Returns the challenge as its ladder lists it.
+    pub fn step(&self, language: Language) -> LadderStep {
+        LadderStep {
+            name: self.name.to_owned(),
+            title: self.title.say(language).to_owned(),
+            former_names: self.replaces.iter().map(ToString::to_string).collect(),
+        }
+    }
+
+    /// Returns the parts of a view that do not depend on the attempt.
+    pub fn view(&self, index: u32, language: Language) -> ChallengeView {
+        let say = |text: Option<Phrase>| text.map_or("", |it| it.say(language)).to_owned();
+        ChallengeView {
+            index,
+            name: self.name.to_owned(),
+            premise: say(self.premise),
+            title: self.title.say(language).to_owned(),
+            lead: say(self.lead),
+            hint: self.hint.say(language).to_owned(),
+            waits: !self.plays,
+            gestures: self.gestures.to_vec(),
+            budget: self.budget,
+            ..ChallengeView::default()
+        }
+    }
+}
+
 impl LadderSpec {
     pub fn named(name: &str) -> Option<&'static Self> {
         LADDERS.iter().find(|ladder| ladder.name == name)
     }
 
-    /// Returns the challenges, or `None` if this engine lacks the protocol of one.
+    /// Returns the challenges, or `None` if this engine lacks the protocol of one. Those about
+    /// histories belong to no protocol.
     pub fn resolve(&self) -> Option<Vec<&'static ChallengeSpec>> {
         let find = |name: &&str| {
             let screens = AnyProtocol::linked().filter_map(AnyProtocol::screen);
@@ -105,18 +134,13 @@ impl LadderSpec {
 
     /// Returns the names and titles of the challenges.
     pub fn view(&self, language: Language) -> Option<Ladder> {
-        let step = |spec: &&ChallengeSpec| LadderStep {
-            name: spec.name.to_owned(),
-            title: spec.title.say(language).to_owned(),
-            former_names: spec.replaces.iter().map(ToString::to_string).collect(),
-        };
         let all = self.resolve()?;
 
         // FLP and the home page have no opening run of their own.
         let has_opening = AnyProtocol::from_name(self.name).is_some();
         Some(Ladder {
             name: self.name.to_owned(),
-            steps: all.iter().map(step).collect(),
+            steps: all.iter().map(|spec| spec.step(language)).collect(),
             follows_opening: has_opening && !all.first()?.plays,
         })
     }

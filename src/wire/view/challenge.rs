@@ -57,6 +57,10 @@ pub enum Gesture {
     Timeout,
     /// A drag between two lines of the diagram sends a message.
     Send,
+    /// A drag moves an operation of a history along its client's line.
+    Slide,
+    /// A click changes the result of a read in a history, between 0 and 1.
+    Flip,
 }
 
 /// The open challenge.
@@ -128,6 +132,9 @@ pub struct ChallengeVerdict {
     /// A few words beside the first of those processes, or nothing.
     #[serde(default)]
     pub callout: String,
+    /// The consistency model whose order or conflict the picture of a history shows.
+    #[serde(default)]
+    pub model: String,
     /// Always empty. Scripts may still read it.
     pub also_solved: [u32; 0],
 }

@@ -1,7 +1,7 @@
 //! Views for the history editor: clients' operations on shared objects, and the consistency
 //! verdicts on them.
 
-use crate::VerdictStatus;
+use crate::{ChallengeView, Ladder, VerdictStatus};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -53,6 +53,12 @@ pub struct HistoryView {
     /// True if times only order the operations of each client, so that linearizability is undefined.
     #[serde(default)]
     pub is_untimed: bool,
+    /// The challenges about histories. Only the worker supplies them.
+    #[serde(default)]
+    pub ladder: Option<Ladder>,
+    /// The open challenge, while the history is an attempt at it.
+    #[serde(default)]
+    pub challenge: Option<ChallengeView>,
 }
 
 impl HistoryView {
@@ -260,6 +266,24 @@ impl OperationView {
         let of = if *of > 0 { format!("_{}", object_name(*of)) } else { String::new() };
         let end = end.map_or_else(String::new, |end| end.to_string());
         format!("{client}.{}{expected}{value}{of}.{start}-{end}", kind.letter())
+    }
+
+    /// Returns the edit that puts this operation in the place of the one at `index`.
+    pub fn edit_at(&self, index: usize) -> String {
+        format!("set.{index}.{}", self.text())
+    }
+
+    /// Returns the operation with another start and the same duration.
+    #[must_use]
+    pub fn starting_at(&self, start: u32) -> Self {
+        Self { start, end: self.end.map(|end| end - self.start + start), ..self.clone() }
+    }
+
+    /// Returns a read of 0 as one of 1, and the reverse. Other operations cannot be flipped.
+    pub fn flipped(&self) -> Option<Self> {
+        let HistoryValue::Number(bit @ (0 | 1)) = self.value else { return None };
+        let value = HistoryValue::Number(1 - bit);
+        (self.deed == OperationKind::Read).then(|| Self { value, ..self.clone() })
     }
 
     /// Parses the text form. Returns `None` if it is malformed or a number is out of range.

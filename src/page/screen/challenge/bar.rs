@@ -37,13 +37,12 @@ pub fn ChallengeBar(LayoutProps { state }: &LayoutProps) -> Html {
             session.dispatch(ChallengeAction::Award(name.clone()));
         }
     });
-    let Some((view, challenge)) = state.run_view().zip(state.open_challenge()) else {
+    let Some((ladder, challenge)) = state.ladder().zip(state.open_challenge()) else {
         return Html::default();
     };
-    let Some(ladder) = &view.screen.ladder else { return Html::default() };
 
     let bar = Bar { page, state, ladder, challenge, language: page.language, is_narrow };
-    let props = SentenceProps { children: bar.buttons(), ..sentence(state, view, challenge) };
+    let props = SentenceProps { children: bar.buttons(), ..sentence(state, challenge) };
     html! { <Sentence ..props /> }
 }
 

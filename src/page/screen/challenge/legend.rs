@@ -16,6 +16,8 @@ fn effect(gesture: Gesture, is_overlay: bool) -> Phrase {
         Gesture::Deliver => phrase!("deliver a message", "送达消息"),
         Gesture::Timeout => phrase!("time out a proposer", "让提案者超时"),
         Gesture::Send => phrase!("drag between lines to send", "在两条线之间拖动，发送消息"),
+        Gesture::Slide => phrase!("slide an operation", "移动一个操作"),
+        Gesture::Flip => phrase!("change a read's result", "改变读的结果"),
     }
 }
 
@@ -114,6 +116,14 @@ pub(super) fn instructions(
             Gesture::Deliver => {
                 say!(language, "{click} a message to deliver it.", "{click}消息，它才会送达。")
             }
+            Gesture::Slide => {
+                say!(language, "Drag an operation along its line.", "沿着时间线拖动一个操作。")
+            }
+            Gesture::Flip => say!(
+                language,
+                "{click} a read to change its result.",
+                "{click}一个读操作，改变它的结果。"
+            ),
             _ => return None,
         })
     };

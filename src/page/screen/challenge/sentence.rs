@@ -17,6 +17,7 @@ const CLICK_TO_LIE: Phrase =
     phrase!("Click your messages to change what they say.", "点击你的消息，改变它的内容。");
 const TAP_TO_LIE: Phrase =
     phrase!("Tap your messages to change them.", "轻触你的消息，改变它的内容。");
+const NEXT_EDIT: Phrase = phrase!("Make another move.", "再走一步。");
 const RUNNING: Phrase = phrase!("Time goes on.", "时间继续前进。");
 const MOUSE_GESTURES: Phrase = phrase!(
     "Click a message to drop it, or a computer to crash it.",
@@ -30,28 +31,27 @@ const TALKING: Phrase =
     phrase!("The computers can only send each other messages.", "计算机之间只能靠消息通信。");
 
 /// Returns the sentence at the current step, without its buttons.
-pub(super) fn sentence(
-    state: &PageState,
-    view: &RunView,
-    challenge: &ChallengeView,
-) -> SentenceProps {
-    let language = state.language;
+pub(super) fn sentence(state: &PageState, challenge: &ChallengeView) -> SentenceProps {
+    let (language, run) = (state.language, state.run_view());
     let sentence = if let Some(verdict) = state.reached_verdict() {
         if verdict.is_solved {
-            return win(state, view, verdict);
+            return win(state, verdict);
         }
         let headline = verdict.headline.clone().into();
         SentenceProps { headline, is_failure: verdict.is_failure, ..plain(&verdict.text) }
             .judged(false, language)
-    } else if let Some(value) = state.only_possible_value() {
+    } else if let Some((view, value)) = run.zip(state.only_possible_value()) {
         let value = view.value_name(value);
         let headline =
             say!(language, "Now only {value} can be chosen.", "现在只有 {value} 还可能被选定。");
         SentenceProps { headline: headline.into(), ..plain(&view.happened) }.judged(false, language)
-    } else if state.is_time_stopped() {
+    } else if let Some(view) = run {
+        if !state.is_time_stopped() {
+            return before_verdict(state, view, challenge);
+        }
         waiting(state, view, challenge)
     } else {
-        return before_verdict(state, view, challenge);
+        awaiting_edit(state, challenge)
     };
 
     if !state.challenge.shows_hint() {
@@ -104,6 +104,15 @@ fn waiting(state: &PageState, view: &RunView, challenge: &ChallengeView) -> Sent
     SentenceProps { mark, headline, is_stacked: true, ..plain(&text) }
 }
 
+/// Returns the sentence of a history. It has no time that could stand still.
+fn awaiting_edit(state: &PageState, challenge: &ChallengeView) -> SentenceProps {
+    let headline = match challenge.spent {
+        0 => instructions(challenge, browser::has_coarse_pointer(), state.language),
+        _ => NEXT_EDIT.say(state.language).to_owned(),
+    };
+    SentenceProps { headline: headline.into(), is_stacked: true, ..plain(&challenge.lead) }
+}
+
 /// Returns the sentence while the run is on its way to the moment or to the verdict.
 fn before_verdict(state: &PageState, view: &RunView, challenge: &ChallengeView) -> SentenceProps {
     let language = state.language;
@@ -137,14 +146,14 @@ fn before_verdict(state: &PageState, view: &RunView, challenge: &ChallengeView) 
     sentence
 }
 
-fn win(state: &PageState, view: &RunView, verdict: &ChallengeVerdict) -> SentenceProps {
+fn win(state: &PageState, verdict: &ChallengeVerdict) -> SentenceProps {
     let headline = verdict.headline.clone().into();
     let mut sentence =
         SentenceProps { headline, ..plain(&verdict.text) }.judged(true, state.language);
 
     let is_own = state.challenge.stage != ChallengeStage::Demonstration;
     if is_own && state.next_challenge().is_none() {
-        let answer = match view.screen.ladder.as_ref().map_or(1, |ladder| ladder.steps.len()) {
+        let answer = match state.ladder().map_or(1, |ladder| ladder.steps.len()) {
             1 => texts::SOLVED,
             2 => phrase!("Both solved.", "两个挑战都完成了。"),
             3 => phrase!("All three solved.", "三个挑战都完成了。"),

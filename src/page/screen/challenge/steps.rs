@@ -19,11 +19,13 @@ pub fn Steps(LayoutProps { state }: &LayoutProps) -> Html {
     let language = page.language;
     let is_narrow = use_is_narrow_layout();
     let is_open = use_state_eq(|| false);
-    let Some(view) = state.run_view() else { return Html::default() };
-    let Some(ladder) = &view.screen.ladder else { return Html::default() };
+    let Some(ladder) = state.ladder() else { return Html::default() };
 
     let current = state.open_challenge().map(|challenge| challenge.index as usize);
-    let algorithm = if ladder.name == HOME_LADDER { &view.protocol } else { &ladder.name }.clone();
+    let algorithm = match state.run_view() {
+        Some(view) if ladder.name == HOME_LADDER => view.protocol.clone(),
+        _ => ladder.name.clone(),
+    };
     let session = page.session.clone();
     let free_play = html! {
         <button type="button" class="free-play" aria-current={current.is_none().then_some("true")}
@@ -52,12 +54,10 @@ pub fn Steps(LayoutProps { state }: &LayoutProps) -> Html {
     }
 }
 
-/// Renders a button for each challenge of the open run's ladder, and then `last`.
+/// Renders a button for each challenge of the open ladder, and then `last`.
 pub fn step_buttons(page: &PageContext, state: &PageState, last: Html) -> Html {
     let language = page.language;
-    let Some(ladder) = state.run_view().and_then(|view| view.screen.ladder.as_ref()) else {
-        return Html::default();
-    };
+    let Some(ladder) = state.ladder() else { return Html::default() };
     let current = state.open_challenge().map(|challenge| challenge.index as usize);
 
     let button = |index: usize| {

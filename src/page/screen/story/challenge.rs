@@ -6,7 +6,7 @@ use crate::platform::browser;
 use crate::platform::client::WorkerConnection;
 use crate::session::SessionHandle;
 use crate::state::address::EXERCISE;
-use crate::state::outcome::verdict;
+use crate::state::outcome::challenge_in;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Answer, Command, Ladder, phrase, say};
 use yew::prelude::*;
@@ -27,6 +27,11 @@ impl StoryChallenge {
         let name = browser::query_parameter(EXERCISE)?;
         let (ladder, index) = page.catalog.as_ref()?.challenge(&name)?;
         Some(Self { ladder: ladder.clone(), index })
+    }
+
+    /// Returns the challenge's goal.
+    pub fn title(&self) -> &str {
+        &self.ladder.steps[self.index].title
     }
 
     /// Renders the button that starts the challenge.
@@ -50,15 +55,15 @@ pub fn Attribution(challenge: &StoryChallenge) -> Html {
         let link = Some(browser::url_fragment());
         let judge = Command::Challenge { ladder: ladder.clone(), index: *index as u32, link };
         let engine = WorkerConnection::for_commands(language, vec![judge], move |answer| {
-            if let Ok(Answer::View(view)) = answer {
-                let solves = verdict(&view).is_some_and(|it| it.is_solved && it.step <= view.step);
-                set_is_win.set(solves);
-            }
+            let Ok(answer) = answer else { return };
+            let step = if let Answer::View(view) = &answer { view.step } else { 0 };
+            let verdict = challenge_in(&answer).and_then(|challenge| challenge.verdict.as_ref());
+            set_is_win.set(verdict.is_some_and(|it| it.is_solved && it.step <= step));
         });
         move || drop(engine)
     });
 
-    let goal = challenge.ladder.steps[challenge.index].title.trim_end_matches(['.', '。']);
+    let goal = challenge.title().trim_end_matches(['.', '。']);
     let text = if *is_win {
         say!(
             language,

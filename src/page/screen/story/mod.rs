@@ -52,7 +52,12 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     let playback = use_figure_playback(session, state, Some(Rc::new(played)));
 
     let is_run = state.run_view().is_some();
-    let (title, about) = heading(state, &figure);
+    let challenge = StoryChallenge::addressed(page);
+    let (title, about) = match &challenge {
+        // The title of a history would call it the reader's own.
+        Some(challenge) if !is_run => (challenge.title().to_owned(), String::new()),
+        _ => heading(state, &figure),
+    };
     use_tab_title(Some(format!("{title} · Bivalent")));
 
     let last = state.document.as_ref().map_or(0, last_frame);
@@ -80,7 +85,6 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     let captions = figure.captions.clone();
     let bands = story.as_deref().map(bands).unwrap_or_default();
     let can_act = state.fits_simple_screen() && state.is_free_play();
-    let challenge = StoryChallenge::addressed(page);
     let picture = |view| {
         let content = html! { <StoryPicture state={state.clone()} figure={figure.clone()} {view} bands={bands.clone()} {frame} /> };
         // An inert diagram would hide its list of messages from screen readers.

@@ -5,10 +5,13 @@
 //! reloads and shared links need no bookkeeping.
 
 mod attempt;
+mod history;
 mod moves;
 mod ring;
 mod scene;
 mod verdict;
+
+pub(crate) use history::HistoryChallenge;
 
 use crate::{Link, OpenError, Session, open_at_link_step, salvage};
 use attempt::Attempt;
@@ -101,21 +104,14 @@ impl Challenge {
 
         let spec = self.spec;
         view.challenge = Some(ChallengeView {
-            index: self.index,
-            name: spec.name.to_owned(),
             premise: spec.premise.map_or(&*view.screen.promise, |it| it.say(language)).to_owned(),
-            title: spec.title.say(language).to_owned(),
-            lead: spec.lead.map_or("", |lead| lead.say(language)).to_owned(),
-            hint: spec.hint.say(language).to_owned(),
-            waits: !spec.plays,
             start: self.start.at,
-            gestures: spec.gestures.to_vec(),
-            budget: spec.budget,
             spent: judged.attempt.spent,
             moment,
             accepts_moves,
             next_move: accepts_moves.then(|| self.next_move(&judged.attempt, run)).flatten(),
             verdict,
+            ..spec.view(self.index, language)
         });
 
         self.set_scene(view, &judged.attempt, language);

@@ -1,0 +1,164 @@
+//! The buttons over the operations in a challenge, which accept only its gestures.
+//!
+//! The engine judges every move that it gets. So an operation that is being slid stays in the page
+//! until the user lets go of it.
+
+use super::bars::{BarContext, bar_of, position};
+use crate::state::PageState;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{ChallengeView, Gesture, Move, OperationView, phrase};
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const PLACE: Phrase = phrase!("Enter places it", "按回车放下");
+
+/// The time by which an arrow key slides an operation.
+const KEY_STRIDE: i32 = 2;
+
+/// An operation that the user has slid and not yet let go of.
+#[derive(Clone, PartialEq)]
+pub struct Held {
+    pub place: usize,
+    pub operation: OperationView,
+    is_by_keys: bool,
+}
+
+/// The state of the slide in a challenge.
+pub struct Slide {
+    pub held: UseStateHandle<Option<Held>>,
+    /// The pointer's position along the time axis when it was pressed.
+    pub pressed_at: Rc<RefCell<Option<f64>>>,
+}
+
+/// Returns the index of the operation that the hint points at.
+pub fn hinted_operation(state: &PageState) -> Option<usize> {
+    let Move::Gesture(edit) = state.hinted_move()? else { return None };
+    edit.split('.').nth(1)?.parse().ok()
+}
+
+/// The button over one operation.
+pub struct MoveBar<'a> {
+    pub context: &'a BarContext<'a>,
+    pub slide: &'a Slide,
+    pub place: usize,
+    /// The operation as the engine has it.
+    pub operation: &'a OperationView,
+}
+
+impl MoveBar<'_> {
+    /// Renders the button, with the marks of the operation as it is `shown`.
+    pub fn render(
+        &self,
+        challenge: &ChallengeView,
+        shown: &OperationView,
+        is_hinted: bool,
+    ) -> Html {
+        let Self { context, place, operation, .. } = *self;
+        let slides = challenge.accepts(Gesture::Slide);
+        let flipped = operation.flipped().filter(|_| challenge.accepts(Gesture::Flip));
+        let is_fixed = !slides && flipped.is_none();
+        let class = classes!(
+            "lab-bar",
+            "is-move",
+            slides.then_some("slides"),
+            is_hinted.then_some("hinted")
+        );
+
+        let held = self.slide.held.as_ref().filter(|held| held.place == place);
+        let held_by_keys = held.filter(|held| held.is_by_keys).map(|held| held.operation.clone());
+        let awaits_enter = held_by_keys.is_some();
+        let onclick = flipped
+            .or(held_by_keys)
+            .map(|next| self.make().reform(move |_: MouseEvent| next.clone()));
+
+        let (release, pressed_at) = (self.slide.held.setter(), self.slide.pressed_at.clone());
+        let cancel = Callback::from(move |()| {
+            pressed_at.take();
+            release.set(None);
+        });
+        html! {
+            <button type="button" key={place} data-place={place.to_string()} {class} aria-disabled={is_fixed.to_string()} {onclick}
+                onkeydown={slides.then(|| self.onkey(held))} onblur={awaits_enter.then(|| cancel.reform(|_: FocusEvent| ()))}
+                onpointerdown={slides.then(|| self.ondown())} onpointermove={slides.then(|| self.onmove())}
+                onpointerup={slides.then(|| self.onup())} onpointercancel={cancel.reform(|_: PointerEvent| ())}>
+                { context.render_marks(place, shown) }
+                if awaits_enter { <span class="lab-place" role="status">{ PLACE.say(context.page.language) }</span> }
+            </button>
+        }
+    }
+
+    /// Returns the callback that replaces the operation, as a move of the challenge.
+    fn make(&self) -> Callback<OperationView> {
+        let (session, place) = (self.context.page.session.clone(), self.place);
+        Callback::from(move |next: OperationView| session.make_history_move(next.edit_at(place)))
+    }
+
+    /// Returns a function that slides the operation by some time, but not off the axis.
+    fn slider(&self) -> impl Fn(i32) -> OperationView + use<> {
+        let operation = self.operation.clone();
+        let length = operation.end.map_or(0, |end| end - operation.start);
+        let latest = self.context.axis_end.now.saturating_sub(length);
+        move |by| operation.starting_at(operation.start.saturating_add_signed(by).min(latest))
+    }
+
+    /// Returns a function that gives the operation under the pointer, while that is pressed.
+    fn follower(&self) -> impl Fn(&PointerEvent) -> Option<OperationView> + use<> {
+        let (slid, pressed_at) = (self.slider(), self.slide.pressed_at.clone());
+        let BarContext { time, unit, .. } = *self.context;
+        move |event| {
+            let distance = position(event, time).x - (*pressed_at.borrow())?;
+            Some(slid((distance / unit.x).round() as i32))
+        }
+    }
+
+    fn ondown(&self) -> Callback<PointerEvent> {
+        let (pressed_at, time) = (self.slide.pressed_at.clone(), self.context.time);
+        Callback::from(move |event: PointerEvent| {
+            let Some(bar) = bar_of(&event) else { return };
+            // If the capture fails, dragging still works while the pointer is on the bar.
+            let _ = bar.set_pointer_capture(event.pointer_id());
+            pressed_at.replace(Some(position(&event, time).x));
+        })
+    }
+
+    fn onmove(&self) -> Callback<PointerEvent> {
+        let (follow, hold, place) = (self.follower(), self.slide.held.setter(), self.place);
+        Callback::from(move |event: PointerEvent| {
+            if let Some(operation) = follow(&event) {
+                hold.set(Some(Held { place, operation, is_by_keys: false }));
+            }
+        })
+    }
+
+    fn onup(&self) -> Callback<PointerEvent> {
+        let (follow, make, start) = (self.follower(), self.make(), self.operation.start);
+        let (release, pressed_at) = (self.slide.held.setter(), self.slide.pressed_at.clone());
+        Callback::from(move |event: PointerEvent| {
+            let slid = follow(&event);
+            pressed_at.take();
+
+            // A finger that taps also slips a little, which must not spend the move.
+            match slid {
+                Some(slid) if slid.start.abs_diff(start) > 1 => make.emit(slid),
+                _ => release.set(None),
+            }
+        })
+    }
+
+    fn onkey(&self, held: Option<&Held>) -> Callback<KeyboardEvent> {
+        let (slid, hold, place) = (self.slider(), self.slide.held.setter(), self.place);
+        let offset =
+            held.map_or(0, |held| held.operation.start as i32 - self.operation.start as i32);
+        Callback::from(move |event: KeyboardEvent| {
+            let by = match event.key().as_str() {
+                "ArrowLeft" | "ArrowUp" => -KEY_STRIDE,
+                "ArrowRight" | "ArrowDown" => KEY_STRIDE,
+                "Escape" => return hold.set(None),
+                _ => return,
+            };
+            event.prevent_default();
+            hold.set(Some(Held { place, operation: slid(offset + by), is_by_keys: true }));
+        })
+    }
+}
