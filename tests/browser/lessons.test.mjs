@@ -170,6 +170,33 @@ test("what is revealed comes into view, also on a phone", async (t) => {
   assert.ok(height > 150, "the diagram that the lesson speaks of is there too");
 });
 
+test("on a phone, the clocks lesson shows its answers, and its task is done by dragging", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lesson=clocks", { viewport: { width: 390, height: 664 }, touch: true, reducedMotion: "reduce" });
+  const parts = beats("clocks", "en");
+  const goTo = async (part) => {
+    await page.locator(".lesson-turn select").selectOption(String(parts.indexOf(part)));
+    await beat(page, part.title);
+  };
+  const bottom = (selector) => page.locator(selector).last().evaluate((it) => it.getBoundingClientRect().bottom);
+
+  for (const part of parts.filter(({ source }) => source.includes("### predict"))) {
+    await goTo(part);
+    await until(async () => (await bottom(".answer")) <= (await bottom(".lesson-beat")), `the answers of "${part.title}"`);
+  }
+
+  await goTo(parts.find(({ source }) => source.includes("{#no-jump}")));
+  const line = async (name) => {
+    const { y, height } = await page.locator(".diagram-drawing text", { hasText: name }).first().boundingBox();
+    return y + height / 2;
+  };
+  await page.mouse.move(150, await line("p0"));
+  await page.mouse.down();
+  await page.mouse.move(180, await line("p1"), { steps: 4 });
+  await page.mouse.up();
+  await page.locator(".task-state.won").waitFor();
+});
+
 test("what is done by hand meets a task, and something else does not", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=consensus&beat=10", { reducedMotion: "reduce" });
@@ -411,12 +438,15 @@ test("a presented lesson keeps its question, and a clicker moves by stops and pa
   await beat(page, "Phase 2: accept");
 });
 
-test("after the last step the other lessons are offered", async (t) => {
+test("after the last step the challenges and the other lessons are offered", async (t) => {
   const { open } = await chromium(t);
   const last = beats("clocks", "en").length;
   const page = await open(`?lesson=clocks&beat=${last}`, { reducedMotion: "reduce" });
   await beat(page, beats("clocks", "en").at(-1).title);
-  await page.locator(".lesson-next", { hasText: "Lessons" }).click();
+  await page.locator(".lesson-next", { hasText: "Challenges" }).click();
+  await page.getByRole("heading", { name: "Give p2's first event the timestamp 5." }).waitFor();
+  await page.goBack();
+  await page.getByRole("button", { name: "All lessons" }).click();
   // The papers below are listed sooner than the lessons.
   await page.locator(".lesson-list .scenario", { hasText: /Consensus.*Agreement, validity, termination/s }).click();
   await beat(page, beats("consensus", "en")[0].title);

@@ -11,11 +11,11 @@ use crate::run::graph::game_buttons;
 use crate::shell::actions::RunActions;
 use crate::shell::header::heading;
 use crate::shell::run_layout::LayoutProps;
-use crate::state::{Dialog, Document, LayoutAction, OpenQuestion, PageState};
+use crate::state::{Dialog, Document, LayoutAction, OpenLesson, OpenQuestion, PageState};
 use crate::texts;
-use bivalent_wire::phrase;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
+use bivalent_wire::{InputView, phrase};
 use yew::prelude::*;
 
 const MOUSE_GESTURES: Phrase = phrase!(
@@ -25,6 +25,10 @@ const MOUSE_GESTURES: Phrase = phrase!(
 const TOUCH_GESTURES: Phrase = phrase!(
     "In the network, a tap crashes a process or drops a message. A long press opens its menu.",
     "在网络视图中，轻触进程使其崩溃，轻触消息将其丢弃。长按可以打开它们的菜单。"
+);
+const SEND_GESTURE: Phrase = phrase!(
+    "Drag from one line to another to send a message.",
+    "从一条线拖到另一条线，就能发送消息。"
 );
 const MOUSE_MENUS: Phrase = phrase!(
     "Click a process or a message to see what you can do with it.",
@@ -63,12 +67,17 @@ pub fn LessonScreen(LayoutProps { state }: &LayoutProps) -> Html {
         },
     };
 
+    // A hand-drawn diagram is small, so on a phone it can leave room for a question's answers.
+    let has_small_picture = state.run_view().is_some_and(|view| view.by_hand);
+    let is_asking = reading.is_some_and(OpenLesson::awaits_prediction);
+
     let class = classes!(
         "screen",
         "with-prose",
         "lesson-screen",
         reading.is_none().then_some("exercise-screen"),
-        is_turn.then_some("hands-on")
+        is_turn.then_some("hands-on"),
+        (is_asking && has_small_picture).then_some("answers-first")
     );
     html! {
         <main {class}>
@@ -81,7 +90,7 @@ pub fn LessonScreen(LayoutProps { state }: &LayoutProps) -> Html {
     }
 }
 
-/// Renders the sentence that says what a click in the network does.
+/// Renders the sentence that says what the pointer does in the picture.
 fn gestures(state: &PageState) -> Html {
     let Some(view) = state.run_view() else { return Html::default() };
     let has_own_hint = view.opens.0 == ViewKind::Game || state.is_exercise() && view.by_hand;
@@ -89,7 +98,10 @@ fn gestures(state: &PageState) -> Html {
         return Html::default();
     }
 
+    let section = state.course.open_lesson.as_ref().and_then(OpenLesson::section);
+    let is_in_diagram = section.is_some_and(|it| it.focus.view == Some(ViewKind::Diagram));
     let text = match (state.is_exercise(), browser::has_coarse_pointer()) {
+        _ if is_in_diagram && view.inputs.iter().any(InputView::is_send) => SEND_GESTURE,
         (false, false) => MOUSE_GESTURES,
         (false, true) => TOUCH_GESTURES,
         (true, false) => MOUSE_MENUS,

@@ -1,4 +1,4 @@
-//! The way from a lesson's section to the others and, after the last, to the list of lessons.
+//! The way from a lesson's section to the others and, after the last, to its challenges.
 
 use crate::components::{IconButton, icons};
 use crate::context::PageContext;
@@ -16,6 +16,7 @@ use yew::prelude::*;
 const BACK: Phrase = phrase!("Back", "上一节");
 const NEXT: Phrase = phrase!("Next", "下一节");
 const SKIP: Phrase = phrase!("Skip", "跳过");
+const CHALLENGES: Phrase = phrase!("Challenges", "去挑战");
 const PARTS: Phrase = phrase!("Parts of the lesson", "课程进度");
 
 /// Returns the position of the section with index `beat`, as in "8 of 16".
@@ -42,18 +43,25 @@ pub(super) fn footer(
         })
     };
     let is_last = beat + 1 == lesson.beats.len();
+    let state = page.session.state();
+    let ladder = state.ladder_of_lesson().filter(|_| is_last);
     let session = page.session.clone();
     let onward: Callback<MouseEvent> = match lesson.beats[beat].until {
         // A run that is still playing skips to its end first, so that its result is not missed.
         Some(until) if reading.progress.has_started && !shows_explanation => {
             Callback::from(move |_| session.seek(until))
         }
+        _ if let Some(ladder) = ladder.cloned() => Callback::from(move |_| {
+            let index = session.state().challenge.unsolved(&ladder, 0).unwrap_or(0);
+            session.start_challenge(&ladder, index);
+        }),
         _ if is_last => {
             Callback::from(move |_| session.dispatch(LayoutAction::OpenDialog(Dialog::Lessons)))
         }
         _ => turn.reform(move |_| beat + 1),
     };
     let label = match (is_last, reading.awaits_prediction()) {
+        (true, _) if ladder.is_some() => CHALLENGES,
         (true, _) => texts::LESSONS_LABEL,
         (false, true) => SKIP,
         (false, false) => NEXT,

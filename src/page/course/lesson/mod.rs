@@ -10,9 +10,12 @@ pub use task::SectionTask;
 use self::footer::footer;
 use crate::components::AnswerChoices;
 use crate::context::{PageContext, use_page_context};
+use crate::gallery::switcher::{ALL_LESSONS, dialog_link};
 use crate::platform::browser;
 use crate::session::lesson::{self, LessonProgress};
-use crate::state::{CourseAction, Document, IdentityRc, OpenLesson, PageState, SelectionAction};
+use crate::state::{
+    CourseAction, Dialog, Document, IdentityRc, OpenLesson, PageState, SelectionAction,
+};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{AnswerOption, Lesson, LessonSection, phrase};
 use web_sys::Element;
@@ -140,6 +143,7 @@ fn SectionText(props: &SectionProps) -> Html {
                 if explains {
                     <p class="ways-out">
                         <button type="button" class="text-link" onclick={restart}>{ AGAIN.say(language) }</button>
+                        if reading.beat + 1 == lesson.beats.len() { { dialog_link(page, ALL_LESSONS, Dialog::Lessons) } }
                     </p>
                 }
             </article>
