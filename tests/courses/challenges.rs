@@ -1,17 +1,33 @@
 //! Tests every challenge of the first screens through the worker, as the page plays it.
 
-use bivalent::session::{Condition, Link};
+use bivalent::session::{Condition, Link, gallery};
 use bivalent::wire::{
     Answer, ChallengeVerdict, ChallengeView, Command, Gesture, Move, Request, RunView,
 };
+use bivalent::words::Language;
 use bivalent::worker::Worker;
+use bivalent_playground::catalog;
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::challenge::{ChallengeSpec, LADDERS, MoveSpec};
 use bivalent_testing::sample;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of steps for which a run goes on without an action.
 const IDLE_STEPS: u32 = 200;
+
+/// The names of challenges in published addresses, and in the stars that browsers have stored.
+const PUBLISHED_NAMES: &str = "
+    ben-or-first-round chandra-toueg-suspicion chord-break-ring chord-detour chord-false-suspicion
+    commit-abort commit-impatient commit-in-doubt dls-late-messages flp-harmless-delivery
+    flp-three-rounds initially-dead-late-crash kademlia-detour lamport-inversion lamport-jump
+    lamport-no-jump memory-two-flips memory-wrong-balance multi-paxos-lose-entry
+    multi-paxos-one-slot multi-paxos-prepare mutex-bystander mutex-lost-message mutex-two-holders
+    naive-disagree naive-tie naive-wait-for-all one-hop-depose one-hop-lost-news one-hop-second-try
+    pastry-detour pastry-false-suspicion pastry-leaf-set paxos-adopt paxos-no-majority
+    paxos-one-crash paxos-two-values pbft-small-quorum pbft-two-liars pbft-view-change
+    primary-backup-one-crash primary-backup-stale-read raft-lose-committed raft-lose-entry
+    raft-two-leaders register-missed-write register-no-majority register-stale-read ring-gap
+    total-order-bystander";
 
 /// A challenge with its ladder and its position there.
 #[derive(Clone, Copy)]
@@ -117,6 +133,9 @@ impl Player {
             if process.lag == 0 {
                 offer(Gesture::Drag, format!("lag.{id}.{}", view.edge_lag));
             }
+            for other in view.processes.iter().filter(|other| other.id != id) {
+                offer(Gesture::Send, format!("ask.{id}.send.{}", other.id));
+            }
             for timer in &process.timers {
                 offer(Gesture::Timeout, format!("fire.{}", timer.id));
             }
@@ -156,29 +175,36 @@ fn named(name: &str) -> Entry {
     all().into_iter().rfind(|entry| entry.spec.name == name).expect(name)
 }
 
-/// Returns every sequence of moves within a challenge's budget. Of those that differ only in an order
-/// that does not matter, it returns one.
+/// Returns every sequence of moves within a challenge's budget. No time passes between the moves, so
+/// only the order of deliveries matters, and of any other moves one order stands for all.
 fn attempts(entry: Entry) -> Vec<Vec<String>> {
-    fn extend(player: &mut Player, made: &mut Vec<String>, found: &mut Vec<Vec<String>>) {
+    /// The sequences found so far, each under its moves in a canonical order.
+    type Found = BTreeMap<Vec<String>, Vec<String>>;
+
+    fn extend(player: &mut Player, made: &[String], found: &mut Found) {
         let ChallengeView { gestures, budget, spent, .. } = player.challenge().clone();
         for next in player.possible_moves() {
-            made.push(next.clone());
-            let is_new = gestures.contains(&Gesture::Deliver) || made.is_sorted();
-            if is_new {
-                found.push(made.clone());
+            let longer = [made, std::slice::from_ref(&next)].concat();
+            let mut key = longer.clone();
+            if !gestures.contains(&Gesture::Deliver) {
+                key.sort();
             }
-            if is_new && budget > Some(spent + 1) {
+            if found.contains_key(&key) {
+                continue;
+            }
+
+            found.insert(key, longer.clone());
+            if budget > Some(spent + 1) {
                 player.gesture(&next);
-                extend(player, made, found);
+                extend(player, &longer, found);
                 player.send(Command::Undo);
             }
-            made.pop();
         }
     }
 
-    let mut found = Vec::new();
-    extend(&mut Player::at_start(entry), &mut Vec::new(), &mut found);
-    found
+    let mut found = Found::new();
+    extend(&mut Player::at_start(entry), &[], &mut found);
+    found.into_values().collect()
 }
 
 /// Returns the link of a run without its bug, if it has one.
@@ -200,7 +226,10 @@ fn the_solution_wins_but_not_without_the_bug_and_doing_nothing_loses() {
         player.send(Command::Step { steps: IDLE_STEPS });
         assert!(!player.meets(spec.condition), "{name} is met by doing nothing");
         if !spec.plays && player.view.step > player.challenge().start {
-            assert_eq!(player.finish().headline, "You made no move.", "{name}");
+            let is_stepped = spec.gestures.contains(&Gesture::Deliver);
+            let reason =
+                if is_stepped { "Only your own moves count here." } else { "You made no move." };
+            assert_eq!(player.finish().headline, reason, "{name}");
         }
 
         // The worker refuses a move that is none of the challenge's gestures.
@@ -217,48 +246,65 @@ fn the_solution_wins_but_not_without_the_bug_and_doing_nothing_loses() {
     }
 }
 
-/// Plays an attempt, and checks that the page can say why it wins or misses.
-fn play(entry: Entry, moves: &[String]) -> ChallengeVerdict {
+/// Plays an attempt, prints its sentence, and returns whether it wins. It is an error if the step of
+/// the verdict does not show why.
+fn play(entry: Entry, moves: &[String]) -> Result<bool, String> {
     let Entry { spec, .. } = entry;
     let mut player = Player::at_start(entry);
     moves.iter().for_each(|next| player.gesture(next));
 
-    let has_moves_left = player.challenge().accepts_moves;
-    let verdict = player.finish();
+    let is_unfinished = player.challenge().accepts(Gesture::Deliver);
+    let ChallengeVerdict { step, is_solved, headline, text, ring, .. } = player.finish();
     let about = format!("{} {}", spec.name, moves.join(";"));
-    println!("{about}: {} {} | {}", verdict.step, verdict.headline, verdict.text);
+    let result = if is_solved { format!("wins, marks {ring:?}") } else { "misses".to_owned() };
+    println!("{about}: {result} at step {step}: {headline} | {text}");
 
-    player.send(Command::Seek { step: verdict.step });
-    if verdict.is_solved {
-        assert!(player.meets(spec.stop.unwrap_or(spec.condition)), "{about}");
-    } else if !(has_moves_left && spec.gestures.contains(&Gesture::Deliver)) {
-        let has_reason = spec.unmet.iter().any(|(condition, _)| player.meets(condition));
-        assert!(has_reason, "no reason is true where {about} stops");
-    }
-    verdict
+    player.send(Command::Seek { step });
+    let has_reason = if is_solved {
+        player.meets(spec.stop.unwrap_or(spec.condition)) && !ring.is_empty()
+    } else {
+        is_unfinished || spec.unmet.iter().any(|(condition, _)| player.meets(condition))
+    };
+    if has_reason { Ok(is_solved) } else { Err(format!("{about}: step {step} shows no reason")) }
 }
 
 #[test]
 fn a_sample_of_attempts_gets_reasons() {
     for entry in sample(all().into_iter().filter(|entry| entry.spec.budget.is_some())) {
         for next in sample(Player::at_start(entry).possible_moves()) {
-            play(entry, &[next]);
+            assert_eq!(play(entry, &[next]).err(), None);
         }
     }
 }
 
-/// With `--nocapture`, this prints the sentences of all attempts.
+/// With `--nocapture`, this prints the sentences of all attempts. `BIVALENT_CHALLENGE` selects the
+/// challenges whose names begin with it.
 #[test]
 #[ignore = "slow"]
 fn at_most_one_attempt_in_three_wins_and_every_miss_has_a_reason() {
-    for entry in all().into_iter().filter(|entry| entry.spec.budget.is_some()) {
+    let prefix = std::env::var("BIVALENT_CHALLENGE").unwrap_or_default();
+    let mut entries = all();
+    entries.retain(|Entry { spec, .. }| spec.budget.is_some() && spec.name.starts_with(&prefix));
+    assert!(!entries.is_empty(), "no challenge with a budget begins with `{prefix}`");
+
+    let mut faults = Vec::new();
+    for entry in entries {
         let attempts = attempts(entry);
-        let wins = attempts.iter().filter(|moves| play(entry, moves).is_solved).count();
+        let mut wins = 0;
+        for moves in &attempts {
+            match play(entry, moves) {
+                Ok(is_won) => wins += usize::from(is_won),
+                Err(fault) => faults.push(fault),
+            }
+        }
 
         let share = format!("{}: {wins} of {} attempts win", entry.spec.name, attempts.len());
         println!("{share}");
-        assert!(wins > 0 && 3 * wins <= attempts.len(), "{share}");
+        if wins == 0 || 3 * wins > attempts.len() {
+            faults.push(share);
+        }
     }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
 #[test]
@@ -298,6 +344,22 @@ fn every_challenge_is_in_a_ladder_and_has_its_own_names_and_valid_conditions() {
             }
         }
     }
+}
+
+#[test]
+fn every_published_name_opens_a_challenge() {
+    let catalog = catalog(&gallery(Language::English), Vec::new(), &[], Language::English);
+    let opened = |name| {
+        let (ladder, index) = catalog.challenge(name)?;
+        let (ladder, index) = (ladder.name.clone(), index as u32);
+        let player = Player::open(Command::Challenge { ladder, index, link: None });
+        Some(player.challenge().name.clone())
+    };
+
+    for name in PUBLISHED_NAMES.split_whitespace() {
+        assert!(opened(name).is_some(), "{name} opens nothing");
+    }
+    assert_eq!(opened("chord-detour").as_deref(), Some("kademlia-detour"));
 }
 
 #[test]
