@@ -140,10 +140,12 @@ test("the tutorial's steps have the results that it promises", NOT_IN_DRAFT, asy
   const [correct, faulty] = matches(tutorial, /Open `([^`]+)`/g);
   const still = { simple: true, reducedMotion: "reduce" };
   const blocked = await opened(open, correct, still);
-  await blocked.getByRole("button", { name: "Crash the coordinator" }).click();
-  await blocked.locator(".sentence.is-solved", { hasText: /blocks/ }).waitFor();
+  await blocked.locator('.stage [data-message="1-1"]').click();
+  await blocked.locator(".sentence", { hasText: /p0 missed a vote, so it aborted/ }).waitFor();
+  await blocked.getByRole("button", { name: "Try again" }).click();
+  await blocked.locator(".sentence", { hasText: /Time stands still/ }).waitFor();
   await blocked.locator('.stage [data-process="0"] .body-of').click({ force: true });
-  await blocked.locator(".sentence", { hasText: /solves challenge 1\. The transaction aborts/ }).waitFor();
+  await blocked.locator(".sentence.is-solved", { hasText: /blocks/ }).waitFor();
   const split = await opened(open, faulty, still);
   await split.locator('.stage [data-message="0-4"]').click();
   await split.locator(".sentence.is-broken").waitFor();
