@@ -63,7 +63,7 @@ impl Wording<'_> {
             _ => self.analysis.start.step(),
         };
         let steps = (since..=self.now.step())
-            .flat_map(|at| log.reactions(at).into_iter().map(move |step| (at, step)));
+            .flat_map(|at| log.reactions(at).map(move |step| (at, step)));
 
         steps.filter(|(_, step)| byzantine.contains(step.process)).find_map(|(at, step)| {
             let (_, first) = step.sent.first()?;
