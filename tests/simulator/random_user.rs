@@ -94,6 +94,8 @@ fn normalized(mut view: RunView) -> RunView {
     view.value_bands = None;
     // The user's own interventions become part of the script only when their link is opened.
     view.script = Default::default();
+    // Only the step at which a link opens has a conclusion before the outcome.
+    view.conclusion.take_if(|_| view.outcome.is_some());
     let (can_undo, can_redo, branches, warnings) = (false, false, Vec::new(), Vec::new());
     RunView { can_undo, can_redo, branches, warnings, steps: 0, target: 0, ..view }
 }

@@ -44,6 +44,8 @@ fn normalized_view(session: &mut Session) -> RunView {
         lanes: properties.collect(),
         steps: 0,
         target: 0,
+        // Only the step at which a link opens has a conclusion before the outcome.
+        conclusion: if view.outcome.is_some() { None } else { view.conclusion },
         branches: Vec::new(),
         can_undo: false,
         can_redo: false,
