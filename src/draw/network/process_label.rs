@@ -13,6 +13,7 @@ use crate::scene::labels::{
     BYZANTINE_LABEL, byzantine_label, lag_label, network_badge_text, value_look, value_name,
 };
 use crate::scene::text::{bold_width, capitalized, text_width};
+use bivalent_wire::words::Language;
 use bivalent_wire::{ProcessStatus, ProcessView, QuorumProgress, StateField, say};
 
 /// With more processes than this, a label appears only for the process under the pointer.
@@ -256,7 +257,7 @@ impl StageLayout {
 
     fn label_lines(&self, process: &ProcessView, detail: Detail) -> Vec<Line> {
         if let Some(caption) = &process.caption {
-            return caption_lines(process, caption, detail);
+            return caption_lines(process, caption, detail, self.language);
         }
 
         let mut lines = Vec::new();
@@ -361,15 +362,28 @@ impl StageLayout {
 }
 
 /// Returns the role and the caption, or else the quorum. The shortest label has only the caption.
-fn caption_lines(process: &ProcessView, caption: &str, detail: Detail) -> Vec<Line> {
+fn caption_lines(
+    process: &ProcessView,
+    caption: &str,
+    detail: Detail,
+    language: Language,
+) -> Vec<Line> {
     let mut lines = Vec::new();
+    if process.traitor {
+        lines.push(Line::plain(caption.to_owned(), "faulty"));
+        if detail < Detail::Terse {
+            lines.push(Line::plain(BYZANTINE_LABEL.say(language).to_owned(), "faulty"));
+        }
+        return lines;
+    }
+
     if caption.is_empty() || detail < Detail::Terse {
         let class = if process.is_leader() { "changed" } else { "quiet" };
         lines.extend(process.role.iter().map(|role| Line::plain(capitalized(&role.title), class)));
     }
 
     if !caption.is_empty() {
-        lines.push(Line::plain(caption.to_owned(), if process.traitor { "faulty" } else { "" }));
+        lines.push(Line::plain(caption.to_owned(), ""));
     } else if detail <= Detail::Brief {
         lines.extend(process.gathering.as_ref().map(quorum_line));
     }

@@ -22,7 +22,7 @@ impl OpenRun {
 
         for index in 0..view.processes.len() {
             let (caption, settled) = if view.processes[index].traitor {
-                (say!(language, "You (Byzantine)", "你（拜占庭节点）"), None)
+                (say!(language, "You", "你"), None)
             } else if let Some(sketch) = self.sketch_of(ProcessId(index as u32)) {
                 let value = sketch.value.map(|value| value.0);
                 let name = value.map(|value| view.value_name(value)).unwrap_or_default();

@@ -62,8 +62,8 @@ impl Wording<'_> {
             (Some(Action::Forge(..)), Some(last)) => last.sent,
             _ => self.analysis.start.step(),
         };
-        let steps = (since..=self.now.step())
-            .flat_map(|at| log.reactions(at).map(move |step| (at, step)));
+        let steps =
+            (since..=self.now.step()).flat_map(|at| log.reactions(at).map(move |step| (at, step)));
 
         steps.filter(|(_, step)| byzantine.contains(step.process)).find_map(|(at, step)| {
             let (_, first) = step.sent.first()?;

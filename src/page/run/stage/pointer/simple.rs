@@ -117,7 +117,15 @@ impl PointerController {
         let item = self.aimed_item(event, at);
         match self.offer(&item).click {
             _ if state.selection.is_menu_open => self.session.dispatch(SelectionAction::Deselect),
-            Some(click) => self.carry_out(click, item),
+            Some(click) => {
+                // The message stays under the mouse, so its callout names the next version.
+                if let Click::Lie { id, .. } = &click
+                    && !browser::has_coarse_pointer()
+                {
+                    self.aimed.set(Some(id.clone()));
+                }
+                self.carry_out(click, item);
+            }
             None => self.session.dispatch(SelectionAction::Deselect),
         }
     }
