@@ -13,6 +13,7 @@ const NO_EVENT: Phrase = phrase!(
     "Crash a node or let one join, to see how the event spreads.",
     "让一个节点崩溃或加入，即可看到事件如何传播。"
 );
+const NO_NEWS: Phrase = phrase!("There is no news to spread.", "目前没有要传播的事件。");
 const UNNOTICED: Phrase = phrase!(
     "A crash is noticed when a request times out. Choose Maintain to send keep-alives.",
     "请求超时后才能发现崩溃。点击“维护”即可发送保活消息。"
@@ -24,8 +25,11 @@ const KEY: [(&str, Phrase); 3] = [
 ];
 
 pub fn spread_by_unit(view: &RunView, space: &IdSpaceView, language: Language) -> Html {
+    // A challenge has its own gestures, and none of the buttons.
+    let advises = view.challenge.is_none();
     let (Some(spread), Some((slices, units))) = (&space.spread, space.hierarchy()) else {
-        return html! { <p class="quiet">{ NO_EVENT.say(language) }</p> };
+        let text = if advises { NO_EVENT } else { NO_NEWS };
+        return html! { <p class="quiet">{ text.say(language) }</p> };
     };
     let (order, members) = (space.order(), running_nodes(view, space, true));
     let unit_of = |p: &u32| {
@@ -48,7 +52,7 @@ pub fn spread_by_unit(view: &RunView, space: &IdSpaceView, language: Language) -
                 <h3>{ format!("“{}”", spread.title) }</h3>
                 <span class="quiet">{ say!(language, "{informed} of {all} nodes know", "{all} 个节点中 {informed} 个已得知") }</span>
             </div>
-            if informed == 0 && view.quiescent { <p class="spread-hint">{ UNNOTICED.say(language) }</p> }
+            if informed == 0 && view.quiescent && advises { <p class="spread-hint">{ UNNOTICED.say(language) }</p> }
             { for order.chunk_by(|a, b| unit_of(a) == unit_of(b)).map(row) }
             <p class="spread-key quiet">
                 { for KEY.map(|(class, text)| html! { <span><i {class} />{ text.say(language) }</span> }) }

@@ -1,5 +1,6 @@
 //! The words for the gestures that a challenge accepts, and the dots for its moves.
 
+use crate::platform::browser;
 use bivalent_wire::words::{Language, Phrase, capitalize};
 use bivalent_wire::{ChallengeView, Gesture, phrase, say};
 use yew::prelude::*;
@@ -59,6 +60,12 @@ fn alternatives(gestures: &[Gesture], is_overlay: bool, language: Language) -> S
 pub fn legend(challenge: &ChallengeView, is_overlay: bool, language: Language) -> Html {
     if challenge.gestures.is_empty() {
         return Html::default();
+    }
+
+    // The sentence of a run that plays has its captions, and no room to say how to act.
+    if let (false, [_]) = (challenge.waits, &challenge.gestures[..]) {
+        let text = instructions(challenge, browser::has_coarse_pointer(), language);
+        return html! { <p class="allowed">{ text }</p> };
     }
     let gestures = alternatives(&challenge.gestures, is_overlay, language);
 
