@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { point } from "./diagram.mjs";
 import { beat, beats, idle, openTab, playPart, step, stepIs, switchScreen } from "./lesson.mjs";
 import { chooseTab, openList } from "./navigation.mjs";
 import { NOT_IN_DRAFT, chromium, firefox, patience, until } from "./support.mjs";
@@ -186,13 +187,13 @@ test("on a phone, the clocks lesson shows its answers, and its task is done by d
   }
 
   await goTo(parts.find(({ source }) => source.includes("{#no-jump}")));
-  const line = async (name) => {
-    const { y, height } = await page.locator(".diagram-drawing text", { hasText: name }).first().boundingBox();
-    return y + height / 2;
-  };
-  await page.mouse.move(150, await line("p0"));
+  await page.locator(".task").waitFor();
+  await idle(page);
+  await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+  const [from, to] = [await point(page, 0, 0), await point(page, 0, 1)];
+  await page.mouse.move(150, from.y);
   await page.mouse.down();
-  await page.mouse.move(180, await line("p1"), { steps: 4 });
+  await page.mouse.move(160, to.y, { steps: 4 });
   await page.mouse.up();
   await page.locator(".task-state.won").waitFor();
 });

@@ -91,7 +91,9 @@ pub(super) fn footer(
                 <select aria-label={PARTS.say(language)} {onchange}>{ for lesson.beats.iter().enumerate().map(option) }</select>
             </span>
             <button type="button" class={classes!("button", "lesson-next", is_done.then_some("primary"))} onclick={onward}>
-                { label.say(language) }{ icons::step_forward() }
+                { label.say(language) }
+                // The longest label needs the arrow's room.
+                if ladder.is_none() { { icons::step_forward() } }
             </button>
         </div>
     }
