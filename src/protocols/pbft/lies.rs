@@ -54,7 +54,7 @@ pub(super) fn sketch(process: &PbftProcess, outputs: &[&Output]) -> Option<Sketc
             phrase!("wants {value}", "想要 {value}"),
             display_value(Digest::of_request(&pending.request)),
         ),
-        _ => (phrase!("awaits the result", "等待结果"), None),
+        _ => (phrase!("waiting", "等待结果"), None),
     };
     Some(Sketch { caption, value, is_final: false })
 }

@@ -15,8 +15,7 @@ const WAITING: Phrase = phrase!("Time stands still until you act.", "你不动�
 const GOING_ON: Phrase = phrase!("Make another move, or press Play.", "再走一步，或者点击播放。");
 const CLICK_TO_LIE: Phrase =
     phrase!("Click your messages to change what they say.", "点击你的消息，改变它的内容。");
-const TAP_TO_LIE: Phrase =
-    phrase!("Tap your messages to change them.", "轻触你的消息，改变它的内容。");
+const TAP_TO_LIE: Phrase = phrase!("Tap your messages to lie.", "轻触你的消息，改变它的内容。");
 const NEXT_EDIT: Phrase = phrase!("Make another move.", "再走一步。");
 const RUNNING: Phrase = phrase!("Time goes on.", "时间继续前进。");
 const MOUSE_GESTURES: Phrase = phrase!(
