@@ -34,11 +34,15 @@ impl Challenge {
         view.screen.is_wide &= pictures.len() > 1;
         view.opens.0 = *first;
 
-        // The ring follows the latest lookup, and dims all others.
-        if let Some(overlay) =
-            view.overlay.as_mut().filter(|_| !pictures.contains(&ViewKind::Route))
-        {
-            overlay.lookup = None;
+        // The ring follows the latest lookup and dims all others, and a miss ends with its result.
+        // Neither helps a challenge that is about several.
+        let shows_route = pictures.contains(&ViewKind::Route);
+        let Some(overlay) = view.overlay.as_mut().filter(|_| !shows_route) else { return };
+        (overlay.lookup, overlay.route) = (None, Vec::new());
+
+        let verdict = view.challenge.as_mut().and_then(|challenge| challenge.verdict.as_mut());
+        if let Some(miss) = verdict.filter(|verdict| !verdict.is_solved) {
+            miss.text.clear();
         }
     }
 
