@@ -30,7 +30,7 @@ test("free play opens a history that fills the card, and its workbench has the w
   await until(async () => (await height(".lab-room svg[height]")) > 0.75 * (await height(".card-picture")), "a fitted picture");
   await accessible(page);
 
-  await page.getByRole("button", { name: "sequentially consistent" }).click();
+  await page.getByRole("button", { name: "sequentially consistent yes" }).click();
   await sentence.getByText("One order of the operations explains every result.").waitFor();
   assert.equal(await page.getByLabel("Shared object").count(), 0);
   await page.getByRole("button", { name: "Add a write" }).click();
