@@ -499,16 +499,29 @@ export interface Challenge {
   /** The first half of the title: `Five servers keep one log.` */
   premise: string;
   title: string;
-  /** An explanation for beginners. Empty for most challenges. */
+  /** What the picture cannot show. Empty for some challenges. */
   lead: string;
   hint: string;
   /** True if the run stands still until the user acts, and is never rewound. */
   waits: boolean;
   /** The step at which the challenge begins. */
   start: number;
+  /** The kinds of move that the picture accepts. */
+  gestures: Array<Gesture>;
+  /** The number of moves, between which no time passes. Null if each move plays on. */
+  budget: number | null;
+  /** The number of moves that the user has made. */
+  spent: number;
+  /** The step at which time stands still for the user's next move, if there is one. */
+  moment: number | null;
+  /** True if the picture accepts a move at the current step. */
+  accepts_moves: boolean;
   /** The next move of a solution, if it can be made now. */
   next_move: Move | null;
-  /** The verdict on the user's last action, which may lie ahead. Null before the first. */
+  /**
+   * The verdict on the user's moves, which may lie ahead. Null before the first move, and until
+   * the run has passed `moment`.
+   */
   verdict: ChallengeVerdict | null;
 }
 
@@ -517,13 +530,19 @@ export interface ChallengeVerdict {
   /** The step at which the run shows the verdict. */
   step: number;
   is_solved: boolean;
-  /** The lesson of a win, or the reason for a miss. */
+  /** What has happened in a win, or the reason for a miss. */
   headline: string;
   text: string;
   /** True if the headline of a miss reports a property that has failed. */
   is_failure: boolean;
-  /** The positions of the ladder's other challenges that the run solves. */
-  also_solved: Array<number>;
+  /** The processes that the picture of a win marks. */
+  ring: Array<number>;
+  /** A few words beside the first of those processes, or nothing. */
+  callout: string;
+  /** The consistency model whose order or conflict the picture of a history shows. */
+  model: string;
+  /** Always empty. Scripts may still read it. */
+  also_solved: [];
 }
 
 /** A section of a progress summary. */
@@ -1329,6 +1348,9 @@ export interface Gathering {
   mark: number | null;
 }
 
+/** A kind of move on the picture. */
+export type Gesture = "crash" | "drop" | "drag" | "lie" | "deliver" | "timeout" | "send" | "slide" | "flip";
+
 /** A move that is possible now. */
 export interface GraphMove {
   /** The user actions that make the move, in the syntax of the `act` command. */
@@ -1768,6 +1790,10 @@ export interface LabView {
   objects: Array<string>;
   /** True if times only order the operations of each client, so that linearizability is undefined. */
   is_untimed: boolean;
+  /** The challenges about histories. Only the worker supplies them. */
+  ladder: Ladder | null;
+  /** The open challenge, while the history is an attempt at it. */
+  challenge: Challenge | null;
 }
 
 /** The emphasis of a label. */
@@ -1778,6 +1804,8 @@ export interface Ladder {
   /** The algorithm's name in the catalog, or `home`. */
   name: string;
   steps: Array<LadderStep>;
+  /** True if a newcomer watches the algorithm's opening run before the first challenge. */
+  follows_opening: boolean;
 }
 
 /** A challenge as its ladder lists it. */
@@ -1786,6 +1814,8 @@ export interface LadderStep {
   name: string;
   /** The goal: `Get two leaders at once.` */
   title: string;
+  /** The names of the deleted challenges that this one replaces. */
+  former_names: Array<string>;
 }
 
 /** A property with its verdict. */
@@ -1857,6 +1887,18 @@ export interface LedgerView {
   commit_title: string;
   /** True for a list in a program. Its indices are shown from 0, and its entries without terms. */
   is_list: boolean;
+}
+
+/** The other version of a Byzantine process's message. */
+export interface Lie {
+  /** The action that tells it: `forge.0-3.request.4`. */
+  act: string;
+  /** A description of its content. */
+  text: string;
+  /** The proposed value that it carries, if any. */
+  mark: number | null;
+  /** Its label in the network drawing. */
+  label: MessageLabel;
 }
 
 /** A line of a progress summary. */
@@ -1993,6 +2035,8 @@ export interface MessageLabel {
   name: string | null;
   /** The most important field, such as `matchIndex 4`. */
   detail: string | null;
+  /** A word that follows the value and replaces the name, however little room there is: `first`. */
+  claim: string | null;
   /** For a reply: whether it accepts the request. */
   accepts: boolean | null;
   /** The terms of the log entries in the message. */
@@ -2049,6 +2093,8 @@ export interface MessageView {
   forged: boolean;
   /** The message's fields that can be forged, if its sender is Byzantine. */
   parts: Array<Part>;
+  /** The other version of the message, if its sender is Byzantine and has one to tell. */
+  lie: Lie | null;
 }
 
 /** A strategy of randomized search. */
@@ -2524,6 +2570,8 @@ export interface ProcessView {
   clock_drift: number;
   /** The most important values of the process's state. */
   glance: Array<Field>;
+  /** A few words that the network drawing shows in place of the state: `wants X`. */
+  caption: string | null;
   /** The process's volatile state, which a crash erases. */
   state: Array<Field>;
   /** The process's state in stable storage. */
