@@ -43,35 +43,62 @@ impl StoryChallenge {
     }
 }
 
+/// What the judge of a challenge says about a story's run.
+#[derive(Default, PartialEq)]
+struct Judgement {
+    is_win: bool,
+    /// The sentences of the sender's moves, if the run also has steps that set the challenge's scene.
+    own_moves: Vec<String>,
+}
+
+impl Judgement {
+    fn of(answer: &Answer) -> Self {
+        let Some(challenge) = challenge_in(answer) else { return Self::default() };
+        let (step, acted) = match answer {
+            Answer::View(view) => (view.step, &view.screen.acted[..]),
+            _ => (0, &[][..]),
+        };
+
+        let is_win = challenge.verdict.as_ref().is_some_and(|it| it.is_solved && it.step <= step);
+        let listed = if challenge.start > 0 { acted } else { &[] };
+        Self { is_win, own_moves: listed.iter().map(|action| action.text.clone()).collect() }
+    }
+}
+
 /// The line that says whose moves a story shows, and whether they solve the challenge.
 #[component]
 pub fn Attribution(challenge: &StoryChallenge) -> Html {
     let language = use_page_context().language;
-    let is_win = use_state_eq(|| false);
-    let set_is_win = is_win.setter();
+    let judgement = use_state_eq(Judgement::default);
+    let set_judgement = judgement.setter();
 
     // Another worker judges the run, so that the open one has no challenge, and earns no star.
     use_effect_with((challenge.ladder.name.clone(), challenge.index), move |(ladder, index)| {
         let link = Some(browser::url_fragment());
         let judge = Command::Challenge { ladder: ladder.clone(), index: *index as u32, link };
         let engine = WorkerConnection::for_commands(language, vec![judge], move |answer| {
-            let Ok(answer) = answer else { return };
-            let step = if let Answer::View(view) = &answer { view.step } else { 0 };
-            let verdict = challenge_in(&answer).and_then(|challenge| challenge.verdict.as_ref());
-            set_is_win.set(verdict.is_some_and(|it| it.is_solved && it.step <= step));
+            if let Ok(answer) = answer {
+                set_judgement.set(Judgement::of(&answer));
+            }
         });
         move || drop(engine)
     });
 
     let goal = challenge.title().trim_end_matches(['.', '。']);
-    let text = if *is_win {
+    let moves = judgement.own_moves.join(language.gap());
+    let whose = if moves.is_empty() {
+        SENDERS_MOVES.say(language).to_owned()
+    } else {
         say!(
             language,
-            "These are the sender's moves. They solve the challenge “{goal}”.",
-            "这些是分享者的操作，它们完成了挑战“{goal}”。"
+            "The challenge sets the scene. These are the sender's moves: {moves}",
+            "开局由挑战给定，分享者的操作是：{moves}"
         )
-    } else {
-        SENDERS_MOVES.say(language).to_owned()
     };
-    html! { <p class="screen-about">{ text }</p> }
+
+    let result =
+        say!(language, "They solve the challenge “{goal}”.", "这些操作完成了挑战“{goal}”。");
+    html! {
+        <p class="screen-about">{ whose }if judgement.is_win { { language.gap() }{ result } }</p>
+    }
 }
