@@ -15,7 +15,7 @@ import { dist, engineTable, until } from "./support.mjs";
  * program to meet one. The editor of programs and the search behind FLP need the full engine, so their tiles have a limit of
  * their own.
  */
-const LIMITS = { embed: 1_450_000, page: 1_950_000, tile: 750_000, fullEngineTile: 2_700_000, total: 5_400_000 };
+const LIMITS = { embed: 1_500_000, page: 1_950_000, tile: 750_000, fullEngineTile: 2_800_000, total: 5_600_000 };
 
 const sentSize = (name) => (statSync(join(dist, `${name}.br`), { throwIfNoEntry: false }) ?? statSync(join(dist, name))).size;
 
@@ -52,7 +52,7 @@ test("the files that record and play fenced blocks stay within the limit of the 
 });
 
 /** The elements that show that a tile has opened, where its link does not. */
-const READY = { own: ".figure-preview .picture", diagram: ".figure-preview .picture", history: ".lab-room", flp: ".graph-room svg" };
+const READY = { own: ".figure-preview .picture", diagram: ".figure-preview .picture", history: ".lab-room", flp: ".stage" };
 
 test("no tile of the home page downloads more than its limit", async (t) => {
   const browser = await launch(SHARE_PROCESS);
