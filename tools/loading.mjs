@@ -95,7 +95,9 @@ async function use(page, link) {
   // Some protocols open with the diagram or the logs. There, the visitor takes a step.
   await process.or(page.locator(".diagram-room, .story-picture > svg, .embed .ledger svg, .place-first .ledger svg")).first().waitFor();
   if (!(await page.locator(".stage").count())) return page.evaluate(() => globalThis.bivalent.step(1));
-  // Unlike a click, Enter opens the menu on every screen.
+  // A challenge has no menus, and may accept no crash.
+  if (await page.locator('.steps [aria-current="step"]').count()) return page.evaluate(() => globalThis.bivalent.step(1));
+  // Unlike a click, Enter opens the menu on every other screen.
   await process.locator(".body-of").press("Enter");
   // Not every protocol's processes can crash.
   if (!Object.values(KINDS).includes(link)) return page.locator(".menu").waitFor();

@@ -180,11 +180,6 @@ export const SCREENS = [
 
   // The game against consensus
   { name: "memory", link: "#v1/memory?n=3&jitter=0&do=1:ask.1.flip.6&at=6" },
-  {
-    name: "hindsight",
-    link: "#v1/attempts?n=3&rule=first&at=6",
-    steps: [click(".lane-head"), click(".explanation .text-link"), see(".hindsight rect >> nth=2")],
-  },
   { name: "undecided", link: "#v1/paxos?n=3&jitter=0&name=undecided" },
 
   // In other people's pages

@@ -39,10 +39,10 @@ test("the way back leads from a lesson to the first page, and closes a menu befo
   const { open } = await chromium(t);
   const page = await opened(open, "", { panels: "", viewport: phone, touch: true, reducedMotion: "reduce" });
   const start = page.url();
-  await handle(page, 0).press("Enter");
-  await page.locator(".menu").waitFor();
+  await page.locator(".top-more").tap();
+  await page.locator(".top-menu").waitFor();
   await back(page);
-  await page.locator(".menu").waitFor({ state: "detached" });
+  await page.locator(".top-menu").waitFor({ state: "detached" });
   assert.equal(page.url(), start);
 
   const puzzle = await link(page);

@@ -179,7 +179,7 @@ test("the keys that a menu prints work while it is open, and not in its fields",
   await handle(page, 1).click();
   await menu(page).waitFor();
   await menu(page).locator("summary").first().click();
-  await menu(page).locator("input").first().focus();
+  await menu(page).locator("input, select").first().focus();
   await page.keyboard.press("c");
   assert.equal(await menu(page).count(), 1);
   await menu(page).locator("button.button").first().focus();

@@ -41,7 +41,8 @@ async function missingReferences(page, source) {
   }
   if (await page.locator(".card .log-grid .fold").count()) missing.push("a folded part of the grid");
   if (await page.locator(".card .verdicts").count()) {
-    const { lanes } = await page.evaluate(() => globalThis.bivalent.view());
+    // A history has verdicts too, but no view of a run.
+    const lanes = (await page.evaluate(() => globalThis.bivalent.view()))?.lanes ?? [];
     const shown = await visibleNames(page, ".card .lane-title");
     const isMentioned = ({ name, title }) =>
       new RegExp(`[ \`]${name} is (holds|violated|pending|impossible)`).test(text) || text.includes(` *${title}*`);

@@ -21,7 +21,7 @@ async function switcher(page) {
 const SCREENS = {
   home: { enter: (page) => page.locator("a.brand").click(), mark: "#app > .home" },
   challenge: {
-    enter: async (page) => (await switcher(page)).getByRole("link", { name: "Two-phase commit", exact: true }).click(),
+    enter: async (page) => (await switcher(page)).getByRole("link", { name: /^Paxos/ }).click(),
     mark: 'main.screen > .screen-head .steps [aria-current="step"]',
   },
   story: { enter: entering(story("Split")), mark: 'main.story h1:has-text("Split")' },

@@ -170,7 +170,7 @@ test("a run that blocks opens as a story about its cause", async (t) => {
 });
 
 test("a played run is shared as a story that fits a phone, and its sender's reload is none", async (t) => {
-  const { open, url } = await chromium(t);
+  const { open } = await chromium(t);
   const options = { reducedMotion: "reduce", viewport: { width: 390, height: 664 } };
   const sender = await open("#v1/commit?n=3&name=opening", { ...options, simple: true });
   await sender.getByRole("button", { name: "Crash the coordinator" }).click();
@@ -181,7 +181,8 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
   await sender.locator(".screen:not(.story) .sentence.is-stuck").waitFor();
   const address = await sharedText(sender);
 
-  assert.equal(address.slice(url.length), link);
+  assert.equal(new URL(address).hash, link);
+  assert.equal(new URL(address).search, "");
   const reader = await open(link, { ...options, simple: true });
   await reader.locator(".story h1", { hasText: /the coordinator crashes, and .* blocked/ }).waitFor();
   const { y, height } = await reader.locator(".sentence.is-stuck").boundingBox();
