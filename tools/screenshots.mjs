@@ -25,12 +25,12 @@ const server = await serve({ root: process.argv[2] ?? "dist" });
 const browser = await launch();
 
 /**
- * Saves an animation in which Raft's first challenge is solved.
+ * Saves an animation in which two challenges are solved: one by a click, and one by a drag.
  * @param {string} locale
  * @param {string} language
  */
 async function filmWin(locale, language) {
-  const page = await browser.newPage({ viewport: { width: 1100, height: 660 }, locale, reducedMotion: "reduce", serviceWorkers: "block" });
+  const page = await browser.newPage({ viewport: { width: 1200, height: 680 }, locale, reducedMotion: "reduce", serviceWorkers: "block" });
   const frames = mkdtempSync(join(tmpdir(), "bivalent-"));
   /** @type {string[]} */
   const sequence = [];
@@ -41,28 +41,34 @@ async function filmWin(locale, language) {
     sequence.push("-delay", String(delay), path);
   };
 
-  await page.goto(`${server.url}?exercise=raft-two-leaders`);
-  const leader = await page.locator('[data-process="0"] .body-of').boundingBox();
-  if (!leader) throw new Error("the challenge shows no leader");
-  const start = Number(await page.getByRole("slider").inputValue());
+  /** @type {(name: string, target: string, distances: number[]) => Promise<void>} */
+  const solve = async (name, target, distances) => {
+    await page.goto(`${server.url}?exercise=${name}`);
+    const box = await page.locator(`${target} .body-of`).boundingBox();
+    if (!box) throw new Error(`${name} does not show ${target}`);
+    const start = Number(await page.getByRole("slider").inputValue());
 
-  const [x, y] = [leader.x + leader.width / 2, leader.y + leader.height / 2];
-  await page.mouse.move(x, y);
-  await shoot(DELAYS.first);
-  await page.mouse.down();
-  for (const distance of [25, 50, 75, 100, 125]) {
-    await page.mouse.move(x - distance, y + distance / 8);
-    await shoot(distance === 125 ? DELAYS.first : DELAYS.between);
-  }
-  await page.mouse.up();
-  await page.locator(".sentence.is-solved").waitFor();
-  await page.mouse.move(0, 0);
+    const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+    await page.mouse.move(x, y);
+    await shoot(DELAYS.first);
+    await page.mouse.down();
+    for (const distance of distances) {
+      await page.mouse.move(x - distance, y + distance / 8);
+      await shoot(distance === distances.at(-1) ? DELAYS.first : DELAYS.between);
+    }
+    await page.mouse.up();
+    await page.locator(".sentence.is-solved").waitFor();
+    await page.mouse.move(0, 0);
 
-  const end = Number(await page.getByRole("slider").inputValue());
-  for (let step = start + 1; step <= end; step += 1) {
-    await page.evaluate(`bivalent.command({ seek: { step: ${step} } })`);
-    await shoot(step === end ? DELAYS.last : DELAYS.between);
-  }
+    const end = Number(await page.getByRole("slider").inputValue());
+    for (let step = start + 1; step <= end; step += 1) {
+      await page.evaluate(`bivalent.command({ seek: { step: ${step} } })`);
+      await shoot(step === end ? DELAYS.last : DELAYS.between);
+    }
+  };
+
+  await solve("naive-disagree", '[data-message="0-2"]', []);
+  await solve("raft-two-leaders", '[data-process="0"]', [25, 50, 75, 100, 125]);
   execFileSync("convert", ["-loop", "0", ...sequence, "+dither", "-layers", "Optimize", `${folder}screen.${language}.gif`]);
   rmSync(frames, { recursive: true });
 }
