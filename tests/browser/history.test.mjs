@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { chooseTab, openList } from "./navigation.mjs";
-import { crashed, handle, opened, phone, runView } from "./story.mjs";
+import { crashed, opened, phone, runView } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 const link = (page) => page.evaluate(() => globalThis.bivalent.link());
