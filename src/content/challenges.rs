@@ -1,8 +1,8 @@
 //! The format of `challenges.toml`: the challenges about an algorithm.
 
 use crate::file::{Content, Error, LinkText, Text, check_names, read};
-use crate::rust::{option, slice};
-use crate::scenarios::View;
+use crate::rust::{included, option, slice};
+use crate::scenarios::{Settings, View};
 use serde::Deserialize;
 use std::path::Path;
 
@@ -15,31 +15,34 @@ pub struct Challenges {
 }
 
 #[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
 struct Challenge {
     name: String,
     #[serde(default)]
     replaces: Vec<String>,
+    rung: Option<Text>,
     text: Option<Text>,
     title: Text,
     lead: Option<Text>,
 
+    /// The file of the program that the protocol `own` runs, below `src/protocols`.
+    program: Option<String>,
     start: LinkText,
     #[serde(default)]
     plays: bool,
     #[serde(default)]
     pictures: Vec<View>,
     #[serde(default)]
+    result_pictures: Vec<View>,
     gestures: Vec<Gesture>,
-    #[serde(default)]
-    buttons: Vec<String>,
+    click: Option<Click>,
     budget: Option<u32>,
     #[serde(default)]
     then: Vec<String>,
 
     condition: String,
     stop: Option<String>,
-    moves: Vec<Move>,
+    moves: Vec<String>,
     hint: Text,
 
     #[serde(default)]
@@ -47,10 +50,11 @@ struct Challenge {
     solved: Solved,
     #[serde(default)]
     unmet: Vec<Unmet>,
+    repair: Option<Repair>,
 }
 
 /// The variants of `Gesture`.
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Deserialize, PartialEq)]
 #[serde(rename_all = "lowercase")]
 enum Gesture {
     Crash,
@@ -62,14 +66,25 @@ enum Gesture {
     Send,
     Slide,
     Flip,
+    Click,
+    Bit,
 }
 
-/// The variants of `MoveSpec`.
 #[derive(Debug, Deserialize)]
-#[serde(untagged)]
-enum Move {
-    Gesture(String),
-    Button { button: String },
+#[serde(deny_unknown_fields)]
+struct Click {
+    verb: Text,
+    #[serde(rename = "do")]
+    actions: Vec<String>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Repair {
+    settings: Settings,
+    label: Text,
+    headline: Text,
+    text: Text,
 }
 
 /// The variants of `Ring`. A number is that of a process.
@@ -102,12 +117,20 @@ struct Unmet {
     text: Text,
 }
 
-impl Move {
+impl Click {
     fn to_rust(&self) -> String {
-        match self {
-            Self::Gesture(actions) => format!("MoveSpec::Gesture({actions:?})"),
-            Self::Button { button } => format!("MoveSpec::Button({button:?})"),
-        }
+        let Self { verb, actions } = self;
+        format!("crate::shared::challenge::ClickSpec {{ verb: {verb}, actions: &{actions:?} }}")
+    }
+}
+
+impl Repair {
+    fn to_rust(&self) -> String {
+        let Self { settings: Settings(settings), label, headline, text } = self;
+        format!(
+            "crate::shared::challenge::RepairSpec {{ settings: &{settings:?}, \
+             label: {label}, result: ({headline}, {text}) }}"
+        )
     }
 }
 
@@ -125,42 +148,49 @@ impl Challenge {
         if self.moves.is_empty() {
             return Err("needs `moves`");
         }
-        if self.gestures.is_empty() && self.buttons.is_empty() {
+        if self.gestures.is_empty() {
             return Err("needs `gestures`");
         }
-
-        // A button chooses its own moment, and a budget is spent at a single one.
-        if !self.plays && !self.buttons.is_empty() {
-            return Err("has `buttons`, which need `plays`");
+        if self.gestures.contains(&Gesture::Click) != self.click.is_some() {
+            return Err("needs both the gesture `click` and the key `click`, or neither");
         }
+
         if self.plays && self.budget.is_some() {
             return Err("has both `plays` and a `budget`");
         }
         if self.budget.is_none() && !self.then.is_empty() {
             return Err("has `then`, which needs a `budget`");
         }
+        if self.budget.is_none() && self.repair.is_some() {
+            return Err("has a `repair`, which needs a `budget`");
+        }
         Ok(())
     }
 
     fn to_rust(&self) -> String {
-        let Self { name, replaces, title, plays, buttons, budget, then, .. } = self;
+        let Self { name, replaces, title, plays, budget, then, moves, .. } = self;
         let Self { condition, stop, hint, solved: Solved { headline, text, callout }, .. } = self;
 
         let (premise, lead) = (option(self.text.as_ref()), option(self.lead.as_ref()));
         let (start, callout) = (&self.start.0, option(callout.as_ref()));
+        let rung = option(self.rung.as_ref());
+        let program = option(self.program.as_deref().map(included));
         let pictures = slice(self.pictures.iter().map(|view| view.to_rust()));
+        let result_pictures = slice(self.result_pictures.iter().map(|view| view.to_rust()));
         let gestures = slice(self.gestures.iter().map(|it| format!("Gesture::{it:?}")));
-        let moves = slice(self.moves.iter().map(Move::to_rust));
+        let click = option(self.click.as_ref().map(Click::to_rust));
         let ring = slice(self.ring.iter().map(Ring::to_rust));
         let unmet = slice(self.unmet.iter().map(|it| format!("({:?}, {})", it.condition, it.text)));
+        let repair = option(self.repair.as_ref().map(Repair::to_rust));
 
         format!(
-            "ChallengeSpec {{ name: {name:?}, replaces: &{replaces:?}, premise: {premise}, \
-             title: {title}, lead: {lead}, start: {start:?}, plays: {plays}, \
-             pictures: {pictures}, gestures: {gestures}, buttons: &{buttons:?}, \
+            "ChallengeSpec {{ name: {name:?}, replaces: &{replaces:?}, rung: {rung}, \
+             premise: {premise}, title: {title}, lead: {lead}, program: {program}, \
+             start: {start:?}, plays: {plays}, pictures: {pictures}, \
+             result_pictures: {result_pictures}, gestures: {gestures}, click: {click}, \
              budget: {budget:?}, then: &{then:?}, condition: {condition:?}, stop: {stop:?}, \
-             moves: {moves}, hint: {hint}, ring: {ring}, callout: {callout}, \
-             solved: ({headline}, {text}), unmet: {unmet} }}"
+             moves: &{moves:?}, hint: {hint}, ring: {ring}, callout: {callout}, \
+             solved: ({headline}, {text}), unmet: {unmet}, repair: {repair} }}"
         )
     }
 }

@@ -1,7 +1,7 @@
 //! The format of `ladders.toml`: the order of the challenges.
 
-use crate::file::{Content, check_names};
-use crate::rust::slice;
+use crate::file::{Content, Text, check_names};
+use crate::rust::{option, slice};
 use serde::Deserialize;
 
 /// The file of ladders. It becomes a `&[LadderSpec]`.
@@ -17,23 +17,56 @@ pub struct Ladders {
 struct Ladder {
     name: String,
     challenges: Vec<String>,
+    next: Option<String>,
+    page: Option<Page>,
+}
+
+/// The entry in the catalog of a ladder that belongs to no built-in algorithm.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Page {
+    title: Text,
+    group: String,
+    #[serde(default)]
+    aliases: Vec<String>,
+    lessons: Vec<String>,
+}
+
+impl Page {
+    fn to_rust(&self) -> String {
+        let Self { title, group, aliases, lessons } = self;
+        format!(
+            "LadderPage {{ title: {title}, group: {group:?}, aliases: &{aliases:?}, \
+             lessons: &{lessons:?} }}"
+        )
+    }
 }
 
 impl Content for Ladders {
     fn validate(&self) -> Result<(), String> {
         check_names(self.all.iter().map(|ladder| &ladder.name))?;
-        for Ladder { name, challenges } in &self.all {
+        for Ladder { name, challenges, next, .. } in &self.all {
             if challenges.is_empty() {
                 return Err(format!("the ladder `{name}` has no challenge"));
             }
             check_names(challenges)?;
+
+            if let Some(next) = next
+                && self.all.iter().all(|ladder| ladder.name != *next)
+            {
+                return Err(format!("the ladder `{name}` leads to `{next}`, which does not exist"));
+            }
         }
         Ok(())
     }
 
     fn to_rust(&self) -> String {
-        slice(self.all.iter().map(|Ladder { name, challenges }| {
-            format!("LadderSpec {{ name: {name:?}, challenges: &{challenges:?} }}")
+        slice(self.all.iter().map(|Ladder { name, challenges, next, page }| {
+            let page = option(page.as_ref().map(Page::to_rust));
+            format!(
+                "LadderSpec {{ name: {name:?}, challenges: &{challenges:?}, next: {next:?}, \
+                 page: {page} }}"
+            )
         }))
     }
 }

@@ -50,6 +50,7 @@ pub fn App() -> Html {
     });
     use_effect_with(state.layout.is_side_by_side, |is_on| LayoutState::save_side_by_side(*is_on));
     let needs_examples = state.run_view().is_some_and(|view| view.program.is_some())
+        && state.open_challenge().is_none()
         && state.navigation.catalog.as_ref().is_some_and(|catalog| catalog.lacks_examples);
     use_effect_with((page.session.clone(), needs_examples), |(session, is_needed)| {
         if *is_needed {

@@ -11,6 +11,7 @@ use bivalent_content::{Content, folders_with, generate, read, translate};
 fn main() {
     translate::<Groups>("programs/groups.toml", "case_groups.rs");
     translate::<Ladders>("ladders.toml", "ladders.rs");
+    translate::<Challenges>("challenges.toml", "challenges.rs");
     generate("programs", "cases.rs", cases_to_rust);
     generate("", "content.rs", |root| {
         let mut source = String::new();

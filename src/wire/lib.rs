@@ -68,7 +68,7 @@ pub use text::words;
 pub use view::annotation::{ArrowLabel, BarChange, BarTone, EventLabel, LabelTone, PhaseView};
 pub use view::branches::{BranchComparison, BranchView, ComparedBranch, CounterpartRun, StepNote};
 pub use view::challenge::{
-    ChallengeVerdict, ChallengeView, Gesture, HOME_LADDER, Ladder, LadderStep,
+    ChallengeVerdict, ChallengeView, Gesture, HOME_LADDER, Ladder, LadderStep, ProcessClick,
 };
 pub use view::curve::{Series, TimeSeriesView};
 pub use view::events::{

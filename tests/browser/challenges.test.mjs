@@ -65,6 +65,40 @@ test("the home page's four challenges lead to Paxos, and its tile then shows a s
   await title(page, "X needs one more vote.");
 });
 
+test("the ladder of failure models leads from a flipped bit to PBFT", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "", STILL);
+  const token = (id) => page.locator(`[data-message="${id}"] .body-of`);
+  const next = async (premise) => {
+    await button(page, "Next challenge").click();
+    await title(page, premise);
+  };
+  await page.locator('.tiles [data-algorithm="failures"]').click();
+  await page.locator(".top-place", { hasText: "Failure models" }).waitFor();
+  await page.getByRole("button", { name: "Flip bit 12 of p0" }).press("Space");
+  await page.locator(".is-spent").waitFor();
+  await accessible(page);
+  await page.keyboard.press("ArrowRight");
+  await page.keyboard.press("Enter");
+  await solved(page, "fell silent");
+
+  await next("Each sends its value once.");
+  await handle(page, 0).click();
+  await next("Two rounds survive any one crash.");
+  await token("0-4").click();
+  await next("This Paxos has no disk.");
+  await handle(page, 1).click();
+  await button(page, "Try it with a disk").click();
+  await page.locator(".sentence.is-survived", { hasText: "agreement holds" }).waitFor();
+
+  await next("You control p1.");
+  await token("1-2").click();
+  await button(page, "Send").click();
+  await hasStars(page, 5);
+  await button(page, "Next: PBFT").click();
+  await page.locator(".top-place", { hasText: "PBFT" }).waitFor();
+});
+
 test("the place in the former ladder carries over", async (t) => {
   const { open } = await chromium(t);
   const before = (page) => page.addInitScript(() => (sessionStorage["bivalent.rung"] = "3"));

@@ -3,12 +3,13 @@
 use bivalent::session::{Condition, Link, gallery};
 use bivalent::wire::{
     Answer, ChallengeVerdict, ChallengeView, Command, Gesture, Move, Request, RunView,
+    VerdictStatus,
 };
 use bivalent::words::Language;
 use bivalent::worker::Worker;
 use bivalent_playground::catalog;
 use bivalent_protocols::AnyProtocol;
-use bivalent_protocols::shared::challenge::{ChallengeSpec, LADDERS, MoveSpec};
+use bivalent_protocols::shared::challenge::{ChallengeSpec, LADDERS, PAGE_CHALLENGES};
 use bivalent_testing::sample;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -130,6 +131,9 @@ impl Player {
                 continue;
             }
             offer(Gesture::Crash, format!("crash.{id}"));
+            if let Some(act) = challenge.click_on(id) {
+                offer(Gesture::Click, act.to_owned());
+            }
             if process.lag == 0 {
                 offer(Gesture::Drag, format!("lag.{id}.{}", view.edge_lag));
             }
@@ -139,6 +143,11 @@ impl Player {
             for timer in &process.timers {
                 offer(Gesture::Timeout, format!("fire.{}", timer.id));
             }
+        }
+
+        let cells = view.grid.iter().flat_map(|grid| &grid.groups).flat_map(|group| &group.cells);
+        for click in cells.filter_map(|cell| cell.click.as_ref()) {
+            offer(Gesture::Bit, click.act.clone());
         }
 
         // A lie is chosen once for each message.
@@ -308,6 +317,91 @@ fn at_most_one_attempt_in_three_wins_and_every_miss_has_a_reason() {
 }
 
 #[test]
+fn the_weaker_powers_win_no_later_rung() {
+    let crashes: fn(&RunView) -> Vec<String> =
+        |view| view.processes.iter().map(|it| format!("crash.{}", it.id)).collect();
+    let drops: fn(&RunView) -> Vec<String> =
+        |view| view.messages.iter().map(|it| format!("drop.{}", it.id)).collect();
+    let restarts: fn(&RunView) -> Vec<String> =
+        |view| view.processes.iter().map(|it| format!("crash.{0};recover.{0}", it.id)).collect();
+
+    for (name, powers, count) in [
+        ("failures-omission", &[crashes][..], 3),
+        ("failures-restart", &[crashes, drops][..], 5),
+        ("failures-lie", &[crashes, drops, restarts][..], 8),
+    ] {
+        let spec = named(name).spec;
+        let start = || Player::open(Command::Open { link: spec.start_link() });
+        let view = start().view;
+        let moves: Vec<String> = powers.iter().flat_map(|power| power(&view)).collect();
+        assert_eq!(moves.len(), count, "{name}");
+
+        // Free play allows the moves that the challenge does not offer.
+        for act in moves {
+            let mut player = start();
+            player.send(Command::Act { act: act.clone() });
+            player.send(Command::Step { steps: IDLE_STEPS });
+            assert!(!player.meets(spec.condition), "{act} wins {name}");
+        }
+    }
+}
+
+#[test]
+fn a_repair_makes_the_solution_lose() {
+    let mut entries = all();
+    entries.retain(|entry| entry.spec.repair.is_some());
+    assert!(!entries.is_empty());
+
+    for entry @ Entry { spec, .. } in entries {
+        let name = spec.name;
+        let mut player = Player::at_start(entry);
+        let early = player.ask(Command::Perform { action: Move::Setting, rewinds: true });
+        assert!(matches!(early, Answer::Error { .. }), "{name} is repaired before its win");
+
+        player.send(Command::Solve);
+        assert!(player.challenge().repair.is_some(), "{name}");
+        player.make(Move::Setting);
+        let verdict = player.finish();
+        assert!(verdict.is_repaired && !verdict.is_solved, "{name}: {verdict:?}");
+        assert_eq!(player.challenge().repair, None, "{name}");
+
+        player.send(Command::Step { steps: IDLE_STEPS });
+        assert!(!player.meets(spec.condition), "{name} is met despite its repair");
+        player.send(Command::Undo);
+        assert!(player.has_won(), "{name}");
+    }
+}
+
+#[test]
+fn a_local_read_is_only_sequentially_consistent_and_one_through_the_log_is_linearizable() {
+    let verdicts = |player: &Player| {
+        ["linearizable", "sequential"].map(|name| {
+            player.view.lanes.iter().find(|property| property.name == name).expect(name).verdict
+        })
+    };
+
+    let mut player = Player::at_start(named("log-local-read"));
+    player.send(Command::Solve);
+    assert_eq!(verdicts(&player), [VerdictStatus::Violated, VerdictStatus::Holds]);
+
+    player.make(Move::Setting);
+    assert_eq!(verdicts(&player), [VerdictStatus::Holds; 2]);
+    assert_eq!(player.view.ledger.map(|log| log.rows.len()), Some(3));
+}
+
+#[test]
+fn the_ring_with_three_privileges_returns_to_one() {
+    let privileges =
+        |player: &Player| player.view.processes.iter().filter(|it| it.is_leader()).count();
+    let mut player = Player::at_start(named("ring-three-privileges"));
+    player.send(Command::Solve);
+    assert_eq!(privileges(&player), 3);
+
+    player.send(Command::Step { steps: IDLE_STEPS });
+    assert!(privileges(&player) <= 1 && player.meets("eventually_one_privilege is holds"));
+}
+
+#[test]
 fn a_challenge_that_plays_can_be_begun_at_any_moment() {
     for entry in sample(all().into_iter().filter(|entry| entry.spec.plays)) {
         let protocol = AnyProtocol::from_name(&Player::at_start(entry).view.protocol);
@@ -316,7 +410,7 @@ fn a_challenge_that_plays_can_be_begun_at_any_moment() {
         for step in [0, end / 3, 2 * end / 3] {
             let mut player = Player::at_start(entry);
             player.send(Command::Seek { step });
-            entry.spec.moves.iter().for_each(|next| player.make((*next).into()));
+            entry.spec.moves.iter().for_each(|next| player.gesture(next));
             assert!(player.has_won(), "{} from {step}: {:?}", entry.spec.name, player.verdict());
         }
     }
@@ -330,18 +424,16 @@ fn every_challenge_is_in_a_ladder_and_has_its_own_names_and_valid_conditions() {
         for exercise in protocol.content().exercises {
             assert!(names.insert(exercise.name), "{} is used twice", exercise.name);
         }
-        for spec in protocol.screen().iter().flat_map(|screen| screen.challenges) {
-            for name in spec.replaces.iter().chain([&spec.name]) {
-                assert!(names.insert(name), "{name} is used twice");
-            }
-            assert!(listed.contains(spec.name), "{} is in no ladder", spec.name);
-            for (condition, _) in spec.unmet {
-                assert_eq!(condition.parse::<Condition>().err(), None, "{}", spec.name);
-            }
-            for next in spec.moves {
-                let is_hidden = matches!(next, MoveSpec::Button(it) if !spec.buttons.contains(it));
-                assert!(!is_hidden, "the solution of {} presses a hidden button", spec.name);
-            }
+    }
+
+    let screens = AnyProtocol::ALL.iter().filter_map(|protocol| protocol.screen());
+    for spec in screens.flat_map(|screen| screen.challenges).chain(PAGE_CHALLENGES) {
+        for name in spec.replaces.iter().chain([&spec.name]) {
+            assert!(names.insert(name), "{name} is used twice");
+        }
+        assert!(listed.contains(spec.name), "{} is in no ladder", spec.name);
+        for (condition, _) in spec.unmet {
+            assert_eq!(condition.parse::<Condition>().err(), None, "{}", spec.name);
         }
     }
 }
@@ -360,6 +452,13 @@ fn every_published_name_opens_a_challenge() {
         assert!(opened(name).is_some(), "{name} opens nothing");
     }
     assert_eq!(opened("chord-detour").as_deref(), Some("kademlia-detour"));
+    assert_eq!(opened("memory-two-flips").as_deref(), Some("failures-flip"));
+
+    for ladder in LADDERS.iter().filter(|ladder| ladder.page.is_some()) {
+        let page = catalog.algorithm(ladder.name).expect(ladder.name);
+        assert_eq!(catalog.ladder(&page.name).and_then(|it| it.title.as_ref()), Some(&page.title));
+        assert!(Link::read(&page.link).is_ok(), "{}", ladder.name);
+    }
 }
 
 #[test]

@@ -43,6 +43,20 @@ impl GridPainter<'_> {
             .with_children(cell.is_conflict.then(|| ring("conflict")))
             .with_children(is_focused.then(|| rect_element("in-focus", area, corner)))
             .with_children(self.content(cell, &text, area))
+            .with_children(self.button(cell, area))
+    }
+
+    /// Draws the target of a cell's click. It covers the gaps too, because the cells may be narrow.
+    fn button(&self, cell: &GridCell, area: Rect) -> Option<SvgElement> {
+        let click = cell.click.as_ref()?;
+        let target =
+            Rect::from_centre(area.centre(), self.pitch.width / 2.0, self.pitch.height / 2.0);
+
+        // The Tab key stops once in each row, and the arrow keys move along it.
+        let button = with_role(rect_element("cell-button", target, 4.0), "button", &click.label)
+            .with_attribute("tabindex", if cell.column == 0 { "0" } else { "-1" })
+            .with_attribute("data-act", click.act.as_str());
+        Some(button)
     }
 
     fn content(&self, cell: &GridCell, text: &str, area: Rect) -> Vec<SvgElement> {

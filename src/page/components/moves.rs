@@ -38,12 +38,10 @@ fn move_button(session: &SessionHandle, class: &'static str, content: Html, acti
 
 /// Renders the algorithm's named actions.
 pub fn named_buttons(session: &SessionHandle, view: &RunView) -> Html {
-    let state = session.state();
     let render = |button: &ActionButton| {
         let action = Move::Button(button.name.clone());
-        let is_hinted = state.hinted_move() == Some(&action);
-        let class = if is_hinted { "button move hinted" } else { "button move" };
-        move_button(session, class, labelled(icons::action(button.kind), &button.label), action)
+        let content = labelled(icons::action(button.kind), &button.label);
+        move_button(session, "button move", content, action)
     };
     view.screen.buttons.iter().map(render).collect()
 }

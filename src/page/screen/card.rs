@@ -1,6 +1,6 @@
 //! The card: gestures and properties, the pictures, the sentence and the track.
 
-use super::challenge::legend;
+use super::challenge::{HistoryDiagram, legend};
 use crate::components::sentence::{Sentence, SentenceProps};
 use crate::components::{Tabs, outcome_button};
 use crate::context::use_page_context;
@@ -117,12 +117,23 @@ pub fn RunCard(props: &RunCardProps) -> Html {
     let set_tab = tab.setter();
     use_effect_with((pictures.clone(), view.protocol.clone()), move |_| set_tab.set(0));
 
+    // A history needs the whole width, and explains the picture above it.
+    let history = state.open_challenge().and_then(|challenge| challenge.history.as_deref());
+    let is_upright = is_upright || history.is_some();
+
     let has_tabs = is_narrow && !is_upright && pictures.len() > 1;
     let open = if *tab < pictures.len() { *tab } else { 0 };
     let shown = if has_tabs { &pictures[open..=open] } else { &pictures[..] };
     let words: Vec<AttrValue> =
         pictures.iter().map(|picture| tab_title(*picture, view, language).into()).collect();
     let renderer = PanelRenderer { page, state, latest: view, view, log: &state.log, is_narrow };
+    let panel = |kind: ViewKind| match history {
+        Some(history) if kind == ViewKind::History => {
+            let names: Vec<String> = view.processes.iter().map(|it| it.name.clone()).collect();
+            html! { <HistoryDiagram history={history.clone()} {names} /> }
+        }
+        _ => renderer.panel(kind),
+    };
     let card = Card {
         class: classes!(
             view.screen.is_wide.then_some("is-wide"),
@@ -141,7 +152,7 @@ pub fn RunCard(props: &RunCardProps) -> Html {
             </>
         },
         properties: properties(state, view, &Figure::default()),
-        pictures: shown.iter().map(|kind| picture(renderer.panel(*kind), false)).collect(),
+        pictures: shown.iter().map(|kind| picture(panel(*kind), false)).collect(),
         warnings: view.warnings.clone(),
         sentence: search_or(state, props.sentence.clone()),
         track: props.track.clone(),

@@ -124,13 +124,9 @@ pub(super) fn title(page: &PageContext, state: &PageState, view: &RunView) -> Ht
 pub(super) fn action_row(page: &PageContext, state: &PageState, view: &RunView) -> Html {
     let (session, language) = (&page.session, page.language);
 
-    // A challenge has only the buttons that no gesture replaces.
+    // A challenge has only its gestures.
     if state.open_challenge().is_some() {
-        return html! {
-            if !view.screen.buttons.is_empty() {
-                <div class="screen-actions" role="group" aria-label={ACTIONS.say(language)}>{ named_buttons(session, view) }</div>
-            }
-        };
+        return Html::default();
     }
 
     let what_ifs =

@@ -130,7 +130,8 @@ impl SessionHandle {
     /// Records a move in the open challenge, given the answer to it.
     pub(super) fn count_move(&self, answer: &Answer) {
         if let Some(challenge) = challenge_in(answer) {
-            let misses = challenge.verdict.as_ref().is_some_and(|verdict| !verdict.is_solved);
+            let verdict = challenge.verdict.as_ref();
+            let misses = verdict.is_some_and(|verdict| !verdict.is_solved && !verdict.is_repaired);
             self.dispatch(ChallengeAction::Act { misses });
         }
     }

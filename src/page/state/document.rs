@@ -1,7 +1,7 @@
 //! The open document: a run, an overlay network or a history of operations.
 
 use super::overlay::OverlayState;
-use bivalent_wire::{HistoryView, IdentityRc, RunView};
+use bivalent_wire::{HistoryView, IdentityRc, Ladder, RunView};
 
 /// The name that identifies an operation history in scenario URLs.
 const HISTORY: &str = "history";
@@ -43,10 +43,19 @@ impl Document {
 
     /// Returns the name in the catalog of the page that shows the document.
     pub fn page_name(&self) -> &str {
-        match bivalent_wire::has_graph(self.scenario_name()) {
-            true => bivalent_wire::FLP_NAME,
-            false => self.protocol_name(),
+        if let Some(ladder) = self.ladder_with_page() {
+            &ladder.name
+        } else if bivalent_wire::has_graph(self.scenario_name()) {
+            bivalent_wire::FLP_NAME
+        } else {
+            self.protocol_name()
         }
+    }
+
+    /// Returns the ladder of the run's challenge, if that has a page of its own.
+    pub fn ladder_with_page(&self) -> Option<&Ladder> {
+        let Self::Run(view) = self else { return None };
+        view.screen.ladder.as_ref().filter(|ladder| ladder.title.is_some())
     }
 
     /// Returns the name of the built-in scenario that is open, if any.

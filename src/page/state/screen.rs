@@ -91,6 +91,7 @@ impl PageState {
                     Some(asked) => {
                         view.trace.is_some() || view.program.is_some() && asked.allows_editing()
                     }
+                    None if view.challenge.is_some() => false,
                     None => view.program.is_some() || is_drawn(view),
                 };
                 is_small && !needs_editor

@@ -59,6 +59,9 @@ pub fn catalog(
     }
     insert_flp(&mut algorithms, language);
     algorithms.extend(example_programs().map(|example| example.algorithm(language)));
+    for ladder in LADDERS {
+        insert_ladder_page(&mut algorithms, ladder, language);
+    }
     let marked = glossary.iter().filter(|entry| entry.is_marked);
     let terms = marked.map(|entry| entry.term(language)).collect();
     let ladder = |spec: &LadderSpec| match spec.name {
@@ -88,6 +91,39 @@ fn insert_flp(algorithms: &mut Vec<Algorithm>, language: Language) {
         ..Algorithm::default()
     };
     algorithms.insert(index + 1, page);
+}
+
+/// Adds the page of a ladder at the end of its group, if it has one. It replaces an example program
+/// of the same name, whose link and aliases it keeps.
+fn insert_ladder_page(
+    algorithms: &mut Vec<Algorithm>,
+    ladder: &LadderSpec,
+    language: Language,
+) -> Option<()> {
+    let page = ladder.page.as_ref()?;
+    let (_, group) = GROUPS.iter().find(|(name, _)| *name == page.group)?;
+    let group = group.say(language);
+
+    let mut entry = match algorithms.iter().position(|it| it.name == ladder.name) {
+        Some(index) => algorithms.remove(index),
+        None => Algorithm {
+            name: ladder.name.to_owned(),
+            link: ladder.resolve()?.first()?.start_link(),
+            ..Algorithm::default()
+        },
+    };
+    let aliases = page.aliases.iter().copied().chain([ladder.name, page.title.en]);
+    entry.aliases.extend(aliases.map(compact));
+
+    let entry = Algorithm {
+        title: page.title.say(language).to_owned(),
+        group: group.to_owned(),
+        lessons: page.lessons.iter().map(|&id| id.to_owned()).collect(),
+        ..entry
+    };
+    let last = algorithms.iter().rposition(|it| it.group == group)?;
+    algorithms.insert(last + 1, entry);
+    Some(())
 }
 
 /// Returns the algorithms of a group, in order.

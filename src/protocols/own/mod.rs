@@ -483,6 +483,12 @@ impl ProtocolText for Own {
         }
     }
 
+    fn lie(&self, _: &ScriptProcess, message: &Message) -> Option<(&'static str, u32)> {
+        // The values 1 and 2 are the rivals in a challenge.
+        let Value(value) = self.proposed_value(message)?;
+        Some(("value", if value == 1 { 2 } else { 1 }))
+    }
+
     fn timer_title(&self, timer: Timer) -> Phrase {
         labels::timer_title(timer, None)
     }

@@ -1,18 +1,35 @@
 //! The challenges of the first screens, and their ladders. `docs/content.md` has the format.
 
-use crate::AnyProtocol;
+use crate::{AnyProtocol, own, parts};
+use bivalent_wire::fragment::pack;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ChallengeView, Gesture, Ladder, LadderStep, Move};
+use bivalent_wire::{ChallengeView, Gesture, Ladder, LadderStep, ProcessClick};
 
 /// The ladders, in the order in which the page offers them.
 pub const LADDERS: &[LadderSpec] = include!(concat!(env!("OUT_DIR"), "/ladders.rs"));
+
+/// The challenges of the ladders that have a page of their own. Only the full engine has them.
+pub const PAGE_CHALLENGES: &[ChallengeSpec] = include!(concat!(env!("OUT_DIR"), "/challenges.rs"));
 
 /// The challenges of one first screen, in order.
 pub struct LadderSpec {
     /// The algorithm's name in the catalog, or [`bivalent_wire::HOME_LADDER`].
     pub name: &'static str,
     pub challenges: &'static [&'static str],
+    /// The ladder to which the last win leads, if that continues this one's subject.
+    pub next: Option<&'static str>,
+    pub page: Option<LadderPage>,
+}
+
+/// The entry in the catalog of a ladder that belongs to no built-in algorithm.
+pub struct LadderPage {
+    pub title: Phrase,
+    pub group: &'static str,
+    /// Other names that an address may use.
+    pub aliases: &'static [&'static str],
+    /// Lessons, most relevant first.
+    pub lessons: &'static [&'static str],
 }
 
 /// A task that the simple screen sets and judges.
@@ -20,20 +37,26 @@ pub struct ChallengeSpec {
     pub name: &'static str,
     /// The names of deleted challenges, whose addresses and stars lead to this one.
     pub replaces: &'static [&'static str],
+    /// The name of the failure model that the challenge introduces.
+    pub rung: Option<Phrase>,
     /// The first half of the title, in place of the algorithm's promise.
     pub premise: Option<Phrase>,
     pub title: Phrase,
     /// What the picture cannot show, such as the winner of a race.
     pub lead: Option<Phrase>,
 
+    /// The source of the program that `start` runs.
+    pub program: Option<&'static str>,
+    /// The link of the start, without the program. See [`Self::start_link`].
     pub start: &'static str,
     /// True if the run plays until the visitor acts, and is rewound for an action that comes late.
     pub plays: bool,
     /// The pictures, if they are not the algorithm's usual ones.
     pub pictures: &'static [ViewKind],
+    /// The pictures that replace those after the first move, if any do.
+    pub result_pictures: &'static [ViewKind],
     pub gestures: &'static [Gesture],
-    /// The named actions that are shown, because no gesture does what they do.
-    pub buttons: &'static [&'static str],
+    pub click: Option<ClickSpec>,
     /// The number of moves, between which no time passes. Without it, each move plays on.
     pub budget: Option<u32>,
     /// The requests that follow the moves.
@@ -43,8 +66,8 @@ pub struct ChallengeSpec {
     pub condition: &'static str,
     /// The condition at whose first step a win stops, if that is not the goal.
     pub stop: Option<&'static str>,
-    /// One solution.
-    pub moves: &'static [MoveSpec],
+    /// One solution, with the actions of each move in the syntax of links.
+    pub moves: &'static [&'static str],
     pub hint: Phrase,
 
     /// The processes that the picture of a win marks.
@@ -55,6 +78,7 @@ pub struct ChallengeSpec {
     pub solved: (Phrase, Phrase),
     /// The reasons for a miss, each with the condition under which it is true.
     pub unmet: &'static [(&'static str, Phrase)],
+    pub repair: Option<RepairSpec>,
 }
 
 /// A rule that selects processes at the step of a win.
@@ -62,7 +86,7 @@ pub struct ChallengeSpec {
 pub enum Ring {
     /// The process of the event that wins.
     Event,
-    /// The processes that the visitor has crashed or dragged.
+    /// The processes that the visitor has crashed, dragged or clicked.
     Moved,
     Leaders,
     Decided,
@@ -73,28 +97,42 @@ pub enum Ring {
     Process(u32),
 }
 
-/// A move of a solution.
-#[derive(Clone, Copy)]
-pub enum MoveSpec {
-    Gesture(&'static str),
-    Button(&'static str),
+/// The effect of a click on a process, in place of a crash.
+pub struct ClickSpec {
+    /// A verb whose object is the process: `restart`.
+    pub verb: Phrase,
+    /// The actions for each process, in the syntax of links.
+    pub actions: &'static [&'static str],
 }
 
-impl From<MoveSpec> for Move {
-    fn from(spec: MoveSpec) -> Self {
-        match spec {
-            MoveSpec::Gesture(actions) => Self::Gesture(actions.to_owned()),
-            MoveSpec::Button(name) => Self::Button(name.to_owned()),
-        }
-    }
+/// A change of settings with which the solution no longer wins.
+pub struct RepairSpec {
+    /// The parameters to change: (name, value).
+    pub settings: &'static [(&'static str, &'static str)],
+    /// The label of the button that replays the solution with them.
+    pub label: Phrase,
+    /// The sentences of that run: what has happened, and what that teaches.
+    pub result: (Phrase, Phrase),
 }
 
 impl ChallengeSpec {
+    /// Returns the link of the start, with its program.
+    pub fn start_link(&self) -> String {
+        match self.program {
+            // The program keeps both languages, so that one link serves every reader.
+            Some(source) if parts::own::PART.is_linked() => {
+                self.start.replacen('?', &format!("?{}={}&", own::CODE.name, pack(source)), 1)
+            }
+            _ => self.start.to_owned(),
+        }
+    }
+
     /// Returns the challenge as its ladder lists it.
     pub fn step(&self, language: Language) -> LadderStep {
         LadderStep {
             name: self.name.to_owned(),
             title: self.title.say(language).to_owned(),
+            rung: self.rung.map_or("", |rung| rung.say(language)).to_owned(),
             former_names: self.replaces.iter().map(ToString::to_string).collect(),
         }
     }
@@ -102,6 +140,11 @@ impl ChallengeSpec {
     /// Returns the parts of a view that do not depend on the attempt.
     pub fn view(&self, index: u32, language: Language) -> ChallengeView {
         let say = |text: Option<Phrase>| text.map_or("", |it| it.say(language)).to_owned();
+        let click = self.click.as_ref().map(|click| ProcessClick {
+            verb: click.verb.say(language).to_owned(),
+            acts: click.actions.iter().map(ToString::to_string).collect(),
+        });
+
         ChallengeView {
             index,
             name: self.name.to_owned(),
@@ -111,6 +154,7 @@ impl ChallengeSpec {
             hint: self.hint.say(language).to_owned(),
             waits: !self.plays,
             gestures: self.gestures.to_vec(),
+            click,
             budget: self.budget,
             ..ChallengeView::default()
         }
@@ -125,9 +169,11 @@ impl LadderSpec {
     /// Returns the challenges, or `None` if this engine lacks the protocol of one. Those about
     /// histories belong to no protocol.
     pub fn resolve(&self) -> Option<Vec<&'static ChallengeSpec>> {
+        let of_pages = if parts::own::PART.is_linked() { PAGE_CHALLENGES } else { &[] };
         let find = |name: &&str| {
             let screens = AnyProtocol::linked().filter_map(AnyProtocol::screen);
-            screens.flat_map(|screen| screen.challenges).find(|spec| spec.name == *name)
+            let of_screens = screens.flat_map(|screen| screen.challenges);
+            of_screens.chain(of_pages).find(|spec| spec.name == *name)
         };
         self.challenges.iter().map(find).collect()
     }
@@ -136,12 +182,14 @@ impl LadderSpec {
     pub fn view(&self, language: Language) -> Option<Ladder> {
         let all = self.resolve()?;
 
-        // FLP and the home page have no opening run of their own.
+        // Only a protocol has an opening run of its own.
         let has_opening = AnyProtocol::from_name(self.name).is_some();
         Some(Ladder {
             name: self.name.to_owned(),
             steps: all.iter().map(|spec| spec.step(language)).collect(),
             follows_opening: has_opening && !all.first()?.plays,
+            title: self.page.as_ref().map(|page| page.title.say(language).to_owned()),
+            next: self.next.map(str::to_owned),
         })
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! Each is a separate static, so that a program contains only those that it uses.
 
-use super::challenge::{ChallengeSpec, MoveSpec, Ring};
+use super::challenge::{ChallengeSpec, Ring};
 use super::screen::{ButtonSpec, Moment, Promise, ScreenSpec};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Caption, RunSpec, ScenarioSpec};

@@ -64,8 +64,6 @@ pub(crate) struct Performed {
     pub(crate) is_rewound: bool,
     /// True if the later interventions of the user's own run were kept.
     pub(crate) keeps_script: bool,
-    /// The moves that have led to this branch, including this action.
-    moves: Vec<Move>,
     /// True for a new run with another number of processes.
     is_clean_run: bool,
 }
@@ -113,13 +111,7 @@ impl OpenRun {
             draft.keep(later)?;
         }
 
-        draft.performed.moves = [self.moves(), std::slice::from_ref(action)].concat();
         Ok(self.adopt(draft, timing)?)
-    }
-
-    /// Returns the moves that have led to the current branch.
-    pub fn moves(&self) -> &[Move] {
-        self.performed().map_or(&[], |performed| &performed.moves)
     }
 
     fn draft_gesture(&self, actions: &[Action], timing: Timing) -> Result<Draft, RunError> {

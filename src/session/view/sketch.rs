@@ -29,7 +29,10 @@ impl OpenRun {
                 let settled = if sketch.is_final { value } else { None };
                 (sketch.caption.say(language).replace(VALUE, &name), settled)
             } else {
-                (String::new(), None)
+                // A program's badge already says what its process has done.
+                let role = view.processes[index].role.as_ref().filter(|_| view.program.is_some());
+                let badge = role.and_then(|role| role.term.clone());
+                (badge.map(|(_, text)| text).unwrap_or_default(), None)
             };
 
             let process = &mut view.processes[index];

@@ -148,7 +148,7 @@ texts! {
     GridRow [name about] process role status byzantine leads markers;
     GridGroup [title subtitle columns cells quorums footer] id;
     GridRemark [text] mark tone;
-    GridCell [text short note about] process column step form mark term is_conflict;
+    GridCell [text short note about] process column step form mark term is_conflict click;
     GridQuorum [outcome about] column members step mark is_conflict;
     EventMessage [text label] id from to kind mark sent_step lost is_receiver_down forged;
 }

@@ -1,5 +1,6 @@
 //! The challenge that a run is judged by, and the ladder that it belongs to.
 
+use super::history::HistoryView;
 use super::screen::Move;
 use serde::{Deserialize, Serialize};
 
@@ -16,6 +17,12 @@ pub struct Ladder {
     /// True if a newcomer watches the algorithm's opening run before the first challenge.
     #[serde(default)]
     pub follows_opening: bool,
+    /// The title of the ladder's own page. Null if it belongs to a built-in algorithm.
+    #[serde(default)]
+    pub title: Option<String>,
+    /// The name of the ladder to which the last win leads, if that continues this one's subject.
+    #[serde(default)]
+    pub next: Option<String>,
 }
 
 /// A challenge as its ladder lists it.
@@ -26,6 +33,9 @@ pub struct LadderStep {
     pub name: String,
     /// The goal: `Get two leaders at once.`
     pub title: String,
+    /// The failure model that the challenge introduces: `Omission`. Empty in most ladders.
+    #[serde(default)]
+    pub rung: String,
     /// The names of the deleted challenges that this one replaces.
     #[serde(default)]
     pub former_names: Vec<String>,
@@ -61,6 +71,20 @@ pub enum Gesture {
     Slide,
     /// A click changes the result of a read in a history, between 0 and 1.
     Flip,
+    /// A click on a process does what the challenge's `click` says.
+    Click,
+    /// A click flips a bit in the grid of a process's memory.
+    Bit,
+}
+
+/// The effect of a click on a process, in place of a crash.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ProcessClick {
+    /// A verb whose object is the process: `restart`.
+    pub verb: String,
+    /// The actions for each process, in the syntax of links: `crash.0;recover.0`.
+    pub acts: Vec<String>,
 }
 
 /// The open challenge.
@@ -83,6 +107,8 @@ pub struct ChallengeView {
     /// The kinds of move that the picture accepts.
     #[serde(default)]
     pub gestures: Vec<Gesture>,
+    #[serde(default)]
+    pub click: Option<ProcessClick>,
     /// The number of moves, between which no time passes. Null if each move plays on.
     #[serde(default)]
     pub budget: Option<u32>,
@@ -100,12 +126,24 @@ pub struct ChallengeView {
     /// The verdict on the user's moves, which may lie ahead. Null before the first move, and until
     /// the run has passed `moment`.
     pub verdict: Option<ChallengeVerdict>,
+    /// The label of the button that replays a win with a repaired system, by the move `setting`.
+    #[serde(default)]
+    pub repair: Option<String>,
+    /// The clients' operations so far, if they are among the pictures of a run.
+    #[serde(default)]
+    pub history: Option<Box<HistoryView>>,
 }
 
 impl ChallengeView {
     /// True if the picture accepts this gesture at the current step.
     pub fn accepts(&self, gesture: Gesture) -> bool {
         self.accepts_moves && self.gestures.contains(&gesture)
+    }
+
+    /// Returns the actions of a click on a process, if the challenge defines them and accepts them now.
+    pub fn click_on(&self, process: u32) -> Option<&str> {
+        let act = self.click.as_ref()?.acts.get(process as usize)?;
+        self.accepts_moves.then_some(act.as_str())
     }
 
     /// True if time stands still for one of the moves of a budget.
@@ -121,6 +159,9 @@ pub struct ChallengeVerdict {
     /// The step at which the run shows the verdict.
     pub step: u32,
     pub is_solved: bool,
+    /// True if the run replays a win with the challenge's repair, which defeats it.
+    #[serde(default)]
+    pub is_repaired: bool,
     /// What has happened in a win, or the reason for a miss.
     pub headline: String,
     pub text: String,

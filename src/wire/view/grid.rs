@@ -1,6 +1,6 @@
 //! A grid with a row per process and a group of columns per ballot, round or slot.
 
-use crate::{LabelTone, ProcessStatus, RoleView};
+use crate::{LabelTone, ProcessStatus, Proposal, RoleView};
 use serde::{Deserialize, Serialize};
 
 /// The data of a grid.
@@ -99,6 +99,9 @@ pub struct GridCell {
     pub is_conflict: bool,
     /// A description, for tooltips and screen readers.
     pub about: String,
+    /// The move that a click on the cell makes in a challenge.
+    #[serde(default)]
+    pub click: Option<Box<Proposal>>,
 }
 
 /// The appearance of a cell.

@@ -91,6 +91,6 @@ pub enum Move {
     Remedy,
     /// The last action again, at the earlier step that the current outcome offers.
     Earlier,
-    /// The same run again, with the setting that the current outcome offers.
+    /// The same run again, with the setting that the current outcome offers, or a challenge's repair.
     Setting,
 }

@@ -5,6 +5,7 @@ use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::state::{PageState, Selection, SelectionAction, direct_action};
 use bivalent_draw::{Point, Size};
+use bivalent_wire::Gesture;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -27,6 +28,15 @@ pub fn open_menu_at(session: &SessionHandle, thing: Selection, event: &MouseEven
 /// and opens the menu in the workbench and in an exercise.
 pub fn click_process(session: &SessionHandle, id: u32, event: &MouseEvent) {
     let (state, thing) = (session.state(), Selection::Process(id));
+    if let Some(challenge) =
+        state.open_challenge().filter(|it| !it.gestures.contains(&Gesture::Crash))
+    {
+        if let Some(act) = challenge.click_on(id) {
+            session.apply_action_text(act);
+        }
+        return;
+    }
+
     let acts_at_once = state.is_simple() && !state.is_exercise();
     let view = state.run_view().filter(|view| acts_at_once && view.trace.is_none());
     match view.and_then(|view| direct_action(view, &thing)) {

@@ -3,8 +3,10 @@
 use crate::components::fitted::{max_zoom, shows_details};
 use crate::components::{format_tenths, render_svg_element};
 use crate::context::{PageContext, use_page_context};
+use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::run::menu::floating::{click_process, open_menu_at};
+use crate::session::SessionHandle;
 use crate::state::{PageState, Selection};
 use bivalent_draw::{
     GridOptions, GridPicture, Size, draw_certificates, draw_grid, draw_log_grid,
@@ -45,6 +47,34 @@ fn clicked_replica(event: &MouseEvent) -> Option<u32> {
     replica.get_attribute("data-replica")?.parse().ok()
 }
 
+/// Returns the action of the cell at which an event happened, if a click on it is a move.
+fn cell_action(event: &Event) -> Option<String> {
+    event.target_dyn_into::<Element>()?.get_attribute("data-act")
+}
+
+/// Makes the focused cell's move, or moves the focus along its row.
+fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> Option<()> {
+    let act = cell_action(event)?;
+    let cell = event.target_dyn_into::<Element>()?.parent_element()?;
+    let focus = |neighbour: Option<Element>| {
+        let act = neighbour?.last_element_child()?.get_attribute("data-act")?;
+        browser::focus(&format!("[data-act=\"{act}\"]"));
+        Some(())
+    };
+
+    match event.key().as_str() {
+        "Enter" | " " if !event.repeat() => session.apply_action_text(act),
+        "ArrowLeft" => _ = focus(cell.previous_element_sibling()),
+        "ArrowRight" => _ = focus(cell.next_element_sibling()),
+        _ => return None,
+    }
+
+    // The page's shortcuts would otherwise step through the run.
+    event.prevent_default();
+    event.stop_propagation();
+    Some(())
+}
+
 impl GridContent {
     fn draw(&self, width: f64, page: &PageContext) -> GridPicture {
         let options =
@@ -79,10 +109,14 @@ pub fn Grid(props: &GridProps) -> Html {
     let size = use_element_size(&room);
     let session = page.session.clone();
     let onclick = props.has_menus.then_some(move |event: MouseEvent| {
-        if let Some(id) = clicked_replica(&event) {
+        if let Some(act) = cell_action(&event) {
+            session.apply_action_text(act);
+        } else if let Some(id) = clicked_replica(&event) {
             click_process(&session, id, &event);
         }
     });
+    let session = page.session.clone();
+    let onkeydown = move |event: KeyboardEvent| _ = handle_key(&session, &event);
     let session = page.session.clone();
     let oncontextmenu = props.has_menus.then_some(move |event: MouseEvent| {
         if let Some(id) = clicked_replica(&event) {
@@ -98,7 +132,7 @@ pub fn Grid(props: &GridProps) -> Html {
         let shown = table_size.scaled_by(table_size.zoom_into(size).min(size.width / width));
         let view_box = format!("0 0 {:.1} {:.1}", table_size.width, table_size.height);
         html! {
-            <svg width={format_tenths(shown.width)} height={format_tenths(shown.height)} viewBox={view_box} {onclick} {oncontextmenu}>
+            <svg width={format_tenths(shown.width)} height={format_tenths(shown.height)} viewBox={view_box} {onclick} {oncontextmenu} {onkeydown}>
                 { render_svg_element(&element) }
             </svg>
         }

@@ -12,6 +12,11 @@ pub enum Click {
     Apply(Action),
     /// Tries an action that the engine refuses with a reason. No callout proposes it.
     Explain(Action),
+    /// Applies the actions that the challenge gives a click on a process.
+    Defined {
+        act: String,
+        verb: String,
+    },
     /// Chooses the next version of a message. `claim` names its other version, if a word can.
     Lie {
         id: String,
@@ -70,6 +75,17 @@ impl Offer {
         challenge: &ChallengeView,
         item: &Selection,
     ) -> Self {
+        if let Selection::Process(id) = item
+            && let Some((act, defined)) = challenge.click_on(*id).zip(challenge.click.as_ref())
+        {
+            let click = if state.lies_spend_budget() {
+                Click::OverBudget
+            } else {
+                Click::Defined { act: act.to_owned(), verb: defined.verb.clone() }
+            };
+            return Self { click: Some(click), drag: None };
+        }
+
         let is_lost = state.only_possible_value().is_some();
         let accepts = |gesture| challenge.accepts(gesture) && !is_lost;
 
@@ -131,6 +147,7 @@ impl Click {
             Self::Apply(Action::Resume(_)) => say!(language, "to resume", "使其继续运行"),
             Self::Apply(Action::Drop(_)) => say!(language, "to drop", "丢弃这条消息"),
             Self::Apply(Action::Deliver(_)) => say!(language, "to deliver", "送达这条消息"),
+            Self::Defined { verb, .. } => say!(language, "to {verb}", "{verb}"),
             Self::OpenMenu => say!(language, "for actions", "打开菜单"),
             Self::Lie { next: LieChoice::OtherVersion, claim: Some(claim), .. } => {
                 say!(language, "to say {claim}", "改说 {claim}")

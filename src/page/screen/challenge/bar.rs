@@ -12,7 +12,7 @@ use crate::shell::run_layout::LayoutProps;
 use crate::state::{ChallengeAction, ChallengeStage, PageState};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ChallengeView, Gesture, Ladder, RunView, phrase, say};
+use bivalent_wire::{ChallengeView, Gesture, Ladder, Move, RunView, phrase, say};
 use yew::prelude::*;
 
 const LET_ME_TRY: Phrase = phrase!("Let me try", "我来试试");
@@ -75,7 +75,7 @@ impl Bar<'_> {
         let state = self.state;
         let verdict = state.reached_verdict();
 
-        if verdict.is_some_and(|verdict| verdict.is_solved) {
+        if verdict.is_some_and(|verdict| verdict.is_solved || verdict.is_repaired) {
             self.after_win()
         } else if verdict.is_some() || state.only_possible_value().is_some() {
             html! { <>{ self.help() }{ self.try_again() }</> }
@@ -112,8 +112,20 @@ impl Bar<'_> {
         if self.state.challenge.stage == ChallengeStage::Demonstration {
             return self.restart_button(PRIMARY, TRY_IT);
         }
-        let Some(next) = self.state.next_challenge() else { return self.final_buttons() };
-        self.next_button(NEXT_CHALLENGE.say(self.language), move |it| it.go_to_challenge(next))
+
+        let next = self.state.next_challenge().map(|next| {
+            self.next_button(NEXT_CHALLENGE.say(self.language), move |it| it.go_to_challenge(next))
+        });
+        let Some(label) = &self.challenge.repair else {
+            return next.unwrap_or_else(|| self.final_buttons());
+        };
+
+        // Where the other buttons would not fit beside the repair, they follow it.
+        let repair = |class| self.button(class, label, |it| it.perform(Move::Setting));
+        match next {
+            Some(next) if !self.is_narrow => html! { <>{ repair(SECONDARY) }{ next }</> },
+            _ => repair(PRIMARY),
+        }
     }
 
     /// Renders the ways on from a finished ladder: its lesson, and the next unfinished ladder.
@@ -122,26 +134,37 @@ impl Bar<'_> {
         let algorithm = catalog.and_then(|catalog| catalog.algorithm(&self.ladder.name));
         let has_lesson = algorithm.is_some_and(|algorithm| !algorithm.lessons.is_empty());
 
+        // A ladder that continues this one's subject comes before the lesson.
+        let leads_to_lesson = has_lesson && self.ladder.next.is_none();
+
         let next = catalog.and_then(|catalog| {
-            let ladder = self.state.challenge.next_ladder(catalog, &self.ladder.name)?;
-            let algorithm = catalog.algorithm(&ladder.name)?;
+            let name = match &self.ladder.next {
+                Some(name) => name,
+                None => &self.state.challenge.next_ladder(catalog, &self.ladder.name)?.name,
+            };
+            let algorithm = catalog.algorithm(name)?;
             let (name, title) = (algorithm.name.clone(), &algorithm.title);
             let label = say!(language, "Next: {title}", "下一个：{title}");
             let open = move |session: &SessionHandle| session.go_to_algorithm(&name);
-            Some(if has_lesson {
+            Some(if leads_to_lesson {
                 self.button(SECONDARY, &label, open)
             } else {
                 self.next_button(&label, open)
             })
         });
 
-        if has_lesson {
+        let lesson = |class| {
             let name = self.ladder.name.clone();
-            let open = move |session: &SessionHandle| session.go_to_lesson_of(&name);
-            return html! { <>{ next }{ self.button(PRIMARY, LESSON.say(language), open) }</> };
+            self.button(class, LESSON.say(language), move |it| it.go_to_lesson_of(&name))
+        };
+        if leads_to_lesson {
+            html! { <>{ next }{ lesson(PRIMARY) }</> }
+        } else if has_lesson {
+            html! { <>{ lesson(SECONDARY) }{ next }</> }
+        } else {
+            let share = texts::SHARE_LABEL.say(language);
+            html! { <>{ self.button(SECONDARY, share, SessionHandle::open_share_dialog) }{ next }</> }
         }
-        let share = texts::SHARE_LABEL.say(language);
-        html! { <>{ self.button(SECONDARY, share, SessionHandle::open_share_dialog) }{ next }</> }
     }
 
     /// Renders the way on. On a phone, the lesson needs the room of a longer label.

@@ -5,9 +5,19 @@ use bivalent_wire::words::{Language, Phrase, capitalize};
 use bivalent_wire::{ChallengeView, Gesture, phrase, say};
 use yew::prelude::*;
 
+/// Returns the verb of the challenge's own click.
+fn verb(challenge: &ChallengeView) -> &str {
+    challenge.click.as_ref().map_or("", |click| &click.verb)
+}
+
 /// Returns what a gesture does, as a verb phrase.
-fn effect(gesture: Gesture, is_overlay: bool) -> Phrase {
-    match gesture {
+fn effect(
+    challenge: &ChallengeView,
+    gesture: Gesture,
+    is_overlay: bool,
+    language: Language,
+) -> String {
+    let effect = match gesture {
         Gesture::Crash if is_overlay => phrase!("crash a node", "让节点崩溃"),
         Gesture::Crash => phrase!("crash a process", "让进程崩溃"),
         Gesture::Drop => phrase!("drop a message", "丢弃消息"),
@@ -19,37 +29,45 @@ fn effect(gesture: Gesture, is_overlay: bool) -> Phrase {
         Gesture::Send => phrase!("drag between lines to send", "在两条线之间拖动，发送消息"),
         Gesture::Slide => phrase!("slide an operation", "移动一个操作"),
         Gesture::Flip => phrase!("change a read's result", "改变读的结果"),
-    }
+        Gesture::Bit => phrase!("flip a bit", "翻转比特"),
+        Gesture::Click => {
+            let verb = verb(challenge);
+            return say!(language, "{verb} a process", "{verb}一个进程");
+        }
+    };
+    effect.say(language).to_owned()
 }
 
 /// Returns a gesture's name, for a phone.
-fn name(gesture: Gesture) -> Phrase {
-    match gesture {
+fn name(challenge: &ChallengeView, gesture: Gesture, language: Language) -> String {
+    let name = match gesture {
         Gesture::Crash => phrase!("crash", "崩溃"),
         Gesture::Drop => phrase!("drop", "丢消息"),
         Gesture::Drag => phrase!("drag", "拖远"),
         Gesture::Deliver => phrase!("deliver", "送达"),
         Gesture::Timeout => phrase!("time out", "超时"),
-        other => effect(other, false),
-    }
+        Gesture::Click => return verb(challenge).to_owned(),
+        other => return effect(challenge, other, false, language),
+    };
+    name.say(language).to_owned()
 }
 
 /// Lists the gestures as alternatives. Two that act on a process name it once.
-fn alternatives(gestures: &[Gesture], is_overlay: bool, language: Language) -> String {
+fn alternatives(challenge: &ChallengeView, is_overlay: bool, language: Language) -> String {
+    let gestures = &challenge.gestures;
     let has_both = gestures.contains(&Gesture::Crash) && gestures.contains(&Gesture::Drag);
     let mut parts = Vec::new();
     for &gesture in gestures {
-        let part = match gesture {
+        parts.push(match gesture {
             Gesture::Drag if has_both => continue,
             Gesture::Crash if has_both && is_overlay => {
-                phrase!("crash or drag a node", "让节点崩溃或把它拖远")
+                say!(language, "crash or drag a node", "让节点崩溃或把它拖远")
             }
             Gesture::Crash if has_both => {
-                phrase!("crash or drag a process", "让进程崩溃或把它拖远")
+                say!(language, "crash or drag a process", "让进程崩溃或把它拖远")
             }
-            _ => effect(gesture, is_overlay),
-        };
-        parts.push(part.say(language));
+            _ => effect(challenge, gesture, is_overlay, language),
+        });
     }
 
     let or = if has_both { phrase!(", or ", "，也可以") } else { phrase!(" or ", "，或者") };
@@ -67,7 +85,7 @@ pub fn legend(challenge: &ChallengeView, is_overlay: bool, language: Language) -
         let text = instructions(challenge, browser::has_coarse_pointer(), language);
         return html! { <p class="allowed">{ text }</p> };
     }
-    let gestures = alternatives(&challenge.gestures, is_overlay, language);
+    let gestures = alternatives(challenge, is_overlay, language);
 
     // Lies are sent together, so counting them would only distract.
     let budget = challenge.budget.filter(|_| !challenge.gestures.contains(&Gesture::Lie));
@@ -79,7 +97,8 @@ pub fn legend(challenge: &ChallengeView, is_overlay: bool, language: Language) -
         1 => say!(language, "One move: {gestures}", "只走一步：{gestures}"),
         _ => say!(language, "{budget} moves: {gestures}", "最多 {budget} 步：{gestures}"),
     };
-    let names: Vec<&str> = challenge.gestures.iter().map(|it| name(*it).say(language)).collect();
+    let names: Vec<String> =
+        challenge.gestures.iter().map(|it| name(challenge, *it, language)).collect();
     let brief = capitalize(&names.join(" / "));
 
     let left = budget - challenge.spent;
@@ -100,39 +119,53 @@ pub(super) fn instructions(
     is_touch: bool,
     language: Language,
 ) -> String {
+    let all = challenge.gestures.iter();
+    let all = all.filter_map(|gesture| instruction(challenge, *gesture, is_touch, language));
+    all.collect::<Vec<_>>().join(language.gap())
+}
+
+/// Says how a gesture is made, unless the legend or the picture does.
+pub(super) fn instruction(
+    challenge: &ChallengeView,
+    gesture: Gesture,
+    is_touch: bool,
+    language: Language,
+) -> Option<String> {
     let click = if is_touch { phrase!("Tap", "轻触") } else { phrase!("Click", "点击") };
     let click = click.say(language);
     let can_restart = challenge.gestures == [Gesture::Crash] && challenge.budget > Some(1);
 
-    let instruction = |gesture: &Gesture| {
-        Some(match gesture {
-            Gesture::Crash if can_restart => say!(
-                language,
-                "{click} a circle to crash it, and again to restart it.",
-                "{click}圆圈，它就会崩溃；再来一次则会重启。"
-            ),
-            Gesture::Crash => {
-                say!(language, "{click} a circle to crash it.", "{click}圆圈，它就会崩溃。")
-            }
-            Gesture::Drop => {
-                say!(language, "{click} a message to drop it.", "{click}消息，它就会丢失。")
-            }
-            Gesture::Drag => {
-                say!(language, "Drag a circle to slow it.", "把圆圈拖远，它就会变慢。")
-            }
-            Gesture::Deliver => {
-                say!(language, "{click} a message to deliver it.", "{click}消息，它才会送达。")
-            }
-            Gesture::Slide => {
-                say!(language, "Drag an operation along its line.", "沿着时间线拖动一个操作。")
-            }
-            Gesture::Flip => say!(
-                language,
-                "{click} a read to change its result.",
-                "{click}一个读操作，改变它的结果。"
-            ),
-            _ => return None,
-        })
-    };
-    challenge.gestures.iter().filter_map(instruction).collect::<Vec<_>>().join(language.gap())
+    Some(match gesture {
+        Gesture::Crash if can_restart => say!(
+            language,
+            "{click} a circle to crash it, and again to restart it.",
+            "{click}圆圈，它就会崩溃；再来一次则会重启。"
+        ),
+        Gesture::Crash => {
+            say!(language, "{click} a circle to crash it.", "{click}圆圈，它就会崩溃。")
+        }
+        Gesture::Drop => {
+            say!(language, "{click} a message to drop it.", "{click}消息，它就会丢失。")
+        }
+        Gesture::Drag => {
+            say!(language, "Drag a circle to slow it.", "把圆圈拖远，它就会变慢。")
+        }
+        Gesture::Deliver => {
+            say!(language, "{click} a message to deliver it.", "{click}消息，它才会送达。")
+        }
+        Gesture::Slide => {
+            say!(language, "Drag an operation along its line.", "沿着时间线拖动一个操作。")
+        }
+        Gesture::Flip => say!(
+            language,
+            "{click} a read to change its result.",
+            "{click}一个读操作，改变它的结果。"
+        ),
+        Gesture::Bit => say!(language, "{click} a bit to flip it.", "{click}比特，它就会翻转。"),
+        Gesture::Click => {
+            let verb = verb(challenge);
+            say!(language, "{click} a circle to {verb} it.", "{click}圆圈即可{verb}。")
+        }
+        _ => return None,
+    })
 }

@@ -1,11 +1,13 @@
 //! The parts of a screen that sets a challenge: the bar with its verdict, and the ladder's steps.
 
 mod bar;
+mod history;
 mod legend;
 mod sentence;
 mod steps;
 
 pub use bar::{ChallengeBar, invitation};
+pub use history::HistoryDiagram;
 pub use legend::legend;
 pub use steps::{Steps, step_buttons};
 

@@ -1,6 +1,6 @@
 //! The sentence of a challenge: what the visitor can do now, or the verdict.
 
-use super::legend::instructions;
+use super::legend::{instruction, instructions};
 use crate::components::icons;
 use crate::components::sentence::{SentenceProps, Tone};
 use crate::platform::browser;
@@ -36,7 +36,12 @@ pub(super) fn sentence(state: &PageState, challenge: &ChallengeView) -> Sentence
         if verdict.is_solved {
             return win(state, verdict);
         }
+
         let headline = verdict.headline.clone().into();
+        if verdict.is_repaired {
+            let tone = Tone::Survived;
+            return SentenceProps { tone, headline, is_stacked: true, ..plain(&verdict.text) };
+        }
         SentenceProps { headline, is_failure: verdict.is_failure, ..plain(&verdict.text) }
             .judged(false, language)
     } else if let Some((view, value)) = run.zip(state.only_possible_value()) {
@@ -96,11 +101,26 @@ fn waiting(state: &PageState, view: &RunView, challenge: &ChallengeView) -> Sent
             "二价：两个值都还可能被选定。"
         ),
         (_, Some(action)) => action.text.clone(),
-        _ => WAITING.say(language).to_owned(),
+        _ => new_gesture(state, challenge, is_touch)
+            .unwrap_or_else(|| WAITING.say(language).to_owned()),
     };
 
     let (mark, headline) = (Some(icons::pause()), headline.into());
     SentenceProps { mark, headline, is_stacked: true, ..plain(&text) }
+}
+
+/// Says how to make a gesture that the visitor may not know: a rung's new power, or a click that
+/// does not crash.
+fn new_gesture(state: &PageState, challenge: &ChallengeView, is_touch: bool) -> Option<String> {
+    let language = state.language;
+    let instruction = instruction(challenge, *challenge.gestures.first()?, is_touch, language)?;
+
+    let is_rung = !state.ladder()?.steps.get(challenge.index as usize)?.rung.is_empty();
+    if is_rung && challenge.index > 0 {
+        let instruction = instruction.to_ascii_lowercase();
+        return Some(say!(language, "Your new power: {instruction}", "新能力：{instruction}"));
+    }
+    (is_rung || challenge.click.is_some()).then_some(instruction)
 }
 
 /// Returns the sentence of a history. It has no time that could stand still.

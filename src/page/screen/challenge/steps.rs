@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 const CHALLENGES: Phrase = phrase!("Challenges", "挑战");
 const FREE_PLAY: Phrase = phrase!("Free play", "自由探索");
+const NESTING: Phrase = phrase!("Each model includes those inside it", "外层的模型包含内层的模型");
 
 /// The steps and *Free play*. On a phone, one button opens a list of them.
 #[component]
@@ -20,6 +21,14 @@ pub fn Steps(LayoutProps { state }: &LayoutProps) -> Html {
     let is_narrow = use_is_narrow_layout();
     let is_open = use_state_eq(|| false);
     let Some(ladder) = state.ladder() else { return Html::default() };
+
+    if ladder.steps.iter().all(|step| !step.rung.is_empty()) {
+        return rungs(page, state, ladder);
+    }
+    // Such a ladder has no algorithm to play freely.
+    if ladder.title.is_some() {
+        return step_buttons(page, state, Html::default());
+    }
 
     let current = state.open_challenge().map(|challenge| challenge.index as usize);
     let algorithm = match state.run_view() {
@@ -56,29 +65,47 @@ pub fn Steps(LayoutProps { state }: &LayoutProps) -> Html {
 
 /// Renders a button for each challenge of the open ladder, and then `last`.
 pub fn step_buttons(page: &PageContext, state: &PageState, last: Html) -> Html {
-    let language = page.language;
     let Some(ladder) = state.ladder() else { return Html::default() };
-    let current = state.open_challenge().map(|challenge| challenge.index as usize);
+    let buttons = (0..ladder.steps.len()).map(|index| step_button(page, state, ladder, index));
+    html! { <nav class="steps" aria-label={CHALLENGES.say(page.language)}>{ for buttons }{ last }</nav> }
+}
 
-    let button = |index: usize| {
-        let (number, step) = (index + 1, &ladder.steps[index]);
-        let title = &step.title;
-        let label = match state.challenge.is_solved(step) {
-            true => say!(
-                language,
-                "Challenge {number}, solved: {title}",
-                "挑战 {number}（已完成）：{title}"
-            ),
-            false => say!(language, "Challenge {number}: {title}", "挑战 {number}：{title}"),
-        };
-        let session = page.session.clone();
-        html! {
-            <button type="button" aria-label={label} title={title.clone()} aria-current={(current == Some(index)).then_some("step")}
-                onclick={move |_| session.go_to_challenge(index)}>{ mark(state, ladder, index) }</button>
-        }
-    };
+/// Renders the ladder of failure models, each with an outline around those that it includes.
+fn rungs(page: &PageContext, state: &PageState, ladder: &Ladder) -> Html {
+    let button = |index| step_button(page, state, ladder, index);
+
+    // The first rung is a cause of failures and not a model, so it stands outside.
+    let mut nest = Html::default();
+    for index in 1..ladder.steps.len() {
+        nest = html! { <div class="nest">{ nest }{ button(index) }</div> };
+    }
     html! {
-        <nav class="steps" aria-label={CHALLENGES.say(language)}>{ for (0..ladder.steps.len()).map(button) }{ last }</nav>
+        <nav class="steps rungs" aria-label={CHALLENGES.say(page.language)}>
+            { button(0) }{ nest }<p>{ NESTING.say(page.language) }</p>
+        </nav>
+    }
+}
+
+fn step_button(page: &PageContext, state: &PageState, ladder: &Ladder, index: usize) -> Html {
+    let language = page.language;
+    let (number, step) = (index + 1, &ladder.steps[index]);
+    let is_current = state.open_challenge().is_some_and(|open| open.index as usize == index);
+
+    let has_rung = !step.rung.is_empty();
+    let title = if has_rung { &step.rung } else { &step.title };
+    let label = if state.challenge.is_solved(step) {
+        say!(language, "Challenge {number}, solved: {title}", "挑战 {number}（已完成）：{title}")
+    } else {
+        say!(language, "Challenge {number}: {title}", "挑战 {number}：{title}")
+    };
+
+    let session = page.session.clone();
+    html! {
+        <button type="button" aria-label={label} title={step.title.clone()} aria-current={is_current.then_some("step")}
+            onclick={move |_| session.go_to_challenge(index)}>
+            { mark(state, ladder, index) }
+            if has_rung { <span>{ &step.rung }</span> }
+        </button>
     }
 }
 

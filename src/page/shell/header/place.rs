@@ -85,6 +85,10 @@ impl Place {
 
         let (title, algorithm, protocol) = match taught_algorithm(state, document) {
             Some(Algorithm { title, name, .. }) => (&**title, &**name, &**name),
+            // The rungs of such a ladder run several protocols, so it has the lists of none.
+            None if document.ladder_with_page().is_some() && state.open_challenge().is_some() => {
+                (algorithm_title(state, document), document.page_name(), document.page_name())
+            }
             None => {
                 (algorithm_title(state, document), document.page_name(), document.protocol_name())
             }
@@ -106,7 +110,8 @@ impl Place {
             // A program or a diagram has nothing to play but its own run.
             let is_written =
                 state.run_view().is_some_and(|it| it.program.is_some() || it.trace.is_some());
-            return !is_written || state.screen == Screen::Lesson;
+            let has_challenge = state.run_view().is_some_and(|it| it.challenge.is_some());
+            return !is_written || has_challenge || state.screen == Screen::Lesson;
         }
         // Until the catalog arrives, a list says that it is loading.
         let Some((catalog, gallery)) =
@@ -151,6 +156,10 @@ fn taught_algorithm<'a>(state: &'a PageState, document: &Document) -> Option<&'a
 }
 
 fn algorithm_title<'a>(state: &'a PageState, document: &'a Document) -> &'a str {
+    if let Some(title) = document.ladder_with_page().and_then(|ladder| ladder.title.as_deref()) {
+        return title;
+    }
+
     match document {
         Document::Run(view) if view.protocol == OWN_PROTOCOL => {
             texts::EDITOR_LABEL.say(state.language)

@@ -16,6 +16,8 @@ pub(super) struct Attempt {
     pub own: Vec<Intervention>,
     /// The number of moves that they amount to.
     pub spent: u32,
+    /// True if the run has the settings of the challenge's repair.
+    pub is_repaired: bool,
 }
 
 impl Attempt {
@@ -23,7 +25,8 @@ impl Attempt {
     pub fn read(challenge: &Challenge, scenario: &Scenario) -> Option<Self> {
         let (spec, start) = (challenge.spec, &challenge.start);
         let settings = |of: &Scenario| LinkInterventions::of_scenario(of.clone()).settings;
-        if settings(scenario) != settings(start) {
+        let is_repaired = settings(scenario) != settings(start);
+        if is_repaired && settings(scenario) != settings(&challenge.with_repair(start)?) {
             return None;
         }
 
@@ -35,20 +38,22 @@ impl Attempt {
             return None;
         }
 
-        // A button chooses its own actions.
-        let are_allowed = own.iter().all(|done| challenge.allows(&done.action));
-        if !are_allowed && spec.buttons.is_empty() {
-            return None;
-        }
-
-        let spent = (own.len() - local_deliveries(scenario, own)) as u32;
+        let actions: Vec<Action> = own.iter().map(|done| done.action.clone()).collect();
+        let spent = (challenge.count_moves(&actions)? - local_deliveries(scenario, own)) as u32;
         if let Some(budget) = spec.budget {
             let is_instant = added.iter().zip(start.at + 1..).all(|(done, step)| done.step == step);
             if spent > budget || !is_instant {
                 return None;
             }
         }
-        Some(Self { scenario: scenario.clone(), own: own.to_vec(), spent })
+
+        let attempt = Self { scenario: scenario.clone(), own: own.to_vec(), spent, is_repaired };
+        (!is_repaired || challenge.is_solution(&attempt)).then_some(attempt)
+    }
+
+    /// Returns the visitor's actions.
+    pub fn actions(&self) -> Vec<Action> {
+        self.own.iter().map(|done| done.action.clone()).collect()
     }
 
     /// Returns the step of the visitor's last intervention, or else `start`.
@@ -58,8 +63,23 @@ impl Attempt {
 }
 
 impl Challenge {
+    /// Returns the number of moves that actions amount to, or `None` if one is not allowed.
+    pub(super) fn count_moves(&self, mut actions: &[Action]) -> Option<usize> {
+        let mut count = 0;
+        while let Some(first) = actions.first() {
+            let length = match self.clicks.iter().find(|click| actions.starts_with(click)) {
+                Some(click) => click.len(),
+                None if self.allows(first) => 1,
+                None => return None,
+            };
+            actions = &actions[length..];
+            count += 1;
+        }
+        Some(count)
+    }
+
     /// True if one of the challenge's gestures consists of this action.
-    pub(super) fn allows(&self, action: &Action) -> bool {
+    fn allows(&self, action: &Action) -> bool {
         let gesture = match action {
             Action::Crash(_) | Action::Recover(_, None) => Gesture::Crash,
             Action::Drop(message) if self.is_liar(message.from.0) => Gesture::Lie,
@@ -70,6 +90,7 @@ impl Challenge {
             Action::Forge(..) => Gesture::Lie,
             Action::Deliver(_) => Gesture::Deliver,
             Action::Fire(_) => Gesture::Timeout,
+            Action::Input(_, request) if request.starts_with("flip.") => Gesture::Bit,
             Action::Input(..) => Gesture::Send,
             _ => return false,
         };

@@ -7,7 +7,7 @@ use super::moves::NOT_ALLOWED;
 use crate::{Condition, ConditionFacts};
 use bivalent_history::ConsistencyModel;
 use bivalent_history::lab::{self, HistoryEditor};
-use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec, MoveSpec};
+use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, capitalize};
 use bivalent_wire::{
@@ -37,7 +37,7 @@ impl HistoryChallenge {
     /// Returns the names and titles of the challenges.
     pub fn ladder(language: Language) -> Option<Ladder> {
         let steps = specs()?.iter().map(|spec| spec.step(language)).collect();
-        Some(Ladder { name: lab::NAME.to_owned(), steps, follows_opening: false })
+        Some(Ladder { name: lab::NAME.to_owned(), steps, ..Ladder::default() })
     }
 
     /// Finds a challenge by its position in the ladder.
@@ -56,7 +56,7 @@ impl HistoryChallenge {
     pub fn solved(&self, language: Language) -> Result<HistoryEditor, String> {
         let mut editor = self.start.clone();
         for next in self.spec.moves {
-            self.make(&mut editor, &(*next).into(), language)?;
+            self.make(&mut editor, &Move::Gesture((*next).to_owned()), language)?;
         }
         Ok(editor)
     }
@@ -125,16 +125,13 @@ impl HistoryChallenge {
 
     /// Returns the first move of the solution that is not made, unless another move has been.
     fn next_move(&self, made: &[String]) -> Option<Move> {
-        let is_made = |next: &MoveSpec| match next {
-            MoveSpec::Gesture(edit) => made.iter().any(|it| it == edit),
-            MoveSpec::Button(_) => false,
-        };
-        let (done, open): (Vec<MoveSpec>, Vec<_>) =
-            self.spec.moves.iter().partition(|next| is_made(next));
+        let is_made = |next: &&str| made.iter().any(|it| it == next);
+        let (done, open): (Vec<&str>, Vec<&str>) =
+            self.spec.moves.iter().copied().partition(is_made);
         if done.len() < made.len() {
             return None;
         }
-        open.first().map(|next| (*next).into())
+        open.first().map(|next| Move::Gesture((*next).to_owned()))
     }
 
     /// Returns a win as soon as the goal holds, and a miss once the budget is spent.

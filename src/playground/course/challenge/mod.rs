@@ -7,6 +7,7 @@
 mod attempt;
 mod history;
 mod moves;
+mod repair;
 mod ring;
 mod scene;
 mod verdict;
@@ -31,6 +32,8 @@ pub struct Challenge {
     start: Scenario,
     /// The requests that follow the visitor's moves.
     then: Vec<Action>,
+    /// The actions of a click on each process, if the challenge defines them.
+    clicks: Vec<Vec<Action>>,
     /// The messages that are shown as lost at the start.
     earlier_losses: Vec<LossView>,
     /// The latest attempt. Every step of playback asks for it, and judging takes a replay.
@@ -44,14 +47,23 @@ struct Judged {
     verdict: Option<(Language, Option<ChallengeVerdict>)>,
 }
 
+/// Parses the actions of a move.
+fn parse_move(text: &str) -> Option<Vec<Action>> {
+    text.split(';').map(|action| action.parse().ok()).collect()
+}
+
 impl Challenge {
     /// Finds a challenge by its ladder and its position there.
     pub fn find(ladder: &str, index: u32) -> Option<Self> {
         let ladder = LadderSpec::named(ladder)?;
         let spec = *ladder.resolve()?.get(index as usize)?;
-        let start = Link::read(spec.start).ok()?.scenario;
+        let start = Link::read(&spec.start_link()).ok()?.scenario;
         let then = spec.then.iter().map(|text| text.parse().ok()).collect::<Option<_>>()?;
-        Some(Self { ladder, index, spec, start, then, earlier_losses: Vec::new(), judged: None })
+        let clicks = spec.click.iter().flat_map(|click| click.actions);
+        let clicks = clicks.copied().map(parse_move).collect::<Option<_>>()?;
+
+        let earlier_losses = Vec::new();
+        Some(Self { ladder, index, spec, start, then, clicks, earlier_losses, judged: None })
     }
 
     /// Opens the link of an attempt, or else the challenge's start.
@@ -111,6 +123,7 @@ impl Challenge {
             accepts_moves,
             next_move: accepts_moves.then(|| self.next_move(&judged.attempt, run)).flatten(),
             verdict,
+            repair: self.repair_label(&judged.attempt, language),
             ..spec.view(self.index, language)
         });
 
@@ -136,7 +149,8 @@ impl Challenge {
         };
 
         // Lies are chosen together, and wait until the visitor sends them.
-        let chooses_lies = self.spec.gestures.contains(&Gesture::Lie);
+        let has_clicked = self.clicks.iter().any(|click| attempt.actions().starts_with(click));
+        let chooses_lies = self.spec.gestures.contains(&Gesture::Lie) && !has_clicked;
         let can_go_on = match self.spec.budget {
             Some(budget) => attempt.spent < budget || chooses_lies,
             None => attempt.own.is_empty(),

@@ -1,11 +1,10 @@
 //! Makes the moves of a challenge: the visitor's, and those of its solution.
 
-use super::Challenge;
 use super::attempt::Attempt;
+use super::{Challenge, parse_move};
 use crate::Session;
 use bivalent_engine::sim::{Action, MessageId};
 use bivalent_protocols::AnyProtocol;
-use bivalent_protocols::shared::challenge::MoveSpec;
 use bivalent_session::{OpenRun, PerformError, Timing, open_at_link_step};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Gesture, Move, phrase};
@@ -41,9 +40,8 @@ impl Challenge {
             _ if self.spec.plays => return Ok(None),
             _ => return Err(NOT_ALLOWED),
         };
-        let allowed = |text: &str| text.parse().ok().filter(|action| self.allows(action));
-        let actions: Option<Vec<Action>> = text.split(';').map(allowed).collect();
-        let actions = actions.ok_or(NOT_ALLOWED)?;
+        let actions = parse_move(text).ok_or(NOT_ALLOWED)?;
+        let count = self.count_moves(&actions).ok_or(NOT_ALLOWED)?;
         if self.spec.plays {
             return Ok(None);
         }
@@ -55,7 +53,7 @@ impl Challenge {
                 Ordering::Greater => return Err(TOO_LATE),
                 Ordering::Equal => {}
             }
-            if attempt.spent as usize + actions.len() > budget as usize {
+            if attempt.spent as usize + count > budget as usize {
                 return Err(NO_MOVES_LEFT);
             }
         }
@@ -64,6 +62,10 @@ impl Challenge {
 
     /// Makes a move of the visitor in a run that is an attempt.
     pub(crate) fn make(&self, run: &mut OpenRun, next: &Move) -> Result<(), PerformError> {
+        if *next == Move::Setting && self.spec.repair.is_some() {
+            return self.repair(run);
+        }
+
         let Some(mut actions) = self.admit(run, next).map_err(PerformError::Unavailable)? else {
             return run.perform(next, Timing::Rewind);
         };
@@ -98,7 +100,7 @@ impl Challenge {
         }
 
         for next in spec.moves {
-            session.perform(&(*next).into(), true, language)?;
+            session.perform(&Move::Gesture((*next).to_owned()), true, language)?;
             if spec.budget.is_none() {
                 session.seek_verdict(language);
             }
@@ -114,16 +116,10 @@ impl Challenge {
 
     /// Returns the first move of the solution that the visitor has not made, if it is possible now.
     pub(super) fn next_move(&self, attempt: &Attempt, run: &OpenRun) -> Option<Move> {
-        let mut pressed = run.moves().to_vec();
-        let mut is_made = |next: &MoveSpec| match *next {
-            MoveSpec::Gesture(text) => attempt.own.iter().any(|it| it.action.to_string() == text),
-            button @ MoveSpec::Button(_) => {
-                let position = pressed.iter().position(|made| *made == button.into());
-                position.map(|position| pressed.remove(position)).is_some()
-            }
-        };
-        let (made, open): (Vec<MoveSpec>, Vec<_>) =
-            self.spec.moves.iter().partition(|next| is_made(next));
+        let is_done = |text: &str| attempt.own.iter().any(|it| it.action.to_string() == text);
+        let is_made = |next: &&str| next.split(';').all(is_done);
+        let (made, open): (Vec<&str>, Vec<&str>) =
+            self.spec.moves.iter().copied().partition(is_made);
 
         // Without a rewind, the solution is out of reach after any other move. Where each move takes
         // a step, it is also after a move out of turn.
@@ -132,18 +128,13 @@ impl Challenge {
         if has_strayed && !self.spec.plays {
             return None;
         }
-        match *open.first()? {
-            MoveSpec::Gesture(text) if run.check_action(text).is_err() => None,
-            // The page holds lies back until they are sent, so it needs all that remain.
-            _ if self.spec.gestures.contains(&Gesture::Lie) => {
-                let texts = open.iter().filter_map(|next| match *next {
-                    MoveSpec::Gesture(text) => Some(text),
-                    MoveSpec::Button(_) => None,
-                });
-                Some(Move::Gesture(texts.collect::<Vec<_>>().join(";")))
-            }
-            next => Some(next.into()),
-        }
+
+        let next = *open.first()?;
+        run.check_action(next.split(';').next()?).ok()?;
+
+        // The page holds lies back until they are sent, so it needs all that remain.
+        let chooses_lies = self.spec.gestures.contains(&Gesture::Lie);
+        Some(Move::Gesture(if chooses_lies { open.join(";") } else { next.to_owned() }))
     }
 }
 

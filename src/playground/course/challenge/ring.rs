@@ -48,7 +48,9 @@ pub(super) fn select(
 
 fn moved(action: &Action) -> Option<u32> {
     match action {
-        Action::Crash(process) | Action::Lag(process, _) => Some(process.0),
+        Action::Crash(process) | Action::Lag(process, _) | Action::Input(process, _) => {
+            Some(process.0)
+        }
         _ => None,
     }
 }

@@ -2,16 +2,27 @@
 
 use super::Challenge;
 use super::attempt::Attempt;
+use bivalent_history::ConsistencyModel;
+use bivalent_history::lab::HistoryEditor;
+use bivalent_protocols::parts;
+use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ChallengeView, RunView};
+use bivalent_wire::{ChallengeView, Gesture, PropertyStatus, Proposal, RunView, say};
 
 impl Challenge {
-    /// Makes a view show the challenge's pictures and buttons, and hides how its start came about.
+    /// Makes a view show the challenge's pictures, and hides how its start came about.
     pub(super) fn set_scene(&self, view: &mut RunView, attempt: &Attempt, language: Language) {
         view.screen.ladder = self.ladder.view(language);
-        view.screen.buttons.retain(|button| self.spec.buttons.contains(&button.name.as_str()));
-        self.choose_pictures(view);
+        view.screen.buttons.clear();
+        self.choose_pictures(view, attempt);
+
+        // Only the full engine has the challenges that need these.
+        if parts::own::PART.is_linked() {
+            offer_bits(view, language);
+            add_history(view, language);
+            trim_log(view);
+        }
 
         let is_own = |step: u32| attempt.own.iter().any(|done| done.step == step);
         view.screen.acted.retain(|action| is_own(action.step));
@@ -27,8 +38,9 @@ impl Challenge {
         view.by_hand = false;
     }
 
-    fn choose_pictures(&self, view: &mut RunView) {
-        let pictures = self.spec.pictures;
+    fn choose_pictures(&self, view: &mut RunView, attempt: &Attempt) {
+        let shows_result = attempt.spent > 0 && !self.spec.result_pictures.is_empty();
+        let pictures = if shows_result { self.spec.result_pictures } else { self.spec.pictures };
         let Some(first) = pictures.first() else { return };
         view.screen.pictures = pictures.to_vec();
         view.screen.is_wide &= pictures.len() > 1;
@@ -59,5 +71,58 @@ impl Challenge {
                 if is_unchanged { 0 } else { loss.count.saturating_sub(earlier.count).max(1) };
         }
         view.losses.retain(|loss| loss.count > 0);
+    }
+}
+
+/// Lets a click flip each bit of the memory's grid, whose columns are headed by the bits' positions.
+fn offer_bits(view: &mut RunView, language: Language) {
+    if !view.challenge.as_ref().is_some_and(|challenge| challenge.accepts(Gesture::Bit)) {
+        return;
+    }
+
+    for group in view.grid.iter_mut().flat_map(|grid| &mut grid.groups) {
+        for cell in &mut group.cells {
+            let Ok(bit) = group.columns[cell.column as usize].parse::<u32>() else { continue };
+            let (id, value) = (cell.process, &cell.text);
+            let label = say!(
+                language,
+                "Flip bit {bit} of p{id}, which is {value}",
+                "翻转 p{id} 的第 {bit} 位，它现在是 {value}"
+            );
+            let act = format!("ask.{id}.flip.{bit}");
+            cell.click = Some(Box::new(Proposal { label, act, step: view.step }));
+        }
+    }
+}
+
+/// Adds the clients' history if it is among the pictures. A program checks only linearizability, so
+/// the verdict on sequential consistency comes from that history too.
+fn add_history(view: &mut RunView, language: Language) -> Option<()> {
+    if !view.screen.pictures.contains(&ViewKind::History) {
+        return None;
+    }
+    let link = view.lanes.iter().find_map(|property| property.history.as_ref())?;
+    let history = HistoryEditor::of_fragment(&LinkFragment::read(link).ok()?).ok()?.view(language);
+
+    let name = ConsistencyModel::Sequential.name();
+    let model = history.lanes.iter().find(|model| model.name == name)?;
+    view.main_properties.push(name.to_owned());
+    view.lanes.push(PropertyStatus {
+        name: name.to_owned(),
+        title: say!(language, "sequential consistency", "顺序一致性"),
+        verdict: model.status,
+        verdict_title: model.status.title().say(language).to_owned(),
+        why: model.why.clone(),
+        ..PropertyStatus::default()
+    });
+
+    view.challenge.as_mut()?.history = Some(Box::new(history));
+    Some(())
+}
+
+/// Omits the spare slots of a program's log, which are there for logs that can diverge.
+fn trim_log(view: &mut RunView) {
+    if let Some(log) = view.ledger.as_mut().filter(|log| log.is_list) {
+        log.parts = false;
     }
 }

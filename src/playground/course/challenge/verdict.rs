@@ -66,6 +66,19 @@ pub(super) fn judge(
         return judge.win();
     }
 
+    if let Some(repair) = &spec.repair
+        && attempt.is_repaired
+    {
+        let (headline, text) = repair.result;
+        return Some(ChallengeVerdict {
+            step: end,
+            is_repaired: true,
+            headline: judge.say(headline.say(language)),
+            text: judge.say(text.say(language)),
+            ..ChallengeVerdict::default()
+        });
+    }
+
     // Such an attempt is over only when its moves are spent, or the visitor has let the run play.
     let has_moves_left = spec.budget.is_some_and(|budget| attempt.spent < budget);
     if challenge.is_stepped() && has_moves_left {

@@ -42,6 +42,7 @@ def on_move():
     write((x + 1) % K if me == 0 else left)
 
 def eventually_one_privilege(processes):
+    """eventually one privilege | 最终只剩一个特权"""
     xs = [p.x for p in processes]
     return sum(has_privilege(p, xs[p], xs[p - 1]) for p in everyone) == 1
 
@@ -49,3 +50,4 @@ neighbours: show = (me + 1) % n
 leader: show = privileged
 role: show = "privileged | 有特权" if privileged else None
 badge: show = f"x = {x}"
+chinese: show = {"state": "状态", "move": "行动", "corrupt": "篡改"}

@@ -133,6 +133,7 @@ impl PointerController {
     pub fn carry_out(&self, click: Click, item: Selection) {
         match click {
             Click::Apply(action) | Click::Explain(action) => self.session.apply_actions(&[action]),
+            Click::Defined { act, .. } => self.session.apply_action_text(act),
             Click::Lie { id, next, .. } => self.session.choose_lie(id, next),
             Click::OverBudget => {
                 let text = OVER_BUDGET.say(self.session.state().language);

@@ -1,0 +1,43 @@
+//! The clients' operations in the run of a challenge, as a diagram.
+
+use crate::components::{format_tenths, render_svg_element};
+use crate::context::use_page_context;
+use crate::platform::viewport::use_element_size;
+use bivalent_draw::{PictureOptions, draw_history, shapes_element};
+use bivalent_wire::HistoryView;
+use bivalent_wire::figure::Figure;
+use bivalent_wire::presentation::ViewKind;
+use yew::prelude::*;
+
+/// The largest width at which the diagram is laid out. A wider room magnifies it.
+const MAX_LAYOUT_WIDTH: f64 = 720.0;
+
+#[derive(PartialEq, Properties)]
+pub struct HistoryDiagramProps {
+    pub history: HistoryView,
+    /// The names of the clients, which are those of their processes.
+    pub names: Vec<String>,
+}
+
+#[component]
+pub fn HistoryDiagram(HistoryDiagramProps { history, names }: &HistoryDiagramProps) -> Html {
+    let language = use_page_context().language;
+    let room = use_node_ref();
+    let size = use_element_size(&room);
+
+    let draw = || {
+        let figure = Figure { names: names.clone(), ..Figure::default() };
+        let options = PictureOptions::new(&figure, size.width.min(MAX_LAYOUT_WIDTH), language);
+        let diagram = draw_history(history, &options);
+
+        let shown = diagram.size.scaled_by(diagram.size.zoom_into(size));
+        let view_box = format!("0 0 {:.1} {:.1}", diagram.size.width, diagram.size.height);
+        html! {
+            <svg width={format_tenths(shown.width)} height={format_tenths(shown.height)} viewBox={view_box}
+                role="img" aria-label={ViewKind::History.title().say(language)}>
+                { render_svg_element(&shapes_element(&diagram.at_step(u32::MAX))) }
+            </svg>
+        }
+    };
+    html! { <div class="history-diagram" ref={room}>if size.width > 0.0 { { draw() } }</div> }
+}
