@@ -12,8 +12,7 @@ import { dist, engineTable, until } from "./support.mjs";
 
 /**
  * The limits in bytes, with Brotli. They are an alarm: if a feature needs more, raise them. Do not add a variant of a
- * program to meet one. The editor of programs and the search behind FLP need the full engine, so their tiles have a limit of
- * their own.
+ * program to meet one. Programs and the search behind FLP need the full engine, so their tiles have a limit of their own.
  */
 const LIMITS = { embed: 1_500_000, page: 1_950_000, tile: 750_000, fullEngineTile: 2_800_000, total: 5_600_000 };
 
@@ -52,7 +51,7 @@ test("the files that record and play fenced blocks stay within the limit of the 
 });
 
 /** The elements that show that a tile has opened, where its link does not. */
-const READY = { own: ".figure-preview .picture", diagram: ".figure-preview .picture", history: ".lab-room", flp: ".stage" };
+const READY = { own: ".figure-preview .picture", failures: ".stage", history: ".lab-room", flp: ".stage" };
 
 test("no tile of the home page downloads more than its limit", async (t) => {
   const browser = await launch(SHARE_PROCESS);
@@ -68,11 +67,11 @@ test("no tile of the home page downloads more than its limit", async (t) => {
         await page.locator(".engine-loading").waitFor({ state: "detached" });
       };
       const found = await load(browser, dist, "", { profileFor: borrow, next });
-      assertWithin(t, found, { own: LIMITS.fullEngineTile, diagram: LIMITS.fullEngineTile, flp: LIMITS.fullEngineTile }[name] ?? LIMITS.tile);
+      assertWithin(t, found, ["failures", "flp", "own"].includes(name) ? LIMITS.fullEngineTile : LIMITS.tile);
       const engines = [...found.sent.keys()].flatMap((file) => /^\/engine-(?:([a-z]+)-)?\w+\.wasm$/.exec(file)?.slice(1) ?? []);
       const { "": home, [name]: engine } = engineTable().engines;
-      // The editor checks every text with the full engine, which has no name.
-      assert.deepEqual(engines, engine === home && name !== "diagram" ? [] : [name === "diagram" ? undefined : engine]);
+      // The full engine has no name, and the table does not list what only it can run.
+      assert.deepEqual(engines, engine === home ? [] : [engine]);
     });
   }
 });

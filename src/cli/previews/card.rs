@@ -30,7 +30,7 @@ const LINE_HEIGHT: f64 = 1.2;
 const TILE_STYLE: &str = "\
     .tile{fill:none;stroke-width:1.25;stroke-linecap:round;stroke-linejoin:round}\
     .tile text{fill:#1b1b1a;font-size:10px;text-anchor:middle}\
-    .tile .t-code text{font-size:11px;text-anchor:start}\
+    .tile .t-code text{font-size:14px;text-anchor:start}\
     .tile .t-ink{stroke:#1b1b1a}\
     .tile .t-sheet{stroke:#ffffff}\
     .tile .t-faint{stroke:#c9c5bb}\
@@ -50,16 +50,22 @@ pub fn picture(
     home_page: &str,
     language: Language,
 ) -> Result<String, Box<dyn Error>> {
-    match tile(algorithm, home_page) {
+    match tile(algorithm, home_page, language) {
         Some(tile) => Ok(tile),
         None => opening_picture(algorithm, language),
     }
 }
 
-fn tile(algorithm: &str, home_page: &str) -> Option<String> {
+fn tile(algorithm: &str, home_page: &str, language: Language) -> Option<String> {
     let (_, link) = home_page.split_once(&format!("data-algorithm=\"{algorithm}\""))?;
     let (svg, _) = link[link.find("<svg")?..].split_once("</svg>")?;
     let (_, shapes) = svg.split_once('>')?;
+
+    let other = match language {
+        Language::English => "zh-Hans",
+        Language::Chinese => "en",
+    };
+    let shapes = shapes.replace(&format!("lang=\"{other}\""), "display=\"none\"");
 
     // The shapes may exceed the tile's own view box.
     Some(format!(
@@ -174,7 +180,13 @@ mod tests {
         for class in classes {
             assert!(TILE_STYLE.contains(&format!(".t-{class}")), "t-{class}");
         }
-        assert!(tile("raft", &page).is_some_and(|svg| svg.contains("t-ink")));
+        assert!(tile("raft", &page, Language::English).is_some_and(|svg| svg.contains("t-ink")));
+    }
+
+    #[test]
+    fn tile_shows_the_words_of_one_language() {
+        let svg = tile("history", &home_page(), Language::Chinese).expect("it has a tile");
+        assert!(svg.contains("<g lang=\"zh-Hans\">") && !svg.contains("lang=\"en\""));
     }
 
     #[test]
