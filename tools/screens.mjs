@@ -116,11 +116,13 @@ export const SCREENS = [
   // Sheets
   { name: "switcher", link: RUN, steps: [press("/"), see(".algorithm-groups a >> nth=0")] },
   { name: "search-found", link: RUN, steps: [press("/"), fill("dialog [type=search]", "quorum"), see(".term-result")] },
+  { name: "search-closest", link: RUN, steps: [press("/"), fill("dialog [type=search]", "raft tutorial"), see(".results section >> nth=0")] },
   { name: "search-nothing", link: RUN, steps: [press("/"), fill("dialog [type=search]", "xyz")] },
   { name: "tab-scenarios", link: "?tab=scenarios#v1/raft?name=first-leader", steps: [see(".scenario[aria-current]")] },
   { name: "tab-bugs", link: "?tab=bugs#v1/raft?bug=forget-vote", steps: [see(".bug-list [aria-current]")] },
   { name: "tab-exercises", link: "?tab=exercises#v1/raft", steps: [see(".tab-list .scenario >> nth=0")] },
   { name: "lesson-list", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=0"), see(".lesson-list li")] },
+  { name: "papers", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=3"), see(".tour li >> nth=0")] },
   { name: "failures", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=2"),
     see(".failures tbody tr >> nth=7")], height: 3800 },
   { name: "setup", link: RUN, steps: [settings] },

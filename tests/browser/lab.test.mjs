@@ -158,10 +158,11 @@ test("what a store answered in a run is opened as bars", async (t) => {
   await says(page, "no,yes");
 });
 
-test("the papers of the field stand below the lessons, and each can be played", async (t) => {
+test("the switcher leads to the history of the field, whose papers can be played", async (t) => {
   const { open } = await chromium(t);
   const page = await open("");
-  await openList(page, "Lessons");
+  await openList(page, "History of the field");
+  await page.getByRole("button", { name: /^1982.*The Byzantine Generals Problem/ }).waitFor();
   await page.getByRole("button", { name: /^1995/ }).click();
   await page.locator(".top-place", { hasText: "ABD register" }).waitFor();
 });

@@ -14,10 +14,10 @@ test("the home page shows every tile without scrolling, and Raft is one click aw
   const { open, url } = await chromium(t);
   const page = await open("", { viewport: { width: 1280, height: 720 }, simple: true });
   await ready(page);
-  for (const viewport of [{ width: 1440, height: 900 }, { width: 1280, height: 720 }]) {
+  for (const [viewport, lowest] of [[{ width: 1440, height: 900 }, "#cases-title"], [{ width: 1280, height: 720 }, ".tiles a"]]) {
     await page.setViewportSize(viewport);
-    const { y, height } = await page.locator(".tiles a").last().boundingBox();
-    assert.ok(y + height <= viewport.height, `the tiles end at ${y + height}`);
+    const { y, height } = await page.locator(lowest).last().boundingBox();
+    assert.ok(y + height <= viewport.height, `${lowest} ends at ${y + height}`);
   }
   await page.getByRole("link", { name: /^Raft/ }).click();
   await page.getByRole("heading", { name: "Five servers keep one log." }).waitFor();
@@ -93,6 +93,8 @@ test("the search works by keyboard, also with a term of the other language", asy
   await accessible(page);
   await field.fill("xyzzy");
   await page.getByText("Nothing found for “xyzzy”").waitFor();
+  await field.fill("raft xyzzy");
+  await page.getByText("These are the closest results.").waitFor();
   await field.fill("2pc");
   await page.locator(".results .scenario").first().waitFor();
   await page.keyboard.press("Enter");

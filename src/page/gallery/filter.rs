@@ -1,6 +1,8 @@
 //! Matches a query against the search index. It uses no browser APIs.
 
 use bivalent_wire::catalog::{EntryKind, SearchEntry, SearchIndex, normalize};
+use bivalent_wire::compact::CompactSort;
+use std::cmp::Reverse;
 
 /// The ways in which an entry can match, best first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,11 +26,14 @@ enum Match {
 }
 
 /// Words that need not occur in a result, unless the query has no others.
-const STOP_WORDS: &str = "a after an and are can do does how if in is of the to what when why with";
+const STOP_WORDS: &str =
+    "a after an and are can do does for how if in is of the to what when why with";
 
-/// Words that say only what kind of thing a name is, as in "outbox pattern" and "Paxos算法".
+/// Words that say only what kind of thing a name is, as in "outbox pattern" and "Paxos算法", or
+/// that make a question of it.
 const KIND_WORDS: &str = "algorithm protocol pattern problem theorem explained";
-const CHINESE_KIND_WORDS: &str = "算法 协议 定理 问题 模式 机制 原理 处理 什么是 是什么";
+const CHINESE_KIND_WORDS: &str =
+    "算法 协议 定理 问题 模式 机制 原理 处理 为什么 什么是 是什么 怎么办 怎么 如何";
 
 /// Removes an English inflection, so that the rest begins the other forms of the word.
 fn stem(word: &str) -> &str {
@@ -36,6 +41,34 @@ fn stem(word: &str) -> &str {
         word.strip_suffix(ending).filter(|stem| stem.len() >= least)
     };
     [("ing", 3), ("ed", 4), ("es", 4), ("s", 4)].into_iter().find_map(stem).unwrap_or(word)
+}
+
+/// Returns true if a normalized text contains `phrase`, and not as part of longer words.
+fn has_phrase(text: &str, phrase: &str) -> bool {
+    let is_letter = |it: char| it.is_ascii_alphanumeric();
+    text.match_indices(phrase).any(|(at, _)| {
+        !text[..at].ends_with(is_letter) && !text[at + phrase.len()..].starts_with(is_letter)
+    })
+}
+
+/// Returns true if `word` begins a word of a normalized text. A Chinese word may begin anywhere.
+fn has_word(text: &str, word: &str) -> bool {
+    let is_start = |at: usize| !text[..at].ends_with(|it: char| it.is_ascii_alphabetic());
+    text.match_indices(word).any(|(at, _)| !word.is_ascii() || is_start(at))
+}
+
+/// Returns how much a term says about an entry, given where it occurs. Returns 0 if it does not.
+fn weight(term: &str, entry: &SearchEntry) -> u32 {
+    let fields = [(&entry.names, 4), (&entry.keywords, 3), (&entry.text, 2)];
+    fields.into_iter().find(|(text, _)| has_word(text, term)).map_or(0, |(_, weight)| weight)
+}
+
+/// The results of a search.
+pub struct Found<'a> {
+    /// The entries, best first.
+    pub entries: Vec<&'a SearchEntry>,
+    /// True if no entry matches every word, so that these are only the closest.
+    pub is_partial: bool,
 }
 
 pub struct Query(String);
@@ -46,16 +79,27 @@ impl Query {
         Some(Self(normalize(text))).filter(|query| !query.0.is_empty())
     }
 
-    /// Returns the matching entries, best first.
-    pub fn search<'a>(&self, index: &'a SearchIndex) -> Vec<&'a SearchEntry> {
-        // An algorithm precedes its scenarios in the index.
-        let mut is_algorithm_named = false;
-        let mut matches = Vec::new();
+    pub fn search<'a>(&self, index: &'a SearchIndex) -> Found<'a> {
         // A kind word may belong to the term: 一致性算法 is consensus, and 一致性 is not.
         let is_term = |entry: &SearchEntry| entry.keywords.split('|').any(|name| name == self.0);
         let name = self.name().filter(|_| !index.entries.iter().any(is_term));
-        let queries: Vec<Self> = [Self(self.0.clone())].into_iter().chain(name).collect();
-        for entry in &index.entries {
+
+        let queries: Vec<&Self> = [self].into_iter().chain(&name).collect();
+        let entries = Self::full_matches(&queries, &index.entries);
+        if !entries.is_empty() {
+            return Found { entries, is_partial: false };
+        }
+
+        let query = name.as_ref().unwrap_or(self);
+        Found { entries: query.partial_matches(&index.entries), is_partial: true }
+    }
+
+    /// Returns the entries that match every word of one of the `queries`, best first.
+    fn full_matches<'a>(queries: &[&Self], entries: &'a [SearchEntry]) -> Vec<&'a SearchEntry> {
+        // An algorithm precedes its scenarios in the index.
+        let mut is_algorithm_named = false;
+        let mut matches = Vec::new();
+        for entry in entries {
             let found = queries.iter().filter_map(|query| query.classify(entry)).min();
             if entry.kind == EntryKind::Algorithm {
                 is_algorithm_named =
@@ -64,20 +108,62 @@ impl Query {
             let inherits = is_algorithm_named && entry.kind == EntryKind::Scenario;
             matches.extend(found.or(inherits.then_some(Match::Algorithm)).map(|it| (it, entry)));
         }
-        let mut entries = Vec::new();
-        for rank in [
-            Match::AlgorithmName,
-            Match::Name,
-            Match::ExactInName,
-            Match::ExactInText,
-            Match::PartOfName,
-            Match::Topic,
-            Match::Text,
-            Match::Algorithm,
-        ] {
-            entries.extend(matches.iter().filter(|it| it.0 == rank).map(|it| it.1));
+
+        matches.compact_sort_by_key(|(found, _)| *found);
+        matches.into_iter().map(|(_, entry)| entry).collect()
+    }
+
+    /// Returns the entries that match the most terms, best first. A rare term counts for more than a
+    /// common one.
+    fn partial_matches<'a>(&self, entries: &'a [SearchEntry]) -> Vec<&'a SearchEntry> {
+        let mut scored: Vec<(u32, &SearchEntry)> = entries.iter().map(|entry| (0, entry)).collect();
+        for term in self.terms() {
+            let weights: Vec<u32> = entries.iter().map(|entry| weight(term, entry)).collect();
+            let count = weights.iter().filter(|weight| **weight > 0).count();
+            let Some(ratio) = entries.len().checked_div(count) else { continue };
+
+            let rarity = ratio.ilog2() + 1;
+            for ((score, _), weight) in scored.iter_mut().zip(weights) {
+                *score += rarity * weight;
+            }
         }
-        entries
+
+        // Most entries share some common word with a long query.
+        let best = scored.iter().map(|(score, _)| *score).max().unwrap_or(0);
+        scored.retain(|(score, _)| 2 * score > best);
+
+        // In a tie, "raft tutorial" is closer to "Raft" than to "Raft with a bug".
+        let is_named = |entry: &SearchEntry| {
+            entry.names.split('|').any(|name| !name.is_empty() && has_phrase(&self.0, name))
+        };
+        scored.compact_sort_by_key(|(score, entry)| Reverse((*score, is_named(entry))));
+        scored.into_iter().map(|(_, entry)| entry).collect()
+    }
+
+    /// Returns the stems of the words that a result must have.
+    fn words(&self) -> impl Iterator<Item = &str> {
+        let is_stop_word = |word: &str| STOP_WORDS.split(' ').any(|it| it == word);
+        let has_others = !self.0.split(' ').all(is_stop_word);
+        self.0.split(' ').filter(move |word| !(has_others && is_stop_word(word))).map(stem)
+    }
+
+    /// Returns the distinct words. Chinese has no spaces, so each pair of adjacent characters counts
+    /// as a word.
+    fn terms(&self) -> Vec<&str> {
+        let mut terms = Vec::new();
+        for word in self.words() {
+            let bounds: Vec<usize> =
+                word.char_indices().map(|(at, _)| at).chain([word.len()]).collect();
+            if word.is_ascii() || word.chars().count() == 1 {
+                terms.push(word);
+            } else {
+                terms.extend(bounds.windows(3).map(|pair| &word[pair[0]..pair[2]]));
+            }
+        }
+
+        terms.compact_sort();
+        terms.dedup();
+        terms
     }
 
     /// Returns the query without its kind words, if it has both these and others.
@@ -97,52 +183,26 @@ impl Query {
     fn classify(&self, entry: &SearchEntry) -> Option<Match> {
         let SearchEntry { names, keywords, text, .. } = entry;
         let is_name = names.split('|').any(|name| name == self.0);
+        let is_topic = || self.names_topic(keywords) && self.occurs_in(&[names, keywords, text]);
         // As a topic, the query also finds the algorithm's scenarios.
-        let is_algorithm_topic =
-            || entry.kind == EntryKind::Algorithm && self.names_topic(keywords);
-        // One English word of a longer query is too little to choose a case.
-        let is_phrase = |name: &&str| match name.is_ascii() {
-            true => name.contains(' '),
-            false => !self.0.is_ascii(),
-        };
-        let is_case_topic = || {
-            let mut phrases = names.split('|').filter(is_phrase);
-            entry.kind == EntryKind::Case && phrases.any(|name| self.names_topic(name))
-        };
+        let is_algorithm_topic = || entry.kind == EntryKind::Algorithm && is_topic();
         Some(match () {
             () if is_name && entry.kind == EntryKind::Algorithm => Match::AlgorithmName,
             () if is_name => Match::Name,
-            () if self.is_phrase_of(names) => Match::ExactInName,
-            () if self.0.contains(' ') && self.is_phrase_of(text) && !is_algorithm_topic() => {
+            () if has_phrase(names, &self.0) => Match::ExactInName,
+            () if self.0.contains(' ') && has_phrase(text, &self.0) && !is_algorithm_topic() => {
                 Match::ExactInText
             }
             () if self.occurs_in(&[names]) => Match::PartOfName,
-            () if self.names_topic(keywords) => Match::Topic,
-            () if is_case_topic() => Match::Topic,
+            () if is_topic() => Match::Topic,
             () if self.occurs_in(&[names, text]) => Match::Text,
             () => return None,
         })
     }
 
-    /// Returns true if a normalized text contains the query, and not as part of longer words.
-    fn is_phrase_of(&self, text: &str) -> bool {
-        let is_letter = |it: char| it.is_ascii_alphanumeric();
-        text.match_indices(&self.0).any(|(at, found)| {
-            !text[..at].ends_with(is_letter) && !text[at + found.len()..].starts_with(is_letter)
-        })
-    }
-
     /// Returns true if every word of the query begins a word in one of the normalized `texts`.
     pub fn occurs_in(&self, texts: &[&str]) -> bool {
-        let is_stop_word = |word: &str| STOP_WORDS.split(' ').any(|it| it == word);
-        let has_others = !self.0.split(' ').all(is_stop_word);
-        self.0.split(' ').filter(|word| !(has_others && is_stop_word(word))).map(stem).all(|word| {
-            texts.iter().any(|text| {
-                let is_start =
-                    |at: usize| !text[..at].ends_with(|it: char| it.is_ascii_alphabetic());
-                text.match_indices(word).any(|(at, _)| !word.is_ascii() || is_start(at))
-            })
-        })
+        self.words().all(|word| texts.iter().any(|text| has_word(text, word)))
     }
 
     /// Returns true if the query begins one of `names`, or contains one as whole words. Chinese has
@@ -202,7 +262,7 @@ mod tests {
             };
             format!("{:?} {name}", entry.kind)
         };
-        Query::new(query).unwrap().search(index).into_iter().map(describe).collect()
+        Query::new(query).unwrap().search(index).entries.into_iter().map(describe).collect()
     }
 
     #[test]
@@ -296,8 +356,30 @@ mod tests {
     }
 
     #[test]
+    fn challenges_their_pages_and_the_papers_are_found_in_both_languages() {
+        for (queries, result) in [
+            (["failure models", "故障模型"], "Algorithm failures"),
+            (["bit flip", "比特翻转"], "Challenge failures-flip"),
+            (["crash-stop", "崩溃-停止"], "Challenge failures-crash"),
+            (["omission", "遗漏"], "Challenge failures-omission"),
+            (["amnesia", "健忘"], "Challenge failures-restart"),
+            (["Byzantine", "拜占庭"], "Challenge failures-lie"),
+            (["replicated log", "复制日志"], "Algorithm log"),
+            (["atomic broadcast", "原子广播"], "Challenge log-local-read"),
+            (["self-stabilization", "自稳定"], "Algorithm self-stabilizing-ring"),
+            (["synchronous network", "同步网络"], "LessonPart liars/0"),
+            (["history of the field", "历史发展"], "Papers "),
+        ] {
+            for (index, query) in INDEXES.iter().zip(queries) {
+                let all = found(index, query);
+                assert!(all.contains(&result.to_owned()), "{query}: {all:?}");
+            }
+        }
+    }
+
+    #[test]
     fn the_exact_term_precedes_words_that_begin_like_it() {
-        let all = Query::new("pre-vote").unwrap().search(&INDEXES[0]);
+        let all = Query::new("pre-vote").unwrap().search(&INDEXES[0]).entries;
         let is_exact = |it: &&SearchEntry| format!("{} {}", it.names, it.text).contains("pre vote");
         assert!(is_exact(&all[0]), "{}", all[0].title);
         assert!(all.is_sorted_by_key(|it| !is_exact(it)));
@@ -314,12 +396,37 @@ mod tests {
     }
 
     #[test]
-    fn every_word_must_begin_a_word_of_the_entry() {
+    fn a_word_must_begin_a_word_of_the_entry() {
         let index = &INDEXES[0];
         let set = |query| std::collections::BTreeSet::from_iter(found(index, query));
         assert_eq!(set("forgotten VOTES"), set("vote forgotten"));
         assert!(!found(index, "forgotten vote").is_empty());
-        assert!(found(index, "vote xyzzy").is_empty() && found(index, "axos").is_empty());
+        assert!(found(index, "xyzzy").is_empty() && found(index, "axos").is_empty());
         assert!(Query::new(" ? ").is_none());
+    }
+
+    #[test]
+    fn without_a_full_match_the_closest_entries_are_found() {
+        for (query, first) in [
+            ("raft xyzzy", "Algorithm raft"),
+            ("paxos tutorial for beginners", "Algorithm paxos"),
+            ("kafka acks=all", "Case kafka"),
+            ("stripe webhook duplicate", "Case webhooks"),
+            ("库存扣减", "Case oversell"),
+            ("三阶段提交的缺点", "Algorithm three-phase-commit"),
+        ] {
+            for index in &*INDEXES {
+                assert!(Query::new(query).unwrap().search(index).is_partial, "{query}");
+                let all = found(index, query);
+                assert!(all[0].starts_with(first), "{query}: {all:?}");
+            }
+        }
+        assert!(!Query::new("forgotten vote").unwrap().search(&INDEXES[0]).is_partial);
+    }
+
+    #[test]
+    fn chinese_is_split_into_pairs_of_characters() {
+        let query = Query::new("the votes 锁 库存扣减 vote").unwrap();
+        assert_eq!(query.terms(), ["vote", "存扣", "库存", "扣减", "锁"]);
     }
 }

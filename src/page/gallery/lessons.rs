@@ -2,12 +2,12 @@
 
 use super::data::catalog_notice;
 use super::fault_tolerance;
-use super::papers::paper_list;
 use super::scenarios::list_button;
 use super::switcher::{ALL_EXERCISES, ALL_LESSONS, dialog_link};
 use crate::context::{PageContext, use_page_context};
 use crate::session::lesson::{LessonProgress, resume_lesson};
 use crate::state::Dialog;
+use bivalent_wire::catalog::PAPERS_TITLE;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{LessonEntry, phrase, say};
 use yew::prelude::*;
@@ -43,19 +43,18 @@ pub fn AlgorithmLessons(props: &AlgorithmLessonsProps) -> Html {
     }
 }
 
-/// All lessons in their recommended order, and the papers behind them.
+/// All lessons in their recommended order.
 #[component]
 pub fn LessonIndex() -> Html {
     let page = &use_page_context();
     let Some(catalog) = &page.catalog else { return catalog_notice(page) };
-    let state = page.session.state();
     html! {
         <div class="lesson-index">
             <p class="quiet">{ ABOUT.say(page.language) }</p>
             <ol class="plain lesson-list">{ for catalog.lessons.iter().map(|lesson| entry(page, lesson)) }</ol>
             { fault_tolerance::open_table_button(page) }
             <p class="list-note">{ dialog_link(page, ALL_EXERCISES, Dialog::Exercises) }</p>
-            { for state.gallery.as_ref().map(|gallery| paper_list(page, gallery)) }
+            <p class="list-note">{ dialog_link(page, PAPERS_TITLE, Dialog::Papers) }</p>
         </div>
     }
 }

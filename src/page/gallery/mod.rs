@@ -7,7 +7,7 @@ pub mod data;
 pub mod fault_tolerance;
 mod filter;
 pub mod lessons;
-mod papers;
+pub mod papers;
 pub mod results;
 pub mod scenarios;
 pub mod stars;

@@ -1,26 +1,29 @@
 //! A chronological list of the papers behind the protocols, each with a lesson or a run.
 
+use super::data::catalog_notice;
 use super::scenarios::{list_button, open_scenario};
-use crate::context::PageContext;
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::lesson;
+use bivalent_wire::catalog::PAPERS_ABOUT;
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
-use bivalent_wire::{Gallery, MilestoneTarget, MilestoneView};
+use bivalent_wire::{MilestoneTarget, MilestoneView};
 use yew::prelude::*;
 
-const TITLE: Phrase = phrase!("The field, paper by paper", "从论文看这个领域的历史");
-
 /// Lists the papers behind the protocols by year. Each entry opens a lesson or a run.
-pub fn paper_list(page: &PageContext, gallery: &Gallery) -> Html {
+#[component]
+pub fn PaperList() -> Html {
+    let page = &use_page_context();
+    let state = page.session.state();
+    let Some(gallery) = &state.gallery else { return catalog_notice(page) };
+
     let mut stops: Vec<_> = gallery.all().flat_map(|one| &one.milestones).collect();
     stops.compact_sort_by_key(|stop| stop.year);
     html! {
-        <section class="tour">
-            <h3>{ TITLE.say(page.language) }</h3>
+        <div class="tour">
+            <p class="quiet">{ PAPERS_ABOUT.say(page.language) }</p>
             <ol class="plain lesson-list">{ for stops.into_iter().map(|stop| entry(page, stop)) }</ol>
-        </section>
+        </div>
     }
 }
 

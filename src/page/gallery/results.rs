@@ -1,11 +1,13 @@
 //! The search results, grouped by kind.
 
 use super::data::use_data;
-use super::filter::Query;
+use super::filter::{Found, Query};
 use super::scenarios::{list_button, open_scenario};
+use super::switcher::open_dialog;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::lesson;
+use crate::state::Dialog;
 use crate::texts;
 use bivalent_wire::catalog::{EntryKind, SearchEntry, SearchIndex};
 use bivalent_wire::words::{Language, Phrase};
@@ -32,7 +34,7 @@ pub fn SearchResults(props: &SearchResultsProps) -> Html {
         (_, Err(notice)) => return html! { <div class="results">{ notice }</div> },
         (Some(query), Ok(index)) => (query, index),
     };
-    let found = query.search(&index);
+    let Found { entries: found, is_partial } = query.search(&index);
     let (typed, count) = (props.query.trim(), found.len());
     let summary = match (query.missing_topic(&index), count) {
         (Some(note), _) => note.to_owned(),
@@ -40,6 +42,11 @@ pub fn SearchResults(props: &SearchResultsProps) -> Html {
             language,
             "Nothing found for “{typed}”. Try another word, or the name of an algorithm.",
             "没有找到“{typed}”。请换一个词，或输入算法的名称。"
+        ),
+        (None, _) if is_partial => say!(
+            language,
+            "Nothing matches all of “{typed}”. These are the closest results.",
+            "没有与“{typed}”完全匹配的内容，以下是最接近的结果。"
         ),
         (None, 1) => say!(language, "1 result", "1 个结果"),
         (None, _) => say!(language, "{count} results", "{count} 个结果"),
@@ -90,6 +97,8 @@ fn heading(kind: EntryKind) -> Phrase {
         EntryKind::Bug => phrase!("Bugs", "缺陷"),
         EntryKind::Exercise => texts::EXERCISES_LABEL,
         EntryKind::Case => texts::CASES_LABEL,
+        EntryKind::Challenge => phrase!("Challenges", "挑战"),
+        EntryKind::Papers => phrase!("Papers", "论文"),
     }
 }
 
@@ -111,6 +120,8 @@ fn result(page: &PageContext, entry: &SearchEntry) -> Html {
         }
         EntryKind::Exercise => lesson::go_to_exercise(&session, &target),
         EntryKind::Scenario | EntryKind::Bug => open_scenario(&session, &target),
+        EntryKind::Challenge => session.go_to_named_challenge(&target),
+        EntryKind::Papers => open_dialog(&session, Dialog::Papers),
         EntryKind::Term | EntryKind::Case => {}
     });
     let context = html! { <span class="scenario-of">{ context }</span> };

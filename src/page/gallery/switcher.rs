@@ -9,9 +9,10 @@ use crate::components::icons;
 use crate::context::{PageContext, use_page_context};
 use crate::manual::ManualPage;
 use crate::platform::browser;
+use crate::session::SessionHandle;
 use crate::state::{Dialog, LayoutAction};
 use crate::texts;
-use bivalent_wire::catalog::Algorithm;
+use bivalent_wire::catalog::{Algorithm, PAPERS_TITLE};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use wasm_bindgen::JsCast;
@@ -80,6 +81,7 @@ pub fn Switcher(props: &SwitcherProps) -> Html {
                 <a href={POST_ADDRESS.say(language)}>{ POST.say(language) }</a>
                 <a href={ManualPage::Contents.path(language)}>{ texts::MANUAL_LABEL.say(language) }</a>
                 { dialog_link(page, FAULT_TABLE_LABEL, Dialog::FaultTolerance) }
+                { dialog_link(page, PAPERS_TITLE, Dialog::Papers) }
             </div>
         </div>
     }
@@ -103,12 +105,14 @@ pub fn search_field(label: &'static str, query: UseStateSetter<String>) -> Html 
 /// A button that opens a dialog and looks like a link.
 pub fn dialog_link(page: &PageContext, label: Phrase, dialog: Dialog) -> Html {
     let session = page.session.clone();
-    let onclick = move |_: MouseEvent| {
-        session.dispatch(LayoutAction::OpenDialog(dialog));
-        // The button disappears if it is in another dialog.
-        browser::next_frame(|_| browser::focus("dialog[open] button"));
-    };
+    let onclick = move |_: MouseEvent| open_dialog(&session, dialog);
     html! { <button type="button" class="text-link" {onclick}>{ label.say(page.language) }</button> }
+}
+
+/// Opens a dialog, and moves the focus there, because the clicked button may be in another dialog.
+pub(super) fn open_dialog(session: &SessionHandle, dialog: Dialog) {
+    session.dispatch(LayoutAction::OpenDialog(dialog));
+    browser::next_frame(|_| browser::focus("dialog[open] button"));
 }
 
 /// Returns true, and cancels the navigation, unless a click asks for a new tab or window.

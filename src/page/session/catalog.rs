@@ -98,6 +98,21 @@ impl SessionHandle {
         self.find_algorithm(name, |session, link, _| session.go_to_page(link, None));
     }
 
+    /// Opens the challenge with this name at its start, in a new history entry.
+    pub fn go_to_named_challenge(&self, name: &str) {
+        let name = name.to_owned();
+        self.with_catalog(Box::new(move |session, catalog| {
+            let Some((ladder, index)) = catalog.and_then(|it| it.challenge(&name)) else {
+                let language = session.state().language;
+                return session.report_error(CATALOG_UNAVAILABLE.say(language).to_owned());
+            };
+
+            browser::close_open_dialog();
+            session.dispatch(LayoutAction::Close);
+            session.start_challenge(ladder, index);
+        }));
+    }
+
     fn go_to_page(&self, link: &str, ladder: Option<&Ladder>) {
         browser::close_open_dialog();
         self.dispatch(LayoutAction::Close);

@@ -12,6 +12,7 @@ use crate::course::authoring::QuestionForm;
 use crate::course::exercises::ExerciseIndex;
 use crate::gallery::fault_tolerance::{self, FailureTable};
 use crate::gallery::lessons::LessonIndex;
+use crate::gallery::papers::PaperList;
 use crate::gallery::switcher::{SWITCHER_TITLE, Switcher};
 use crate::manual::{ManualPage, manual_links};
 use crate::run::branches::Branches;
@@ -23,6 +24,7 @@ use crate::share::{DocumentShare, ShareTarget};
 use crate::state::{Dialog, Document, LayoutAction, PageState, Screen};
 use crate::{components, texts};
 use bivalent_draw::id_space_of;
+use bivalent_wire::catalog::PAPERS_TITLE;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, ParameterView};
@@ -93,6 +95,7 @@ fn title_and_content(
         }
         Dialog::Lessons => (texts::LESSONS_LABEL, html! { <LessonIndex /> }),
         Dialog::Exercises => (texts::EXERCISES_LABEL, html! { <ExerciseIndex /> }),
+        Dialog::Papers => (PAPERS_TITLE, html! { <PaperList /> }),
         Dialog::FaultTolerance => {
             (fault_tolerance::FAULT_TABLE_TITLE, html! { <FailureTable {theme} /> })
         }

@@ -10,6 +10,8 @@ pub enum Dialog {
     Gallery,
     Lessons,
     Exercises,
+    /// The history of the field.
+    Papers,
     /// The table of which protocol tolerates which failure model.
     FaultTolerance,
     /// The same scenario under two protocols.

@@ -2,11 +2,16 @@
 
 use super::examples::example_programs;
 use super::glossary::GlossaryEntry;
+use crate::challenge::history_challenges;
 use crate::exercises::exercises;
+use bivalent_history::lab;
 use bivalent_protocols::programs::{CASES, Case};
-use bivalent_wire::catalog::{Algorithm, Catalog, EntryKind, SearchEntry, SearchIndex, normalize};
+use bivalent_protocols::shared::challenge::LADDERS;
+use bivalent_wire::catalog::{
+    Algorithm, Catalog, EntryKind, PAPERS_ABOUT, PAPERS_TITLE, SearchEntry, SearchIndex, normalize,
+};
 use bivalent_wire::words::Language;
-use bivalent_wire::{Gallery, Lesson, LessonSection, Prediction, SearchTopic};
+use bivalent_wire::{Gallery, Ladder, Lesson, LessonSection, Prediction, SearchTopic};
 
 /// Returns the English and the Chinese index, given the galleries, catalogs and lessons in that
 /// order.
@@ -68,11 +73,12 @@ fn index(
 ) -> SearchIndex {
     let mut entries = protocol_entries(gallery, catalog);
     for example in example_programs() {
-        let Algorithm { name, title, group, link, .. } = example.algorithm(language);
+        let Some(algorithm) = catalog.algorithm(example.case.name) else { continue };
+        let Algorithm { name, title, group, link, .. } = algorithm;
         // The algorithm's entry replaces the scenario that opens the same link.
-        entries.retain(|entry| entry.target != link);
+        entries.retain(|entry| entry.target != *link);
         let about = example.listing.about.say(language);
-        let own = entry(EntryKind::Algorithm, &name, &title, &group, about);
+        let own = entry(EntryKind::Algorithm, name, title, group, about);
         entries.push(with_names_of(example.case, own));
     }
     // An example program that is listed as an algorithm has its entry already.
@@ -82,9 +88,15 @@ fn index(
     }
     if let Some(page) = catalog.algorithm(bivalent_wire::FLP_NAME) {
         let lesson = catalog.lesson(&page.name).map_or("", |it| &it.about);
-        let mut own = entry(EntryKind::Algorithm, &page.name, &page.title, &page.group, lesson);
-        own.names += &format!("|{}", join(&page.aliases));
-        entries.push(own);
+        entries.push(page_entry(page, lesson));
+    }
+    for ladder in &catalog.ladders {
+        let Some(page) = catalog.algorithm(&ladder.name) else { continue };
+        let is_listed =
+            |it: &SearchEntry| it.kind == EntryKind::Algorithm && it.target == page.name;
+        if !entries.iter().any(is_listed) {
+            entries.push(page_entry(page, &ladder_summary(ladder)));
+        }
     }
     for term in glossary.iter().map(|entry| entry.term(language)) {
         let entry = entry(EntryKind::Term, "", &term.title, &term.translation, &term.meaning);
@@ -104,6 +116,10 @@ fn index(
         let (name, title) = (&exercise.name, &exercise.title);
         entries.push(entry(EntryKind::Exercise, name, title, context, &exercise.text));
     }
+    entries.extend(challenge_entries(catalog, language));
+    let (title, about) = (PAPERS_TITLE.say(language), PAPERS_ABOUT.say(language));
+    entries.push(entry(EntryKind::Papers, "", title, "", about));
+
     let missing = |topic: &SearchTopic| Some((join(&topic.names), topic.missing.clone()?));
     SearchIndex { entries, missing: gallery.subjects.iter().filter_map(missing).collect() }
 }
@@ -135,6 +151,48 @@ fn protocol_entries(gallery: &Gallery, catalog: &Catalog) -> Vec<SearchEntry> {
             let mut entry = entry(EntryKind::Bug, link, &bug.title, title, about);
             entry.names += &format!("|{}", normalize(&bug.value));
             entries.push(entry);
+        }
+    }
+    entries
+}
+
+/// Returns the entry of a page that belongs to no protocol.
+fn page_entry(page: &Algorithm, about: &str) -> SearchEntry {
+    let mut own = entry(EntryKind::Algorithm, &page.name, &page.title, &page.group, about);
+    own.names += &format!("|{}", join(&page.aliases));
+    own
+}
+
+/// Lists a ladder's challenges by their failure models, or else by their goals.
+fn ladder_summary(ladder: &Ladder) -> String {
+    let steps = ladder.steps.iter();
+    let names = steps.map(|step| if step.rung.is_empty() { &step.title } else { &step.rung });
+    names.map(String::as_str).collect::<Vec<_>>().join(" · ")
+}
+
+/// Returns the entries of the algorithms' challenges.
+fn challenge_entries(catalog: &Catalog, language: Language) -> Vec<SearchEntry> {
+    let mut entries = Vec::new();
+    for ladder in LADDERS {
+        // The home page's ladder belongs to no algorithm.
+        let Some(algorithm) = catalog.algorithm(ladder.name) else { continue };
+        let specs = if ladder.name == lab::NAME { history_challenges() } else { ladder.resolve() };
+
+        for spec in specs.unwrap_or_default() {
+            let title = spec.title.say(language);
+            let premise = spec.premise.map_or("", |it| it.say(language));
+            let mut own = entry(EntryKind::Challenge, spec.name, title, &algorithm.title, premise);
+            if let Some(rung) = spec.rung {
+                own.names += &format!("|{}", normalize(rung.say(language)));
+            }
+
+            // A title sets a task, and only these texts name what it teaches.
+            own.text += &format!(" {}", normalize(spec.name));
+            let (headline, lesson) = spec.solved;
+            for text in spec.lead.into_iter().chain([headline, lesson]) {
+                own.text += &format!(" {}", normalize(text.say(language)));
+            }
+            entries.push(own);
         }
     }
     entries

@@ -2,8 +2,17 @@
 //! the page on demand.
 
 use crate::course::lesson::LessonEntry;
+use crate::phrase;
 use crate::view::challenge::{Ladder, LadderStep};
+use crate::words::Phrase;
 use serde::{Deserialize, Serialize};
+
+/// The title and the description of the list of papers.
+pub const PAPERS_TITLE: Phrase = phrase!("History of the field", "历史发展");
+pub const PAPERS_ABOUT: Phrase = phrase!(
+    "The classic papers by year, each with a lesson or a run.",
+    "按年份排列的经典论文，每篇都配有课程或演示。"
+);
 
 /// The page's navigation data. Its file also holds the [`Gallery`](crate::Gallery), which has the
 /// scenarios.
@@ -121,6 +130,9 @@ pub enum EntryKind {
     Exercise,
     LessonPart,
     Case,
+    Challenge,
+    /// The list of papers.
+    Papers,
 }
 
 /// A search result. `names`, `keywords` and `text` are [normalized](normalize) and hold both
@@ -128,8 +140,8 @@ pub enum EntryKind {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SearchEntry {
     pub kind: EntryKind,
-    /// The link of a scenario or bug, or the name of an algorithm, lesson, exercise or case. Empty
-    /// for a term, and `LESSON/INDEX` for a lesson part.
+    /// The link of a scenario or bug, or the name of an algorithm, lesson, exercise, case or
+    /// challenge. Empty for a term and for the papers, and `LESSON/INDEX` for a lesson part.
     pub target: String,
     pub title: String,
     /// The title of the entry's algorithm, or the translation of a term.

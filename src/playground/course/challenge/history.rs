@@ -19,7 +19,7 @@ use bivalent_wire::{
 const CHALLENGES: &[ChallengeSpec] = include!(concat!(env!("OUT_DIR"), "/history_challenges.rs"));
 
 /// Returns the challenges in the order of their ladder.
-fn specs() -> Option<Vec<&'static ChallengeSpec>> {
+pub(crate) fn specs() -> Option<Vec<&'static ChallengeSpec>> {
     let find = |name: &&str| CHALLENGES.iter().find(|spec| spec.name == *name);
     LadderSpec::named(lab::NAME)?.challenges.iter().map(find).collect()
 }

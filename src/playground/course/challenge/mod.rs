@@ -12,7 +12,7 @@ mod ring;
 mod scene;
 mod verdict;
 
-pub(crate) use history::HistoryChallenge;
+pub(crate) use history::{HistoryChallenge, specs as history_challenges};
 
 use crate::{Link, OpenError, Session, open_at_link_step, salvage};
 use attempt::Attempt;

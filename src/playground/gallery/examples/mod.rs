@@ -8,7 +8,10 @@ use bivalent_protocols::programs::{CASES, Case, ListedAlgorithm};
 use bivalent_session::link_of;
 use bivalent_wire::catalog::{Algorithm, Catalog, compact};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ExpectedVerdict, Gallery, ScenarioView, VerdictStatus, phrase, say};
+use bivalent_wire::{
+    ExpectedVerdict, Gallery, MilestoneTarget, MilestoneView, ScenarioView, VerdictStatus, phrase,
+    say,
+};
 
 /// A case's program, as the list of algorithms has it.
 #[derive(Clone, Copy)]
@@ -119,11 +122,27 @@ fn verdicts(scenario: &Scenario, language: Language) -> Vec<ExpectedVerdict> {
     verdicts.collect()
 }
 
-/// Adds the example programs to the scenarios of *Your own protocol*.
+/// Returns the paper on the Byzantine generals, which an example program illustrates.
+fn generals_milestone(language: Language) -> Option<MilestoneView> {
+    let example = example_programs().find(|it| it.case.name == "generals")?;
+    Some(MilestoneView {
+        year: 1982,
+        idea: say!(
+            language,
+            "Without signatures, generals can agree only if fewer than a third of them are Byzantine.",
+            "拜占庭将军问题：不用签名时，拜占庭节点少于三分之一，才能达成一致。"
+        ),
+        paper: "Lamport, Shostak, Pease, The Byzantine Generals Problem".to_owned(),
+        play: MilestoneTarget::Link(example.algorithm(language).link),
+    })
+}
+
+/// Adds the example programs to the scenarios and papers of *Your own protocol*.
 pub fn with_example_programs(mut gallery: Gallery, language: Language) -> Gallery {
     for protocol in gallery.protocols.iter_mut().filter(|it| it.name == own::ABOUT.name) {
         protocol.scenarios.extend(example_programs().map(|it| it.view(language)));
         protocol.scenarios.extend(example_programs().map(|it| it.view_with_bug(language)));
+        protocol.milestones.extend(generals_milestone(language));
     }
     gallery
 }
