@@ -439,6 +439,16 @@ test("a presented lesson keeps its question, and a clicker moves by stops and pa
   await beat(page, "Phase 2: accept");
 });
 
+test("a lesson's link opens a challenge, and Back returns to the lesson", async (t) => {
+  const { open } = await chromium(t);
+  const parts = beats("registers", "en");
+  const page = await open(`?lesson=registers&beat=${parts.length}`, { reducedMotion: "reduce" });
+  await page.getByRole("link", { name: "read an old value from a replicated log" }).click();
+  await page.getByRole("heading", { name: "Read the old value anyway." }).waitFor();
+  await page.goBack();
+  await beat(page, parts.at(-1).title);
+});
+
 test("after the last step the challenges and the other lessons are offered", async (t) => {
   const { open } = await chromium(t);
   const last = beats("clocks", "en").length;
@@ -448,7 +458,6 @@ test("after the last step the challenges and the other lessons are offered", asy
   await page.getByRole("heading", { name: "Give p2's first event the timestamp 5." }).waitFor();
   await page.goBack();
   await page.getByRole("button", { name: "All lessons" }).click();
-  // The papers below are listed sooner than the lessons.
   await page.locator(".lesson-list .scenario", { hasText: /Consensus.*Agreement, validity, termination/s }).click();
   await beat(page, beats("consensus", "en")[0].title);
 });

@@ -357,6 +357,7 @@ fn lesson_parse_errors_name_their_line() {
         ("A *text*", "A <b>text</b>", 13, "HTML"),
         ("A *text*", "![picture](https://example.org/a.png)", 13, "images"),
         ("(@1)", "(javascript:alert(1))", 13, "a link is"),
+        ("(@1)", "(?exercise=paxos-misspelt)", 13, "no challenge"),
         ("A *text*", "A list; * one", 13, "stray Markdown"),
         ("A *text*", "A **text*", 13, "stray Markdown"),
         ("$a < b$", "$\\nonsense$", 13, "formula"),

@@ -10,7 +10,7 @@ pub use task::SectionTask;
 use self::footer::footer;
 use crate::components::AnswerChoices;
 use crate::context::{PageContext, use_page_context};
-use crate::gallery::switcher::{ALL_LESSONS, dialog_link};
+use crate::gallery::switcher::{ALL_LESSONS, dialog_link, intercept_click};
 use crate::platform::browser;
 use crate::session::lesson::{self, LessonProgress};
 use crate::state::{
@@ -104,9 +104,14 @@ fn SectionText(props: &SectionProps) -> Html {
     let explanation = use_scroll_to_explanation(explains && progress.has_started);
     let session = page.session.clone();
     let onclick = move |event: MouseEvent| {
-        if let Some(step) = event.target_dyn_into::<Element>().and_then(|at| linked_step(&at)) {
+        let Some(clicked) = event.target_dyn_into::<Element>() else { return };
+        if let Some(step) = linked_step(&clicked) {
             session.seek(step);
             session.dispatch(SelectionAction::HoverStep(Some(step)));
+        } else if let Some(challenge) = linked_challenge(&clicked)
+            && intercept_click(&event)
+        {
+            session.go_to_named_challenge(&challenge);
         }
     };
     let session = page.session.clone();
@@ -202,6 +207,12 @@ pub fn markup(html: &str) -> Html {
 fn linked_step(pressed: &Element) -> Option<u32> {
     let link = pressed.closest("[data-to]").ok().flatten()?;
     link.get_attribute("data-to")?.parse().ok()
+}
+
+/// Returns the name of the challenge that a clicked element links to.
+fn linked_challenge(pressed: &Element) -> Option<String> {
+    let address = pressed.closest("a").ok().flatten()?.get_attribute("href")?;
+    address.strip_prefix("?exercise=").map(str::to_owned)
 }
 
 /// Renders the answers to the current section's question. Choosing one plays the run.

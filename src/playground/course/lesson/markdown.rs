@@ -1,6 +1,7 @@
 //! Converts a lesson's Markdown to HTML. Raw HTML in the input is rejected.
 
 use super::error::LessonError;
+use bivalent_protocols::shared::challenge::LADDERS;
 use pulldown_cmark::{CowStr, Event, LinkType, Options, Parser, Tag, TagEnd, html};
 use pulldown_latex::config::DisplayMode;
 use pulldown_latex::{Parser as Formula, RenderConfig, Storage, push_mathml};
@@ -77,9 +78,17 @@ fn link<'a>(to: &str, line: usize) -> Result<Event<'a>, LessonError> {
         let open = format!("<button type=\"button\" class=\"step-link\" data-to=\"{step}\">");
         return Ok(Event::InlineHtml(CowStr::from(open)));
     }
-    if !to.starts_with("https://") {
-        return Err(LessonError::at(line, "a link is to a step (@12) or to a page (https://...)"));
+
+    if let Some(name) = to.strip_prefix("?exercise=") {
+        if !LADDERS.iter().any(|ladder| ladder.challenges.contains(&name)) {
+            return Err(LessonError::at(line, "there is no challenge with this name"));
+        }
+    } else if !to.starts_with("https://") {
+        let what =
+            "a link is to a step (@12), a challenge (?exercise=NAME) or a page (https://...)";
+        return Err(LessonError::at(line, what));
     }
+
     let link_type = LinkType::Inline;
     let dest_url = CowStr::from(to.to_owned());
     let title = CowStr::from("");

@@ -57,8 +57,8 @@
 //!   prediction has one correct answer (`[x]`), and every answer has feedback. A task has
 //!   conditions (their grammar is in [`wire`](bivalent_wire)'s `condition`), a hint, and a solution
 //!   with which the build verifies that it is solvable.
-//! * The rest is Markdown without HTML. A link points to a step (`@12`) or to a page
-//!   (`https://...`).
+//! * The rest is Markdown without HTML. A link points to a step (`@12`), a challenge
+//!   (`?exercise=NAME`) or a page (`https://...`).
 //!
 //! [`check`] validates a lesson. It reports sections that differ between the languages, links that
 //! do not open or contain impossible interventions, and conditions that do not hold where they
