@@ -221,12 +221,12 @@ impl RecordedHistory {
                     true => say!(
                         language,
                         "{client} read {value}; the additions until then sum to at most {bound}.",
-                        "{client} 读到 {value}，但到那时为止的加法最多得到 {bound}。"
+                        "{client} 读到 {value}，但此前的累加结果至多是 {bound}。"
                     ),
                     false => say!(
                         language,
                         "{client} read {value}; the additions until then sum to at least {bound}.",
-                        "{client} 读到 {value}，但到那时为止的加法至少得到 {bound}。"
+                        "{client} 读到 {value}，但此前的累加结果至少是 {bound}。"
                     ),
                 }
             }

@@ -168,7 +168,7 @@ fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
         Phase::Vote => phrase!("votes", "票"),
     };
     vec![
-        StateEntry::new(phrase!("proposes", "提出"), or_dash(state.proposed))
+        StateEntry::new(phrase!("proposes", "提议"), or_dash(state.proposed))
             .with_proposed_value(state.proposed),
         StateEntry::new(phrase!("round", "轮次"), round),
         StateEntry::new(phrase!("value", "值"), or_dash(state.value))

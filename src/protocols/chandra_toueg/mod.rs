@@ -62,7 +62,7 @@ const BUGS: [EnumOption<Bug>; 4] = [
         "oldest-estimate",
         phrase!(
             "a coordinator proposes the oldest estimate, not the newest",
-            "协调者提出最旧的估计值，而不是最新的"
+            "协调者提议最旧的估计值，而不是最新的"
         ),
     ),
     (
@@ -180,7 +180,7 @@ fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
         round => say!(language, "from round {round}", "来自第 {round} 轮"),
     });
     vec![
-        StateEntry::new(phrase!("proposes", "提出"), or_dash(state.proposed))
+        StateEntry::new(phrase!("proposes", "提议"), or_dash(state.proposed))
             .with_proposed_value(state.proposed),
         StateEntry::new(phrase!("round", "轮次"), state.round),
         estimate_entry(state),

@@ -185,7 +185,7 @@ fn locks_entry(state: &Disk, language: Language) -> StateEntry {
 fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
     let proper = list(language, &state.proper);
     vec![
-        StateEntry::new(phrase!("proposes", "提出"), or_dash(state.proposed))
+        StateEntry::new(phrase!("proposes", "提议"), or_dash(state.proposed))
             .with_proposed_value(state.proposed),
         StateEntry::new(phrase!("round", "轮次"), state.round),
         StateEntry::new(phrase!("known proposals", "已知提议"), proper),

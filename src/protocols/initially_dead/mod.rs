@@ -146,7 +146,7 @@ fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
         _ => Some(list_or_count(state.reports.keys().copied().collect(), language)),
     };
     vec![
-        StateEntry::new(phrase!("proposes", "提出"), or_dash(state.proposed))
+        StateEntry::new(phrase!("proposes", "提议"), or_dash(state.proposed))
             .with_proposed_value(state.proposed),
         heard_entry(state, language),
         StateEntry::new(phrase!("reports", "收到的报告"), or_dash(report))
@@ -180,7 +180,7 @@ impl ProtocolText for InitiallyDead {
         let title = phrase!("alive", "存活进程");
         ProcessSummary {
             highlights: vec![
-                StateEntry::new(phrase!("proposes", "提出"), or_dash(state.proposed))
+                StateEntry::new(phrase!("proposes", "提议"), or_dash(state.proposed))
                     .with_proposed_value(state.proposed),
                 heard_entry(state, language),
             ],
@@ -207,7 +207,7 @@ impl ProtocolText for InitiallyDead {
         match message {
             Message::Report(Report { value, heard }) => {
                 let heard = list_or_count(*heard, language);
-                say!(language, "{heard}; proposes {value}", "{heard}；提出 {value}")
+                say!(language, "{heard}; proposes {value}", "{heard}；提议 {value}")
             }
             Message::Alive | Message::Resend => String::new(),
         }

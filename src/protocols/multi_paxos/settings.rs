@@ -33,7 +33,7 @@ pub const BUGS: [EnumOption<Bug>; 11] = [
         "wrong-pick",
         phrase!(
             "a new leader re-proposes the oldest accepted entry, not the newest",
-            "新的领导者重新提出最旧的已接受条目，而不是最新的"
+            "新的领导者重新提议最旧的已接受条目，而不是最新的"
         ),
     ),
     (

@@ -138,7 +138,7 @@ fn what_could_change(all: &dyn GlobalState<Server>, language: Language) -> logs:
             Durability::Undetermined => say!(
                 language,
                 "{which}: not chosen yet, but any leader that runs phase 1 now must re-propose it",
-                "{which}：尚未选定，但现在执行第一阶段的领导者都必须重新提出它"
+                "{which}：尚未选定，但现在执行第一阶段的领导者都必须重新提议它"
             ),
         })
     };

@@ -169,7 +169,7 @@ impl Decisions {
             Rule::Unanimity => say!(
                 language,
                 "No correct process has decided against a unanimous proposal of the correct processes.",
-                "没有正确进程的决定违背了正确进程一致提出的值。"
+                "没有正确进程的决定违背了正确进程一致提议的值。"
             ),
             Rule::CommitValidity { .. } => {
                 say!(language, "No outcome contradicts the votes.", "没有与投票相矛盾的结果。")
@@ -200,7 +200,7 @@ impl Violation {
             Self::NotUnanimous { p, decided, proposed } => say!(
                 language,
                 "{p} decided {decided}, but correct processes proposed only {proposed}.",
-                "{p} 决定了 {decided}，但正确进程只提出过 {proposed}。"
+                "{p} 决定了 {decided}，但正确进程只提议过 {proposed}。"
             ),
             Self::Overruled { committed, against } => say!(
                 language,

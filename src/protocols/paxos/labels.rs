@@ -23,7 +23,7 @@ pub fn of_step<'a>(
     let chosen = completed_choice(step, &mut earlier, quorums);
     let output = |output: &&ConsensusEvent| match **output {
         ConsensusEvent::Proposed(value) => {
-            EventLabel::start(say!(language, "wants {value}", "想提出 {value}")).with_mark(value.0)
+            EventLabel::start(say!(language, "wants {value}", "想提议 {value}")).with_mark(value.0)
         }
         ConsensusEvent::Voted { ballot, value } => {
             let sentence = chosen
@@ -123,7 +123,7 @@ fn proposal<'a>(
     let report = reports.max_by_key(|vote| (vote.value == value, vote.ballot));
     let note = match report.is_some_and(|vote| vote.value == value) {
         true => say!(language, "adopts {value}", "沿用 {value}"),
-        false => say!(language, "proposes {value}", "提出 {value}"),
+        false => say!(language, "proposes {value}", "提议 {value}"),
     };
     let choice = match (report, wanted.filter(|own| *own != value)) {
         (None, _) => note.clone(),

@@ -102,7 +102,10 @@ const PROPOSALS: [EnumOption<Proposal>; 2] =
 const PROPOSERS: Parameter = Parameter::new_process_count(
     "proposers",
     phrase!("proposers", "提案者数"),
-    phrase!("How many processes propose a value when they start.", "启动时有多少个进程提出值。",),
+    phrase!(
+        "How many processes propose a value when they start.",
+        "启动时有多少个进程提议自己的值。",
+    ),
     2,
 )
 .in_group(ParameterGroup::Basics)
@@ -236,7 +239,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     inputs: &[
         InputSpec {
             name: "propose",
-            title: phrase!("propose a value", "提出一个值"),
+            title: phrase!("propose a value", "提议一个值"),
             number: Some(phrase!("value", "值")),
             high: 999,
             is_process: false,
@@ -337,7 +340,7 @@ impl Protocol for Paxos {
             assumption: phrase!("a proposer survives", "至少有一个提案者存活"),
             consequence: phrase!(
                 "The other processes have no value of their own.",
-                "其他进程没有自己的值可以提出。"
+                "其他进程没有自己的值可以提议。"
             ),
         });
         // A requested value is lost in a restart, so it suffices only where none is tolerated.
@@ -510,7 +513,7 @@ impl ProtocolText for Paxos {
     fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         match input {
             Input::Propose(value) | Input::StartRound(_, Some(value)) => {
-                say!(language, "{p} is asked to propose {value}", "要求 {p} 提出 {value}")
+                say!(language, "{p} is asked to propose {value}", "要求 {p} 提议 {value}")
             }
             Input::StartBallot | Input::StartRound(_, None) => {
                 say!(language, "{p} is asked to start a ballot", "要求 {p} 发起新的一轮")
@@ -528,7 +531,7 @@ impl ProtocolText for Paxos {
         | ConsensusEvent::Voted { value, .. }
         | ConsensusEvent::Decided { value, .. }) = *event;
         Some(match event {
-            ConsensusEvent::Proposed(_) => say!(language, "wants {value}", "想提出 {value}"),
+            ConsensusEvent::Proposed(_) => say!(language, "wants {value}", "想提议 {value}"),
             ConsensusEvent::Voted { ballot, .. } => {
                 say!(
                     language,
@@ -597,7 +600,7 @@ impl ProtocolText for Paxos {
                 )
             }
             Reason::NothingToPropose => {
-                say!(language, "there is nothing to propose", "没有可提出的值")
+                say!(language, "there is nothing to propose", "没有可提议的值")
             }
             Reason::NotDistinguished => {
                 say!(language, "it is not the distinguished proposer", "它不是主提案者")

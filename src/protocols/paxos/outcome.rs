@@ -44,12 +44,12 @@ impl GoalText for Choice {
             (false, true) => Some(say!(
                 language,
                 "{p} wanted {theirs}, but a majority had already voted for {winner}.",
-                "{p} 想提出 {theirs}，但多数派已经投给了 {winner}。"
+                "{p} 想提议 {theirs}，但多数派已经投给了 {winner}。"
             )),
             (false, false) => Some(say!(
                 language,
                 "{p} wanted {theirs}, but only one value can be chosen.",
-                "{p} 想提出 {theirs}，但只能选定一个值。"
+                "{p} 想提议 {theirs}，但只能选定一个值。"
             )),
         }
     }

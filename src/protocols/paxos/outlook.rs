@@ -220,7 +220,7 @@ impl<'a> Outlook<'a> {
                 say!(
                     language,
                     "{who} have not voted. With their promises, a proposer may use its own value.",
-                    "{who} 还没有投票。得到它们的承诺后，提案者可以提出自己的值。"
+                    "{who} 还没有投票。得到它们的承诺后，提案者可以提议自己的值。"
                 )
             }
         };

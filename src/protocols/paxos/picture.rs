@@ -116,7 +116,7 @@ pub fn grid(
     grid.placeholder = say!(
         language,
         "No ballot has begun. Ask a process to propose a value.",
-        "还没有任何一轮开始。请让一个进程提出值。"
+        "还没有任何一轮开始。请让一个进程提议一个值。"
     );
     grid.key = vec![
         (GridSymbol::Cell(CellForm::Check), say!(language, "Promise", "承诺")),
@@ -142,7 +142,7 @@ pub fn grid(
 fn heading(Attempt { ballot, own_value, .. }: &Attempt, language: Language) -> GridGroup {
     let p = ballot.leader;
     let subtitle = match own_value {
-        Some(_) => say!(language, "{p} wants", "{p} 想提出"),
+        Some(_) => say!(language, "{p} wants", "{p} 想提议"),
         None => say!(language, "run by {p}", "由 {p} 发起"),
     };
     GridGroup {

@@ -47,7 +47,7 @@ fn highlight(process: &PaxosProcess, stable: &Disk, language: Language) -> Optio
     } else if let Some(ballot) = process.disk.promised {
         StateEntry::new(PROMISED, ballot)
     } else {
-        value_entry(phrase!("wants", "想提出"), Some(process.own_value?))
+        value_entry(phrase!("wants", "想提议"), Some(process.own_value?))
     })
 }
 
@@ -131,7 +131,7 @@ pub fn script_entries(process: &PaxosProcess, language: Language) -> Vec<StateEn
             Some(StateEntry::new(phrase!("proposes", "正在提议"), vote(Vote { ballot, value })))
         }
         ProposerState::Idle => (process.own_value.filter(|_| disk.outcome.is_none()))
-            .map(|value| StateEntry::new(phrase!("wants", "想提出"), value.0)),
+            .map(|value| StateEntry::new(phrase!("wants", "想提议"), value.0)),
     };
     let ballot = describe_ballot(&process.proposer, pair, |it| it.0.to_string(), language);
     let entries = [

@@ -127,7 +127,7 @@ impl Instance<'_> {
 
     fn proposes(&self, p: ProcessId, (b, value): Proposal) -> String {
         let x = (self.name)(value);
-        say!(self.language, "{p} proposes {x} in ballot {b}", "{p} 在第 {b} 轮提出 {x}")
+        say!(self.language, "{p} proposes {x} in ballot {b}", "{p} 在第 {b} 轮提议 {x}")
     }
 
     fn votes(&self, p: ProcessId, (b, value): Proposal) -> String {
@@ -147,7 +147,7 @@ impl Instance<'_> {
             say!(
                 language,
                 "It proposed {x} and then {y} in one ballot. Paxos relies on each ballot having only one value.",
-                "它在同一轮先后提出了 {x} 和 {y}，而 Paxos 的前提是每一轮只有一个值。"
+                "它在同一轮先后提议了 {x} 和 {y}，而 Paxos 的前提是每一轮只有一个值。"
             ),
         );
         let cause = cause.blame(first, self.proposes(p, (b, earlier)));
@@ -231,13 +231,13 @@ impl Instance<'_> {
                 say!(language, "{p} adopts {x} instead of {y}", "{p} 沿用 {x}，而不是 {y}"),
             ),
             None => (
-                say!(language, "{p} proposed {x} instead of {y}", "{p} 提出了 {x}，而不是 {y}"),
+                say!(language, "{p} proposed {x} instead of {y}", "{p} 提议了 {x}，而不是 {y}"),
                 say!(
                     language,
                     "A promise reported a vote for {y} in ballot {high}, the highest so far. {p} had to propose that value in ballot {b}.",
-                    "有承诺报告了第 {high} 轮投给 {y} 的票，这是其中最高的轮次。{p} 本应在第 {b} 轮提出这个值。"
+                    "有承诺报告了第 {high} 轮投给 {y} 的票，这是其中最高的轮次。{p} 本应在第 {b} 轮提议这个值。"
                 ),
-                say!(language, "{p} proposes {x} instead of {y}", "{p} 提出 {x}，而不是 {y}"),
+                say!(language, "{p} proposes {x} instead of {y}", "{p} 提议 {x}，而不是 {y}"),
             ),
         };
         let cause = Cause::new(title, explanation).blame(step, wrong_step);

@@ -59,7 +59,7 @@ pub(crate) use picture_hooks;
 pub fn consensus_label(event: &ConsensusEvent, language: Language) -> EventLabel {
     match *event {
         ConsensusEvent::Proposed(value) => {
-            EventLabel::start(say!(language, "proposes {value}", "提出 {value}")).with_mark(value.0)
+            EventLabel::start(say!(language, "proposes {value}", "提议 {value}")).with_mark(value.0)
         }
         ConsensusEvent::Voted { value, .. } => {
             EventLabel::new(say!(language, "votes {value}", "投给 {value}")).with_mark(value.0)

@@ -24,8 +24,8 @@ pub const IDENTICAL_PROPOSALS: EnumOption<Proposal> =
 
 /// Returns the `values` parameter, which selects the proposed values.
 pub const fn values_parameter(options: &'static [(&'static str, Phrase)]) -> Parameter {
-    let help = phrase!("Which values the processes propose.", "各个进程提出哪些值。");
-    Parameter::new_choice("values", phrase!("values", "提出的值"), help, options)
+    let help = phrase!("Which values the processes propose.", "各个进程提议哪些值。");
+    Parameter::new_choice("values", phrase!("values", "提议的值"), help, options)
         .in_group(ParameterGroup::Basics)
 }
 

@@ -42,7 +42,7 @@ impl ConsensusEvent {
     /// Describes the event.
     pub fn describe(&self, language: Language) -> String {
         match self {
-            ConsensusEvent::Proposed(value) => say!(language, "proposes {value}", "提出 {value}"),
+            ConsensusEvent::Proposed(value) => say!(language, "proposes {value}", "提议 {value}"),
             ConsensusEvent::Voted { ballot: Ballot { round: 0, .. }, value } => {
                 say!(language, "accepts {value}", "接受 {value}")
             }

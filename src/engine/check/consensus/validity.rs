@@ -66,12 +66,12 @@ impl<P: Consensus> Monitor<P> for Validity {
                 true => say!(
                     language,
                     "{process} decided {value} at step {step}, though no process had proposed a value.",
-                    "{process} 在第 {step} 步决定了 {value}，但没有进程提出过任何值。",
+                    "{process} 在第 {step} 步决定了 {value}，但没有进程提议过任何值。",
                 ),
                 false => say!(
                     language,
                     "{process} decided {value} at step {step}, which no process had proposed; proposed: {values}.",
-                    "{process} 在第 {step} 步决定了 {value}，但没有进程提出过它；提出过的值：{values}。",
+                    "{process} 在第 {step} 步决定了 {value}，但没有进程提议过它；提议过的值：{values}。",
                 ),
             };
             return PropertyVerdict { status, why, witness: vec![step] };
@@ -82,12 +82,12 @@ impl<P: Consensus> Monitor<P> for Validity {
                 true => say!(
                     language,
                     "Nothing has been proposed or decided yet.",
-                    "还没有进程提出值，也没有进程做出决定。"
+                    "还没有进程提议，也没有进程做出决定。"
                 ),
                 false => say!(
                     language,
                     "Nothing has been decided yet; proposed: {values}.",
-                    "还没有进程做出决定；已提出的值：{values}。",
+                    "还没有进程做出决定；已提议的值：{values}。",
                 ),
             };
             return PropertyVerdict { status, why, witness: Vec::new() };
@@ -96,12 +96,12 @@ impl<P: Consensus> Monitor<P> for Validity {
             1 => say!(
                 language,
                 "Only {value} was proposed, and {value} was decided.",
-                "提出的值只有 {value}，决定的也是 {value}。",
+                "提议的值只有 {value}，决定的也是 {value}。",
             ),
             _ => say!(
                 language,
                 "{value} was decided, and {by} had proposed it at step {proposal}.",
-                "决定的 {value} 由 {by} 在第 {proposal} 步提出。",
+                "决定的 {value} 由 {by} 在第 {proposal} 步提议。",
             ),
         };
         let mut witness = vec![proposal, step];

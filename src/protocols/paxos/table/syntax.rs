@@ -110,7 +110,7 @@ fn event<'a>(scanner: &mut Scanner<'a>) -> Option<Written<'a>> {
     } else if scanner.take_any(&["crashes", "crashed", "crash", "dead", "down", "崩溃", "宕机"])
     {
         Event::Crash
-    } else if scanner.take_any(&["wants", "想提出"]) {
+    } else if scanner.take_any(&["wants", "想提议", "想提出"]) {
         Event::Want(value(scanner)?)
     } else if scanner.take_any(&["prepare", "promised", "promise", "p", "准备", "承诺"]) {
         Event::Prepare(ballot(scanner)?)
