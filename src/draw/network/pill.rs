@@ -260,8 +260,12 @@ impl Pill {
 /// Returns the content to show after the name, unless it is long or a symbol already shows it.
 fn detail<'a>(view: &RunView, message: &'a MessageView) -> Option<&'a str> {
     let text = message.label.detail.as_ref().unwrap_or(&message.text);
-    let is_on_badge = message.label.detail.is_none()
-        && message.mark.is_some_and(|value| badge_text(&view.values, value) == *text);
+    let shows = |value: u32| {
+        // A program sends the number of a value that its figure names.
+        let is_named = view.value_name(value) != value.to_string();
+        badge_text(&view.values, value) == *text || is_named && value.to_string() == *text
+    };
+    let is_on_badge = message.label.detail.is_none() && message.mark.is_some_and(shows);
     let fits = !text.is_empty() && text_width(text, FONT_SIZE) <= MAX_DETAIL_WIDTH;
     (fits && !is_on_badge).then_some(text)
 }

@@ -129,8 +129,7 @@ pub fn RunCard(props: &RunCardProps) -> Html {
     let renderer = PanelRenderer { page, state, latest: view, view, log: &state.log, is_narrow };
     let panel = |kind: ViewKind| match history {
         Some(history) if kind == ViewKind::History => {
-            let names: Vec<String> = view.processes.iter().map(|it| it.name.clone()).collect();
-            html! { <HistoryDiagram history={history.clone()} {names} /> }
+            html! { <HistoryDiagram history={history.clone()} /> }
         }
         _ => renderer.panel(kind),
     };

@@ -3,14 +3,24 @@
 use super::cursor::Cursor;
 use super::overwrite::{logs, replaced_entries};
 use crate::OpenRun;
+use bivalent_engine::run::ProtocolText;
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::RoleKind;
 use bivalent_wire::words::Language;
+
+/// True if a process leads, by its protocol's roles or by its program's `leader: show`.
+fn is_shown_as_leader(now: &Cursor, p: ProcessId) -> bool {
+    let process = &now.engine().configuration().state_of(p).process;
+    let shown = now.protocol().appearance(process, Language::English).role;
+    now.leads(p) || shown.is_some_and(|role| role.kind == RoleKind::Leader)
+}
 
 impl OpenRun {
     /// Returns the most running processes that have led at once, up to the current step.
     pub fn most_leaders(&self) -> u32 {
         let mut most = 0;
         self.visit_steps(|now| {
-            most = most.max(now.running().iter().filter(|p| now.leads(*p)).count());
+            most = most.max(now.running().iter().filter(|p| is_shown_as_leader(now, *p)).count());
         });
         most as u32
     }

@@ -5,7 +5,7 @@ use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
 use bivalent_draw::{PictureOptions, draw_history, shapes_element};
 use bivalent_wire::HistoryView;
-use bivalent_wire::figure::Figure;
+use bivalent_wire::figure::{Figure, TimeDirection};
 use bivalent_wire::presentation::ViewKind;
 use yew::prelude::*;
 
@@ -15,18 +15,17 @@ const MAX_LAYOUT_WIDTH: f64 = 720.0;
 #[derive(PartialEq, Properties)]
 pub struct HistoryDiagramProps {
     pub history: HistoryView,
-    /// The names of the clients, which are those of their processes.
-    pub names: Vec<String>,
 }
 
 #[component]
-pub fn HistoryDiagram(HistoryDiagramProps { history, names }: &HistoryDiagramProps) -> Html {
+pub fn HistoryDiagram(HistoryDiagramProps { history }: &HistoryDiagramProps) -> Html {
     let language = use_page_context().language;
     let room = use_node_ref();
     let size = use_element_size(&room);
 
     let draw = || {
-        let figure = Figure { names: names.clone(), ..Figure::default() };
+        // The room is wide and low, also on a phone.
+        let figure = Figure { time: Some(TimeDirection::Across), ..Figure::default() };
         let options = PictureOptions::new(&figure, size.width.min(MAX_LAYOUT_WIDTH), language);
         let diagram = draw_history(history, &options);
 

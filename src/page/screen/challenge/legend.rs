@@ -1,7 +1,7 @@
 //! The words for the gestures that a challenge accepts, and the dots for its moves.
 
 use crate::platform::browser;
-use bivalent_wire::words::{Language, Phrase, capitalize};
+use bivalent_wire::words::{Language, capitalize};
 use bivalent_wire::{ChallengeView, Gesture, phrase, say};
 use yew::prelude::*;
 

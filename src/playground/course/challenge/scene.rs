@@ -21,7 +21,7 @@ impl Challenge {
         if parts::own::PART.is_linked() {
             offer_bits(view, language);
             add_history(view, language);
-            trim_log(view);
+            fit_log(view);
         }
 
         let is_own = |step: u32| attempt.own.iter().any(|done| done.step == step);
@@ -102,7 +102,9 @@ fn add_history(view: &mut RunView, language: Language) -> Option<()> {
         return None;
     }
     let link = view.lanes.iter().find_map(|property| property.history.as_ref())?;
-    let history = HistoryEditor::of_fragment(&LinkFragment::read(link).ok()?).ok()?.view(language);
+    let mut history =
+        HistoryEditor::of_fragment(&LinkFragment::read(link).ok()?).ok()?.view(language);
+    history.clients = view.processes.iter().map(|process| process.name.clone()).collect();
 
     let name = ConsistencyModel::Sequential.name();
     let model = history.lanes.iter().find(|model| model.name == name)?;
@@ -120,9 +122,18 @@ fn add_history(view: &mut RunView, language: Language) -> Option<()> {
     Some(())
 }
 
-/// Omits the spare slots of a program's log, which are there for logs that can diverge.
-fn trim_log(view: &mut RunView) {
-    if let Some(log) = view.ledger.as_mut().filter(|log| log.is_list) {
-        log.parts = false;
+/// Shows a program's log with only the slots in use, and in the colours of the history's values.
+fn fit_log(view: &mut RunView) {
+    let Some(log) = view.ledger.as_mut().filter(|log| log.is_list) else { return };
+
+    // Only logs that can diverge fill the picture's width with spare slots.
+    log.parts = false;
+
+    // Entries and badges are coloured as terms, which count from 1, whereas values count from 0.
+    let entries = log.rows.iter_mut().flat_map(|row| &mut row.cells);
+    let roles = view.processes.iter_mut().filter_map(|process| process.role.as_mut());
+    let badges = roles.filter_map(|role| role.term.as_mut()).map(|(term, _)| term);
+    for term in entries.filter_map(|entry| entry.term.as_mut()).chain(badges) {
+        *term = term.saturating_add(1);
     }
 }
