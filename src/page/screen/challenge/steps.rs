@@ -5,6 +5,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::PageState;
+use crate::texts;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{HOME_LADDER, Ladder, phrase, say};
 use yew::prelude::*;
@@ -91,20 +92,30 @@ fn step_button(page: &PageContext, state: &PageState, ladder: &Ladder, index: us
     let (number, step) = (index + 1, &ladder.steps[index]);
     let is_current = state.open_challenge().is_some_and(|open| open.index as usize == index);
 
-    let has_rung = !step.rung.is_empty();
-    let title = if has_rung { &step.rung } else { &step.title };
-    let label = if state.challenge.is_solved(step) {
-        say!(language, "Challenge {number}, solved: {title}", "挑战 {number}（已完成）：{title}")
+    let title = &step.title;
+    let is_solved = state.challenge.is_solved(step);
+    let label = if !step.rung.is_empty() {
+        // A rung is named by its visible text.
+        None
+    } else if is_solved {
+        Some(say!(
+            language,
+            "Challenge {number}, solved: {title}",
+            "挑战 {number}（已完成）：{title}"
+        ))
     } else {
-        say!(language, "Challenge {number}: {title}", "挑战 {number}：{title}")
+        Some(say!(language, "Challenge {number}: {title}", "挑战 {number}：{title}"))
     };
 
     let session = page.session.clone();
     html! {
-        <button type="button" aria-label={label} title={step.title.clone()} aria-current={is_current.then_some("step")}
+        <button type="button" aria-label={label} title={title.clone()} aria-current={is_current.then_some("step")}
             onclick={move |_| session.go_to_challenge(index)}>
             { mark(state, ladder, index) }
-            if has_rung { <span>{ &step.rung }</span> }
+            if !step.rung.is_empty() {
+                <span>{ &step.rung }</span>
+                if is_solved { <span class="hidden">{ texts::SOLVED.say(language) }</span> }
+            }
         </button>
     }
 }
