@@ -11,7 +11,7 @@ import { handle } from "../story.mjs";
 import { chromium, dist, ready, until } from "../support.mjs";
 
 /** The elements that show that a tile has opened, where it has no named actions. */
-const OPENED = { failures: '[data-process="0"]', own: ".cm-editor", history: ".lab-room", flp: ".graph-room svg" };
+const OPENED = { failures: ".stage", flp: ".stage", history: ".lab-room", own: ".cm-editor" };
 
 const button = (page, name) => page.getByRole("button", { name, exact: true }).first();
 const goTo = (page, link) => page.evaluate((link) => void (location.hash = link), link);
