@@ -289,7 +289,7 @@ fn quorum_progress(process: &NaiveProcess, n: u32, language: Language) -> Option
     }
     if let Some(need) = process.strategy().values_needed(n) {
         let have = disk.received.keys().copied();
-        return Some(run::quorum_progress(phrase!("values", "提议"), have, need, None, language));
+        return Some(run::quorum_progress(phrase!("values", "已有"), have, need, None, language));
     }
     let (value, voters) = disk.votes.iter().max_by_key(|(_, voters)| voters.len())?;
     let title = phrase!("votes", "赞成票");

@@ -132,7 +132,8 @@ fn generals_milestone(language: Language) -> Option<MilestoneView> {
             "Without signatures, generals can agree only if fewer than a third of them are Byzantine.",
             "拜占庭将军问题：不用签名时，拜占庭节点少于三分之一，才能达成一致。"
         ),
-        paper: "Lamport, Shostak, Pease, The Byzantine Generals Problem".to_owned(),
+        paper: "Lamport, Shostak, Pease, The Byzantine Generals Problem, TOPLAS 4(3), 1982"
+            .to_owned(),
         play: MilestoneTarget::Link(example.algorithm(language).link),
     })
 }
