@@ -138,7 +138,7 @@ pub fn Grid(props: &GridProps) -> Html {
         }
     } else {
         let grid = props.content.draw(size.width, &page);
-        html! { <svg width="100%" height={format_tenths(grid.size.height)} {onclick}>{ render_svg_element(&grid.element) }</svg> }
+        html! { <svg width="100%" height={format_tenths(grid.size.height)} {onclick} {onkeydown}>{ render_svg_element(&grid.element) }</svg> }
     };
     let class = classes!(
         "log-grid-room",
