@@ -508,6 +508,7 @@ export interface Challenge {
   start: number;
   /** The kinds of move that the picture accepts. */
   gestures: Array<Gesture>;
+  click: ProcessClick | null;
   /** The number of moves, between which no time passes. Null if each move plays on. */
   budget: number | null;
   /** The number of moves that the user has made. */
@@ -523,6 +524,10 @@ export interface Challenge {
    * the run has passed `moment`.
    */
   verdict: ChallengeVerdict | null;
+  /** The label of the button that replays a win with a repaired system, by the move `setting`. */
+  repair: string | null;
+  /** The clients' operations so far, if they are among the pictures of a run. */
+  history: LabView | null;
 }
 
 /** The answer to whether a run meets a challenge. */
@@ -530,6 +535,8 @@ export interface ChallengeVerdict {
   /** The step at which the run shows the verdict. */
   step: number;
   is_solved: boolean;
+  /** True if the run replays a win with the challenge's repair, which defeats it. */
+  is_repaired: boolean;
   /** What has happened in a win, or the reason for a miss. */
   headline: string;
   text: string;
@@ -1349,7 +1356,18 @@ export interface Gathering {
 }
 
 /** A kind of move on the picture. */
-export type Gesture = "crash" | "drop" | "drag" | "lie" | "deliver" | "timeout" | "send" | "slide" | "flip";
+export type Gesture =
+  | "crash"
+  | "drop"
+  | "drag"
+  | "lie"
+  | "deliver"
+  | "timeout"
+  | "send"
+  | "slide"
+  | "flip"
+  | "click"
+  | "bit";
 
 /** A move that is possible now. */
 export interface GraphMove {
@@ -1432,6 +1450,8 @@ export interface GridCell {
   is_conflict: boolean;
   /** A description, for tooltips and screen readers. */
   about: string;
+  /** The move that a click on the cell makes in a challenge. */
+  click: Proposal | null;
 }
 
 /** The columns of one ballot, round or slot. */
@@ -1806,6 +1826,10 @@ export interface Ladder {
   steps: Array<LadderStep>;
   /** True if a newcomer watches the algorithm's opening run before the first challenge. */
   follows_opening: boolean;
+  /** The title of the ladder's own page. Null if it belongs to a built-in algorithm. */
+  title: string | null;
+  /** The name of the ladder to which the last win leads, if that continues this one's subject. */
+  next: string | null;
 }
 
 /** A challenge as its ladder lists it. */
@@ -1814,6 +1838,8 @@ export interface LadderStep {
   name: string;
   /** The goal: `Get two leaders at once.` */
   title: string;
+  /** The failure model that the challenge introduces: `Omission`. Empty in most ladders. */
+  rung: string;
   /** The names of the deleted challenges that this one replaces. */
   former_names: Array<string>;
 }
@@ -2540,6 +2566,14 @@ export interface Posed {
   only_timing: boolean;
   /** The conditions that hold now and could serve as goals. */
   aims: Array<Aim>;
+}
+
+/** The effect of a click on a process, in place of a crash. */
+export interface ProcessClick {
+  /** A verb whose object is the process: `restart`. */
+  verb: string;
+  /** The actions for each process, in the syntax of links: `crash.0;recover.0`. */
+  acts: Array<string>;
 }
 
 /** The state of a process: up, paused or crashed. */
