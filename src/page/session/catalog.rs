@@ -143,9 +143,9 @@ impl SessionHandle {
             if let Some((toast, _)) = session.state().toast {
                 session.dispatch(PageAction::DismissToast(toast));
             }
-            // The workbench has no challenges.
+            // The workbench and an embed have no challenges.
             if let Some(ladder) = ladder
-                && screen != Screen::Workbench
+                && !matches!(screen, Screen::Workbench | Screen::Embed)
                 && !session.state().challenge.begins_with_opening(ladder)
             {
                 return session.open_ladder(ladder);
