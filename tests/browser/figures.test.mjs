@@ -113,8 +113,13 @@ test("a tap on a process crashes it at that step, but a swipe or a readonly figu
   const { open, asked } = await article(t, "#v1/paxos?n=3&at=4&fig-view=network", { attributes: "readonly", gap: "<br>".repeat(40) });
   const page = await open("article.html", PHONE);
   const process = player(page).locator('[data-part="p1"] .body');
-  await player(page).getByRole("slider").fill("2");
+  await player(page).getByRole("slider").fill("1");
   await process.tap({ force: true });
+
+  // The player's messages arrive in order, so the tap's has arrived by this step.
+  await page.evaluate(() => document.querySelector("bivalent-run").addEventListener("step", ({ detail }) => (globalThis.step = detail.step)));
+  await player(page).getByRole("slider").fill("2");
+  await page.waitForFunction(() => globalThis.step === 2);
 
   await page.evaluate(() => void (document.querySelector("bivalent-run").readonly = false));
   await player(page).locator(".is-interactive").waitFor();

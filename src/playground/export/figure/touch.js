@@ -76,9 +76,7 @@ function createTouch(picture, shown, onClick) {
     if (event.pointerType === "mouse" && picture.classList.contains("is-interactive")) hover(gestureAt(event));
   });
   picture.addEventListener("pointerleave", () => hover());
-  picture.addEventListener("pointerdown", (event) => {
-    pressed = picture.classList.contains("is-interactive") ? gestureAt(event) : undefined;
-  });
+  picture.addEventListener("pointerdown", (event) => (pressed = gestureAt(event)));
   // A finger that scrolls causes no click.
   picture.addEventListener("click", () => pressed && onClick(pressed));
 
