@@ -60,7 +60,7 @@ pub fn SidePanel(props: &LayoutProps) -> Html {
 
 /// Renders the document's title as the button that opens the bottom sheet.
 fn opener(page: &PageContext, state: &PageState) -> Html {
-    let title = state.document.as_ref().map_or("", Document::title);
+    let title = state.document.as_ref().map_or(DETAILS.say(page.language), Document::title);
     let content = html! { <><span>{ title }</span>{ icons::chevron_down() }</> };
     session_button(&page.session, "tool side-opener", content, |session| {
         session.dispatch(LayoutAction::ExpandSide);
