@@ -175,24 +175,24 @@ test("in FLP the visitor delivers each message, and a univalent run is a miss at
 
 test("Share offers the challenge, then the win, which its reader gets as a story without a star", async (t) => {
   const { open, url } = await chromium(t);
-  const page = await opened(open, "?exercise=one-hop-second-try", STILL);
-  assert.match(await sharedText(page), /\?exercise=one-hop-second-try$/);
+  const page = await opened(open, "?exercise=commit-in-doubt", STILL);
+  assert.match(await sharedText(page), /\?exercise=commit-in-doubt$/);
   await closeShare(page);
 
-  await handle(page, 6).click();
+  await handle(page, 0).click();
   await solved(page);
   const address = await sharedText(page);
-  assert.match(address, /\?exercise=one-hop-second-try#v1.*crash/);
+  assert.match(address, /\?exercise=commit-in-doubt#v1.*crash/);
   await (await openShare(page)).getByLabel("Send only the challenge").check();
-  assert.match(await sharedText(page), /\?exercise=one-hop-second-try$/);
+  assert.match(await sharedText(page), /\?exercise=commit-in-doubt$/);
 
   const reader = await open(address.slice(url.length), STILL);
-  await reader.locator(".story", { hasText: "These are the sender's moves. They solve the challenge" }).waitFor();
+  await reader.locator(".story", { hasText: "These are the sender's moves: p0 crashes. They solve the challenge" }).waitFor();
   await button(reader, "Try the challenge yourself").click();
   await reader.locator(".screen:not(.story)").waitFor();
   await reader.locator(".status-crashed").waitFor({ state: "detached" });
   assert.equal(await stars(reader), 0);
-  assert.ok(reader.url().endsWith("?exercise=one-hop-second-try"));
+  assert.ok(reader.url().endsWith("?exercise=commit-in-doubt"));
 });
 
 test("a run that does not extend its challenge is a plain story with a button to it", async (t) => {
