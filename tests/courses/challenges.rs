@@ -255,6 +255,21 @@ fn the_solution_wins_but_not_without_the_bug_and_doing_nothing_loses() {
     }
 }
 
+/// The page uses a property's name as the key of its element, and panics if a key is repeated.
+#[test]
+fn no_challenge_or_scenario_lists_a_property_twice() {
+    let scenarios = gallery(Language::English).protocols.into_iter().flat_map(|it| it.scenarios);
+    let scenarios = scenarios.map(|scenario| Player::open(Command::Open { link: scenario.link }));
+
+    for Player { view, .. } in all().into_iter().map(Player::at_start).chain(scenarios) {
+        let listed = view.lanes.iter().map(|property| &property.name).collect();
+        for names in [listed, Vec::from_iter(&view.main_properties)] {
+            let distinct = BTreeSet::from_iter(&names);
+            assert_eq!(distinct.len(), names.len(), "{names:?} in {}", view.link);
+        }
+    }
+}
+
 /// Plays an attempt, prints its sentence, and returns whether it wins. It is an error if the step of
 /// the verdict does not show why.
 fn play(entry: Entry, moves: &[String]) -> Result<bool, String> {

@@ -108,15 +108,19 @@ fn add_history(view: &mut RunView, language: Language) -> Option<()> {
 
     let name = ConsistencyModel::Sequential.name();
     let model = history.lanes.iter().find(|model| model.name == name)?;
-    view.main_properties.push(name.to_owned());
-    view.lanes.push(PropertyStatus {
-        name: name.to_owned(),
-        title: say!(language, "sequential consistency", "顺序一致性"),
-        verdict: model.status,
-        verdict_title: model.status.title().say(language).to_owned(),
-        why: model.why.clone(),
-        ..PropertyStatus::default()
-    });
+    if !view.main_properties.iter().any(|property| property == name) {
+        view.main_properties.push(name.to_owned());
+    }
+    if !view.lanes.iter().any(|property| property.name == name) {
+        view.lanes.push(PropertyStatus {
+            name: name.to_owned(),
+            title: say!(language, "sequential consistency", "顺序一致性"),
+            verdict: model.status,
+            verdict_title: model.status.title().say(language).to_owned(),
+            why: model.why.clone(),
+            ..PropertyStatus::default()
+        });
+    }
 
     view.challenge.as_mut()?.history = Some(Box::new(history));
     Some(())
