@@ -150,21 +150,7 @@ pub fn describe_action<P: ProtocolText>(
             say!(language, "from now on {meaning}", "从现在起，{meaning}")
         }
         Action::SetBehaviour(group, behaviour) => {
-            let who = list(language, group);
-            match protocol.behaviour_title(behaviour) {
-                _ if behaviour == HONEST_BEHAVIOUR => {
-                    say!(language, "{who} follows the protocol again", "{who} 重新遵守协议",)
-                }
-                Some(behaviour) => {
-                    let behaviour = behaviour.say(language);
-                    say!(
-                        language,
-                        "{who} becomes Byzantine: {behaviour}",
-                        "{who} 成为拜占庭节点：{behaviour}"
-                    )
-                }
-                None => say!(language, "{who} is set to {behaviour}", "要求 {who} {behaviour}"),
-            }
+            describe_behaviour(protocol, group, behaviour, language)
         }
         Action::Forge(_, field, value) => {
             let name =
@@ -195,6 +181,27 @@ pub fn describe_action<P: ProtocolText>(
             say!(language, "{message} is replayed to {to}", "把 {message}重放给 {to}")
         }
     }
+}
+
+/// Says that the processes of `group` turn Byzantine, or honest again.
+fn describe_behaviour(
+    protocol: &impl ProtocolText,
+    group: &[ProcessId],
+    behaviour: &str,
+    language: Language,
+) -> String {
+    let who = list(language, group);
+    let (follows, becomes, is) =
+        if group.len() == 1 { ("follows", "becomes", "is") } else { ("follow", "become", "are") };
+    if behaviour == HONEST_BEHAVIOUR {
+        return say!(language, "{who} {follows} the protocol again", "{who} 重新遵守协议");
+    }
+
+    let Some(title) = protocol.behaviour_title(behaviour) else {
+        return say!(language, "{who} {is} set to {behaviour}", "要求 {who} {behaviour}");
+    };
+    let title = title.say(language);
+    say!(language, "{who} {becomes} Byzantine: {title}", "{who} 成为拜占庭节点：{title}")
 }
 
 /// Describes a network link, or all links.
