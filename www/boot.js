@@ -186,11 +186,12 @@ globalThis.bivalentPage = Object.freeze({
   },
   /** Calls a function of www/preview.js. */
   preview: (name, ...values) => import(address(PREVIEW).href).then((preview) => preview[name](...values), console.info),
-  /** Starts a worker that makes a GIF; see www/raster.js. Quick builds and drafts have none. */
+  /** Starts a worker that makes a GIF; see www/raster.js. Development builds and drafts have none. */
   gifEncoder: () => (RASTER ? new Worker(address(RASTER), { type: "module", name: "gif" }) : null),
   isRendererBeingBuilt,
   isUpdateWaiting,
   letUpdateIn,
+  reportPanic: globalThis.bivalentGuard.panic,
   offer,
   tell,
 });

@@ -1,4 +1,4 @@
-// Says what is wrong when the page cannot start. It is a plain script of its own, so that it works where
+// Says what is wrong when the page cannot start, or has panicked. It is a plain script of its own, so that it works where
 // the module that starts the page does not: because that did not load, or because the page stands in a
 // frame that may load no modules.
 
@@ -10,6 +10,7 @@
     if (!panel.hidden) return;
     document.getElementById("skeleton")?.remove();
     for (const words of panel.querySelectorAll("[data-cause]")) words.hidden = words.dataset.cause !== cause;
+    document.getElementById("failure-start").hidden = cause === "panic";
     document.getElementById("failure-details").textContent = details;
     document.getElementById("failure-again").hidden = cause === "sandbox";
     document.getElementById("failure-open").href = location.href;
@@ -36,7 +37,18 @@
     show(await causeOf(address), details);
   }
 
-  globalThis.bivalentGuard = Object.freeze({ fail });
+  /**
+   * Replaces the app, which no longer responds after a panic.
+   * @param {string} message
+   */
+  function panic(message) {
+    // A modal dialog would keep the panel from being clicked, even while the app is hidden.
+    for (const dialog of document.querySelectorAll("dialog[open]")) dialog.remove();
+    show("panic", `${location.href}\n${message}`);
+    document.getElementById("failure-again").focus();
+  }
+
+  globalThis.bivalentGuard = Object.freeze({ fail, panic });
   // The page around an embed gives up on a frame that has loaded and stays silent.
   if (parent !== window) parent.postMessage({ bivalent: 1, event: "progress", detail: 0 }, "*");
   // Embeds had the page's own address before they had a program of their own.

@@ -58,6 +58,7 @@ mod tests;
 mod texts;
 
 use platform::browser;
+use std::panic::PanicHookInfo;
 use yew::BaseComponent;
 
 pub fn start() {
@@ -71,10 +72,16 @@ pub fn start_embed() {
 
 /// Mounts a component in place of the placeholder that was shown during loading.
 fn mount<C: BaseComponent<Properties = ()>>() {
-    console_error_panic_hook::set_once();
+    std::panic::set_hook(Box::new(report_panic));
     let container = browser::document().and_then(|document| document.get_element_by_id("app"));
     if let Some(container) = container {
         browser::save_placeholder(&container);
         yew::Renderer::<C>::with_root(container).render();
     }
+}
+
+/// Logs a panic and shows the failure panel. The page cannot render anything itself afterwards.
+fn report_panic(info: &PanicHookInfo<'_>) {
+    console_error_panic_hook::hook(info);
+    browser::call_boot_script("reportPanic", &[info.to_string().into()]);
 }
