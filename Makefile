@@ -12,7 +12,7 @@ help:
 	@echo "             run everything, with all seeds, screens, engines and browsers"
 	@echo "make check   run only formatting, lints, API docs and packaging"
 	@echo "make browser-test FILE=stage [NAME=PATTERN]"
-	@echo "             run one file of browser tests, or some of its tests, against a quick build"
+	@echo "             run one file of browser tests, or some of its tests, against a development build"
 	@echo "make pictures [NAME...] [AGAINST=COMMIT]"
 	@echo "             take screenshots of every screen, or of those that differ from a commit"
 	@echo "make manual  build docs/ into target/manual/, which make play serves, and redraw its figures"
@@ -54,12 +54,11 @@ pictures:
 	@$(if $(screens)$(AGAINST),,$(MAKE) manual)
 
 manual:
-	@bash -c '. tools/setup.sh && need_command && bash tools/manual.sh'
+	@bash tools/manual.sh
 	@node tools/figures.mjs pictures
 
 dist:
-	@bash tools/dist.sh --sizes
-	@node tools/package.mjs
+	@bash tools/dist.sh --packages
 
 bench:
 	@cargo bench --locked --features cluster --bench '*'
@@ -75,4 +74,4 @@ bench:
 
 clean:
 	@cargo clean
-	@rm -rf dist
+	@rm -rf dist target

@@ -10,7 +10,7 @@ file=${1:-}
 [ -f "$file" ] || file=tests/browser/$file.test.mjs
 [ -f "$file" ] || die "name a file of tests/browser/, for example \`make browser-test FILE=stage\`"
 export BIVALENT_DIST=${BIVALENT_DIST:-$PWD/target/quick/dist}
-export BIVALENT=${BIVALENT:-$PWD/target/quick/bivalent}
+export BIVALENT=${BIVALENT:-$(cargo_output dev)/bivalent}
 [ -f "$BIVALENT_DIST/index.html" ] || die "$BIVALENT_DIST has no page: run tools/quick.sh first"
 # Unoptimized WebAssembly is many times slower.
 export BIVALENT_PATIENCE_MS=${BIVALENT_PATIENCE_MS:-120000}

@@ -18,7 +18,7 @@ const folder = resolve(process.env.TRUNK_STAGING_DIR);
 const lessons = join(folder, "lessons");
 const cases = readGroups(lessons);
 const isRelease = process.env.TRUNK_PROFILE === "release";
-// Set by tools/play.sh.
+// Set by tools/play.mjs.
 const isPlay = !isRelease && process.env.BIVALENT_PLAY === "1";
 
 const digest = (text) => createHash("sha256").update(text);

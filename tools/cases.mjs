@@ -11,6 +11,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync }
 import { basename } from "node:path";
 import { parseArgs, promisify } from "node:util";
 import { LANGUAGES, THEMES, escape, pageFile, pictureFile, readGroups, tile } from "./case-tiles.mjs";
+import { commandPath } from "./command.mjs";
 import { header, pageStyle } from "./header.mjs";
 
 /** @import { Case, Fix, Language, Objection, RealCode } from "./case-tiles.mjs" */
@@ -52,12 +53,11 @@ const TEXTS = {
 const { values: flags } = parseArgs({
   options: { home: { type: "boolean" }, previews: { type: "boolean" }, lessons: { type: "string", default: "target/lessons" } },
 });
-const { BIVALENT, BIVALENT_HOST } = process.env;
-const [program, ...options] = BIVALENT ? [BIVALENT] : ["cargo", "run", "--quiet", "--locked", "--bin", "bivalent", "--"];
+const { BIVALENT_HOST } = process.env;
 const base = BIVALENT_HOST ? `${BIVALENT_HOST.replace(/\/$/, "")}/cases/` : "";
 
 /** @param {string[]} command */
-const bivalent = (...command) => promisify(execFile)(program, [...options, ...command]);
+const bivalent = (...command) => promisify(execFile)(commandPath(), command);
 
 /**
  * @param {string} name

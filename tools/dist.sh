@@ -1,28 +1,53 @@
 #!/usr/bin/env bash
 # Builds dist/, a folder of static files that works at any path of any host.
-# With --sizes, also prints a summary of the file sizes.
+# With --packages, also packs it into target/package/ and prints its size.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
+
+build_site() {
+    local sources command
+    sources=$(node tools/inputs.mjs sources)
+
+    stage "Downloading the crates, and installing missing tools"
+    need_toolchain
+    need_app_tools
+    need_mdbook
+
+    stage "Compiling the app and its small engines. Linking them at the end takes most of the time"
+    # It uses the cores that a link leaves idle.
+    beside "command" need_command optimized
+    command=$job
+    compile_page page --examples
+
+    stage "Compiling the PNG and GIF renderer"
+    compile_raster
+
+    stage "Compiling the rest of the command, which writes the lessons, the cases and the manual"
+    wait "$command"
+    need_command optimized
+
+    stage "Building the site"
+    quiet_trunk build --release
+    node tools/inputs.mjs record "$sources"
+}
+
 need_basics
 export BIVALENT_HOST=${BIVALENT_HOST-$(node tools/addresses.mjs --site)}
 
-if node tools/inputs.mjs check; then
-    say "dist/ is up to date."
-else
-    need_wasm_target
-    need_crates
-    need_npm
-    need_trunk
-    need_mdbook
-    need_wasm_bindgen
-    start=$SECONDS
-    sources=$(node tools/inputs.mjs sources)
-    say "Building the page."
-    compile_page page --examples
-    quiet_trunk build --release
-    node tools/inputs.mjs record "$sources"
-    say "Built dist/ in $((SECONDS - start)) s."
-fi
+packing_stages=0
+[ "${1:-}" != --packages ] || packing_stages=1
 
-[ "${1:-}" != --sizes ] || node tools/sizes.mjs dist
+if node tools/inputs.mjs check; then
+    say "The sources have not changed since dist/ was built."
+    plan_stages "$packing_stages"
+else
+    plan_stages $((5 + packing_stages))
+    build_site
+fi
+[ "$packing_stages" = 1 ] || exit 0
+
+stage "Packing the site"
+node tools/package.mjs
+node tools/sizes.mjs dist
+printf '\nBuilt dist/ in %s s. To open it here, run: node tools/serve.mjs\n' "$SECONDS"

@@ -4,7 +4,7 @@
 //
 //   node tools/loading.mjs [--root dist] [--against OTHER_DIST] [--rounds 5]
 
-import { readFile } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -36,15 +36,13 @@ export const KINDS = {
 const compressed = new Map();
 
 /** A file as it travels: compressed where that helps. */
-async function packed(path) {
-  if (!compressed.has(path)) {
+export function packed(path) {
+  const pack = async () => {
     const bytes = await readFile(path);
-    const isPacked = extname(path) === ".png";
-    // The build leaves most files compressed beside themselves.
-    const body = isPacked ? bytes : await readFile(`${path}.br`).catch(() => compress(bytes));
-    const gzipBytes = (isPacked ? bytes : await readFile(`${path}.gz`).catch(() => gzipSync(bytes, { level: 9 }))).length;
-    compressed.set(path, { body, gzipBytes, encoding: isPacked ? undefined : "br" });
-  }
+    if (extname(path) === ".png") return { body: bytes, gzipBytes: bytes.length };
+    return { body: await compress(bytes), gzipBytes: gzipSync(bytes, { level: 9 }).length, encoding: "br" };
+  };
+  if (!compressed.has(path)) compressed.set(path, pack());
   return compressed.get(path);
 }
 
@@ -111,6 +109,9 @@ async function use(page, link) {
  * further, only the bytes of that step are counted.
  */
 export async function load(browser, root, link, { isSlow = false, profileFor = create, next } = {}) {
+  // Compressing a program takes up to a minute, which must not count as its download.
+  const programs = (await readdir(root)).filter((name) => /\.(css|js|wasm)$/.test(name));
+  await Promise.all(programs.map((name) => packed(join(root, name))));
   const { url, sent, gzipped, close } = await far(root, isSlow);
   const profile = await profileFor(browser, { viewport: { width: 1280, height: 720 }, serviceWorkers: "block" }, url, root);
   const page = await profile.newPage();
@@ -118,7 +119,7 @@ export async function load(browser, root, link, { isSlow = false, profileFor = c
   await page.addInitScript(saveData);
   // Preparing a profile may have fetched files.
   for (const sizes of [sent, gzipped]) sizes.clear();
-  // Files without a compressed copy are compressed on demand.
+  // The other files are compressed on demand.
   page.setDefaultTimeout(60_000);
   const began = performance.now();
   await page.goto(url + link, { waitUntil: "commit" });

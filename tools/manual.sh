@@ -5,6 +5,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
 need_basics
 need_mdbook
+need_command
 
 book=target/book
 rm -rf "$book"
@@ -18,8 +19,8 @@ cp -r docs/pictures "$book/src/"
 cp embed/README.md "$book/src/element.md"
 cp CHANGELOG.md "$book/src/changelog.md"
 node tools/figures.mjs blocks "$book/blocks"
-run_bivalent markdown "$book"/blocks/*.md --force --home ../ --out "$book/src" >/dev/null
-run_bivalent --lang zh-Hans markdown "$book"/blocks/zh-Hans/*.md --force --home ../../ --out "$book/src/zh-Hans" >/dev/null
+"$BIVALENT" markdown "$book"/blocks/*.md --force --home ../ --out "$book/src" >/dev/null
+"$BIVALENT" --lang zh-Hans markdown "$book"/blocks/zh-Hans/*.md --force --home ../../ --out "$book/src/zh-Hans" >/dev/null
 node tools/manual.mjs "$book"
 # Hidden files are notes of the generators.
 find "$book/book" -type f -name ".*" -delete

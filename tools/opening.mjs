@@ -3,6 +3,7 @@
 // draws it, without the figure's frame, and with the processes where the app will put them.
 
 import { execFileSync } from "node:child_process";
+import { commandPath } from "./command.mjs";
 import { LANGUAGES } from "./case-tiles.mjs";
 
 /** The run that the home page plays. */
@@ -49,9 +50,7 @@ const SECOND_LINE = /<text x="0\.0"[^>]*><tspan[^>]*>[^<]*<\/tspan><tspan>\d\/\d
  * @param {string[]} options
  */
 function exportAnimation(...options) {
-  const { BIVALENT } = process.env;
-  const [program, ...before] = BIVALENT ? [BIVALENT] : ["cargo", "run", "--quiet", "--locked", "--bin", "bivalent", "--"];
-  return execFileSync(program, [...before, "export", FIGURE, "--format", "animated-svg", ...options], { encoding: "utf8" });
+  return execFileSync(commandPath(), ["export", FIGURE, "--format", "animated-svg", ...options], { encoding: "utf8" });
 }
 
 /**

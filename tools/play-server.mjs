@@ -1,6 +1,6 @@
 // @ts-check
 // The server of `make play`. It serves the app at once, and the other parts of the site as they are built.
-// www/play.js listens to its events.
+// www/play.js polls its status.
 
 import { EventEmitter, once } from "node:events";
 import { watch } from "node:fs";
@@ -61,20 +61,14 @@ export async function servePlay({ root, built, port = 0, onRebuild = () => {} })
   /** @type {Map<string, "building" | "ready" | "failed">} */
   const states = new Map(Object.keys(PARTS).map((part) => [part, "building"]));
   const finished = new EventEmitter().setMaxListeners(0);
-  /** @type {Set<ServerResponse>} */
-  const listeners = new Set();
-
-  /** @param {"app" | Part} subject */
-  function announce(subject) {
-    for (const response of listeners) response.write(`data: ${subject}\n\n`);
-  }
+  /** Identifies the app's build, also across restarts of the server. */
+  let build = Date.now();
 
   /** @param {ServerResponse} response */
   function changes(response) {
-    response.writeHead(200, { "Content-Type": "text/event-stream", "Cache-Control": "no-store" });
-    response.write(states.get("raster") === "building" ? "data: raster-pending\n\n" : "\n");
-    listeners.add(response);
-    response.on("close", () => listeners.delete(response));
+    const building = [...states.keys()].filter((part) => states.get(part) === "building");
+    response.writeHead(200, { "Content-Type": "application/json", "Cache-Control": "no-store" });
+    response.end(JSON.stringify({ build, building }));
   }
 
   /**
@@ -122,7 +116,7 @@ export async function servePlay({ root, built, port = 0, onRebuild = () => {} })
     clearTimeout(timer);
     timer = setTimeout(() => {
       onRebuild();
-      announce("app");
+      build += 1;
     }, SETTLE_MS);
   });
 
@@ -139,7 +133,6 @@ export async function servePlay({ root, built, port = 0, onRebuild = () => {} })
     finish(part, hasSucceeded) {
       states.set(part, hasSucceeded ? "ready" : "failed");
       finished.emit(part);
-      announce(part);
     },
   };
 }

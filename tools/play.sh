@@ -3,13 +3,13 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
+
+plan_stages 3
+stage "Checking Rust and Node, and downloading the crates"
+need_toolchain
+
+stage "Compiling the app, without optimization"
 compile_app
 
-folder=target/play/dist
-mkdir -p "$folder"
-# An earlier build must not be served: the page would reload under its visitor when this one arrives.
-rm -f "$folder/index.html"
-trap 'kill 0' EXIT
-BIVALENT_PLAY=1 quiet_trunk watch --dist "$folder" &
-until [ -f "$folder/index.html" ]; do sleep 0.5; done
-node tools/play.mjs "$folder" "${PORT:-8080}"
+stage "Bundling the app. Its address follows"
+exec node tools/play.mjs target/play/dist "${PORT:-8080}"

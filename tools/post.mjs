@@ -3,6 +3,7 @@
 
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
+import { commandPath } from "./command.mjs";
 import { header } from "./header.mjs";
 
 const FOLDER = "target/post";
@@ -13,14 +14,13 @@ const PAGES = [
 ];
 const POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none'";
 
-const { BIVALENT, BIVALENT_HOST } = process.env;
-const [program, ...options] = BIVALENT ? [BIVALENT] : ["cargo", "run", "--quiet", "--locked", "--bin", "bivalent", "--"];
+const { BIVALENT_HOST } = process.env;
 const base = BIVALENT_HOST ? `${BIVALENT_HOST.replace(/\/$/, "")}/post/` : "";
 
 for (const [index, { name, language }] of PAGES.entries()) {
   const command = ["markdown", `www/post/${name}.md`, "--out", FOLDER, "--lang", language, "--home", "../", "--no-script", "--html"];
   // The previous build has edited the command's output.
-  execFileSync(program, [...options, ...command, "--force"]);
+  execFileSync(commandPath(), [...command, "--force"]);
   const path = `${FOLDER}/${name}.html`;
   const article = readFileSync(path, "utf8").replaceAll("<img ", '<img loading="lazy" ');
   const [, title, description] = /^<h1>([^<"]+)<\/h1>\s*<p>([^<"]+)<\/p>/.exec(article) ?? [];

@@ -4,9 +4,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 trunk_path=$PATH
 . tools/setup.sh
-need_basics
-need_wasm_target
-need_crates
+need_toolchain
 need_npm
 
 # Trunk finds tools on its own PATH, which a hook cannot change.

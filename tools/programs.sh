@@ -11,7 +11,8 @@ profile=$1
 shift
 names=${*:-$(awk -F '"' '$0 == "[[example]]" { getline; print $2 }' src/web/Cargo.toml)}
 compile_page "$profile" $(printf -- '--example %s ' $names)
+built=$(cargo_output "$profile" wasm32-unknown-unknown)/examples
 for name in $names; do
     wasm-bindgen --target=web --no-typescript --out-name="$name" \
-        --out-dir="$TRUNK_STAGING_DIR" "target/wasm32-unknown-unknown/$profile/examples/$name.wasm"
+        --out-dir="$TRUNK_STAGING_DIR" "$built/$name.wasm"
 done

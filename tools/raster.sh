@@ -10,7 +10,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # write_glue FOLDER
 write_glue() {
     wasm-bindgen --target=web --no-typescript --remove-name-section --out-name=raster \
-        --out-dir="$1" target/wasm32-unknown-unknown/page/raster.wasm
+        --out-dir="$1" "$(cargo_output page wasm32-unknown-unknown)/raster.wasm"
 }
 
 compile_raster

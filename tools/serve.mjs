@@ -64,7 +64,6 @@ export async function serve({ root, host = "127.0.0.1", port = 0, base = "/", he
       return response.writeHead(405, headers).end();
     }
     if (asked === `${base}changes`) {
-      // With this answer a page that listens for changes stops asking.
       return changes ? changes(response) : response.writeHead(204, headers).end();
     }
     let path = await find(asked).catch(() => null);

@@ -9,8 +9,7 @@ mdbook_version=0.5.2
 cargo_root=${CARGO_INSTALL_ROOT:-${CARGO_HOME:-$HOME/.cargo}}
 export PATH="$PWD/.tools/bin:$PWD/node_modules/.bin:$cargo_root/bin:$PATH"
 
-say() { printf '%s\n' "$*"; }
-die() { printf 'error: %s\n' "$*" >&2; exit 1; }
+. tools/progress.sh
 
 # Prints the path of the first of the given commands that exists.
 first_of() {
@@ -26,8 +25,19 @@ has_version() {
     [[ " $("$1" --version 2>/dev/null | head -n 1) " == *[\ v]"$2 "* ]]
 }
 
-need_basics() {
+need_rust() {
     command -v cargo >/dev/null || die "Rust is missing: install it with rustup, https://rustup.rs"
+    local needed found oldest
+    needed=$(awk -F '"' '/^rust-version = / { print $2 }' Cargo.toml)
+    found=$(rustc --version | cut -d ' ' -f 2)
+    oldest=$(printf '%s\n' "$needed" "$found" | sort -t . -k 1,1n -k 2,2n | head -n 1)
+    [ "$oldest" != "$needed" ] || return 0
+    command -v rustup >/dev/null || die "Rust $found is too old; $needed or later is needed. Install it with rustup, https://rustup.rs"
+    die "Rust $found is too old; $needed or later is needed. Run \`rustup update stable\`, and \`rustup override set stable\` if you use another toolchain"
+}
+
+need_basics() {
+    need_rust
     command -v node >/dev/null || die "Node.js 20 or later is missing: https://nodejs.org"
     local major
     major=$(node -p 'process.versions.node.split(".")[0]')
@@ -42,7 +52,14 @@ need_wasm_target() {
 }
 
 # Trunk runs cargo offline, so all crates must be downloaded first.
-need_crates() { cargo fetch --locked --quiet; }
+need_crates() { cargo fetch --locked; }
+
+# Gets what Cargo needs to compile the app. The versions are checked before anything is installed.
+need_toolchain() {
+    need_basics
+    need_wasm_target
+    need_crates
+}
 
 need_npm() {
     local sum
@@ -63,9 +80,8 @@ download_tool() {
 # compile_tool ROOT ARGUMENTS...: runs `cargo install` into ROOT/bin. Optimising all of a build tool would
 # take longer than it saves, so only crates with their own profile settings are optimised.
 compile_tool() {
-    local options=(--force --root "$1") start=$SECONDS build=$PWD/target/tools
+    local options=(--force --root "$1") build=$PWD/target/tools
     shift
-    [ -t 2 ] || options+=(--quiet)
     CARGO_PROFILE_RELEASE_LTO=off \
     CARGO_PROFILE_RELEASE_CODEGEN_UNITS=2 \
     CARGO_PROFILE_RELEASE_OPT_LEVEL=0 \
@@ -74,7 +90,6 @@ compile_tool() {
     CARGO_TARGET_DIR=$build \
         cargo install "${options[@]}" "$@"
     rm -rf "$build"
-    say "Compiled in $((SECONDS - start)) s."
 }
 
 # conda_tool NAME VERSION: installs a prebuilt binary from conda-forge into .tools/bin.
@@ -140,50 +155,58 @@ install_official_wasm_bindgen() {
     compile_tool "$cargo_root" wasm-bindgen-cli --version "$version" --no-default-features "${optimise[@]}"
 }
 
-# Runs Trunk with only warnings and errors as output.
-quiet_trunk() {
+# Installs the tools that turn the compiled app into a site.
+need_app_tools() {
+    need_npm
+    need_trunk
+    need_wasm_bindgen
+}
+
+# Runs Trunk, which prints only warnings and errors.
+run_trunk() {
     # Trunk accepts only `true` as the value of NO_COLOR.
     if [ -n "${NO_COLOR:-}" ]; then export NO_COLOR=true; else unset NO_COLOR; fi
-    TRUNK_SKIP_VERSION_CHECK=true CARGO_TERM_QUIET=true trunk --log=warn "$@"
+    TRUNK_SKIP_VERSION_CHECK=true trunk --log=warn "$@"
+}
+
+# Runs Trunk once everything is compiled, when Cargo would only repeat "Finished".
+quiet_trunk() { CARGO_TERM_QUIET=true run_trunk "$@"; }
+
+# cargo_output PROFILE [TARGET]: prints the folder into which Cargo builds. CARGO_TARGET_DIR and Cargo's configuration can move it.
+cargo_output() {
+    local root folder=$1
+    root=$(cargo metadata --no-deps --format-version 1 | node -p 'JSON.parse(fs.readFileSync(0)).target_directory')
+    [ "$folder" != dev ] || folder=debug
+    say "$root/${2:+$2/}$folder"
 }
 
 # compile_page PROFILE [--examples]: compiles the page's three programs in parallel, and with --examples also
 # those of tools/programs.sh. Trunk would compile them in turn.
 compile_page() {
-    cargo build --quiet --locked --package bivalent-web --target wasm32-unknown-unknown --bins --profile "$@"
+    cargo build --locked --package bivalent-web --target wasm32-unknown-unknown --bins --profile "$@"
 }
 
-# Compiles the app without optimization, and installs the tools that Trunk needs to finish it.
+# Compiles the app without optimization. Its tools are installed meanwhile, to keep all cores busy.
 compile_app() {
-    need_basics
-    need_wasm_target
-    need_crates
-    say "Compiling the app."
-    # Runs while the tools are installed, to keep all cores busy. Trunk reports any errors later.
-    compile_page quick 2>/dev/null &
-    local page=$!
-    need_npm
-    need_trunk
-    need_wasm_bindgen
-    wait "$page" || true
+    beside "tools" need_app_tools
+    compile_page dev
+    ! kill -0 "$job" 2>/dev/null || say "Waiting for the tools."
+    wait "$job"
 }
 
-# Compiles the command without optimization and sets BIVALENT to it, unless that names a command already.
+# need_command [PROFILE]: compiles the command and sets BIVALENT to it, unless that names a command already.
 need_command() {
     [ -z "${BIVALENT:-}" ] || return 0
-    cargo build --quiet --locked --profile quick --bin bivalent || return
-    export BIVALENT=$PWD/target/quick/bivalent
+    local profile=${1:-dev}
+    cargo build --locked --profile "$profile" --bin bivalent || return
+    BIVALENT=$(cargo_output "$profile")/bivalent
+    export BIVALENT
 }
 
 # Compiles the PNG and GIF renderer. It is always optimized, because a GIF has hundreds of frames.
 compile_raster() {
-    cargo build --quiet --locked --package bivalent-raster --bin raster --features page \
+    cargo build --locked --package bivalent-raster --bin raster --features page \
         --target wasm32-unknown-unknown --profile page
-}
-
-# Runs the `bivalent` command: the binary named by BIVALENT, or else through cargo.
-run_bivalent() {
-    if [ -n "${BIVALENT:-}" ]; then "$BIVALENT" "$@"; else cargo run --quiet --locked --bin bivalent -- "$@"; fi
 }
 
 # find_browsers [all]: sets CHROMIUM and FIREFOX, and lists in `missing` the Debian packages that the tests in Chromium

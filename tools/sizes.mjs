@@ -1,12 +1,12 @@
-// Prints a summary of the sizes in a built folder. Compressed sizes come from the files of tools/compressed.mjs.
+// Prints a summary of the sizes in a built folder. It has no Brotli sizes, which would take minutes.
 //
 //   node tools/sizes.mjs [dist]
 
-import { readdirSync, statSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
-import { brotliCompress, constants } from "node:zlib";
+import { brotliCompress, constants, gzipSync } from "node:zlib";
 
 /** Bytes as a host sends them: compressed as well as brotli can. */
 export async function compress(bytes) {
@@ -22,18 +22,20 @@ function group(path) {
 }
 
 function main(folder) {
-  const size = (path) => statSync(join(folder, path), { throwIfNoEntry: false })?.size;
   const paths = readdirSync(folder, { recursive: true })
     .filter((path) => statSync(join(folder, path)).isFile() && !/\.(br|gz)$/.test(path));
+  const sizes = new Map(paths.map((path) => {
+    const bytes = readFileSync(join(folder, path));
+    return [path, [bytes.length, gzipSync(bytes).length]];
+  }));
   const print = (name, cells) => console.log(name.padEnd(12) + cells.map((cell) => cell.padStart(10)).join(""));
   const row = (name, files) => {
-    // A file without a compressed copy is sent as it is.
-    const bytes = (suffix) => files.reduce((sum, path) => sum + (size(path + suffix) ?? size(path)), 0);
-    print(name, [String(files.length), ...["", ".gz", ".br"].map((suffix) => (bytes(suffix) / 1000).toFixed(0))]);
+    const kilobytes = (column) => files.reduce((sum, path) => sum + sizes.get(path)[column], 0) / 1000;
+    print(name, [files.length, kilobytes(0), kilobytes(1)].map((cell) => cell.toFixed(0)));
   };
   const isProgram = (name) => name.endsWith(".wasm");
   const names = [...new Set(paths.map(group))].sort((a, b) => isProgram(b) - isProgram(a) || a.localeCompare(b));
-  print("", ["files", "kB", "gzip kB", "brotli kB"]);
+  print("", ["files", "kB", "gzip kB"]);
   for (const name of names) row(name, paths.filter((path) => group(path) === name));
   row("total", paths);
 }

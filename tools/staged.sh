@@ -3,6 +3,7 @@
 # on each other.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+. tools/setup.sh
 
 # `make play` does not wait for the command: tools/play.mjs builds the parts that need it.
 if [ -n "${BIVALENT_PLAY:-}" ]; then
@@ -10,33 +11,62 @@ if [ -n "${BIVALENT_PLAY:-}" ]; then
     exec node tools/bundle.mjs
 fi
 
-bash tools/lessons.sh
-cp -r target/lessons "$TRUNK_STAGING_DIR/lessons"
-# A development build keeps the figures of the post and the cases even if the code that draws them has changed.
-[ "$TRUNK_PROFILE" != release ] || rm -rf target/post target/cases target/case-articles
-node tools/post.mjs
-cp -r target/post "$TRUNK_STAGING_DIR/"
-rm -f "$TRUNK_STAGING_DIR/post/figures"/.bivalent.*
-if [ "$TRUNK_PROFILE" = release ]; then
-    # A draft has one small engine and the cases of the home page. It has no PNG renderer, and is not compressed.
-    if [ -n "${BIVALENT_DRAFT:-}" ]; then
-        bash tools/programs.sh page json engine_paxos &
-    else
-        (bash tools/programs.sh page && bash tools/raster.sh) &
-    fi
-    programs=$!
-    node tools/cases.mjs --previews ${BIVALENT_DRAFT:+--home}
+# write_lessons [--check]
+write_lessons() {
+    say "Writing the lessons${1:+, and checking their claims}."
+    bash tools/lessons.sh "$@"
+    cp -r target/lessons "$TRUNK_STAGING_DIR/lessons"
+}
+
+write_post() {
+    say "Writing the sample post."
+    node tools/post.mjs
+    cp -r target/post "$TRUNK_STAGING_DIR/"
+    rm -f "$TRUNK_STAGING_DIR/post/figures"/.bivalent.*
+}
+
+# write_cases OPTIONS...
+write_cases() {
+    say "Writing the cases, and judging their fixes."
+    node tools/cases.mjs "$@"
+    cp -r target/cases "$TRUNK_STAGING_DIR/"
+}
+
+write_release_parts() {
+    say "Writing the link previews, the manual and the list of licences."
     bash tools/previews.sh
     bash tools/manual.sh
     node tools/licenses.mjs "$TRUNK_STAGING_DIR/licenses.txt"
-    wait "$programs"
-elif [ -n "${BIVALENT_ENGINES:-}" ]; then
-    bash tools/programs.sh quick $(printf 'engine_%s ' $BIVALENT_ENGINES)
+}
+
+# Only a development build keeps the figures of the post and the cases if the code that draws them has changed.
+[ "$TRUNK_PROFILE" != release ] || rm -rf target/post target/cases target/case-articles
+
+# Checking the lessons and judging all cases would take minutes without optimization, so only the last branch does.
+if [ "$TRUNK_PROFILE" != release ]; then
+    need_command
+    write_lessons
+    write_post
+    write_cases --home
+    [ -z "${BIVALENT_ENGINES:-}" ] || bash tools/programs.sh dev $(printf 'engine_%s ' $BIVALENT_ENGINES)
+elif [ -n "${BIVALENT_DRAFT:-}" ]; then
+    need_command
+    write_lessons
+    write_post
+    write_cases --home --previews
+    write_release_parts
+    bash tools/programs.sh page json engine_paxos
+else
+    need_command optimized
+    write_lessons --check
+    write_post
+    write_cases --previews
+    write_release_parts
+    bash tools/programs.sh page
+    bash tools/raster.sh
 fi
-# Without optimization, judging the fixes of all cases would take minutes.
-[ "$TRUNK_PROFILE" = release ] || node tools/cases.mjs ${BIVALENT_NO_CHECK:+--home}
-cp -r target/cases "$TRUNK_STAGING_DIR/"
+
 # A development build has the manual only if `make play` or `make manual` has built it.
 [ ! -d target/manual ] || cp -r target/manual "$TRUNK_STAGING_DIR/manual"
+say "Bundling the scripts and styles."
 node tools/bundle.mjs
-[ "$TRUNK_PROFILE" != release ] || [ -n "${BIVALENT_DRAFT:-}" ] || node tools/compressed.mjs "$TRUNK_STAGING_DIR"

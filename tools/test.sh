@@ -12,19 +12,18 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 began=$SECONDS
 current=
 times=()
-# The process group of the background job, if one is running.
-job=
+# The log of the latest background job.
+job_log=
 
 finish() {
     [ $? -eq 0 ] || printf '\nFAILED: %s, after %s s\n' "$current" "$((SECONDS - began))" >&2
-    # An installation of browsers is left to finish: interrupting apt-get damages the system's packages.
-    [ -z "$job" ] || kill -- "-$job" 2>/dev/null || true
+    stop_jobs
 }
 trap finish EXIT
 
 # A time limit ends the run with this signal. The log then shows whether the background job was slow or stuck.
 stopped() {
-    [ -z "$job" ] || tail -n 15 "$job_log"
+    [ -z "$job_log" ] || tail -n 15 "$job_log"
     say "Stopped at $(date +%T)."
     exit 143
 }
@@ -35,10 +34,10 @@ check() {
     current=$1
     shift
     local start=$SECONDS
-    printf '\n== %s\n' "$current"
+    stage "$current"
     "$@"
     times+=("$((SECONDS - start)) s  $current")
-    printf -- '-- %s: passed in %s s, at %s\n' "$current" "$((SECONDS - start))" "$(date +%T)"
+    printf -- '-- Stage %s took %s s, until %s\n' "$stage_number" "$((SECONDS - start))" "$(date +%T)"
 }
 
 # in_background FUNCTION ARGUMENTS...: starts a function in its own process group, with its output in a log.
@@ -55,7 +54,6 @@ await() {
     local status=0
     ! kill -0 "$1" 2>/dev/null || say "Still running; see target/$2.log."
     wait "$1" || status=$?
-    [ "$1" != "$job" ] || job=
     cat "target/$2.log"
     return "$status"
 }
@@ -64,15 +62,16 @@ await() {
 prepare() {
     need_basics
     check_browsers "$@"
-    need_wasm_target
-    need_crates
+    need_toolchain
     need_npm
     in_background need_browsers "$@"
     installing=$!
+    # Interrupting apt-get damages the system's packages.
+    spared_job=$installing
 }
 
 await_browsers() {
-    check "installing browsers" await "$installing" need_browsers
+    check "Installing browsers" await "$installing" need_browsers
 }
 
 # Builds
@@ -80,28 +79,23 @@ await_browsers() {
 # Builds what `make play` serves when it prints its address.
 play_build() {
     compile_app
+    say "Bundling the app."
     BIVALENT_PLAY=1 quiet_trunk build --dist target/play-test/dist
 }
 
 # Builds the release page without the parts that only `all` tests; see tools/staged.sh.
 draft_build() {
-    need_trunk
     need_mdbook
-    need_wasm_bindgen
-    # `make test` has built the command with the tests. `need_command` would select other features, and compile it again.
-    "${quick_tests[@]}" --no-run --quiet
-    export BIVALENT=$PWD/target/quick/bivalent
+    need_command
     compile_page page --example json --example engine_paxos
-    BIVALENT_DRAFT=1 BIVALENT_NO_CHECK=1 quiet_trunk build --release --dist target/draft/dist
+    BIVALENT_DRAFT=1 quiet_trunk build --release --dist target/draft/dist
 }
 
 # Native tests
 
-# The crate bivalent-web has only entry points.
-quick_tests=(cargo test --locked --workspace --exclude bivalent-web --profile quick)
 # LLVM inlines only within a codegen unit, and incremental compilation only costs time in a single build.
-all_tests=(env CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_CODEGEN_UNITS=1
-    cargo test --locked --workspace --exclude bivalent-web --features cluster)
+all_tests=(env CARGO_INCREMENTAL=0 CARGO_PROFILE_OPTIMIZED_CODEGEN_UNITS=1
+    cargo test --locked --profile optimized --features cluster)
 
 # Runs the slow tests too. Those that read an external data set run only if it is present.
 run_all_tests() {
@@ -131,18 +125,18 @@ scripts() {
 # `cargo doc` reuse the checked crates.
 linting_cargo() {
     CARGO_INCREMENTAL=0 RUSTC_WORKSPACE_WRAPPER=$PWD/tools/clippy.sh RUSTDOCFLAGS="-D warnings" \
-        nice cargo "$@" --quiet --locked --workspace --features cluster --profile quick --target-dir target/lints
+        nice cargo "$@" --locked --workspace --features cluster --target-dir target/lints
 }
 
 lints() {
     check "Clippy" linting_cargo check --all-targets
-    check "documentation" linting_cargo doc --no-deps
-    check "packages" cargo package --workspace --no-verify --allow-dirty --offline --quiet
+    check "Documentation" linting_cargo doc --no-deps
+    check "Packages" cargo package --workspace --no-verify --allow-dirty --offline --quiet
 }
 
 quick_lints() {
-    check "formatting" formatting
-    check "scripts" scripts
+    check "Formatting" formatting
+    check "Scripts" scripts
 }
 
 # Browser tests
@@ -158,11 +152,14 @@ shards() {
     node_test --test-force-exit --test-concurrency=2 tests/browser/shards/*.test.mjs
 }
 
-main_paths() {
+# play_tests FILE...: tests the build of `make play`, which has debug assertions.
+play_tests() {
     # Unoptimized WebAssembly is many times slower.
-    BIVALENT_PATIENCE_MS=${BIVALENT_PATIENCE_MS:-120000} BIVALENT_DIST=$PWD/target/play-test/dist \
-        node_test tests/browser/play/*.test.mjs
+    BIVALENT_PATIENCE_MS=${BIVALENT_PATIENCE_MS:-120000} BIVALENT_DIST=$PWD/target/play-test/dist node_test "$@"
 }
+
+main_paths() { play_tests tests/browser/play/{main_paths,start}.test.mjs; }
+all_openings() { play_tests tests/browser/play/openings.test.mjs; }
 
 most_browser_tests() {
     draft_build
@@ -178,44 +175,53 @@ all_browser_tests() {
 # Each set runs one job in the background, so that no core is idle while a program links or a test waits.
 case ${1:-} in
 main)
-    check "tools" prepare
-    check "building the app" play_build
-    check "compiling the tests" "${quick_tests[@]}" --no-run --quiet
+    plan_stages 6
+    check "Checking Rust and Node, and downloading the packages" prepare
+    check "Building the app" play_build
+    check "Compiling the tests" cargo test --locked --no-run
     await_browsers
     in_background main_paths
-    job=$!
-    check "tests" "${quick_tests[@]}" --no-fail-fast --quiet
-    check "main paths in a browser" await "$job" main_paths
+    testing=$!
+    check "Testing every crate" cargo test --locked --no-fail-fast --quiet
+    check "Testing the app's main paths in a browser" await "$testing" main_paths
     ;;
 lints)
-    check "tools" need_crates
+    plan_stages 6
+    check "Checking Rust and Node, and downloading the crates" need_toolchain
     quick_lints
     lints
     ;;
 more)
-    check "tools" prepare
+    plan_stages 10
+    check "Checking Rust and Node, and downloading the packages" prepare
     quick_lints
+    check "Building the app" play_build
     await_browsers
     in_background most_browser_tests
-    job=$!
+    testing=$!
     lints
-    check "release page and browser tests" await "$job" most_browser_tests
+    check "Opening every challenge and lesson" all_openings
+    check "Building the release page, and testing it in a browser" await "$testing" most_browser_tests
     ;;
 all)
-    check "tools" prepare all
+    plan_stages 14
+    check "Checking Rust and Node, and downloading the packages" prepare all
     quick_lints
-    check "building the app" play_build
-    check "compiling the tests" "${all_tests[@]}" --no-run --quiet
+    check "Building the app" play_build
+    check "Compiling the tests" "${all_tests[@]}" --no-run
     await_browsers
-    export BIVALENT=$PWD/target/debug/bivalent
+    # `need_command` would build it again, without the cluster search.
+    BIVALENT=$(cargo_output optimized)/bivalent
+    export BIVALENT
     in_background all_browser_tests
-    job=$!
-    check "tests" run_all_tests
+    testing=$!
+    check "Testing every crate" run_all_tests
     lints
-    check "release page and browser tests" await "$job" all_browser_tests
-    check "main paths in a browser" main_paths
+    check "Building the release page, and testing it in browsers" await "$testing" all_browser_tests
+    check "Testing the app's main paths in a browser" main_paths
+    check "Opening every challenge and lesson" all_openings
     # These tests measure time, so they must not share the cores.
-    check "browser timing tests" node_test --test-concurrency=1 tests/browser/alone/*.test.mjs
+    check "Testing frame rates" node_test --test-concurrency=1 tests/browser/alone/*.test.mjs
     ;;
 *) die "name a set of checks: main, lints, more or all" ;;
 esac

@@ -1,19 +1,40 @@
 // @ts-check
 // Additions to the page under `make play`. Other builds leave them out.
 
-let isRendererPending = false;
+/** @typedef {{ build: number, building: string[] }} Status */
+
+const POLL_MS = 1000;
+
+/** @type {Status | undefined} */
+let known;
 
 /** True while requests for the PNG and GIF renderer wait for its build. */
-export const isRendererBeingBuilt = () => isRendererPending;
+export const isRendererBeingBuilt = () => known?.building.includes("raster") ?? false;
 
-/** Follows the builds that tools/play-server.mjs reports. Only a new build of the app itself reloads the page. */
-export function followBuilds() {
-  new EventSource("changes").addEventListener("message", ({ data }) => {
-    if (data === "app") location.reload();
-    if (data === "cases") reloadCasePictures();
-    if (data === "raster-pending") isRendererPending = true;
-    if (data === "raster") isRendererPending = false;
-  });
+/**
+ * Follows the builds that tools/play-server.mjs reports. It polls, because a browser opens only six connections to a host:
+ * with a stream for each tab, the sixth tab would not load.
+ */
+export async function followBuilds() {
+  // Even a hidden tab must know which build it has loaded.
+  if (!known || !document.hidden) await update();
+  setTimeout(followBuilds, POLL_MS);
+}
+
+/** Reacts to the builds that have ended. Only a new build of the app itself reloads the page. */
+async function update() {
+  /** @type {Status} */
+  let status;
+  try {
+    status = await (await fetch("changes")).json();
+  } catch {
+    // The server has been stopped, and may be started again.
+    return;
+  }
+
+  if (known && status.build !== known.build) location.reload();
+  if (known?.building.includes("cases") && !status.building.includes("cases")) reloadCasePictures();
+  known = status;
 }
 
 /** Replaces the blank pictures that the home page's tiles get while the cases are being built. */

@@ -1,5 +1,5 @@
 // What scripts may ask of a run: `window.bivalent` on the page itself, and messages from the page
-// around it where the run stands in a frame.  embed/embed.js is the other end of those messages.
+// around it where the run stands in a frame.  embed.js is the other end of those messages.
 //
 // A message is data and never code: what it may ask for is in the list below, numbers and lengths are
 // bounded, and whoever is not the page around this one is not heard at all.

@@ -26,17 +26,17 @@ jobs:
       - name: Choose the seeds
         run: echo "BIVALENT_SEED_START=$((GITHUB_RUN_NUMBER * 1000000))" | tee -a "$GITHUB_ENV"
       - name: Test Paxos with random faults
-        run: cargo test --locked --test all paxos
+        run: cargo test --locked --profile optimized --test all paxos
         env:
           BIVALENT_SWEEP: 300000
       - name: Test PBFT with random faults and Byzantine replicas
         if: ${{ !cancelled() }}
-        run: cargo test --locked --test all pbft
+        run: cargo test --locked --profile optimized --test all pbft
         env:
           BIVALENT_SWEEP: 300000
       - name: Test random user actions
         if: ${{ !cancelled() }}
-        run: cargo test --locked --test all random_user
+        run: cargo test --locked --profile optimized --test all random_user
         env:
           BIVALENT_SWEEP: 10000
       - name: Fuzz the verdicts

@@ -1,13 +1,15 @@
 // What hosts, browsers and other programs make of the published folder.
 
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runInNewContext } from "node:vm";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { types } from "../../tools/serve.mjs";
-import { NOT_IN_DRAFT, chromium, dist, ready, until } from "./support.mjs";
+import { chromium, dist, ready, until } from "./support.mjs";
 import { load, scrollTo, weblog } from "./weblog.mjs";
 
 test("the page starts whatever type a host gives to its programs", async (t) => {
@@ -75,17 +77,18 @@ test("every copy of the page is an app of its own", async (t) => {
   }
 });
 
-test("what lies compressed beside a file is that file, and no large one lacks it", NOT_IN_DRAFT, () => {
-  const files = readdirSync(dist, { recursive: true }).filter((name) => /\.(css|html|js|json|svg|wasm)$/.test(name));
-  for (const name of files) {
-    const bytes = readFileSync(join(dist, name));
-    for (const [end, open] of [[".br", brotliDecompressSync], [".gz", gunzipSync]]) {
-      const packed = join(dist, name + end);
-      if (existsSync(packed)) assert.ok(open(readFileSync(packed)).equals(bytes), name + end);
-      else assert.ok(bytes.length < 8000, `${name} has no ${end}`);
-    }
-  }
-  assert.ok(files.length > 20);
+test("one command writes compressed copies of the large files, and the build writes none", (t) => {
+  assert.deepEqual(readdirSync(dist, { recursive: true }).filter((name) => /\.(br|gz)$/.test(name)), []);
+
+  const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  for (const name of ["index.html", "manifest.webmanifest"]) cpSync(join(dist, name), join(folder, name));
+  execFileSync(process.execPath, ["tools/compressed.mjs", folder]);
+
+  const read = (name) => readFileSync(join(folder, name));
+  assert.deepEqual(readdirSync(folder).sort(), ["index.html", "index.html.br", "index.html.gz", "manifest.webmanifest"]);
+  assert.ok(brotliDecompressSync(read("index.html.br")).equals(read("index.html")));
+  assert.ok(gunzipSync(read("index.html.gz")).equals(read("index.html")));
 });
 
 test("the folder has the licences of all that is compiled into it", () => {

@@ -12,11 +12,16 @@ import { chromium } from "./support.mjs";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 const folder = join(root, "embed");
+const ELEMENT = "src/cli/markdown/embed.js";
 const run = promisify(execFile);
 const text = (...path) => readFileSync(join(root, ...path), "utf8");
 
-test("the package has the element, its types, how to use it, and its licences", async () => {
-  const { stdout } = await run("npm", ["pack", "--dry-run", "--json"], { cwd: folder });
+test("the package has the element, its types, how to use it, and its licences", async (t) => {
+  const copy = mkdtempSync(join(tmpdir(), "bivalent-"));
+  t.after(() => rmSync(copy, { recursive: true }));
+  cpSync(folder, copy, { recursive: true });
+  cpSync(join(root, ELEMENT), join(copy, "embed.js"));
+  const { stdout } = await run("npm", ["pack", "--dry-run", "--json"], { cwd: copy });
   const [{ name, files }] = JSON.parse(stdout);
   assert.equal(name, "bivalent-run");
   assert.deepEqual(files.map(({ path }) => path).sort(), [
@@ -33,12 +38,12 @@ test("the package has the element, its types, how to use it, and its licences", 
 });
 
 test("it can be imported where there is no document, as when a page is rendered on a server", async () => {
-  const { default: nothing } = await import("../../embed/embed.js");
+  const { default: nothing } = await import("../../src/cli/markdown/embed.js");
   assert.equal(nothing, undefined);
 });
 
 test("every attribute has its place in the table of the package's README", () => {
-  const script = text("embed", "embed.js");
+  const script = text(ELEMENT);
   const settings = /SETTINGS = \[([^\]]+)\]/.exec(script)[1].match(/\w+/g);
   for (const name of ["src", "home", "player", "label", ...settings]) {
     assert.match(text("embed", "README.md"), new RegExp(`^\\| \`${name}\` \\|`, "m"), name);

@@ -2,11 +2,11 @@
 // sizes and times, and compares two builds.
 
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { launch } from "../../tools/chromium.mjs";
-import { KINDS, load } from "../../tools/loading.mjs";
+import { KINDS, load, packed } from "../../tools/loading.mjs";
 import { SHARE_PROCESS, borrow } from "./profiles.mjs";
 import { dist, engineTable, until } from "./support.mjs";
 
@@ -16,7 +16,7 @@ import { dist, engineTable, until } from "./support.mjs";
  */
 const LIMITS = { embed: 1_500_000, page: 1_950_000, tile: 750_000, fullEngineTile: 2_800_000, total: 5_600_000 };
 
-const sentSize = (name) => (statSync(join(dist, `${name}.br`), { throwIfNoEntry: false }) ?? statSync(join(dist, name))).size;
+const sentSize = async (name) => (await packed(join(dist, name))).body.length;
 
 function assertWithin(t, { bytes, sent }, limit) {
   const table = [...sent].map(([name, size]) => `${String(size).padStart(8)}  ${name}`);
@@ -44,9 +44,9 @@ test("no link downloads more than its limit", async (t) => {
   }
 });
 
-test("the files that record and play fenced blocks stay within the limit of the full engine", (t) => {
+test("the files that record and play fenced blocks stay within the limit of the full engine", async (t) => {
   const names = readdirSync(dist).filter((name) => /^(embed\.js|(recorder|player|engine)(-\w+)?\.(html|js|wasm))$/.test(name));
-  const sent = new Map(names.map((name) => [name, sentSize(name)]));
+  const sent = new Map(await Promise.all(names.map(async (name) => [name, await sentSize(name)])));
   assertWithin(t, { bytes: [...sent.values()].reduce((sum, size) => sum + size), sent }, LIMITS.fullEngineTile);
 });
 
@@ -82,6 +82,6 @@ test("a first visit with its offline copy stays within its limit", async (t) => 
   const { sent } = await load(browser, dist, "", { profileFor: borrow });
   const stored = readFileSync(join(dist, "sw.js"), "utf8").match(/[^"]+(?=",\s*"sha256-)/g).filter((name) => name !== "./");
   assert.ok(stored.some((name) => /^engine-\w+\.wasm$/.test(name)), "the full engine is stored");
-  for (const name of [...stored, "sw.js"]) sent.set(`/${name}`, sentSize(name));
+  for (const name of [...stored, "sw.js"]) sent.set(`/${name}`, await sentSize(name));
   assertWithin(t, { bytes: [...sent.values()].reduce((sum, size) => sum + size), sent }, LIMITS.total);
 });

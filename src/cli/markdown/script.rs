@@ -3,11 +3,9 @@
 use super::folder::Output;
 use bivalent_wire::snippet::{FIGURES, SCRIPT_FILE, standalone_script};
 
-// The symbolic link puts the script into this crate's package. On Windows, Git may not create it.
-#[cfg(not(windows))]
+/// The custom element. Its file is in this crate, and not in `embed/`, because a package can only
+/// contain the files of its own folder.
 const SOURCE: &str = include_str!("embed.js");
-#[cfg(windows)]
-const SOURCE: &str = include_str!("../../../embed/embed.js");
 
 /// Returns the script's file in the output folder.
 pub fn standalone() -> Output {

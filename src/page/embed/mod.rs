@@ -1,7 +1,7 @@
 //! The root component of the version that other sites embed in an iframe. It shows the figure of a
 //! run, an overlay network or a history of operations: a title above the card of the simple screen.
 //!
-//! The host page configures it through the URL, which `embed/embed.js` writes. Playback pauses
+//! The host page configures it through the URL, which `embed.js` writes. Playback pauses
 //! while the embed is out of view.
 
 mod attack;

@@ -56,7 +56,7 @@ async function crash(page, id) {
 
 // One tab serves all of these, because an unoptimized app takes seconds to start.
 test("the app works before any other part is built", async (t) => {
-  const { page } = await visit(t);
+  const { page, server, write } = await visit(t);
 
   await t.test("a dropped message violates agreement on the home page", async () => {
     await page.locator('[data-message="0-2"]').click();
@@ -114,6 +114,21 @@ test("the app works before any other part is built", async (t) => {
     });
   }
 
+  await t.test("ten tabs load", async () => {
+    // Each tab would take seconds to start the whole app. The script that follows the builds is what can block the others.
+    write("post/tab.html", '<script type="module" src="tab.js"></script>');
+    write("post/tab.js", 'import { followBuilds } from "./play.js"; await followBuilds(); document.title = "loaded";');
+    write("post/play.js", readFileSync(new URL("../../../www/play.js", import.meta.url), "utf8").replace('"changes"', '"../changes"'));
+    const tabs = [];
+    for (let count = 0; count < 10; count += 1) {
+      const tab = await page.context().newPage();
+      tabs.push(tab);
+      await tab.goto(`${server.url}post/tab.html`);
+      await until(async () => (await tab.title()) === "loaded", `tab ${count}`);
+    }
+    for (const tab of tabs) await tab.close();
+  });
+
   await t.test("runs have the same digests as in the command", async () => {
     const golden = readFileSync(new URL("../../determinism.golden", import.meta.url), "utf8").trimEnd().split("\n");
     const lastOfEachProtocol = new Map(golden.map((line) => [/^#v1\/([\w-]+)/.exec(line)?.[1], line]));
@@ -125,6 +140,26 @@ test("the app works before any other part is built", async (t) => {
       }, link);
       assert.equal(`${link} ${view.step} ${view.digest}`, line);
     }
+  });
+
+  await t.test("a panic shows the failure panel, which reloads the same address", async () => {
+    await goHome(page);
+    await goTo(page, "#v1/paxos?n=3");
+    await page.locator(".home").waitFor({ state: "detached" });
+    await page.evaluate(() => {
+      // Yew panics if it cannot create an element.
+      Node.prototype.cloneNode = Document.prototype.createElement = () => {
+        throw new Error("no element");
+      };
+    });
+    await page.keyboard.press("/");
+    await page.getByRole("heading", { name: "Bivalent has stopped" }).waitFor();
+    assert.match(await page.locator("#failure-details").innerText(), /panicked at/);
+
+    await page.getByRole("button", { name: "Try again" }).click();
+    await page.locator('[data-process="2"]').waitFor();
+    assert.match(page.url(), /#v1\/paxos\?n=3/);
+    page.faults.length = 0;
   });
 });
 
