@@ -2,6 +2,7 @@
 //! The argument `OUT` stands for a temporary folder.
 #![cfg(feature = "cli")]
 
+use bivalent_testing::sample;
 use std::path::Path;
 use std::process::Command;
 
@@ -14,12 +15,21 @@ fn arguments(line: &str) -> Vec<&str> {
     line.split('\'').enumerate().flat_map(split).collect()
 }
 
+/// True if the row's command runs the model checker, which takes seconds without optimization.
+fn is_search(row: &str) -> bool {
+    row.starts_with("explore ") || row.starts_with("markdown ")
+}
+
 #[test]
 fn sample_files_give_the_expected_exit_code_and_output() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/samples");
     let out = std::env::temp_dir().join(format!("bivalent-samples-{}", std::process::id()));
+    std::fs::create_dir_all(&out).expect("the folder can be created");
+
     let mut failures = Vec::new();
-    for row in include_str!("../samples/expected.tsv").lines().skip(1) {
+    let rows = include_str!("../samples/expected.tsv").lines().skip(1);
+    let (searches, others): (Vec<_>, Vec<_>) = rows.partition(|row| is_search(row));
+    for row in others.into_iter().chain(sample(searches)) {
         let [line, code, expected, _] = row.split('\t').collect::<Vec<_>>()[..] else {
             panic!("a row has four columns: {row}")
         };
@@ -34,6 +44,6 @@ fn sample_files_give_the_expected_exit_code_and_output() {
         }
     }
 
-    std::fs::remove_dir_all(out).expect("the command has created the folder");
+    std::fs::remove_dir_all(out).expect("the folder can be removed");
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }

@@ -11,6 +11,7 @@ use bivalent_content::catalog::{Entry, Groups};
 use bivalent_content::gallery::Histories;
 use bivalent_content::scenarios::{LargeScenarios, Run, Scenario, Scenarios};
 use bivalent_content::{Content, folders_with, read};
+use bivalent_testing::sample;
 use std::path::{Path, PathBuf};
 
 /// Returns the paths and texts of all content files.
@@ -84,7 +85,7 @@ fn check_run(protocol: AnyProtocol, scenario: &Scenario, run: &Run) -> Result<()
 fn scenarios_have_valid_parameters_and_possible_interventions() {
     let mut faults = Vec::new();
     for ScenarioFile { path, protocol, scenarios } in scenario_files() {
-        for scenario in &scenarios.all {
+        for scenario in sample(&scenarios.all) {
             for run in [scenario.run()].into_iter().chain(scenario.control_run()) {
                 if let Err(fault) = check_run(protocol, scenario, &run) {
                     let (path, name) = (path.display(), &scenario.name);

@@ -15,8 +15,12 @@ const SOLUTION_LINK: &str =
 fn results(handed_in: &str, task: &str) -> Vec<Value> {
     let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
     command.args(["mark", "-", "--json", "--task", task]);
-    let mut child =
-        command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("it starts");
+    let mut child = command
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("it starts");
     child.stdin.take().expect("a pipe").write_all(handed_in.as_bytes()).expect("it reads");
     let output = child.wait_with_output().expect("it ends");
     let marks: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");

@@ -286,8 +286,9 @@ fn chinese_labels_replace_the_words_of_a_chinese_picture() {
         assert_eq!(checked.warnings, []);
         poster(&checked, 0)
     };
+    let [chinese, english] = [Chinese, English].map(picture);
     for label in [">查询<", ">有空<", ">买家<"] {
-        assert!(picture(Chinese).contains(label) && !picture(English).contains(label), "{label}");
+        assert!(chinese.contains(label) && !english.contains(label), "{label}");
     }
 }
 

@@ -10,6 +10,7 @@ use bivalent::wire::fragment::pack;
 use bivalent::wire::what_if::{Alternative, FixCheck, FixResult, WhatIfCommand};
 use bivalent::wire::{Answer, Command, FileContent, VerdictStatus};
 use bivalent::words::Language::{Chinese, English};
+use bivalent_testing::sample;
 use serde_json::Value;
 
 const CACHE: &str = include_str!("cache.py");
@@ -340,7 +341,7 @@ def on_wait():
 def never_early(processes):
     return processes[0].elapsed is not None and processes[0].elapsed < 500
 "#;
-    for run in ["at=1", "do=fire.0-1&at=1"] {
+    for run in sample(["do=fire.0-1&at=1", "at=1"]) {
         let link = judged(source, &format!("{run}&fig-if=A/0/wait=100&fig-if=B/0/wait=5000"));
         let [short, long] = results(&link)[..] else { panic!("two results") };
         assert!(short.fails() && long == FixResult::NotProved, "{short:?}, {long:?}");

@@ -7,6 +7,7 @@ use bivalent::wire::figure::Figure;
 use bivalent::wire::fragment::{LinkFragment, pack, unpack};
 use bivalent::wire::{RunView, VerdictStatus};
 use bivalent::words::Language::{self, Chinese, English};
+use bivalent_testing::sample;
 
 const RETRY: &str = include_str!("../programs/retry-twice.py");
 
@@ -46,7 +47,7 @@ fn search_finds_the_run_and_captions_follow_their_steps() {
         "        send(1, \"charge\")\n        set",
         "        send(1, \"hello\")\n        send(1, \"charge\")\n        set",
     ) + "def on_hello(sender):\n    pass\n";
-    for source in [RETRY, &chatty] {
+    for source in sample([&chatty, RETRY]) {
         let found = resolve_with(source, text, English).expect("a valid block").link;
         let run = view(&found, English);
         assert_eq!((run.lanes[0].verdict, &run.warnings[..]), (VerdictStatus::Violated, &[][..]));
@@ -127,7 +128,7 @@ fn block_with_its_program_can_be_pasted() {
     let document =
         format!("# Post\n\n```bivalent\n#v1/paxos\n```\n\n```bivalent\n{block}```\n\nEnd.\n");
     let indented: String = document.lines().map(|line| format!("  {line}\r\n")).collect();
-    for text in [&block, &document, &format!("\u{feff}{indented}")] {
+    for text in sample([&format!("\u{feff}{indented}"), &block, &document]) {
         let mut opened = Document::import_in(text, 0, Chinese).expect("a block");
         let run = opened.run(Chinese).expect("a run").view(Chinese);
         assert_eq!((&*run.algorithm, &*run.processes[1].name), ("Twice", "银行"));

@@ -6,6 +6,7 @@ use bivalent::wire::ColourTheme;
 use bivalent::wire::block::Block;
 use bivalent::wire::fragment::LinkFragment;
 use bivalent::words::Language;
+use std::collections::BTreeMap;
 
 const POSTS: [(&str, Language); 2] = [
     (include_str!("../../www/post/index.md"), Language::English),
@@ -102,6 +103,10 @@ fn every_figure_shows_all_its_captions() {
 
 #[test]
 fn statements_about_runs_are_true() {
+    // Finding the link of a counterexample takes seconds.
+    let mut links = BTreeMap::new();
+    let mut link = |name: &'static str| links.entry(name).or_insert_with(|| link(name)).clone();
+
     let mut untrue = Vec::new();
     for (name, step, claim) in CLAIMS {
         let mut document = Document::open(&link(name)).expect("a valid link");

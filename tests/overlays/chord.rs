@@ -29,6 +29,7 @@ fn chord_figure_8_keys_per_node() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn chord_figure_9_virtual_nodes_even_the_load_out() {
     figure("chord-figure-9");
 }

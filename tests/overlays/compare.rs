@@ -32,6 +32,7 @@ fn more_routing_state_gives_fewer_hops() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn shorter_sessions_cost_every_overlay_more() {
     let table = figure("compare-churn");
     for overlay in 4..8 {

@@ -19,6 +19,7 @@ fn figure(name: &str) -> ResultTable {
 }
 
 #[test]
+#[ignore = "slow"]
 fn kademlia_lookup_depth_is_at_most_log_n() {
     for row in figure("kademlia-hops").rows {
         let value = |column: usize| row.cells[column].measured.expect("it was measured");

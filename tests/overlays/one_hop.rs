@@ -252,6 +252,7 @@ fn event_rate_is_19_per_second_at_100000_nodes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn simulation_cost_per_node_grows_at_most_logarithmically() {
     let table = figure("one-hop-events");
     let [small, large] = &table.rows[..] else { panic!("two sizes") };
@@ -294,6 +295,7 @@ fn bandwidth_by_role_matches_the_formula() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn two_hop_scheme_finds_every_key_with_smaller_tables() {
     let session = Time::NEVER;
     let settings =

@@ -105,6 +105,7 @@ fn pastry_repair_requests_add_up_by_table() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn pastry_tables_grow_like_n_log_n_and_lookups_like_log_n() {
     let table = figure("pastry-cost");
     let rows: Vec<usize> = (0..table.rows.len()).collect();

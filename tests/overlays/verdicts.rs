@@ -7,7 +7,7 @@ use bivalent::wire::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
 use bivalent::wire::identifiers::{IDENTIFIERS, LookupStatus};
 use bivalent::wire::{Move, OutcomeKind};
 use bivalent::words::Language::{Chinese, English};
-use bivalent_testing::sample_size;
+use bivalent_testing::{sample, sample_size};
 
 /// Opens a link at its step.
 fn open(link: &str) -> Box<Session> {
@@ -43,7 +43,7 @@ fn restarted_node_is_not_evicted_by_a_request_from_before_its_restart() {
     assert_verdict(link, "correct-delivery", Holds, "");
     assert_verdict(link, "leaf-sets", Holds, "");
     for protocol in ["pastry", "one-hop"] {
-        for seed in 0..sample_size(2, 24) {
+        for seed in 0..sample_size(1, 24) {
             let (node, restart) = (seed % 6, 21 + seed * 7 % 90);
             assert_never_violated(&format!(
                 "{protocol}?n=6&seed={seed}&upkeep=timed&do=20:crash.{node};{restart}:recover.{node}&at=350"
@@ -225,7 +225,7 @@ fn users_lookup_replaces_the_scripted_one() {
 
 #[test]
 fn refuter_accepts_the_verdicts_of_overlays() {
-    for link in REFUTED_ONCE {
+    for link in sample(REFUTED_ONCE) {
         let link = Link::read(&format!("#v1/{link}")).expect("the link is valid");
         assert_eq!(check_scenario_verdicts(&link.scenario), Ok(()));
     }

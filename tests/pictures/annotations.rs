@@ -6,6 +6,7 @@ use bivalent::session::{Session, gallery, open};
 use bivalent::wire::presentation::ViewKind;
 use bivalent::wire::{BarChange, BarTone, CellForm, EventView, GridView, LabelTone, StatusChange};
 use bivalent::words::Language::{Chinese, English};
+use bivalent_testing::sample;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns a protocol's built-in scenarios, and seeded runs with each bug and with faults, each
@@ -245,7 +246,7 @@ fn labels_are_short_in_both_languages() {
         "ring",
         "total-order",
     ];
-    for (link, mut session) in protocols.into_iter().flat_map(|protocol| runs(protocol, 60)) {
+    for (link, mut session) in sample(protocols).flat_map(|protocol| runs(protocol, 60)) {
         let end = session.view(English).step + 1;
         for language in [English, Chinese] {
             for event in session.events(0, end, language).events {

@@ -223,8 +223,8 @@ fn view_change_has_its_own_figure() {
 #[test]
 fn grid_of_ballots_agrees_with_the_monitor_of_chosen_values() {
     let (mut chosen, mut conflicts) = (0, 0);
-    let seeded =
-        (0..40).map(|seed| format!("#v1/paxos?seed={seed}&proposers=3&loss=150&storm=3&at=150"));
+    let seeded = (0..sample_size(8, 40))
+        .map(|seed| format!("#v1/paxos?seed={seed}&proposers=3&loss=150&storm=3&at=150"));
     let links = RUNS.lines().filter(|link| link.starts_with("v1/paxos")).map(str::to_owned);
     for link in links.chain(seeded) {
         let view = english(&link, DiagramAxis::Causal).view;
@@ -311,7 +311,7 @@ fn no_event_is_drawn_after_a_later_one_at_any_step() {
     for link in sample(RUNS.lines().map(str::to_owned).chain(faulty)) {
         let mut run = open(&link).expect(&link);
         let mut events = EventCache::default();
-        for step in 0..=MAX_STEPS {
+        for step in 0..=sample_size(MAX_STEPS / 2, MAX_STEPS) {
             run.seek(step);
             events.extend(run.events(step, step + 1, language).events);
             let view = run.view(language);

@@ -70,7 +70,7 @@ fn every_message_in_flight_is_clickable() {
         let views: Vec<_> = (0..12).map(view).collect();
         let modes = [(false, false), (true, false), (false, true), (true, true)];
         for (first, (playing, on_clock)) in
-            (0..PANELS.len()).flat_map(|it| modes.map(|mode| (it, mode)))
+            sample((0..PANELS.len()).flat_map(|it| modes.map(|mode| (it, mode))))
         {
             let mut drawn = PreviousFrame::default();
             for view in &views {
@@ -154,7 +154,7 @@ fn no_label_overlaps_or_is_cut_off_in_any_scenario() {
     {
         let mut run = open(&scenario.link).expect("a valid link");
         let last = scenario.until.min(120);
-        for step in [1, last / 3, last * 2 / 3, last] {
+        for step in sample([last * 2 / 3, 1, last / 3, last]) {
             run.seek(step);
             for language in [Language::English, Language::Chinese] {
                 let view = IdentityRc::new(run.view(language));

@@ -5,6 +5,7 @@ use bivalent::check::VerdictStatus::{Holds, Violated};
 use bivalent::session::open;
 use bivalent::wire::{FaultBudget, SearchRound, SearchTarget};
 use bivalent::words::Language::English;
+use bivalent_testing::sample_size;
 use std::collections::{BTreeMap, BTreeSet};
 
 const BY_HAND: &str = "#v1/paxos?n=3&schedule=async&proposers=0&learn=off";
@@ -111,7 +112,7 @@ fn search_says_only_of_a_chosen_value() {
 
 #[test]
 fn outlook_asks_who_knows_exactly_when_a_value_is_chosen() {
-    for seed in 0..30 {
+    for seed in 0..sample_size(4, 30) {
         let link = format!("#v1/paxos?n=3&proposers=3&schedule=async&loss=200&seed={seed}");
         let mut run = open(&link).expect("it opens");
         for step in (10..=150).step_by(5) {

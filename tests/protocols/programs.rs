@@ -11,7 +11,7 @@ use bivalent::wire::figure::Figure;
 use bivalent::wire::what_if::WhatIf;
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent_content::cases::Entry;
-use bivalent_testing::sample;
+use bivalent_testing::{sample, sample_size};
 use std::fs;
 use std::path::PathBuf;
 
@@ -63,7 +63,7 @@ fn settings(what_if: &WhatIf) -> String {
 
 #[test]
 fn each_figure_shows_a_failure_that_the_search_finds() {
-    for case in sample(CASES) {
+    for case in CASES.iter().take(sample_size(1, CASES.len())) {
         let link = first_run(case, English);
         let mut scenario = Link::read(&link).expect("a valid link").scenario;
         let mut run = open(&link).expect("a valid link");
@@ -117,7 +117,7 @@ fn fixes_of_other_cases_get_their_recorded_verdicts() {
 
 #[test]
 fn each_objection_is_a_run_of_its_fix_that_violates_the_stated_property() {
-    for case in CASES {
+    for case in sample(CASES.iter().filter(|case| !case.objections.is_empty())) {
         for (objection, stated) in case.objections.iter().zip(entry(case).objections) {
             let name = format!("{}#{}", case.name, objection.fix);
             for (language, violated) in [(English, "Violated"), (Chinese, "不成立")] {
@@ -197,7 +197,7 @@ fn no_property_holds_because_it_waits_for_a_step_that_never_comes() {
 
 #[test]
 fn both_languages_describe_the_same_run() {
-    for case in CASES {
+    for case in sample(CASES) {
         let [english, chinese] = [English, Chinese].map(|language| {
             let scenario = Link::read(&first_run(case, language)).expect("a valid link").scenario;
             assert!(scenario.figure.title.is_some(), "{}: the block has no title", case.name);

@@ -6,6 +6,7 @@ use bivalent::run::{ProtocolText, TimeMachine};
 use bivalent::session::{Link, open};
 use bivalent::sim::{Engine, KeyedRng, ProcessId, RngStream};
 use bivalent::words::Language::{Chinese, English};
+use bivalent_testing::sample_size;
 
 /// Returns a property's verdict at the link's current step, in English and in Chinese.
 fn verdicts(link: &str, property: &str) -> [PropertyVerdict; 2] {
@@ -305,7 +306,7 @@ fn predictions_in_reasons_come_true() {
     // `initially-dead` is omitted: there, an awaited message can reveal further processes to wait
     // for.
     for protocol in ["paxos", "ben-or", "chandra-toueg", "dls", "attempts", "commit"] {
-        for seed in 0..60 {
+        for seed in 0..sample_size(10, 60) {
             let link = faulty_link(protocol, seed);
             for wrong in false_predictions(&link) {
                 eprintln!("{link}\n    {wrong}");

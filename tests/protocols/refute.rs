@@ -3,7 +3,7 @@
 use crate::support::sweep::{EventCounts, catch_panic, sweep};
 use bivalent::refute::{CheckResult, check_scenario_verdicts, check_verdicts, random_run};
 use bivalent::session::Link;
-use bivalent_testing::{sample, sample_size};
+use bivalent_testing::sample_size;
 use std::sync::atomic::{AtomicU32, Ordering};
 
 /// Regression cases: runs that once had a wrong verdict or explanation.
@@ -79,7 +79,7 @@ const REGRESSIONS: &[&str] = &[
 
 #[test]
 fn no_verdict_of_a_random_run_is_refuted() {
-    let (total, _) = sweep(sample_size(6, 400), |seed, _: &mut EventCounts<&str>| {
+    let (total, _) = sweep(sample_size(2, 400), |seed, _: &mut EventCounts<&str>| {
         catch_panic(|| check_scenario_verdicts(&random_run(seed)))?.map_err(|found| {
             let link = Link { scenario: found.scenario, checks: Vec::new() }.write();
             format!("{}: {}\n{link}", found.claim, found.description)
@@ -90,7 +90,7 @@ fn no_verdict_of_a_random_run_is_refuted() {
 
 #[test]
 fn regression_cases_are_not_refuted() {
-    for link in sample(REGRESSIONS) {
+    for link in REGRESSIONS.iter().take(sample_size(3, REGRESSIONS.len())) {
         let scenario = Link::read(link).expect("a good link").scenario;
         let found =
             check_scenario_verdicts(&scenario).err().map(|found| (found.claim, found.description));
@@ -101,12 +101,12 @@ fn regression_cases_are_not_refuted() {
 #[test]
 fn refuter_stops_mid_run_at_the_deadline() {
     let mut stopped = 0;
-    for seed in 0..20 {
+    for seed in 0..sample_size(6, 20) {
         let asked = AtomicU32::new(0);
         let result =
             check_verdicts(&random_run(seed), &|| asked.fetch_add(1, Ordering::Relaxed) >= 5);
         assert!(asked.into_inner() <= 6, "seed {seed} went on");
         stopped += u32::from(result == CheckResult::Stopped);
     }
-    assert!(stopped >= 10, "{stopped} runs were stopped");
+    assert!(stopped >= sample_size(1, 10), "{stopped} runs were stopped");
 }

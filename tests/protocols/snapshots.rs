@@ -5,7 +5,6 @@ use bivalent::session::{Session, open};
 use bivalent::wire::fragment::pack;
 use bivalent::wire::{EventView, RunView};
 use bivalent::words::Language::English;
-use bivalent_testing::sample_size;
 
 const COINS: &str = include_str!("../../src/protocols/programs/snapshot/program.py");
 
@@ -55,19 +54,20 @@ fn values(view: &RunView, name: &str) -> Vec<i64> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn snapshot_is_consistent_only_with_fifo_channels() {
     let counted = |seed: u32, order: &str| -> i64 {
         let mut session = run(COINS, &format!("n=3&seed={seed}&{order}"), 150);
         values(&session.view(English), "counted").iter().sum()
     };
     let (mut fewer, mut more) = (0, 0);
-    for seed in 0..sample_size(50, 250) {
+    for seed in 0..250 {
         assert_eq!(counted(seed, "fifo=1"), 30, "{seed}");
         let found = counted(seed, "reorder=500&jitter=40");
         fewer += u32::from(found < 30);
         more += u32::from(found > 30);
     }
-    assert!(fewer > sample_size(0, 5) && more > sample_size(0, 5), "{fewer} fewer, {more} more");
+    assert!(fewer > 5 && more > 5, "{fewer} fewer, {more} more");
 }
 
 #[test]

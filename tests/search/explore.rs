@@ -14,6 +14,7 @@ use bivalent::session::{Link, Session, first_link, gallery, open, open_at_start}
 use bivalent::sim::Process;
 use bivalent::wire::{ExplorationStatus, FaultBudget, SearchTarget};
 use bivalent::words::{Language, Phrase};
+use bivalent_testing::sample;
 use std::fmt::Debug;
 
 const REBOOT: FaultCounts = FaultCounts { crashes: 1, ..FaultCounts::NONE };
@@ -52,7 +53,7 @@ fn assert_replays(mut scenario: Scenario, found: CounterexampleTrace) {
 #[test]
 fn every_injected_paxos_bug_is_found_and_replays() {
     // These are the shortest lengths if processes receive their own messages first.
-    for (bug, budget, steps) in [
+    for (bug, budget, steps) in sample([
         ("promise-amnesia", REBOOT, 14),
         ("vote-amnesia", REBOOT, 14),
         ("late-persist", REBOOT, 14),
@@ -62,7 +63,7 @@ fn every_injected_paxos_bug_is_found_and_replays() {
         ("count-twice", FaultCounts { duplicates: 1, ..FaultCounts::NONE }, 12),
         ("count-by-value", FaultCounts { timeouts: 2, ..FaultCounts::NONE }, 26),
         ("ballot-reuse", FaultCounts { timeouts: 1, crashes: 1, duplicates: 1, byzantine: 0 }, 20),
-    ] {
+    ]) {
         let scenario = scenario::<Paxos>(&[("n", "3"), ("learn", "off"), ("bug", bug)]);
         let mut search = search::<Paxos>(&scenario, budget, true);
         let SearchStatus::Violation(to) = search.advance(20_000_000) else {

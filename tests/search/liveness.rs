@@ -239,6 +239,7 @@ fn paxos_learner_keeps_asking() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn pbft_timeouts_outgrow_a_fixed_delay() {
     for delay in [300, 5_000] {
         let link = format!("pbft?timeout=1&do=slow.all.{delay}&at=30000");

@@ -12,9 +12,9 @@ use bivalent::run::{Protocol, Scenario, random_faults};
 use bivalent::session::{Link, gallery, open};
 use bivalent::sim::{Engine, Event, ObservedEffect, Observer, Process, Time, digest_of};
 use bivalent::wire::overlay::{OverlayCommand, OverlayView};
-use bivalent::wire::{ColourTheme, DiagramAxis, FigureOptions};
+use bivalent::wire::{ColourTheme, DiagramAxis, FigureOptions, ScenarioView};
 use bivalent::words::Language;
-use bivalent_testing::sample;
+use bivalent_testing::{sample, sample_size};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
@@ -50,24 +50,26 @@ fn checksum(text: &str) -> String {
     Sha256::digest(text).iter().take(16).map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// Compares `lines` with a golden file, or rewrites the file if `BIVALENT_BLESS` is set.
-fn compare(lines: &[String], file: &str, golden: &str) {
+/// Compares the lines of every `stride`th item with a golden file, or of all items for a full sample.
+/// If `BIVALENT_BLESS` is set, it rewrites the file instead.
+fn compare<T>(items: &[T], stride: usize, line: impl Fn(&T) -> String, file: &str, golden: &str) {
     if std::env::var_os("BIVALENT_BLESS").is_some() {
         let path = format!("{}/tests/{file}", env!("CARGO_MANIFEST_DIR"));
-        std::fs::write(path, lines.join("\n") + "\n").expect("the golden file can be written");
+        let text: String = items.iter().map(|item| line(item) + "\n").collect();
+        std::fs::write(path, text).expect("the golden file can be written");
         return;
     }
-    let golden: Vec<&str> = golden.lines().collect();
-    for (ours, theirs) in lines.iter().zip(&golden) {
-        assert_eq!(ours, theirs, "this differs from what stands in tests/{file}");
+
+    for (item, recorded) in items.iter().zip(golden.lines()).step_by(sample_size(stride, 1)) {
+        assert_eq!(line(item), recorded, "this differs from what stands in tests/{file}");
     }
-    assert_eq!(lines.len(), golden.len(), "tests/{file} has a line for each");
+    assert_eq!(items.len(), golden.lines().count(), "tests/{file} has a line for each");
 }
 
 #[test]
 fn run_digests_match_the_golden_file() {
-    let lines: Vec<String> = links().map(|link| line(&link)).collect();
-    compare(&lines, "determinism.golden", GOLDEN);
+    // With this stride, every protocol has a run with each of the fault settings.
+    compare(&Vec::from_iter(links()), 5, |link| line(link), "determinism.golden", GOLDEN);
 }
 
 /// Overlay links that cover building, joins, failures, repair and lookups.
@@ -98,39 +100,35 @@ fn overlay(link: &str) -> String {
 
 #[test]
 fn overlay_digests_match_the_golden_file() {
-    let lines = OVERLAY_LINKS.map(overlay);
-    compare(&lines, "overlays.golden", OVERLAYS);
+    compare(&OVERLAY_LINKS, 1, |link| overlay(link), "overlays.golden", OVERLAYS);
 }
 
-/// Returns the digests of the small and large SVG diagrams of every built-in scenario.
-fn pictures() -> impl Iterator<Item = String> {
-    let protocols = gallery(Language::English).protocols.into_iter();
-    let scenarios = protocols.flat_map(|protocol| protocol.scenarios);
-    scenarios.flat_map(|scenario| {
-        [
-            ("order", DiagramAxis::Order),
-            ("lamport", DiagramAxis::Lamport),
-            ("time", DiagramAxis::Time),
-            ("causal", DiagramAxis::Causal),
-        ]
-        .map(|(name, axis)| {
-            let figure = FigureOptions {
-                axis,
-                shade: ColourTheme::Light,
-                small: axis == DiagramAxis::Order,
-                ..FigureOptions::default()
-            };
-            let drawn = link_svg(&scenario.link, Some(scenario.until), figure, Language::Chinese);
-            let text = drawn.unwrap_or_else(|error| panic!("{}: {error}", scenario.link));
-            format!("{} {name} {}", scenario.link, checksum(&text))
-        })
-    })
+const AXES: [(&str, DiagramAxis); 4] = [
+    ("order", DiagramAxis::Order),
+    ("lamport", DiagramAxis::Lamport),
+    ("time", DiagramAxis::Time),
+    ("causal", DiagramAxis::Causal),
+];
+
+/// Returns a diagram's golden line: its scenario's link, its axis and the digest of its SVG.
+fn picture(scenario: &ScenarioView, (name, axis): (&str, DiagramAxis)) -> String {
+    let figure = FigureOptions {
+        axis,
+        shade: ColourTheme::Light,
+        small: axis == DiagramAxis::Order,
+        ..FigureOptions::default()
+    };
+    let drawn = link_svg(&scenario.link, Some(scenario.until), figure, Language::Chinese);
+    let text = drawn.unwrap_or_else(|error| panic!("{}: {error}", scenario.link));
+    format!("{} {name} {}", scenario.link, checksum(&text))
 }
 
 #[test]
 fn diagram_digests_match_the_golden_file() {
-    let lines: Vec<String> = pictures().collect();
-    compare(&lines, "pictures.golden", PICTURES);
+    let protocols = gallery(Language::English).protocols;
+    let scenarios = protocols.iter().flat_map(|protocol| &protocol.scenarios);
+    let diagrams: Vec<_> = scenarios.flat_map(|it| AXES.map(|axis| (it, axis))).collect();
+    compare(&diagrams, 23, |&(it, axis)| picture(it, axis), "pictures.golden", PICTURES);
 }
 
 /// Records the outcome of every random draw.

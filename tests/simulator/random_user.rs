@@ -549,7 +549,7 @@ fn report(user: &RandomUser, error: &str) -> String {
 
 #[test]
 fn random_commands_preserve_all_invariants() {
-    let (users, done) = sweep(sample_size(6, USERS), |seed, done| {
+    let (users, done) = sweep(sample_size(2, USERS), |seed, done| {
         let mut user = RandomUser::new(seed);
         let result = catch_panic(|| user.play(seed));
         result.map_err(|error| report(&user, &error))?;

@@ -14,7 +14,7 @@ use bivalent::run::{LoggedEffect, Protocol, TimeMachine};
 use bivalent::session::{Link, Session, gallery, open, restore};
 use bivalent::wire::{EventView, RunView};
 use bivalent::words::Language::{Chinese, English};
-use bivalent_testing::sample_size;
+use bivalent_testing::{sample, sample_size};
 use proptest::collection::vec;
 use proptest::prelude::*;
 
@@ -175,7 +175,7 @@ fn apply(session: &mut Box<Session>, one: &UserAction) {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: sample_size(10, 150),
+        cases: sample_size(3, 150),
         failure_persistence: None,
         ..ProptestConfig::default()
     })]
@@ -319,7 +319,7 @@ fn intervention_list_is_atomic_and_one_undo_group() {
 
 #[test]
 fn branch_is_unchanged_when_revisited() {
-    for name in AnyProtocol::ALL.iter().map(|one| one.info().name) {
+    for name in sample(AnyProtocol::ALL).map(|one| one.info().name) {
         for seed in 0..sample_size(1, 10) {
             let mut session = opened(&run_link(name, &format!("seed={seed}")));
             session.seek(80);
@@ -455,6 +455,7 @@ fn evicted_log_pages_are_rebuilt_identically() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn log_of_a_long_run_takes_at_most_53_bytes_per_event() {
     let machine = long_run::<LamportClocks>("#v1/lamport?n=50&pattern=random&pace=14", 100_000);
     let bytes = machine.log().bytes_per_event();

@@ -6,6 +6,7 @@ use bivalent_consistency::{
     Bag, DataModel, GrowOnlySet, History, Lock, Operation, OrderConstraint, OwnedLock, PutResult,
     Queue, Register, VersionedAction, VersionedEntry,
 };
+use bivalent_testing::sample_size;
 use bivalent_wire::VerdictStatus;
 use std::sync::Arc;
 
@@ -120,8 +121,11 @@ fn check(record: &RecordedHistory, constraint: OrderConstraint) -> ConsistencyVe
 }
 
 /// Calls `test` with each random history, constraint and verdict.
-fn for_each_verdict(mut test: impl FnMut(&RecordedHistory, OrderConstraint, ConsistencyVerdict)) {
-    for (kind, seed) in (0..KINDS).flat_map(|kind| (0..SEEDS).map(move |seed| (kind, seed))) {
+fn for_each_verdict(
+    seeds: u64,
+    mut test: impl FnMut(&RecordedHistory, OrderConstraint, ConsistencyVerdict),
+) {
+    for (kind, seed) in (0..KINDS).flat_map(|kind| (0..seeds).map(move |seed| (kind, seed))) {
         let record = random_history(kind, seed);
         CONSTRAINTS.into_iter().for_each(|it| test(&record, it, check(&record, it)));
     }
@@ -130,7 +134,7 @@ fn for_each_verdict(mut test: impl FnMut(&RecordedHistory, OrderConstraint, Cons
 #[test]
 fn valid_order_obeys_every_derived_constraint_and_no_argument_refutes_it() {
     let mut derived = 0;
-    for_each_verdict(|record, constraint, verdict| {
+    for_each_verdict(SEEDS, |record, constraint, verdict| {
         let ConsistencyVerdict::Yes { order } = verdict else { return };
         let problem = Problem::new(record, Constraint::Total(constraint));
         let all = Vec::from_iter(0..record.len());
@@ -158,7 +162,7 @@ fn valid_order_obeys_every_derived_constraint_and_no_argument_refutes_it() {
 #[test]
 fn every_result_that_repairs_a_history_is_named_as_possible() {
     let mut repaired = 0;
-    for_each_verdict(|record, constraint, verdict| {
+    for_each_verdict(sample_size(SEEDS / 5, SEEDS), |record, constraint, verdict| {
         let ConsistencyVerdict::No(conflict) = verdict else { return };
         let problem = Problem::new(record, Constraint::Total(constraint));
         let Some(DeadEnd::Result { operation, possible }) =
@@ -188,12 +192,12 @@ fn every_result_that_repairs_a_history_is_named_as_possible() {
             }
         }
     });
-    assert!(repaired > 500, "{repaired}");
+    assert!(repaired > sample_size(50, 500), "{repaired}");
 }
 
 #[test]
 fn every_short_conflict_has_a_reason_whose_facts_are_true() {
-    for_each_verdict(|record, constraint, verdict| {
+    for_each_verdict(SEEDS, |record, constraint, verdict| {
         let ConsistencyVerdict::No(conflict) = &verdict else { return };
         let why = record.explain(&verdict, Language::English);
         let context = || format!("{why}\n{conflict:?}\n{}", record.json());

@@ -2,11 +2,12 @@
 
 use crate::harness::{Simulator, example_source, exercise_source, library_names};
 use bivalent_language::{Process, Quorum, Stimulus};
+use bivalent_testing::sample_size;
 
 #[test]
 fn paxos_agrees_under_faults_only_if_promises_are_persisted() {
     let paxos = example_source("paxos");
-    for seed in 0..300 {
+    for seed in 0..sample_size(30, 300) {
         let mut simulator = Simulator::new(&paxos, 3, seed);
         simulator.loss = 5;
         simulator.run_with_crashes(15);

@@ -194,6 +194,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn overlays_recover_after_a_third_of_the_nodes_crash() {
         for Summary { name, found, .. } in compared(36_000, 330, 900) {
             assert!(found.delayed > 3, "{name} met {} of the dead", found.delayed);

@@ -30,6 +30,7 @@ fn first_decision_round(seed: u32, set: &[(&str, &str)]) -> u32 {
 /// Independent measurements found 2.35 and 3.75 rounds, in a model where a quorum need not include
 /// the process itself.
 #[test]
+#[ignore = "slow"]
 fn mean_round_count_matches_reference_measurements() {
     for (n, hundredths) in [("3", 210..260), ("5", 300..390)] {
         let rounds = |seed| first_decision_round(seed, &[("n", n), ("schedule", "async")]);

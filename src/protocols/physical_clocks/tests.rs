@@ -6,6 +6,7 @@ use super::properties::BoundParameters;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, TimeMachine};
 use bivalent_engine::sim::{ProcessId, Time};
+use bivalent_testing::sample_size;
 
 fn machine(set: &[(&str, &str)]) -> TimeMachine<PhysicalClocks> {
     let scenario = PhysicalClocks.scripted_scenario(set, "", 0);
@@ -36,7 +37,7 @@ fn max_delay(machine: &TimeMachine<PhysicalClocks>) -> u64 {
 
 #[test]
 fn skew_stays_within_the_bound_after_convergence() {
-    for seed in 0..60u32 {
+    for seed in 0..sample_size(12, 60u32) {
         let n = (1 + seed % 7).to_string();
         let seed_text = seed.to_string();
         let drift = [0, 1, 1000, 100_000][seed as usize % 4].to_string();

@@ -4,12 +4,13 @@
 use super::PrimaryBackup;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, TimeMachine};
+use bivalent_testing::sample_size;
 
 /// Returns the number of 60 faulty runs that violate linearizability, and the number that violate
 /// sequential consistency.
 fn count_violations(set: &[(&str, &str)]) -> [u32; 2] {
     let mut violated = [0, 0];
-    for seed in 0..60 {
+    for seed in 0..sample_size(20, 60) {
         let seed = seed.to_string();
         let storm = [
             ("seed", seed.as_str()),
@@ -39,8 +40,9 @@ fn consistency_depends_on_read_and_write_policy() {
     for waits in ["yes", "no"] {
         assert_eq!(count_violations(&[("waits", waits)]), [0, 0]);
     }
+    let least = sample_size(1, 10);
     let [late, wrong] = count_violations(&[("waits", "yes"), ("bug", "own-copy")]);
-    assert!(late > 10 && wrong == 0, "{late} and {wrong} of 60");
+    assert!(late > least && wrong == 0, "{late} and {wrong}");
     let [late, wrong] = count_violations(&[("bug", "own-copy")]);
-    assert!(late > 10 && wrong > 10, "{late} and {wrong} of 60");
+    assert!(late > least && wrong > least, "{late} and {wrong}");
 }

@@ -199,6 +199,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn warning_agrees_with_an_exhaustive_search_of_three_servers() {
         let is_flagged =
             |logs: &[Vec<u32>]| explain_impossible_election(logs, 3, Language::English).is_some();

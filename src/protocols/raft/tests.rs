@@ -280,7 +280,9 @@ fn in_random_runs(mut check: impl FnMut(&str, &TimeMachine<Raft>)) {
         &[("n", "5"), ("schedule", "async"), ("storm", "10")],
         &[("n", "5"), ("reorder", "300"), ("loss", "200"), ("storm", "40"), ("timeout", "40")],
     ];
-    for (set, seed) in settings.iter().flat_map(|set| (0..30).map(move |seed| (set, seed))) {
+    for (set, seed) in
+        settings.iter().flat_map(|set| (0..sample_size(5, 30)).map(move |seed| (set, seed)))
+    {
         let seed = seed.to_string();
         let set = [*set, &[("seed", &*seed)]].concat();
         let name = format!("{set:?}");
@@ -307,7 +309,7 @@ fn committed_entries_are_classified_as_safe() {
             checked += 1;
         }
     });
-    assert!(checked > 10_000, "{checked}");
+    assert!(checked > sample_size(1_000, 10_000), "{checked}");
 }
 
 #[test]
@@ -338,7 +340,7 @@ fn safe_classification_is_permanent() {
             }
         }
     });
-    assert!(checked > 10_000, "{checked}");
+    assert!(checked > sample_size(1_000, 10_000), "{checked}");
 }
 
 #[test]

@@ -44,6 +44,7 @@ mod tests {
     use super::*;
     use crate::Document;
     use crate::task::attempt;
+    use bivalent_testing::{sample, sample_size};
     use bivalent_wire::{QuestionKind, without_question};
 
     /// `one-disk` as it was first published.
@@ -69,7 +70,8 @@ mod tests {
     fn each_exercise_is_recognised_in_every_edition_and_wording() {
         let name = |question: Question, link: &str| name_of(&question, without_question(link));
         let mut count = 0;
-        for exercise in ALL.iter().flat_map(|all| &all.topics).flat_map(|it| &it.exercises) {
+        for exercise in sample(ALL.iter().flat_map(|all| &all.topics).flat_map(|it| &it.exercises))
+        {
             for link in [&exercise.link].into_iter().chain(&exercise.previous_link) {
                 let mut question = Question::of_link(link).ok().flatten().expect("a question");
                 question.text.push('!');
@@ -86,7 +88,7 @@ mod tests {
                 count += 1;
             }
         }
-        assert!(count >= 4 * FIRST_EDITION.lines().count());
+        assert!(count >= sample_size(1, 4 * FIRST_EDITION.lines().count()));
     }
 
     fn solves(name: &str, interventions: &str) -> bool {
