@@ -1,4 +1,4 @@
-//! Tests that event lines state changes of role, term, view and ballot.
+//! Tests that event lines state changes of role, term, view and ballot, and say why a process acts.
 
 use crate::support::variants::run_link;
 use bivalent::protocols::AnyProtocol;
@@ -18,10 +18,10 @@ fn reply_that_deposes_a_leader_is_not_ignored() {
     let link = "#v1/raft?n=3&do=30:split.2;130:join";
     let deposed = event(link, 136, English);
     let effects = "steps down as leader, becomes a follower and raises its term from 2 to 8.";
-    assert!(deposed.text.ends_with(&format!("from p2, {effects}")), "{}", deposed.text);
+    assert!(deposed.text.contains(&format!("from p2, {effects}")), "{}", deposed.text);
     assert_eq!(deposed.ignored, None);
     let chinese = event(link, 136, Chinese).text;
-    assert!(chinese.ends_with("，不再是领导者，成为跟随者，任期从 2 升到 8。"), "{chinese}");
+    assert!(chinese.contains("，不再是领导者，成为跟随者，任期从 2 升到 8。"), "{chinese}");
     let timeout = event(link, 140, English).text;
     assert!(timeout.contains("so p2 raises its term from 8 to 9 and sends"), "{timeout}");
 
@@ -45,6 +45,11 @@ fn paxos_states_its_ballots() {
 
 /// Returns the part of an English line that follows its cause, without a repeated subject.
 fn effects(line: &str) -> &str {
+    // The decision to reject a message comes before its other effects.
+    if let Some((_, rest)) = line.split_once(". It also ") {
+        return rest;
+    }
+
     let is_outside = |at: usize| line[..at].matches('(').count() == line[..at].matches(')').count();
     let ends = [", ", " and "].into_iter().flat_map(|it| line.match_indices(it));
     let end = ends.filter(|(at, _)| is_outside(*at)).min();
@@ -86,4 +91,61 @@ fn every_change_of_a_displayed_role_or_term_comes_first() {
         }
     }
     assert!(changes > 30, "{changes}");
+}
+
+/// Runs, steps, and a part of the English line of that step.
+const REASONS: &[(&str, u32, &str)] = &[
+    ("paxos?n=3", 3, "It has 1 of the 2 promises it needs, from p0."),
+    ("paxos?n=3", 16, "p2 ignores p0's accept (X in ballot 1), because it has promised ballot 2."),
+    ("paxos?n=3", 19, "Y has the votes of 2 of 3 in ballot 2"),
+    ("paxos?proposers=1&backoff=on&do=3:crash.0", 12, "wants to learn whether one was chosen"),
+    ("raft", 2, "votes for p3. It remembers no other vote in term 1"),
+    ("raft", 6, "It has 2 of the 3 votes it needs, from p3 and p4."),
+    ("raft", 16, "from p2, commits entries 1–2"),
+    ("raft", 16, "entry 2 is on 3 of 5 servers: p2, p3 and p4."),
+    ("raft?n=3&logs=12/12/1&no-op=off&commands=0", 29, "but it is of an earlier term"),
+    ("pbft", 6, "prepare (X as number 1, view 0) from p1"),
+    ("pbft", 6, "2 of 3: its own pre-prepare, and p1's prepare."),
+    ("pbft", 11, "It has 2 of the 3 commits it needs, from p1 and p2."),
+    ("pbft", 18, "executes X (a := 10)"),
+    ("pbft", 26, "It has 1 of the 2 matching replies it needs, from p0."),
+    ("pbft?do=crash.0;cut.4-3", 25, "because enough others ask: p1 and p2."),
+    (
+        "pbft?n=6&jitter=0&clients=2&do=2:drop.0-1;drop.0-2;drop.0-3;14:crash.0",
+        78,
+        "None reports a request for number 1, so it proposes null.",
+    ),
+    ("lamport?n=2&pattern=quiet&do=ask.0.send.1", 2, "max(0, 1) + 1 = 2"),
+    ("commit?n=3", 3, "It has 2 of the 3 yes votes it needs"),
+    (
+        "pastry?n=12&ids=0010,0210,1020,1300,2001,2130,2210,2302,2320,2331,3110,3300&do=ask.1.lookup.2332",
+        1,
+        "0210 shares 0 digits with the key",
+    ),
+];
+
+#[test]
+fn steps_say_why() {
+    for (run, step, expected) in REASONS {
+        let text = event(&format!("#v1/{run}"), *step, English).text;
+        assert!(text.contains(expected), "{run}, step {step}: {text}");
+    }
+}
+
+/// The states behind a reason are replayed from earlier ones that the run keeps.
+#[test]
+fn reasons_do_not_depend_on_the_order_of_reading() {
+    const LAST: u32 = 60;
+    for name in ["paxos", "raft", "pbft"] {
+        let mut run = open(&run_link(name, "seed=3&storm=12&loss=50")).expect("it opens");
+        run.seek(LAST);
+        let in_order = run.events(0, LAST + 1, English).events;
+
+        for event in in_order.iter().rev().step_by(3) {
+            let alone = run.events(event.step, event.step + 1, English).events.remove(0);
+            assert_eq!(alone.text, event.text, "{name}");
+            run.seek(event.step);
+            assert_eq!(run.view_without_outcome(English).happened, event.text, "{name}");
+        }
+    }
 }

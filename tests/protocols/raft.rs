@@ -96,11 +96,15 @@ fn vote_and_append_rejections_are_explained() {
         let link = format!("raft?n=3&schedule=async&{run}");
         let description = view(&link).happened;
         assert!(
-            description.contains(&format!("rejects it, because {english}")),
+            description.contains(" rejects p")
+                && description.contains(&format!(", because {english}")),
             "{link}: {description}"
         );
         let description = view_in(&link, Language::Chinese).happened;
-        assert!(description.contains(&format!("拒绝，因为{chinese}")), "{link}: {description}");
+        assert!(
+            description.contains(" 拒绝 p") && description.contains(&format!("，因为{chinese}")),
+            "{link}: {description}"
+        );
     }
     let granted = view("raft?n=3&schedule=async&do=fire.0-1;next.0-1&at=2").happened;
     assert!(!granted.contains("rejects"), "{granted}");

@@ -10,6 +10,7 @@ mod built_in;
 mod cause;
 mod changes;
 mod errors_zh;
+mod explanation;
 mod fault_injection;
 mod goal;
 mod goal_text;
@@ -35,6 +36,7 @@ pub use bivalent_wire::intervention::{
 pub use built_in::{BuiltInScenario, Caption, RunSpec, ScenarioSpec, WhatIfSpec};
 pub use cause::{Cause, KeyStep, Restarts, Trace, Transfer};
 pub use changes::{changed_title, describe_changed_parameters, title_with_changes};
+pub use explanation::Explanation;
 pub use fault_injection::random_faults;
 pub use goal::{Goal, News, Purpose, Quorum};
 pub use goal_text::{Answer, Decision, GoalText, UsualText};

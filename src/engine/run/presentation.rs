@@ -2,6 +2,7 @@
 //! events.
 
 use super::cause::{Cause, Trace};
+use super::explanation::Explanation;
 use super::goal::Goal;
 use super::identifiers::{IdSpace, KeyRef, OverlayEvent};
 use super::parameter::ProtocolSettings;
@@ -304,6 +305,38 @@ pub trait ProtocolText: Protocol {
     /// Describes the outcome of a random choice of `p`.
     fn describe_choice(&self, p: ProcessId, option: u32, language: Language) -> String {
         say!(language, "{p} picks option {option}", "{p} 选择了第 {option} 项")
+    }
+
+    /// Returns the keys of the rules in the protocol's `rules.toml` that a step uses, beginning with
+    /// the rule of its trigger. A key may repeat. `all` is the state after the step.
+    fn rules(
+        &self,
+        _: &Step<'_, Self::Process>,
+        _all: &dyn GlobalState<Self::Process>,
+    ) -> Vec<&'static str> {
+        Vec::new()
+    }
+
+    /// Returns a sentence with this run's values of the numbers that the rules mention.
+    fn rules_note(&self, _: &dyn GlobalState<Self::Process>, _: Language) -> Option<String> {
+        None
+    }
+
+    /// True if the protocol implements [`Self::explain_step`], whose states cost a replay.
+    fn explains_steps(&self) -> bool {
+        false
+    }
+
+    /// Says why a process acted as it did. `before` is that process before the step, and `after`
+    /// the state of all after it.
+    fn explain_step(
+        &self,
+        _: &Step<'_, Self::Process>,
+        _before: &Self::Process,
+        _after: &dyn GlobalState<Self::Process>,
+        _: Language,
+    ) -> Explanation {
+        Explanation::default()
     }
 
     /// Describes a whole step in one clause, if that reads better than its event and its effects.

@@ -179,6 +179,22 @@ macro_rules! define_any_protocol {
                 }
             }
 
+            fn rules(&self, step: &Step<'_, AnyProcess>, all: &dyn GlobalState<AnyProcess>) -> Vec<&'static str> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).rules(&downcast_step(step), &TypedState(all)),)* }
+            }
+
+            fn rules_note(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<String> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).rules_note(&TypedState(all), language),)* }
+            }
+
+            fn explains_steps(&self) -> bool {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explains_steps(),)* }
+            }
+
+            fn explain_step(&self, step: &Step<'_, AnyProcess>, before: &AnyProcess, after: &dyn GlobalState<AnyProcess>, language: Language) -> bivalent_engine::run::Explanation {
+                match before { $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).explain_step(&downcast_step(step), &it.process, &TypedState(after), language),)* }
+            }
+
             fn describe_step(&self, step: &Step<'_, AnyProcess>, language: Language) -> Option<String> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).describe_step(&downcast_step(step), language),)* }
             }

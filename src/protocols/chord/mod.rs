@@ -30,8 +30,10 @@
 
 mod causes;
 mod choice;
+mod explanation;
 mod properties;
 mod protocol;
+mod rules;
 mod settings;
 #[cfg(test)]
 mod tests;

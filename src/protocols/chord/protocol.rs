@@ -4,12 +4,12 @@ use super::settings::{
     self, ABOUT, BUG, BUGS, COPY_LIST, FALLBACK, FINGERS, FIX_FINGERS, LIST, ROUTING,
     ROUTING_STYLES, STABILIZE, lacks_joining_node,
 };
-use super::{Cx, causes, choice, properties, text, view};
+use super::{Cx, causes, choice, explanation, properties, rules, text, view};
 use crate::peers::{self, ACK, Overlay, PERIOD, PeerProcess, World};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
     Cause, IdSpace, InputSpec, ProcessSummary, ProtocolInfo, ProtocolSettings, Scenario,
-    ScenarioSpec, SettingError, Trace,
+    ScenarioSpec, SettingError, Step, Trace,
 };
 use bivalent_engine::sim::{SystemModel, Time};
 use bivalent_overlay::Node;
@@ -25,6 +25,7 @@ impl Overlay for ChordNode {
     const NODES: u32 = 6;
     const ANSWERS_WHILE_JOINING: bool = false;
     const JOINS_NEED_MAINTENANCE: bool = true;
+    const EXPLAINS_STEPS: bool = true;
     const TASKS: &'static [(Task, InputSpec)] = &[
         (Task::Stabilize, STABILIZE),
         (Task::CopyList, COPY_LIST),
@@ -107,6 +108,20 @@ impl Overlay for ChordNode {
         language: Language,
     ) -> Option<RoutingChoice> {
         choice::explain(cx.me, world, key, to, language)
+    }
+
+    fn rules(step: &Step<'_, PeerProcess<Self>>, _: &PeerProcess<Self>) -> Vec<&'static str> {
+        rules::of_step(step)
+    }
+
+    fn explain_step(
+        step: &Step<'_, PeerProcess<Self>>,
+        before: &Self,
+        after: &Self,
+        _: Cx<'_>,
+        language: Language,
+    ) -> Vec<String> {
+        explanation::of_step(step, before, after, language)
     }
 
     fn kind_of(message: &Message) -> usize {

@@ -20,11 +20,13 @@
 //! System*, 1986), so an abort needs no acknowledgement.
 
 mod causes;
+mod explanation;
 pub mod messages;
 mod outcome;
 mod picture;
 pub mod process;
 mod properties;
+mod rules;
 mod termination;
 #[cfg(test)]
 mod tests;
@@ -37,7 +39,7 @@ use bivalent_engine::run::{
     ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
     Survivor, Voice, option_names,
 };
-use bivalent_engine::run::{Cause, Trace};
+use bivalent_engine::run::{Cause, Explanation, Step, Trace};
 use bivalent_engine::run::{Goal, GoalText, Purpose, Standing};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::MessageLabel;
@@ -281,6 +283,29 @@ impl ProtocolText for TwoPhaseCommit {
     }
 
     picture_hooks!(labels, arrow_label, grid);
+
+    fn rules(
+        &self,
+        step: &Step<'_, CommitProcess>,
+        _: &dyn GlobalState<CommitProcess>,
+    ) -> Vec<&'static str> {
+        rules::of_step(step)
+    }
+
+    fn explains_steps(&self) -> bool {
+        true
+    }
+
+    fn explain_step(
+        &self,
+        step: &Step<'_, CommitProcess>,
+        before: &CommitProcess,
+        after: &dyn GlobalState<CommitProcess>,
+        language: Language,
+    ) -> Explanation {
+        let after = after.state_of(step.process).process;
+        Explanation::because(explanation::of_step(step, before, after, language))
+    }
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {

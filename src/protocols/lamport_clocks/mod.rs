@@ -27,8 +27,10 @@
 
 pub mod bugs;
 mod causes;
+mod explanation;
 pub mod messages;
 pub mod process;
+mod rules;
 mod settings;
 #[cfg(test)]
 mod tests;

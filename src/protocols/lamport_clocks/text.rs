@@ -2,13 +2,13 @@
 
 use super::messages::{Message, Reason, Tick, TimestampedEvent};
 use super::process::LamportProcess;
-use super::{LamportClocks, causes};
+use super::{LamportClocks, causes, explanation, rules};
 use crate::shared::events::Input;
 use bivalent_engine::check::{ClockEventKind, LogicalClock};
 use bivalent_engine::run::{
-    Cause, ProcessSummary, Protocol, ProtocolText, StateEntry, Step, Trace, Trigger,
+    Cause, Explanation, ProcessSummary, Protocol, ProtocolText, StateEntry, Step, Trace, Trigger,
 };
-use bivalent_engine::sim::ProcessId;
+use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ArrowLabel, EventLabel, LabelTone};
 use bivalent_wire::{phrase, say};
@@ -46,6 +46,28 @@ impl ProtocolText for LamportClocks {
 
     fn arrow_label(&self, message: &Message, _: Language) -> ArrowLabel {
         ArrowLabel::timestamp(message.timestamp)
+    }
+
+    fn rules(
+        &self,
+        step: &Step<'_, LamportProcess>,
+        _: &dyn GlobalState<LamportProcess>,
+    ) -> Vec<&'static str> {
+        rules::of_step(step)
+    }
+
+    fn explains_steps(&self) -> bool {
+        true
+    }
+
+    fn explain_step(
+        &self,
+        step: &Step<'_, LamportProcess>,
+        before: &LamportProcess,
+        _: &dyn GlobalState<LamportProcess>,
+        language: Language,
+    ) -> Explanation {
+        Explanation::because(explanation::of_step(step, before, language))
     }
 
     fn kind_of(&self, _: &Message) -> usize {

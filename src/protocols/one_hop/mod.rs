@@ -31,8 +31,10 @@
 
 mod causes;
 mod choice;
+mod explanation;
 mod properties;
 mod protocol;
+mod rules;
 mod settings;
 mod spread;
 #[cfg(test)]

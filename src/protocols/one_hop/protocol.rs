@@ -1,7 +1,7 @@
 //! Connects One-Hop's node to the common engine: its configuration, search, views and texts.
 
 use super::settings::{ABOUT, BUG, BUGS, KEEP_ALIVE, SLICES, UNITS};
-use super::{Cx, causes, choice, properties, spread, text, view};
+use super::{Cx, causes, choice, explanation, properties, rules, spread, text, view};
 use crate::peers::{self, ACK, Overlay, PERIOD, PeerProcess, Setup, World, to_id};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
@@ -22,6 +22,7 @@ impl Overlay for OneHopNode {
     const NODES: u32 = 6;
     const NEWS: Option<News> =
         Some(News { property: COMPLETE_TABLES, messages: &["join", "redirect"] });
+    const EXPLAINS_STEPS: bool = true;
     const TASKS: &'static [(KeepAlive, InputSpec)] = &[(KeepAlive, KEEP_ALIVE)];
     const MAINTENANCE_KINDS: &'static [&'static str] = &["keep-alive", ACK.0];
     const SCENARIOS: &'static [ScenarioSpec] = crate::shared::content::one_hop::SCENARIOS;
@@ -110,6 +111,20 @@ impl Overlay for OneHopNode {
 
     fn regions(setup: &Setup<Self>, language: Language) -> Vec<IdRegion> {
         view::regions(setup, language)
+    }
+
+    fn rules(step: &Step<'_, PeerProcess<Self>>, _: &PeerProcess<Self>) -> Vec<&'static str> {
+        rules::of_step(step)
+    }
+
+    fn explain_step(
+        step: &Step<'_, PeerProcess<Self>>,
+        before: &Self,
+        after: &Self,
+        cx: Cx<'_>,
+        language: Language,
+    ) -> Vec<String> {
+        Vec::from_iter(explanation::of_step(step, before, after, cx, language))
     }
 
     fn kind_of(message: &Message) -> usize {

@@ -16,6 +16,19 @@ const SHOWN_CELLS: u32 = 4;
 /// The number of nodes that are shown of a leaf set.
 const SHOWN_LEAVES: u32 = 5;
 
+/// Returns the rule that chose the hop to `to`, unless the node's tables no longer lead there.
+pub fn rule(node: &PastryNode, cx: Cx<'_>, key: Id, to: Node) -> Option<Rule> {
+    // A put or a get avoids the nodes that have not answered it, although the tables may list them.
+    let mut silent = Vec::new();
+    loop {
+        match node.router(cx, key, &silent).route(None) {
+            Choice::Forward { to: next, rule } if next == to => return Some(rule),
+            Choice::Forward { to: next, .. } => silent.push(next),
+            Choice::Deliver => return None,
+        }
+    }
+}
+
 /// Explains the hop to `to`, unless the node's tables no longer lead there.
 pub fn explain(
     node: &PastryNode,
@@ -24,15 +37,7 @@ pub fn explain(
     (key, to): (Id, Node),
     language: Language,
 ) -> Option<RoutingChoice> {
-    // A put or a get avoids the nodes that have not answered it, although the tables may list them.
-    let mut silent = Vec::new();
-    let rule = loop {
-        match node.router(cx, key, &silent).route(None) {
-            Choice::Forward { to: next, rule } if next == to => break rule,
-            Choice::Forward { to: next, .. } => silent.push(next),
-            Choice::Deliver => return None,
-        }
-    };
+    let rule = rule(node, cx, key, to)?;
     if rule == Rule::LeafSet {
         return Some(by_leaf_set(node, cx, space, (key, to), language));
     }

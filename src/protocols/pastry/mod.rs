@@ -41,9 +41,11 @@ mod causes;
 mod choice;
 mod claims;
 mod convergence;
+mod explanation;
 mod join;
 mod properties;
 mod protocol;
+mod rules;
 mod settings;
 #[cfg(test)]
 mod tests;

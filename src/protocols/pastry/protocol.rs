@@ -3,7 +3,7 @@
 use super::settings::{
     self, ABOUT, B, BUG, BUGS, KEEP_ALIVE, L, M, REFRESH, align_bits, join_count, joins_needed,
 };
-use super::{causes, choice, join, properties, text, view};
+use super::{causes, choice, explanation, join, properties, rules, text, view};
 use crate::peers::{self, Overlay, PERIOD, PeerProcess, TIMEOUT, World};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
@@ -26,6 +26,7 @@ const JOIN_TIMEOUTS: u64 = 20;
 impl Overlay for PastryNode {
     const ABOUT: &'static ProtocolInfo = &ABOUT;
     const NODES: u32 = 8;
+    const EXPLAINS_STEPS: bool = true;
     const TASKS: &'static [(Task, InputSpec)] =
         &[(Task::KeepAlive, KEEP_ALIVE), (Task::Refresh, REFRESH)];
     const MAINTENANCE_KINDS: &'static [&'static str] = text::MAINTENANCE_KINDS;
@@ -183,6 +184,20 @@ impl Overlay for PastryNode {
         language: Language,
     ) -> Option<JoinView> {
         join::view(&steps(), world, language)
+    }
+
+    fn rules(step: &Step<'_, PeerProcess<Self>>, process: &PeerProcess<Self>) -> Vec<&'static str> {
+        rules::of_step(step, process)
+    }
+
+    fn explain_step(
+        step: &Step<'_, PeerProcess<Self>>,
+        before: &Self,
+        after: &Self,
+        cx: Cx<'_>,
+        language: Language,
+    ) -> Vec<String> {
+        explanation::of_step(step, before, after, cx, language)
     }
 
     fn kind_of(message: &Message) -> usize {

@@ -49,6 +49,7 @@
 pub mod ballots;
 pub mod bugs;
 mod causes;
+mod explanation;
 mod labels;
 pub mod messages;
 mod outcome;
@@ -56,6 +57,7 @@ mod outlook;
 mod picture;
 pub mod process;
 mod properties;
+mod rules;
 mod settings;
 mod state;
 pub mod table;

@@ -3,10 +3,14 @@
 use super::messages::{Disk, Input, Message, Reason, Timer, Vote};
 use super::process::{self, PaxosProcess};
 use super::settings::{PROPOSALS, PROPOSERS, VALUES};
-use super::{Paxos, causes, labels, outcome, outlook, picture, state, termination, values};
+use super::{
+    Paxos, causes, explanation, labels, outcome, outlook, picture, rules, state, termination,
+    values,
+};
 use bivalent_engine::check::{Consensus, ConsensusEvent, Value};
 use bivalent_engine::run::{
-    Cause, Goal, GoalText, ProcessSummary, ProtocolText, Purpose, Scenario, StateEntry, Step, Trace,
+    Cause, Explanation, Goal, GoalText, ProcessSummary, ProtocolText, Purpose, Scenario,
+    StateEntry, Step, Trace,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::words::{Clause, Language, Phrase};
@@ -80,6 +84,29 @@ impl ProtocolText for Paxos {
         language: Language,
     ) -> Option<GridView> {
         Some(picture::grid(&steps(), all, language))
+    }
+
+    fn rules(
+        &self,
+        step: &Step<'_, PaxosProcess>,
+        _: &dyn GlobalState<PaxosProcess>,
+    ) -> Vec<&'static str> {
+        rules::of_step(step)
+    }
+
+    fn explains_steps(&self) -> bool {
+        true
+    }
+
+    fn explain_step(
+        &self,
+        step: &Step<'_, PaxosProcess>,
+        before: &PaxosProcess,
+        after: &dyn GlobalState<PaxosProcess>,
+        language: Language,
+    ) -> Explanation {
+        let after = after.state_of(step.process).process;
+        Explanation::because(explanation::of_step(step, before, after, language))
     }
 
     fn kind_of(&self, message: &Message) -> usize {

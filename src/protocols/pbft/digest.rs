@@ -1,11 +1,16 @@
 //! Message digests: SHA-256, truncated to 128 bits.
 
 use super::messages::Request;
+use super::monitors::RequestId;
 use super::state::ServiceState;
 use bivalent_engine::check::{KeyValueOperation, Value};
 use bivalent_engine::sim::{ProcessId, Signed};
 use sha2::{Digest as _, Sha256};
 use std::fmt;
+
+/// Precedes the number of a request in a text. Views replace both by the request's letter. It is the
+/// mark of a value twice, because a request and a value of the store can have the same number.
+pub const REQUEST_MARK: &str = "\u{2060}\u{2060}";
 
 /// The digest of a request or a state. Displayed as its first four hexadecimal digits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -25,17 +30,27 @@ impl Digest {
     /// Returns the digest of a request's client, timestamp, operation and read-only flag. It
     /// excludes the designated replier, so it does not change on retransmission.
     pub fn of_request(request: &Signed<Request>) -> Self {
-        let (kind, key, value) = match request.operation {
+        let id = RequestId { client: request.signer(), timestamp: request.timestamp };
+        Self::of_operation(id, request.operation, request.read_only)
+    }
+
+    /// Returns the digest of the request that has these parts.
+    pub(super) fn of_operation(
+        id: RequestId,
+        operation: KeyValueOperation,
+        read_only: bool,
+    ) -> Self {
+        let (kind, key, value) = match operation {
             KeyValueOperation::Put(key, value) => (0, key, value),
             KeyValueOperation::Add(key, value) => (1, key, value),
             KeyValueOperation::Get(key) => (2, key, 0),
         };
         let mut bytes = [0; 15];
-        bytes[0..4].copy_from_slice(&request.signer().0.to_le_bytes());
-        bytes[4..8].copy_from_slice(&request.timestamp.to_le_bytes());
+        bytes[0..4].copy_from_slice(&id.client.0.to_le_bytes());
+        bytes[4..8].copy_from_slice(&id.timestamp.to_le_bytes());
         bytes[8..10].copy_from_slice(&[kind, key.0]);
         bytes[10..14].copy_from_slice(&value.to_le_bytes());
-        bytes[14] = u8::from(request.read_only);
+        bytes[14] = u8::from(read_only);
         Self::from_bytes(&bytes)
     }
 

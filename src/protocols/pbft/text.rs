@@ -2,26 +2,30 @@
 
 use super::Pbft;
 use super::client::Client;
-use super::digest::{Digest, display_value};
+use super::digest::{Digest, REQUEST_MARK, display_value};
+use super::explanation;
 use super::lies;
 use super::messages::{
-    FetchTarget, Input, Message, Output, Phase, Reason, ReplyResult, SignedRequest, Timer, Vote,
+    FetchTarget, Input, Message, Output, Phase, PreparedClaim, Reason, ReplyResult, SignedRequest,
+    Timer, ViewChange, Vote,
 };
-use super::monitors::{ReplicationEvent, RequestId};
+use super::monitors::{ReplicationEvent, RequestId, RequestedOperation};
 use super::picture;
 use super::process::{Disk, PbftProcess};
 use super::replica::Replica;
+use super::rules;
 use super::state::{LogEntry as Logged, ReplicaState};
 use super::views::{self, PHASE_LABELS};
-use bivalent_engine::check::{KEY_COUNT, KeyValueOperation, Value};
+use bivalent_engine::check::{KEY_COUNT, Value};
 use bivalent_engine::run::{self, MessageComplexity, ProcessSummary, ProtocolText, StateEntry};
-use bivalent_engine::run::{Cause, Trace};
+use bivalent_engine::run::{Cause, Explanation, Trace};
 use bivalent_engine::run::{Goal, GoalText, Purpose, Scenario, Sketch, Step};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
 use bivalent_wire::{ArrowLabel, EventLabel};
 use bivalent_wire::{QuorumProgress, ReplicatedLogView, SummaryView};
 use bivalent_wire::{phrase, say};
+use std::sync::Arc;
 
 fn request_id(request: &SignedRequest) -> RequestId {
     RequestId { client: request.signer(), timestamp: request.timestamp }
@@ -29,6 +33,20 @@ fn request_id(request: &SignedRequest) -> RequestId {
 
 fn format_request(request: &SignedRequest) -> String {
     format!("{} {}", request_id(request), request.operation)
+}
+
+/// Returns a request in the form that a view replaces by its letter in the pictures.
+pub(super) fn request_name(digest: Digest) -> String {
+    match display_value(digest) {
+        Some(Value(number)) => format!("{REQUEST_MARK}{number}"),
+        None => digest.to_string(),
+    }
+}
+
+/// Describes a request by its name and its operation.
+fn describe_request(request: &SignedRequest, language: Language) -> String {
+    let (name, operation) = (request_name(Digest::of_request(request)), request.operation);
+    say!(language, "{name}: {operation}", "{name}：{operation}")
 }
 
 /// Returns the ID of the request with this digest, or the digest itself if the request is unknown.
@@ -229,12 +247,45 @@ fn disk_entries(disk: &Disk) -> Vec<StateEntry> {
 }
 
 fn describe_vote(vote: &Vote, language: Language) -> String {
-    let Vote { view, sequence, digest, .. } = vote;
+    let (Vote { view, sequence, .. }, name) = (vote, request_name(vote.digest));
     say!(
         language,
-        "view {view}, seq {sequence}: {digest}",
-        "视图 {view}，序号 {sequence}：{digest}"
+        "{name} as number {sequence}, view {view}",
+        "{name}，序号 {sequence}，视图 {view}"
     )
+}
+
+/// Lists requests with their sequence numbers.
+fn describe_order(order: impl Iterator<Item = (u32, Digest)>, language: Language) -> String {
+    let one = |(sequence, digest): (u32, Digest)| {
+        let name = request_name(digest);
+        say!(language, "{name} as number {sequence}", "序号 {sequence} 为 {name}")
+    };
+    list(language, order.map(one))
+}
+
+fn describe_view_change(change: &ViewChange, language: Language) -> String {
+    let view = match (change.view, change.stable) {
+        (view, 0) => say!(language, "view {view}", "视图 {view}"),
+        (view, stable) => {
+            say!(language, "view {view}, checkpoint {stable}", "视图 {view}，检查点 {stable}")
+        }
+    };
+    if change.prepared.is_empty() {
+        return say!(language, "{view}, nothing prepared", "{view}，没有已准备的请求");
+    }
+
+    let one = |claim: &Arc<PreparedClaim>| {
+        let PreparedClaim { view, sequence, digest, .. } = **claim;
+        let name = request_name(digest);
+        say!(
+            language,
+            "{name} as number {sequence} in view {view}",
+            "视图 {view} 中序号 {sequence} 为 {name}"
+        )
+    };
+    let prepared = list(language, change.prepared.iter().map(one));
+    say!(language, "{view}, prepared {prepared}", "{view}，已准备：{prepared}")
 }
 
 /// The kinds of messages, as (identifier, title).
@@ -288,6 +339,33 @@ impl ProtocolText for Pbft {
         lies::sketch(process, outputs)
     }
 
+    fn rules(
+        &self,
+        step: &Step<'_, PbftProcess>,
+        all: &dyn GlobalState<PbftProcess>,
+    ) -> Vec<&'static str> {
+        rules::of_step(step, all.state_of(step.process).process)
+    }
+
+    fn rules_note(&self, all: &dyn GlobalState<PbftProcess>, language: Language) -> Option<String> {
+        Some(rules::note(all.state_of(ProcessId(0)).process.config(), language))
+    }
+
+    fn explains_steps(&self) -> bool {
+        true
+    }
+
+    fn explain_step(
+        &self,
+        step: &Step<'_, PbftProcess>,
+        before: &PbftProcess,
+        after: &dyn GlobalState<PbftProcess>,
+        language: Language,
+    ) -> Explanation {
+        let after = after.state_of(step.process);
+        Explanation::because(explanation::of_step(step, before, after, language))
+    }
+
     fn kind_of(&self, message: &Message) -> usize {
         match message {
             Message::Request(_) => 0,
@@ -307,59 +385,41 @@ impl ProtocolText for Pbft {
 
     fn describe_message(&self, message: &Message, language: Language) -> String {
         match message {
-            Message::Request(request) | Message::Body(request) => format_request(request),
-            Message::PrePrepare(proposal, body) => {
-                let said = describe_vote(proposal, language);
-                match body {
-                    Some(request) => format!("{said}, {}", format_request(request)),
-                    None => said,
-                }
+            Message::Request(request) | Message::Body(request) => {
+                describe_request(request, language)
             }
-            Message::Vote(one) => describe_vote(one, language),
+            // Only a forged pre-prepare carries another request than the one that it names.
+            Message::PrePrepare(vote, Some(request))
+                if Digest::of_request(request) != vote.digest =>
+            {
+                let (said, request) =
+                    (describe_vote(vote, language), describe_request(request, language));
+                say!(language, "{said}, carrying {request}", "{said}，随附 {request}")
+            }
+            Message::PrePrepare(vote, _) | Message::Vote(vote) => describe_vote(vote, language),
             Message::Reply(reply) => {
-                let request = RequestId { client: reply.client, timestamp: reply.timestamp };
                 let result = match reply.outcome {
-                    ReplyResult::Full(result) => result.to_string(),
-                    ReplyResult::Digest(digest) => digest.to_string(),
+                    ReplyResult::Full(result) => say!(language, "result {result}", "结果 {result}"),
+                    ReplyResult::Digest(_) => say!(language, "hash of the result", "结果的摘要"),
                 };
                 match reply.tentative {
-                    true => say!(
-                        language,
-                        "{request}: {result}, tentative",
-                        "{request}：{result}，试探",
-                    ),
-                    false => format!("{request}: {result}"),
+                    true => say!(language, "{result}, tentative", "{result}，试探"),
+                    false => result,
                 }
             }
-            Message::Checkpoint(vote) => format!("{}: {}", vote.sequence, vote.digest),
-            Message::ViewChange(change) => {
-                let view = change.view;
-                let stable = change.stable;
-                let prepared = change.prepared.iter();
-                let prepared = join_or_dash(
-                    prepared.map(|one| format!("{}: {} ({})", one.sequence, one.digest, one.view)),
-                    "; ",
-                );
-                say!(
-                    language,
-                    "view {view}, stable {stable}, prepared {prepared}",
-                    "视图 {view}，稳定检查点 {stable}，已准备 {prepared}",
-                )
+            Message::Checkpoint(vote) => {
+                let sequence = vote.sequence;
+                say!(language, "after number {sequence}", "序号 {sequence}")
             }
+            Message::ViewChange(change) => describe_view_change(change, language),
             Message::NewView(new_view) => {
                 let view = new_view.view;
-                let from =
-                    list(language, new_view.view_changes.iter().map(|change| change.signer()));
-                let order = new_view.pre_prepares.iter();
-                let order = join_or_dash(
-                    order.map(|vote| format!("{}: {}", vote.sequence, vote.digest)),
-                    "; ",
-                );
-                say!(
-                    language,
-                    "view {view}, from {from}: {order}",
-                    "视图 {view}，依据 {from}：{order}",
-                )
+                if new_view.pre_prepares.is_empty() {
+                    return say!(language, "view {view}", "视图 {view}");
+                }
+                let order = new_view.pre_prepares.iter().map(|vote| (vote.sequence, vote.digest));
+                let order = describe_order(order, language);
+                say!(language, "view {view}: {order}", "视图 {view}：{order}")
             }
             Message::Status(status) => {
                 let view = status.view;
@@ -367,7 +427,10 @@ impl ProtocolText for Pbft {
                 say!(language, "view {view}, executed {executed}", "视图 {view}，执行到 {executed}",)
             }
             Message::Fetch(missing) => match **missing {
-                FetchTarget::Request(digest) => say!(language, "request {digest}", "请求 {digest}"),
+                FetchTarget::Request(digest) => {
+                    let name = request_name(digest);
+                    say!(language, "request {name}", "请求 {name}")
+                }
                 FetchTarget::State(sequence) => {
                     say!(language, "state at {sequence}", "序号 {sequence} 的状态")
                 }
@@ -403,12 +466,9 @@ impl ProtocolText for Pbft {
     fn describe_output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
         Some(match output {
             Output::Event(event) => return describe_event(event, language),
-            Output::Prepared(_, sequence, digest) => {
-                say!(
-                    language,
-                    "has prepared {digest} at sequence number {sequence}",
-                    "序号 {sequence} 的 {digest} 已准备"
-                )
+            Output::Prepared(_, _, digest) => {
+                let name = request_name(*digest);
+                say!(language, "is prepared for {name}", "{name} 已准备")
             }
             Output::Tentative(sequence) => {
                 say!(language, "executes {sequence} tentatively", "试探执行序号 {sequence}")
@@ -621,8 +681,9 @@ impl ProtocolText for Pbft {
 /// Describes an event, or returns `None` if it is not worth showing.
 fn describe_event(event: &ReplicationEvent, language: Language) -> Option<String> {
     Some(match event {
-        ReplicationEvent::Issued { request, .. } => {
-            say!(language, "requests {request}", "发出请求 {request}")
+        ReplicationEvent::Issued { request, operation: RequestedOperation(operation), read } => {
+            let name = request_name(Digest::of_operation(*request, *operation, *read));
+            say!(language, "requests {name} ({operation})", "发出请求 {name}（{operation}）")
         }
         ReplicationEvent::Assigned { .. } => return None,
         ReplicationEvent::Committed { sequence, .. } => {
@@ -636,47 +697,29 @@ fn describe_event(event: &ReplicationEvent, language: Language) -> Option<String
             )
         }
         ReplicationEvent::Executed {
-            sequence,
-            request: Some(request),
-            operation: Some(operation),
-            ..
+            request: Some(request), operation: Some(operation), ..
         } => {
-            say!(
-                language,
-                "executes {request} ({operation}) at {sequence}",
-                "执行序号 {sequence} 的 {request}（{operation}）",
-            )
+            let name = request_name(Digest::of_operation(*request, *operation, false));
+            say!(language, "executes {name} ({operation})", "执行 {name}（{operation}）")
         }
-        ReplicationEvent::Executed {
-            sequence, request: Some(request), operation: None, ..
-        } => {
-            say!(
-                language,
-                "skips the duplicate {request} at {sequence}",
-                "跳过序号 {sequence} 上重复的 {request}",
-            )
-        }
+        ReplicationEvent::Executed { sequence, operation: None, .. } => say!(
+            language,
+            "skips the duplicate request at {sequence}",
+            "跳过序号 {sequence} 上重复的请求",
+        ),
         ReplicationEvent::Restored { sequence } => {
             say!(language, "adopts the state at {sequence}", "采用序号 {sequence} 的状态")
         }
-        ReplicationEvent::Accepted { request, operation, result, .. } => {
-            describe_accepted(*request, *operation, *result, language)
+        ReplicationEvent::Accepted { request, operation, read, result } => {
+            let name = request_name(Digest::of_operation(*request, *operation, *read));
+            say!(
+                language,
+                "accepts {result} for {name} ({operation})",
+                "接受 {name}（{operation}）的结果 {result}"
+            )
         }
         ReplicationEvent::LostStorage => {
             say!(language, "has lost its stable storage", "丢失了稳定存储")
         }
     })
-}
-
-fn describe_accepted(
-    request: RequestId,
-    operation: KeyValueOperation,
-    result: u32,
-    language: Language,
-) -> String {
-    say!(
-        language,
-        "accepts {result} for {request} {operation}",
-        "接受 {request} {operation} 的结果 {result}",
-    )
 }

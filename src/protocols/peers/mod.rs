@@ -21,6 +21,7 @@ pub mod monitors;
 mod process;
 mod protocol;
 mod settings;
+pub mod steps;
 mod storage;
 mod text;
 mod world;
@@ -167,6 +168,8 @@ pub trait Overlay: Peer {
     const ANSWERS_WHILE_JOINING: bool = true;
     /// True if the other nodes can find a new one only after a round of maintenance.
     const JOINS_NEED_MAINTENANCE: bool = false;
+    /// True if the overlay implements [`Self::explain_step`].
+    const EXPLAINS_STEPS: bool = false;
     /// The signs that a change of membership is still being announced, if every node must learn it.
     const NEWS: Option<News> = None;
     /// Every periodic task, with the request that runs it. The title is a verb phrase.
@@ -332,6 +335,24 @@ pub trait Overlay: Peer {
         to: Node,
         language: Language,
     ) -> Option<RoutingChoice>;
+
+    /// See [`ProtocolText::rules`](bivalent_engine::run::ProtocolText::rules). `process` is the
+    /// node after the step.
+    fn rules(_: &Step<'_, PeerProcess<Self>>, _process: &PeerProcess<Self>) -> Vec<&'static str> {
+        Vec::new()
+    }
+
+    /// Says why a node acted as it did, given its states around the step. The hops of lookups are
+    /// left to [`Self::explain_hop`].
+    fn explain_step(
+        _: &Step<'_, PeerProcess<Self>>,
+        _before: &Self,
+        _after: &Self,
+        _: Context<'_, Self>,
+        _: Language,
+    ) -> Vec<String> {
+        Vec::new()
+    }
 
     /// Returns the new node if the message is a hop of a join that is routed like a lookup.
     fn joiner(_: &Self::Message) -> Option<Node> {

@@ -2,11 +2,11 @@
 
 use super::{
     ACK, Argument, Body, GET, Input, Message, Output, Overlay, OverlayProtocol, PUT, PeerProcess,
-    ROUND, Reason, Timer, World, key_list, key_ref, name, storage, to_id,
+    ROUND, Reason, Timer, World, key_list, key_ref, name, steps, storage, to_id,
 };
 use bivalent_engine::run::{
-    Cause, Goal, IdSpace, KeyRef, LookupResult, OverlayEvent, ProcessSummary, ProtocolSettings,
-    ProtocolText, Purpose, Scenario, StateEntry, Step, Trace, Voice,
+    Cause, Explanation, Goal, IdSpace, KeyRef, LookupResult, OverlayEvent, ProcessSummary,
+    ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, Step, Trace, Trigger, Voice,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_overlay::peer::LookupTrace;
@@ -80,6 +80,51 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
             }
             None => MessageLabel::acknowledgement(),
         }
+    }
+
+    fn rules(
+        &self,
+        step: &Step<'_, PeerProcess<P>>,
+        all: &dyn GlobalState<PeerProcess<P>>,
+    ) -> Vec<&'static str> {
+        P::rules(step, all.state_of(step.process).process)
+    }
+
+    fn explains_steps(&self) -> bool {
+        P::EXPLAINS_STEPS
+    }
+
+    fn explain_step(
+        &self,
+        step: &Step<'_, PeerProcess<P>>,
+        before: &PeerProcess<P>,
+        all: &dyn GlobalState<PeerProcess<P>>,
+        language: Language,
+    ) -> Explanation {
+        // The event line already has the reason for turning an event down.
+        let process = all.state_of(step.process).process;
+        let Some(after) = process.peer().filter(|_| !step.is_ignored && !step.is_rejected) else {
+            return Explanation::default();
+        };
+        if let Trigger::Message(from, Message::Ack(_)) = step.trigger {
+            return Explanation::because([say!(
+                language,
+                "Its request has reached {from}, so it stops waiting.",
+                "它的请求已送达 {from}，不必再等。"
+            )]);
+        }
+
+        let cx = process.context();
+        let mut reasons =
+            Vec::from_iter(steps::sent(step).into_iter().find_map(|(to, message)| {
+                let key = P::lookup_key(message)?;
+                Some(after.explain_hop(cx, &World::new(all), key, to, language)?.why)
+            }));
+
+        // A node that has just entered the overlay has no earlier state.
+        let before = before.peer().filter(|_| !matches!(step.trigger, Trigger::Restart));
+        reasons.extend(P::explain_step(step, before.unwrap_or(after), after, cx, language));
+        Explanation::because(reasons)
     }
 
     fn kind_of(&self, message: &Message<P::Message>) -> usize {

@@ -43,6 +43,7 @@ mod causes;
 mod clients;
 mod durability;
 mod elections;
+mod explanation;
 mod initial_logs;
 mod leadership;
 mod lease;
@@ -54,6 +55,7 @@ pub mod process;
 mod progress;
 pub mod properties;
 mod replication;
+mod rules;
 mod settings;
 mod snapshots;
 #[cfg(test)]

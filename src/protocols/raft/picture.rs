@@ -23,7 +23,7 @@ fn has_written_log(step: &Step<'_, Server>) -> bool {
         && (step.has_persisted || !step.sent.is_empty())
 }
 
-fn entry_range(first: u32, last: u32, language: Language) -> String {
+pub fn entry_range(first: u32, last: u32, language: Language) -> String {
     match first == last {
         true => say!(language, "entry {first}", "条目 {first}"),
         false => say!(language, "entries {first}–{last}", "条目 {first}–{last}"),
@@ -47,11 +47,7 @@ fn overwrite(step: &Step<'_, Server>, language: Language) -> Option<EventLabel> 
         true => entry_range(first, last, language),
         false => say!(language, "entries", "条目"),
     };
-    let text = say!(language, "overwrites {lost}", "覆盖{lost}");
-    Some(EventLabel {
-        sentence: Some(say!(language, "It {text} of its log.", "它覆盖了自己日志中的{lost}。")),
-        ..EventLabel::fault(text)
-    })
+    Some(EventLabel::fault(say!(language, "overwrites {lost}", "覆盖{lost}")))
 }
 
 /// Labels the steps by which a leader learns that it is deposed, or that a follower's log differs.

@@ -2,6 +2,7 @@
 
 use super::Raft;
 use super::durability::{Durability, EntryRange, durability_ranges};
+use super::explanation::Transition;
 use super::initial_logs::explain_impossible_election;
 use super::log;
 use super::membership::MembershipChange;
@@ -11,6 +12,7 @@ use super::messages::{
 };
 use super::picture;
 use super::process::{Role, Server, possible_voters};
+use super::rules;
 use super::settings::{INITIAL_LOGS, server_config};
 use crate::shared::access;
 use crate::shared::initial_logs;
@@ -23,7 +25,7 @@ use bivalent_engine::run::{
     self, Goal, ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry,
     Voice,
 };
-use bivalent_engine::run::{Cause, Trace};
+use bivalent_engine::run::{Cause, Explanation, Step, Trace};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
 use bivalent_wire::{MessageLabel, ReplicatedLogView, SummaryLineView, SummaryView};
@@ -297,6 +299,25 @@ impl ProtocolText for Raft {
     }
 
     picture_hooks!(labels, arrow_label);
+
+    fn rules(&self, step: &Step<'_, Server>, all: &dyn GlobalState<Server>) -> Vec<&'static str> {
+        rules::of_step(step, all.state_of(step.process).process)
+    }
+
+    fn explains_steps(&self) -> bool {
+        true
+    }
+
+    fn explain_step(
+        &self,
+        step: &Step<'_, Server>,
+        before: &Server,
+        after: &dyn GlobalState<Server>,
+        language: Language,
+    ) -> Explanation {
+        let after = after.state_of(step.process).process;
+        Transition { step, before, after, language }.explain()
+    }
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {

@@ -26,4 +26,5 @@ pub(crate) mod rounds;
 pub mod screen;
 pub mod service;
 pub(crate) mod stale_read;
+pub(crate) mod tally;
 pub(crate) mod versions;

@@ -4,7 +4,7 @@ use crate::describe;
 use bivalent_engine::run::{Intervention, Protocol, Scenario, TimeMachine, describe_action};
 use bivalent_engine::sim::{Action, Event};
 use bivalent_protocols::AnyProtocol;
-use bivalent_wire::words::{Language, capitalize, join_sentences};
+use bivalent_wire::words::{Language, capitalize, first_sentence, join_sentences};
 use bivalent_wire::{ScriptView, ScriptedFault, Stop, StopKind, say};
 
 /// The maximum number of faults that a view lists.
@@ -63,7 +63,7 @@ pub(super) fn complete(
             stop.title = say!(language, "p{p} decides", "p{p} 做出决定");
         }
         if stop.title.is_empty() {
-            stop.title = sentence.to_owned();
+            stop.title = first_sentence(&event.text).trim_end_matches(['.', '。']).to_owned();
         } else if stop.caption.is_empty() && sentence != stop.title {
             stop.caption = event.text;
         }

@@ -23,7 +23,7 @@ pub fn loss_reason_text(why: LossReason, language: Language) -> String {
 }
 
 /// Describes a message by its kind and, if it has any, its content.
-fn message_text(
+pub(super) fn message_text(
     protocol: &AnyProtocol,
     message: &AnyMessage,
     is_forged: bool,
@@ -97,9 +97,11 @@ pub fn event_view(
     };
     let (kind, what) = describe_trigger(log, &record.event, &mut view, language);
     view.kind = kind;
-    view.text = super::sentence::event_line(log, &what, &mut view, language);
+    let explanation = log.explain(step, language);
+    view.text = super::sentence::event_line(log, &what, &explanation, &mut view, language);
     view.labels = super::annotations::labels(log, &view, language);
-    for sentence in view.labels.iter_mut().filter_map(|label| label.sentence.take()) {
+    let remarks = view.labels.iter_mut().filter_map(|label| label.sentence.take());
+    for sentence in explanation.reasons.into_iter().chain(remarks) {
         view.text += language.gap();
         view.text += &sentence;
     }

@@ -6,9 +6,13 @@
 
 use super::texts::Texts;
 use crate::OpenRun;
-use bivalent_engine::run::{IdSpace, KeyRef, LoggedEffect, Protocol, ProtocolText, Scenario};
+use bivalent_engine::run::{
+    IdSpace, KeyRef, LogReader, LoggedEffect, Protocol, ProtocolText, Scenario,
+};
 use bivalent_engine::sim::ProcessId;
+use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::parts::ID_SPACES;
+use bivalent_protocols::pbft::digest::REQUEST_MARK;
 use bivalent_wire::EventView;
 use bivalent_wire::figure::{Figure, replace_numbered};
 use bivalent_wire::words::{Language, VALUE_LETTERS, VALUE_MARK, VERBATIM_MARK, verbatim};
@@ -26,6 +30,8 @@ pub(crate) struct Names<'a> {
     space: Option<IdSpace>,
     /// The names of values by number.
     values: Vec<String>,
+    /// The log, in which requests get their letters.
+    log: LogReader<'a, AnyProtocol>,
 }
 
 /// Returns the names of values by number, with the author's in place of the protocol's.
@@ -37,12 +43,30 @@ fn renamed(mut names: Vec<String>, figure: &Figure) -> Vec<String> {
     names
 }
 
+/// Returns the letters of the first requests that appear up to step `last`, with their numbers.
+fn request_letters(
+    log: LogReader<'_, AnyProtocol>,
+    last: u32,
+) -> impl Iterator<Item = (char, usize)> {
+    let effects = (0..=last.min(LAST_LETTERED_STEP)).flat_map(move |step| log.effects(step));
+    let values = effects.filter_map(move |effect| match effect {
+        LoggedEffect::Sent { message, .. } | LoggedEffect::Lost { message, .. } => {
+            log.protocol().proposed_value(message)
+        }
+        _ => None,
+    });
+
+    let mut seen = BTreeSet::new();
+    let distinct = values.map(|value| value.0 as usize).filter(move |value| seen.insert(*value));
+    VALUE_LETTERS.chars().take(LETTERED_REQUESTS).zip(distinct)
+}
+
 impl OpenRun {
     pub(crate) fn names(&self) -> Names<'_> {
         self.names_in(self.scenario())
     }
 
-    pub(super) fn names_in<'a>(&self, scenario: &'a Scenario) -> Names<'a> {
+    pub(super) fn names_in<'a>(&'a self, scenario: &'a Scenario) -> Names<'a> {
         Names {
             figure: &scenario.figure,
             participants: self
@@ -53,6 +77,7 @@ impl OpenRun {
                 self.protocol().placeholder_names(scenario).unwrap_or_default(),
                 &scenario.figure,
             ),
+            log: self.tree.current_run().log(),
         }
     }
 
@@ -92,17 +117,7 @@ impl OpenRun {
             return names;
         }
         let machine = self.tree.current_run();
-        let steps = 0..=machine.step().min(LAST_LETTERED_STEP);
-        let values =
-            steps.flat_map(|step| machine.log().effects(step)).filter_map(|effect| match effect {
-                LoggedEffect::Sent { message, .. } | LoggedEffect::Lost { message, .. } => {
-                    self.protocol().proposed_value(message)
-                }
-                _ => None,
-            });
-        let mut seen = BTreeSet::new();
-        let distinct = values.map(|value| value.0 as usize).filter(|value| seen.insert(*value));
-        for (letter, value) in VALUE_LETTERS.chars().take(LETTERED_REQUESTS).zip(distinct) {
+        for (letter, value) in request_letters(machine.log(), machine.step()) {
             names.extend((names.len()..=value).map(|number| number.to_string()));
             names[value] = letter.to_string();
         }
@@ -141,8 +156,21 @@ impl Names<'_> {
         view.for_each_text(&mut |text| self.in_text(text));
     }
 
+    /// Returns the name that the pictures give a request.
+    fn of_request(&self, number: usize) -> String {
+        // As in the pictures, an author's names take the place of all letters.
+        if !self.values.is_empty() {
+            return self.values.get(number).map_or_else(|| number.to_string(), verbatim);
+        }
+
+        let mut letters = request_letters(self.log, self.log.last_step());
+        let letter = letters.find(|(_, other)| *other == number);
+        letter.map_or_else(|| number.to_string(), |(letter, _)| letter.to_string())
+    }
+
     fn in_text(&self, text: &mut String) {
         if !text.is_ascii() {
+            replace_numbered(REQUEST_MARK, text, &|number| Some(self.of_request(number)));
             replace_numbered(VALUE_MARK, text, &|value| {
                 Some(self.values.get(value).map_or_else(|| value.to_string(), verbatim))
             });

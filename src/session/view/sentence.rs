@@ -1,6 +1,7 @@
 //! Joins the event of a step and its effects into one sentence.
 
-use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText, Voice};
+use super::describe::message_text;
+use bivalent_engine::run::{Explanation, LogReader, LoggedEffect, ProtocolText, Trigger, Voice};
 use bivalent_engine::sim::{Action, Event, ProcessId};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::compact::CompactSort;
@@ -28,17 +29,78 @@ enum Clause {
 pub(super) fn event_line(
     log: LogReader<'_, AnyProtocol>,
     opening: &str,
+    explanation: &Explanation,
     view: &mut EventView,
     language: Language,
 ) -> String {
-    let mut clauses = effects(log, view, language);
-    clauses.extend(sends(log, view, language));
+    let mut clauses = effects(log, explanation, view, language);
+    if !explanation.covers_messages {
+        clauses.extend(sends(log, view, language));
+    }
+
+    if let Some(decision) = refusal_of_message(log, view, language) {
+        // A rejection is itself the reply.
+        clauses.retain(|clause| match clause {
+            Clause::Refusal(_) => false,
+            Clause::Send { .. } => view.ignored.is_some(),
+            Clause::Action(_) | Clause::Other(_) => true,
+        });
+        let rest = enumerate(None, &clauses, language);
+        return match clauses.is_empty() {
+            true => say!(language, "{decision}.", "{decision}。"),
+            false => say!(language, "{decision}. It also {rest}.", "{decision}。同时，{rest}。"),
+        };
+    }
+
     let is_plain = view.turn.is_none() && view.ignored.is_none();
     let mut own = log.reactions(view.step).filter(|_| is_plain && view.process.is_some());
     let whole = own.next().and_then(|step| log.protocol().describe_step(&step, language));
     let line =
         whole.unwrap_or_else(|| join(opening, voice(log, view), view.process, &clauses, language));
     say!(language, "{line}.", "{line}。")
+}
+
+/// Returns a clause that begins with the decision to ignore or reject a message, in a protocol that
+/// explains its steps.
+fn refusal_of_message(
+    log: LogReader<'_, AnyProtocol>,
+    view: &EventView,
+    language: Language,
+) -> Option<String> {
+    let protocol = log.protocol();
+    if !protocol.explains_steps() || view.turn.is_some() {
+        return None;
+    }
+    let step = log.reactions(view.step).next()?;
+    let Trigger::Message(from, message) = step.trigger else { return None };
+    let p = step.process;
+
+    if let Some(why) = &view.ignored {
+        let named = message_text(protocol, message, view.received.as_ref()?.forged, language);
+        return Some(match from == p {
+            true => say!(
+                language,
+                "{p} ignores its own {named}, because {why}",
+                "{p} 忽略自己的“{named}”，因为{why}"
+            ),
+            false => say!(
+                language,
+                "{p} ignores {from}'s {named}, because {why}",
+                "{p} 忽略 {from} 的“{named}”，因为{why}"
+            ),
+        });
+    }
+
+    let why = log.effects(view.step).iter().find_map(|effect| match effect {
+        LoggedEffect::Rejected(_, reason) => Some(protocol.describe_reason(reason, language)),
+        _ => None,
+    })?;
+    let title = protocol.kind(message).1.say(language);
+    Some(say!(
+        language,
+        "{p} rejects {from}'s {title}, because {why}",
+        "{p} 拒绝 {from} 的“{title}”，因为{why}"
+    ))
 }
 
 fn voice(log: LogReader<'_, AnyProtocol>, view: &EventView) -> Voice {
@@ -119,6 +181,7 @@ fn enumerate(first: Option<&str>, clauses: &[Clause], language: Language) -> Str
 /// Returns the effects other than messages. Changes of role, term, view or ballot come first.
 fn effects(
     log: LogReader<'_, AnyProtocol>,
+    explanation: &Explanation,
     view: &mut EventView,
     language: Language,
 ) -> Vec<Clause> {
@@ -134,6 +197,7 @@ fn effects(
         clauses.extend(words.map(|words| about(change.process, words)));
     }
     let has_changed = !clauses.is_empty();
+    clauses.extend(explanation.actions.iter().cloned().map(Clause::Action));
     for effect in log.effects(view.step) {
         match effect {
             LoggedEffect::Output(p, output) => {
@@ -141,9 +205,13 @@ fn effects(
                 view.decided = decided.map(|v| v.0).or(view.decided);
                 view.proposed = proposed.map(|v| v.0).or(view.proposed);
                 view.clock = protocol.timestamp(output).or(view.clock);
-                let words = protocol.describe_output(*p, output, language);
-                clauses.extend(words.map(|words| about(*p, words)));
+                if explanation.actions.is_empty() {
+                    let words = protocol.describe_output(*p, output, language);
+                    clauses.extend(words.map(|words| about(*p, words)));
+                }
             }
+            // The explanation gives the reason for the change, and something else was ignored.
+            LoggedEffect::Ignored(..) if has_changed && !explanation.reasons.is_empty() => {}
             // An event that changes a process is not ignored. After a new term, the reason would
             // only describe the state that the event has brought about.
             LoggedEffect::Ignored(_, reason) if has_changed => {

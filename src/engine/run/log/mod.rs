@@ -129,6 +129,16 @@ impl<'a, P: Protocol> LogReader<'a, P> {
         self.machine.engine()
     }
 
+    /// Shows `read` the process `p` before one of its steps, and all processes after it.
+    pub(super) fn around_step<T>(
+        self,
+        step: u32,
+        p: ProcessId,
+        read: impl FnOnce(&P::Process, &dyn GlobalState<P::Process>) -> T,
+    ) -> T {
+        self.machine.around_step(step, p, read)
+    }
+
     pub fn process_count(self) -> u32 {
         self.machine.engine().configuration().process_count()
     }

@@ -1,5 +1,6 @@
 //! The time machine: a run that can be stepped forwards and rewound to any step.
 
+mod lookback;
 mod observers;
 mod plan;
 mod state;
@@ -23,6 +24,7 @@ use bivalent_wire::OperationView;
 use bivalent_wire::intervention::Intervention;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
+use lookback::Transition;
 use observers::{MonitorObserver, PageObserver, PreviewObserver, RecordingObserver};
 use plan::{InterventionPlan, parse_inputs, take_step};
 use std::cell::RefCell;
@@ -104,6 +106,8 @@ pub struct TimeMachine<P: Protocol> {
     /// The state after the last replayed page of the event log, from which the replay of the next
     /// page continues.
     replay_cursor: RefCell<Option<Engine<P::Process>>>,
+    /// The states around the steps that were explained last, the latest first.
+    transitions: RefCell<Vec<Transition<P::Process>>>,
 }
 
 impl<P: Protocol> TimeMachine<P> {
@@ -162,6 +166,7 @@ impl<P: Protocol> TimeMachine<P> {
             bugs,
             kinds,
             replay_cursor,
+            transitions: RefCell::default(),
         })
     }
 
@@ -201,11 +206,7 @@ impl<P: Protocol> TimeMachine<P> {
     pub fn engine_at(&self, step: u32) -> Engine<P::Process> {
         let snapshot = self.snapshots.range(..=step).next_back().filter(|_| step != self.step());
         let mut engine = snapshot.map_or(&self.now, |(_, state)| state).engine.clone();
-        for step in engine.step_count() + 1..=step {
-            let next_number = self.events.index.first_effect(step);
-            let mut observer = MonitorObserver { monitors: &mut [], step, next_number };
-            take_step(&mut engine, &self.plan, &mut observer);
-        }
+        self.replay_to(&mut engine, step);
         engine
     }
 
@@ -404,6 +405,7 @@ impl<P: Protocol> TimeMachine<P> {
         self.events.truncate(step);
         self.standings = Standings::new(&self.now.protocol, &self.now.engine);
         self.replay_cursor.take();
+        self.transitions.get_mut().clear();
         self.timelines.iter_mut().for_each(|timeline| timeline.retain(|(at, _)| *at <= step));
         self.snapshots.retain(|&at, _| at <= step);
         self.plan.interventions.retain(|at, _| *at <= step);

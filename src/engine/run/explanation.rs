@@ -1,0 +1,45 @@
+//! The reasons for a step, which its protocol reads from the states before and after it.
+
+use super::log::{LogReader, LoggedEffect};
+use super::presentation::ProtocolText;
+use super::step::Trigger;
+use bivalent_wire::words::Language;
+
+/// What a protocol adds to the event line of a step.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Explanation {
+    /// Verb phrases that replace the usual ones about the step's outputs, if there are any.
+    pub actions: Vec<String>,
+    /// True if `actions` also stand for the messages that were sent.
+    pub covers_messages: bool,
+    /// Sentences that say why the process acted as it did, and what it still waits for.
+    pub reasons: Vec<String>,
+}
+
+impl Explanation {
+    /// Creates an explanation that keeps the usual line, and continues it with `reasons`.
+    pub fn because(reasons: impl IntoIterator<Item = String>) -> Self {
+        Self { reasons: reasons.into_iter().collect(), ..Self::default() }
+    }
+}
+
+impl<P: ProtocolText> LogReader<'_, P> {
+    /// Explains a step in which one process reacts. The explanation of any other step is empty.
+    pub fn explain(self, number: u32, language: Language) -> Explanation {
+        if number == 0 || !self.protocol().explains_steps() {
+            return Explanation::default();
+        }
+        let Some(step) = self.reactions(number).next() else { return Explanation::default() };
+
+        // The state after a crash does not show what the process was doing.
+        let mut effects = self.effects(number).iter();
+        let is_interrupted = effects.any(|it| matches!(it, LoggedEffect::CrashedMidStep(_)));
+        if is_interrupted || matches!(step.trigger, Trigger::Crash) {
+            return Explanation::default();
+        }
+
+        self.around_step(number, step.process, |before, after| {
+            self.protocol().explain_step(&step, before, after, language)
+        })
+    }
+}

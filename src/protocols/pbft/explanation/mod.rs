@@ -1,0 +1,144 @@
+//! Says why a PBFT process acted as it did in a step, and what it still waits for.
+
+mod client;
+mod normal;
+mod view_change;
+
+use super::config::Config;
+use super::messages::{Checkpoint, Message, Output, Timer};
+use super::process::PbftProcess;
+use super::state::ReplicaState;
+use crate::shared::tally::tally;
+use bivalent_engine::run::{Step, Trigger};
+use bivalent_engine::sim::{LocalState, ProcessId, ProcessSet};
+use bivalent_wire::words::Language;
+use bivalent_wire::{phrase, say};
+
+pub fn of_step(
+    step: &Step<'_, PbftProcess>,
+    before: &PbftProcess,
+    after: LocalState<'_, PbftProcess>,
+    language: Language,
+) -> Vec<String> {
+    // What a Byzantine process sends need not follow from its state.
+    if after.is_byzantine && !step.sent.is_empty() {
+        return Vec::new();
+    }
+
+    match (before, after.process) {
+        (PbftProcess::Replica(old), PbftProcess::Replica(new)) => {
+            let transition = Transition {
+                step,
+                config: &new.config,
+                before: &old.state,
+                after: &new.state,
+                is_byzantine: after.is_byzantine,
+                language,
+            };
+            transition.explain()
+        }
+        (PbftProcess::Client(client), _) => Vec::from_iter(client::of_step(step, client, language)),
+        _ => Vec::new(),
+    }
+}
+
+/// A step with the replica's states around it.
+struct Transition<'a> {
+    step: &'a Step<'a, PbftProcess>,
+    config: &'a Config,
+    before: &'a ReplicaState,
+    after: &'a ReplicaState,
+    is_byzantine: bool,
+    language: Language,
+}
+
+impl Transition<'_> {
+    fn explain(&self) -> Vec<String> {
+        let language = self.language;
+        let (from, message) = match self.step.trigger {
+            Trigger::Message(from, message) => (from, message),
+            Trigger::Timer(timer) => return Vec::from_iter(self.timer(timer)),
+            _ => return Vec::new(),
+        };
+
+        // A replica that enters a view may also ignore some of the votes that it had kept for it.
+        if self.step.outputs.iter().any(|output| matches!(output, Output::EnteredView(_))) {
+            return self.entered_view();
+        }
+        if self.after.future_votes.len() > self.before.future_votes.len() {
+            return vec![say!(
+                language,
+                "It keeps the message until that view begins.",
+                "它先保留这条消息，等那个视图开始。"
+            )];
+        }
+        if self.step.is_ignored {
+            return Vec::new();
+        }
+
+        match message {
+            Message::Request(request) => Vec::from_iter(self.request(request)),
+            Message::PrePrepare(vote, request) => self.pre_prepare(vote, request.as_ref()),
+            Message::Vote(vote) => self.vote(vote),
+            Message::ViewChange(change) => vec![self.view_change(change.signer(), change.view)],
+            Message::Checkpoint(checkpoint) => Vec::from_iter(self.checkpoint(checkpoint)),
+            Message::Status(_) => Vec::from_iter(self.status(from)),
+            _ => Vec::new(),
+        }
+    }
+
+    fn timer(&self, timer: Timer) -> Option<String> {
+        match timer {
+            Timer::Request | Timer::ViewChange => self.view_timeout(),
+            Timer::Status if !self.step.sent.is_empty() => Some(say!(
+                self.language,
+                "It is not done yet, and asks for any messages that it has missed.",
+                "它还有未完成的事，于是请其他副本补发它可能错过的消息。"
+            )),
+            _ => None,
+        }
+    }
+
+    fn status(&self, from: ProcessId) -> Option<String> {
+        if !self.step.sent.is_empty() {
+            return Some(say!(
+                self.language,
+                "It repeats what {from} may have missed.",
+                "它补发 {from} 可能错过的消息。"
+            ));
+        }
+
+        // A Byzantine replica may withhold what it has.
+        (!self.is_byzantine).then(|| {
+            say!(
+                self.language,
+                "It has nothing to resend to {from}.",
+                "它没有可补发给 {from} 的消息。"
+            )
+        })
+    }
+
+    fn checkpoint(&self, &Checkpoint { sequence, .. }: &Checkpoint) -> Option<String> {
+        let language = self.language;
+        if self.after.low_water_mark >= sequence {
+            return Some(say!(
+                language,
+                "A quorum has the same state there, so it discards its log up to number {sequence}.",
+                "法定人数的副本在此处状态相同，于是它丢弃序号 {sequence} 及之前的日志。"
+            ));
+        }
+
+        let Some((own, _)) = self.after.checkpoints.get(&sequence) else {
+            return Some(say!(
+                language,
+                "It has not reached that checkpoint itself.",
+                "它自己还没有到达这个检查点。"
+            ));
+        };
+        let votes = self.after.checkpoint_votes_at(sequence).iter();
+        let senders: ProcessSet =
+            votes.filter(|vote| vote.digest == *own).map(|vote| vote.signer()).collect();
+        let what = phrase!("matching checkpoints", "一致的检查点");
+        Some(tally((senders.len(), self.config.quorum), what, senders, language))
+    }
+}

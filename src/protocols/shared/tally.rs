@@ -1,0 +1,27 @@
+//! The sentence with which an event line counts the replies that a process is collecting.
+
+use bivalent_engine::sim::ProcessSet;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase, list};
+
+/// Says that a process has `have` of the replies that it needs, from `senders`. `what` is a plural.
+pub fn tally(
+    (have, need): (u32, u32),
+    what: Phrase,
+    senders: ProcessSet,
+    language: Language,
+) -> String {
+    let (what, who) = (what.say(language), list(language, senders.iter()));
+    if senders.is_empty() {
+        return say!(
+            language,
+            "It has none of the {need} {what} it needs.",
+            "它需要 {need} 个{what}，现在一个也没有。"
+        );
+    }
+    say!(
+        language,
+        "It has {have} of the {need} {what} it needs, from {who}.",
+        "它需要 {need} 个{what}，现有 {have} 个，来自 {who}。"
+    )
+}
