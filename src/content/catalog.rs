@@ -2,6 +2,7 @@
 
 use crate::exercises::Exercises;
 use crate::file::{Content, Error, Text, check_names, read};
+use crate::rules::Rules;
 use crate::rust::{option, slice};
 use serde::Deserialize;
 use std::path::Path;
@@ -51,16 +52,18 @@ impl Content for Entry {
     }
 }
 
-/// Returns the `AlgorithmContent` for the `catalog.toml` and the optional `exercises.toml` in
-/// `folder`. Messages about its content will call the folder `name`.
+/// Returns the `AlgorithmContent` for the `catalog.toml` and the optional `exercises.toml` and
+/// `rules.toml` in `folder`. Messages about its content will call the folder `name`.
 ///
 /// # Errors
 /// Returns the first fault in these files.
 pub fn algorithm_to_rust(folder: &Path, name: &str) -> Result<String, Error> {
     let listing = read::<Entry>(&folder.join("catalog.toml"))?.to_rust();
     let exercises = Exercises::of_folder(folder)?.to_rust();
+    let rules = Rules::of_folder(folder)?.to_rust();
     Ok(format!(
-        "AlgorithmContent {{ folder: {name:?}, listing: {listing}, exercises: {exercises} }}"
+        "AlgorithmContent {{ folder: {name:?}, listing: {listing}, exercises: {exercises}, \
+         rules: {rules} }}"
     ))
 }
 

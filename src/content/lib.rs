@@ -12,6 +12,7 @@ pub mod exercises;
 mod file;
 pub mod gallery;
 pub mod ladder;
+pub mod rules;
 mod rust;
 pub mod scenarios;
 pub mod screen;

@@ -283,6 +283,21 @@ impl Session {
         self.run.set_parameter(parameter, value)
     }
 
+    /// Sets several parameters in one new branch. See [`bivalent_wire::Command::Switch`].
+    pub(crate) fn switch(
+        &mut self,
+        settings: &[(String, String)],
+        is_on: bool,
+    ) -> Result<(), RunError> {
+        self.exploration = None;
+        self.run.switch(settings, is_on)
+    }
+
+    /// Moves to the next use of a rule. Returns false if the run does not use it.
+    pub(crate) fn seek_rule(&mut self, key: &str) -> bool {
+        self.run.seek_rule(key)
+    }
+
     /// Replaces the source code of the user-written protocol and replays the run up to the current
     /// step.
     ///

@@ -262,6 +262,13 @@ impl Worker {
                 let met = run.run_until(&until, steps, language);
                 Answer::Ran { view: Box::new(run.view(language)), met }
             }),
+            Command::SeekRule { key } => self.query(|run| {
+                let met = run.seek_rule(&key);
+                Answer::Ran { view: Box::new(run.view(language)), met }
+            }),
+            Command::Switch { settings, is_on } => {
+                self.try_update(|run| run.switch(&settings, is_on))
+            }
             Command::Possible { acts } => self.query(|run| {
                 let why_not = |act: &String| Some(run.explain(&run.possible(act).err()?, language));
                 Answer::Possible(acts.iter().map(why_not).collect())

@@ -25,6 +25,7 @@ mod salvage;
 mod saved;
 mod script;
 mod stored_keys;
+mod switch;
 mod trace;
 mod until;
 mod view;

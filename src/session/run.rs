@@ -8,6 +8,7 @@ use super::view::matrix::count_messages;
 use super::{LoadError, TracePart, describe};
 use crate::outcome::OutcomeCache;
 use crate::route::ChoiceCache;
+use crate::switch::Comparison;
 use crate::view::value_bands::BandCache;
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
 use bivalent_engine::run::{
@@ -51,6 +52,8 @@ pub struct OpenRun {
     pub(crate) bands: BandCache,
     /// The diagrams or executions of the imported file, if it has several.
     pub(crate) parts: Vec<TracePart>,
+    /// The result of the latest switch that restored a rule.
+    pub(crate) comparison: Option<Comparison>,
 }
 
 impl OpenRun {
@@ -65,9 +68,20 @@ impl OpenRun {
         let tree = RunTree::with_undo_history(protocol, link.scenario, checks, &undo_steps)?;
         let opened = tree.current_branch();
         let script = Script::new(&protocol, &opened.scenario, Some(opened.id));
-        let (choices, outcomes, bands, parts) = Default::default();
-        Ok(Self { tree, target, previous: None, damage, script, choices, outcomes, bands, parts }
-            .with_whole_trace())
+        let (choices, outcomes, bands, parts, comparison) = Default::default();
+        Ok(Self {
+            tree,
+            target,
+            previous: None,
+            damage,
+            script,
+            choices,
+            outcomes,
+            bands,
+            parts,
+            comparison,
+        }
+        .with_whole_trace())
     }
 
     pub(super) fn restored(protocol: AnyProtocol, kept: SavedTree) -> Result<Self, LoadError> {
@@ -88,6 +102,7 @@ impl OpenRun {
             outcomes: OutcomeCache::default(),
             bands: BandCache::default(),
             parts: Vec::new(),
+            comparison: None,
         })
     }
 

@@ -38,12 +38,12 @@ pub use link::figure;
 pub use link::fragment;
 pub use link::snippet;
 pub use link::what_if;
-pub use navigation::catalog;
 pub use navigation::failures::{FailureCell, FailureRow};
 pub use navigation::gallery::{
     ExpectedVerdict, Gallery, MilestoneTarget, MilestoneView, ProtocolView, ScenarioView,
     SearchTopic,
 };
+pub use navigation::{catalog, rules};
 pub use overlays::id_list;
 pub use overlays::identifiers;
 pub use overlays::node_names;
@@ -100,7 +100,8 @@ pub use view::replicated_log::{
 };
 pub use view::role::{MessageLabel, RoleKind, RoleView};
 pub use view::run::{
-    InjectedBug, LinkQualityView, NetworkLinkView, NextStep, RunView, title_with_bugs,
+    InjectedBug, LinkQualityView, NetworkLinkView, NextStep, RunDifference, RunView,
+    title_with_bugs,
 };
 pub use view::screen::{ActionButton, ActionKind, Move, ScreenView, UserAction};
 pub use view::script::{

@@ -6,3 +6,4 @@ mod course;
 mod history_challenges;
 mod lessons;
 mod mark;
+mod rules;

@@ -4,7 +4,7 @@ use bivalent_engine::run::Protocol;
 use bivalent_history::lab;
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::content::{
-    AlgorithmContent, Exercise, ExerciseKind, Listing, QuizAnswer,
+    AlgorithmContent, Exercise, ExerciseKind, Listing, QuizAnswer, RulesSpec,
 };
 use bivalent_wire::TaskRestrictions;
 use bivalent_wire::words::Phrase;

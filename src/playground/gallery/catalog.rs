@@ -1,8 +1,9 @@
-//! Builds the catalog: the algorithms in their groups, each with its lessons, bugs and exercises.
+//! Builds the catalog: the algorithms in their groups, each with its lessons, rules, bugs and exercises.
 
 use super::algorithms::algorithms;
 use super::examples::example_programs;
 use super::glossary::GlossaryEntry;
+use super::rules::rule_list;
 use crate::Document;
 use crate::challenge::HistoryChallenge;
 use crate::exercises::exercises;
@@ -35,7 +36,7 @@ pub fn catalog(
     let english = super::gallery(Language::English);
     let mut algorithms = Vec::new();
     for (group, group_title) in GROUPS {
-        for (name, AlgorithmContent { listing, exercises: own, .. }) in members(group) {
+        for (name, AlgorithmContent { listing, exercises: own, rules, .. }) in members(group) {
             let Some(protocol) = gallery.all().find(|it| it.name == name) else { continue };
             let title = english.all().find(|it| it.name == name).map(|it| it.title.as_str());
             let aliases = listing.aliases.iter().copied().chain([name]).chain(title);
@@ -45,6 +46,8 @@ pub fn catalog(
             // The two links differ for an overlay: a small run and a large network.
             let mut links = vec![super::plain_link(name), format!("#v1/{name}")];
             links.dedup();
+            let bugs: Vec<Bug> =
+                links.iter().flat_map(|link| bugs(link, &scenarios, language)).collect();
             algorithms.push(Algorithm {
                 name: protocol.name.clone(),
                 title: special.unwrap_or(&protocol.title).to_owned(),
@@ -52,7 +55,8 @@ pub fn catalog(
                 aliases: aliases.map(compact).collect(),
                 link: opening_link(name).unwrap_or_else(|| first.unwrap_or_default().to_owned()),
                 lessons: listing.lessons.iter().map(|&id| id.to_owned()).collect(),
-                bugs: links.iter().flat_map(|link| bugs(link, &scenarios, language)).collect(),
+                rules: rule_list(rules, &bugs, language),
+                bugs,
                 exercises: exercise_names(name, own, &exercises),
             });
         }

@@ -6,6 +6,7 @@ mod examples;
 mod failures;
 mod glossary;
 mod index;
+mod rules;
 mod topics;
 
 pub use failures::failure_table_row;

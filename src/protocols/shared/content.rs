@@ -11,12 +11,36 @@ use bivalent_wire::{ActionKind, FaultBudget, Gesture, TaskRestrictions};
 
 include!(concat!(env!("OUT_DIR"), "/content.rs"));
 
-/// An algorithm's `catalog.toml` and `exercises.toml`.
+/// An algorithm's `catalog.toml`, `exercises.toml` and `rules.toml`.
 pub struct AlgorithmContent {
     /// The path of the folder that contains them.
     pub folder: &'static str,
     pub listing: Listing,
     pub exercises: &'static [Exercise],
+    pub rules: RulesSpec,
+}
+
+/// An algorithm's rules in both languages. `bivalent_content::rules` describes the fields.
+pub struct RulesSpec {
+    pub rules: &'static [RuleSpec],
+    pub switches: &'static [SwitchSpec],
+    pub variants: &'static [&'static str],
+}
+
+pub struct RuleSpec {
+    pub key: &'static str,
+    pub role: Phrase,
+    pub name: Phrase,
+    pub text: Phrase,
+    pub source: Option<Phrase>,
+}
+
+/// A switch that is a setting, and not an injected bug.
+pub struct SwitchSpec {
+    pub name: &'static str,
+    pub title: Phrase,
+    pub zero: Option<&'static str>,
+    pub quorums: Option<[&'static str; 2]>,
 }
 
 /// An algorithm's entry in the catalog.

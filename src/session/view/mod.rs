@@ -11,6 +11,7 @@ pub(crate) mod matrix;
 mod names;
 mod parameters;
 pub(crate) mod roles;
+pub(crate) mod rules;
 pub(crate) mod screen;
 mod sentence;
 mod side_by_side;
@@ -117,6 +118,9 @@ impl OpenRun {
             jitter: self.scenario().jitter,
             fifo: self.scenario().fifo,
             happened: happened.map_or_else(String::new, |event| event.text),
+            rules: rules::rules_at_current_step(machine).into_iter().map(str::to_owned).collect(),
+            rules_note: self.protocol().rules_note(engine, language),
+            difference: self.switch_difference(language),
             branches: self.branches(language),
             can_undo: self.tree.can_undo(),
             can_redo: self.tree.can_redo(),

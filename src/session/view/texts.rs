@@ -9,8 +9,8 @@ use bivalent_wire::{
     DataFlow, EventLabel, EventMessage, EventView, GridCell, GridGroup, GridQuorum, GridRemark,
     GridRow, GridView, InjectedBug, KeyLine, Lie, LogEntryView, LogRowView, LossView, MessageLabel,
     MessageTokens, MessageView, Outcome, ParameterView, ProcessView, PropertyStatus, Proposal,
-    ReadVariable, ReplayableMessage, ReplicaView, ReplicatedLogView, RunView, ScreenView,
-    ScriptView, ScriptedFault, StateField, Stop, StopKind, Story, SummaryLineView,
+    ReadVariable, ReplayableMessage, ReplicaView, ReplicatedLogView, RunDifference, RunView,
+    ScreenView, ScriptView, ScriptedFault, StateField, Stop, StopKind, Story, SummaryLineView,
     SummarySectionView, SummaryView, TimeSeriesView, TimerMark, TimerView, UserAction, ValueBands,
     ViolationView,
 };
@@ -86,7 +86,8 @@ macro_rules! texts {
 
 texts! {
     RunView [title about happened warnings lanes processes messages branches ledger grid account curve script overlay
-        broken_rules parameters outcome conclusion screen losses value_bands]
+        broken_rules parameters outcome conclusion screen losses value_bands difference]
+        rules rules_note
         challenge protocol algorithm opens main_properties failed_property actions lesson beside scenario program step steps
         trace outline target now coming timed quiescent digest under_way topology cuts quality links by_hand
         edge_lag clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule
@@ -96,6 +97,7 @@ texts! {
     MessageTokens [tokens] id step is_relevant;
     BandToken [text] form colour variable change is_secondary;
     TimerMark [name] step is_cancelled changes_variable;
+    RunDifference [other] step settings;
     InjectedBug [title] parameter restored;
     Outcome [headline reason remedy earlier] kind step assumed link is_unproved setting is_forecast;
     Proposal [label] act step;

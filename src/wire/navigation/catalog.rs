@@ -1,6 +1,7 @@
 //! The catalog of algorithms and the search index. Both are generated at build time, and fetched by
 //! the page on demand.
 
+use super::rules::RuleList;
 use crate::course::lesson::LessonEntry;
 use crate::phrase;
 use crate::view::challenge::{Ladder, LadderStep};
@@ -75,6 +76,7 @@ pub struct Algorithm {
     pub link: String,
     /// The identifiers of its lessons, most relevant first.
     pub lessons: Vec<String>,
+    pub rules: RuleList,
     pub bugs: Vec<Bug>,
     /// The names of its exercises.
     pub exercises: Vec<String>,

@@ -3,3 +3,4 @@
 pub mod catalog;
 pub(crate) mod failures;
 pub(crate) mod gallery;
+pub mod rules;

@@ -113,6 +113,15 @@ pub struct RunView {
     pub fifo: bool,
     /// A one-sentence description of this step.
     pub happened: String,
+    /// The keys of the algorithm's rules that this step uses, that of its trigger first.
+    #[serde(default)]
+    pub rules: Vec<String>,
+    /// The numbers that the rules have in this run, such as the size of a quorum.
+    #[serde(default)]
+    pub rules_note: Option<String>,
+    /// The comparison with the run from which the `switch` command has made this branch.
+    #[serde(default)]
+    pub difference: Option<RunDifference>,
     /// The branches in the order in which they were made.
     pub branches: Vec<BranchView>,
     /// True if there is a user action to undo.
@@ -272,6 +281,18 @@ pub struct InjectedBug {
     pub parameter: String,
     /// The value of that parameter that restores the correct algorithm.
     pub restored: String,
+}
+
+/// The first step at which a run differs from the same run without a rule.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct RunDifference {
+    /// The step; null if none of the first 1,000 steps differs.
+    pub step: Option<u32>,
+    /// The description of that step in the other run. Empty if the other run has ended.
+    pub other: String,
+    /// The parameters that the other run has changed, with their values there.
+    pub settings: Vec<(String, String)>,
 }
 
 /// Joins a title and the enabled injected bugs into one line.

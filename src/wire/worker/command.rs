@@ -269,6 +269,17 @@ pub enum Command {
     CheckText { text: String },
     /// Runs the next stage of that check: the search, and then one search for each fix.
     CheckFurther,
+    /// Goes to the next step that uses one of the algorithm's rules, or else to the first. The answer
+    /// says whether there is one.
+    SeekRule { key: String },
+    /// Restarts the run like `set`, with several parameters in one branch.
+    #[serde(rename_all = "camelCase")]
+    Switch {
+        /// The parameters and their values.
+        settings: Vec<(String, String)>,
+        /// True if they restore a rule. Views then have the `difference` from the run without it.
+        is_on: bool,
+    },
 }
 
 /// The format of an exported file.

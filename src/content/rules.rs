@@ -1,0 +1,91 @@
+//! The format of `rules.toml`: the rules that stand beside an algorithm's picture.
+
+use crate::file::{Content, Error, Text, check_names, read};
+use crate::rust::{option, slice};
+use serde::Deserialize;
+use std::ops::RangeInclusive;
+use std::path::Path;
+
+/// The number of rules that fit beside the picture, and still say how an algorithm works.
+const RULE_COUNT: RangeInclusive<usize> = 3..=9;
+
+/// An algorithm's rules. They become a `RulesSpec`.
+#[derive(Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Rules {
+    /// The parameters that change a rule when they differ from their defaults.
+    #[serde(default)]
+    pub variants: Vec<String>,
+    #[serde(rename = "rule")]
+    pub all: Vec<Rule>,
+    #[serde(default, rename = "switch")]
+    pub switches: Vec<SettingSwitch>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Rule {
+    pub key: String,
+    pub role: Text,
+    pub name: Text,
+    /// The rule, in which `[clause](name)` marks a clause that a bug or a setting switches off.
+    pub text: Text,
+    pub source: Option<Text>,
+}
+
+/// A switch that is a setting, and not an injected bug.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SettingSwitch {
+    /// The name in the rule's text, and that of the scenario which shows the failure.
+    pub name: String,
+    pub title: Text,
+    /// The parameter that is 0 when the clause is off.
+    pub zero: Option<String>,
+    /// The sizes of the two quorums that need not overlap when the clause is off.
+    pub quorums: Option<[String; 2]>,
+}
+
+impl Rules {
+    /// Reads the rules of a protocol's folder. Most protocols have none.
+    ///
+    /// # Errors
+    /// Returns the first fault in the file.
+    pub fn of_folder(folder: &Path) -> Result<Self, Error> {
+        let path = folder.join("rules.toml");
+        if path.exists() { read(&path) } else { Ok(Self::default()) }
+    }
+}
+
+impl Content for Rules {
+    fn validate(&self) -> Result<(), String> {
+        if !RULE_COUNT.contains(&self.all.len()) {
+            return Err(format!("the number of rules must be in {RULE_COUNT:?}"));
+        }
+        check_names(self.all.iter().map(|rule| &rule.key))?;
+
+        for SettingSwitch { name, zero, quorums, .. } in &self.switches {
+            if zero.is_some() == quorums.is_some() {
+                return Err(format!("switch `{name}` needs one of `zero` and `quorums`"));
+            }
+        }
+        check_names(self.switches.iter().map(|switch| &switch.name))
+    }
+
+    fn to_rust(&self) -> String {
+        let rules = slice(self.all.iter().map(|Rule { key, role, name, text, source }| {
+            let source = option(source.as_ref());
+            format!(
+                "RuleSpec {{ key: {key:?}, role: {role}, name: {name}, text: {text}, source: {source} }}"
+            )
+        }));
+        let switches = slice(self.switches.iter().map(|switch| {
+            let SettingSwitch { name, title, zero, quorums } = switch;
+            format!(
+                "SwitchSpec {{ name: {name:?}, title: {title}, zero: {zero:?}, quorums: {quorums:?} }}"
+            )
+        }));
+        let variants = &self.variants;
+        format!("RulesSpec {{ rules: {rules}, switches: {switches}, variants: &{variants:?} }}")
+    }
+}

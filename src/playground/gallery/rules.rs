@@ -1,0 +1,66 @@
+//! Builds an algorithm's list of rules for the catalog.
+
+use bivalent_protocols::shared::content::{RuleSpec, RulesSpec};
+use bivalent_wire::catalog::Bug;
+use bivalent_wire::rules::{Rule, RuleList, RulePart, Switch, SwitchKind};
+use bivalent_wire::words::Language;
+
+/// Returns the rules in `language`. `bugs` are those of the same algorithm.
+pub(super) fn rule_list(spec: &RulesSpec, bugs: &[Bug], language: Language) -> RuleList {
+    let rule = |rule: &RuleSpec| Rule {
+        key: rule.key.to_owned(),
+        role: rule.role.say(language).to_owned(),
+        name: rule.name.say(language).to_owned(),
+        text: parts(rule.text.say(language)),
+        source: rule.source.map(|source| source.say(language).to_owned()),
+    };
+    let rules: Vec<Rule> = spec.rules.iter().map(rule).collect();
+
+    let mut switches = Vec::new();
+    for (index, rule) in rules.iter().enumerate() {
+        for name in rule.text.iter().filter_map(|part| part.switch.as_deref()) {
+            let setting = setting_switch(spec, name, index, language);
+            switches.extend(setting.or_else(|| bug_switch(bugs, name, index)));
+        }
+    }
+
+    let variants = spec.variants.iter().map(|&name| name.to_owned()).collect();
+    RuleList { rules, switches, variants }
+}
+
+/// Splits a rule's text at its clauses, which are written as `[clause](name)`.
+fn parts(mut text: &str) -> Vec<RulePart> {
+    let plain = |text: &str| RulePart { text: text.to_owned(), switch: None };
+    let mut parts = Vec::new();
+    while let Some((before, rest)) = text.split_once('[')
+        && let Some((clause, rest)) = rest.split_once("](")
+        && let Some((name, rest)) = rest.split_once(')')
+    {
+        parts.push(plain(before));
+        parts.push(RulePart { text: clause.to_owned(), switch: Some(name.to_owned()) });
+        text = rest;
+    }
+    parts.push(plain(text));
+    parts
+}
+
+fn setting_switch(spec: &RulesSpec, name: &str, rule: usize, language: Language) -> Option<Switch> {
+    let switch = spec.switches.iter().find(|switch| switch.name == name)?;
+    let kind = match switch.quorums {
+        Some(sizes) => SwitchKind::Quorums(sizes.map(str::to_owned)),
+        None => SwitchKind::Zero(switch.zero?.to_owned()),
+    };
+    let title = switch.title.say(language).to_owned();
+    Some(Switch { name: name.to_owned(), title, scenario: name.to_owned(), rule, kind })
+}
+
+fn bug_switch(bugs: &[Bug], name: &str, rule: usize) -> Option<Switch> {
+    let bug = bugs.iter().find(|bug| bug.value == name && !bug.is_large)?;
+    Some(Switch {
+        name: name.to_owned(),
+        title: bug.title.clone(),
+        scenario: bug.scenario.clone()?,
+        rule,
+        kind: SwitchKind::Bug(bug.parameter.clone()),
+    })
+}

@@ -1,0 +1,126 @@
+//! Finds the steps at which a rule matters: where it is used, and where a run without it differs.
+
+use crate::describe::event_view;
+use crate::run::OpenRun;
+use crate::view::rules::rules_at_current_step;
+use bivalent_engine::run::{RunError, TimeMachine};
+use bivalent_protocols::AnyProtocol;
+use bivalent_wire::RunDifference;
+use bivalent_wire::rules::Settings;
+use bivalent_wire::words::Language;
+
+/// The number of steps that are searched for a use of a rule, or for a difference.
+const HORIZON: u32 = 1000;
+
+type Run = TimeMachine<AnyProtocol>;
+
+/// The comparison of a branch with the one from which it has restored a rule.
+pub(crate) struct Comparison {
+    branch: u32,
+    /// The settings of the other branch that differ.
+    settings: Settings,
+    difference: Option<FirstDifference>,
+}
+
+struct FirstDifference {
+    step: u32,
+    /// The event line of the other branch.
+    english: String,
+    chinese: String,
+}
+
+impl OpenRun {
+    /// Restarts the run in one new branch with other settings. If they restore a rule, its views
+    /// then say where it first differs from the branch without that rule.
+    ///
+    /// # Errors
+    /// Returns an error that names the parameter and its allowed values. The run is then unchanged.
+    pub fn switch(&mut self, settings: &[(String, String)], is_on: bool) -> Result<(), RunError> {
+        let pairs: Vec<_> = settings.iter().map(|(name, value)| (&**name, &**value)).collect();
+        let Some(((parameter, value), others)) = pairs.split_last() else { return Ok(()) };
+
+        let before = self.scenario().clone();
+        self.tree.set_parameters(others, parameter, value)?;
+        if !is_on {
+            return Ok(());
+        }
+
+        let without = TimeMachine::new(*self.protocol(), &before)?;
+        let with = TimeMachine::new(*self.protocol(), self.scenario())?;
+        let changed = before.settings.non_default_values();
+        let restored = changed.filter(|(name, _)| pairs.iter().any(|(set, _)| set == name));
+        self.comparison = Some(Comparison {
+            branch: self.tree.current_branch().id,
+            settings: restored.map(|(name, value)| (name.to_owned(), value)).collect(),
+            difference: first_difference(with, without),
+        });
+        Ok(())
+    }
+
+    /// Returns the result of [`Self::switch`], if it has made the current branch.
+    pub(crate) fn switch_difference(&self, language: Language) -> Option<RunDifference> {
+        let branch = self.tree.current_branch().id;
+        let comparison = self.comparison.as_ref().filter(|it| it.branch == branch)?;
+        let first = comparison.difference.as_ref();
+        let other = first.map(|first| match language {
+            Language::English => first.english.clone(),
+            Language::Chinese => first.chinese.clone(),
+        });
+        Some(RunDifference {
+            step: first.map(|first| first.step),
+            other: other.unwrap_or_default(),
+            settings: comparison.settings.clone(),
+        })
+    }
+
+    /// Goes to the next step that uses a rule, or else to the first. Returns false if there is none.
+    pub fn seek_rule(&mut self, key: &str) -> bool {
+        // A copy is searched, so that the steps beyond the use do not become part of the run.
+        let Ok(mut run) = TimeMachine::new(*self.protocol(), self.scenario()) else { return false };
+        let now = self.current_step();
+
+        let next = find_use(&mut run, key, now + 1, now + HORIZON);
+        let found = next.or_else(|| find_use(&mut run, key, 0, now.min(HORIZON)));
+        found.inspect(|step| self.seek(*step)).is_some()
+    }
+}
+
+/// Returns the first step from `first` to `last` that uses a rule.
+fn find_use(run: &mut Run, key: &str, first: u32, last: u32) -> Option<u32> {
+    run.seek(first);
+    let mut has_step = run.step() == first;
+    while has_step && run.step() <= last {
+        if rules_at_current_step(run).contains(&key) {
+            return Some(run.step());
+        }
+        has_step = run.advance();
+    }
+    None
+}
+
+/// Returns the first step at which two runs have different event lines. If `with` ends earlier than
+/// the other, that is its last step.
+fn first_difference(mut with: Run, mut without: Run) -> Option<FirstDifference> {
+    for step in 1..=HORIZON {
+        let goes_on = [with.advance(), without.advance()];
+        if goes_on == [false, false] {
+            return None;
+        }
+
+        // A message that never reaches a process may differ, but shows nothing of a rule.
+        let has_reaction = |run: &Run| run.log().reactions(step).next().is_some();
+        if !has_reaction(&with) && !has_reaction(&without) {
+            continue;
+        }
+
+        let line = |run: &Run, language| {
+            event_view(run.log(), step, language).map(|event| event.text).unwrap_or_default()
+        };
+        let english = line(&without, Language::English);
+        if line(&with, Language::English) != english {
+            let chinese = line(&without, Language::Chinese);
+            return Some(FirstDifference { step: with.step(), english, chinese });
+        }
+    }
+    None
+}
