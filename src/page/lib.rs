@@ -17,7 +17,7 @@
 //! | `context` | the context that every component can read |
 //! | `components` | buttons, dialogs, tabs, icons and other widgets |
 //! | `glossary` | underlined terms and their definitions |
-//! | `gallery` | the switcher and search; lists of scenarios, bugs, lessons and papers; the fault-tolerance table |
+//! | `gallery` | the switcher and search; lists of scenarios, lessons and papers; the fault-tolerance table |
 //! | `search` | the search for counterexamples |
 //! | `run` | the views of a simulation run |
 //! | `history` | the editor for histories of operations |

@@ -54,6 +54,9 @@ pub struct SentenceProps {
     /// A letter or an icon that replaces the tone's icon.
     #[prop_or_default]
     pub mark: Option<Html>,
+    /// A button before the text, such as the number of the step's rule.
+    #[prop_or_default]
+    pub chip: Option<Html>,
     /// The answer to a challenge, before the headline.
     #[prop_or_default]
     pub answer: AttrValue,
@@ -98,6 +101,7 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     html! {
         <div class={classes!("sentence", props.tone.class(), props.is_stacked.then_some("is-stacked"))}>
             <span class="sentence-mark" aria-hidden="true">{ mark.unwrap_or_default() }</span>
+            <>{ props.chip.clone() }</>
             <p tabindex="0" aria-atomic="true">
                 <b>{ headline }</b>{ gap }<span>{ with_code(&props.text) }</span>
                 if !props.hint.is_empty() { <span class="is-hint">{ &props.hint }</span> }

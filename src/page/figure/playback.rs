@@ -3,7 +3,7 @@
 use crate::platform::browser;
 use crate::script::PAUSE_EVENT;
 use crate::session::SessionHandle;
-use crate::state::PageState;
+use crate::state::{PageState, PlaybackAction};
 use bivalent_wire::figure::{CaptionPause, Figure, LOOP_PAUSE_MS};
 use bivalent_wire::{RunView, VerdictStatus};
 use std::cell::Cell;
@@ -19,7 +19,6 @@ pub struct FigurePlayback {
     session: SessionHandle,
     /// True while playing, or pausing at a caption or before a repetition.
     pub is_running: bool,
-    set_holding: UseStateSetter<bool>,
     /// Counts the pauses. Only the timer of the latest one resumes playback.
     holds: Rc<Cell<u32>>,
     /// True once a loop of the simple screen has shown its captions.
@@ -38,12 +37,12 @@ impl FigurePlayback {
 
     fn cancel_hold(&self) {
         self.holds.set(self.holds.get().wrapping_add(1));
-        self.set_holding.set(false);
+        self.session.dispatch(PlaybackAction::Hold(false));
     }
 
     /// Pauses, then plays from step `from` or from the current step.
     fn hold(&self, milliseconds: u32, from: Option<u32>) {
-        self.set_holding.set(true);
+        self.session.dispatch(PlaybackAction::Hold(true));
         self.session.pause();
         let playback = self.clone();
         let hold = self.holds.get();
@@ -101,12 +100,10 @@ pub fn use_figure_playback(
     state: &PageState,
     figure: Option<Rc<Figure>>,
 ) -> FigurePlayback {
-    let is_holding = use_state_eq(|| false);
     let is_playing = state.playback.playing;
     let playback = FigurePlayback {
         session: session.clone(),
-        is_running: is_playing || *is_holding,
-        set_holding: is_holding.setter(),
+        is_running: !state.playback.is_paused(),
         holds: use_memo((), |()| Cell::new(0)),
         is_repeating: use_memo(state.figure.opened, |_| Cell::new(false)),
     };

@@ -1,5 +1,7 @@
-//! The header's list of an algorithm's scenarios by topic, with a filter.
+//! The header's list of an algorithm's scenarios by topic, with a filter. A bug's row can also
+//! inject it into the user's run.
 
+use super::bugs::toggle_button;
 use super::data::catalog_notice;
 use super::filter::Query;
 use super::switcher::search_field;
@@ -9,13 +11,16 @@ use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::state::LayoutAction;
 use crate::texts;
-use bivalent_wire::catalog::normalize;
+use bivalent_wire::catalog::{Bug, normalize};
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{ExpectedVerdict, ProtocolView, ScenarioView, VerdictStatus, phrase, say};
+use bivalent_wire::{
+    ExpectedVerdict, Gallery, ProtocolView, ScenarioView, VerdictStatus, phrase, say,
+};
 use yew::prelude::*;
 
 const WRITE: Phrase = phrase!("Program this algorithm", "编程实现这个算法");
+const BUGS: Phrase = phrase!("Injected bugs", "注入的缺陷");
 const FILTER: Phrase = phrase!("Filter the scenarios", "筛选场景");
 const NO_MATCH: Phrase = phrase!(
     "No scenario of this algorithm matches. To search all algorithms, click its name.",
@@ -30,6 +35,68 @@ pub struct ScenarioListProps {
     pub protocol: AttrValue,
     /// The name of the open scenario.
     pub current: AttrValue,
+    /// The bugs of the open document, as [`injected_bugs`](super::bugs::injected_bugs) returns them.
+    pub injected: Vec<[String; 3]>,
+    /// True if a large overlay network is open. It has other bugs than the overlay's small runs.
+    pub is_large: bool,
+    /// True to list only the bugs, by their own titles.
+    pub only_bugs: bool,
+}
+
+/// A scenario, a bug with the scenario that shows it, or a bug that has none.
+struct Row<'a> {
+    topic: &'a str,
+    title: &'a str,
+    scenario: Option<&'a ScenarioView>,
+    bug: Option<&'a Bug>,
+}
+
+impl Row<'_> {
+    /// Returns the text that the filter searches.
+    fn text(&self) -> String {
+        let about = self.scenario.map_or("", |scenario| &scenario.about);
+        let (bug, name) = self.bug.map_or(("", ""), |bug| (&bug.title, &bug.value));
+        normalize(&format!("{} {about} {} {bug} {name}", self.title, self.topic))
+    }
+
+    fn is_scenario(&self, name: &str) -> bool {
+        self.scenario.is_some_and(|scenario| scenario.name == name)
+    }
+}
+
+fn rows<'a>(
+    page: &'a PageContext,
+    gallery: &'a Gallery,
+    props: &ScenarioListProps,
+) -> Vec<Row<'a>> {
+    let scenarios = gallery.scenarios(&props.protocol);
+    let algorithm = page.catalog.as_ref().and_then(|catalog| catalog.algorithm(&props.protocol));
+    let bugs = algorithm.into_iter().flat_map(|algorithm| &algorithm.bugs);
+    let bugs: Vec<&Bug> = bugs.filter(|bug| bug.is_large == props.is_large).collect();
+    let shows = |scenario: &ScenarioView, bug: &Bug| bug.scenario.as_ref() == Some(&scenario.name);
+
+    let mut rows = Vec::new();
+    // An algorithm without bugs has only its scenarios to show what can go wrong.
+    if !props.only_bugs || bugs.is_empty() {
+        for &scenario in &scenarios {
+            let bug = bugs.iter().copied().find(|bug| shows(scenario, bug));
+            rows.push(Row {
+                topic: &scenario.idea,
+                title: &scenario.title,
+                scenario: Some(scenario),
+                bug,
+            });
+        }
+    }
+
+    for bug in bugs {
+        if !rows.iter().any(|row| row.bug == Some(bug)) {
+            let scenario = scenarios.iter().copied().find(|scenario| shows(scenario, bug));
+            let topic = BUGS.say(page.language);
+            rows.push(Row { topic, title: &bug.title, scenario, bug: Some(bug) });
+        }
+    }
+    rows
 }
 
 #[component]
@@ -40,28 +107,28 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
     let Some(gallery) = &state.gallery else { return catalog_notice(page) };
     let protocol = gallery.all().find(|it| props.protocol == it.name);
     let Some(protocol) = protocol else { return catalog_notice(page) };
+
     let query = Query::new(&typed);
-    let mut groups: Vec<Vec<&ScenarioView>> = Vec::new();
-    for scenario in gallery.scenarios(&protocol.name) {
-        let ScenarioView { title, about, idea, .. } = scenario;
-        let text = || normalize(&format!("{title} {about} {idea}"));
-        if query.as_ref().is_none_or(|query| query.occurs_in(&[&text()])) {
-            match groups.iter_mut().find(|group| group[0].idea == *idea) {
-                Some(group) => group.push(scenario),
-                None => groups.push(vec![scenario]),
+    let mut groups: Vec<Vec<Row<'_>>> = Vec::new();
+    for row in rows(page, gallery, props) {
+        if query.as_ref().is_none_or(|query| query.occurs_in(&[&row.text()])) {
+            match groups.iter_mut().find(|group| group[0].topic == row.topic) {
+                Some(group) => group.push(row),
+                None => groups.push(vec![row]),
             }
         }
     }
+
     let mut listed = 0;
-    let group = |group: &Vec<&ScenarioView>| {
+    let group = |group: &Vec<Row<'_>>| {
         let is_first = listed == 0;
         listed += group.len();
-        let has_current = group.iter().any(|it| props.current == it.name);
+        let has_current = group.iter().any(|row| row.is_scenario(&props.current));
         let open = is_first || listed <= EXPANDED_SCENARIOS || has_current || query.is_some();
         html! {
-            <details key={group[0].idea.clone()} {open}>
-                <summary>{ &group[0].idea }<span class="count">{ group.len() }</span></summary>
-                <ul class="plain">{ for group.iter().map(|it| entry(page, it, props.current == it.name)) }</ul>
+            <details key={group[0].topic} {open}>
+                <summary>{ group[0].topic }<span class="count">{ group.len() }</span></summary>
+                <ul class="plain">{ for group.iter().map(|row| entry(page, props, row)) }</ul>
             </details>
         }
     };
@@ -75,11 +142,25 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
     }
 }
 
-fn entry(page: &PageContext, scenario: &ScenarioView, is_current: bool) -> Html {
-    let (session, link) = (page.session.clone(), scenario.link.clone());
-    let onclick = Callback::from(move |_| open_scenario(&session, &link));
-    let verdicts = html! { <span class="scenario-expect">{ expectations(page, scenario) }</span> };
-    html! { <li>{ list_button(&scenario.title, &scenario.about, verdicts, is_current, onclick) }</li> }
+fn entry(page: &PageContext, props: &ScenarioListProps, row: &Row<'_>) -> Html {
+    let title = match row.scenario {
+        Some(scenario) => {
+            let (session, link) = (page.session.clone(), scenario.link.clone());
+            let onclick = Callback::from(move |_| open_scenario(&session, &link));
+            let verdicts =
+                html! { <span class="scenario-expect">{ expectations(page, scenario) }</span> };
+            list_button(
+                row.title,
+                &scenario.about,
+                verdicts,
+                row.is_scenario(&props.current),
+                onclick,
+            )
+        }
+        None => html! { <span class="bug-title">{ row.title }</span> },
+    };
+    let toggle = row.bug.map(|bug| toggle_button(page, &props.protocol, bug, &props.injected));
+    html! { <li>{ title }{ toggle }</li> }
 }
 
 /// A list's button: a title, a description, and `details` such as the duration.

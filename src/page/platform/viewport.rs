@@ -174,6 +174,12 @@ pub fn use_is_upright_tablet() -> bool {
     use_media("(min-width: 33em) and (max-width: 56.1875em) and (min-height: 56em)")
 }
 
+/// Returns true while the card has room for two pictures and the rules.
+#[hook]
+pub fn use_is_roomy() -> bool {
+    use_media("(min-width: 87.5em)")
+}
+
 /// Resolves a theme to light or dark, following the system setting for `Theme::System`.
 #[hook]
 pub fn use_resolved_theme(theme: Theme) -> ColourTheme {

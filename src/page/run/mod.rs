@@ -14,6 +14,7 @@
 //! | the actions for a sequence diagram | `trace` |
 //! | the graph of configurations | `graph/` |
 //! | the sentence, hints and screen-reader announcements | `narration`, `gestures`, `announcer` |
+//! | the algorithm's rules and their switches | `rules/` |
 //! | any of these views, by its kind | `panel` |
 
 pub mod announcer;
@@ -38,6 +39,7 @@ pub mod properties;
 pub mod quorums;
 pub mod replicated_log;
 pub mod route;
+pub mod rules;
 pub mod shortcuts;
 pub mod side_by_side;
 pub mod spread;

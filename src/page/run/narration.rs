@@ -1,12 +1,12 @@
 //! Chooses the one sentence below the picture of a run. During playback it changes only at a stop,
-//! an action or an outcome.
+//! an action or an outcome. Paused, it is about the current step.
 
 use super::graph::game_sentence;
+use super::rules::difference_sentence;
 use crate::components::sentence::{SentenceProps, Tone};
 use crate::components::{icons, outcome_sentence};
-use crate::search::without_bug_sentence;
-use crate::state::PageState;
-use crate::state::outcome::{failed_property, reached_outcome};
+use crate::state::outcome::reached_outcome;
+use crate::state::{PageState, Screen};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Outcome, RunView, StepNote, Stop, StopKind, Story, phrase};
@@ -36,8 +36,8 @@ pub fn narrate(
         return readers_outcome(state, view).unwrap_or_else(|| event(state, view));
     }
 
-    if state.is_replay_without_bug() && failed_property(view).is_none() {
-        without_bug_sentence(state.language)
+    if let Some(sentence) = difference_sentence(state, view) {
+        sentence
     } else if let Some(outcome) = shown_outcome(state, view) {
         outcome_sentence(view, outcome)
     } else {
@@ -59,12 +59,23 @@ pub fn stop_captions(view: &RunView) -> Vec<StepNote> {
 /// Returns the outcome, unless it could give away an answer or the author has written the ending.
 pub fn shown_outcome<'a>(state: &PageState, view: &'a RunView) -> Option<&'a Outcome> {
     let is_narrated = !view.script.is_changed && !view.notes.is_empty();
-    reached_outcome(view).filter(|_| {
-        state.is_free_play()
-            && !is_narrated
-            && !state.has_search_result()
-            && !state.is_replay_without_bug()
-    })
+    let has_other_text = is_narrated || state.has_search_result() || state.awaits_difference();
+    let outcome = reached_outcome(view).filter(|_| state.is_free_play() && !has_other_text);
+    outcome.filter(|outcome| !is_outdated(state, view, outcome))
+}
+
+/// True if the visitor has paused a run of their own, and wants to know about its current step.
+fn is_inspecting(state: &PageState, view: &RunView) -> bool {
+    let is_own = state.screen == Screen::Play && view.notes.is_empty();
+    is_own && state.playback.is_paused() && view.step > 0
+}
+
+/// True if the visitor has stepped past an outcome. A failure stays, and so does any result at the
+/// end of the run.
+fn is_outdated(state: &PageState, view: &RunView, outcome: &Outcome) -> bool {
+    let has_survived = outcome_sentence(view, outcome).tone == Tone::Survived;
+    let is_at_end = view.quiescent || view.step == view.script.length;
+    is_inspecting(state, view) && has_survived && outcome.step < view.step && !is_at_end
 }
 
 /// Returns the run's conclusion, or else the latest remark, or else its event or description.
@@ -72,7 +83,8 @@ fn commentary(state: &PageState, view: &RunView, captions: &[StepNote]) -> Sente
     let is_free = state.script().is_some();
     let is_told = state.is_story() && captions.first().is_some_and(|first| first.step <= view.step);
     let latest = latest_remark(view, captions, is_free && !is_told);
-    if let Some(conclusion) = view.conclusion.as_ref().filter(|_| is_free) {
+    let conclusion = view.conclusion.as_ref().filter(|_| is_free);
+    if let Some(conclusion) = conclusion.filter(|it| !is_outdated(state, view, it)) {
         let sentence = outcome_sentence(view, conclusion);
         return match latest {
             // An author's caption keeps its words, and takes the colour of a failure.
@@ -86,6 +98,9 @@ fn commentary(state: &PageState, view: &RunView, captions: &[StepNote]) -> Sente
     // The description would only flash before the first caption of an opening.
     let is_starting = view.screen.is_opening && state.playback.playing;
     match latest {
+        Some(remark) if remark.step < view.step && is_inspecting(state, view) => {
+            plain(&view.happened)
+        }
         Some(remark) => remark.sentence,
         None if view.step > 0 && !state.playback.playing => plain(&view.happened),
         None if is_free && !is_starting => plain(&view.about),

@@ -42,7 +42,7 @@ pub fn StatusLine(props: &StatusLineProps) -> Html {
         <>
             if let Some(outcome) = outcome { <Sentence ..outcome /> }
             <div class="status-line">
-                <p class="happened" title={text.clone()}>
+                <p class={classes!("happened", (!props.playing).then_some("is-paused"))} title={text.clone()}>
                     <span class="quiet">{ texts::format_virtual_time(language, view.now) }</span>{ " " }
                     { &text }
                     if view.program.is_some() && !props.playing { { changed_variables(view) } }

@@ -6,15 +6,16 @@ use crate::components::{Tabs, outcome_button};
 use crate::context::use_page_context;
 use crate::figure::what_ifs::what_if_comparison;
 use crate::platform::browser;
-use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
+use crate::platform::viewport::{use_is_narrow_layout, use_is_roomy, use_is_upright_tablet};
 use crate::run::gestures::gesture_hints;
 use crate::run::menu::floating::floating_menu;
 use crate::run::narration::{comments_on_game, narrate, shown_outcome};
 use crate::run::panel::PanelRenderer;
 use crate::run::properties::{MainProperties, main_property_names};
+use crate::run::rules::{RULES, Rules};
 use crate::search::SearchResult;
 use crate::session::SessionHandle;
-use crate::state::{IdentityRc, PageState, tab_title};
+use crate::state::{IdentityRc, LayoutAction, PageState, tab_title};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
@@ -39,6 +40,11 @@ pub struct Card {
 
 impl Card {
     pub fn render(self) -> Html {
+        self.render_beside(None)
+    }
+
+    /// Renders the card, with the algorithm's rules as a column at its right.
+    fn render_beside(self, rules: Option<Html>) -> Html {
         let warning = |warning: &String| html! { <p class="warning">{ warning }</p> };
         // An embed may play in a loop, which would keep interrupting the article around it.
         let live = (!browser::is_embedded()).then_some("polite");
@@ -54,6 +60,7 @@ impl Card {
                     <div class="card-sentence" aria-live={live}>{ self.sentence }</div>
                     <div class="card-track">{ self.track }</div>
                 </div>
+                if let Some(rules) = rules { <div class="card-rules">{ rules }</div> }
             </div>
         }
     }
@@ -87,12 +94,21 @@ pub fn sentence(
 ) -> Html {
     let state = &*session.state();
     what_if_comparison(state).unwrap_or_else(|| {
-        let outcome =
-            shown_outcome(state, view).filter(|_| can_act && !comments_on_game(state, view));
-        let children = outcome.map(|it| outcome_button(session, view, it)).unwrap_or_default();
-        let props = SentenceProps { children, ..narrate(state, view, captions, None) };
-        html! { <Sentence ..props /> }
+        html! { <Sentence ..narration(session, view, captions, can_act) /> }
     })
+}
+
+/// Returns the parts of that sentence.
+pub fn narration(
+    session: &SessionHandle,
+    view: &RunView,
+    captions: &[StepNote],
+    can_act: bool,
+) -> SentenceProps {
+    let state = &*session.state();
+    let outcome = shown_outcome(state, view).filter(|_| can_act && !comments_on_game(state, view));
+    let children = outcome.map(|it| outcome_button(session, view, it)).unwrap_or_default();
+    SentenceProps { children, ..narrate(state, view, captions, None) }
 }
 
 #[derive(PartialEq, Properties)]
@@ -113,6 +129,7 @@ pub fn RunCard(props: &RunCardProps) -> Html {
     let language = page.language;
     let is_narrow = use_is_narrow_layout();
     let is_upright = use_is_upright_tablet();
+    let is_roomy = use_is_roomy();
     let tab = use_state_eq(|| 0);
     let set_tab = tab.setter();
     use_effect_with((pictures.clone(), view.protocol.clone()), move |_| set_tab.set(0));
@@ -121,11 +138,26 @@ pub fn RunCard(props: &RunCardProps) -> Html {
     let history = state.open_challenge().and_then(|challenge| challenge.history.as_deref());
     let is_upright = is_upright || history.is_some();
 
-    let has_tabs = is_narrow && !is_upright && pictures.len() > 1;
-    let open = if *tab < pictures.len() { *tab } else { 0 };
-    let shown = if has_tabs { &pictures[open..=open] } else { &pictures[..] };
-    let words: Vec<AttrValue> =
-        pictures.iter().map(|picture| tab_title(*picture, view, language).into()).collect();
+    let has_picture_tabs = is_narrow && !is_upright && pictures.len() > 1;
+    let open = if has_picture_tabs && *tab < pictures.len() { *tab } else { 0 };
+    let shown = if has_picture_tabs { &pictures[open..=open] } else { &pictures[..] };
+    let tabbed = if has_picture_tabs { &pictures[..] } else { &pictures[..pictures.len().min(1)] };
+    let mut words: Vec<AttrValue> =
+        tabbed.iter().map(|picture| tab_title(*picture, view, language).into()).collect();
+
+    let has_rules_tab = is_narrow && state.card_has_rules();
+    let shows_rules_tab = has_rules_tab && state.layout.rules.is_tab_open;
+    let rules_tab = words.len();
+    words.extend(has_rules_tab.then(|| RULES.say(language).into()));
+    let session = page.session.clone();
+    let onopen = move |index| {
+        session.dispatch(LayoutAction::RulesTab(index == rules_tab));
+        tab.set(if index == rules_tab { open } else { index });
+    };
+
+    let has_column = !is_narrow && state.card_has_rules() && state.rules_column().is_open(is_roomy);
+    let column = has_column.then(|| html! { <Rules state={state.clone()} is_closable=true /> });
+
     let renderer = PanelRenderer { page, state, latest: view, view, log: &state.log, is_narrow };
     let panel = |kind: ViewKind| match history {
         Some(history) if kind == ViewKind::History => {
@@ -140,10 +172,12 @@ pub fn RunCard(props: &RunCardProps) -> Html {
         ),
         tools: html! {
             <>
-                if has_tabs {
-                    <Tabs label={VIEWS.say(language)} {words} {open} onopen={move |index| tab.set(index)} />
+                if words.len() > 1 {
+                    <Tabs label={VIEWS.say(language)} {words} open={if shows_rules_tab { rules_tab } else { open }} {onopen} />
                 }
-                if let Some(challenge) = state.open_challenge() {
+                if shows_rules_tab {
+                    // The gestures belong to the picture.
+                } else if let Some(challenge) = state.open_challenge() {
                     { legend(challenge, view.overlay.is_some(), language) }
                 } else {
                     { for shown.first().map(|first| gesture_hints(*first, view, language)) }
@@ -151,10 +185,13 @@ pub fn RunCard(props: &RunCardProps) -> Html {
             </>
         },
         properties: properties(state, view, &Figure::default()),
-        pictures: shown.iter().map(|kind| picture(panel(*kind), false)).collect(),
+        pictures: match shows_rules_tab {
+            true => picture(html! { <Rules state={state.clone()} /> }, false),
+            false => shown.iter().map(|kind| picture(panel(*kind), false)).collect(),
+        },
         warnings: view.warnings.clone(),
         sentence: search_or(state, props.sentence.clone()),
         track: props.track.clone(),
     };
-    html! { <>{ card.render() }{ floating_menu(&page.session, state) }</> }
+    html! { <>{ card.render_beside(column) }{ floating_menu(&page.session, state) }</> }
 }

@@ -1,22 +1,25 @@
 //! An algorithm's first screen, with a challenge or in free play. It also shows scenarios and bugs.
 
-use super::card::{RunCard, sentence};
+use super::card::{RunCard, narration};
 use super::challenge::{ChallengeBar, Steps, invitation};
 use super::heading;
 use super::lies;
 use super::overlay;
-use super::track::{play_button, run_track, undo_button};
+use super::track::{play_button, run_track, step_buttons, undo_button};
+use crate::components::sentence::{Sentence, Tone};
 use crate::components::{ACTIONS, IconButton, icons, labelled, named_buttons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::figure::playback::use_figure_playback;
-use crate::figure::what_ifs::what_if_buttons;
+use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
 use crate::gallery::bugs::injected_bug;
 use crate::platform::browser;
 use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::run::graph::{GraphSearch, game_actions};
 use crate::run::narration::stop_captions;
+use crate::run::rules;
 use crate::run::track::last_step;
 use crate::search::find_counterexample;
+use crate::session::SessionHandle;
 use crate::shell::actions::RunActions;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::PageState;
@@ -24,7 +27,7 @@ use crate::texts;
 use bivalent_wire::figure::{CaptionPause, Figure};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{RunView, phrase, say};
+use bivalent_wire::{RunView, StepNote, phrase, say};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -32,7 +35,8 @@ const START_OVER: Phrase = phrase!("Start over", "从头再来");
 
 /// Returns how an unchanged run plays, with time to read: an opening in a loop, and a scenario once.
 fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
-    if state.open_challenge().is_some_and(|challenge| challenge.waits) {
+    if state.open_challenge().is_some_and(|challenge| challenge.waits) || state.awaits_difference()
+    {
         return None;
     }
     let view = state.run_view().filter(|view| view.outcome.is_none() && !view.script.is_changed)?;
@@ -74,6 +78,7 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
     let track = html! {
         <>
             if !state.is_stepped() { { play_button(&playback, language) } }
+            if challenge.is_none() && !is_game { { step_buttons(&playback, session, view, language) } }
             { run_track(session, view, 0..=last_step(view), &captions) }
             { undo_button(session, view, language) }
             <IconButton icon={icons::skip_to_start()} label={START_OVER.say(language)} worded=true onclick={start_over} />
@@ -83,7 +88,7 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
         Some(_) => html! { <ChallengeBar state={state.clone()} /> },
         None if state.has_chosen_lies() => lies::sentence(session, state, view),
         None if state.invites_to_challenge() => invitation(page, state, view),
-        None => sentence(session, view, &captions, true),
+        None => free_play_sentence(session, state, view, &captions),
     };
     html! {
         <main class="screen">
@@ -101,6 +106,30 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
     }
 }
 
+/// Renders the sentence of free play, with what it has to say about the rules.
+fn free_play_sentence(
+    session: &SessionHandle,
+    state: &PageState,
+    view: &RunView,
+    captions: &[StepNote],
+) -> Html {
+    if let Some(comparison) = what_if_comparison(state) {
+        return comparison;
+    }
+    if let Some(invitation) = rules::invitation(session, state, view) {
+        return html! { <Sentence ..invitation /> };
+    }
+
+    let mut sentence = narration(session, view, captions, true);
+    if let Some(replay) = rules::replay_button(session, state, view) {
+        sentence.children = replay;
+    }
+    if sentence.tone == Tone::Watching && sentence.headline.is_empty() {
+        sentence.chip = rules::rule_chip(session, state, view);
+    }
+    html! { <Sentence ..sentence /> }
+}
+
 /// Renders the challenge, else the injected bug, else the scenario's title, else the promise.
 pub(super) fn title(page: &PageContext, state: &PageState, view: &RunView) -> Html {
     let (language, screen, algorithm) = (page.language, &view.screen, &view.algorithm);
@@ -111,6 +140,9 @@ pub(super) fn title(page: &PageContext, state: &PageState, view: &RunView) -> Ht
         let with_bug = say!(language, "{algorithm} with a bug:", "有缺陷的{algorithm}：");
         let bug = injected_bug(page, state).map_or(&first.title, |bug| &bug.title);
         return heading(&with_bug, bug, language);
+    }
+    if let Some(switch) = state.off_switch().filter(|_| view.screen.is_opening) {
+        return heading(&say!(language, "{algorithm}:", "{algorithm}："), &switch.title, language);
     }
     let is_scenario = view.scenario.is_some() && !screen.is_opening && view.outcome.is_none();
     match state.figure.alternative() {

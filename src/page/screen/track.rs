@@ -206,6 +206,30 @@ pub fn play_button(playback: &FigurePlayback, language: Language) -> Html {
     play_toggle(playback.is_running, language, Callback::from(move |()| toggled.toggle()))
 }
 
+/// Renders the buttons that pause the run, and take it one step back or forward.
+pub fn step_buttons(
+    playback: &FigurePlayback,
+    session: &SessionHandle,
+    view: &RunView,
+    language: Language,
+) -> Html {
+    let on_click = |command: Command| {
+        let (playback, session) = (playback.clone(), session.clone());
+        move |()| {
+            playback.stop();
+            session.execute_command(command.clone());
+        }
+    };
+    html! {
+        <>
+            <IconButton class="card-step" icon={icons::step_back()} label={texts::STEP_BACK_LABEL.say(language)}
+                disabled={view.step == 0} onclick={on_click(Command::Back { steps: 1 })} />
+            <IconButton class="card-step" icon={icons::step_forward()} label={texts::STEP_FORWARD_LABEL.say(language)}
+                disabled={view.quiescent} onclick={on_click(Command::Step { steps: 1 })} />
+        </>
+    }
+}
+
 pub fn undo_button(session: &SessionHandle, view: &RunView, language: Language) -> Html {
     let session = session.clone();
     let can_undo = view.can_undo || session.state().has_chosen_lies();

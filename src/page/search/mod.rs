@@ -8,6 +8,6 @@ mod play;
 mod result;
 
 pub use play::RunSummary;
-pub use result::{SearchResult, without_bug_sentence};
+pub use result::SearchResult;
 
 pub use crate::session::search::{find_counterexample, search_after};

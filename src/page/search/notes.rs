@@ -77,7 +77,7 @@ pub fn liveness_replays(page: &PageContext, view: &RunView, finding: &Counterexa
             if finding.kind == FindingKind::ReplayedLoop { <p class="quiet small">{ AFTER_LOOP.say(page.language) }</p> }
             <div class="replays">
                 if entry < end { { button(page, "button", icons::play(), PLAY_LOOP, Box::new(play_loop)) } }
-                if start < end { { replay_buttons(page, view, end, Some(finding)) } }
+                if start < end { { replay_buttons(page, end, Some(finding)) } }
             </div>
             if !finding.background.is_empty() { <p class="background">{ glossary::text(page, &finding.background) }</p> }
         </>

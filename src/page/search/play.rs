@@ -2,14 +2,14 @@
 
 use super::details::nontermination_button;
 use super::notes::{assumption_notes, liveness_replays};
-use super::result::{SearchResult, WITHOUT_BUG, without_bug_sentence};
+use super::result::SearchResult;
 use crate::components::data_flow::quoted_lines;
 use crate::components::{icons, outcome_button, stop_class};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::platform::viewport::use_is_narrow_layout;
+use crate::run::rules::{REPLAY_WITH_RULE, difference_sentence};
 use crate::session::SessionHandle;
-use crate::session::search::replay_without_bug;
 use crate::state::outcome::reached_outcome;
 use crate::state::{IdentityRc, LayoutAction, PageState};
 use crate::texts;
@@ -42,7 +42,7 @@ pub fn RunSummary(RunSummaryProps { state, view }: &RunSummaryProps) -> Html {
     let script = state.script().unwrap_or(&no_script);
     let found = state.current_counterexample();
     let reached =
-        reached_outcome(view).filter(|_| state.is_free_play() && !state.is_replay_without_bug());
+        reached_outcome(view).filter(|_| state.is_free_play() && !state.awaits_difference());
     // The title of a scenario stays unless its run has failed.
     let failure = view.conclusion.as_ref().filter(|_| view.failed_property.is_some());
     let outcome = reached.or(failure).map(|it| (it.headline.clone(), it.reason.clone()));
@@ -52,8 +52,8 @@ pub fn RunSummary(RunSummaryProps { state, view }: &RunSummaryProps) -> Html {
         .filter(|it| found.map_or(it.step <= view.step, |found| !found.is_liveness));
     let cause = violation.and_then(|it| Some((it.cause.as_ref()?, &it.explanation)));
     let (verdict, about) = match outcome {
-        _ if state.is_replay_without_bug() && violation.is_none() => {
-            (WITHOUT_BUG.say(language).to_owned(), without_bug_sentence(language).text.to_string())
+        _ if let Some(sentence) = difference_sentence(state, view) => {
+            (sentence.headline.to_string(), sentence.text.to_string())
         }
         Some(outcome) => outcome,
         None => (view.title.clone(), view.about.clone()),
@@ -84,7 +84,7 @@ pub fn RunSummary(RunSummaryProps { state, view }: &RunSummaryProps) -> Html {
             }
             if let Some(violation) = violation.filter(|_| !is_searching) {
                 <div class="replays">
-                    { replay_buttons(page, view, violation.step, found) }
+                    { replay_buttons(page, violation.step, found) }
                 </div>
             }
             if let Some(finding) = found {
@@ -162,7 +162,6 @@ fn stop_list(page: &PageContext, view: &RunView, is_violated: bool) -> Html {
 /// The buttons that replay a violation at `step`, or the counterexample that leads to it.
 pub(super) fn replay_buttons(
     page: &PageContext,
-    view: &RunView,
     step: u32,
     found: Option<&Counterexample>,
 ) -> Html {
@@ -172,12 +171,12 @@ pub(super) fn replay_buttons(
         session.dispatch(LayoutAction::Close);
         session.replay(start, end);
     };
-    let without_bug = move |session: &SessionHandle| replay_without_bug(session, start, end);
+    let lacks_rule = !page.session.state().restoring_settings().is_empty();
     html! {
         <>
             { button(page, "button", icons::play(), label, Box::new(replay)) }
-            if !view.broken_rules.is_empty() && found.is_none() {
-                { button(page, "button", Html::default(), WITHOUT_BUG, Box::new(without_bug)) }
+            if lacks_rule && found.is_none() {
+                { button(page, "button", Html::default(), REPLAY_WITH_RULE, Box::new(SessionHandle::replay_with_rule)) }
             }
         </>
     }

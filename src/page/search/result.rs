@@ -6,8 +6,9 @@ use super::play::button;
 use crate::components::icons;
 use crate::components::sentence::{Sentence, SentenceProps, Tone};
 use crate::context::{PageContext, use_page_context};
+use crate::run::rules::{REPLAY_WITH_RULE, show_me_button};
 use crate::session::SessionHandle;
-use crate::session::search::{replay_without_bug, resume_search, stop_search, watch_stuck_run};
+use crate::session::search::{resume_search, stop_search, watch_stuck_run};
 use crate::state::outcome::failed_property;
 use crate::state::{PageState, SearchGoal, SearchState, SearchStatus};
 use crate::texts;
@@ -24,11 +25,6 @@ const SHOW: Phrase = phrase!("Show it", "查看");
 const DETAILS: Phrase = phrase!("Details", "详情");
 const WATCH_STUCK: Phrase = phrase!("Watch it get stuck", "看看它怎样卡住");
 const FAILED: Phrase = phrase!("The search failed.", "搜索失败。");
-pub(super) const WITHOUT_BUG: Phrase = phrase!("Replay without the bug", "去掉缺陷后重放");
-const BUG_REMOVED: Phrase = phrase!(
-    "The correct algorithm takes the same steps, as far as they are still possible. Undo brings the bug back.",
-    "正确的算法执行同样的步骤（只要它们还能执行）。撤销即可恢复缺陷。"
-);
 
 #[derive(PartialEq, Properties)]
 pub struct SearchResultProps {
@@ -56,7 +52,8 @@ pub fn SearchResult(SearchResultProps { state }: &SearchResultProps) -> Html {
                     { DETAILS.say(language) }{ icons::chevron_down() }
                 </button>
             }
-            { main_button(page, search) }
+            if has_found_nothing(search) { { show_me_button(&page.session, state) } }
+            { main_button(page, state, search) }
         </>
     };
     let mut sentence =
@@ -82,20 +79,16 @@ pub fn SearchResult(SearchResultProps { state }: &SearchResultProps) -> Html {
     }
 }
 
-/// Returns the sentence for the replay of a violation without its injected bug.
-pub fn without_bug_sentence(language: Language) -> SentenceProps {
-    let title = WITHOUT_BUG.say(language);
-    lines(
-        Tone::Watching,
-        say!(language, "{title}.", "{title}。"),
-        BUG_REMOVED.say(language).to_owned(),
-    )
-}
-
 /// True if a search has run to its end without a counterexample.
 fn has_passed(search: &SearchState) -> bool {
     let series = search.series.as_ref().filter(|_| search.status == SearchStatus::Ended);
     series.is_some_and(|series| series.is_over() && series.best_finding().is_none())
+}
+
+/// True if a search has ended, perhaps at its budget, with nothing to show.
+fn has_found_nothing(search: &SearchState) -> bool {
+    let series = search.series.as_ref().filter(|_| search.status == SearchStatus::Ended);
+    series.is_some_and(|series| series.best_finding().is_none())
 }
 
 fn lines(tone: Tone, headline: String, text: String) -> SentenceProps {
@@ -178,20 +171,17 @@ fn describe_progress(search: &SearchState, language: Language) -> SentenceProps 
 }
 
 /// Renders the next thing to do, if there is one.
-fn main_button(page: &PageContext, search: &SearchState) -> Html {
+fn main_button(page: &PageContext, state: &PageState, search: &SearchState) -> Html {
     let plain = |label, act: fn(&SessionHandle)| {
         button(page, "button", Html::default(), label, Box::new(act))
     };
     match (&search.status, search.series.as_deref()) {
         (SearchStatus::Running { .. }, _) => plain(STOP, stop_search),
         (SearchStatus::Failed(_), _) => plain(AGAIN, resume_search),
-        (SearchStatus::Shown { .. }, _) if search.request.view.broken_rules.is_empty() => {
-            Html::default()
-        }
-        (SearchStatus::Shown { finding, .. }, _) => {
-            let (start, end) = (finding.last_step - finding.steps, finding.last_step);
-            let replay = move |session: &SessionHandle| replay_without_bug(session, start, end);
-            button(page, "button primary", Html::default(), WITHOUT_BUG, Box::new(replay))
+        (SearchStatus::Shown { .. }, _) if state.restoring_settings().is_empty() => Html::default(),
+        (SearchStatus::Shown { .. }, _) => {
+            let replay = Box::new(SessionHandle::replay_with_rule);
+            button(page, "button primary", Html::default(), REPLAY_WITH_RULE, replay)
         }
         (_, Some(series)) if series.best_finding().is_some() => plain(SHOW, resume_search),
         (_, Some(series)) if series.reported().1.stuck_trace().is_some() => {

@@ -17,6 +17,7 @@ mod lies;
 mod opening;
 mod overlay;
 mod player;
+mod rules;
 mod saved_runs;
 mod screen;
 pub mod search;
@@ -449,14 +450,14 @@ impl SessionHandle {
         // Playback must not stop at a step that was chosen for another branch.
         let changes_branch = match command {
             Command::Undo | Command::Redo | Command::Branch { .. } => true,
-            Command::Set { .. } | Command::Edit { .. } => true,
+            Command::Set { .. } | Command::Switch { .. } | Command::Edit { .. } => true,
             Command::Intervene { .. } => self.is_paused_workbench(),
             _ => false,
         };
         if changes_branch {
             self.player.borrow_mut().prepare_for_open(false);
         }
-        if command.opens() || matches!(command, Command::Set { .. }) {
+        if command.opens() || matches!(command, Command::Set { .. } | Command::Switch { .. }) {
             self.dispatch(PageAction::ResetSelection);
         }
     }

@@ -392,7 +392,8 @@ impl SessionHandle {
             let autoplay = !is_opening && std::mem::take(&mut player.autoplay);
             (stop, autoplay)
         };
-        let stop = stop.filter(|_| !(self.state().is_simple() && keeps_running(view)));
+        let plays_on = self.state().is_simple() && keeps_running(view);
+        let stop = stop.filter(|_| !plays_on || self.state().is_at_difference());
         let answered = self.player.borrow_mut().after_lookup.take_if(|_| !has_running_lookup(view));
         if view.quiescent || stop.is_some() || answered == Some(AfterLookup::Pause) {
             self.pause();

@@ -13,6 +13,7 @@ use crate::glossary;
 use crate::platform::throttle::{THROTTLE_MS, use_throttle};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::graph::GameCommentary;
+use crate::run::rules::Rules;
 use crate::search::RunSummary;
 use crate::state::{Document, LayoutAction, PageState};
 use bivalent_wire::words::Phrase;
@@ -75,7 +76,7 @@ fn question(state: &PageState) -> Html {
     html! { <><div class="side-finding">{ key_steps }</div>{ render_question_panel(state) }</> }
 }
 
-/// Renders the title and the description or result of the document, its what-ifs and its model.
+/// Renders the title and the description or result of the document, its what-ifs, its rules and its model.
 fn summary(page: &PageContext, state: &PageState) -> Html {
     let titled = |title: &str, about: &str| {
         html! { <><h2 class="headline">{ title }</h2><p class="about">{ glossary::text(page, about) }</p></> }
@@ -97,6 +98,7 @@ fn summary(page: &PageContext, state: &PageState) -> Html {
             { what_if_comparison(state) }
             if let Some(view) = game.cloned() { <GameCommentary {view} game={state.game.clone()} /> }
             { state.run_view().and_then(|view| comparison_link(page, view)) }
+            if game.is_none() { <Rules state={state.clone()} /> }
             { state.document.as_ref().map(|document| model_summary(page, document)) }
         </>
     }

@@ -1,5 +1,6 @@
 //! The layout: the open dialog or menu, the panes, and presentation mode.
 
+use super::RulesLayout;
 use crate::platform::browser;
 use bivalent_wire::presentation::ViewKind;
 
@@ -38,7 +39,10 @@ pub enum Dialog {
 pub enum Menu {
     Lessons,
     Scenarios,
+    /// The list of scenarios, with only those that show a bug.
     Bugs,
+    /// The rules, where the screen has no other place for them.
+    Rules,
     Exercises,
     More,
 }
@@ -82,6 +86,7 @@ pub struct LayoutState {
     pub is_blacked_out: bool,
     /// True if the next drag in the network view draws a partition, wherever it starts.
     pub is_drawing_partition: bool,
+    pub rules: RulesLayout,
 }
 
 /// A change of the [`LayoutState`].
@@ -107,6 +112,10 @@ pub enum LayoutAction {
     Blackout(bool),
     /// Starts or stops drawing a partition in the network view.
     DrawPartition(bool),
+    /// Opens or closes the rules beside the card's pictures.
+    RulesColumn(bool),
+    /// Shows the rules (true) or a picture (false) in the narrow layout.
+    RulesTab(bool),
 }
 
 impl LayoutAction {
@@ -128,12 +137,14 @@ impl LayoutState {
             is_presenting: false,
             is_blacked_out: false,
             is_drawing_partition: false,
+            rules: RulesLayout::default(),
         }
     }
 
     /// Creates the initial layout, as it was on the last visit.
     pub(super) fn load() -> Self {
-        Self::with_stored_views(&browser::load_local(PANELS_KEY).unwrap_or_default())
+        let views = browser::load_local(PANELS_KEY).unwrap_or_default();
+        Self { rules: RulesLayout::load(), ..Self::with_stored_views(&views) }
     }
 
     /// Saves in `localStorage` whether two pictures are shown side by side.
@@ -176,6 +187,8 @@ impl LayoutState {
             LayoutAction::Present => (self.maximized, self.is_presenting) = (None, true),
             LayoutAction::Blackout(is_black) => self.is_blacked_out = is_black,
             LayoutAction::DrawPartition(is_on) => self.is_drawing_partition = is_on,
+            LayoutAction::RulesColumn(is_open) => self.rules.is_column_open = Some(is_open),
+            LayoutAction::RulesTab(is_open) => self.rules.is_tab_open = is_open,
         }
     }
 

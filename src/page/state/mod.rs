@@ -22,6 +22,7 @@ mod playback;
 pub mod progress;
 mod question;
 pub mod reading;
+mod rules;
 mod screen;
 mod search;
 mod selection;
@@ -41,6 +42,7 @@ pub use self::panes::tab_title;
 pub use self::playback::{PlaybackAction, PlaybackState};
 pub use self::question::{OpenQuestion, QuestionStart, TaskSearch};
 pub use self::reading::OpenLesson;
+pub use self::rules::{RulesColumn, RulesLayout};
 pub use self::screen::Screen;
 pub use self::search::{SearchGoal, SearchRequest, SearchState, SearchStatus};
 pub use self::selection::{PropertyHighlight, SelectionAction, SelectionState, direct_action};
@@ -107,8 +109,6 @@ pub struct PageState {
     pub matrix: Option<IdentityRc<MessageMatrix>>,
     /// The search for a counterexample, until the user leaves its run.
     pub search: Option<SearchState>,
-    /// The id of the branch that replays a violation without its injected bug.
-    pub without_bug: Option<u32>,
     /// The error toast: an id that distinguishes it from the previous one, and its message.
     pub toast: Option<(u32, String)>,
     /// The page of the manual to which the toast links.
@@ -147,8 +147,6 @@ pub enum PageAction {
     Matrix(MessageMatrix),
     /// Starts or updates a search, or closes it.
     Search(Option<SearchState>),
-    /// Records the id of the branch that replays a violation without its injected bug.
-    WithoutBug(u32),
     /// Clears the selection, highlights and results that belong to the previous run.
     ResetSelection,
     /// Shows an error toast.
@@ -227,7 +225,6 @@ impl PageState {
             refusals: BTreeMap::new(),
             matrix: None,
             search: None,
-            without_bug: None,
             toast: None,
             toast_help: None,
             next_toast: 0,
@@ -362,7 +359,6 @@ impl PageState {
     fn reset_selection(&mut self) {
         self.selection = SelectionState::default();
         (self.matrix, self.search) = (None, None);
-        self.without_bug = None;
     }
 }
 
@@ -443,7 +439,6 @@ impl Reducible for PageState {
             }
             PageAction::Matrix(matrix) => state.matrix = Some(IdentityRc::new(matrix)),
             PageAction::Search(search) => state.search = search,
-            PageAction::WithoutBug(branch) => state.without_bug = Some(branch),
             PageAction::Shortcuts(on) => state.shortcuts = on,
             PageAction::Events(events) => state.add_events(events),
             PageAction::Catalog(gallery, catalog) => {

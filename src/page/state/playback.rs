@@ -10,6 +10,8 @@ pub struct PlaybackState {
     pub running_until: Option<(StopCondition, u32)>,
     /// True during playback.
     pub playing: bool,
+    /// True during a pause from which playback resumes by itself, such as that at a caption.
+    pub is_holding: bool,
     /// The playback speed, as an index into [`PLAYBACK_SPEEDS`](pacing::PLAYBACK_SPEEDS).
     pub speed: usize,
 }
@@ -20,16 +22,28 @@ pub enum PlaybackAction {
     RunUntil(Option<StopCondition>),
     /// Starts (true) or pauses (false) playback.
     Play(bool),
+    /// Starts or ends a pause from which playback resumes by itself.
+    Hold(bool),
     Speed(usize),
 }
 
 impl Default for PlaybackState {
     fn default() -> Self {
-        Self { running_until: None, playing: false, speed: pacing::NORMAL_SPEED_INDEX }
+        Self {
+            running_until: None,
+            playing: false,
+            is_holding: false,
+            speed: pacing::NORMAL_SPEED_INDEX,
+        }
     }
 }
 
 impl PlaybackState {
+    /// True if the run stands still until the user moves it.
+    pub fn is_paused(&self) -> bool {
+        !self.playing && !self.is_holding
+    }
+
     /// Applies an action while the run is at `step`.
     pub(super) fn apply(&mut self, action: PlaybackAction, step: u32) {
         match action {
@@ -37,6 +51,7 @@ impl PlaybackState {
                 self.running_until = until.map(|until| (until, step))
             }
             PlaybackAction::Play(playing) => self.playing = playing,
+            PlaybackAction::Hold(is_holding) => self.is_holding = is_holding,
             PlaybackAction::Speed(speed) => self.speed = speed,
         }
     }

@@ -84,9 +84,4 @@ impl PageState {
             _ => None,
         }
     }
-
-    /// True if the current branch replays a violation without its injected bug.
-    pub fn is_replay_without_bug(&self) -> bool {
-        self.run_view().is_some_and(|view| self.without_bug == Some(current_branch_id(view)))
-    }
 }

@@ -6,6 +6,7 @@ use crate::components::session_button;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::narration::{narrate, stop_captions};
+use crate::run::rules::REPLAY_WITH_RULE;
 use crate::screen::lies::send_button;
 use crate::session::SessionHandle;
 use crate::shell::run_layout::LayoutProps;
@@ -117,7 +118,8 @@ impl Bar<'_> {
             self.next_button(NEXT_CHALLENGE.say(self.language), move |it| it.go_to_challenge(next))
         });
         let Some(label) = &self.challenge.repair else {
-            return next.unwrap_or_else(|| self.final_buttons());
+            let replay = self.replay_with_rule();
+            return html! { <>{ replay }{ next.unwrap_or_else(|| self.final_buttons()) }</> };
         };
 
         // Where the other buttons would not fit beside the repair, they follow it.
@@ -126,6 +128,15 @@ impl Bar<'_> {
             Some(next) if !self.is_narrow => html! { <>{ repair(SECONDARY) }{ next }</> },
             _ => repair(PRIMARY),
         }
+    }
+
+    /// Renders the button that replays a win without the bug that it has exploited.
+    fn replay_with_rule(&self) -> Option<Html> {
+        // The home page has no free play, in which the replay runs.
+        let has_bug = self.state.run_view().is_some_and(|view| !view.broken_rules.is_empty())
+            && !self.state.shows_home();
+        let label = REPLAY_WITH_RULE.say(self.language);
+        has_bug.then(|| self.button("button rule-replay", label, SessionHandle::replay_with_rule))
     }
 
     /// Renders the ways on from a finished ladder: its lesson, and the next unfinished ladder.

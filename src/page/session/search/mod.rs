@@ -179,22 +179,3 @@ pub fn watch_stuck_run(session: &SessionHandle) {
     session.send_request(Command::Act { act });
     session.replay(system.step, end);
 }
-
-/// Removes the injected bugs, and plays the same steps again.
-pub fn replay_without_bug(session: &SessionHandle, start: u32, end: u32) {
-    let Some(view) = session.state().run_view().cloned() else { return };
-    for bug in &view.broken_rules {
-        session.execute_command(Command::Set {
-            parameter: bug.parameter.clone(),
-            value: bug.restored.clone(),
-        });
-    }
-    let replaying = session.clone();
-    session.send_request_then(Command::Look, move |answer| {
-        if let Answer::View(view) = answer {
-            replaying.dispatch(PageAction::WithoutBug(current_branch_id(view)));
-        }
-    });
-    session.dispatch(LayoutAction::Close);
-    session.replay(start, end);
-}

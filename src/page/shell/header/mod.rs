@@ -12,10 +12,10 @@ use crate::components::{HomeLink, Popover, icons, labelled, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
-use crate::platform::viewport::use_is_narrow_layout;
+use crate::platform::viewport::{use_is_narrow_layout, use_is_roomy};
 use crate::search::find_counterexample;
 use crate::session::SessionHandle;
-use crate::state::{Dialog, Document, LayoutAction, Menu, PageState, Screen};
+use crate::state::{Dialog, Document, LayoutAction, Menu, PageState, RulesColumn, Screen};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -38,6 +38,8 @@ pub struct HeaderProps {
     is_workbench: bool,
     has_settings: bool,
     can_search: bool,
+    /// The state of the rules on the card, if the tab *Rules* toggles them instead of opening a list.
+    rules: Option<RulesColumn>,
 }
 
 impl HeaderProps {
@@ -55,7 +57,26 @@ impl HeaderProps {
             is_workbench,
             has_settings: is_workbench && has_parameters,
             can_search: state.screen == Screen::Play && !is_workbench && state.is_free_play(),
+            rules: rules_on_card(state),
         }
+    }
+}
+
+fn rules_on_card(state: &PageState) -> Option<RulesColumn> {
+    if state.is_story() && state.fits_simple_screen() {
+        // The tab leads to the same step in free play.
+        return state.rules().map(|_| RulesColumn::Closed);
+    }
+    state.card_has_rules().then(|| state.rules_column())
+}
+
+/// Renders the tab *Rules* where the card has them.
+fn rules_toggle(page: &PageContext, is_open: bool) -> Html {
+    let session = page.session.clone();
+    html! {
+        <button type="button" class="top-tab" aria-pressed={is_open.to_string()} onclick={move |_| session.show_rules(!is_open)}>
+            { Tab::Rules.label().say(page.language) }
+        </button>
     }
 }
 
@@ -63,6 +84,7 @@ impl HeaderProps {
 pub fn Header(props: &HeaderProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
+    let is_roomy = use_is_roomy();
     let HeaderProps { place, is_home, .. } = props;
 
     let title = html! { <><span>{ &place.title }</span>{ icons::chevron_down() }</> };
@@ -75,7 +97,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             { session_button(&page.session, "top-place", title, open_switcher) }
             if !is_narrow {
                 <nav class="top-tabs" aria-label={SECTIONS.say(page.language)}>
-                    { for place.tabs.iter().map(|tab| tab_in_row(page, props, *tab)) }
+                    { for place.tabs.iter().map(|tab| tab_in_row(page, props, *tab, is_roomy)) }
                 </nav>
             }
             <div class="top-tools">
@@ -106,15 +128,20 @@ fn toggle(page: &PageContext, menu: Menu) -> Callback<bool> {
     })
 }
 
-fn tab_in_row(page: &PageContext, props: &HeaderProps, tab: Tab) -> Html {
+fn tab_in_row(page: &PageContext, props: &HeaderProps, tab: Tab, is_roomy: bool) -> Html {
     let label = tab.label().say(page.language);
+    if let Some(column) = props.rules.filter(|_| tab == Tab::Rules) {
+        return html! { <div key={label}>{ rules_toggle(page, column.is_open(is_roomy)) }</div> };
+    }
     let Some(menu) = list_of(tab, props) else {
         return html! { <div key={label}>{ tabs::link(page, &props.place, tab) }</div> };
     };
+    let is_open =
+        props.menu == Some(menu) || (menu, props.menu) == (Menu::Scenarios, Some(Menu::Bugs));
     html! {
         <div key={label}>
             <Popover class="top-tab" icon={Html::default()} {label} is_current={props.place.current == Some(tab)}
-                is_open={props.menu == Some(menu)} ontoggle={toggle(page, menu)}>
+                {is_open} ontoggle={toggle(page, menu)}>
                 { props.list.clone() }
             </Popover>
         </div>
@@ -126,6 +153,9 @@ fn more_menu(page: &PageContext, props: &HeaderProps, is_narrow: bool) -> Html {
     let language = page.language;
     let shows_list = is_narrow && props.menu.is_some_and(|menu| menu != Menu::More);
     let tab_row = |tab: &Tab| {
+        if *tab == Tab::Rules && props.rules.is_some() {
+            return rules_toggle(page, false);
+        }
         let Some(menu) = list_of(*tab, props) else { return tabs::link(page, &props.place, *tab) };
         let onclick = toggle(page, menu).reform(|_| {
             browser::focus_when_rendered(".top .tab-list :is(summary, button)");

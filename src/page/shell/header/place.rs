@@ -1,5 +1,6 @@
 //! The user's place: its name, and the tabs that lead on from it.
 
+use crate::run::rules::RULES;
 use crate::session::catalog::OWN_PROTOCOL;
 use crate::state::{Document, Menu, PageState, Screen};
 use crate::texts;
@@ -16,7 +17,7 @@ pub enum Tab {
     Play,
     Lesson,
     Scenarios,
-    Bugs,
+    Rules,
     Exercises,
     Workbench,
     Cases,
@@ -27,7 +28,7 @@ pub enum Tab {
 
 impl Tab {
     const OF_ALGORITHM: [Self; 6] =
-        [Self::Play, Self::Lesson, Self::Scenarios, Self::Bugs, Self::Exercises, Self::Workbench];
+        [Self::Play, Self::Lesson, Self::Scenarios, Self::Rules, Self::Exercises, Self::Workbench];
     const OF_SITE: [Self; 4] = [Self::Cases, Self::Lessons, Self::Editor, Self::Manual];
 
     pub fn label(self) -> Phrase {
@@ -35,7 +36,7 @@ impl Tab {
             Self::Play => phrase!("Play", "体验"),
             Self::Lesson => phrase!("Lesson", "课程"),
             Self::Scenarios => phrase!("Scenarios", "场景"),
-            Self::Bugs => phrase!("Bugs", "缺陷"),
+            Self::Rules => RULES,
             Self::Exercises => texts::EXERCISES_LABEL,
             Self::Workbench => texts::WORKBENCH_LABEL,
             Self::Cases => texts::CASES_LABEL,
@@ -50,7 +51,7 @@ impl Tab {
         match self {
             Self::Lesson => Some(Menu::Lessons),
             Self::Scenarios => Some(Menu::Scenarios),
-            Self::Bugs => Some(Menu::Bugs),
+            Self::Rules => Some(Menu::Rules),
             Self::Exercises => Some(Menu::Exercises),
             _ => None,
         }
@@ -62,7 +63,7 @@ pub struct Place {
     pub title: String,
     /// The algorithm's name in the catalog. Empty outside an algorithm.
     pub algorithm: String,
-    /// The name of the protocol whose scenarios, bugs and exercises are listed. FLP has those of the
+    /// The name of the protocol whose scenarios, rules and exercises are listed. FLP has those of the
     /// protocol against which the user plays.
     pub protocol: String,
     pub tabs: Vec<Tab>,
@@ -128,7 +129,10 @@ impl Place {
                 has_own || state.course.suspended_lesson.is_some()
             }
             Tab::Scenarios => !gallery.scenarios(&self.protocol).is_empty(),
-            Tab::Bugs => listed.is_some_and(|it| !it.bugs.is_empty()),
+            Tab::Rules => {
+                listed.is_some_and(|it| !it.rules.rules.is_empty())
+                    && state.overlay_network().is_none()
+            }
             Tab::Exercises => listed.is_some_and(|it| !it.exercises.is_empty()),
             _ => true,
         }

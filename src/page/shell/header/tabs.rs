@@ -3,11 +3,12 @@
 use super::place::{Place, Tab};
 use crate::context::PageContext;
 use crate::course::exercises::AlgorithmExercises;
-use crate::gallery::bugs::{BugList, injected_bugs};
+use crate::gallery::bugs::injected_bugs;
 use crate::gallery::lessons::AlgorithmLessons;
 use crate::gallery::scenarios::ScenarioList;
 use crate::gallery::switcher::{CASES_ADDRESS, intercept_click};
 use crate::manual::ManualPage;
+use crate::run::rules::PlainRules;
 use crate::session::SessionHandle;
 use crate::session::catalog::OWN_PROTOCOL;
 use crate::state::{Dialog, Document, LayoutAction, Menu, PageState, Screen};
@@ -20,15 +21,15 @@ pub fn list(menu: Menu, place: &Place, state: &PageState) -> Html {
     let document = state.document.as_ref().filter(|_| !state.is_reading());
     match menu {
         Menu::Lessons => html! { <AlgorithmLessons protocol={place.algorithm.clone()} /> },
-        Menu::Scenarios => {
+        Menu::Scenarios | Menu::Bugs => {
             let current = document.and_then(Document::scenario_name).unwrap_or_default();
-            html! { <ScenarioList {protocol} current={current.to_owned()} /> }
-        }
-        Menu::Bugs => {
             let injected = document.map(injected_bugs).unwrap_or_default();
             let is_large = matches!(document, Some(Document::Overlay(_)));
-            html! { <BugList {protocol} {injected} {is_large} /> }
+            html! {
+                <ScenarioList {protocol} current={current.to_owned()} {injected} {is_large} only_bugs={menu == Menu::Bugs} />
+            }
         }
+        Menu::Rules => html! { <PlainRules {protocol} /> },
         Menu::Exercises => html! { <AlgorithmExercises {protocol} /> },
         Menu::More => Html::default(),
     }

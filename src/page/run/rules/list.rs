@@ -1,0 +1,218 @@
+//! The list of rules. It marks those of the current step, and has a switch on some clauses.
+
+use super::RULES;
+use super::sentence::without_it;
+use crate::components::{IconButton, icons, session_button};
+use crate::context::{PageContext, use_page_context};
+use crate::gallery::data::catalog_notice;
+use crate::platform::throttle::{THROTTLE_MS, use_throttle};
+use crate::session::SessionHandle;
+use crate::state::{Dialog, LayoutAction, Menu, PageState};
+use crate::texts;
+use bivalent_wire::rules::{Rule, RuleList, RulePart, Switch};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{RunView, phrase, say};
+use yew::prelude::*;
+
+const INVITATION: Phrase =
+    phrase!("Switch a clause off to see why it is there", "关闭一个条件，看看为什么需要它");
+const RESTORE: Phrase = phrase!("Restore", "恢复");
+
+#[derive(PartialEq, Properties)]
+pub struct RulesProps {
+    pub state: PageState,
+    /// True for the card's column, which has a button that closes it.
+    #[prop_or_default]
+    pub is_closable: bool,
+}
+
+/// The rules of the open run. In a challenge they can only be read.
+#[component]
+pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let used = state.run_view().map(|view| view.rules.clone()).unwrap_or_default();
+    let [used] = use_throttle(used, state.playback.playing, THROTTLE_MS);
+    let Some((rules, view)) = state.rules().zip(state.run_view()) else { return Html::default() };
+
+    let has_controls = state.open_challenge().is_none();
+    let off = rules.off_switch(view);
+    let difference = view.difference.as_ref().filter(|_| state.is_at_difference());
+    let restored =
+        difference.and_then(|it| Some((rules.restored_switch(it)?, it.step.and(Some(it))?)));
+
+    // At a failure, the rule of the last step would distract from the one that is to blame.
+    let blamed = off.filter(|_| view.failed_property.is_some());
+    let marked = match blamed {
+        Some(switch) => vec![switch.rule],
+        None => {
+            let used = used.iter().filter_map(|key| rules.position(key));
+            used.chain(restored.map(|(switch, _)| switch.rule)).collect()
+        }
+    };
+    let remark = match (off, restored) {
+        (Some(switch), _) => Some((switch.rule, off_remark(switch, language))),
+        (_, Some((switch, difference))) => Some((switch.rule, without_it(difference, language))),
+        _ => None,
+    };
+
+    let items = Items { page, rules, off, marked, remark, has_controls };
+    let session = page.session.clone();
+    html! {
+        <section class={classes!("rules", blamed.is_some().then_some("has-failed"))} aria-label={RULES.say(language)}>
+            <div class="rules-head">
+                <h2>{ RULES.say(language) }</h2>
+                if has_controls { <p>{ INVITATION.say(language) }</p> }
+                if *is_closable {
+                    <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(language)}
+                        onclick={move |()| session.show_rules(false)} />
+                }
+            </div>
+            { items.render() }
+            { notes(rules, view, language) }
+            if has_controls { { other_bugs(page, rules, view) } }
+        </section>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct PlainRulesProps {
+    pub protocol: AttrValue,
+}
+
+/// An algorithm's rules without a run, whose marks could give away the answer to a question.
+#[component]
+pub fn PlainRules(PlainRulesProps { protocol }: &PlainRulesProps) -> Html {
+    let page = &use_page_context();
+    let algorithm = page.catalog.as_ref().and_then(|catalog| catalog.algorithm(protocol));
+    let Some(rules) = algorithm.map(|algorithm| &algorithm.rules) else {
+        return catalog_notice(page);
+    };
+
+    let items =
+        Items { page, rules, off: None, marked: Vec::new(), remark: None, has_controls: false };
+    html! { <div class="tab-list rules" tabindex="0">{ items.render() }</div> }
+}
+
+fn off_remark(switch: &Switch, language: Language) -> String {
+    let title = &switch.title;
+    say!(language, "Off: {title}.", "已关闭：{title}。")
+}
+
+struct Items<'a> {
+    page: &'a PageContext,
+    rules: &'a RuleList,
+    off: Option<&'a Switch>,
+    /// The indexes of the marked rules.
+    marked: Vec<usize>,
+    /// The index of a rule, and the sentence beneath it.
+    remark: Option<(usize, String)>,
+    has_controls: bool,
+}
+
+impl Items<'_> {
+    /// Renders the rules below the headings of their roles.
+    fn render(&self) -> Html {
+        let numbered: Vec<(usize, &Rule)> = self.rules.rules.iter().enumerate().collect();
+        let group = |rules: &[(usize, &Rule)]| {
+            html! {
+                <>
+                    <h3>{ &rules[0].1.role }</h3>
+                    <ol class="plain">{ for rules.iter().map(|(index, rule)| self.item(*index, rule)) }</ol>
+                </>
+            }
+        };
+        numbered.chunk_by(|one, next| one.1.role == next.1.role).map(group).collect()
+    }
+
+    fn item(&self, index: usize, rule: &Rule) -> Html {
+        let (language, number, name) = (self.page.language, index + 1, &rule.name);
+        let title = html! {
+            <><span class="rule-number" title={rule.source.clone()}>{ number }</span>{ " " }<b>{ say!(language, "{name}.", "{name}。") }</b></>
+        };
+        let key = rule.key.clone();
+        let seek = move |session: &SessionHandle| session.seek_rule(&key, number);
+
+        let current = self.marked.contains(&index).then_some("step");
+        let remark = self.remark.as_ref().filter(|(rule, _)| *rule == index);
+        html! {
+            <li class="rule" data-rule={rule.key.clone()} aria-current={current}>
+                if self.has_controls {
+                    { session_button(&self.page.session, "rule-title", title, seek) }
+                } else {
+                    <span class="rule-title">{ title }</span>
+                }
+                { language.gap() }
+                { for rule.text.iter().map(|part| self.part(part)) }
+                if let Some((_, remark)) = remark {
+                    <p class={classes!("rule-remark", self.off.is_some().then_some("is-off"))}>{ remark }</p>
+                }
+            </li>
+        }
+    }
+
+    fn part(&self, RulePart { text, switch }: &RulePart) -> Html {
+        let Some(switch) = switch.as_ref().and_then(|name| self.rules.switch(name)) else {
+            return html! { { text } };
+        };
+        let is_off = self.off == Some(switch);
+        if !self.has_controls {
+            return html! { if is_off { <s>{ text }</s> } else { { text } } };
+        }
+
+        let (session, toggled) = (self.page.session.clone(), switch.clone());
+        let toggle = Callback::from(move |()| match is_off {
+            true => session.replay_with_rule(),
+            false => session.switch_off(&toggled),
+        });
+        let onclick = toggle.reform(|_: MouseEvent| ());
+        let onkeydown = move |event: KeyboardEvent| {
+            if matches!(event.key().as_str(), " " | "Enter") {
+                event.prevent_default();
+                toggle.emit(());
+            }
+        };
+        // A button cannot break across lines with the text around it.
+        html! {
+            <span class="clause" role="switch" tabindex="0" aria-checked={(!is_off).to_string()}
+                data-switch={switch.name.clone()} {onclick} {onkeydown}>{ text }</span>
+        }
+    }
+}
+
+/// Renders the run's numbers, and its settings that these rules do not describe.
+fn notes(rules: &RuleList, view: &RunView, language: Language) -> Html {
+    let variants = rules.variants_in(view);
+    let titles = list(language, variants.iter().map(|parameter| &parameter.title));
+    html! {
+        <>
+            if let Some(note) = &view.rules_note { <p class="rules-note">{ note }</p> }
+            if !variants.is_empty() {
+                <p class="rules-note">{ say!(language, "This run also uses: {titles}.", "这次运行还改动了：{titles}。") }</p>
+            }
+        </>
+    }
+}
+
+/// Renders the link to the bugs that are no switch, or the one of them that the run has.
+fn other_bugs(page: &PageContext, rules: &RuleList, view: &RunView) -> Html {
+    let (session, language) = (&page.session, page.language);
+    if let Some(bug) = view.broken_rules.first().filter(|_| rules.off_switch(view).is_none()) {
+        let label = RESTORE.say(language).into();
+        let restore = session_button(session, "text-link", label, SessionHandle::replay_with_rule);
+        return html! { <p class="rules-more is-off">{ &bug.title }{ " " }{ restore }</p> };
+    }
+
+    let algorithm = page.catalog.as_ref().and_then(|catalog| catalog.algorithm(&view.protocol));
+    let bugs = algorithm.iter().flat_map(|algorithm| &algorithm.bugs);
+    let label = match bugs.filter(|bug| !bug.is_large && rules.switch(&bug.value).is_none()).count()
+    {
+        0 => return Html::default(),
+        1 => say!(language, "1 more bug", "另有 1 个缺陷"),
+        count => say!(language, "{count} more bugs", "另有 {count} 个缺陷"),
+    };
+    let open = |session: &SessionHandle| {
+        session.dispatch(LayoutAction::OpenDialog(Dialog::Menu(Menu::Bugs)));
+    };
+    html! { <p class="rules-more">{ session_button(session, "text-link", label.into(), open) }</p> }
+}

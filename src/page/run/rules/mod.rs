@@ -1,0 +1,14 @@
+//! The rules of an algorithm beside its picture, and the sentences about their switches.
+
+mod list;
+mod sentence;
+
+pub use self::list::{PlainRules, Rules};
+pub use self::sentence::{
+    REPLAY_WITH_RULE, difference_sentence, invitation, replay_button, rule_chip, show_me_button,
+};
+
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+
+pub const RULES: Phrase = phrase!("Rules", "规则");

@@ -1,0 +1,121 @@
+//! The sentences and buttons about a clause that is off, or that has been switched on again.
+
+use crate::components::sentence::SentenceProps;
+use crate::components::session_button;
+use crate::gallery::scenarios::open_scenario;
+use crate::session::SessionHandle;
+use crate::state::PageState;
+use bivalent_wire::rules::Switch;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{RunDifference, RunView, ScenarioView, VerdictStatus, phrase, say};
+use yew::prelude::*;
+
+pub const REPLAY_WITH_RULE: Phrase = phrase!("Replay with the rule", "恢复规则并重放");
+const SHOW_ME: Phrase = phrase!("Show me", "演示给我看");
+const NO_DIFFERENCE: Phrase =
+    phrase!("No step of this run changes.", "这次运行的每一步都没有变化。");
+
+/// Returns the sentence of a replay with a restored rule, until it has passed its difference.
+pub fn difference_sentence(state: &PageState, view: &RunView) -> Option<SentenceProps> {
+    let language = state.language;
+    let difference = view.difference.as_ref().filter(|_| state.is_at_difference())?;
+    let switch = state.rules().and_then(|rules| rules.restored_switch(difference));
+
+    let (headline, text) = match (difference.step, switch.map(|switch| switch.rule + 1)) {
+        (None, _) => (
+            say!(language, "The rule is back.", "规则已恢复。"),
+            NO_DIFFERENCE.say(language).to_owned(),
+        ),
+        (Some(_), Some(number)) => (
+            say!(
+                language,
+                "Rule {number} makes the difference here.",
+                "规则 {number} 在这里起了作用。"
+            ),
+            view.happened.clone(),
+        ),
+        // No rule in the list has room for the other run's line.
+        (Some(_), None) => (
+            say!(language, "The rule makes the difference here.", "规则在这里起了作用。"),
+            [view.happened.clone(), without_it(difference, language)].join(language.gap()),
+        ),
+    };
+    Some(SentenceProps { headline: headline.into(), text: text.into(), ..SentenceProps::default() })
+}
+
+/// Says what happens at the differing step of the run without the rule.
+pub(super) fn without_it(difference: &RunDifference, language: Language) -> String {
+    match difference.other.as_str() {
+        "" => say!(language, "Without it, nothing more happens.", "没有这条规则时，运行到此结束。"),
+        line => say!(language, "Without it: {line}", "没有这条规则时：{line}"),
+    }
+}
+
+fn prepared_run<'a>(state: &'a PageState, switch: &Switch) -> Option<&'a ScenarioView> {
+    let scenarios = state.gallery.as_ref()?.scenarios(&state.run_view()?.protocol);
+    scenarios.into_iter().find(|scenario| scenario.name == switch.scenario)
+}
+
+/// Returns the sentence that asks the visitor to break the algorithm, while a clause is off and
+/// nothing has been tried.
+pub fn invitation(
+    session: &SessionHandle,
+    state: &PageState,
+    view: &RunView,
+) -> Option<SentenceProps> {
+    let switch = state.off_switch().filter(|_| state.card_has_rules())?;
+    let is_scenario = view.scenario.is_some() && !view.screen.is_opening;
+    let has_moves = view.script.is_changed && !view.screen.acted.is_empty();
+    let is_inspecting = state.playback.is_paused() && view.step > 0 && !view.quiescent;
+    if is_scenario || has_moves || is_inspecting || view.failed_property.is_some() {
+        return None;
+    }
+
+    let (language, number, algorithm) = (state.language, switch.rule + 1, &view.algorithm);
+    Some(SentenceProps {
+        headline: say!(language, "Part of rule {number} is off.", "规则 {number} 的一部分已关闭。")
+            .into(),
+        text: say!(language, "Can you break {algorithm} now?", "现在你能让 {algorithm} 出错吗？")
+            .into(),
+        children: show_me_button(session, state)?,
+        ..SentenceProps::default()
+    })
+}
+
+/// Renders the button that plays the prepared run of the clause that is off.
+pub fn show_me_button(session: &SessionHandle, state: &PageState) -> Option<Html> {
+    let link = prepared_run(state, state.off_switch()?)?.link.clone();
+    let show = move |session: &SessionHandle| {
+        session.return_to_picture();
+        open_scenario(session, &link);
+    };
+    Some(session_button(session, "button", SHOW_ME.say(state.language).into(), show))
+}
+
+/// Renders the button that restores the algorithm, if the run has failed without a rule.
+pub fn replay_button(session: &SessionHandle, state: &PageState, view: &RunView) -> Option<Html> {
+    let is_violated = view.lanes.iter().any(|it| it.verdict == VerdictStatus::Violated);
+
+    // A prepared run that only stalls has no step at which it fails.
+    let prepared = state.off_switch().and_then(|switch| prepared_run(state, switch));
+    let prepared = prepared.filter(|scenario| view.scenario.as_ref() == Some(&scenario.name));
+    let stalls = prepared.is_some_and(|scenario| {
+        scenario.expect.iter().all(|expected| expected.verdict != VerdictStatus::Violated)
+    });
+
+    let has_failed = is_violated || stalls;
+    if !has_failed || state.restoring_settings().is_empty() {
+        return None;
+    }
+    let label = REPLAY_WITH_RULE.say(state.language).into();
+    Some(session_button(session, "button primary", label, SessionHandle::replay_with_rule))
+}
+
+/// Renders the number of the rule that a paused step has used, as a button that opens the list.
+pub fn rule_chip(session: &SessionHandle, state: &PageState, view: &RunView) -> Option<Html> {
+    let is_shown = state.card_has_rules() && state.playback.is_paused() && view.step > 0;
+    let rules = state.rules().filter(|_| is_shown)?;
+    let number = rules.position(view.rules.first()?)? + 1;
+    let label = say!(state.language, "Rule {number}", "规则 {number}");
+    Some(session_button(session, "rule-chip", label.into(), |session| session.show_rules(true)))
+}

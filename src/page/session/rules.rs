@@ -1,0 +1,81 @@
+//! Shows the rules, goes to their uses, and switches their clauses off and on.
+
+use super::SessionHandle;
+use crate::platform::browser;
+use crate::state::{LayoutAction, PageAction, RulesLayout};
+use bivalent_wire::rules::Switch;
+use bivalent_wire::{Answer, Command, say};
+
+impl SessionHandle {
+    /// Opens or closes the rules of the card.
+    pub fn show_rules(&self, is_open: bool) {
+        self.leave_story();
+        self.dispatch(LayoutAction::Close);
+        if browser::is_narrow_layout() {
+            return self.dispatch(LayoutAction::RulesTab(is_open));
+        }
+        RulesLayout::save_column(is_open);
+        self.dispatch(LayoutAction::RulesColumn(is_open));
+    }
+
+    /// Uncovers the picture on a phone, where the rules take its place.
+    pub fn return_to_picture(&self) {
+        self.dispatch(LayoutAction::Close);
+        self.dispatch(LayoutAction::RulesTab(false));
+    }
+
+    /// Pauses at the next use of the rule with this key and number.
+    pub fn seek_rule(&self, key: &str, number: usize) {
+        let command = Command::SeekRule { key: key.to_owned() };
+        self.prepare(&command);
+
+        let session = self.clone();
+        self.send_request_then(command, move |answer| {
+            if let Answer::Ran { met: false, .. } = answer {
+                let language = session.state().language;
+                let notice = say!(
+                    language,
+                    "Rule {number} is not used in this run.",
+                    "这次运行没有用到规则 {number}。"
+                );
+                // A view whose step has changed would dismiss an earlier notice.
+                browser::next_frame(move |_| session.dispatch(PageAction::ShowToast(notice)));
+            } else {
+                session.return_to_picture();
+            }
+        });
+    }
+
+    /// Starts the run again without a clause, and with the visitor's moves.
+    pub fn switch_off(&self, switch: &Switch) {
+        let state = self.state();
+        let Some((rules, view)) = state.rules().zip(state.run_view()) else { return };
+        let settings = rules.switching_off(switch, view);
+        self.execute_command(Command::Switch { settings, is_on: false });
+
+        let session = self.clone();
+        self.send_request_then(Command::Look, move |_| {
+            if session.state().is_simple() && !browser::prefers_reduced_motion() {
+                session.play_from(None);
+            }
+        });
+    }
+
+    /// Restores the correct algorithm, and plays the same moves up to the first step that differs.
+    pub fn replay_with_rule(&self) {
+        let settings = self.state().restoring_settings();
+        self.leave_story();
+        self.return_to_picture();
+        self.execute_command(Command::Switch { settings, is_on: true });
+
+        let session = self.clone();
+        self.send_request_then(Command::Look, move |answer| {
+            let Answer::View(view) = answer else { return };
+            match view.difference.as_ref().and_then(|difference| difference.step) {
+                Some(step) if browser::prefers_reduced_motion() => session.seek(step),
+                Some(step) if step > 0 => session.replay(0, step),
+                _ => {}
+            }
+        });
+    }
+}

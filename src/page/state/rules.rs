@@ -1,0 +1,90 @@
+//! The rules of the open run's algorithm, and whether the card shows them.
+
+use super::{PageState, Screen};
+use crate::platform::browser;
+use bivalent_wire::rules::{RuleList, Settings, Switch};
+
+/// The storage key of the visitor's choice to show the rules beside the picture.
+const STORAGE_KEY: &str = "bivalent.rules";
+
+/// The visitor's choices about the rules on the card.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RulesLayout {
+    /// Whether the column is open. Without a choice, that depends on the room.
+    pub is_column_open: Option<bool>,
+    /// True if the rules take the picture's place in the narrow layout.
+    pub is_tab_open: bool,
+}
+
+impl RulesLayout {
+    /// Reads the choice of the last visit.
+    pub(super) fn load() -> Self {
+        let is_column_open = browser::load_local(STORAGE_KEY).map(|saved| saved == "open");
+        Self { is_column_open, is_tab_open: false }
+    }
+
+    pub fn save_column(is_open: bool) {
+        browser::save_local(STORAGE_KEY, if is_open { "open" } else { "closed" });
+    }
+}
+
+/// The state of the column of rules beside the card's pictures.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RulesColumn {
+    Open,
+    /// The visitor is in free play, and has never opened or closed it.
+    OpenIfRoomy,
+    Closed,
+}
+
+impl RulesColumn {
+    pub fn is_open(self, is_roomy: bool) -> bool {
+        self == Self::Open || (self == Self::OpenIfRoomy && is_roomy)
+    }
+}
+
+impl PageState {
+    /// Returns the rules of the open run's algorithm, if it has any. An embed has no catalog.
+    pub fn rules(&self) -> Option<&RuleList> {
+        let algorithm = self.navigation.catalog.as_ref()?.algorithm(&self.run_view()?.protocol)?;
+        Some(&algorithm.rules).filter(|list| !list.rules.is_empty())
+    }
+
+    /// Returns the switch whose clause is off in the open run.
+    pub fn off_switch(&self) -> Option<&Switch> {
+        self.rules()?.off_switch(self.run_view()?)
+    }
+
+    /// Returns the settings that switch every clause on, and remove any other injected bug.
+    pub fn restoring_settings(&self) -> Settings {
+        let Some(view) = self.run_view() else { return Settings::new() };
+        self.rules().unwrap_or(&RuleList::default()).restoring(view)
+    }
+
+    /// True if the simple screen's card has a place for the rules. FLP's game is not about them.
+    pub fn card_has_rules(&self) -> bool {
+        let is_first_screen = self.screen == Screen::Play && self.is_simple() && !self.is_reading();
+        let has_own_rules = self.is_free_play() || self.open_challenge().is_some();
+        is_first_screen && has_own_rules && !self.layout.is_presenting() && self.rules().is_some()
+    }
+
+    pub fn rules_column(&self) -> RulesColumn {
+        match self.layout.rules.is_column_open {
+            Some(true) => RulesColumn::Open,
+            None if self.open_challenge().is_none() => RulesColumn::OpenIfRoomy,
+            _ => RulesColumn::Closed,
+        }
+    }
+
+    /// True at the step at which a restored rule makes its difference, or at the start if it makes none.
+    pub fn is_at_difference(&self) -> bool {
+        let Some(view) = self.run_view() else { return false };
+        view.difference.as_ref().is_some_and(|it| it.step.unwrap_or(0) == view.step)
+    }
+
+    /// True until the replay with a restored rule has passed its difference.
+    pub fn awaits_difference(&self) -> bool {
+        let Some(view) = self.run_view() else { return false };
+        view.difference.as_ref().is_some_and(|it| it.step.unwrap_or(0) >= view.step)
+    }
+}
