@@ -87,8 +87,8 @@ impl Function {
 #[derive(Clone, Debug)]
 pub struct Initializer {
     pub code: Function,
-    /// The index of the variable, if the statement defines a setting.
-    pub setting: Option<usize>,
+    /// The index of the variable, if the statement declares a setting or a `disk` variable.
+    pub declared: Option<usize>,
 }
 
 pub type Block = Vec<Statement>;
@@ -193,6 +193,12 @@ pub enum ExpressionKind {
     Send(Option<Arc<str>>),
     /// `await`: its operand, then the timeout if it has one.
     Await(Awaited),
+    /// A call of an `async def` that a task will run. Only its arguments are evaluated.
+    Coroutine,
+    /// The release of a lock at the end of `async with`.
+    Release,
+    /// A test whether a lock is held. It occurs only in generated code.
+    IsLocked,
     /// A test whether a local variable has a value. It occurs only in generated code.
     IsAssigned(u16),
     /// The iterator for the items of a loop. It and the next two occur only in generated code.
@@ -214,6 +220,10 @@ pub enum Awaited {
     Sleep,
     /// The condition of `wait_until`. The operand is the body of its `lambda`.
     Condition,
+    /// The lock of `async with`. The operand is the local variable that holds it.
+    Lock,
+    /// The tasks of `gather`. The operand is the list of their coroutines.
+    Gather,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

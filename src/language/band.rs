@@ -1,6 +1,6 @@
 //! The variables that the text of a program suggests for the bands of its diagram.
 
-use crate::ast::{Expression, ExpressionKind, Statement, StatementKind, all_statements};
+use crate::ast::{Awaited, Expression, ExpressionKind, Statement, StatementKind, all_statements};
 use crate::parse::PREDEFINED_VARIABLES;
 use crate::process::Process;
 use crate::program::Program;
@@ -15,6 +15,42 @@ fn variable_index(kind: &ExpressionKind) -> Option<usize> {
 fn variables_in(expression: &Expression) -> Vec<usize> {
     let mut all = Vec::new();
     expression.walk(&mut |part| all.extend(variable_index(&part.kind)));
+    all
+}
+
+/// Returns the variables that a statement's own conditions and comparisons read.
+fn tested_in(statement: &StatementKind) -> Vec<usize> {
+    use ExpressionKind as Kind;
+    let expressions = statement.expressions();
+    if let StatementKind::If(..) | StatementKind::While(..) | StatementKind::Assert(..) = statement
+    {
+        return expressions.into_iter().flat_map(variables_in).collect();
+    }
+
+    let mut all = Vec::new();
+    for expression in expressions {
+        expression.walk(&mut |part| match part.kind {
+            Kind::Operation(operator) if operator.is_comparison() => all.extend(variables_in(part)),
+            Kind::Comparisons(_) | Kind::Not => all.extend(variables_in(part)),
+            Kind::Conditional | Kind::Await(Awaited::Condition) => {
+                all.extend(variables_in(&part.parts[0]));
+            }
+            _ => {}
+        });
+    }
+    all
+}
+
+/// Returns the functions that a statement's own expressions call.
+fn called_in(statement: &StatementKind) -> Vec<usize> {
+    let mut all = Vec::new();
+    for expression in statement.expressions() {
+        expression.walk(&mut |part| {
+            if let ExpressionKind::Call(function) = part.kind {
+                all.push(usize::from(function));
+            }
+        });
+    }
     all
 }
 
@@ -51,6 +87,23 @@ impl Program {
             all.extend(used.filter(|it| variables.contains(it)).map(|index| (at.line, index)));
         }
         all
+    }
+
+    /// Returns the variables that are tested on the `lines`, or in the functions that those call.
+    pub fn tested_on(&self, lines: &BTreeSet<u32>) -> BTreeSet<usize> {
+        let mut pending: Vec<&Statement> =
+            self.statements().filter(|it| lines.contains(&it.at.line)).collect();
+        let mut visited = BTreeSet::new();
+        let mut tested = BTreeSet::new();
+        while let Some(Statement { kind, .. }) = pending.pop() {
+            tested.extend(tested_in(kind));
+            for function in called_in(kind) {
+                if visited.insert(function) {
+                    pending.extend(all_statements(&self.functions[function].body));
+                }
+            }
+        }
+        tested
     }
 }
 

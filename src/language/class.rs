@@ -1,9 +1,25 @@
-//! The classes that a program can define: enums, named tuples and dataclasses.
+//! The classes that a program can define: enums, named tuples and dataclasses. A lock is a
+//! dataclass too.
 
 use crate::value::{Items, Value};
 use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
+
+/// The only field of a lock.
+pub(crate) const LOCKED: &str = "locked";
+
+/// The class of `asyncio.Lock`. It belongs to no program, so it has no constructor.
+static LOCK: LazyLock<Arc<Class>> = LazyLock::new(|| {
+    Arc::new(Class {
+        index: u32::MAX as usize,
+        name: "Lock".to_owned(),
+        kind: ClassKind::Dataclass { is_frozen: false, is_ordered: false },
+        names: vec![LOCKED.to_owned()],
+        values: Vec::new(),
+        constructor: 0,
+    })
+});
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClassKind {
@@ -35,6 +51,15 @@ pub struct Class {
 impl Class {
     pub(crate) fn is_enum(&self) -> bool {
         matches!(self.kind, ClassKind::Enum | ClassKind::ValueEnum)
+    }
+
+    pub(crate) fn is_lock(&self) -> bool {
+        *self == **LOCK
+    }
+
+    /// Returns the names of the fields, or of an enum's members.
+    pub fn names(&self) -> &[String] {
+        &self.names
     }
 
     pub(crate) fn position(&self, name: &str) -> Option<usize> {
@@ -112,6 +137,12 @@ impl Hash for Class {
 }
 
 impl Value {
+    /// Creates a lock that is free.
+    pub(crate) fn lock() -> Self {
+        let fields = Items::of_class(vec![Self::Bool(false)], LOCK.clone());
+        Self::Record(Arc::new(fields.into_object()))
+    }
+
     /// Returns the class and the fields of a named tuple or a dataclass.
     pub fn as_record(&self) -> Option<(&Arc<Class>, &[Value])> {
         let (Self::Tuple(items) | Self::Record(items)) = self else { return None };

@@ -22,7 +22,8 @@ impl Program {
             variable.default.is_some() && settings.contains(&variable.name.as_str())
         };
         let lines: Vec<&str> = self.source().lines().collect();
-        let top_level = self.initializers.iter().filter(|it| it.setting.is_none());
+        let has_default = |index: usize| self.variables[index].default.is_some();
+        let top_level = self.initializers.iter().filter(|it| !it.declared.is_some_and(has_default));
         let bodies = self.functions.iter().chain(top_level.map(|it| &it.code));
         let (mut marked, mut tested) = (BTreeSet::new(), BTreeSet::new());
         for statement in bodies.flat_map(|function| all_statements(&function.body)) {

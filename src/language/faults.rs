@@ -128,7 +128,7 @@ pub(crate) fn find_scopes(program: &mut Program, uses: &ReferenceIndex) {
     }
 }
 
-/// Warns about declarations that check less than they seem to.
+/// Warns about declarations that check less, or allow more, than they seem to.
 pub(crate) fn declaration_warnings(program: &Program) -> Vec<Diagnostic> {
     let declared = &program.declarations;
     let may_stop = declared.crash_model == Some(CrashModel::Stop);
@@ -150,6 +150,15 @@ pub(crate) fn declaration_warnings(program: &Program) -> Vec<Diagnostic> {
             "`{name}` 读取的进程一旦发生故障，就不再检查它。要检查这类运行，请排除故障进程：`{example}`。"
         ));
     }
+    let declares_only_order = declared.fifo.is_some() && declared.lossy.is_none();
+    if declares_only_order && let Some(at) = declared.location("links") {
+        all.push(diagnostic!(
+            at,
+            "These links may still lose and duplicate messages. Add \"reliable\" to rule that out, or \"lossy\", \"duplicating\" if you mean it.",
+            "这样声明的链路仍然可能丢失或重复消息。要排除这些故障，请加上 \"reliable\"；如果确实允许，请加上 \"lossy\", \"duplicating\"。"
+        ));
+    }
+
     let unused = match declared.problem {
         None => None,
         Some(Problem::Consensus | Problem::AtomicCommit) => (!program.decides).then_some("decide"),

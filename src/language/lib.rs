@@ -44,14 +44,15 @@
 //! | `lexer`, `parse`, `ast` | from source text to a syntax tree with resolved names, or to diagnostics |
 //! | `references`, `check`, `program` | whole-program checks, and the compiled program |
 //! | `variables`, `mentions`, `order` | what each variable holds, how it is used, and whether the order of its dict matters |
-//! | `calls` | the rewriting of `async def` and `await` into plain functions |
+//! | `calls` | the rewriting of `async def` and `await` into plain functions, and the scheduler of tasks |
 //! | `declarations`, `faults` | `NAME: assume = ...`, and faulty processes in properties |
 //! | `warnings`, `differences` | valid code that is probably unintended, or means something else in Python, such as a loop in the order of a set |
 //! | `library` | the names and parameters of the built-in functions and methods |
 //! | `interpreter`, `value` | the interpreter and its values |
 //! | `process`, `dispatch`, `property_cache` | a process that runs a program, the handler of each event, and a cache of the results of properties |
+//! | `boot` | the top level, at a start or a restart |
 //! | `class`, `show`, `band` | enums and records, `NAME: show = ...`, and the variables for a diagram's bands |
-//! | `assertions` | the `assert` statements that are checked like properties |
+//! | `assertions`, `changes` | the `assert` statements that are checked like properties, and the variables that runs have changed |
 //! | `excerpt` | the lines that a setting affects |
 //! | `bilingual` | comments and strings in two languages |
 //! | `flow` | the data flow of a replayed run, which explains a violation |
@@ -60,7 +61,9 @@ mod assertions;
 mod ast;
 mod band;
 mod bilingual;
+mod boot;
 mod calls;
+mod changes;
 mod check;
 mod class;
 mod declarations;
@@ -89,6 +92,7 @@ mod warnings;
 pub use assertions::{Assertion, take_checked_assertions};
 pub use bilingual::{in_language, translation};
 pub use calls::{AwaitTimer, DUPLICATE, ResultUse, TOO_LATE, Waiting, answered_kind};
+pub use changes::take_changed_variables;
 pub use class::Class;
 pub use declarations::{Count, CrashModel, DECLARATION_SUBJECTS, Declarations, Problem};
 pub use diagnostic::{Diagnostic, SourceLocation};

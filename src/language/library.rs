@@ -160,6 +160,8 @@ callables! {
         "astuple" AsTuple 1 1,
         "now" Now 0 0,
         "spawn" Spawn 1 1,
+        "create_task" CreateTask 1 1,
+        "Lock" Lock 0 0,
     }
 }
 
@@ -172,7 +174,8 @@ impl Builtin {
 
     /// True if only an event handler may call the function.
     pub(crate) fn has_effect(self) -> bool {
-        (Self::Choice..=Self::Sample).contains(&self) || self == Self::Spawn
+        (Self::Choice..=Self::Sample).contains(&self)
+            || matches!(self, Self::Spawn | Self::CreateTask)
     }
 
     pub(crate) fn is_type(self) -> bool {
@@ -182,10 +185,10 @@ impl Builtin {
     /// True if the name alone denotes the function, as in `key=len`. Other names, such as `next`,
     /// more likely mean a variable that was not defined.
     pub(crate) fn is_value(self) -> bool {
-        use Builtin::{Abs, Bin, Chr, Gcd, Hash, Ord, Repr, Sorted};
+        use Builtin::{Abs, Bin, Chr, Gcd, Hash, Lock, Ord, Repr, Sorted};
         self.is_type()
             || self <= Sorted
-            || matches!(self, Abs | Gcd | Hash | Repr | Ord | Chr | Bin)
+            || matches!(self, Abs | Gcd | Hash | Repr | Ord | Chr | Bin | Lock)
     }
 }
 
@@ -269,8 +272,9 @@ impl Method {
 
 /// The modules that may be imported. An import does nothing, because all supported functions are
 /// built in.
-pub const MODULES: [&str; 14] = [
+pub const MODULES: [&str; 15] = [
     "__future__",
+    "asyncio",
     "collections",
     "copy",
     "dataclasses",

@@ -1,6 +1,9 @@
 //! A process that runs a user-written program: it handles events and returns effects.
 
+use crate::boot::{BootState, GivenValues, boot};
+use crate::changes::note_changes;
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
+use crate::differences::runtime::Difference;
 use crate::dispatch::handler;
 use crate::interpreter::{Effect, EvalStop, Interpreter, TimerKeys};
 use crate::program::{Program, ProgramProperty, TemporalOperator, TruthValues};
@@ -102,12 +105,13 @@ pub struct Process {
     pub clock: i64,
 }
 
-/// The program of a process, and its state after the top level has run.
+/// The program of a process, and its state after the top level has run for the first time.
 #[derive(PartialEq, Eq)]
 struct Origin {
     program: Arc<Program>,
-    variables: Arc<[Value]>,
-    failure: Option<Arc<Diagnostic>>,
+    /// The values of the predefined variables and of the settings.
+    given: GivenValues,
+    state: BootState,
 }
 
 impl std::fmt::Debug for Origin {
@@ -139,28 +143,39 @@ impl Process {
     pub fn new(program: &Arc<Program>, me: u32, n: u32, settings: &[Value]) -> Self {
         let number = |number: u32| Value::Int(number.into());
         let all = |but: u32| Value::list((0..n).filter(|p| *p != but).map(number).collect());
-        let mut variables = vec![Value::None; program.variables.len()];
-        let given = [number(me), number(n), all(n), all(me), number(n / 2 + 1)];
-        variables[..given.len()].clone_from_slice(&given);
-        let mut interpreter = Interpreter::without_effects(program, variables.into());
-        let failure = initialize(program, &mut interpreter, settings).err().and_then(error_of);
-        let variables = interpreter.variables;
-        Self::from_origin(Arc::new(Origin { program: program.clone(), variables, failure }))
+        let predefined = [number(me), number(n), all(n), all(me), number(n / 2 + 1)];
+        let mut given: GivenValues = predefined.into_iter().enumerate().collect();
+
+        let is_setting = |index: &usize| program.variables[*index].default.is_some();
+        let declared = program.initializers.iter().filter_map(|it| it.declared);
+        given.extend(declared.filter(is_setting).zip(settings.iter().cloned()));
+
+        let state = boot(program, &given);
+        let origin = Arc::new(Origin { program: program.clone(), given, state });
+        Self::booted(&origin, &origin.state)
     }
 
-    fn from_origin(origin: Arc<Origin>) -> Self {
-        let (variables, failure) = (origin.variables.clone(), origin.failure.clone());
-        let sharing = Sharing::of(&variables);
-        Self { variables, sharing, pending: Vec::new(), failure, origin, clock: 0 }
+    fn booted(origin: &Arc<Origin>, state: &BootState) -> Self {
+        Self {
+            variables: state.variables.clone(),
+            sharing: Sharing::of(&state.variables),
+            pending: Vec::new(),
+            failure: state.failure.clone(),
+            origin: origin.clone(),
+            clock: 0,
+        }
     }
 
-    /// Returns this process after a crash, not yet restarted. `disk` is its last persisted state.
+    /// Returns this process after a crash, once its top level has run again and before `on_start`.
+    /// `disk` is its last persisted state, or is empty if that is lost.
     pub fn after_crash(&self, disk: &[Value]) -> Self {
         let mut process = self.initial();
-        for (index, value) in self.program().disk.iter().zip(disk) {
-            Arc::make_mut(&mut process.variables)[*index] = value.unshared();
+        if !disk.is_empty() && process.failure.is_none() {
+            let mut given = self.origin.given.clone();
+            given.extend(self.program().disk.iter().copied().zip(disk.iter().cloned()));
+            process = Self::booted(&self.origin, &boot(self.program(), &given));
+            note_changes(self.initial_variables(), &process.variables);
         }
-        process.sharing = Sharing::of(&process.variables);
         process.keep_call_numbers(self);
         process
     }
@@ -181,7 +196,7 @@ impl Process {
 
     /// Returns this process as it was before its first step.
     pub fn initial(&self) -> Self {
-        Self::from_origin(self.origin.clone())
+        Self::booted(&self.origin, &self.origin.state)
     }
 
     pub fn program(&self) -> &Arc<Program> {
@@ -190,7 +205,7 @@ impl Process {
 
     /// Returns the variables after the top level has run.
     pub(crate) fn initial_variables(&self) -> &Arc<[Value]> {
-        &self.origin.variables
+        &self.origin.state.variables
     }
 
     /// Returns the number of processes in the system.
@@ -288,6 +303,7 @@ impl Process {
         }
 
         if !Arc::ptr_eq(&self.variables, &variables) {
+            note_changes(&self.variables, &variables);
             self.sharing = Sharing::of(&variables);
             self.variables = variables;
         }
@@ -312,12 +328,16 @@ impl Process {
             let arguments = std::iter::once(call.processes.unshared());
             let value = interpreter.call(&self.program().functions[function], arguments);
             interpreter.count_operations();
-            match property.operator {
-                TemporalOperator::LeadsTo => {
-                    Ok(read_pairs(&value?, self.process_count(), property)?)
-                }
-                _ => Ok(TruthValues { conditions: 0, goals: value?.is_true().into() }),
+
+            let value = value?;
+            if property.operator == TemporalOperator::LeadsTo {
+                return Ok(read_pairs(&value, self.process_count(), property)?);
             }
+            if has_unreduced_conditions(&value, property.operator) {
+                let checks = &self.program().runtime_checks;
+                checks.record(property.at.line, Difference::UnreducedConditions);
+            }
+            Ok(TruthValues { conditions: 0, goals: value.is_true().into() })
         });
         value.map_err(|stop| match stop {
             EvalStop::Error(diagnostic) => *diagnostic,
@@ -372,21 +392,21 @@ fn read_pairs(
     Ok(all)
 }
 
-/// Runs the top level of a program.
-fn initialize(
-    program: &Program,
-    interpreter: &mut Interpreter<'_>,
-    settings: &[Value],
-) -> Result<(), EvalStop> {
-    let mut settings = settings.iter();
-    for initializer in &program.initializers {
-        match initializer.setting.and_then(|index| Some((index, settings.next()?))) {
-            Some((index, value)) => interpreter.set_variable(index, value.clone()),
-            None => drop(interpreter.call(&initializer.code, std::iter::empty())?),
+/// True if the result of a property is a collection of truth values that lacks its `all` or `any`.
+fn has_unreduced_conditions(result: &Value, operator: TemporalOperator) -> bool {
+    let is_condition = |item: &Value| match item {
+        // A `never_` property may return the list of its witnesses, which are all true.
+        Value::Bool(true) => operator != TemporalOperator::Never,
+        Value::Bool(false) => true,
+        _ => false,
+    };
+    match result {
+        Value::Tuple(items) | Value::List(items) | Value::Set(items) => {
+            items.iter().any(is_condition)
         }
+        Value::Dict(entries) => entries.iter().any(|(_, value)| is_condition(value)),
+        _ => false,
     }
-    interpreter.count_operations();
-    Ok(())
 }
 
 fn error_of(stop: EvalStop) -> Option<Arc<Diagnostic>> {

@@ -127,8 +127,8 @@ pub struct Program {
     pub(crate) labels: OnceLock<Labels>,
     /// Probable bugs that do not prevent the program from running.
     pub warnings: Vec<Diagnostic>,
-    /// True if one of these warnings says that some code means something else in Python. See also
-    /// [`Self::runtime_warnings`].
+    /// True if one of these warnings withholds the tick, usually because some code means something
+    /// else in Python. See also [`Self::runtime_warnings`].
     pub differs_from_python: bool,
     /// The line of the first such warning.
     pub difference_line: Option<u32>,
@@ -444,7 +444,7 @@ impl Program {
         all
     }
 
-    /// Returns the differences from Python that any run of this program has met so far, other than
+    /// Returns the differences and slips that any run of this program has met so far, other than
     /// those in [`Self::warnings`].
     pub fn runtime_warnings(&self) -> Vec<Diagnostic> {
         let is_known = |new: &Diagnostic| {

@@ -10,6 +10,8 @@ export const EFFECTS = {
   call: '(to, "kind", ...)',
   sleep: "(ms)",
   wait_until: "(lambda: condition)",
+  gather: "(first(), second())",
+  create_task: "(helper(...))",
   spawn: "(helper(...))",
   set_timer: '("name", ms)',
   cancel_timer: '("name")',
@@ -29,7 +31,7 @@ export const FUNCTIONS = words(`
   abs all any bin bool chain chr combinations copy Counter deepcopy defaultdict deque dict divmod enumerate filter format
   frozenset gcd hash heapify heappop heappush int isinstance isqrt iter len list map max min next ord permutations pow print
   product randint randrange range reduce repr reversed sample set sorted str sum tuple type zip
-  asdict astuple ceil dataclass Enum floor namedtuple round`);
+  asdict astuple ceil dataclass Enum floor Lock namedtuple round`);
 
 export const METHODS = words(`
   add append appendleft bit_length clear copy count difference difference_update discard endswith extend find format fromkeys
@@ -41,7 +43,7 @@ export const VARIABLES = words("me n everyone others majority proposed decided")
 
 export const KEYWORDS = words(`
   and assert async await break class continue def del elif else except False finally for global if in is lambda None nonlocal not or pass
-  return timeout TimeoutError True try while`);
+  return timeout TimeoutError True try while with`);
 
 /**
  * The subjects of declarations, with the strings that each accepts.

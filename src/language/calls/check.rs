@@ -1,10 +1,11 @@
 //! Checks the positions of `await`, and the ways in which async functions await each other.
 
-use super::spawned_calls;
+use super::{called_helper, started_calls};
 use crate::ast::{
     Awaited, Expression, ExpressionKind, Function, Statement, StatementKind, all_statements,
 };
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
+use crate::library::Builtin;
 use std::collections::BTreeSet;
 
 /// The maximum number of `await`s in a program. The code for each saves all live variables.
@@ -20,13 +21,20 @@ struct Await<'a> {
 }
 
 impl Await<'_> {
-    fn helper(&self) -> Option<usize> {
-        match (&self.expression.kind, &self.expression.parts[0].kind) {
-            (ExpressionKind::Await(Awaited::Helper), ExpressionKind::Call(index)) => {
-                Some(usize::from(*index))
-            }
-            _ => None,
+    /// Returns the `async def`s for which it waits, and whose timeouts it raises.
+    fn helpers(&self) -> Vec<usize> {
+        let operand = &self.expression.parts[0];
+        let mut all = Vec::new();
+        match self.expression.kind {
+            ExpressionKind::Await(Awaited::Helper) => all.extend(called_helper(operand)),
+            ExpressionKind::Await(Awaited::Gather) => operand.walk(&mut |it| {
+                if let ExpressionKind::Coroutine = it.kind {
+                    all.extend(called_helper(it));
+                }
+            }),
+            _ => {}
         }
+        all
     }
 }
 
@@ -51,8 +59,11 @@ pub fn check_awaits(functions: &[Function], closures: &[Function]) -> Vec<Diagno
             "一个程序最多只能有 {MAX_AWAITS} 个 `await`。请把重复的部分写成循环或 `async def`。"
         )];
     }
-    let spawned = spawned_calls(functions.iter().chain(closures));
-    let spawned = spawned.into_iter().map(|(helper, _)| helper).collect();
+    let mut spawned = BTreeSet::new();
+    for starter in [Builtin::Spawn, Builtin::CreateTask] {
+        let calls = started_calls(functions.iter().chain(closures), starter);
+        spawned.extend(calls.into_iter().map(|(helper, _)| helper));
+    }
     errors.extend(check_helpers(functions, &awaits, &spawned));
     errors
 }
@@ -140,15 +151,15 @@ fn check_helpers(
     // A function is checked after its helpers. Those that remain await each other.
     loop {
         let is_ready = |index: &usize| {
-            let mut helpers = awaits[*index].iter().filter_map(Await::helper);
+            let mut helpers = awaits[*index].iter().flat_map(Await::helpers);
             !is_done[*index] && helpers.all(|helper| is_done[helper])
         };
         let Some(index) = (0..functions.len()).find(is_ready) else { break };
 
         let mut unguarded = awaits[index].iter().filter(|it| !it.is_in_try);
-        raised[index] = unguarded.find_map(|it| match it.helper() {
-            Some(helper) => raised[helper],
-            None => it.expression.parts.get(1).map(|timeout| timeout.at),
+        raised[index] = unguarded.find_map(|it| {
+            let own = it.expression.parts.get(1).map(|timeout| timeout.at);
+            own.or_else(|| it.helpers().into_iter().find_map(|helper| raised[helper]))
         });
         is_done[index] = true;
     }
@@ -181,9 +192,10 @@ fn find_cycle(awaits: &[Vec<Await>], is_done: &[bool]) -> Option<SourceLocation>
     let mut at = None;
     // Each of these functions awaits another, so a walk that is long enough ends in a cycle.
     for _ in 0..MAX_AWAITS {
-        let is_open = |it: &&Await| it.helper().is_some_and(|helper| !is_done[helper]);
-        let next = awaits[function].iter().find(is_open)?;
-        (function, at) = (next.helper()?, Some(next.expression.at));
+        (function, at) = awaits[function].iter().find_map(|it| {
+            let helper = it.helpers().into_iter().find(|helper| !is_done[*helper])?;
+            Some((helper, Some(it.expression.at)))
+        })?;
     }
     at
 }

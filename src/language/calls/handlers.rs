@@ -2,7 +2,8 @@
 
 use super::builder::Builder;
 use super::machine::{INNER, RESUME, RETURNED, TIMED_OUT};
-use super::{CALL_KEYWORD, Tables, for_each_await, reply_kind, spawned_calls};
+use super::tasks::{Queues, Routine};
+use super::{CALL_KEYWORD, Tables, for_each_await, reply_kind, started_calls};
 use crate::ast::{
     Awaited, Block, Collection, Expression, ExpressionKind, Function, Initializer, Operator,
     Statement, StatementKind, all_statements,
@@ -20,31 +21,40 @@ pub const TOO_LATE: &str = "too late | 来得太晚";
 pub const DUPLICATE: &str = "duplicate | 重复的回复";
 
 /// The first two parameters of a handler that takes calls or replies.
-const SENDER: u16 = 0;
+pub const SENDER: u16 = 0;
 const CALL: u16 = 1;
 
 /// The index, in an entry of the table `waiting`, of the call that the invocation must answer. It
 /// holds `None` if no call has started the invocation.
 pub const CALL_IN_ENTRY: usize = 3;
 
-/// Adds the generated process variables.
+/// Adds the generated process variables of every program with an `async def`.
 pub fn add_tables(program: &mut Program) -> Tables {
-    let code = Builder::near(SourceLocation { line: 1, column: 1 });
-    let mut add = |collection| {
-        let index = program.variables.len() as u16;
-        program.variables.push(Variable::generated());
-        let empty = code.node(ExpressionKind::Collection(collection), Vec::new());
-        let body = vec![code.assign(code.global(index), empty)];
-        program
-            .initializers
-            .push(Initializer { code: code.function("", 0, 0, body), setting: None });
-        index
-    };
     Tables {
-        waiting: add(Collection::Dict),
-        blocked: add(Collection::List),
-        taken: add(Collection::Dict),
+        waiting: add_variable(program, Collection::Dict),
+        blocked: add_variable(program, Collection::List),
+        taken: add_variable(program, Collection::Dict),
     }
+}
+
+/// Adds the process variables of the scheduler.
+pub fn add_queues(program: &mut Program) -> Queues {
+    Queues {
+        ready: add_variable(program, Collection::List),
+        lock_waiters: add_variable(program, Collection::List),
+    }
+}
+
+/// Adds a generated variable that starts as an empty collection, and returns its index.
+fn add_variable(program: &mut Program, collection: Collection) -> u16 {
+    let index = program.variables.len() as u16;
+    program.variables.push(Variable::generated());
+
+    let code = Builder::near(SourceLocation { line: 1, column: 1 });
+    let empty = code.node(ExpressionKind::Collection(collection), Vec::new());
+    let body = vec![code.assign(code.global(index), empty)];
+    program.initializers.push(Initializer { code: code.function("", 0, 0, body), declared: None });
+    index
 }
 
 struct Generator<'a> {
@@ -68,14 +78,14 @@ pub fn add_handlers(program: &mut Program, tables: Tables, starts: &BTreeMap<usi
     generator.redirect(|program| &mut program.inputs, &BTreeSet::new());
     let callees = generator.redirect(|program| &mut program.messages, &called);
 
-    if let Some(&(_, at)) = spawned_calls(generator.program.all_code()).first() {
+    if let Some(&(_, at)) = started_calls(generator.program.all_code(), Builtin::Spawn).first() {
         let code = Builder::near(at);
         generator.program.calls.keep_spawned = Some(generator.add_finish(code, Block::new()));
     }
 
     let Some(first_site) = generator.program.calls.site(0) else { return };
     let code = Builder::near(first_site.at);
-    let resume = generator.add(generator.resume(code));
+    let resume = generator.add(resume(code, tables));
     let on_reply = generator.add(generator.on_reply(code, resume));
     generator.program.calls.on_timer = generator.add(generator.on_timer(code, resume));
     if has_conditions {
@@ -164,45 +174,9 @@ impl Generator<'_> {
         self.add(entry)
     }
 
-    /// Adds the function `(sender, call, outcome)` that ends a step of one handler.
-    ///
-    /// ```python
-    /// if outcome[0] >= 0:
-    ///     waiting[outcome[0]] = (outcome[1], finish, sender, call)
-    /// else:
-    ///     on_return
-    /// ```
     fn add_finish(&mut self, code: Builder, on_return: Block) -> usize {
         let itself = self.program.functions.len() + self.program.calls.functions.len();
-        let (number, frame) = (code.item(OUTCOME, 0), code.item(OUTCOME, 1));
-        let entry = vec![frame, code.function_value(itself), code.local(SENDER), code.local(CALL)];
-        let place = code.subscript(code.global(self.tables.waiting), number.clone());
-
-        let is_waiting = code.operation(number, Operator::GreaterOrEqual, code.int(0));
-        let keep = vec![code.assign(place, code.tuple(entry))];
-        self.add(code.function("await", 3, 3, vec![code.branch(is_waiting, keep, on_return)]))
-    }
-
-    /// Returns the function `(number, outcome)` that continues a waiting invocation.
-    ///
-    /// ```python
-    /// frame, finish, sender, call = waiting.pop(number)
-    /// finish(sender, call, frame[RESUME](frame, outcome))
-    /// ```
-    fn resume(&self, code: Builder) -> Function {
-        let [number, outcome, frame, finish, sender, call] =
-            [0, 1, 2, 3, 4, 5].map(|index| move || code.local(index));
-        let place = code.subscript(code.global(self.tables.waiting), number());
-        let resumed = call_frame(code, frame(), outcome());
-
-        let body = vec![
-            code.assign(code.tuple(vec![frame(), finish(), sender(), call()]), place.clone()),
-            code.delete(place),
-            code.evaluate(
-                code.node(ExpressionKind::CallValue, vec![finish(), sender(), call(), resumed]),
-            ),
-        ];
-        code.function("await", 2, 6, body)
+        self.add(finish(code, self.tables, itself, on_return))
     }
 
     /// Returns the handler `(sender, call, result=None)` of all replies.
@@ -245,7 +219,7 @@ impl Generator<'_> {
     }
 
     /// Returns the function that resumes the oldest invocation whose condition holds, until none
-    /// does.
+    /// does. Ready tasks run before any condition is tested.
     ///
     /// ```python
     /// index = 0
@@ -269,29 +243,70 @@ impl Generator<'_> {
         let outcome = code.tuple(vec![code.int(RETURNED), code.none()]);
         let resume = code.evaluate(code.call(resume, vec![code.local(number), outcome]));
 
+        let scheduler = self.program.calls.scheduler;
+        let run_ready = scheduler.map(|it| code.call(it.index(Routine::RunReady), Vec::new()));
+        let mut start_over: Block = run_ready.map(|it| code.evaluate(it)).into_iter().collect();
+        start_over.push(code.set(index, code.int(0)));
+
         let visit = vec![
             code.set(number, code.subscript(blocked.clone(), code.local(index))),
             code.set(frame, code.subscript(entry, code.int(0))),
             code.repeat(is_outer, vec![code.set(frame, code.item(frame, INNER))]),
             code.branch(
                 call_frame(code, code.local(frame), code.none()),
-                vec![resume, code.set(index, code.int(0))],
+                [vec![resume], start_over.clone()].concat(),
                 vec![code.increase(index, 1)],
             ),
         ];
         let count = code.builtin(Builtin::Len, vec![blocked]);
         let has_more = code.operation(code.local(index), Operator::Less, count);
-        code.function(
-            "await",
-            0,
-            3,
-            vec![code.set(index, code.int(0)), code.repeat(has_more, visit)],
-        )
+        code.function("await", 0, 3, [start_over, vec![code.repeat(has_more, visit)]].concat())
     }
 }
 
+/// Returns the function `(sender, call, outcome)` that ends a step of an invocation. `itself` is the
+/// index that it will have.
+///
+/// ```python
+/// if outcome[0] >= 0:
+///     waiting[outcome[0]] = (outcome[1], finish, sender, call)
+/// else:
+///     on_return
+/// ```
+pub fn finish(code: Builder, tables: Tables, itself: usize, on_return: Block) -> Function {
+    let (number, frame) = (code.item(OUTCOME, 0), code.item(OUTCOME, 1));
+    let entry = vec![frame, code.function_value(itself), code.local(SENDER), code.local(CALL)];
+    let place = code.subscript(code.global(tables.waiting), number.clone());
+
+    let is_waiting = code.operation(number, Operator::GreaterOrEqual, code.int(0));
+    let keep = vec![code.assign(place, code.tuple(entry))];
+    code.function("await", 3, 3, vec![code.branch(is_waiting, keep, on_return)])
+}
+
+/// Returns the function `(number, outcome)` that continues a waiting invocation.
+///
+/// ```python
+/// frame, finish, sender, call = waiting.pop(number)
+/// finish(sender, call, frame[RESUME](frame, outcome))
+/// ```
+pub fn resume(code: Builder, tables: Tables) -> Function {
+    let [number, outcome, frame, finish, sender, call] =
+        [0, 1, 2, 3, 4, 5].map(|index| move || code.local(index));
+    let place = code.subscript(code.global(tables.waiting), number());
+    let resumed = call_frame(code, frame(), outcome());
+
+    let body = vec![
+        code.assign(code.tuple(vec![frame(), finish(), sender(), call()]), place.clone()),
+        code.delete(place),
+        code.evaluate(
+            code.node(ExpressionKind::CallValue, vec![finish(), sender(), call(), resumed]),
+        ),
+    ];
+    code.function("await", 2, 6, body)
+}
+
 /// The third parameter of the function that ends a step.
-const OUTCOME: u16 = 2;
+pub const OUTCOME: u16 = 2;
 
 /// Returns the statement that sends a handler's result, unless a plain `send` started the handler.
 fn reply(code: Builder, kind: &str, has_value: bool) -> Statement {
@@ -303,7 +318,7 @@ fn reply(code: Builder, kind: &str, has_value: bool) -> Statement {
 }
 
 /// Returns `frame[RESUME](frame, outcome)`.
-fn call_frame(code: Builder, frame: Expression, outcome: Expression) -> Expression {
+pub fn call_frame(code: Builder, frame: Expression, outcome: Expression) -> Expression {
     let resume = code.subscript(frame.clone(), code.int(RESUME as i64));
     code.node(ExpressionKind::CallValue, vec![resume, frame, outcome])
 }

@@ -1,6 +1,7 @@
-//! Turns each `async def` into two functions: one starts it, and one resumes it.
+//! Turns each `async def` into two functions: one starts it, and one resumes it. In a program
+//! with tasks, a third creates its coroutine.
 //!
-//! Both run the same loop over the basic blocks, and return an *outcome*:
+//! The first two run the same loop over the basic blocks, and return an *outcome*:
 //!
 //! | outcome | meaning |
 //! |---|---|
@@ -15,6 +16,7 @@
 use super::builder::{Builder, GENERATED_HEIGHT};
 use super::graph::{Await, Exit, Graph, Label};
 use super::liveness::{Liveness, Locals};
+use super::tasks::{Queues, Routine, Scheduler, set_locked};
 use super::{AwaitTimer, CALL_KEYWORD, Site, Tables, for_each_await};
 use crate::ast::{
     Awaited, Block, Expression, ExpressionKind, Function, Operator, Statement, StatementKind,
@@ -39,20 +41,25 @@ pub struct Machines<'a> {
     tables: Tables,
     /// The index of the function that starts each `async def`. The next one resumes it.
     pub starts: BTreeMap<usize, usize>,
+    /// The scheduler, whose functions follow those of the machines.
+    pub scheduler: Option<Scheduler>,
     site_count: i64,
 }
 
 impl<'a> Machines<'a> {
-    pub fn new(program: &'a Program, tables: Tables) -> Self {
+    pub fn new(program: &'a Program, tables: Tables, queues: Option<Queues>) -> Self {
         let count = program.functions.len();
         let sources = (0..count).filter(|index| program.functions[*index].is_async);
-        let starts = sources.zip((count..).step_by(2)).collect();
+        let per_machine = if queues.is_some() { 3 } else { 2 };
+        let starts: BTreeMap<_, _> = sources.zip((count..).step_by(per_machine)).collect();
+        let first = count + per_machine * starts.len();
+        let scheduler = queues.map(|queues| Scheduler { tables, queues, first });
 
         let mut site_count = 0;
         for_each_await(&program.functions, &mut |awaited, _| {
             site_count += i64::from(awaited != Awaited::Helper);
         });
-        Self { program, tables, starts, site_count }
+        Self { program, tables, starts, scheduler, site_count }
     }
 
     /// Returns the generated functions, and the places at which they wait.
@@ -105,12 +112,13 @@ struct Machine<'a> {
 }
 
 impl Machine<'_> {
-    fn functions(&mut self) -> [Function; 2] {
+    fn functions(&mut self) -> Vec<Function> {
         let code = Builder::near(self.source.at);
         let mut cases = Vec::new();
         for block in &self.graph.blocks {
             cases.push([block.statements.clone(), self.exit(&block.exit)].concat());
         }
+        let constructor = self.all.scheduler.map(|_| self.coroutine_constructor());
         cases.append(&mut self.resumptions);
 
         let has_label =
@@ -134,7 +142,20 @@ impl Machine<'_> {
         ];
         let resume = code.function(&start.name, 2, start.locals.len(), body);
         let resume = Function { at: start.at, height: start.height, ..resume };
-        [start, resume]
+        [start, resume].into_iter().chain(constructor).collect()
+    }
+
+    /// Returns the function that puts its arguments into a frame, and adds the code with which that
+    /// frame begins the body.
+    fn coroutine_constructor(&mut self) -> Function {
+        let code = Builder::near(self.source.at);
+        let parameters: Locals = (0..self.source.parameters.len() as u16).collect();
+        let frame = self.new_frame(code, code.none(), &parameters);
+
+        let mut begin = self.restore(code, &parameters);
+        begin.push(self.jump(0));
+        self.resumptions.push(begin);
+        Function { body: vec![code.give(frame)], ..self.source.clone() }
     }
 
     fn jump(&self, label: Label) -> Statement {
@@ -173,6 +194,12 @@ impl Machine<'_> {
                 self.call(wait, kind, &saved)
             }
             (ExpressionKind::Await(Awaited::Sleep), _) => self.sleep(wait, &saved),
+            (ExpressionKind::Await(Awaited::Lock), _) if let Some(it) = self.all.scheduler => {
+                self.lock(wait, it, &saved)
+            }
+            (ExpressionKind::Await(Awaited::Gather), _) if let Some(it) = self.all.scheduler => {
+                self.gather(wait, it, &saved)
+            }
             _ => self.condition(wait, &saved),
         };
 
@@ -264,6 +291,41 @@ impl Machine<'_> {
         (vec![start], vec![resume])
     }
 
+    /// Takes a free lock without waiting, as asyncio does. A waiter is resumed as its holder.
+    fn lock(&mut self, wait: &Await, scheduler: Scheduler, saved: &Locals) -> (Block, Block) {
+        let code = Builder::near(wait.expression.at);
+        let lock = &wait.expression.parts[0];
+        let waiters = code.global(scheduler.queues.lock_waiters);
+        let waiter = code.tuple(vec![code.local(self.number), lock.clone()]);
+
+        let mut queue_up = self.take_number(wait, saved);
+        queue_up.push(code.evaluate(code.method(waiters, Method::Append, waiter)));
+        queue_up.push(self.suspend_here(code, saved));
+
+        let take = vec![set_locked(code, lock.clone(), true), self.jump(wait.done)];
+        let is_locked = code.node(ExpressionKind::IsLocked, vec![lock.clone()]);
+        (vec![code.branch(is_locked, queue_up, take)], vec![self.jump(wait.done)])
+    }
+
+    /// Schedules the coroutines of a `gather`. If there are none, it does not wait.
+    fn gather(&mut self, wait: &Await, scheduler: Scheduler, saved: &Locals) -> (Block, Block) {
+        let code = Builder::near(wait.expression.at);
+        let coroutines = || code.local(self.scratch);
+        let arguments = vec![code.local(self.number), coroutines()];
+        let outcome = code.tuple(vec![code.int(RETURNED), coroutines()]);
+
+        let mut schedule = self.take_number(wait, saved);
+        schedule.push(code.evaluate(code.call(scheduler.index(Routine::Gather), arguments)));
+        schedule.push(self.suspend_here(code, saved));
+
+        let pass = vec![code.set(self.outcome, outcome), self.jump(wait.done)];
+        let start = vec![
+            code.set(self.scratch, wait.expression.parts[0].clone()),
+            code.branch(code.local(self.scratch), schedule, pass),
+        ];
+        (start, vec![self.proceed(wait, Block::new())])
+    }
+
     fn status(&self, code: Builder) -> Expression {
         code.item(self.outcome, 0)
     }
@@ -284,7 +346,8 @@ impl Machine<'_> {
     fn take_number(&mut self, wait: &Await, saved: &Locals) -> Block {
         let name = |local: &u16| {
             let name = self.source.locals.get(usize::from(*local))?;
-            (!self.may_be_unassigned(*local)).then(|| name.clone())
+            let is_shown = !name.is_empty() && !self.may_be_unassigned(*local);
+            is_shown.then(|| name.clone())
         };
         let (at, saved) = (wait.expression.at, saved.iter().map(name).collect());
         let first = self.sites.len() as i64;
@@ -353,7 +416,7 @@ impl Machine<'_> {
         self.suspend(code, code.local(self.number), code.local(self.number), saved)
     }
 
-    /// Returns the statement that returns a frame, whose label is that of the next resumption.
+    /// Returns the statement that returns a frame, which waits under `number`.
     fn suspend(
         &self,
         code: Builder,
@@ -361,6 +424,11 @@ impl Machine<'_> {
         inner: Expression,
         saved: &Locals,
     ) -> Statement {
+        code.give(code.tuple(vec![number, self.new_frame(code, inner, saved)]))
+    }
+
+    /// Returns a frame whose label is that of the next resumption.
+    fn new_frame(&self, code: Builder, inner: Expression, saved: &Locals) -> Expression {
         let label = self.graph.blocks.len() + self.resumptions.len();
         let mut frame = vec![code.function_value(self.resume), code.int(label as i64), inner];
         for &local in saved {
@@ -374,7 +442,7 @@ impl Machine<'_> {
             let parts = [is_assigned].into_iter().chain(options).collect();
             frame.push(code.node(ExpressionKind::Conditional, parts));
         }
-        code.give(code.tuple(vec![number, code.tuple(frame)]))
+        code.tuple(frame)
     }
 
     fn restore(&self, code: Builder, saved: &Locals) -> Block {

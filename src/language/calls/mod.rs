@@ -9,6 +9,8 @@
 //! the smallest free number of its `await`. A counter would be simpler, but it would make states
 //! differ that behave alike, and a loop of calls would have infinitely many.
 //!
+//! A program with `create_task`, `gather` or `async with` also gets a scheduler (`tasks`).
+//!
 //! The author's functions stay in [`Program::functions`], so that warnings and pictures never see
 //! generated code.
 
@@ -18,18 +20,22 @@ mod graph;
 mod handlers;
 mod liveness;
 mod machine;
+mod tasks;
 
-use crate::ast::{Awaited, ExpressionKind, Function};
+use crate::ast::{Awaited, Expression, ExpressionKind, Function};
 use crate::diagnostic::SourceLocation;
 use crate::library::Builtin;
 use crate::process::{Message, Process};
 use crate::program::Program;
 use crate::value::Value;
+use builder::Builder;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use tasks::Scheduler;
 
 pub use check::check_awaits;
 pub use handlers::{DUPLICATE, TOO_LATE};
+pub use tasks::Routine;
 
 /// The keyword argument of a generated `send` that becomes [`Message::call`]. No program can spell
 /// it, nor the other names with a space.
@@ -52,7 +58,9 @@ pub struct Calls {
     pub tables: Option<Tables>,
     /// The handler of all generated timers.
     pub on_timer: usize,
-    /// The function that resumes the invocations whose conditions hold, if there is a `wait_until`.
+    pub scheduler: Option<Scheduler>,
+    /// The function that runs the ready tasks and resumes the invocations whose conditions hold, if
+    /// the program can have either.
     pub after_step: Option<usize>,
 }
 
@@ -68,7 +76,7 @@ pub struct Tables {
     pub taken: u16,
 }
 
-/// An `await` of `call`, `sleep` or `wait_until`.
+/// An `async with`, or an `await` of anything but an `async def`.
 pub struct Site {
     pub at: SourceLocation,
     /// The location of the `async def` that contains it.
@@ -136,15 +144,24 @@ pub fn answered_kind(kind: &str) -> Option<&str> {
 
 /// Adds the generated code to a program without errors.
 pub fn rewrite(program: &mut Program) {
-    if !program.functions.iter().any(|function| function.is_async) {
-        return;
-    }
-    let tables = handlers::add_tables(program);
-    let machines = machine::Machines::new(program, tables);
-    let (functions, sites) = machines.generate();
-    let starts = machines.starts;
+    let Some(first) = program.functions.iter().find(|function| function.is_async) else { return };
+    let code = Builder::near(first.at);
 
-    program.calls = Calls { functions, sites, tables: Some(tables), ..Calls::default() };
+    let tables = handlers::add_tables(program);
+    let queues = tasks::is_needed(program).then(|| handlers::add_queues(program));
+    let machines = machine::Machines::new(program, tables, queues);
+    let (mut functions, sites) = machines.generate();
+    let (starts, scheduler) = (machines.starts, machines.scheduler);
+    functions.extend(scheduler.into_iter().flat_map(|it| it.functions(code)));
+
+    program.calls = Calls {
+        functions,
+        sites,
+        tables: Some(tables),
+        scheduler,
+        after_step: scheduler.map(|it| it.index(Routine::RunReady)),
+        ..Calls::default()
+    };
     handlers::add_handlers(program, tables, &starts);
     program.calls.starts = starts;
 }
@@ -163,22 +180,38 @@ fn for_each_await<'a>(
     }
 }
 
-/// Returns the `async def` and the location of each `spawn` in the code.
-fn spawned_calls<'a>(code: impl Iterator<Item = &'a Function>) -> Vec<(usize, SourceLocation)> {
+/// Returns the `async def` and the location of each call of `starter`, which is `spawn` or
+/// `create_task`.
+fn started_calls<'a>(
+    code: impl Iterator<Item = &'a Function>,
+    starter: Builtin,
+) -> Vec<(usize, SourceLocation)> {
     let mut all = Vec::new();
     for function in code {
         function.walk_with_defaults(&mut |it| {
-            if let ExpressionKind::Builtin(Builtin::Spawn) = it.kind
-                && let ExpressionKind::Call(helper) = it.parts[0].kind
-            {
-                all.push((helper.into(), it.at));
+            if matches!(it.kind, ExpressionKind::Builtin(builtin) if builtin == starter) {
+                all.extend(called_helper(&it.parts[0]).map(|helper| (helper, it.at)));
             }
         });
     }
     all
 }
 
+/// Returns the function of a call or of a coroutine.
+fn called_helper(it: &Expression) -> Option<usize> {
+    match it.kind {
+        ExpressionKind::Call(helper) => Some(helper.into()),
+        ExpressionKind::Coroutine => called_helper(&it.parts[0]),
+        _ => None,
+    }
+}
+
 impl Calls {
+    /// Returns the index of the function that creates a coroutine of an `async def`.
+    pub fn coroutine_constructor(&self, function: usize) -> usize {
+        self.starts[&function] + 2
+    }
+
     /// Returns the `await` to which a number belongs.
     pub fn site(&self, number: u32) -> Option<&Site> {
         self.sites.get((number as usize).checked_rem(self.sites.len())?)
@@ -186,7 +219,7 @@ impl Calls {
 }
 
 impl Program {
-    /// True if the program has a `wait_until`.
+    /// True if the program has a `wait_until`, a lock or a task.
     pub fn waits_for_conditions(&self) -> bool {
         self.calls.after_step.is_some()
     }
@@ -209,6 +242,12 @@ impl Process {
             Value::Tuple(entry) => entry[handlers::CALL_IN_ENTRY] != Value::None,
             _ => false,
         })
+    }
+
+    /// True if an invocation waits for a lock.
+    pub fn waits_for_lock(&self) -> bool {
+        let Some(scheduler) = self.program().calls.scheduler else { return false };
+        self.variables()[usize::from(scheduler.queues.lock_waiters)].is_true()
     }
 
     /// Returns the invocations that wait, each at its innermost `await`.

@@ -1,9 +1,11 @@
-//! Warnings about code that means something else in Python.
+//! The warnings that withhold a tick: about code that means something else in Python, and about
+//! slips that make a check pass for the wrong reason.
 //!
 //! Differences that depend on values are collected in the compiled program as it runs. They are no
 //! part of any state, so they change neither digests nor searches.
 
 mod accesses;
+mod assertions;
 mod closures;
 mod default_dicts;
 mod heaps;
@@ -33,6 +35,7 @@ pub fn find_differences(variables: &Variables, mentions: &Mentions) -> Vec<Diagn
     all.extend(iterators::find(&accesses));
     all.extend(heaps::find(variables, mentions));
     all.extend(sends::find(program));
+    all.extend(assertions::find(program));
     for (index, function) in program.all_code().enumerate() {
         function.walk_with_defaults(&mut |it| all.extend(check_hash(it)));
 

@@ -1,4 +1,4 @@
-//! The differences from Python that depend on values, and so are found while a program runs.
+//! The differences and slips that depend on values, and so are found while a program runs.
 //!
 //! An exhaustive search executes every step, so afterwards these warnings are complete.
 
@@ -25,6 +25,12 @@ pub enum Difference {
     /// A `Counter` or a `defaultdict` was told from an equal dict.
     KindOfDict,
     UnsortedHeap,
+    /// One change reached both a `disk` variable and a volatile one.
+    SharedWithDisk,
+    /// The top level changed a `disk` variable that a restart had restored.
+    DiskWriteAtTopLevel,
+    /// A property returned a collection of truth values.
+    UnreducedConditions,
 }
 
 thread_local! {
@@ -91,6 +97,21 @@ impl Difference {
                 at,
                 "This list is not sorted. It is sorted first here, while Python takes it for a heap. Call `heapify` before.",
                 "这个列表不是有序的。这里会先把它排序，而 Python 直接把它当作堆。请先调用 `heapify`。"
+            ),
+            Self::SharedWithDisk => diagnostic!(
+                at,
+                "This changes an object that both a `disk` variable and a volatile variable hold, so the change is on disk at once. Assign a copy between them, as in `saved = deepcopy(memory)`.",
+                "这里修改的对象同时属于一个 `disk` 变量和一个易失变量，所以修改会立即写入磁盘。在两者之间赋值时请使用副本，例如 `saved = deepcopy(memory)`。"
+            ),
+            Self::DiskWriteAtTopLevel => diagnostic!(
+                at,
+                "The top level changes a `disk` variable, and after a restart that change is discarded. Make it part of the initial value, or move it to `on_start`.",
+                "顶层代码修改了 `disk` 变量，而重启之后这个修改会被丢弃。请把它写进初始值，或者移到 `on_start` 里。"
+            ),
+            Self::UnreducedConditions => diagnostic!(
+                at,
+                "This property returns a collection, which counts as true even if a condition in it is false. Put `all(...)` or `any(...)` around it.",
+                "这条性质返回的是容器，即使其中有条件不成立，它也算作真。请在外面加上 `all(...)` 或 `any(...)`。"
             ),
         }
     }

@@ -152,7 +152,9 @@ impl<'a> Analysis<'a> {
         match (&it.kind, &it.parts[..]) {
             (Kind::Call(function), _) => self.slot(Slot::Result(usize::from(*function))),
             (Kind::CallValue, [factory]) => self.made_by(factory),
-            (Kind::Await(Awaited::Helper), [call]) => self.orders(call),
+            (Kind::Await(Awaited::Helper | Awaited::Gather) | Kind::Coroutine, [call]) => {
+                self.orders(call)
+            }
             (
                 Kind::Await(Awaited::Reply),
                 [Expression { kind: Kind::Send(Some(kind)), .. }, ..],
@@ -491,7 +493,9 @@ fn depends_on_order(
     let is_ordered = |it: &Expression| match it.kind {
         Kind::Method(Method::Append | Method::AppendLeft | Method::Extend | Method::Insert)
         | Kind::Send(_) => !mentions(&it.parts[0], variables),
-        Kind::Builtin(builtin) => matches!(builtin, Builtin::Deliver | Builtin::Submit),
+        Kind::Builtin(builtin) => {
+            matches!(builtin, Builtin::Deliver | Builtin::Submit | Builtin::CreateTask)
+        }
         Kind::Call(function) => appending.contains(&function.into()) && mentions(it, variables),
         // Others see the state between two items.
         Kind::Await(_) => true,

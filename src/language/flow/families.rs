@@ -5,7 +5,8 @@
 //! so a construct that it does not know connects nothing.
 
 use crate::ast::{
-    Collection, Expression, ExpressionKind, Function, Operator, StatementKind, all_statements,
+    Awaited, Collection, Expression, ExpressionKind, Function, Operator, StatementKind,
+    all_statements,
 };
 use crate::calls::answered_kind;
 use crate::library::{Builtin, Method};
@@ -304,7 +305,11 @@ impl Analysis<'_> {
                 }
                 self.handle(&self.program.messages, kind, fields)
             }
-            (Kind::Await(_), [operand, ..]) => {
+            (Kind::Await(Awaited::Gather), [coroutines]) => self.visit(coroutines),
+            (Kind::Starred, [items]) if is_coroutines(items) => {
+                self.part_of(items, FamilyPart::Item)
+            }
+            (Kind::Await(_) | Kind::Coroutine, [operand, ..]) => {
                 let other = self.visit_all(&expression.parts);
                 self.result_of(operand).unwrap_or(other)
             }
@@ -495,4 +500,9 @@ impl Analysis<'_> {
 fn is_class(callee: &Expression) -> bool {
     matches!(&callee.kind, ExpressionKind::Constant(Value::Function(callable))
         if matches!(**callable, crate::value::Callable::Class(_)))
+}
+
+/// True for the comprehension in `gather(*[...])`.
+fn is_coroutines(items: &Expression) -> bool {
+    items.parts.first().is_some_and(|element| matches!(element.kind, ExpressionKind::Coroutine))
 }

@@ -83,7 +83,8 @@ impl FlowGraph {
             }
             _ => Vec::new(),
         };
-        let mut all = [self.restart_events(), self.duplicates()].concat();
+        let mut all =
+            [self.restart_events(), self.restored_variables(), self.duplicates()].concat();
         all.extend(trails.iter().filter_map(|it| self.creation(it)).filter(|it| !is_store(it)));
         all.extend(
             trails
@@ -268,7 +269,7 @@ impl FlowGraph {
                     FlowEvent::StartsWith(self.name(index), self.nodes[id].value.clone()),
                 ))
             }
-            Role::Reset(..) | Role::Read(_) => None,
+            Role::Reset(..) | Role::Restored(..) | Role::Read(_) => None,
             Role::Argument(ref name) => Some(self.event(id, FlowEvent::Gets(name.clone(), value))),
             Role::Forge(_) => self.send(id, 0),
             _ => Some(self.event(id, FlowEvent::Creates(value))),
@@ -358,6 +359,16 @@ impl FlowGraph {
             }
         };
         self.restarts.iter().rev().take(MAX_OF_A_KIND).map(event).collect()
+    }
+
+    /// Returns the latest values that the top level has computed from the disk.
+    fn restored_variables(&self) -> Vec<KeyEvent> {
+        let events = self.nodes.iter().enumerate().rev().filter_map(|(id, node)| {
+            let Role::Restored(index) = node.role else { return None };
+            let event = || self.event(id, FlowEvent::Sets(self.name(index), node.value.clone()));
+            (!self.program.variables[index].is_generated).then(event)
+        });
+        events.take(MAX_OF_A_KIND).collect()
     }
 }
 

@@ -81,6 +81,8 @@ pub(crate) enum Role {
     Initial(usize),
     /// A restart resets a process variable, by index.
     Reset(usize),
+    /// After a restart, the top level computes a volatile variable, by index, from the disk.
+    Restored(usize),
     /// A message of this kind is sent. The value is the tuple of its fields.
     Send(Arc<str>),
     Forge(Arc<str>),

@@ -4,6 +4,7 @@ use super::{FlowGraph, NodeId, Role, Source};
 use crate::diagnostic::SourceLocation;
 use crate::dispatch::handler;
 use crate::interpreter::{EvalStop, Interpreter, Recorder};
+use crate::parse::Storage;
 use crate::process::{Message, Process, Stimulus};
 use crate::value::Value;
 
@@ -14,8 +15,10 @@ impl FlowGraph {
         let known = self.variables.remove(&self.now.1).unwrap_or_default();
         self.spend(known.len() as u32);
         let node = |(index, value): (usize, &Value)| {
+            let is_volatile = state.program().variables[index].storage == Storage::Memory;
             let role = match known.get(index) {
                 Some(id) if self.nodes[*id].value == *value => return *id,
+                Some(_) if is_volatile && !state.has_initial_value(index) => Role::Restored(index),
                 Some(_) => Role::Reset(index),
                 None => Role::Initial(index),
             };

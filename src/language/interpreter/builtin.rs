@@ -148,6 +148,7 @@ impl Interpreter<'_> {
                 self.spend(first.size().values / 8, at)?;
                 self.convert_record(builtin, &first.unshared(), arguments, at)?
             }
+            Builtin::Lock => Value::lock(),
             Builtin::Bool => Value::Bool(first.is_true()),
             Builtin::Int => Value::Int(self.int(all, at)?),
             Builtin::Str => self.join("", all, at)?,
@@ -292,6 +293,7 @@ fn is_instance(value: &Value, class: &Value, at: SourceLocation) -> EvalResult<b
         Some(Callable::Builtin(Builtin::Int)) => number(value).is_some(),
         Some(Callable::Builtin(Builtin::FrozenSet)) => matches!(value, Value::Set(_)),
         Some(Callable::Builtin(Builtin::Deque)) => matches!(value, Value::List(_)),
+        Some(Callable::Builtin(Builtin::Lock)) => value.class().is_some_and(|it| it.is_lock()),
         Some(Callable::Builtin(Builtin::Counter)) => value.is_counter(),
         Some(Callable::Builtin(Builtin::DefaultDict)) => {
             matches!(value, Value::Dict(it) if matches!(it.missing(), Some(Missing::Default(_))))

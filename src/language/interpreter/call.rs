@@ -134,23 +134,6 @@ impl Interpreter<'_> {
         self.call_value(&function, arguments, call.at)
     }
 
-    /// Evaluates `spawn(call)`: runs an `async def` up to its first wait, and keeps it from there on.
-    #[inline(never)]
-    pub(super) fn spawn(&mut self, call: &Expression) -> EvalResult<Value> {
-        self.require_handler(call.at)?;
-        let calls = &self.program.calls;
-        let (ExpressionKind::Call(helper), Some(keep)) = (&call.kind, calls.keep_spawned) else {
-            return Ok(Value::None);
-        };
-        let start = calls.starts[&usize::from(*helper)];
-        let outcome = self.evaluate_with(call, |this| this.call_function(start as u16, call))?;
-
-        // No call waits for the result, so there is no sender and no number.
-        let base = self.locals.len();
-        self.locals.extend([Value::None, Value::None, outcome].map(Some));
-        self.enter_nested(self.program.function(keep), base, 0)
-    }
-
     pub(super) fn call_value(
         &mut self,
         function: &Value,
@@ -253,7 +236,7 @@ impl Interpreter<'_> {
         })
     }
 
-    fn enter_nested(
+    pub(super) fn enter_nested(
         &mut self,
         function: &Function,
         base: usize,

@@ -4,6 +4,7 @@ use super::assign::{item, lacks_default_key};
 use super::operation::calculate;
 use super::{EvalResult, Interpreter, unassigned_error};
 use crate::ast::{Collection, Expression, ExpressionKind, Operator};
+use crate::calls::Routine;
 use crate::differences::runtime::check_identity;
 use crate::library::{Builtin, Method};
 use crate::process::{EVERYONE, OTHERS};
@@ -94,6 +95,9 @@ impl<'a> Interpreter<'a> {
             ExpressionKind::CallValue => self.call_expression(it),
             ExpressionKind::Builtin(Builtin::Len) => self.len(it),
             ExpressionKind::Builtin(Builtin::Spawn) => self.spawn(&it.parts[0]),
+            ExpressionKind::Builtin(Builtin::CreateTask) => {
+                self.call_scheduler(Routine::CreateTask, it)
+            }
             ExpressionKind::Builtin(builtin) => self.builtin_call(*builtin, it),
             ExpressionKind::Method(method) => self.method(*method, it),
             ExpressionKind::Send(kind) => self.send(kind.as_ref(), &it.parts, it.at),
@@ -119,6 +123,9 @@ impl<'a> Interpreter<'a> {
             }
             ExpressionKind::Rounding(rounding) => self.round(rounding, &it.parts[0]),
             ExpressionKind::Closure(index) => Ok(self.closure(index)),
+            ExpressionKind::Coroutine => self.coroutine(&it.parts[0]),
+            ExpressionKind::Release => self.call_scheduler(Routine::Release, it),
+            ExpressionKind::IsLocked => self.is_locked(&it.parts[0]),
             ExpressionKind::IsAssigned(index) => {
                 Ok(Value::Bool(self.locals[self.base + usize::from(index)].is_some()))
             }

@@ -23,6 +23,7 @@ mod operation;
 mod record;
 mod recorder;
 mod sequence;
+mod task;
 mod text;
 
 use crate::ast::{Block, Expression, Statement, StatementKind};
@@ -169,9 +170,15 @@ impl<'a> Interpreter<'a> {
         Self { operations_left, ..self }
     }
 
-    /// Sets a variable to a number or a boolean, which does not change the memory use.
+    /// Sets a variable to a value that is known to be within the limits.
     pub fn set_variable(&mut self, index: usize, value: Value) {
         Arc::make_mut(&mut self.variables)[index] = value;
+        self.memory = None;
+    }
+
+    /// True if a `disk` variable has been written, and has not been persisted since.
+    pub fn has_written_disk(&self) -> bool {
+        self.is_dirty
     }
 
     /// Updates and checks the process's memory use when a variable changes size.

@@ -139,15 +139,24 @@ impl Interpreter<'_> {
 
         let mut constant = None;
         let mut is_held = false;
+        let (mut is_on_disk, mut is_in_memory) = (false, false);
         for index in 0..self.variables.len() {
-            if let Some(value) = self.find_object(Slot::Global(index), &new, at)? {
-                self.update_variable(Slot::Global(index), value, at)?;
-                is_held = true;
-                if self.allows_effects && self.program.variables[index].is_constant {
-                    constant = Some(index);
-                }
+            let Some(value) = self.find_object(Slot::Global(index), &new, at)? else { continue };
+            self.update_variable(Slot::Global(index), value, at)?;
+            is_held = true;
+
+            let variable = &self.program.variables[index];
+            if self.allows_effects && variable.is_constant {
+                constant = Some(index);
             }
+            is_on_disk |= variable.storage == Storage::Disk;
+            // A generated variable holds local ones, which are only other names for what is on disk.
+            is_in_memory |= variable.storage == Storage::Memory && !variable.is_generated;
         }
+        if self.allows_effects && is_on_disk && is_in_memory {
+            self.program.runtime_checks.record(at.line, Difference::SharedWithDisk);
+        }
+
         for index in 0..self.locals.len() {
             if let Some(value) = self.find_object(Slot::Local(index), &new, at)? {
                 self.update_variable(Slot::Local(index), value, at)?;

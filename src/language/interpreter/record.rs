@@ -16,6 +16,10 @@ impl Interpreter<'_> {
         arguments: Arguments,
         at: SourceLocation,
     ) -> EvalResult<Value> {
+        if class.is_lock() {
+            return self.builtin(Builtin::Lock, &arguments, at);
+        }
+
         let fields =
             self.bind_arguments(&self.program.closures[class.constructor], arguments, at)?;
         if !class.is_enum() {

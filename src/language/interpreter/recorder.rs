@@ -211,7 +211,7 @@ impl<'a> Recorder<'a> {
             {
                 return (Source::Items, fields.to_vec());
             }
-            (Kind::Call(_) | Kind::CallValue, _) => return self.returned(value),
+            (Kind::Call(_) | Kind::CallValue | Kind::Coroutine, _) => return self.returned(value),
             (Kind::Slice, &[all, from, ..]) => {
                 let length = self.value(all).length().unwrap_or(0);
                 return (

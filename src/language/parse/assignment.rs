@@ -45,6 +45,7 @@ impl Parser<'_> {
             self.next += 1;
             return self.variable_annotation().map(|()| StatementKind::Pass);
         }
+        self.statement_start = self.at();
         let target = self.tuple()?;
         let Some((_, operator)) = UPDATES.iter().find(|(symbol, _)| self.is(symbol)) else {
             return self.expression_statement(target);

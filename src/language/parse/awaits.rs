@@ -1,7 +1,7 @@
 //! Parses `await`, `spawn` and `try`.
 
 use super::call::keyword;
-use super::hints::{AWAITABLE_ADVICE, EXCEPTION_ADVICE, find_advice};
+use super::hints::{AWAITABLE_ADVICE, EXCEPTION_ADVICE, LOCK_ADVICE, find_advice};
 use super::{ParseResult, Parser};
 use crate::ast::{Awaited, Block, Expression, ExpressionKind, Statement, StatementKind};
 use crate::diagnostic::{SourceLocation, diagnostic};
@@ -14,19 +14,22 @@ impl Parser<'_> {
             self.reject_outside_async(at, "await")?;
         }
 
+        self.awaitable(at)
+    }
+
+    /// Parses a call that can be awaited, and returns its `await`, which is located at `at`.
+    pub(super) fn awaitable(&mut self, at: SourceLocation) -> ParseResult<Expression> {
         let start = self.at();
+        let has_prefix = self.take_asyncio_prefix()?;
         let (Token::Word(name), Token::Symbol("(")) = (self.token(), self.peek(1)) else {
-            let advice = match (self.token(), self.peek(2)) {
-                (Token::Word("asyncio"), Token::Word("gather")) => find_advice("gather"),
-                (Token::Word("asyncio"), _) => find_advice("asyncio"),
-                _ => None,
-            };
-            let why = advice.unwrap_or(AWAITABLE_ADVICE);
+            let is_acquire = self.rest_of_statement().any(|it| it.1 == Token::Word("acquire"));
+            let why = if is_acquire { LOCK_ADVICE } else { AWAITABLE_ADVICE };
             return Err(diagnostic!(start, "{why}", "{why}", why = why));
         };
         self.next += 2;
 
-        let (awaited, parts) = match (self.functions.get(name).copied(), name) {
+        let function = if has_prefix { None } else { self.functions.get(name).copied() };
+        let (awaited, parts) = match (function, name) {
             (Some(index), _) if self.output.functions[index].is_async => {
                 (Awaited::Helper, vec![self.call_function(index, start)?])
             }
@@ -40,6 +43,9 @@ impl Parser<'_> {
             (None, "call") => (Awaited::Reply, self.operands_of_call(start)?),
             (None, "sleep") => (Awaited::Sleep, self.operands_of_sleep(start)?),
             (None, "wait_until") => (Awaited::Condition, self.operands_of_wait(start)?),
+            (None, _) if self.original_name(name) == "gather" => {
+                (Awaited::Gather, vec![self.gathered(start)?])
+            }
             (None, _) => {
                 let why = find_advice(name).unwrap_or(AWAITABLE_ADVICE);
                 return Err(diagnostic!(start, "{why}", "{why}", why = why));
@@ -74,7 +80,11 @@ impl Parser<'_> {
 
     /// Reports `word` outside an `async def`. In a top-level function, the rest of the line is still
     /// parsed, so that its other errors are found in the same round.
-    fn reject_outside_async(&mut self, at: SourceLocation, word: &str) -> ParseResult<()> {
+    pub(super) fn reject_outside_async(
+        &mut self,
+        at: SourceLocation,
+        word: &str,
+    ) -> ParseResult<()> {
         let Some(function) = self.top_level_function() else {
             return Err(diagnostic!(
                 at,

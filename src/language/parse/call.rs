@@ -1,6 +1,7 @@
 //! Parses calls of functions and methods, and attributes.
 
-use super::hints::{find_advice, similar_name};
+use super::asyncio::check_member;
+use super::hints::{LOCK_ADVICE, find_advice, similar_name};
 use super::{ParseResult, Parser, Reference, ReferenceKind};
 use crate::ast::{Collection, Expression, ExpressionKind};
 use crate::diagnostic::{Diagnostic, SourceLocation, Suggestion, diagnostic};
@@ -61,8 +62,8 @@ impl<'a> Parser<'a> {
             if self.output.functions[index].is_async {
                 return Err(diagnostic!(
                     at,
-                    "`{name}` is an `async def`. Write `await {name}(...)` in another `async def`, or `spawn({name}(...))` to go on without its result.",
-                    "`{name}` 是 `async def`。请在另一个 `async def` 里写 `await {name}(...)`；不需要等待结果时，请写 `spawn({name}(...))`。"
+                    "`{name}` is an `async def`. Write `await {name}(...)` in another `async def`, or `asyncio.create_task({name}(...))` to go on without its result.",
+                    "`{name}` 是 `async def`。请在另一个 `async def` 里写 `await {name}(...)`；不需要等待结果时，请写 `asyncio.create_task({name}(...))`。"
                 ));
             }
             return self.call_function(index, at);
@@ -92,7 +93,7 @@ impl<'a> Parser<'a> {
             self.arguments()?;
             return Ok(Expression::constant(at, Value::None));
         }
-        self.call_builtin(self.aliases.get(name).copied().unwrap_or(name), at)
+        self.call_builtin(self.original_name(name), at)
     }
 
     /// Parses the arguments of a top-level function, after the `(`.
@@ -141,11 +142,20 @@ impl<'a> Parser<'a> {
                 known.chain(Builtin::names().map(|it| it as &str)),
             ));
         };
-        let mut parts = if builtin == Builtin::Spawn {
-            vec![self.spawned_call(at)?]
-        } else {
-            self.arguments()?
+        let mut parts = match builtin {
+            Builtin::Spawn => vec![self.spawned_call(at)?],
+            Builtin::CreateTask => vec![self.created_task(at)?],
+            _ => self.arguments()?,
         };
+        // The usual advice, to remove the argument, would let the queue grow without a bound.
+        let has_bound = parts.len() > 1 || parts.iter().any(|it| keyword(it).is_some());
+        if builtin == Builtin::Deque && has_bound {
+            return Err(diagnostic!(
+                at,
+                "A `deque` has no `maxlen` here. After each `append`, write `if len(queue) > limit: queue.popleft()`.",
+                "这里的 `deque` 不支持 `maxlen`。请在每次 `append` 之后写 `if len(queue) > limit: queue.popleft()`。"
+            ));
+        }
         check_arguments(builtin.signature(), &parts, at)?;
         match builtin {
             Builtin::SetTimer | Builtin::CancelTimer => self.timer(&mut parts, at)?,
@@ -180,7 +190,7 @@ impl<'a> Parser<'a> {
         name: &str,
         at: SourceLocation,
     ) -> ParseResult<Option<Expression>> {
-        let module = self.aliases.get(name).copied().unwrap_or(name);
+        let module = self.original_name(name);
         let is_type = Builtin::find(module).is_some_and(Builtin::is_type);
         let (Token::Symbol("."), Token::Word(member), true) =
             (self.token(), self.peek(1), is_type || MODULES.contains(&module))
@@ -189,11 +199,18 @@ impl<'a> Parser<'a> {
                 (module == "inf" && self.aliases.contains_key(name)).then(|| self.infinity(1, at))
             );
         };
+        if module == "asyncio" {
+            check_member(member, at)?;
+        }
         self.next += 2;
         Ok(Some(match (module, member, Method::find(member)) {
             ("math", "inf", _) => self.infinity(1, at),
             ("sys", "maxsize", _) => Expression::constant(at, Value::Int(i64::MAX)),
             ("math", "log", _) => return Err(self.unknown_name("log2", at)),
+            ("asyncio", "Lock", _) if !self.is("(") => {
+                let factory = Callable::Builtin(Builtin::Lock);
+                Expression::constant(at, Value::Function(Arc::new(factory)))
+            }
             _ if !self.take("(") => {
                 return Err(diagnostic!(
                     at,
@@ -307,6 +324,9 @@ impl<'a> Parser<'a> {
         let name = self.name("a method, as in `.append(x)`,", "方法名，例如 `.append(x)`")?;
         let method = Method::find(name).filter(|method| !method.is_function());
         if self.take("(") {
+            if matches!(name, "acquire" | "release" | "locked") {
+                return Err(diagnostic!(at, "{why}", "{why}", why = LOCK_ADVICE));
+            }
             let method = method.ok_or_else(|| unknown_function(name, at, Method::names()))?;
             let arguments = self.arguments()?;
             return self.call_method(method, value, arguments, at);

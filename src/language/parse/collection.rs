@@ -74,6 +74,21 @@ impl Parser<'_> {
     /// Parses a value, a dict entry or a generator. The flag is true for a dict entry.
     pub(super) fn element(&mut self, is_braced: bool) -> ParseResult<(Expression, bool)> {
         let Some(index) = self.find_for() else { return self.entry(is_braced) };
+        let mut is_entry = false;
+        let generator = self.generator(index, |parser| {
+            let element;
+            (element, is_entry) = parser.entry(is_braced)?;
+            Ok(element)
+        })?;
+        Ok((generator, is_entry))
+    }
+
+    /// Parses a generator whose first `for` is the token `index`. `read` parses its element.
+    pub(super) fn generator(
+        &mut self,
+        index: usize,
+        read: impl FnOnce(&mut Self) -> ParseResult<Expression>,
+    ) -> ParseResult<Expression> {
         let at = self.at();
         // Parse the element last, once its variables are in scope.
         let start = std::mem::replace(&mut self.next, index);
@@ -91,7 +106,7 @@ impl Parser<'_> {
             declared.push(own);
         }
         let end = std::mem::replace(&mut self.next, start);
-        let (element, is_entry) = self.entry(is_braced)?;
+        let element = read(self)?;
         if self.next != index {
             return Err(diagnostic!(
                 self.at(),
@@ -102,7 +117,7 @@ impl Parser<'_> {
         self.next = end;
         declared.into_iter().for_each(|own| self.scope.set_visible(own, false));
         parts.insert(0, self.reject_starred(element)?);
-        Ok((self.node(at, ExpressionKind::Generator, parts)?, is_entry))
+        self.node(at, ExpressionKind::Generator, parts)
     }
 
     /// Parses any number of `if` clauses into one condition.
@@ -119,7 +134,7 @@ impl Parser<'_> {
     }
 
     /// Returns the index of the `for` token if a comprehension starts here.
-    fn find_for(&self) -> Option<usize> {
+    pub(super) fn find_for(&self) -> Option<usize> {
         let (index, token, _) = self.rest_of_statement().find(|(_, token, depth)| {
             *depth < 0 || *depth == 0 && matches!(token, Token::Symbol(",") | Token::Word("for"))
         })?;

@@ -223,7 +223,7 @@ impl<'a> Parser<'a> {
                 let is_storage = similar_name(word, ["disk", "setting", "assume"]).is_some();
                 Builtin::find(word).is_some_and(Builtin::is_type)
                     || ["float", "object", "bytes", "any"].contains(&word)
-                    || MODULES.contains(&word)
+                    || MODULES.contains(&self.original_name(word))
                     || self.find_class(word).is_some()
                     || word.starts_with(char::is_uppercase) && (!is_storage || word == "Dict")
             }

@@ -16,26 +16,35 @@ pub const EXCEPTION_ADVICE: Phrase = phrase!(
 );
 
 pub const AWAITABLE_ADVICE: Phrase = phrase!(
-    "Only `call`, `sleep`, `wait_until` and an `async def` can be awaited. To run `on_get` at another process, write `await call(to, \"get\", arguments)`.",
-    "只能等待 `call`、`sleep`、`wait_until` 或 `async def`。要在另一个进程上执行 `on_get`，请写 `await call(to, \"get\", arguments)`。"
+    "Only `call`, `sleep`, `wait_until`, `asyncio.gather` and an `async def` can be awaited. To run `on_get` at another process, write `await call(to, \"get\", arguments)`.",
+    "只能等待 `call`、`sleep`、`wait_until`、`asyncio.gather` 或 `async def`。要在另一个进程上执行 `on_get`，请写 `await call(to, \"get\", arguments)`。"
+);
+
+pub const LOCK_ADVICE: Phrase = phrase!(
+    "Create a lock at the top level, with `lock = asyncio.Lock()`. In an `async def`, `async with lock:` takes it, and releases it after the block. A lock has no methods, and there is no other `with`.",
+    "请在顶层用 `lock = asyncio.Lock()` 创建锁，再在 `async def` 里写 `async with lock:`，它会加锁，并在代码块结束后解锁。锁没有方法，其他形式的 `with` 也不支持。"
+);
+
+pub const ASYNCIO_ADVICE: Phrase = phrase!(
+    "Of `asyncio`, there are only `Lock`, `gather` and `create_task`. Wait with `await sleep(100)` or `await wait_until(lambda: condition)`, and limit a call with `timeout=100`.",
+    "`asyncio` 只支持 `Lock`、`gather` 和 `create_task`。等待请写 `await sleep(100)` 或 `await wait_until(lambda: 条件)`，给调用限时请加 `timeout=100`。"
+);
+
+pub const THREAD_ADVICE: Phrase = phrase!(
+    "There are no threads. Start an `async def` with `asyncio.create_task(work())`. Write `await sleep(1)` at its start, and wherever another thread may run. Its lock is `asyncio.Lock()`.",
+    "这里没有线程。请用 `asyncio.create_task(work())` 启动一个 `async def`，在它的开头以及可能切换线程的地方写 `await sleep(1)`。锁请用 `asyncio.Lock()`。"
 );
 
 /// Advice for unsupported statements, by their first word.
 const UNSUPPORTED_STATEMENTS: &AdviceTable = &[
     (&["class"], CLASS_ADVICE),
     (&["try", "except", "finally"], EXCEPTION_ADVICE),
-    (
-        &["with"],
-        phrase!(
-            "There is no `with`. To take a lock, write `await wait_until(lambda: not locked)` and `locked = True`. To release it, write `locked = False`.",
-            "不支持 `with`。加锁请写 `await wait_until(lambda: not locked)` 和 `locked = True`，解锁请写 `locked = False`。"
-        ),
-    ),
+    (&["with"], LOCK_ADVICE),
     (
         &["async"],
         phrase!(
-            "`async` is supported only before a `def` at the top level. For a lock, write `await wait_until(lambda: not locked)`.",
-            "`async` 只能写在顶层的 `def` 前面。要等待锁，请写 `await wait_until(lambda: not locked)`。"
+            "`async` is supported only before a `def` at the top level, and in `async with lock:` at the start of a line.",
+            "`async` 只能写在顶层的 `def` 前面，或者用于行首的 `async with lock:`。"
         ),
     ),
     (
@@ -113,38 +122,41 @@ const UNSUPPORTED_NAMES: &AdviceTable = &[
     (
         &["sleep"],
         phrase!(
-            "Write `await sleep(100)` in an `async def`. The duration is in milliseconds.",
-            "请在 `async def` 里写 `await sleep(100)`，时长以毫秒为单位。"
+            "Write `await sleep(100)` in an `async def`, without a module or an import. The duration is in milliseconds.",
+            "请在 `async def` 里写 `await sleep(100)`，不加模块名，也不用导入。时长以毫秒为单位。"
         ),
     ),
     (
         &["call"],
         phrase!(
-            "Write `await call(to, \"kind\", arguments)` in an `async def`. To go on without the reply, use `send`.",
-            "请在 `async def` 里写 `await call(to, \"kind\", arguments)`。不需要等待回复时，请用 `send`。"
+            "Write `await call(to, \"kind\", arguments)` in an `async def`, or put several calls directly inside `await asyncio.gather(...)`. To go on without the reply, use `send`.",
+            "请在 `async def` 里写 `await call(to, \"kind\", arguments)`，或者把多个调用直接写在 `await asyncio.gather(...)` 的括号里。不需要等待回复时，请用 `send`。"
         ),
     ),
     (
-        &["wait_until", "Lock", "Event", "Semaphore"],
+        &["wait_until", "Event", "Semaphore", "Condition", "Queue"],
         phrase!(
-            "Write `await wait_until(lambda: not locked)` in an `async def`. A lock or an event is a top-level variable.",
-            "请在 `async def` 里写 `await wait_until(lambda: not locked)`。锁和事件用顶层变量表示。"
+            "Write `await wait_until(lambda: is_ready)` in an `async def`. An event, a semaphore or a queue is a top-level flag, number or list.",
+            "请在 `async def` 里写 `await wait_until(lambda: is_ready)`。事件、信号量和队列分别用顶层的布尔值、整数和列表表示。"
         ),
     ),
+    (&["Lock", "RLock"], LOCK_ADVICE),
     (
         &["gather"],
         phrase!(
-            "There is no `gather`. Start each call with `spawn(ask(p, replies))`, where the `async def ask` appends its result to the list `replies`. Then write `await wait_until(lambda: len(replies) == count)`.",
-            "不支持 `gather`。请用 `spawn(ask(p, replies))` 逐个发起调用，让 `async def ask` 把结果追加到列表 `replies`，然后写 `await wait_until(lambda: len(replies) == count)`。"
+            "Write `results = await asyncio.gather(first(), second())` in an `async def`.",
+            "请在 `async def` 里写 `results = await asyncio.gather(first(), second())`。"
         ),
     ),
     (
-        &["asyncio", "create_task", "wait_for"],
+        &["create_task", "ensure_future"],
         phrase!(
-            "There is no `asyncio`. Wait with `await sleep(100)`, and limit a call with `timeout=100`. To start a task, write `spawn(helper(...))`.",
-            "这里没有 `asyncio`。等待请写 `await sleep(100)`，给调用限时请加 `timeout=100`。要启动并发任务，请写 `spawn(helper(...))`。"
+            "Write `asyncio.create_task(helper(...))` on a line of its own. To wait for the result, write `await helper(...)` instead.",
+            "请把 `asyncio.create_task(helper(...))` 单独写成一行。要等待结果，请改写成 `await helper(...)`。"
         ),
     ),
+    (&["asyncio", "wait_for"], ASYNCIO_ADVICE),
+    (&["threading", "Thread"], THREAD_ADVICE),
     (
         &["object", "uuid", "uuid4"],
         phrase!(

@@ -2,6 +2,7 @@
 //! resumes at the next line.
 
 mod assignment;
+mod asyncio;
 mod awaits;
 mod call;
 mod class;
@@ -177,6 +178,8 @@ struct Parser<'a> {
     equals: usize,
     /// The nesting depth of subscripts and argument lists, in which a name is read even before `=`.
     operand_depth: u32,
+    /// The location of the latest statement that is only an expression.
+    statement_start: SourceLocation,
     /// The indexes of the tokens at which functions start.
     starts: Vec<usize>,
     /// The index of the token after each class, by that of its first token.

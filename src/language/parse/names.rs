@@ -69,6 +69,14 @@ impl<'a> Parser<'a> {
         }
     }
 
+    /// Returns the name that an import has renamed to `name`, or else `name` itself.
+    pub(super) fn original_name<'n>(&self, name: &'n str) -> &'n str
+    where
+        'a: 'n,
+    {
+        self.aliases.get(name).copied().unwrap_or(name)
+    }
+
     pub(super) fn declare_local(
         &mut self,
         name: &'a str,
@@ -235,7 +243,7 @@ impl<'a> Parser<'a> {
             self.record_reference(at, ReferenceKind::FunctionValue);
             return Some(Callable::Function(index as u16));
         }
-        let builtin = Builtin::find(name)?;
+        let builtin = Builtin::find(self.original_name(name))?;
         let is_compared = matches!(before, Token::Symbol("==" | "!=") | Token::Word("is" | "not"));
         (is_passed && builtin.is_value() || is_compared && builtin.is_type())
             .then_some(Callable::Builtin(builtin))

@@ -144,6 +144,9 @@ impl<'a> Parser<'a> {
             Token::Word("for") => self.for_loop(),
             Token::Word("while") => self.while_loop(),
             Token::Word("try") => self.try_statement(at),
+            Token::Word("async") if self.peek(1) == Token::Word("with") => {
+                return Ok(self.async_with(at));
+            }
             Token::Word("def") => self.nested_function(at)?,
             _ => return self.simple_statements(),
         };
@@ -280,6 +283,13 @@ impl<'a> Parser<'a> {
 
     /// Parses `raise Error("text")`, which stops the process like a failed assertion.
     fn raise(&mut self, at: SourceLocation) -> ParseResult<StatementKind> {
+        if ends_statement(self.token()) {
+            return Err(diagnostic!(
+                at,
+                "An exception cannot be raised again. To pass a timeout on, replace `except` by `finally`. To report a failure, return a value such as `None`.",
+                "异常不能重新抛出。要让超时继续向外传递，请把 `except` 改成 `finally`；要报告失败，请返回一个值，例如 `None`。"
+            ));
+        }
         let name = self.name(
             "an exception, as in `ValueError(\"why\")`,",
             "异常，例如 `ValueError(\"why\")`",

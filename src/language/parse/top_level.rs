@@ -1,6 +1,7 @@
 //! Parses the top level: variables, declarations, imports and initialization code.
 
-use super::hints::{is_reserved, similar_name};
+use super::asyncio::check_member;
+use super::hints::{THREAD_ADVICE, is_reserved, similar_name};
 use super::names::Scope;
 use super::{
     PREDEFINED_VARIABLES, ParseResult, Parser, ReferenceKind, ReferenceSource, Storage, Variable,
@@ -224,9 +225,9 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    fn add_initializer(&mut self, at: SourceLocation, body: Block, setting: Option<usize>) {
+    fn add_initializer(&mut self, at: SourceLocation, body: Block, declared: Option<usize>) {
         let code = self.finish_function(Function { at, ..Function::default() }, body);
-        self.output.initializers.push(Initializer { code, setting });
+        self.output.initializers.push(Initializer { code, declared });
     }
 
     /// Parses `name: assume = values`.
@@ -297,7 +298,7 @@ impl<'a> Parser<'a> {
         let target = Expression::leaf(at, ExpressionKind::Global(index as u16));
         self.check_target(&target)?;
         let body = vec![Statement { at, kind: StatementKind::Assign(vec![target], value) }];
-        self.add_initializer(at, body, (storage == Storage::Setting).then_some(index));
+        self.add_initializer(at, body, Some(index));
         if self.take(";") { Ok(()) } else { self.end() }
     }
 
@@ -325,8 +326,20 @@ impl<'a> Parser<'a> {
     pub(super) fn import(&mut self, word: &str) -> ParseResult<()> {
         let mut expects_module = true;
         let mut original = "";
+        let is_from_asyncio = word == "from" && self.is("asyncio");
         while !ends_statement(self.token()) {
+            if is_from_asyncio && !expects_module {
+                match self.token() {
+                    Token::Word("import" | "as") => {}
+                    Token::Word(name) | Token::Symbol(name @ "*") => check_member(name, self.at())?,
+                    _ => {}
+                }
+            }
+
             match (self.token(), self.peek(1)) {
+                (Token::Word("threading"), _) if expects_module => {
+                    return Err(diagnostic!(self.at(), "{why}", "{why}", why = THREAD_ADVICE));
+                }
                 (Token::Word("as"), Token::Word(alias)) => {
                     self.aliases.insert(alias, original);
                     self.next += 1;
@@ -334,8 +347,8 @@ impl<'a> Parser<'a> {
                 (Token::Word(name), _) if expects_module && !MODULES.contains(&name) => {
                     return Err(diagnostic!(
                         self.at(),
-                        "The module `{name}` is not available. Model its values with integers, strings and tuples. `send`, `spawn`, `await call(...)`, `await sleep(...)` and `await wait_until(...)` need no import.",
-                        "这里没有模块 `{name}`。请用整数、字符串和元组来表示它的值。`send`、`spawn`、`await call(...)`、`await sleep(...)` 和 `await wait_until(...)` 都不需要导入。"
+                        "The module `{name}` is not available. Model its values with integers, strings and tuples. `send`, `await call(...)`, `await sleep(...)` and `await wait_until(...)` need no import.",
+                        "这里没有模块 `{name}`。请用整数、字符串和元组来表示它的值。`send`、`await call(...)`、`await sleep(...)` 和 `await wait_until(...)` 都不需要导入。"
                     ));
                 }
                 (Token::Word(name), _) => {

@@ -51,12 +51,11 @@ fn each_error_says_what_to_write_instead() {
         ("await on_start()", "2:5", "loop"),
         ("raise TimeoutError", "2:5", "return a value"),
         ("try:\n    pass\nexcept KeyError:\n    pass", "4:5", "Check first"),
-        ("await gather(pause(1), pause(2))", "2:11", "`spawn(ask(p, replies))`"),
-        ("await asyncio.gather(pause(1))", "2:11", "`spawn(ask(p, replies))`"),
+        ("try:\n    pass\nexcept TimeoutError:\n    raise", "5:9", "by `finally`"),
+        ("items = deque(maxlen=1)", "2:13", "`if len(queue) > limit:"),
         ("items.popitem(last=False)", "2:11", "removes the oldest"),
         ("spawn(plain())", "2:5", "one call of an `async def`"),
         ("spawn(pause)", "2:5", "one call of an `async def`"),
-        ("async with seen:\n    pass", "2:5", "`await wait_until("),
         ("seen = sorted(items, key=pause)", "2:30", "`await pause(...)`"),
         ("seen = lambda: await pause(1)", "2:20", "at the top level"),
         // Runtime errors.
@@ -70,7 +69,7 @@ fn each_error_says_what_to_write_instead() {
 
 #[test]
 fn a_first_draft_gets_all_its_errors_at_once() {
-    let draft = "import asyncio\n\
+    let draft = "import socket\n\
                  limit: setting = 1\n\
                  def on_start():\n    limit = await call(1, 'get')\n    send(1, 'put')\n\
                  async def on_get(sender):\n    total = me and await sleep(1)\n    \

@@ -19,10 +19,12 @@ const PIECES: &str = "\n¦\n    ¦\n        ¦\t¦ ¦(¦)¦[¦]¦{¦}¦,¦:¦.¦
     if ¦elif ¦else:¦for x in ¦ in ¦ if ¦ else ¦ and ¦ not ¦return ¦pass¦assert ¦x¦y¦votes¦f()¦f(x)¦me¦others¦\
     range(¦send(others, \"x\", 1)¦set_timer(\"x\", 1)¦choice(others)¦x = [x, x]¦x = x + x¦x.append(x)¦x[0]¦\
     while ¦break¦del ¦global ¦nonlocal ¦lambda ¦lambda x=¦:=¦;¦**¦->¦\\¦\"\"\"¦import ¦key=¦math.¦set.¦\
-    async ¦await ¦try:¦except TimeoutError:¦class ¦@¦/¦: show = ¦x[1:]¦0¦1¦9999999999¦None¦True¦é¦：¦“¦\u{3000}¦\u{feff}¦\r\n";
+    async ¦await ¦async with ¦Lock()¦gather(¦create_task(¦try:¦except TimeoutError:¦class ¦@¦/¦: show = ¦x[1:]¦0¦1¦9999999999¦None¦True¦é¦：¦“¦\u{3000}¦\u{feff}¦\r\n";
 
 /// Programs with the constructs that no example has.
-const OTHER_PROGRAMS: [&str; 4] = [
+const OTHER_PROGRAMS: [&str; 6] = [
+    include_str!("../../../tests/samples/18-asyncio-gather.py"),
+    include_str!("../../../tests/samples/18-asyncio-lock.py"),
     include_str!("cpython/classes.py"),
     include_str!("../../../tests/programs/calls/idempotency.py"),
     include_str!("../../../tests/programs/calls/oversell.py"),

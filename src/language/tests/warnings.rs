@@ -1,7 +1,7 @@
 //! Tests the warnings about properties that check nothing, and about differences from Python.
 
 use crate::harness::{EXAMPLES, example_source};
-use bivalent_language::compile;
+use bivalent_language::{Faults, Process, compile};
 
 fn find_warnings(source: &str) -> String {
     let program = compile(source).expect("a warning does not reject the program");
@@ -38,6 +38,55 @@ fn effective_properties_and_helpers_get_no_warning() {
     }
     for example in EXAMPLES {
         assert_eq!(find_warnings(&example_source(example)), "", "{example}");
+    }
+}
+
+#[test]
+fn assertion_that_cannot_fail_withholds_the_tick() {
+    for (condition, is_slip) in [
+        ("(x > 0, 'positive')", true),
+        ("(x > 0,)", true),
+        ("'x is positive'", true),
+        ("[x > 0, x < 9]", true),
+        ("[p > x for p in others]", true),
+        ("(x > 0), 'positive'", false),
+        ("(x, 1) > (0, 0)", false),
+        ("[p for p in others if p > x]", false),
+    ] {
+        let source = format!("x = 1\ndef on_start():\n    assert {condition}\n");
+        let program = compile(&source).expect("it compiles");
+        assert_eq!(program.difference_line, is_slip.then_some(3), "{condition}");
+    }
+}
+
+#[test]
+fn property_that_returns_a_collection_of_conditions_gets_a_warning_in_a_run() {
+    for (name, result, is_slip) in [
+        ("always_x", "[p.x > 0 for p in processes]", true),
+        ("always_x", "{p.me: p.x > 0 for p in processes}", true),
+        ("always_x", "processes[0].x > 0, 'positive'", true),
+        ("eventually_x", "{p.x > 5 for p in processes}", true),
+        ("never_x", "[p.x > 5 for p in processes]", true),
+        ("never_x", "[True for p in processes if p.x]", false),
+        ("always_x", "[p for p in processes if p.x]", false),
+        ("leads_to_x", "processes[0].x > 0, True", false),
+    ] {
+        let source = format!("x = 1\ndef {name}(processes):\n    return {result}\n");
+        let program = compile(&source).expect("it compiles");
+        let (process, property) = (Process::new(&program, 0, 1, &[]), &program.properties[0]);
+        let views = vec![process.view_with_faults(property, Faults::default())];
+        process.evaluate_property(property, views).expect("no error");
+        assert_eq!(program.runtime_warnings().len(), usize::from(is_slip), "{name}: {result}");
+    }
+}
+
+#[test]
+fn links_that_declare_only_their_order_get_a_note_that_costs_no_tick() {
+    for (links, has_note) in
+        [("'fifo'", true), ("'unordered'", true), ("'fifo', 'reliable'", false), ("'lossy'", false)]
+    {
+        let program = compile(&format!("links: assume = {links}\n")).expect("it compiles");
+        assert_eq!((!program.warnings.is_empty(), program.difference_line), (has_note, None));
     }
 }
 

@@ -25,13 +25,10 @@ from copy import deepcopy
 from dataclasses import dataclass, field, replace
 
 PROCESSES = 3
-MAX_LINES = 45
 MAX_NESTING = 3
 MIN_STEPS = 12
 MAX_STEPS = 25
 MAX_STEP_LENGTH = 200
-
-TOP_LEVEL = ["trace = []", "total = me", "slots = [2, me, 1]", "stored: disk = 0"]
 
 # The kinds of values. A list has integers and is never empty. An option is an integer or None.
 INT, PAIR, LIST, OPTION, NONE = "int", "pair", "list", "option", "none"
@@ -87,6 +84,9 @@ def indent(lines):
 
 class Generator:
     """Writes a program. A function uses only earlier functions, so every program terminates."""
+
+    max_lines = 45
+    top_level = ["trace = []", "stored: disk = 0", "total = me + stored", "slots = [2, me, 1 + stored]"]
 
     def __init__(self):
         self.functions = []
@@ -604,7 +604,9 @@ class Generator:
         ending = [] if can_fall_through else self.return_statement(context)
         return lines + self.close_scope(0) + ending
 
-    def program(self, links):
+    def plan(self):
+        """Returns the functions to define, in order."""
+
         def result():
             return weighted_choice({INT: 4, PAIR: 2, LIST: 1, OPTION: 2, NONE: 1})
 
@@ -618,11 +620,14 @@ class Generator:
         functions = [Function("query", HANDLER, INT, is_async=False)]
         functions += random.sample(optional, random.choice([1, 2, 2, 3]))
         functions.append(Function("start", START, NONE, is_async=True, is_used=True))
+        return functions
 
-        lines = [f"processes: assume = {PROCESSES}", f'links: assume = "{links}"'] + TOP_LEVEL
+    def program(self, links):
+        functions = self.plan()
+        lines = [f"processes: assume = {PROCESSES}", f'links: assume = "{links}"'] + self.top_level
         for function in functions:
             lines += self.define(function)
-            if len(lines) > MAX_LINES:
+            if len(lines) > self.max_lines:
                 raise Impossible
 
         if not all(function.is_used for function in functions):
@@ -656,12 +661,6 @@ class Invocation:
     request: Request = None
 
 
-@types.coroutine
-def suspend(number):
-    """Suspends the running invocation until `Process.resume` is called with this number."""
-    return (yield number)
-
-
 # Collecting a waiting coroutine would run its `finally` blocks, which a crash does not.
 ALL_PROCESSES = []
 
@@ -669,7 +668,7 @@ ALL_PROCESSES = []
 class Process:
     """A process between its start and its crash. Each wait has a number that is never reused."""
 
-    def __init__(self, system, me):
+    def __init__(self, system, me, disk):
         self.system = system
         self.me = me
         self.suspended = {}
@@ -680,10 +679,15 @@ class Process:
         ALL_PROCESSES.append(self)
 
         others = [process for process in range(PROCESSES) if process != me]
-        self.variables = {"me": me, "others": others, "assume": None, "disk": None}
+        self.variables = {"me": me, "others": others, "assume": None, "disk": disk}
         for builtin in [self.send, self.set_timer, self.call, self.sleep, self.wait_until, self.spawn]:
             self.variables[builtin.__name__] = builtin
         exec(system.code, self.variables)
+
+    @types.coroutine
+    def suspend(self, number):
+        """Suspends the running invocation until `resume` is called with this number."""
+        return (yield number)
 
     def send(self, to, kind, /, *arguments, **keywords):
         for receiver in to if isinstance(to, list) else [to]:
@@ -706,11 +710,11 @@ class Process:
     async def call(self, to, kind, /, *arguments, timeout=None, **keywords):
         number = self.new_wait(timeout)
         self.system.post(Request(self.me, to, kind, arguments, keywords, number))
-        return await suspend(number)
+        return await self.suspend(number)
 
     async def sleep(self, milliseconds):
         try:
-            await suspend(self.new_wait(milliseconds))
+            await self.suspend(self.new_wait(milliseconds))
         except TimeoutError:
             pass
 
@@ -718,7 +722,7 @@ class Process:
         if not condition():
             number = self.new_wait(timeout)
             self.conditions[number] = condition
-            await suspend(number)
+            await self.suspend(number)
 
     def spawn(self, coroutine):
         self.system.situations.add("spawned-invocation")
@@ -736,9 +740,12 @@ class Process:
 
         result = handler(*arguments, **keywords)
         if inspect.iscoroutine(result):
-            self.advance(Invocation(name, result, request), result.send, None)
+            self.start_invocation(name, result, request)
         else:
             self.reply(request, result)
+
+    def start_invocation(self, name, coroutine, request):
+        self.advance(Invocation(name, coroutine, request), coroutine.send, None)
 
     def reply(self, request, value):
         if request and request.call is not None:
@@ -799,16 +806,20 @@ class Process:
         gained = trace[self.entries_shown :]
         self.entries_shown = len(trace)
 
-        values = [gained] + [self.variables[name] for name in ["total", "slots", "stored"]]
+        values = [gained] + [self.variables[name] for name in ["stored", "total", "slots"]]
         return f"{' '.join(map(repr, values))} | {len(self.system.in_transit)} {len(self.timers)}"
 
 
 class System:
     """The processes of one run, and the network between them."""
 
+    process_class = Process
+
     def __init__(self, source, can_duplicate):
         # The language assigns top-level variables without `global`.
         python = re.sub(r"(?m)^(async )?def .*", r"\g<0>\n    global total, slots, stored", source)
+        # The top level runs at every start, and reads what the disk has.
+        python = re.sub(r"(?m)^(\w+): disk = (.*)", r'\1 = disk.get("\1", \2)', python)
         self.code = compile(python, "program", "exec")
 
         self.can_duplicate = can_duplicate
@@ -817,7 +828,11 @@ class System:
         self.situations = set()
         # For each wait that has ended, the situation that a further reply would be.
         self.ignored_replies = {}
-        self.processes = [Process(self, me) for me in range(PROCESSES)]
+        self.processes = [self.process_class(self, me, disk={}) for me in range(PROCESSES)]
+
+    def is_rare(self):
+        """True if the run has had the rarest situation, so that it must be kept."""
+        return "competing-waiters" in self.situations
 
     def post(self, message):
         self.in_transit.append(deepcopy(message))
@@ -831,8 +846,11 @@ class System:
         for number in crashed.suspended:
             self.ignored_replies[number] = "reply-after-restart"
 
-        self.processes[me] = Process(self, me)
-        self.processes[me].variables["stored"] = crashed.variables["stored"]
+        stored = crashed.variables["stored"]
+        if stored != 0:
+            self.situations.add("restored-disk")
+
+        self.processes[me] = self.process_class(self, me, disk={"stored": stored})
         return self.start(me)
 
     def deliver(self, position):
@@ -888,26 +906,26 @@ class System:
         return lines
 
 
-def main():
+def main(generator_class, system_class):
     count = int(sys.argv[1])
     seed = int(sys.argv[2]) if len(sys.argv) > 2 else 1
     random.seed(seed)
-    print(f"# Written by coroutines.py with seed {seed} and CPython {sys.version.split()[0]}.")
+    script = os.path.basename(sys.argv[0])
+    print(f"# Written by {script} with seed {seed} and CPython {sys.version.split()[0]}.")
 
     while count:
         links = random.choice(["duplicating", "lossy"])
         try:
-            source = Generator().program(links)
+            source = generator_class().program(links)
         except Impossible:
             continue
 
-        system = System(source, can_duplicate=links == "duplicating")
+        system = system_class(source, can_duplicate=links == "duplicating")
         steps = system.run()
         if len(steps) < MIN_STEPS or max(map(len, steps)) > MAX_STEP_LENGTH:
             continue
 
-        # Competing waiters are rare, so other runs are thinned out.
-        if "competing-waiters" not in system.situations and chance(0.5):
+        if not system.is_rare() and chance(0.5):
             continue
 
         print(source, *steps, " ".join(["#=", *sorted(system.situations)]), sep="\n")
@@ -919,4 +937,4 @@ def main():
 
 
 if __name__ == "__main__":
-    main()
+    main(Generator, System)

@@ -1,7 +1,8 @@
 //! Checks that programs with `await` run as CPython's coroutines do. `coroutines.py` generates the
-//! programs and their schedules, runs them, and describes the format of its output.
+//! programs and their schedules, runs them, and describes the format of its output. `tasks.py` does
+//! the same for locks and tasks, in asyncio's event loop.
 
-use bivalent_language::{Effect, Message, Process, Stimulus, TimerKeys, compile};
+use bivalent_language::{Effect, Message, Process, Stimulus, TimerKeys, Value, compile};
 use std::process::Command;
 use std::sync::Arc;
 
@@ -10,15 +11,27 @@ const PROCESSES: u32 = 3;
 /// The number of predefined variables, which come first.
 const PREDEFINED: usize = 7;
 
-/// The rare situations that the schedules must cover.
-const SITUATIONS: [&str; 7] = [
+/// The rare situations that the schedules of `coroutines.py` must cover.
+const AWAIT_SITUATIONS: &[&str] = &[
     "competing-waiters",
     "concurrent-invocations",
     "duplicated-reply",
     "duplicated-request",
     "late-reply",
     "reply-after-restart",
+    "restored-disk",
     "spawned-invocation",
+];
+
+/// Those of `tasks.py`.
+const TASK_SITUATIONS: &[&str] = &[
+    "created-task",
+    "empty-gather",
+    "gather-results",
+    "gather-timeout",
+    "late-reply",
+    "lock-queue",
+    "reply-after-restart",
 ];
 
 /// A program, and its run in CPython.
@@ -56,11 +69,10 @@ impl Node {
         self.timers.retain(|pending| pending != timer);
     }
 
-    /// Formats the declared variables. The first, `trace`, shows only its new entries.
+    /// Formats the first four declared variables. The first, `trace`, shows only its new entries.
     fn format_variables(&mut self) -> String {
-        let variables = self.process.program().variables.iter().zip(self.process.variables());
-        let declared = variables.skip(PREDEFINED).filter(|(variable, _)| !variable.is_generated);
-        let values: Vec<String> = declared.map(|(_, value)| value.to_literal()).collect();
+        let variables = &self.process.variables()[PREDEFINED..][..4];
+        let values: Vec<String> = variables.iter().map(Value::to_literal).collect();
 
         let trace = values[0].as_str();
         let entries = trace.strip_prefix('[').and_then(|it| it.strip_suffix(']')).unwrap_or(trace);
@@ -184,7 +196,7 @@ fn find_difference(case: &Case<'_>) -> Option<String> {
     None
 }
 
-fn compare_with_cpython(output: &str, count: usize) {
+fn compare_with_cpython(output: &str, count: usize, situations: &[&str]) {
     let cases = parse_cases(output);
     assert_eq!(cases.len(), count);
 
@@ -194,23 +206,40 @@ fn compare_with_cpython(output: &str, count: usize) {
     }
 
     // Schedules that only answer each call in time would miss most of the rules.
-    for situation in SITUATIONS {
-        let runs = cases.iter().filter(|case| case.situations.contains(&situation)).count();
+    for situation in situations {
+        let runs = cases.iter().filter(|case| case.situations.contains(situation)).count();
         assert!(runs * 40 >= count, "only {runs} of {count} runs have {situation}");
     }
 }
 
+/// Runs a script of this folder, and compares the programs that it generates.
+fn compare_generated(script: &str, count: usize, situations: &[&str]) {
+    let script = format!("{}/tests/cpython/{script}", env!("CARGO_MANIFEST_DIR"));
+    let seed = std::env::var("SEED").unwrap_or_else(|_| "2".to_owned());
+    let arguments = [script, count.to_string(), seed];
+    let output = Command::new("python3").args(arguments).output().expect("python3");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    compare_with_cpython(&String::from_utf8_lossy(&output.stdout), count, situations);
+}
+
 #[test]
 fn recorded_programs_with_await_run_as_in_cpython() {
-    compare_with_cpython(include_str!("coroutines.golden"), 100);
+    compare_with_cpython(include_str!("coroutines.golden"), 100, AWAIT_SITUATIONS);
 }
 
 #[test]
 #[ignore = "slow"]
 fn three_thousand_programs_with_await_run_as_in_cpython() {
-    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cpython/coroutines.py");
-    let seed = std::env::var("SEED").unwrap_or_else(|_| "2".to_owned());
-    let output = Command::new("python3").args([script, "3000", &seed]).output().expect("python3");
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    compare_with_cpython(&String::from_utf8_lossy(&output.stdout), 3000);
+    compare_generated("coroutines.py", 3000, AWAIT_SITUATIONS);
+}
+
+#[test]
+fn recorded_programs_with_tasks_run_as_in_asyncio() {
+    compare_with_cpython(include_str!("tasks.golden"), 100, TASK_SITUATIONS);
+}
+
+#[test]
+#[ignore = "slow"]
+fn thousand_programs_with_tasks_run_as_in_asyncio() {
+    compare_generated("tasks.py", 1000, TASK_SITUATIONS);
 }

@@ -56,7 +56,7 @@ const SECTIONS: [ReferenceSection; 9] = [
             ),
             ("await sleep(100)", phrase!("Waits for 100 ms.", "等待 100 毫秒。")),
             (
-                "await wait_until(lambda: not locked)",
+                "await wait_until(lambda: is_ready)",
                 phrase!(
                     "Waits until the condition holds. The oldest waiter continues first.",
                     "等到条件成立。等得最久的先继续。"
@@ -77,10 +77,31 @@ const SECTIONS: [ReferenceSection; 9] = [
                 ),
             ),
             (
-                "spawn(fetch(key, replies))",
+                "lock = asyncio.Lock()\nasync with lock:",
                 phrase!(
-                    "Runs the async def fetch up to its first wait, and goes on without it. Its result is discarded, and it must catch its own timeouts. For gather, share a list and use wait_until.",
-                    "启动 async def fetch，执行到它第一次等待，然后不再等它，继续往下执行。它的返回值会被丢弃，超时要由它自己捕获。需要 gather 时，可以共用一个列表，再用 wait_until 等待。"
+                    "A lock within this process, defined at the top level. The block waits for it, oldest waiter first, and releases it at its end.",
+                    "进程内的锁，定义在顶层。代码块先等到锁（先到先得），结束时释放。"
+                ),
+            ),
+            (
+                "rows = await asyncio.gather(\n    *[call(p, \"get\") for p in others])",
+                phrase!(
+                    "Runs calls or async defs concurrently, and returns their results in order.",
+                    "并发执行多个调用或 async def，按顺序返回它们的结果。"
+                ),
+            ),
+            (
+                "asyncio.create_task(fetch(key))",
+                phrase!(
+                    "Starts the async def fetch once this function waits or returns. Its result is discarded, and it must catch its own timeouts. To model a thread, begin it with await sleep(1).",
+                    "等当前函数开始等待或返回之后，再启动 async def fetch。它的返回值会被丢弃，超时要由它自己捕获。要模拟线程，请在它的开头写 await sleep(1)。"
+                ),
+            ),
+            (
+                "spawn(fetch(key))",
+                phrase!(
+                    "Like create_task, but runs fetch at once, up to its first wait.",
+                    "与 create_task 类似，但立即执行 fetch，直到它第一次等待。"
                 ),
             ),
         ],
