@@ -120,6 +120,43 @@ fn without_a_declaration_a_band_shows_the_property_or_else_a_lease() {
 }
 
 #[test]
+fn a_process_without_a_band_shows_the_variables_that_it_tests() {
+    let source = "processes: assume = 2\nLIMIT = 1\nkeys = ['old']\ncount = 0\n\
+        def on_start():\n    if me == 0:\n        send(1, 'check', 'new')\n\
+        def is_known(key):\n    return key in keys[:LIMIT]\n\
+        def on_check(sender, key):\n    count += 1\n    is_valid = is_known(key)\n    assert is_valid\n\
+        def on_learn(sender, key):\n    keys.append(key)\n";
+    let bands = bands(source, "n=2&at=1");
+    assert_eq!((band(&bands, 0).len(), band(&bands, 1)), (0, vec!["keys [old]".to_owned()]));
+}
+
+#[test]
+fn a_long_row_shows_the_fields_that_change() {
+    let last_band = |rows: &str, change: &str| {
+        let source = format!(
+            "@dataclass\nclass Seat:\n    place: str\n    price: int\n    state: str\n\
+             rows = {rows}\nband: show = rows\n\
+             def on_start():\n    send(me, 'buy')\ndef on_buy(sender):\n    {change}\n"
+        );
+        band(&bands(&source, "n=1&at=1"), 0).pop().expect("a band")
+    };
+    let dict = "{'number': 1, 'state': 'free'}";
+    for (rows, change, expected) in [
+        (&*format!("[{dict}]"), "rows[0]['state'] = 'sold'", "+[state: sold, number: 1]"),
+        (
+            &format!("{{'a': {dict}}}"),
+            "rows['a']['state'] = 'sold'",
+            "+[a: state: sold, number: 1]",
+        ),
+        ("[Seat('by the window', 50, 'free')]", "rows[0].state = 'sold'", "+[state: sold, …]"),
+        ("[('by the window', 'free')]", "rows[0] = (rows[0][0], 'sold')", "+[(…, sold)]"),
+        ("dict.fromkeys('abcde', 1)", "rows['a'] = 2", "[2 more] [d: 1] [e: 1] +[a: 2]"),
+    ] {
+        assert_eq!(last_band(rows, change), format!("rows {expected}"));
+    }
+}
+
+#[test]
 fn a_band_must_list_variables() {
     let errors = compile_errors("log = []\nband: show = len(log)\n", English);
     assert!(errors[0].text.contains("`band` lists variables"), "{errors:?}");

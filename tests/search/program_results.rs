@@ -236,6 +236,12 @@ fn program_that_replaces_an_example_has_its_own_title() {
 }
 
 #[test]
+fn program_without_a_show_title_is_titled_by_its_first_comment() {
+    let link = format!("#v1/own?code={}", pack("# Two tabs\nx = 0\n"));
+    assert_eq!(open(&link).expect("a valid link").view(English).title, "Two tabs");
+}
+
+#[test]
 fn interventions_count_as_the_users_until_the_program_changes() {
     let mut run = open("#v1/own?n=3").expect("a valid link");
     run.seek(4);

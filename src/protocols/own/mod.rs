@@ -61,7 +61,8 @@ use std::collections::BTreeSet;
 
 pub use assumptions::{has_same_assumptions, scenario_of};
 pub use bivalent_language::{
-    in_language as source_in_language, operation_count, take_checked_assertions,
+    in_language as source_in_language, operation_count, take_changed_variables,
+    take_checked_assertions,
 };
 pub use labels::label_of_ignored;
 pub use programs::{exercise_on, in_language, with_equivalent_program};
@@ -229,6 +230,17 @@ pub fn program_name(scenario: &Scenario, language: Language) -> Option<String> {
     heading(scenario, language).map(|(title, _)| title).or_else(|| scenario.figure.title.clone())
 }
 
+/// Returns the comment on the first line of a user's program, which the editor takes as its title.
+pub fn first_comment(scenario: &Scenario, language: Language) -> Option<String> {
+    if !crate::parts::own::PART.is_linked() || !is_user_program(scenario) {
+        return None;
+    }
+    let loaded = load_program(scenario.settings.text_value(&CODE));
+    let comment = loaded.source.lines().next()?.strip_prefix("# ")?;
+    let title = language::translation(comment, language).trim();
+    (!title.is_empty()).then(|| truncated(title, MAX_HEADING_CHARS))
+}
+
 /// The maximum number of lines in a program's heading, and of characters in each.
 const MAX_HEADING_LINES: usize = 6;
 const MAX_HEADING_CHARS: usize = 160;
@@ -260,7 +272,7 @@ pub fn misses_all_handlers(code: &str, reached: &BTreeSet<u32>) -> bool {
     all.peek().is_some() && all.all(|handler| !reached.contains(&handler.at.line))
 }
 
-/// True if the program has a `wait_until`.
+/// True if the program has a `wait_until`, a lock or a task.
 pub fn waits_for_conditions(code: &str) -> bool {
     load_program(code).program.as_ref().is_ok_and(|program| program.waits_for_conditions())
 }
@@ -276,14 +288,14 @@ pub fn skips_assertion(code: &str, line: u32, checked: &BTreeSet<u32>) -> bool {
     !is_checked && !wanted.always_fails
 }
 
-/// Returns the line of a warning that says that the program behaves differently in Python.
+/// Returns the line of a warning that withholds the tick, such as a difference from Python.
 pub fn difference_line(code: &str) -> Option<u32> {
     let loaded = load_program(code);
     let program = loaded.program.as_ref().ok()?;
     program.difference_line.or_else(|| Some(program.runtime_warnings().first()?.at.line))
 }
 
-/// Describes the first difference from Python that only running the program has shown.
+/// Describes the first such warning that only running the program has shown.
 pub fn runtime_difference(code: &str, language: Language) -> Option<String> {
     let warnings = load_program(code).program.as_ref().ok()?.runtime_warnings();
     let DiagnosticView { line, text, .. } = diagnostic_view(warnings.first()?, language);

@@ -340,7 +340,8 @@ impl Process for ScriptProcess {
     }
 
     fn owes_reply(&self) -> bool {
-        self.inner.owes_reply()
+        // A task that is left waiting for a lock is as stuck as a caller without a reply.
+        self.inner.owes_reply() || self.inner.waits_for_lock()
     }
 
     fn interrupted(&mut self, after: &Self) {

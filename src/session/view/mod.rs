@@ -406,7 +406,13 @@ impl OpenRun {
                 .map_or(usual, |(title, about)| (verbatim(title), verbatim(about)))
         };
         let name = now.name.as_deref().filter(|name| *name != OPENING);
-        let Some(original) = name.and_then(built_in) else { return heading(now) };
+        let Some(original) = name.and_then(built_in) else {
+            let comment = own::first_comment(now, language);
+            return match comment.filter(|_| own::heading(now, language).is_none()) {
+                Some(comment) => (verbatim(comment), summary.say(language).to_owned()),
+                None => heading(now),
+            };
+        };
         // A title that invites interventions still applies after them.
         let invites = original.invites;
         let is_like = |it: &Scenario| it.parts_from(now).is_none_or(|step| invites && step > 0);

@@ -1,10 +1,12 @@
 //! The values in a program's diagram: what its bands and arrows say, and in which colours.
 //!
-//! Nothing here is geometry. `subject` chooses the variables, `writing` turns values into tokens,
-//! `segments` and `arrows` apply that to a run, and `colours` assigns the palette.
+//! Nothing here is geometry. `subject` chooses the variables and `rows` their fields, `writing` turns
+//! values into tokens, `segments` and `arrows` apply that to a run, and `colours` assigns the
+//! palette.
 
 mod arrows;
 mod colours;
+mod rows;
 mod segments;
 mod subject;
 mod writing;

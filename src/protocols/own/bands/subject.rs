@@ -1,5 +1,6 @@
 //! Chooses the variables that the bands show, and the families whose values get colours.
 
+use super::rows::ChangingFields;
 use super::{Failure, RecordedState, Recording};
 use crate::own::properties::is_exempt;
 use bivalent_language::{
@@ -29,6 +30,7 @@ pub struct Subject<'a> {
     pub travelling: BTreeSet<Family>,
     /// The variables on each process's band.
     pub shown: Vec<Vec<usize>>,
+    pub changing_fields: ChangingFields,
     /// The processes whose states make the property false.
     pub culprits: BTreeSet<u32>,
 }
@@ -55,6 +57,7 @@ impl<'a> Subject<'a> {
             followed: BTreeSet::new(),
             travelling,
             shown: Vec::new(),
+            changing_fields: ChangingFields::default(),
             culprits: BTreeSet::new(),
         };
         let last = run.states_after(failure.map_or(run.last, |it| it.step));
@@ -76,9 +79,14 @@ impl<'a> Subject<'a> {
         let shown = (0..subject.process_count).map(|process| {
             let mut used = used_variables(run, process, &uses);
             used.extend(reads.iter().filter(|it| it.process == process).map(|it| it.variable));
-            subject.variables_of(&used)
+            let shown = subject.variables_of(&used);
+
+            // The cause of a failure may lie in a process whose state the property does not read.
+            let needs_band = shown.is_empty() && subject.declared.is_empty() && read.is_some();
+            if needs_band { tested_variables(run, program, process) } else { shown }
         });
         subject.shown = shown.collect();
+        subject.changing_fields = ChangingFields::new(run, &subject.shown, &subject.families);
         subject.culprits = match (failure, property) {
             (None, _) => BTreeSet::new(),
             (Some(_), Some(_)) => reads.iter().map(|it| it.process).collect(),
@@ -206,4 +214,15 @@ fn used_variables(run: &Recording, process: u32, uses: &[(u32, usize)]) -> BTree
         }
     }
     changed
+}
+
+/// Returns the variables that can change, and that a process tests in the lines that it runs.
+fn tested_variables(run: &Recording, program: &Program, process: u32) -> Vec<usize> {
+    let states = || run.states.iter().filter(|it| it.process == process);
+    // All processes run `on_start`, usually each its own branch of it.
+    let ranges = states().filter(|it| it.step > 0).filter_map(|it| it.script.last_lines);
+    let lines = ranges.flat_map(|(first, last)| first..=last).collect();
+
+    let is_mutated = |index: &usize| states().any(|it| it.script.inner.is_mutated(*index));
+    program.tested_on(&lines).into_iter().filter(is_mutated).take(MAX_VARIABLES).collect()
 }

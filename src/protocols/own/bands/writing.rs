@@ -1,9 +1,11 @@
 //! Writes values as the tokens of bands and arrows.
 
+use super::rows::{Field, fields};
 use super::subject::Subject;
 use crate::own::picture::label_of;
 use crate::own::truncated;
 use bivalent_language::{Family, FamilyPart, Value};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, VALUE_MARK, verbatim};
 use bivalent_wire::{BandToken, TokenForm, say};
 
@@ -12,6 +14,9 @@ const MAX_CELLS: usize = 4;
 
 /// The number of characters at which a text is cut.
 const MAX_CHARS: usize = 16;
+
+/// The number of characters within which a shortened row shows further fields.
+const MAX_ROW_CHARS: usize = 24;
 
 /// A value that can have a colour. Equal values of different families are unrelated.
 #[derive(Clone, PartialEq)]
@@ -106,12 +111,21 @@ impl Writer<'_> {
                     entries.iter().filter(|it| it.1.is_true()).map(|it| &it.0).collect();
                 self.last_cells(&members, &|key| self.word(key, keys))
             }
-            Value::Dict(entries) => self.last_cells(entries, &|(key, value)| {
-                let mut word = self.word(value, self.subject.families.entry(family, key));
-                word.token.text =
-                    format!("{}: {}", self.word(key, keys).token.text, word.token.text);
-                word
-            }),
+            Value::Dict(entries) => {
+                let mut entries: Vec<_> = entries.iter().collect();
+                // Only the last entries of a long dict get cells.
+                if entries.len() > MAX_CELLS {
+                    entries.compact_sort_by_key(|(key, _)| {
+                        self.subject.changing_fields.contains(family, key)
+                    });
+                }
+                self.last_cells(&entries, &|(key, value)| {
+                    let mut word = self.word(value, self.subject.families.entry(family, key));
+                    word.token.text =
+                        format!("{}: {}", self.word(key, keys).token.text, word.token.text);
+                    word
+                })
+            }
             Value::List(all) | Value::Set(all) => self.last_cells(all, &|it| self.word(it, items)),
             _ => Vec::new(),
         };
@@ -133,7 +147,47 @@ impl Writer<'_> {
     pub fn word(self, value: &Value, family: Family) -> Word {
         let mut word = self.whole_word(value, family);
         word.token.text = truncated(&word.token.text, MAX_CHARS);
+        if word.token.text.contains('…')
+            && let Some(text) = self.shortened_row(value, family)
+        {
+            word.token.text = text;
+        }
         word
+    }
+
+    /// Writes as much of a row as fits, beginning with the fields that change in the run. Returns
+    /// `None` if that would show no more than cutting its end does.
+    fn shortened_row(self, row: &Value, family: Family) -> Option<String> {
+        let changes = |field: &Field<'_>| self.subject.changing_fields.contains(family, &field.key);
+        let all = fields(row, family, &self.subject.families);
+        let first_changing = all.iter().position(changes)?;
+
+        // Only its position identifies a field of a tuple, so the order stays.
+        if !all[first_changing].has_name {
+            let Field { value, family, .. } = all[first_changing];
+            let rest = if first_changing + 1 < all.len() { ", …" } else { "" };
+            let text = || format!("(…, {}{rest})", self.word(value, family).token.text);
+            return (first_changing > 0).then(text);
+        }
+
+        let keys = self.subject.families.part(family, FamilyPart::Key);
+        let (changing, constant): (Vec<_>, Vec<_>) = all.into_iter().partition(changes);
+        let mut text = String::new();
+        for field in changing.into_iter().chain(constant) {
+            let name = self.word(&field.key, keys).token.text;
+            let entry = format!("{name}: {}", self.word(field.value, field.family).token.text);
+            if text.is_empty() {
+                text = entry;
+                continue;
+            }
+
+            let longer = format!("{text}, {entry}");
+            if truncated(&longer, MAX_ROW_CHARS) != longer {
+                return Some(text + ", …");
+            }
+            text = longer;
+        }
+        Some(text)
     }
 
     fn whole_word(self, value: &Value, family: Family) -> Word {
