@@ -215,7 +215,7 @@ export interface ActionOutcome {
   assumed: string | null;
   /** The link that shows the outcome, with those requests. */
   link: string;
-  /** True if the outcome must not get a tick, because the program behaves differently in Python. */
+  /** True if the outcome must not get a tick, because of a warning about the program. */
   is_unproved: boolean;
   /** The setting with which the same run neither stalls nor keeps losing its leader. */
   setting: OfferedSetting | null;
@@ -1744,7 +1744,7 @@ export interface JudgedFix {
   tick: [string, string] | null;
   /** The sentence that names the handlers that the proof of a tick never reached. May be empty. */
   unreached: string;
-  /** The sentence that says that Python may behave differently. May be empty. */
+  /** The sentence that says that a warning may affect the result. May be empty. */
   difference: string;
   /** True if the original run fails. */
   has_failure: boolean;
@@ -1869,10 +1869,7 @@ export interface Lane {
   progress: string | null;
   /** True if the property cannot come to hold without a repair. */
   is_stuck: boolean;
-  /**
-   * True if the verdict `holds` must not get a tick, because the program behaves differently in
-   * Python.
-   */
+  /** True if the verdict `holds` must not get a tick, because of a warning about the program. */
   is_unproved: boolean;
 }
 
@@ -2647,7 +2644,7 @@ export interface ProgramView {
   mistakes: Array<MistakeView>;
   /** Probable errors that do not prevent the program from running. */
   warnings: Array<MistakeView>;
-  /** The line of a warning that says that the program behaves differently in Python. */
+  /** The line of a warning that withholds the tick, such as a difference from Python. */
   difference_line: number | null;
   /** The first and last line (from 1) that the last step executed. */
   ran: [number, number] | null;

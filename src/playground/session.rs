@@ -565,7 +565,7 @@ impl Session {
         self.driver().program_warnings(language)
     }
 
-    /// Returns a line of the user's program that Python would run differently.
+    /// Returns a line of the user's program whose warning withholds the tick.
     pub fn difference_line(&self) -> Option<u32> {
         self.run.difference_line()
     }

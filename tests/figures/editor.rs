@@ -190,11 +190,11 @@ fn counterexample_with_a_warning_says_where_python_may_differ() {
     let header = "run: counterexample\nwhat if: Twice\n  twice: on\nprogram:\n";
     let checked = check(&format!("{header}{}", with_order_of_set(SEATS)));
     assert_eq!((checked.result, checked.line), (CheckResult::Counterexample, Some(31)));
-    assert_eq!(checked.detail, "The fix fails too. Python may behave differently: see line 31.");
+    assert_eq!(checked.detail, "The fix fails too. A warning may affect this result: see line 31.");
 
     let fix = figure(&checked).files.what_ifs[0].fix.as_ref().expect("a verdict");
-    assert_eq!(fix.difference, "Python may behave differently: see line 27 of the program.");
-    assert!(poster(&checked, 0).contains(">Python may behave differently: line 27<"));
+    assert_eq!(fix.difference, "A warning may affect this result: see line 27 of the program.");
+    assert!(poster(&checked, 0).contains(">A warning may affect this result: line 27<"));
 }
 
 #[test]

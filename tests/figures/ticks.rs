@@ -80,9 +80,63 @@ fn worker_that_waits_for_more_work_keeps_the_tick() {
 
 #[test]
 fn tick_keeps_unreached_handlers_out_of_its_sentences() {
+    let buy = "await call(SHOP, \"buy\")";
+    let source = replaced(
+        LOCK,
+        buy,
+        &format!("{buy}\n        elif not use_lock:\n            send(SHOP, \"ask\")"),
+    );
+    let fix = verdict(&format!("{source}\ndef on_ask(sender):\n    pass\n"));
+    assert_eq!((fix.status, &*fix.unreached), (Holds, "The search never reached on_ask."));
+    assert!(!fix.text.contains("on_ask"), "{}", fix.text);
+}
+
+fn assert_is_idle(fix: &JudgedFix) {
+    assert_eq!((fix.status, &*fix.headline), (Unknown, "It may prevent all progress."));
+}
+
+#[test]
+fn fix_under_which_nobody_buys_gets_a_question_mark() {
     let fix = verdict(&replaced(LOCK, "seat == \"free\"", "seat == \"free\" and not use_lock"));
-    assert_eq!((fix.status, &*fix.unreached), (Holds, "The search never reached on_buy."));
-    assert!(!fix.text.contains("on_buy"), "{}", fix.text);
+    assert_is_idle(&fix);
+    assert!(fix.text.ends_with("The search never reached on_buy."), "{}", fix.text);
+
+    let refuses = "assert not buyers\n    if not use_lock: buyers.append(sender)";
+    let handlers = LOCK.split("\ndef never").next().expect("the handlers");
+    assert_is_idle(&verdict(&replaced(handlers, "buyers.append(sender)", refuses)));
+}
+
+#[test]
+fn variable_that_only_records_the_failure_need_not_change() {
+    let source = replaced(
+        LOCK,
+        "buyers.append(sender)",
+        "oversold = bool(buyers)\n    buyers.append(sender)",
+    );
+    let source = replaced(&source, "len(processes[SHOP].buyers) > 1", "processes[SHOP].oversold");
+    assert_eq!(verdict(&format!("{source}oversold = False\n")).status, Holds);
+}
+
+#[test]
+fn locks_that_are_taken_in_opposite_orders_can_deadlock() {
+    let source = |order: &str| {
+        format!(
+            "# Two tasks lose an update\n\
+             processes: assume = 1\ncrashes: assume = 0\n\
+             use_lock: setting = False  # fix: Take locks\n\
+             locks = [asyncio.Lock(), asyncio.Lock()]\ncount = 0\ndone = 0\n\
+             async def add():\n    old = count\n    await sleep(1)\n    \
+                 count = old + 1\n    done += 1\n\
+             async def add_with(first, second):\n    async with locks[first]:\n        \
+                 await sleep(1)\n        async with locks[second]:\n            await add()\n\
+             async def on_start():\n    if use_lock:\n        \
+                 await asyncio.gather(add_with(0, 1), add_with({order}))\n    \
+                 else:\n        await asyncio.gather(add(), add())\n\
+             def never_lost(processes):\n    return processes[0].count < processes[0].done\n"
+        )
+    };
+    assert_eq!(verdict(&source("0, 1")).status, Holds);
+    assert_deadlocks(&verdict(&source("1, 0")));
 }
 
 /// Returns the program with the lock, whose only property is a statement at the end of `on_buy`.

@@ -430,12 +430,12 @@ fn difference_that_only_the_search_meets_withholds_the_tick() {
 #[test]
 fn counterexample_says_where_python_may_differ() {
     let source = GAP.replace("got.append(k)", "for key in {k}: got.append(key)");
-    let sentence = "Python may behave differently: see line 7 of the program.";
+    let sentence = "A warning may affect this result: see line 7 of the program.";
     for options in [&[][..], &["--timeouts", "0"], &["--random", "5"]] {
         let (code, out, _) = explore(&link(&source, ""), options);
         assert_eq!((code, out.matches(sentence).count()), (Some(1), 1), "{out}");
     }
-    assert!(!explore(&link(GAP, ""), &[]).1.contains("Python"));
+    assert!(!explore(&link(GAP, ""), &[]).1.contains("warning"));
 }
 
 #[test]

@@ -199,7 +199,7 @@ pub fn format_goal_error(run: &Session, language: Language) -> String {
     )
 }
 
-/// Returns the line that qualifies a counterexample, if Python may run its program differently.
+/// Returns the line that qualifies a counterexample, if a warning about its program may affect it.
 pub fn format_difference(run: &Session, language: Language) -> String {
     run.difference_line().map(|line| describe_difference(line, language) + "\n").unwrap_or_default()
 }

@@ -213,7 +213,8 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
         None
     }
 
-    /// True if the process runs a user's program, and has received a call that it has not answered.
+    /// True if the process runs a user's program, and has received a call that it has not answered
+    /// or has a task that waits for a lock.
     fn owes_reply(&self) -> bool {
         false
     }

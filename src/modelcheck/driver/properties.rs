@@ -54,9 +54,9 @@ const STATIC_OVERLAY: Phrase = phrase!(
     "No node could join or crash. Add a joining node.",
     "没有节点可以加入或崩溃。请添加一个待加入的节点。"
 );
-const UNLIKE_PYTHON: Phrase = phrase!(
-    "The program behaves differently in Python. Fix its warnings first.",
-    "程序的行为与 Python 不同。请先消除警告。"
+const HAS_WARNING: Phrase = phrase!(
+    "The program may not do what it seems to. Fix its warnings first.",
+    "程序的实际行为可能与本意不符。请先消除警告。"
 );
 const STILL_CLOCKS: Phrase = phrase!(
     "The program reads its clock, and clocks stand still in a search.",
@@ -102,8 +102,8 @@ impl Driver<'_> {
         let checked = monitors.filter(|it| !is_assumption(it.name()));
         let conclusions: Vec<_> = checked.map(|it| conclude(it.as_ref())).collect();
 
-        // Concluding may search further, and so meet a difference from Python.
-        let is_unlike_python = self.program().and_then(own::difference_line).is_some();
+        // Concluding may search further, and so meet a warning.
+        let has_warning = self.program().and_then(own::difference_line).is_some();
         let difference = self.program().and_then(|code| own::runtime_difference(code, language));
         let row = |(name, title, conclusion): (&str, Phrase, Conclusion)| {
             let (result, note) = match conclusion {
@@ -112,13 +112,13 @@ impl Driver<'_> {
                 }
                 (Holds, _) if !dormant.is_empty() => (NotProved, Some(DORMANT_BUG)),
                 (Holds, _) if self.is_static_overlay() => (NotChecked, Some(STATIC_OVERLAY)),
-                (Holds | Reached, _) if is_unlike_python => (NotProved, Some(UNLIKE_PYTHON)),
+                (Holds | Reached, _) if has_warning => (NotProved, Some(HAS_WARNING)),
                 (Holds, _) if let Some(conclusion) = vacuous => conclusion,
                 other => other,
             };
             let detail = match note {
                 // The editor has not run the steps of the search, and so may lack their warning.
-                Some(UNLIKE_PYTHON) => difference.as_deref(),
+                Some(HAS_WARNING) => difference.as_deref(),
                 Some(DORMANT_BUG) => Some(dormant.as_str()),
                 _ => None,
             };

@@ -49,7 +49,7 @@ pub struct Outcome {
     /// The link that shows the outcome, with those requests.
     #[serde(default)]
     pub link: String,
-    /// True if the outcome must not get a tick, because the program behaves differently in Python.
+    /// True if the outcome must not get a tick, because of a warning about the program.
     #[serde(default)]
     pub is_unproved: bool,
     /// The setting with which the same run neither stalls nor keeps losing its leader.

@@ -124,12 +124,12 @@ pub fn describe_violation(name: &str, title: &str, language: Language) -> String
     }
 }
 
-/// Returns the sentence that qualifies a verdict on a program with a difference from Python on `line`.
+/// Returns the sentence that qualifies a verdict on a program with a warning on `line`.
 pub fn describe_difference(line: u32, language: Language) -> String {
     say!(
         language,
-        "Python may behave differently: see line {line} of the program.",
-        "在 Python 中结果可能不同：请看程序第 {line} 行。"
+        "A warning may affect this result: see line {line} of the program.",
+        "有警告可能影响这个结论：请看程序第 {line} 行。"
     )
 }
 

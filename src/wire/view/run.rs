@@ -214,11 +214,11 @@ impl RunView {
         (self.under_way as usize).saturating_sub(self.messages.len())
     }
 
-    /// Returns the two halves of the label that qualifies a violation in a picture, if Python may run
-    /// the program differently.
+    /// Returns the two halves of the label that qualifies a violation in a picture, if the program
+    /// has a warning that withholds the tick.
     pub fn difference_label(&self, language: Language) -> Option<(String, String)> {
         let line = self.program.as_ref()?.difference_line?;
-        let doubt = say!(language, "Python may behave differently", "在 Python 中结果可能不同");
+        let doubt = say!(language, "A warning may affect this result", "有警告可能影响这个结论");
         Some((doubt, say!(language, "line {line}", "第 {line} 行")))
     }
 

@@ -63,7 +63,7 @@ pub struct ProgramView {
     /// Probable errors that do not prevent the program from running.
     #[serde(default)]
     pub warnings: Vec<DiagnosticView>,
-    /// The line of a warning that says that the program behaves differently in Python.
+    /// The line of a warning that withholds the tick, such as a difference from Python.
     #[serde(default)]
     pub difference_line: Option<u32>,
     /// The first and last line (from 1) that the last step executed.

@@ -264,8 +264,7 @@ pub struct PropertyStatus {
     /// True if the property cannot come to hold without a repair.
     #[serde(default)]
     pub is_stuck: bool,
-    /// True if the verdict `holds` must not get a tick, because the program behaves differently in
-    /// Python.
+    /// True if the verdict `holds` must not get a tick, because of a warning about the program.
     #[serde(default)]
     pub is_unproved: bool,
 }

@@ -4,6 +4,7 @@
 //! `search` looks for one that does. The link stores the chosen run and the result, which `wording`
 //! describes to readers. Anybody can edit a link, so a stored result never replaces a search.
 
+mod activity;
 mod handlers;
 mod replay;
 mod search;
@@ -182,10 +183,12 @@ pub(crate) fn judge(
         false => {
             // Only the runs of the fix count.
             own::take_checked_assertions();
+            own::take_changed_variables();
             search::search(start()?, replayed, failed, on_progress, language).map_err(explain)?
         }
     };
     let checked_assertions = own::take_checked_assertions();
+    let changed_variables = own::take_changed_variables();
 
     // A fix under which nothing happens violates no safety property either. But a call that waits
     // forever in the original too, such as a long poll, is part of the design.
@@ -203,6 +206,14 @@ pub(crate) fn judge(
         let settings = run.link().scenario.settings;
         if own::skips_assertion(settings.text_value(&own::CODE), line, &checked_assertions) {
             check.result = FixResult::SkipsAssertion;
+        }
+    }
+
+    if check.result.is_proved() {
+        original.seek(end);
+        let working = activity::working_variables(&mut original);
+        if working.is_some_and(|working| working.is_disjoint(&changed_variables)) {
+            check.result = FixResult::Idle;
         }
     }
 

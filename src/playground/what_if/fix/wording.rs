@@ -28,6 +28,7 @@ pub fn describe(
         FixResult::SkipsAssertion => {
             phrase!("The assertion is never checked.", "断言从未得到检查。")
         }
+        FixResult::Idle => phrase!("It may prevent all progress.", "可能无法取得任何进展。"),
         FixResult::NotProved => {
             phrase!("No failure found, but no proof.", "没有发现错误，但这不是证明。")
         }
@@ -106,13 +107,18 @@ fn describe_evidence(check: FixCheck, run: &Session, language: Language) -> Stri
         ),
         FixResult::Deadlocks => say!(
             language,
-            "No property is violated, but a run without faults can end with a call unanswered.",
-            "虽然没有违反性质，但即使不发生故障，也可能有调用永远得不到回复。"
+            "No property is violated, but a run without faults can end with a call unanswered or a lock never granted.",
+            "虽然没有违反性质，但即使不发生故障，也可能有调用永远得不到回复，或者永远拿不到锁。"
         ),
         FixResult::SkipsAssertion => say!(
             language,
             "No run fails, but none reaches the assertion that failed before.",
             "虽然没有运行出错，但也没有运行执行到原先失败的那条断言。"
+        ),
+        FixResult::Idle => say!(
+            language,
+            "No run fails, but none changes the variables that the property reads.",
+            "虽然没有运行出错，但性质读取的变量在任何运行中都没有变化。"
         ),
         FixResult::NotProved if check.random_searches == 0 => say!(
             language,

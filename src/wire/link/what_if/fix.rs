@@ -28,12 +28,15 @@ pub enum FixResult {
     Deadlocks,
     /// No run violates a property, but none reaches the assertion that fails in the original.
     SkipsAssertion,
+    /// No run violates a property, but none changes a variable that the failed property reads. The
+    /// original changes one before it fails.
+    Idle,
     #[default]
     NotProved,
 }
 
 impl FixResult {
-    const ALL: [Self; 8] = [
+    const ALL: [Self; 9] = [
         Self::FailsInSameOrder,
         Self::FailsInOtherOrder,
         Self::MissesGoal,
@@ -41,6 +44,7 @@ impl FixResult {
         Self::HoldsWithinBounds,
         Self::Deadlocks,
         Self::SkipsAssertion,
+        Self::Idle,
         Self::NotProved,
     ];
 
@@ -54,6 +58,7 @@ impl FixResult {
             Self::HoldsWithinBounds => "bounded",
             Self::Deadlocks => "deadlocks",
             Self::SkipsAssertion => "vacuous",
+            Self::Idle => "idle",
             Self::NotProved => "unproved",
         }
     }
@@ -65,7 +70,9 @@ impl FixResult {
                 VerdictStatus::Violated
             }
             Self::HoldsInAllRuns | Self::HoldsWithinBounds => VerdictStatus::Holds,
-            Self::Deadlocks | Self::SkipsAssertion | Self::NotProved => VerdictStatus::Unknown,
+            Self::Deadlocks | Self::SkipsAssertion | Self::Idle | Self::NotProved => {
+                VerdictStatus::Unknown
+            }
         }
     }
 
@@ -169,7 +176,7 @@ pub struct JudgedFix {
     /// The sentence that names the handlers that the proof of a tick never reached. May be empty.
     #[serde(default)]
     pub unreached: String,
-    /// The sentence that says that Python may behave differently. May be empty.
+    /// The sentence that says that a warning may affect the result. May be empty.
     #[serde(default)]
     pub difference: String,
     /// True if the original run fails.

@@ -111,7 +111,7 @@ fn of_search(result: &JudgedFix, run: &Session, resolver: &Resolver, language: L
 }
 
 /// Adds to a counterexample the lines that may be its real cause: an error in a goal, and a
-/// difference from Python.
+/// warning such as a difference from Python.
 fn qualify_counterexample(
     mut status: Status,
     run: &Session,
@@ -137,8 +137,8 @@ fn qualify_counterexample(
         let difference = match line {
             Some(line) => say!(
                 language,
-                "Python may behave differently: see line {line}.",
-                "在 Python 中结果可能不同：请看第 {line} 行。"
+                "A warning may affect this result: see line {line}.",
+                "有警告可能影响这个结论：请看第 {line} 行。"
             ),
             None => describe_difference(in_program, language),
         };
