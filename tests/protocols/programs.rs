@@ -1,14 +1,14 @@
 //! Tests every case in `src/protocols/programs`: its failure, its fixes and its translation.
 
 use bivalent::check::VerdictStatus;
-use bivalent::export::{Film, figure_warnings, resolve_block};
+use bivalent::export::{Film, figure_warnings, fix_verdicts, resolve_block};
 use bivalent::protocols::own::source_in_language;
 use bivalent::protocols::programs::{CASES, Case};
 use bivalent::session::{Link, link_of, open};
 use bivalent::wire::ColourTheme;
 use bivalent::wire::block::Block;
 use bivalent::wire::figure::Figure;
-use bivalent::wire::what_if::WhatIf;
+use bivalent::wire::what_if::{FixResult, WhatIf};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent_content::cases::Entry;
 use bivalent_testing::{sample, sample_size};
@@ -98,6 +98,17 @@ fn assert_recorded_verdicts(case: &Case) {
     false_fixes.sort();
     assert_eq!(judged(true), false_fixes, "{}: the refuted fixes", case.name);
     assert_eq!(judged(false), fixes, "{}: the fixes without a counterexample", case.name);
+
+    // Some proofs exceed the limits of the search, but nothing else may cost a true fix its tick.
+    for what_if in &what_ifs {
+        let result = what_if.check().unwrap_or_default().result;
+        let is_doubted =
+            matches!(result, FixResult::Deadlocks | FixResult::SkipsAssertion | FixResult::Idle);
+        assert!(!is_doubted, "{}: {} is {result:?}", case.name, settings(what_if));
+    }
+    for (question, fix) in fix_verdicts(&link, English) {
+        assert_eq!(fix.difference, "", "{}: {question}", case.name);
+    }
 }
 
 #[test]
@@ -113,6 +124,48 @@ fn fixes_of_other_cases_get_their_recorded_verdicts() {
     for case in CASES.iter().filter(|case| !case.is_on_home_page) {
         assert_recorded_verdicts(case);
     }
+}
+
+/// Plays a run of a case's program. Returns true if it violates a property.
+fn fails(name: &str, header: &str) -> bool {
+    let case = CASES.iter().find(|case| case.name == name).expect("a case");
+    let link = resolve(case, &format!("program.py\n{header}\n"), English);
+    let mut run = open(&link).expect("a valid link");
+    run.seek(Link::read(&link).expect("a valid link").scenario.at);
+    run.first(VerdictStatus::Violated).is_some()
+}
+
+#[test]
+fn redlock_server_restores_the_lock_that_it_has_saved() {
+    let run = "save_periodically: on\n\
+        do: next.0-1;next.0-2;drop.0-3;next.1-1;next.2-1;fire.2-2;crash.2;recover.2;\
+        fire.4-1;drop.4-1;next.4-2;next.4-3\nat: 14";
+    assert!(!fails("redlock", run));
+    assert!(fails("redlock", &run.replace("fire.2-2", "fire.1-2")), "only A has saved the lock");
+}
+
+#[test]
+fn redlock_client_counts_a_duplicated_grant_once() {
+    let run = "do: next.0-1;next.0-2;drop.0-3;next.1-1;next.2-1;\
+        fire.4-1;drop.4-1;drop.4-2;next.4-3;dup.3-1\nat: 12";
+    assert!(!fails("redlock", run));
+}
+
+#[test]
+fn retry_database_remembers_a_charge_after_a_restart() {
+    // Both charges count only if the first is still recorded.
+    let run =
+        "do: next.0-1;next.1-1;next.2-1;drop.1-2;crash.2;recover.2;fire.0-1;next.0-2;next.1-3";
+    assert!(fails("retry", run));
+}
+
+#[test]
+fn old_link_whose_top_level_reads_the_disk_says_where_it_differs() {
+    let link = "#v1/own?n=3&code=NYxLCoAwDET3PUVw1ULxAIInEZFiI4qSlqTi9W38ZJWZNzOcLukgbrJDD8NoBJHqdyBZrsiZiAskmqQELtZ1BuopaUPOSNFqwT2uqExlRRYPjfqNhxf_I1VYjSF7mNNJ5RvMQcTc&do=crash.0;recover.0&at=10&d=db61";
+    let mut run = open(link).expect("a valid link");
+    run.seek(10);
+    let warnings = run.view(English).warnings;
+    assert!(warnings[0].contains("differs by step 10"), "{warnings:?}");
 }
 
 #[test]

@@ -14,7 +14,7 @@ has_started: disk = False
 saved: disk = None
 owner = saved
 is_ready = True
-grants = 0
+grants = set()
 is_valid = False
 has_lock = False
 
@@ -53,8 +53,8 @@ def on_expire():
     is_ready = True
 
 def on_ok(sender):
-    grants += 1
-    has_lock = is_valid and 2 * grants > len(SERVERS)
+    grants.add(sender)
+    has_lock = is_valid and 2 * len(grants) > len(SERVERS)
 
 def on_release():
     is_valid = has_lock = False
@@ -69,5 +69,5 @@ band: show = owner, saved, has_lock
 chinese: show = {
     "lock": "加锁", "ok": "成功", "acquire": "申请锁", "release": "释放锁", "expire": "锁过期",
     "save": "写盘", "has_started": "启动过", "saved": "已写盘", "owner": "持有者",
-    "is_ready": "可以服务", "grants": "授权数", "is_valid": "未过期", "has_lock": "持有锁",
+    "is_ready": "可以服务", "grants": "已授权", "is_valid": "未过期", "has_lock": "持有锁",
 }

@@ -9,7 +9,7 @@ ask_first: setting = False
 SHOP, BANK, DATABASE = 0, 1, 2
 ORDER = "order 7"
 
-charged = []
+charged: disk = []
 
 async def on_start():
     if me == SHOP:
