@@ -96,14 +96,16 @@ test("a caption and a fix are added by typing over their placeholders", async (t
 
 test("the handlers that a proof never reached are one click below its tick", async (t) => {
   const { page } = await editor(t);
-  await type(page, FIRST_EXAMPLE.replace('if seat == "free"', 'if seat == "free" and not atomic'));
+  // Only the other fix calls on_recheck.
+  const source = FIRST_EXAMPLE.replace(/(if twice:\n.*)"check"/, '$1"recheck"');
+  await type(page, `${source}\n\ndef on_recheck(sender):\n    return on_check(sender)\n`);
   await says(page, "One of two fixes works.");
   await page.getByRole("button", { name: /Check while buying$/ }).click();
 
   const result = page.locator(".results > .shown", { hasText: "No run breaks it" });
-  assert.doesNotMatch(await result.innerText(), /on_buy/);
+  assert.doesNotMatch(await result.innerText(), /on_recheck/);
   await result.locator("summary").click();
-  assert.match(await result.innerText(), /The search never reached on_buy\./);
+  assert.match(await result.innerText(), /The search never reached on_recheck\./);
   await accessible(page);
 });
 
