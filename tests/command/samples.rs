@@ -17,7 +17,8 @@ fn arguments(line: &str) -> Vec<&str> {
 
 /// True if the row's command runs the model checker, which takes seconds without optimization.
 fn is_search(row: &str) -> bool {
-    row.starts_with("explore ") || row.starts_with("markdown ")
+    let has_block = row.contains(".md ");
+    row.starts_with("explore ") || has_block
 }
 
 #[test]

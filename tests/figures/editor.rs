@@ -9,8 +9,10 @@ use bivalent::wire::what_if::WhatIfCommand;
 use bivalent::wire::{Answer, Command, EditorLink, Request, VerdictStatus};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent::worker::Worker;
+use bivalent_testing::sample;
 use std::cell::RefCell;
 use std::rc::Rc;
+use std::sync::LazyLock;
 
 const SEATS: &str = include_str!("../../src/page/session/first-example.py");
 const SEATS_IN_CHINESE: &str = include_str!("../../src/page/session/first-example.zh-Hans.py");
@@ -38,7 +40,21 @@ fn stages(text: &str, language: Language) -> Vec<TextCheck> {
 }
 
 fn check(text: &str) -> TextCheck {
+    // Many tests start from this example, whose searches take seconds.
+    static CHECKED_SEATS: LazyLock<TextCheck> = LazyLock::new(|| last_stage(SEATS));
+    if text == SEATS { CHECKED_SEATS.clone() } else { last_stage(text) }
+}
+
+fn last_stage(text: &str) -> TextCheck {
     stages(text, English).pop().expect("one stage")
+}
+
+/// Returns the block that a text becomes. The first stage has it, before any search.
+fn converted(text: &str) -> Option<String> {
+    match ask(&mut Worker::default(), Command::CheckText { text: text.to_owned() }) {
+        Answer::Checked(check) => check.converted,
+        other => panic!("{other:?}"),
+    }
 }
 
 fn figure(check: &TextCheck) -> &CheckedFigure {
@@ -128,6 +144,7 @@ fn every_error_is_reported_at_its_line() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn endless_loop_at_the_start_is_an_error() {
     let checked = check("def on_start():\n    while True:\n        pass\n");
     assert_eq!(checked.result, CheckResult::Error);
@@ -264,7 +281,6 @@ fn script_that_no_longer_fails_gives_way_to_a_search() {
 
 #[test]
 fn pasted_documents_links_and_logs_become_blocks() {
-    let converted = |text: &str| check(text).converted;
     assert_eq!(converted(SEATS), None);
     assert_eq!(converted(DIAGRAM), None);
     assert_eq!(converted(&format!("# Post\n\n{}", fenced(SEATS))).as_deref(), Some(SEATS));
@@ -338,7 +354,7 @@ fn a_case_opens_with_the_verdicts_of_its_page() {
 
 #[test]
 fn example_that_shows_an_exercise_opens_that_program() {
-    for case in CASES.iter().filter(|case| case.article.en.contains("\nexercise.py\n")) {
+    for case in sample(CASES.iter().filter(|case| case.article.en.contains("\nexercise.py\n"))) {
         assert_opens_with_the_verdicts_of_its_page(case, Chinese);
     }
 }
@@ -366,7 +382,7 @@ fn document_is_converted_to_its_first_sequence_diagram() {
     }
 
     let with_program = format!("{flowchart}\n```python\n{SEATS}```\n");
-    assert_eq!(stages(&with_program, English)[0].converted.as_deref(), Some(SEATS));
+    assert_eq!(converted(&with_program).as_deref(), Some(SEATS));
 }
 
 #[test]

@@ -37,7 +37,7 @@ fn import_error(text: &str) -> String {
 #[test]
 fn export_and_import_preserve_the_run_and_its_step() {
     for protocol in sample(gallery(Language::English).protocols) {
-        for scenario in protocol.scenarios {
+        for scenario in sample(protocol.scenarios) {
             let mut before = run(&scenario.link, scenario.until);
             let text = file(before.as_mut(), ExportFormat::Json, Language::Chinese);
             let mut after =

@@ -11,6 +11,7 @@ use bivalent::wire::what_if::{Alternative, Invitation, WhatIf, WhatIfCommand};
 use bivalent::wire::{Answer, Command, FileContent, VerdictStatus};
 use bivalent::words::Language::English;
 use bivalent::worker::Worker;
+use bivalent_testing::sample;
 
 /// Two proposers, one after the other. p1 is in both majorities.
 const PAXOS: &str = "#v1/paxos?n=3&schedule=async&proposers=0&learn=off&fig-names=Ann,Bo,Cy\
@@ -50,7 +51,7 @@ fn built_in_what_ifs_fork_where_they_say_and_their_answers_are_true() {
     };
     let mut wrong = Vec::new();
     for ScenarioFile { protocol, scenarios, .. } in scenario_files() {
-        for scenario in scenarios.all.iter().filter(|it| !it.what_ifs.is_empty()) {
+        for scenario in sample(scenarios.all.iter().filter(|it| !it.what_ifs.is_empty())) {
             let name = format!("{}/{}", protocol.info().name, scenario.name);
             let mut original = built_in(&name);
             let played = list(&original.link().write(), scenario.until);

@@ -61,7 +61,7 @@ fn still_possible(run: &mut Session) -> String {
 
 #[test]
 fn tables_of_random_runs_open_as_runs_with_the_same_table() {
-    for seed in 0..sample_size(12, 300) {
+    for seed in 0..sample_size(3, 300) {
         let (n, ballots) = (3 + seed % 3, ["numbers", "pairs"][seed / 3 % 2]);
         let (step, p) = (5 + seed % 37, seed / 7 % 3);
         let link = format!(

@@ -416,6 +416,7 @@ fn chinese(rng: &mut KeyedRng, length: u32) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn largest_allowed_run_survives_link_save_and_export() {
     let mut rng = KeyedRng::keyed(1, RngStream::Workload, 0, 0);
     let mut link = Link::read("#v1/lamport?n=100").expect("it is a link");

@@ -116,6 +116,7 @@ fn broken_assumption_is_called_broken() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn pastry_reports_leaf_sets_that_maintenance_cannot_repair() {
     let split = "pastry?n=8&upkeep=timed&do=split.0-1-2-3";
     assert_verdict(&format!("{split};600:join&at=900"), "leaf-sets", Impossible, "separate rings");

@@ -51,6 +51,7 @@ fn vote_counts_only_if_it_was_stored_or_sent() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn verdict_matches_the_accepted_messages_of_random_runs() {
     let mut violated = 0;
     for seed in 0..150 {

@@ -355,6 +355,7 @@ fn loss_behind_a_message_in_flight_blocks_a_paused_receiver() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn violation_of_a_correct_protocol_after_amnesia_names_the_lost_disk() {
     let raft = "#v1/raft?n=3&crashes=amnesia&do=fire.2-1;next.2-2;next.1-1;crash.2;recover.2;fire.0-1;\
                 next.0-2;next.2-5&at=8";

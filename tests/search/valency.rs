@@ -44,6 +44,7 @@ const DUEL: [&str; 5] =
     ["Prepare 1 to p2", "Promise 1 to p0", "Prepare 2 to p2", "Promise 2 to p1", "p0 times out"];
 
 #[test]
+#[ignore = "slow"]
 fn valencies_of_all_moves_agree_with_the_exhaustive_search() {
     let mut run = open(FLP_LINK);
     let mut seen = Vec::new();

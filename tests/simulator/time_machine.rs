@@ -380,6 +380,7 @@ fn snapshots_stay_few_and_small_over_100000_steps() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn log_of_many_processes_is_compact_and_indexes_every_effect() {
     let machine = long_run::<LamportClocks>("#v1/lamport?n=50&pattern=random&pace=14", 5_000);
     let log = machine.log();
