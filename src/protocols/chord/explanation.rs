@@ -126,6 +126,14 @@ fn why_sent(to: Node, message: &Message, language: Language) -> Option<String> {
                 "键在它的后继之后，{next} 在通往键的路上。"
             )
         }
+        Message::Found(lookup, Some(_)) => {
+            let origin = name(lookup.origin);
+            say!(
+                language,
+                "The lookup ends here, and its result goes to {origin}, which started it.",
+                "查找到此结束，结果发给发起者 {origin}。"
+            )
+        }
         Message::Find(lookup) => match lookup.purpose {
             Purpose::Finger(index) => {
                 let (origin, number) = (name(lookup.origin), index + 1);

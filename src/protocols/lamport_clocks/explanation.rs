@@ -1,4 +1,4 @@
-//! Says how a step arrives at its timestamp.
+//! Says how a process arrives at the timestamp of a step.
 
 use super::process::LamportProcess;
 use bivalent_engine::check::LogicalClock;
@@ -11,6 +11,14 @@ pub fn of_step(
     before: &LamportProcess,
     language: Language,
 ) -> Option<String> {
+    if matches!(step.trigger, Trigger::Timer(_)) {
+        return Some(say!(
+            language,
+            "It will pick that event at random.",
+            "它将随机选择这个事件。"
+        ));
+    }
+
     let (own, stamp) = (before.clock(), step.outputs.first()?.0.clock);
     match step.trigger {
         // The clock comes from the disk, and not from the state before the restart.

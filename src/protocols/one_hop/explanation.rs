@@ -45,6 +45,16 @@ fn why_sent(to: Node, message: &Message, language: Language) -> Option<String> {
                 "按它的成员表，负责 {receiver} 的切片领导者是 {leader}。"
             )
         }
+        Message::AskLeader(None) => say!(
+            language,
+            "It cannot name a slice leader, so {receiver} must ask elsewhere.",
+            "它说不出切片领导者是谁，{receiver} 只能改问其他节点。"
+        ),
+        Message::Join { .. } => say!(
+            language,
+            "It is looking for its slice leader, which has the table.",
+            "它在寻找自己的切片领导者，以取得成员表。"
+        ),
         Message::Table(_) => say!(
             language,
             "It is the slice leader for {receiver}.",

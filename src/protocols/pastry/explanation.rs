@@ -1,8 +1,8 @@
 //! Says why a Pastry node acted as it did in a step, and what it still waits for. The hops of
 //! lookups are explained in `choice.rs`.
 
-use crate::peers::{Output, PeerProcess, name, steps};
-use bivalent_engine::run::Step;
+use crate::peers::{Output, PeerProcess, Timer, name, steps};
+use bivalent_engine::run::{Step, Trigger};
 use bivalent_overlay::Node;
 use bivalent_overlay::pastry::node::{Cx, Message, PastryNode, Purpose, Stage};
 use bivalent_wire::say;
@@ -16,6 +16,13 @@ pub fn of_step(
     language: Language,
 ) -> Vec<String> {
     let mut reasons = Vec::new();
+    if matches!(step.trigger, Trigger::Timer(Timer::Peer(_))) && !step.sent.is_empty() {
+        reasons.push(say!(
+            language,
+            "Its join has not finished in time, so it tries again.",
+            "它没能按时完成加入，于是再试一次。"
+        ));
+    }
     reasons.extend(step.outputs.iter().filter_map(|output| match output {
         Output::Lookup(trace) if trace.owner.is_some() => {
             Some(kept_key(after.router(cx, trace.key, &[]).leaf_set_covers(), language))
@@ -75,6 +82,11 @@ fn why_sent(node: &PastryNode, to: Node, message: &Message, language: Language) 
             language,
             "It lacks a leaf, and asks {receiver}, its furthest leaf on that side.",
             "它缺一个叶节点，于是询问该侧最远的叶节点 {receiver}。"
+        ),
+        Message::LeafSetReply(..) | Message::EntryReply(..) | Message::NeighboursReply(..) => say!(
+            language,
+            "It tells {receiver} what its own tables hold there.",
+            "它把自己表中对应的内容告诉 {receiver}。"
         ),
         Message::NeighboursRequest(_) => say!(
             language,

@@ -114,6 +114,14 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
             )]);
         }
 
+        if matches!(step.trigger, Trigger::Restart) {
+            return Explanation::because([say!(
+                language,
+                "It lost its tables in the crash, so it must join again.",
+                "它的路由状态在崩溃时丢失，所以必须重新加入。"
+            )]);
+        }
+
         let cx = process.context();
         let mut reasons =
             Vec::from_iter(steps::sent(step).into_iter().find_map(|(to, message)| {
@@ -122,8 +130,8 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
             }));
 
         // A node that has just entered the overlay has no earlier state.
-        let before = before.peer().filter(|_| !matches!(step.trigger, Trigger::Restart));
-        reasons.extend(P::explain_step(step, before.unwrap_or(after), after, cx, language));
+        let before = before.peer().unwrap_or(after);
+        reasons.extend(P::explain_step(step, before, after, cx, language));
         Explanation::because(reasons)
     }
 

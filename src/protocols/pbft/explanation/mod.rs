@@ -58,6 +58,15 @@ impl Transition<'_> {
         let (from, message) = match self.step.trigger {
             Trigger::Message(from, message) => (from, message),
             Trigger::Timer(timer) => return Vec::from_iter(self.timer(timer)),
+            // A restart without outputs has found its disk intact.
+            Trigger::Restart if self.step.outputs.is_empty() => {
+                let view = self.after.view;
+                return vec![say!(
+                    language,
+                    "It continues in view {view}, from the state on its disk.",
+                    "它从磁盘上的状态继续，处于视图 {view}。"
+                )];
+            }
             _ => return Vec::new(),
         };
 
