@@ -5,6 +5,7 @@ use crate::peers::{Output, PeerProcess, Timer, name, steps};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_overlay::Node;
 use bivalent_overlay::pastry::node::{Cx, Message, PastryNode, Purpose, Stage};
+use bivalent_overlay::peer::Peer;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 
@@ -37,7 +38,7 @@ pub fn of_step(
 
     // One reason is enough for a step that sends many messages.
     let mut sent = steps::sent(step).into_iter();
-    reasons.extend(sent.find_map(|(to, message)| why_sent(after, to, message, language)));
+    reasons.extend(sent.find_map(|(to, message)| why_sent(after, cx.me, to, message, language)));
 
     if after.deferred().len() > before.deferred().len() {
         reasons.push(deferral(after, language));
@@ -65,7 +66,13 @@ fn kept_key(is_covered: bool, language: Language) -> String {
     }
 }
 
-fn why_sent(node: &PastryNode, to: Node, message: &Message, language: Language) -> Option<String> {
+fn why_sent(
+    node: &PastryNode,
+    me: Node,
+    to: Node,
+    message: &Message,
+    language: Language,
+) -> Option<String> {
     let receiver = name(to);
     Some(match message {
         Message::EntryRequest(search) if node.tables().row(search.row).contains(&to) => say!(
@@ -105,6 +112,11 @@ fn why_sent(node: &PastryNode, to: Node, message: &Message, language: Language) 
             "It checks that the candidate {receiver} is up before taking it.",
             "采用候选节点 {receiver} 之前，它先确认对方仍在运行。"
         ),
+        Message::Rejoin(request) if request.joiner != me && !node.is_member() => say!(
+            language,
+            "It is still joining itself, so it hands the request to {receiver}.",
+            "它自己还在加入，于是把请求转交给 {receiver}。"
+        ),
         Message::JoinState { is_last: true, .. } => say!(
             language,
             "It finds no next hop toward {receiver}, so the join's route ends here.",
@@ -130,7 +142,15 @@ fn why_sent(node: &PastryNode, to: Node, message: &Message, language: Language) 
 }
 
 fn deferral(node: &PastryNode, language: Language) -> String {
-    match node.admitting().filter(|_| node.stage().is_none()).map(name) {
+    if !node.is_member() {
+        return say!(
+            language,
+            "It is still joining itself, and keeps the request for later.",
+            "它自己还在加入，先把这个请求保留下来。"
+        );
+    }
+
+    match node.admitting().map(name) {
         Some(other) => say!(
             language,
             "The request must wait, because it is still admitting {other}.",
