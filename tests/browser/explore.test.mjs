@@ -27,7 +27,7 @@ test("a counterexample on a first screen has three processes, and Undo returns f
   assert.equal((await view(page)).processes.length, 5);
 });
 
-test("a bug that needs restarts is explained by its key steps, and replays without the bug", async (t) => {
+test("a bug that needs restarts is explained by its key steps, and replays with the rule", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/raft?n=3&crashes=stop&bug=forget-vote", { panels: "" });
   await click(page, "Allow restarts");
@@ -39,12 +39,10 @@ test("a bug that needs restarts is explained by its key steps, and replays witho
   assert.equal(steps.filter((title) => /restarts/.test(title)).length, 1, steps.join());
   await accessible(page);
 
-  const end = await page.locator(".where").innerText();
   // One frame could play the whole counterexample at this speed, and must not go further.
   await page.locator(".speed select").selectOption({ label: "Fastest" });
-  await click(page, "Replay without the bug");
-  await page.getByRole("heading", { name: "Replay without the bug" }).waitFor();
-  await page.locator(".where").getByText(end, { exact: true }).waitFor();
+  await click(page, "Replay with the rule");
+  await page.getByRole("heading", { name: "Rule 9 makes the difference here." }).waitFor();
   assert.equal(await page.locator(".lane .verdict-violated").count(), 0);
 });
 

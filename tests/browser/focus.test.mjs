@@ -82,7 +82,7 @@ test("the search opens the part of a lesson", async (t) => {
   await page.locator(".lesson-beat h1", { hasText: "Disruptive servers" }).waitFor();
 });
 
-test("a few keys lead from the home page to a search, and no action loses the focus", async (t) => {
+test("a few keys lead from the home page to an injected bug, and no action loses the focus", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?home", still);
   await page.locator(".top .skip").press("Enter");
@@ -91,16 +91,12 @@ test("a few keys lead from the home page to a search, and no action loses the fo
   await headerTab(page, "Workbench").press("Enter");
   await page.getByRole("button", { name: "Skip to the actions" }).press("Enter");
   await hasFocus(page, ".actions button");
-  await headerTab(page, "Bugs").press("Enter");
-  await hasFocus(page, ".bug-list input");
-  for (const key of ["Tab", "Tab"]) await page.keyboard.press(key);
-  await hasFocus(page, '[aria-label^="Inject"]');
-  await page.keyboard.press("Enter");
+  await headerTab(page, "Scenarios").press("Enter");
+  await hasFocus(page, ".scenario-list input");
+  await page.keyboard.type("forget-vote");
+  await page.getByRole("button", { name: /^Inject/ }).first().press("Enter");
   await page.locator(".actions .broken-rule").waitFor();
-  await hasFocus(page, ".top-tab");
-  await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: /^Search for a violation/ }).press("Enter");
-  await page.locator(".bug-list").waitFor({ state: "detached" });
+  await page.locator(".scenario-list").waitFor({ state: "detached" });
   await hasFocus(page, ".top-tab");
 
   const lesson = await open("?lesson=clocks", still);

@@ -149,8 +149,10 @@ test("the tutorial's steps have the results that it promises", NOT_IN_DRAFT, asy
   const split = await opened(open, faulty, still);
   await split.locator('.stage [data-message="0-4"]').click();
   await split.locator(".sentence.is-broken").waitFor();
-  await split.getByRole("button", { name: "Bugs" }).click();
-  await split.locator(".bug-list .scenario-title").last().click();
+  await split.getByRole("button", { name: "Rules" }).click();
+  await split.getByRole("switch", { checked: true }).first().click();
+  await split.getByRole("button", { name: "Start over" }).click();
+  await split.getByRole("button", { name: "Show me" }).click();
   await split.locator(".track-stop").first().waitFor();
   await split.getByRole("button", { name: "Start over" }).click();
   await until(() => split.evaluate(async () => /bug=.*name=opening/.test((await bivalent.view()).link)), "the opening with the bug");

@@ -43,7 +43,7 @@ test("the workbench keeps its address if it is chosen while a run opens", async 
 test("an address opens a list of the header, and its entries lead to a bug, a scenario and an exercise", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?tab=bugs#v1/raft", { reducedMotion: "reduce" });
-  await page.getByRole("searchbox", { name: "Filter the bugs" }).fill("forget-vote");
+  await page.getByRole("searchbox", { name: "Filter the scenarios" }).fill("forget-vote");
   await accessible(page);
   await page.getByRole("button", { name: /^Inject:/ }).first().click();
   await at(page, /\/#v1\/raft.*bug=forget-vote/);

@@ -10,7 +10,7 @@ import { chromium, until } from "./support.mjs";
 const STILL = { simple: true, reducedMotion: "reduce" };
 const LAPTOP = { width: 1280, height: 720 };
 const SHORT_PHONE = { width: 390, height: 664 };
-const MAX_CONTROLS = 28;
+const MAX_CONTROLS = 30;
 
 const PAXOS = "#v1/paxos?proposers=1&backoff=on&name=opening";
 

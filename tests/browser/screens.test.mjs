@@ -77,7 +77,7 @@ test("an algorithm has the same tabs on every screen, and nothing remembers the 
   const page = await open("#v1/paxos?n=3&at=6", { simple: true, reducedMotion: "reduce" });
   const hasTabs = async () => {
     const names = await page.locator(".top-tabs .top-tab").allInnerTexts();
-    assert.deepEqual(names, ["Play", "Lesson", "Scenarios", "Bugs", "Exercises", "Workbench"]);
+    assert.deepEqual(names, ["Play", "Lesson", "Scenarios", "Rules", "Exercises", "Workbench"]);
     assert.equal(await page.locator(".top-place").innerText(), "Paxos");
   };
   await isCurrent(page, "Play");
@@ -94,7 +94,7 @@ test("an algorithm has the same tabs on every screen, and nothing remembers the 
   await headerTab(page, "Lesson").click();
   await page.locator(".lesson-beat").waitFor();
   await hasTabs();
-  await headerTab(page, "Bugs").click();
+  await headerTab(page, "Rules").click();
   await accessible(page);
   await headerTab(page, "Exercises").click();
   await page.locator(".tab-list .scenario").first().click();

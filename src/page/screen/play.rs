@@ -1,7 +1,7 @@
 //! An algorithm's first screen, with a challenge or in free play. It also shows scenarios and bugs.
 
 use super::card::{RunCard, narration};
-use super::challenge::{ChallengeBar, Steps, invitation};
+use super::challenge::{ChallengeBar, Steps, invitation_button};
 use super::heading;
 use super::lies;
 use super::overlay;
@@ -87,7 +87,6 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
     let sentence = match challenge {
         Some(_) => html! { <ChallengeBar state={state.clone()} /> },
         None if state.has_chosen_lies() => lies::sentence(session, state, view),
-        None if state.invites_to_challenge() => invitation(page, state, view),
         None => free_play_sentence(session, state, view, &captions),
     };
     html! {
@@ -123,6 +122,8 @@ fn free_play_sentence(
     let mut sentence = narration(session, view, captions, true);
     if let Some(replay) = rules::replay_button(session, state, view) {
         sentence.children = replay;
+    } else if state.invites_to_challenge() {
+        sentence.children = invitation_button(session, state.language);
     }
     if sentence.tone == Tone::Watching && sentence.headline.is_empty() {
         sentence.chip = rules::rule_chip(session, state, view);

@@ -9,9 +9,7 @@ use crate::glossary;
 use crate::session::SessionHandle;
 use crate::state::LayoutAction;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{
-    Command, Counterexample, FindingKind, RunView, SuggestedAssumption, phrase, say,
-};
+use bivalent_wire::{Command, Counterexample, FindingKind, SuggestedAssumption, phrase, say};
 use yew::prelude::*;
 
 const PLAY_LOOP: Phrase = phrase!("Play the loop", "播放循环");
@@ -57,7 +55,7 @@ fn offer(page: &PageContext, suggestion: &SuggestedAssumption) -> Html {
 }
 
 /// Shows the prefix and the loop of a counterexample to a liveness property, and replays them.
-pub fn liveness_replays(page: &PageContext, view: &RunView, finding: &Counterexample) -> Html {
+pub fn liveness_replays(page: &PageContext, finding: &Counterexample) -> Html {
     let end = finding.last_step;
     let (start, entry) = (end - finding.steps, end - finding.loop_steps);
     let play_loop = move |session: &SessionHandle| {

@@ -36,7 +36,6 @@ pub struct RunSummaryProps {
 #[component]
 pub fn RunSummary(RunSummaryProps { state, view }: &RunSummaryProps) -> Html {
     let page = &use_page_context();
-    let language = page.language;
     let is_narrow = use_is_narrow_layout();
     let no_script = ScriptView::default();
     let script = state.script().unwrap_or(&no_script);
@@ -88,7 +87,7 @@ pub fn RunSummary(RunSummaryProps { state, view }: &RunSummaryProps) -> Html {
                 </div>
             }
             if let Some(finding) = found {
-                if finding.is_liveness { { liveness_replays(page, view, finding) } }
+                if finding.is_liveness { { liveness_replays(page, finding) } }
                 { assumption_notes(page, finding) }
             }
         </div>

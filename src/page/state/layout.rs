@@ -193,6 +193,7 @@ impl LayoutState {
     }
 
     pub(super) fn show_panel(&mut self, panel: ViewKind) {
+        self.rules.is_tab_open = false;
         self.chosen.retain(|other| *other != panel);
         self.chosen.push(panel);
     }

@@ -5,6 +5,7 @@ use super::sentence::without_it;
 use crate::components::{IconButton, icons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::data::catalog_notice;
+use crate::platform::browser;
 use crate::platform::throttle::{THROTTLE_MS, use_throttle};
 use crate::session::SessionHandle;
 use crate::state::{Dialog, LayoutAction, Menu, PageState};
@@ -15,7 +16,7 @@ use bivalent_wire::{RunView, phrase, say};
 use yew::prelude::*;
 
 const INVITATION: Phrase =
-    phrase!("Switch a clause off to see why it is there", "关闭一个条件，看看为什么需要它");
+    phrase!("Switch a clause off to see why it matters", "关闭一个条件，看看为什么需要它");
 const RESTORE: Phrase = phrase!("Restore", "恢复");
 
 #[derive(PartialEq, Properties)]
@@ -33,13 +34,20 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
     let language = page.language;
     let used = state.run_view().map(|view| view.rules.clone()).unwrap_or_default();
     let [used] = use_throttle(used, state.playback.playing, THROTTLE_MS);
+    // Playback never scrolls the list, which would move it under the visitor's pointer.
+    let paused_at = state.run_view().filter(|_| state.playback.is_paused()).map(|view| view.step);
+    use_effect_with(paused_at, |step| {
+        if step.is_some_and(|step| step > 0) {
+            browser::scroll_to_selector(".card .rule[aria-current]", ".rules");
+        }
+    });
     let Some((rules, view)) = state.rules().zip(state.run_view()) else { return Html::default() };
 
     let has_controls = state.open_challenge().is_none();
     let off = rules.off_switch(view);
     let difference = view.difference.as_ref().filter(|_| state.is_at_difference());
-    let restored =
-        difference.and_then(|it| Some((rules.restored_switch(it)?, it.step.and(Some(it))?)));
+    let difference = difference.filter(|difference| difference.step.is_some());
+    let restored = difference.and_then(|it| rules.restored_switch(it)).zip(difference);
 
     // At a failure, the rule of the last step would distract from the one that is to blame.
     let blamed = off.filter(|_| view.failed_property.is_some());

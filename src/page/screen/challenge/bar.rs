@@ -5,7 +5,6 @@ use crate::components::sentence::{Sentence, SentenceProps};
 use crate::components::session_button;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_is_narrow_layout;
-use crate::run::narration::{narrate, stop_captions};
 use crate::run::rules::REPLAY_WITH_RULE;
 use crate::screen::lies::send_button;
 use crate::session::SessionHandle;
@@ -13,7 +12,7 @@ use crate::shell::run_layout::LayoutProps;
 use crate::state::{ChallengeAction, ChallengeStage, PageState};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ChallengeView, Gesture, Ladder, Move, RunView, phrase, say};
+use bivalent_wire::{ChallengeView, Gesture, Ladder, Move, phrase, say};
 use yew::prelude::*;
 
 const LET_ME_TRY: Phrase = phrase!("Let me try", "我来试试");
@@ -47,12 +46,9 @@ pub fn ChallengeBar(LayoutProps { state }: &LayoutProps) -> Html {
     html! { <Sentence ..props /> }
 }
 
-/// Renders the sentence of an opening run, with the button that starts the first challenge.
-pub fn invitation(page: &PageContext, state: &PageState, view: &RunView) -> Html {
-    let label = LET_ME_TRY.say(page.language).into();
-    let children = session_button(&page.session, PRIMARY, label, |it| it.go_to_challenge(0));
-    let props = SentenceProps { children, ..narrate(state, view, &stop_captions(view), None) };
-    html! { <Sentence ..props /> }
+/// Renders the button of an opening run that starts the first challenge.
+pub fn invitation_button(session: &SessionHandle, language: Language) -> Html {
+    session_button(session, PRIMARY, LET_ME_TRY.say(language).into(), |it| it.go_to_challenge(0))
 }
 
 /// Returns the name of the challenge that the visitor's own run has solved by now.

@@ -6,7 +6,7 @@ mod legend;
 mod sentence;
 mod steps;
 
-pub use bar::{ChallengeBar, invitation};
+pub use bar::{ChallengeBar, invitation_button};
 pub use history::HistoryDiagram;
 pub use legend::legend;
 pub use steps::{Steps, step_buttons};
