@@ -1,7 +1,7 @@
 //! Counts of the events in a run.
 
 use bivalent_engine::run::{LoggedEffect, ProtocolText};
-use bivalent_engine::sim::{Action, Event, Process};
+use bivalent_engine::sim::{Action, Event, LossReason, Process};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 
 /// The number of deliveries, losses, crashes and other events in a run. They show whether the run
@@ -43,6 +43,8 @@ impl EventCounts {
     /// Adds one effect of a step, such as a lost message or a decision, to the counts.
     pub fn count_effect(&mut self, protocol: &AnyProtocol, happening: &LoggedEffect<AnyProcess>) {
         match happening {
+            // The forgery takes the place of its original, so no message is lost.
+            LoggedEffect::Lost { why: LossReason::Forged, .. } => {}
             LoggedEffect::Lost { .. } => self.lost += 1,
             LoggedEffect::Sent { id, .. } if id.copy > 0 => self.duplicated += 1,
             LoggedEffect::CrashedMidStep(_) => self.crashes += 1,

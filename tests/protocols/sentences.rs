@@ -101,7 +101,7 @@ fn describe_stopped_run(seed: u64) -> String {
 
     let told = [English, Chinese].map(|language| {
         let Story { title, forecast, .. } = story_up_to(&link, Some(run.at()), language);
-        format!("{title}\n{}", forecast.map(|it| it.headline).unwrap_or_default())
+        format!("{title}\n{}", forecast.map(|it| it.text(language)).unwrap_or_default())
     });
     format!("{link}\n{}", told.join("\n"))
 }

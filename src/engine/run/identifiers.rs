@@ -112,6 +112,8 @@ pub enum OverlayEvent {
     Joined,
     Left,
     Finished(LookupResult),
+    /// A request to this node has timed out, so that it is taken for crashed.
+    Timeout(ProcessId),
 }
 
 /// The end of a lookup, a put or a get.

@@ -34,7 +34,7 @@ fn flights(events: &[EventView]) -> (Vec<Flight<'_>>, Vec<Traffic>) {
         for (message, is_received) in received.chain(event.sends.iter().map(|it| (it, false))) {
             let open = by_id.get(&*message.id).filter(|it| flights[**it].fate == Fate::InFlight);
             let flight = open.copied().unwrap_or_else(|| {
-                // A duplicate or a forgery leaves from the event that sent the original.
+                // A duplicate leaves from the event that sent the original.
                 let original = message.id.split('.').next().and_then(|id| by_id.get(id));
                 let origin = original.map_or(index, |it| flights[*it].origin);
                 match message.sent_step < events[0].step {
@@ -51,6 +51,9 @@ fn flights(events: &[EventView]) -> (Vec<Flight<'_>>, Vec<Traffic>) {
             } else if is_received {
                 flights[flight].fate = Fate::Delivered;
                 traffic[index].delivered = Some(flight);
+            } else {
+                // A forgery takes the place of its original.
+                flights[flight].message = message;
             }
         }
     }

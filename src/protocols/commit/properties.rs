@@ -125,7 +125,7 @@ impl Monitor<CommitProcess> for Unanimity {
     }
 
     fn title(&self) -> Phrase {
-        phrase!("unanimity", "全体赞成")
+        phrase!("unanimity", "全票原则")
     }
 
     fn on_output(&mut self, step: u32, p: ProcessId, notice: &CommitOutput) {

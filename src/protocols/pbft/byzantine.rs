@@ -69,7 +69,10 @@ pub const BEHAVIOUR_NAMES: &[&str] = &[
 pub const EXPLANATIONS: &[(&str, Phrase)] = &[
     (
         "equivocate",
-        phrase!("Tells different replicas different things.", "向不同的副本发送不同的内容。"),
+        phrase!(
+            "As primary or client, tells replicas different things.",
+            "作为主节点或客户端，向不同的副本发送不同的内容。"
+        ),
     ),
     ("silent", phrase!("Sends nothing, so it looks crashed.", "不发送任何消息，看起来像崩溃了。")),
     (
@@ -83,8 +86,8 @@ pub const EXPLANATIONS: &[(&str, Phrase)] = &[
     (
         "collude",
         phrase!(
-            "Equivocates, and accomplices back both sides.",
-            "提出矛盾的提议，合谋节点两边都支持。"
+            "As primary, equivocates. Accomplices back both sides.",
+            "作为主节点提出矛盾的提议，合谋节点两边都支持。"
         ),
     ),
     (

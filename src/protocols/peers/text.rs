@@ -304,6 +304,7 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
         Some(match output {
             Output::Joined => OverlayEvent::Joined,
             Output::Left => OverlayEvent::Left,
+            Output::Timeout(suspect) => OverlayEvent::Timeout(ProcessId(*suspect)),
             Output::Lookup(trace) => OverlayEvent::Finished(LookupResult {
                 key: key_ref(trace.key),
                 origin: trace.path.first().copied().map(name),
@@ -320,7 +321,7 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
                     is_replica: !outcome.is_put,
                 })
             }
-            Output::JoinFailed | Output::Timeout(_) | Output::Retry(_) => return None,
+            Output::JoinFailed | Output::Retry(_) => return None,
         })
     }
 

@@ -3,14 +3,15 @@
 use super::cursor::{Cursor, Tenure};
 use super::disruption::Disruption;
 use super::obstacle::{Obstacle, awaits_old_message};
-use super::request::{Request, RequestStatus, is_usual};
+use super::request::{Lookup, Request, RequestStatus, affected, is_usual};
+use super::side_effects::{SideEffects, TOLERANCE};
 use super::trial::{MAX_REQUESTS, Trial, budget};
 use super::{earlier, remedy};
 use crate::failure::Failure;
 use crate::{Link, OpenRun, open_at_start};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Intervention, Parameter, Protocol, Purpose};
-use bivalent_engine::sim::{Action, MessageId, ProcessSet, Time};
+use bivalent_engine::sim::{Action, MessageId, ProcessId, ProcessSet, Time};
 use bivalent_wire::OutcomeKind;
 use bivalent_wire::identifiers::LookupStatus;
 use bivalent_wire::words::Language;
@@ -27,9 +28,6 @@ const CLOSING_ROUNDS: u32 = 3;
 
 /// The steps after a violation in which a more important property may fail too.
 const STEPS_AFTER_VIOLATION: u32 = 100;
-
-/// The difference of times that counts as none.
-const TOLERANCE: Time = Time::millis(1);
 
 pub(super) struct Analysis {
     pub kind: OutcomeKind,
@@ -50,6 +48,8 @@ pub(super) struct Analysis {
     served_time: Option<Time>,
     /// The run without the action, at the step where it has served all.
     pub baseline: Option<Trial>,
+    /// The differences from that run, if the action concerns a message or is a move.
+    pub side_effects: SideEffects,
     /// The index of the violated property.
     pub violated: Option<usize>,
     /// True if that property was violated before the action.
@@ -97,7 +97,7 @@ impl Attempt {
             Some(after) => (Request::testing(&last.action, &before, &after), after, actions),
             None => {
                 let after = Cursor::at(run, last.step);
-                (Request::passive(&after), after, Vec::new())
+                (Request::passive_after(&before, &after), after, Vec::new())
             }
         };
         let trial = Trial::run(&after, request, budget(after.scenario.processes));
@@ -133,6 +133,9 @@ impl Analysis {
             analysis.assumed.clear();
             analysis.shown = analysis.start.clone();
         }
+        if let Some(origin) = origin_of_interrupted_lookup(&before, &analysis.start) {
+            analysis.interrupted.insert(origin);
+        }
         if analysis.is_too_late(&before) {
             let previous = before.scenario.interventions.last().map_or(0, |last| last.step);
             analysis.kind = OutcomeKind::TooLate;
@@ -158,9 +161,9 @@ impl Analysis {
         Attempt::last_of(run).map(|attempt| added_requests(run, &attempt.trial)).unwrap_or_default()
     }
 
-    /// Analyzes how a run goes on by itself.
-    pub fn of_continuation(now: Cursor) -> Self {
-        let trial = Trial::run(&now, Request::passive(&now), budget(now.scenario.processes));
+    /// Analyzes how a run goes on by itself. `request` is a passive one.
+    pub fn of_continuation(now: Cursor, request: Request) -> Self {
+        let trial = Trial::run(&now, request, budget(now.scenario.processes));
         let mut analysis = Self::judge(Vec::new(), &now, now.clone(), trial.watched());
         analysis.show_disruption();
         analysis
@@ -232,6 +235,7 @@ impl Analysis {
             trial,
             served_time: None,
             baseline: None,
+            side_effects: SideEffects::default(),
             violated: None,
             was_violated: false,
             obstacle: None,
@@ -432,16 +436,26 @@ impl Analysis {
             && route(&baseline) == route(&self.trial)
             && self.new_leader().is_none();
         self.baseline = baseline.served_at.is_some().then_some(baseline);
-        let is_on_time = match action {
-            // A process that has moved hears the result at another time, which delays no other.
-            Action::Move(..) if self.trial.answer.is_some() => self.delay_of_answer().is_none(),
-            Action::Move(..) => self.delay_of_last().is_none(),
-            _ => {
-                action.affected_message().is_some()
-                    && self.delay_of_answer().or(self.delay_of_last()).is_none()
-            }
+
+        // Any other action leaves a fault behind, which is a difference in itself.
+        let is_move = matches!(action, Action::Move(..));
+        let Some(baseline) = &self.baseline else { return };
+        if !is_move && action.affected_message().is_none() {
+            return;
+        }
+
+        self.side_effects = SideEffects::find(&self.start, &self.trial, before, baseline);
+        if let Some(step) = self.side_effects.step() {
+            self.shown.seek(step);
+        }
+
+        // A process that has moved hears the result at another time, which delays no other.
+        let delay = match self.trial.answer {
+            Some(_) if is_move => self.delay_of_answer(),
+            _ => self.delay_of_answer().or(self.delay_of_last()),
         };
-        if self.baseline.is_some() && has_same_result && is_on_time {
+        let has_side_effects = !self.side_effects.are_limited_to(affected(&action));
+        if has_same_result && delay.is_none() && !has_side_effects {
             self.kind = OutcomeKind::Unchanged;
         }
     }
@@ -496,6 +510,18 @@ impl Analysis {
             }
         });
     }
+}
+
+/// Returns the origin of a lookup that an action has ended by crashing it.
+fn origin_of_interrupted_lookup(before: &Cursor, after: &Cursor) -> Option<ProcessId> {
+    let crashed = before.running().intersection(after.processes(|state| state.status.is_down()));
+    if crashed.is_empty() {
+        return None;
+    }
+
+    // A recursive lookup goes on without its origin.
+    let origin = Lookup::at(before).filter(Lookup::is_running)?.origin();
+    (crashed.contains(origin) && !Lookup::at(after)?.is_running()).then_some(origin)
 }
 
 fn added_requests(run: &OpenRun, trial: &Trial) -> Vec<Intervention> {

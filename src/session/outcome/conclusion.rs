@@ -3,6 +3,7 @@
 use super::MAX_EAGER_PROCESSES;
 use super::analysis::Analysis;
 use super::cursor::Cursor;
+use super::request::Request;
 use super::wording::{Sentence, Wording};
 use crate::OpenRun;
 use crate::failure::Failure;
@@ -89,7 +90,8 @@ impl OpenRun {
     fn result_here(&self, language: Language) -> Option<Outcome> {
         // The events of a trace are its author's, and have no result.
         let now = self.trace().is_none().then(|| Cursor::at(self, self.current_step()))?;
-        Wording::new(self, &Analysis::of_continuation(now), language).result_at_start()
+        let request = Request::passive(&now);
+        Wording::new(self, &Analysis::of_continuation(now, request), language).result_at_start()
     }
 
     /// Returns the sentence about the failed property of a view.

@@ -28,6 +28,8 @@ pub(super) struct Effects {
     pub value: Option<Value>,
     pub proposed: Option<Value>,
     pub ends_lookup: bool,
+    /// The sender and the receiver of an overlay's request that has timed out.
+    pub timeout: Option<(ProcessId, ProcessId)>,
 }
 
 /// A process in one of its terms, views or rounds.
@@ -127,11 +129,14 @@ impl Cursor {
             ObservedEffect::Ignored(_, reason) | ObservedEffect::Rejected(_, reason) => {
                 effects.ignored = Some((*reason).clone());
             }
-            ObservedEffect::Output(_, output) => {
+            ObservedEffect::Output(p, output) => {
                 effects.value = protocol.final_value(output).or(effects.value);
                 effects.proposed = protocol.values(output).1.or(effects.proposed);
-                effects.ends_lookup |=
-                    matches!(protocol.overlay_event(output), Some(OverlayEvent::Finished(_)));
+                match protocol.overlay_event(output) {
+                    Some(OverlayEvent::Finished(_)) => effects.ends_lookup = true,
+                    Some(OverlayEvent::Timeout(suspect)) => effects.timeout = Some((*p, suspect)),
+                    _ => {}
+                }
             }
             _ => {}
         });

@@ -2,6 +2,7 @@
 
 use super::analysis::Analysis;
 use super::cursor::Cursor;
+use super::request::Request;
 use super::wording::{Wording, takeover};
 use crate::OpenRun;
 use bivalent_engine::check::Value;
@@ -80,6 +81,9 @@ impl OpenRun {
 
     /// Analyzes how the run goes on after its last intervention.
     pub(super) fn continuation(&self) -> Analysis {
-        Analysis::of_continuation(Cursor::at(self, self.last_intervention_step()))
+        let step = self.last_intervention_step();
+        let (before, after) = (Cursor::at(self, step.saturating_sub(1)), Cursor::at(self, step));
+        let request = Request::passive_after(&before, &after);
+        Analysis::of_continuation(after, request)
     }
 }

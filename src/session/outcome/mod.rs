@@ -1,10 +1,10 @@
 //! The outcome of a run's last action: what comes of it, why, and what repairs it.
 //!
 //! It is a pure function of the scenario. A `trial` plays a copy of the run on, with a `request` if
-//! the protocol is a service. The `analysis` compares it with a trial without the action. If
-//! processes keep waiting, it looks for an `obstacle` and a `remedy`. If the action came too late,
-//! it looks for an `earlier` step. `wording` turns the result into a sentence, and gives only reasons
-//! that `influence`, `disruption` and `overwrite` have read from the run.
+//! the protocol is a service. The `analysis` finds its `side_effects` against a trial without the
+//! action. If processes keep waiting, it looks for an `obstacle` and a `remedy`. If the action came
+//! too late, it looks for an `earlier` step. `wording` turns the result into a sentence, and gives
+//! only reasons that `influence`, `disruption` and `overwrite` have read from the run.
 //!
 //! Until the run has come to its outcome, that is worded as a forecast.
 //!
@@ -22,6 +22,7 @@ mod overwrite;
 mod progress;
 mod remedy;
 mod request;
+mod side_effects;
 mod story;
 mod totals;
 mod trial;

@@ -59,6 +59,8 @@ pub(super) fn affected(action: &Action) -> ProcessSet {
 #[derive(Clone)]
 pub(super) struct Lookup {
     pub trace: LookupTrace,
+    /// The step of its request.
+    started: u32,
     /// The nodes to which it was sent, but which it has not reached.
     pub missed: ProcessSet,
     /// The sender and the receiver of the last hop that was sent on a timeout.
@@ -87,7 +89,7 @@ impl Lookup {
             }
         }
         let missed = asked.without(trace.hops.iter().map(|(_, to)| ProcessId(*to)).collect());
-        Some(Self { trace, missed, retry })
+        Some(Self { trace, started: request.step, missed, retry })
     }
 
     pub fn at(cursor: &Cursor) -> Option<Self> {
@@ -101,6 +103,11 @@ impl Lookup {
 
     pub fn origin(&self) -> ProcessId {
         ProcessId(self.trace.origin)
+    }
+
+    /// True if a request has not reached its node, or has timed out.
+    pub fn has_missed_node(&self) -> bool {
+        !self.missed.is_empty() || self.retry.is_some()
     }
 
     fn involves(&self, p: ProcessId) -> bool {
@@ -151,9 +158,21 @@ pub(super) struct Request {
 }
 
 impl Request {
-    /// Follows what is pending, and adds nothing.
+    /// Follows what is pending and the latest lookup, and adds nothing.
     pub fn passive(now: &Cursor) -> Self {
-        let request = match Lookup::at(now) {
+        Self::following(now, Lookup::at(now))
+    }
+
+    /// Like [`Self::passive`], after an action. A lookup that ended before it is not its result.
+    pub fn passive_after(before: &Cursor, after: &Cursor) -> Self {
+        let is_concerned = |lookup: &Lookup| {
+            lookup.started > before.step() || Lookup::at(before).is_some_and(|it| it.is_running())
+        };
+        Self::following(after, Lookup::at(after).filter(is_concerned))
+    }
+
+    fn following(now: &Cursor, lookup: Option<Lookup>) -> Self {
+        let request = match lookup {
             Some(lookup) => Self::made(now, lookup.origin(), lookup.trace.key),
             None if now.goal.purpose == Purpose::Log => Self::due(),
             None => Self::default(),

@@ -287,6 +287,8 @@ fn sends(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> Vec<
             {
                 return None;
             }
+            // The forgery takes the place of its original, so no message is lost.
+            LoggedEffect::Lost { why: LossReason::Forged, .. } => return None,
             LoggedEffect::Lost { id, to, message, why, origin } => {
                 let sent = origin.and_then(|origin| log.sent_message(origin));
                 let (sent, forged) = sent.map_or((step, false), |sent| (sent.step, sent.forged));

@@ -2,7 +2,7 @@
 
 use super::message_kinds;
 use bivalent_engine::run::{LoggedEffect, MessageComplexity, ProtocolText, TimeMachine};
-use bivalent_engine::sim::{Event, ProcessId};
+use bivalent_engine::sim::{Action, Event, ProcessId};
 use bivalent_protocols::{AnyMessage, AnyProcess, AnyProtocol};
 use bivalent_wire::words::Language;
 use bivalent_wire::{MessageComplexityView, MessageMatrix, MessageMatrixCell};
@@ -15,6 +15,12 @@ pub fn count_messages(machine: &TimeMachine<AnyProtocol>, language: Language) ->
     let step = machine.step();
     let mut cells = Cells::default();
     for at in 0..=step {
+        // A forgery is logged as a loss and a send, but only changes a message that is counted.
+        if let Some(Event::Intervention(action)) = log.step_record(at).map(|record| &record.event)
+            && matches!(**action, Action::Forge(..))
+        {
+            continue;
+        }
         if let Some(Event::Deliver { id, to, origin }) =
             log.step_record(at).map(|record| &record.event)
             && let Some(sent) = log.sent_message(*origin)

@@ -12,6 +12,9 @@ use bivalent_wire::{Outcome, OutcomeKind, Story};
 /// The words with which every forecast begins.
 const CONDITION: &str = "If the run goes on";
 
+/// The words after which a text gives the reasons of its forecast.
+const REASONS: &str = "In that run:";
+
 /// Checks the forecast of a story, and the outcome's sentence. The run is at the story's last step.
 pub fn check(run: &mut OpenRun, story: &Story, goal: Goal) -> Result<(), FalseClaim> {
     if let Some(forecast) = &story.forecast {
@@ -51,6 +54,7 @@ pub fn check(run: &mut OpenRun, story: &Story, goal: Goal) -> Result<(), FalseCl
 
 /// Returns the sentences of a text that are no forecasts.
 fn stated_facts(text: &str) -> String {
+    let text = text.split_once(REASONS).map_or(text, |(before, _)| before);
     text.split_inclusive(". ").filter(|sentence| !sentence.starts_with(CONDITION)).collect()
 }
 
@@ -59,7 +63,7 @@ fn check_comes_true(forecast: &Outcome, goal: Goal) -> Result<(), FalseClaim> {
     let fail = |flaw: String| {
         Err(FalseClaim { claim: "a forecast", description: format!("{flaw}: {text}") })
     };
-    if !text.starts_with(CONDITION) {
+    if !text.contains(CONDITION) {
         return fail("it does not say that it is one".to_owned());
     }
 

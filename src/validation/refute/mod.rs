@@ -7,7 +7,7 @@
 //! explanation says about the processes it names, and `sentences` checks the generated text.
 //! `forecasts` checks that no text tells the future as a fact.
 //! `outcomes` checks what is said to come of the last action and the run's story, whose claims
-//! `narration` reads back.
+//! `narration` reads back. `unchanged` replays the run without that action.
 //!
 //! Protocols come from the registry, so a new one is fuzzed without changes here. A failing run is
 //! shrunk and reported as an ordinary scenario.
@@ -24,6 +24,7 @@ mod sentences;
 mod statements;
 #[cfg(test)]
 mod tests;
+mod unchanged;
 
 use bivalent_engine::run::{
     Parameter, ParameterKind, Protocol, ProtocolText, RunTree, Scenario, TimeMachine,

@@ -4,7 +4,9 @@
 //! the start, and shares no code with it.
 
 use super::outcomes::waiting_in;
-use bivalent_engine::run::{Epoch, Goal, LogReader, LoggedEffect, ProtocolText, Standing};
+use bivalent_engine::run::{
+    Epoch, Goal, LogReader, LoggedEffect, OverlayEvent, ProtocolText, Standing,
+};
 use bivalent_engine::sim::{Action, Event, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::OpenRun;
@@ -141,6 +143,9 @@ impl Facts<'_> {
                 let p = before.iter().rev().find_map(|word| self.named(word))?;
                 Some(self.leaders_deposed_by(p, self.view.step) > 0)
             }
+            ["wrongly", "suspected" | "suspects", name, ..] => {
+                Some(self.has_timed_out(subjects.iter().next()?, self.named(name)?))
+            }
             ["takes", "over", ..] => Some(self.has_led(subjects.iter().next()?)),
             [
                 "command",
@@ -227,6 +232,17 @@ impl Facts<'_> {
         let log = self.log();
         let mut reactions = (0..=self.view.step).flat_map(|step| log.reactions(step));
         reactions.any(|reaction| reaction.process.0 == process.id && !reaction.sent.is_empty())
+    }
+
+    /// True if a request from `node` to `suspect` has timed out by this step.
+    fn has_timed_out(&self, node: ProcessId, suspect: ProcessId) -> bool {
+        let (log, protocol) = (self.log(), self.run.protocol());
+        (1..=self.view.step).flat_map(|step| log.effects(step)).any(|effect| match effect {
+            LoggedEffect::Output(p, output) if *p == node => {
+                protocol.overlay_event(output) == Some(OverlayEvent::Timeout(suspect))
+            }
+            _ => false,
+        })
     }
 
     fn has_led(&self, p: ProcessId) -> bool {

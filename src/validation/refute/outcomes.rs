@@ -4,7 +4,7 @@
 
 use super::budget::Budget;
 use super::narration::Facts;
-use super::{CheckAborted, FalseClaim, forecasts, sentences};
+use super::{CheckAborted, FalseClaim, forecasts, sentences, unchanged};
 use bivalent_engine::run::{Goal, ProtocolText, Purpose, RunState, Scenario};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
@@ -55,6 +55,9 @@ pub fn check_outcome(scenario: &Scenario, budget: &Budget<'_>) -> Result<(), Che
     replay.check_remedy()?;
     if matches!(replay.outcome.kind, OutcomeKind::Blocked | OutcomeKind::Partial) {
         replay.check_stays_blocked(budget)?;
+    }
+    if replay.outcome.kind == OutcomeKind::Unchanged {
+        replay.check_unchanged(budget)?;
     }
     Ok(())
 }
@@ -278,6 +281,22 @@ impl Replay {
             )?;
         }
         Ok(())
+    }
+
+    fn check_unchanged(&self, budget: &Budget<'_>) -> Result<(), CheckAborted> {
+        let (scenario, horizon) = (self.run.scenario(), self.claims.horizon);
+        budget.spend(2 * horizon + unchanged::EXTRA_STEPS)?;
+
+        // "X is chosen, and no later" does not say when the process that has moved hears of it.
+        let is_about_all = self.outcome.headline.contains("no difference");
+        let action = scenario.interventions.iter().find(|done| done.step == self.action_step);
+        let excused = match action.map(|done| &done.action) {
+            Some(Action::Move(p, _)) if !is_about_all => Some(*p),
+            _ => None,
+        };
+
+        let difference = unchanged::find_difference(scenario, self.action_step, horizon, excused);
+        Ok(self.require(difference.is_none(), "no difference", &difference.unwrap_or_default())?)
     }
 
     fn check_stays_blocked(&mut self, budget: &Budget<'_>) -> Result<(), CheckAborted> {

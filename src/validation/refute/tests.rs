@@ -4,6 +4,7 @@ use super::liveness::{LivenessOracle, with_single_monitor};
 use super::narration::Facts;
 use super::outcomes::{check_outcome, check_story};
 use super::statements::{StatementChecker, check_predictions};
+use super::unchanged::find_difference;
 use super::{Budget, CheckAborted, FalseClaim};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::run::{Protocol, ProtocolText, Scenario, TimeMachine};
@@ -235,5 +236,20 @@ fn remedies_counts_and_obstacles_of_outcomes_and_stories_hold() {
         let scenario = Link::read(link).expect("a valid link").scenario;
         assert!(check_outcome(&scenario, &budget()).is_ok(), "{link}");
         assert!(check_story(&scenario, &budget()).is_ok(), "{link}");
+    }
+}
+
+#[test]
+fn claim_of_no_difference_is_checked_against_the_run_without_the_action() {
+    const ONE_HOP: &str = "#v1/one-hop?ids=1,6,11,17,22,27,33,38,43,49,54&joins=59\
+        &do=ask.11.join;3:drop.10-1;ask.5.lookup.1";
+    for (link, action_step, expected) in [
+        ("#v1/commit?n=3&do=5:drop.0-4;drop.0-3", 6, Some("p1 is served later")),
+        (ONE_HOP, 3, Some("`assumptions` is broken")),
+        ("#v1/paxos?do=drop.0-2", 1, None),
+    ] {
+        let scenario = Link::read(link).expect("a valid link").scenario;
+        let difference = find_difference(&scenario, action_step, 200, None);
+        assert_eq!(difference.as_deref(), expected, "{link}");
     }
 }

@@ -253,11 +253,8 @@ impl<'a> EventGraph<'a> {
                         PlanNode { step: event.step, process: message.from, ..PlanNode::default() };
                     graph.add(event, node, false)
                 });
-                let is_replaced =
-                    || event.sends.iter().any(|it| it.id == message.id && it.lost.is_none());
                 match message.lost {
                     None => _ = senders.insert(&message.id, (from, message)),
-                    Some(_) if is_replaced() => {}
                     Some(_) => {
                         let is_dropped = event.kind == EventKind::Act && event.process.is_none();
                         graph.add_stub(

@@ -27,6 +27,9 @@ const NEXT: Phrase = phrase!("Next", "下一个");
 const PRIMARY: &str = "button primary";
 const SECONDARY: &str = "button";
 
+/// The class of a secondary button that a phone shows too.
+const WAY_ON: &str = "button way-on";
+
 /// The sentence of the open challenge. It awards the stars that the run has earned.
 #[component]
 pub fn ChallengeBar(LayoutProps { state }: &LayoutProps) -> Html {
@@ -111,7 +114,8 @@ impl Bar<'_> {
         }
 
         let next = self.state.next_challenge().map(|next| {
-            self.next_button(NEXT_CHALLENGE.say(self.language), move |it| it.go_to_challenge(next))
+            let label = NEXT_CHALLENGE.say(self.language);
+            self.next_button(PRIMARY, label, move |it| it.go_to_challenge(next))
         });
         let Some(label) = &self.challenge.repair else {
             let replay = self.replay_with_rule();
@@ -153,11 +157,7 @@ impl Bar<'_> {
             let (name, title) = (algorithm.name.clone(), &algorithm.title);
             let label = say!(language, "Next: {title}", "下一个：{title}");
             let open = move |session: &SessionHandle| session.go_to_algorithm(&name);
-            Some(if leads_to_lesson {
-                self.button(SECONDARY, &label, open)
-            } else {
-                self.next_button(&label, open)
-            })
+            Some(self.next_button(if leads_to_lesson { WAY_ON } else { PRIMARY }, &label, open))
         });
 
         let lesson = |class| {
@@ -175,8 +175,13 @@ impl Bar<'_> {
     }
 
     /// Renders the way on. On a phone, the lesson needs the room of a longer label.
-    fn next_button(&self, label: &str, open: impl Fn(&SessionHandle) + 'static) -> Html {
-        self.button(PRIMARY, if self.is_narrow { NEXT.say(self.language) } else { label }, open)
+    fn next_button(
+        &self,
+        class: &'static str,
+        label: &str,
+        open: impl Fn(&SessionHandle) + 'static,
+    ) -> Html {
+        self.button(class, if self.is_narrow { NEXT.say(self.language) } else { label }, open)
     }
 
     fn restart_button(&self, class: &'static str, label: Phrase) -> Html {

@@ -15,7 +15,7 @@ pub fn forecast(session: &SessionHandle, story: &Story, language: Language) -> H
     let play_on = move |session: &SessionHandle| session.play_beyond_story(&link, end);
     html! {
         <p class="screen-about story-forecast">
-            <span>{ &forecast.headline }</span>
+            <span>{ forecast.text(language) }</span>
             { session_button(session, "button", labelled(icons::play(), PLAY_ON.say(language)), play_on) }
         </p>
     }

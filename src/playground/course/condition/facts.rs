@@ -259,7 +259,11 @@ impl RunFacts {
             MessageCounter::Times => {
                 self.events.iter().filter(|event| event.sends.iter().any(&matches_filter)).count()
             }
-            MessageCounter::Sent => sends().filter(|passage| matches_filter(passage)).count(),
+            MessageCounter::Sent => {
+                // A message is listed again in the step that drops or forges it.
+                let matching = sends().filter(|passage| matches_filter(passage));
+                matching.map(|passage| &passage.id).collect::<BTreeSet<_>>().len()
+            }
             MessageCounter::Delivered => arrivals()
                 .filter(|passage| passage.lost.is_none() && matches_filter(passage))
                 .count(),

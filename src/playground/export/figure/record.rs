@@ -278,6 +278,9 @@ impl Replay<'_> {
                 failure::mark_missed_goals(session, &mut verdicts, language);
             }
             on_step(&verdicts);
+            if whole.outcome.as_ref().is_some_and(|outcome| outcome.is_shown_at(step)) {
+                mark_stuck(&mut verdicts, &whole.lanes);
+            }
             let verdicts = match whole.program {
                 Some(_) => program_verdicts(&verdicts, figure, &whole, language),
                 None => figure.verdicts(&verdicts, &whole.main_properties, language),
@@ -307,6 +310,19 @@ impl Replay<'_> {
             first,
             moments,
             layouts: pictures::layouts(pictures),
+        }
+    }
+}
+
+/// Gives the goals that are stuck at the figure's last step the icon and the word that the app shows.
+fn mark_stuck(properties: &mut [PropertyStatus], last: &[PropertyStatus]) {
+    for property in properties {
+        let stuck = last.iter().find(|it| it.name == property.name && it.is_stuck);
+        let is_open =
+            matches!(property.verdict, VerdictStatus::Pending | VerdictStatus::Impossible);
+        if is_open && let Some(word) = stuck.and_then(|it| it.progress.as_ref()) {
+            property.verdict = VerdictStatus::Impossible;
+            property.verdict_title.clone_from(word);
         }
     }
 }

@@ -73,7 +73,7 @@ pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result
     Ok(story)
 }
 
-/// Returns the outcome with a forecast as its only sentence, unless it is a fact at the view's step.
+/// Returns the outcome worded as a forecast, unless it is a fact at the view's step.
 fn forecast(run: &OpenRun, view: &RunView, language: Language) -> Option<Outcome> {
     let outcome = view.outcome.clone().filter(|_| Story::has_actions(view))?;
     let analysis = run.analysis()?;
@@ -82,9 +82,10 @@ fn forecast(run: &OpenRun, view: &RunView, language: Language) -> Option<Outcome
         return None;
     }
 
-    let sentence = wording.forecast(&Cursor::at(run, view.step)).sentence(language);
-    let headline = run.with_names(join_chinese(&sentence));
-    Some(Outcome { headline, reason: String::new(), is_forecast: true, ..outcome })
+    let Sentence { headline, reason } = wording.forecast(&Cursor::at(run, view.step));
+    let [headline, reason] =
+        [headline.sentence(language), reason].map(|text| run.with_names(join_chinese(&text)));
+    Some(Outcome { headline, reason, is_forecast: true, ..outcome })
 }
 
 /// Returns the story of a run to which nothing was done: its scenario's, if it has one.

@@ -21,7 +21,7 @@ const MAX_DETAILED_CLAUSES: usize = 3;
 /// The maximum number of processes that a clause names.
 const MAX_NAMED: u32 = 3;
 
-/// A kind of action. All actions of one kind share a clause.
+/// A kind of action. Consecutive actions of one kind share a clause.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Verb {
     Crash,
@@ -38,7 +38,7 @@ enum Verb {
     Other,
 }
 
-/// The actions of one kind.
+/// Consecutive actions of one kind.
 struct Group<'a> {
     verb: Verb,
     first: &'a ToldAction,
@@ -82,6 +82,11 @@ impl<'a> Group<'a> {
         })
     }
 
+    /// True if `next` restarts the processes that this group crashes.
+    fn is_undone_by(&self, next: &Self) -> bool {
+        (self.verb, next.verb) == (Verb::Crash, Verb::Restart) && self.processes == next.processes
+    }
+
     /// True if one clause tells of both. With `is_detailed`, their messages must be alike.
     fn shares_clause(&self, other: &Self, is_detailed: bool) -> bool {
         let are_alike = match (self.messages.first(), other.messages.first()) {
@@ -102,7 +107,18 @@ impl Narrator<'_> {
             let is_success =
                 matches!(self.kind(), Some(OutcomeKind::Survived | OutcomeKind::Unchanged))
                     && self.overwrite_as_result().is_none();
+            let honest = self.wording.as_ref().and_then(Wording::byzantine_but_honest);
             return match self.view.broken_rules.is_empty() {
+                // A success proves nothing about the limit if nobody has lied.
+                true if is_success && let Some(honest) = honest => {
+                    let who = list(language, honest.iter());
+                    let has = agreeing(honest.len(), "has", "have");
+                    say!(
+                        language,
+                        "{first}; but {who} {has} not lied yet, and {result}",
+                        "{first}；但 {who} 还没有作恶，{result}"
+                    )
+                }
                 true if is_success => {
                     say!(language, "{first}; even so, {result}", "{first}；尽管如此，{result}")
                 }
@@ -192,25 +208,29 @@ impl Narrator<'_> {
                     .into_iter()
                     .collect()
             }
-            [crash, restart]
-                if (crash.verb, restart.verb) == (Verb::Crash, Verb::Restart)
-                    && (crash.processes, crash.count) == (restart.processes, restart.count) =>
-            {
-                let restarts = agreeing(crash.processes.len(), "restarts", "restart");
-                vec![self.clause(crash).followed_by(&say!(language, " and {restarts}", "后重启"))]
-            }
-            groups if groups.len() <= MAX_CLAUSES => {
-                let mut clauses: Vec<_> = groups.iter().map(|group| self.clause(group)).collect();
-                // A brief clause leaves out the details in which two actions differ.
-                clauses.dedup();
-                clauses
-            }
+            groups if groups.len() <= MAX_CLAUSES => self.clauses(groups),
             [first, ..] if has_only_requests && self.view.overlay.is_some() => {
                 vec![self.clause(first)]
             }
             // To single out one action would suggest that it is the cause.
             _ => Vec::new(),
         }
+    }
+
+    fn clauses(&self, groups: &[Group<'_>]) -> Vec<Clause> {
+        let mut clauses = Vec::new();
+        for chunk in groups.chunk_by(Group::is_undone_by) {
+            let mut clause = self.clause(&chunk[0]);
+            if let [_, restart] = chunk {
+                let restarts = agreeing(restart.processes.len(), "restarts", "restart");
+                clause = clause.followed_by(&say!(self.language, " and {restarts}", "后重启"));
+            }
+            clauses.push(clause);
+        }
+
+        // A brief clause leaves out the details in which two actions differ.
+        clauses.dedup();
+        clauses
     }
 
     /// Returns the actions up to the title's result. A later action cannot be its cause.
@@ -286,15 +306,17 @@ impl Narrator<'_> {
                 groups.retain(|known| known.verb != Verb::Lie || known.processes != new.processes);
             }
 
-            let has_room = groups.len() <= MAX_CLAUSES;
-            match groups.iter_mut().find(|known| known.shares_clause(&new, is_detailed)) {
-                Some(known) => {
-                    known.count += 1;
-                    known.processes = known.processes.union(new.processes);
-                    known.messages.extend(new.messages);
-                }
-                None if has_room => groups.push(new),
-                None => {}
+            // To join an earlier group would move the action before those in between.
+            let last = groups.last_mut().filter(|last| {
+                last.shares_clause(&new, is_detailed)
+                    && self.has_ended(last) == self.has_ended(&new)
+            });
+            if let Some(last) = last {
+                last.count += 1;
+                last.processes = last.processes.union(new.processes);
+                last.messages.extend(new.messages);
+            } else if groups.len() <= MAX_CLAUSES {
+                groups.push(new);
             }
         }
         groups

@@ -13,7 +13,10 @@ impl Wording<'_> {
     /// Says what the run has achieved, and whether it did so despite a fault.
     pub(super) fn achievement(&self, is_despite_fault: bool) -> Clause {
         let (language, trial) = (self.language, &self.analysis.trial);
-        let says_anyway = is_despite_fault && self.scope == Scope::LastAction;
+        // Beside a broken assumption, "anyway" would suggest that the algorithm tolerates the fault.
+        let says_anyway = is_despite_fault
+            && self.scope == Scope::LastAction
+            && self.broken_assumption().is_none();
         let anyway = if says_anyway { say!(language, " anyway", "仍然") } else { String::new() };
 
         if let Some(owner) = trial.lookup.as_ref().and_then(|lookup| lookup.trace.owner) {

@@ -3,6 +3,7 @@
 use super::{Sentence, Wording};
 use crate::outcome::analysis::Analysis;
 use crate::outcome::cursor::Cursor;
+use crate::outcome::obstacle::Obstacle;
 use crate::outcome::request::{Request, affected};
 use crate::outcome::trial::{Trial, budget};
 use bivalent_engine::run::{Protocol, Purpose};
@@ -25,7 +26,9 @@ impl Wording<'_> {
             && self.analysis.kind != OutcomeKind::Violated;
         // An injected bug may be the cause, and an assumption would then excuse it.
         let may_be_bug = self.now.scenario.settings.has_bug() && !self.now.violated().is_empty();
-        if has_lookup_succeeded || may_be_bug {
+        // No number of faulty replicas explains why no client is left.
+        let lacks_client = self.analysis.obstacle == Some(Obstacle::NoClient);
+        if has_lookup_succeeded || may_be_bug || lacks_client {
             return None;
         }
 
@@ -73,6 +76,9 @@ impl Wording<'_> {
         let result = match self.analysis.kind {
             OutcomeKind::Stalled if is_undecided => {
                 Some(Clause::new(say!(language, "there is no decision yet", "迟迟没有决定")))
+            }
+            _ if self.makes_no_difference() => {
+                Some(Clause::new(say!(language, "it makes no difference", "没有影响")))
             }
             // These headlines are no whole clauses.
             OutcomeKind::Blocked | OutcomeKind::Stalled | OutcomeKind::TooLate => self.clause(),
@@ -154,23 +160,40 @@ impl Wording<'_> {
         })
     }
 
-    /// Says that the action has crashed a process in the middle of a read or a write.
-    pub(super) fn interrupted_request(&self) -> Option<String> {
-        let p = self.analysis.interrupted.iter().next()?;
+    /// Adds the fate of a request that the action has interrupted. It comes before the success of a
+    /// request that nobody asked for.
+    pub(super) fn with_interrupted_request(&self, sentence: Sentence) -> Sentence {
+        let Some(fate) = self.interrupted_request() else { return sentence };
+        let Sentence { headline, reason } = sentence;
+
+        if self.analysis.kind == OutcomeKind::Survived && self.is_test() {
+            let reason = self.join([Some(headline.sentence(self.language)), Some(reason)]);
+            return Sentence { headline: fate, reason };
+        }
+        Sentence { headline, reason: self.join([Some(reason), Some(fate.sentence(self.language))]) }
+    }
+
+    /// Says that the action has crashed a process in the middle of a read, a write or a lookup.
+    pub(super) fn interrupted_request(&self) -> Option<Clause> {
+        let (language, p) = (self.language, self.analysis.interrupted.iter().next()?);
+        let operation = match self.purpose {
+            Purpose::Lookup => say!(language, "lookup", "查找"),
+            Purpose::Requests => match self.unfinished_operation(p)? {
+                OperationKind::Read => say!(language, "read", "读操作"),
+                _ => say!(language, "write", "写操作"),
+            },
+            _ => return None,
+        };
+        Some(Clause::new(say!(
+            language,
+            "{p}'s {operation} was in progress, and does not complete",
+            "{p} 崩溃时正在进行的{operation}没有完成"
+        )))
+    }
+
+    fn unfinished_operation(&self, p: ProcessId) -> Option<OperationKind> {
         let histories = self.now.state.monitors().iter().map(|monitor| monitor.history());
         let last = histories.flatten().rfind(|it| ProcessId(it.client) == p)?;
-        if self.purpose != Purpose::Requests || last.end.is_some() {
-            return None;
-        }
-
-        let operation = match last.deed {
-            OperationKind::Read => say!(self.language, "read", "读操作"),
-            _ => say!(self.language, "write", "写操作"),
-        };
-        Some(say!(
-            self.language,
-            "{p}'s {operation} was in progress, and does not complete.",
-            "{p} 崩溃时正在进行的{operation}没有完成。"
-        ))
+        last.end.is_none().then_some(last.deed)
     }
 }

@@ -1,14 +1,14 @@
-//! The sentence about a Byzantine process that has sent conflicting values.
+//! The sentences about what Byzantine processes have sent: conflicting values, or no lie at all.
 
 use super::Wording;
-use crate::OpenRun;
+use crate::{Link, OpenRun, open_at_link_step};
 use bivalent_engine::check::{Value, VerdictStatus};
-use bivalent_engine::run::{Intervention, ProtocolText};
-use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
+use bivalent_engine::run::{Intervention, LoggedEffect, ProtocolText};
+use bivalent_engine::sim::{Action, HONEST_BEHAVIOUR, ProcessId, ProcessSet};
 use bivalent_protocols::AnyMessage;
 use bivalent_wire::property::TOTALITY;
 use bivalent_wire::say;
-use bivalent_wire::words::verbatim;
+use bivalent_wire::words::{agreeing, verbatim};
 use std::collections::BTreeMap;
 use std::iter::successors;
 
@@ -35,7 +35,50 @@ fn forgeries(run: &OpenRun) -> Vec<Forgery<'_>> {
     run.scenario().interventions.iter().filter_map(forgery).collect()
 }
 
+/// Returns the messages that a run sends in a step, with their receivers.
+fn sends(run: &OpenRun, step: u32) -> impl Iterator<Item = (ProcessId, &AnyMessage)> {
+    run.tree.current_run().log().effects(step).iter().filter_map(|effect| match effect {
+        LoggedEffect::Sent { to, message, .. } => Some((*to, message)),
+        _ => None,
+    })
+}
+
 impl Wording<'_> {
+    /// Says that the Byzantine processes have not used their power.
+    pub(super) fn honesty(&self) -> Option<String> {
+        let byzantine = self.byzantine_but_honest()?;
+        let (who, count) = (self.names(byzantine), byzantine.len());
+        let (is, has) = (agreeing(count, "is", "are"), agreeing(count, "has", "have"));
+        Some(say!(
+            self.language,
+            "{who} {is} Byzantine, but {has} followed the protocol so far.",
+            "{who} 是拜占庭节点，但至今都遵守了协议。"
+        ))
+    }
+
+    /// Returns the Byzantine processes, if the run has sent the same messages as with correct ones.
+    pub fn byzantine_but_honest(&self) -> Option<ProcessSet> {
+        let byzantine = self.now.processes(|state| state.behaviour().is_some());
+        let replay = (!byzantine.is_empty()).then(|| self.replay())??;
+
+        let mut scenario = self.now.scenario_here();
+        for done in &mut scenario.interventions {
+            if let Action::SetBehaviour(_, behaviour) = &mut done.action {
+                HONEST_BEHAVIOUR.clone_into(behaviour);
+            }
+        }
+        let honest = open_at_link_step(Link { scenario, checks: Vec::new() }).ok()?;
+
+        // A process can also be Byzantine by a parameter, and then it is so in both runs.
+        let states = honest.tree.current_run().engine().configuration();
+        if byzantine.iter().any(|p| states.state_of(p).behaviour().is_some()) {
+            return None;
+        }
+
+        let is_same = |step| sends(replay, step).eq(sends(&honest, step));
+        (0..=self.now.step()).all(is_same).then_some(byzantine)
+    }
+
     /// Says which replicas a forgery has left behind.
     pub(super) fn left_behind(&self) -> Option<String> {
         if !matches!(self.analysis.action(), Some(Action::Forge(..))) {

@@ -16,6 +16,9 @@ impl Wording<'_> {
         if self.analysis.told_disruption().is_some_and(|disruption| step < disruption.step) {
             return false;
         }
+        if self.analysis.side_effects.step().is_some_and(|first| step < first) {
+            return false;
+        }
         if assumed.is_empty() && shown.step() <= step {
             return true;
         }
@@ -57,33 +60,50 @@ impl Wording<'_> {
     }
 
     /// Returns the headline and the reason for a step at which the outcome is no fact yet.
-    ///
-    /// Its own reasons are left out, because they tell of later steps as if they were past.
     pub fn before_outcome(&self, step: u32) -> (String, String) {
         let (language, now) = (self.language, Cursor::at(self.run, step));
-        let forecast = self.forecast(&now);
+        let Sentence { mut headline, reason } = self.forecast(&now);
 
         let here = self.at(&now);
         let assumption = here.broken_assumption().map(|it| it.sentence(language));
-        let facts = self.join([assumption, here.equivocation()]);
-        let Sentence { headline, reason } = match self.takeover() {
-            Some(headline) if self.has_new_leader(&now) => Sentence {
-                headline,
-                reason: self.join([Some(facts), Some(forecast.sentence(language))]),
-            },
-            _ => Sentence { headline: forecast, reason: facts },
-        };
+        let mut sentences = vec![assumption, here.equivocation()];
+        if let Some(takeover) = self.takeover().filter(|_| self.has_new_leader(&now)) {
+            sentences.push(Some(headline.sentence(language)));
+            headline = takeover;
+        }
 
-        let reason = self.join([Some(reason), self.doubt()]);
-        (join_chinese(&headline.sentence(language)), join_chinese(&reason))
+        sentences.extend([Some(reason), self.doubt()]);
+        (join_chinese(&headline.sentence(language)), join_chinese(&self.join(sentences)))
     }
 
-    /// Says in one clause what happens if the run goes on from `now`.
-    pub fn forecast(&self, now: &Cursor) -> Clause {
+    /// Says what happens if the run goes on from `now`, and why.
+    pub fn forecast(&self, now: &Cursor) -> Sentence {
         let language = self.language;
-        let result = Self { scope: Scope::Forecast, ..self.at(self.now) }.prediction(now);
+        let ahead = Self { scope: Scope::Forecast, ..self.at(self.now) };
+        let (condition, result) = (self.condition_of_forecast(now), ahead.prediction(now));
+        let forecast =
+            Clause::new(say!(language, "{condition}, {result}", "{condition}，结果是：{result}"));
 
-        let condition = if now.step() < self.run.last_intervention_step() {
+        // The reasons tell of later steps as if they were past, so they need a condition too.
+        let reason = match ahead.reason_of_prediction(now) {
+            reason if reason.is_empty() => reason,
+            reason => say!(language, "In that run: {reason}", "届时：{reason}"),
+        };
+
+        // The fate of the author's own request comes before that of an assumed one.
+        let has_acted = self.analysis.start.step() <= now.step();
+        match self.interrupted_request().filter(|_| has_acted) {
+            Some(headline) => {
+                let reason = self.join([Some(forecast.sentence(language)), Some(reason)]);
+                Sentence { headline, reason }
+            }
+            None => Sentence { headline: forecast, reason },
+        }
+    }
+
+    fn condition_of_forecast(&self, now: &Cursor) -> String {
+        let language = self.language;
+        if now.step() < self.run.last_intervention_step() {
             say!(language, "if the run goes on as recorded", "如果按记录继续运行")
         } else if self.analysis.assumed.is_empty() || self.awaits_new_leader(now) {
             say!(language, "if the run goes on", "如果继续运行")
@@ -91,8 +111,31 @@ impl Wording<'_> {
             say!(language, "if the run goes on with a new lookup", "如果继续运行并发起新的查找")
         } else {
             say!(language, "if the run goes on with a new request", "如果继续运行并发出新的请求")
-        };
-        Clause::new(say!(language, "{condition}, {result}", "{condition}，结果是：{result}"))
+        }
+    }
+
+    /// Returns the outcome's reasons, without those that are facts at `now`.
+    fn reason_of_prediction(&self, now: &Cursor) -> String {
+        // The other reasons may concern a request, which this forecast does not assume.
+        if self.awaits_new_leader(now) {
+            return self.mistaken_for_crashed().unwrap_or_default();
+        }
+
+        let here = self.at(now);
+        let is_safe = self.analysis.kind == OutcomeKind::Safe;
+        if is_safe || self.is_violated_at(now) || here.equivocation().is_some() {
+            return String::new();
+        }
+
+        match here.broken_assumption() {
+            Some(_) => self.sentence().reason,
+            None => self.with_assumption(self.sentence()).reason,
+        }
+    }
+
+    /// True if the violation that the outcome reports has occurred by `now`.
+    fn is_violated_at(&self, now: &Cursor) -> bool {
+        self.analysis.violated.is_some_and(|property| now.violated().contains(&property))
     }
 
     fn prediction(&self, now: &Cursor) -> Clause {
@@ -118,11 +161,9 @@ impl Wording<'_> {
                 ))
             }
             OutcomeKind::Survived | OutcomeKind::Unchanged | OutcomeKind::TooLate => {
-                self.achievement(false)
+                self.achievement_with_suspicion().unwrap_or_else(|| self.achievement(false))
             }
-            OutcomeKind::Violated
-                if analysis.violated.is_some_and(|it| now.violated().contains(&it)) =>
-            {
+            OutcomeKind::Violated if self.is_violated_at(now) => {
                 Clause::new(say!(language, "the violation remains", "性质仍然不成立"))
             }
             OutcomeKind::Partial => self.partial_achievement(),
@@ -161,7 +202,8 @@ impl Wording<'_> {
     /// Words what the look-ahead has found, as a forecast if it went beyond the step that is described.
     pub(super) fn foreseen(&self, finding: String) -> String {
         let language = self.language;
-        if self.analysis.trial.cursor.step() <= self.now.step() {
+        let has_condition = self.scope == Scope::Forecast;
+        if has_condition || self.analysis.trial.cursor.step() <= self.now.step() {
             return Clause::new(finding).sentence(language);
         }
         say!(language, "If the run goes on, {finding}.", "如果继续运行，{finding}。")

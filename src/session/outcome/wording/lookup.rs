@@ -75,7 +75,7 @@ impl Wording<'_> {
     }
 
     pub(super) fn route(&self) -> Option<String> {
-        let Lookup { trace, .. } = self.analysis.trial.lookup.as_ref()?;
+        let lookup @ Lookup { trace, .. } = self.analysis.trial.lookup.as_ref()?;
         let (language, origin) = (self.language, ProcessId(trace.origin));
 
         let baseline = self.analysis.baseline.as_ref().and_then(|it| it.lookup.as_ref());
@@ -92,15 +92,26 @@ impl Wording<'_> {
 
         let route = list(language, trace.hops.iter().map(|(_, to)| ProcessId(*to)));
         let way = match trace.hops.len() {
-            0 => say!(language, "{origin} knew the answer itself.", "{origin} 自己就知道答案。"),
-            1 => say!(language, "It took one hop from {origin}.", "从 {origin} 出发，只用了一跳。"),
-            _ => say!(
+            // The hops leave out the requests that got no answer, and would make it seem quick.
+            0 | 1 if lookup.has_missed_node() => None,
+            0 => Some(say!(
+                language,
+                "{origin} knew the answer itself.",
+                "{origin} 自己就知道答案。"
+            )),
+            1 => Some(say!(
+                language,
+                "It took one hop from {origin}.",
+                "从 {origin} 出发，只用了一跳。"
+            )),
+            _ => Some(say!(
                 language,
                 "From {origin} it went to {route}.",
                 "它从 {origin} 出发，经过了 {route}。"
-            ),
+            )),
         };
-        Some(self.join([Some(way), self.unanswered_hops()]))
+        let text = self.join([way, self.unanswered_hops()]);
+        (!text.is_empty()).then_some(text)
     }
 
     /// Names the nodes that have not answered the lookup, and the one that was tried instead.
@@ -111,27 +122,30 @@ impl Wording<'_> {
         let connected =
             connected_groups(self.now).into_iter().find(|it| it.contains(lookup.origin()));
         let silent = lookup.missed.without(connected.unwrap_or_default().without(self.now.slow()));
-        if silent.is_empty() {
-            return None;
-        }
-
         let whom = self.names(silent);
-        Some(match lookup.retry {
-            Some((from, to)) if !lookup.missed.contains(to) => say!(
-                language,
-                "{whom} did not answer. After a timeout, {from} tried {to}.",
-                "{whom} 没有应答。超时之后，{from} 改为联系 {to}。"
-            ),
-            _ => say!(language, "{whom} did not answer.", "{whom} 没有应答。"),
-        })
+        let silence = say!(language, "{whom} did not answer.", "{whom} 没有应答。");
+
+        let retry =
+            lookup.retry.filter(|(_, to)| !lookup.missed.contains(*to)).map(|(from, to)| {
+                say!(
+                    language,
+                    "After a timeout, {from} tried {to}.",
+                    "超时之后，{from} 再联系 {to}。"
+                )
+            });
+        Some(self.join([(!silent.is_empty()).then_some(silence), retry]))
     }
 
     /// Describes a lookup that has found the right node.
-    pub(super) fn finished_lookup(&self, Lookup { trace, .. }: &Lookup) -> Option<Clause> {
+    pub(super) fn finished_lookup(&self, lookup: &Lookup) -> Option<Clause> {
+        let trace = &lookup.trace;
         let owner = ProcessId(trace.owner.filter(|_| trace.status == LookupStatus::Correct)?);
         let route = list(self.language, trace.hops.iter().map(|(_, to)| ProcessId(*to)));
         Some(Clause::new(match trace.hops[..] {
             [] => return None,
+            [(_, to)] if to == owner.0 && lookup.has_missed_node() => {
+                say!(self.language, "the lookup finds {owner}", "查找到达了 {owner}")
+            }
             [(_, to)] if to == owner.0 => {
                 say!(
                     self.language,

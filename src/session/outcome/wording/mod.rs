@@ -12,6 +12,7 @@ mod proposal;
 mod quorum;
 mod safety;
 mod served;
+mod side_effects;
 mod slowness;
 mod summary;
 mod waiting;
@@ -86,10 +87,11 @@ impl<'a> Wording<'a> {
     /// Returns the outcome, without the names of processes and values.
     pub fn outcome(&self, is_rewound: bool) -> Outcome {
         let Analysis { kind, assumed, .. } = self.analysis;
-        let Sentence { headline, reason } = self.with_assumption(self.sentence());
+        let sentence = self.with_interrupted_request(self.with_assumption(self.sentence()));
+        let Sentence { headline, reason } = sentence;
         let headline = if is_rewound { self.with_condition(headline) } else { headline };
 
-        let reason = [Some(reason), self.interrupted_request(), self.added_request(), self.doubt()];
+        let reason = [Some(reason), self.added_request(), self.doubt()];
 
         let requests: Vec<String> = assumed.iter().map(ToString::to_string).collect();
         Outcome {

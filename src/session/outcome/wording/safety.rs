@@ -1,6 +1,6 @@
 //! The sentences for violations, and for runs without a goal.
 
-use super::{Sentence, Wording};
+use super::{Scope, Sentence, Wording};
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{ProtocolText, Purpose};
 use bivalent_engine::sim::Event;
@@ -19,7 +19,10 @@ impl Wording<'_> {
         let explained = explained.filter(|it| it.step >= self.analysis.start.step());
         let Sentence { headline, reason } = self.violation(index, explained.as_ref());
 
-        let is_old = self.analysis.was_violated && self.analysis.action().is_some();
+        // A forecast looks ahead from a step at which the action is still to come.
+        let is_old = self.analysis.was_violated
+            && self.analysis.action().is_some()
+            && self.scope != Scope::Forecast;
         let earlier = is_old
             .then(|| say!(language, "That was before this action.", "这发生在本次操作之前。"));
         Sentence { headline, reason: self.join([Some(reason), earlier]) }

@@ -6,7 +6,7 @@ use bivalent_engine::run::{Epoch, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::{Action, ProcessStatus};
 use bivalent_wire::property::LEADER_COMPLETENESS;
 use bivalent_wire::words::{Clause, agreeing, capitalize};
-use bivalent_wire::{ActionKind, say};
+use bivalent_wire::{ActionKind, RoleKind, say};
 
 impl Wording<'_> {
     pub(super) fn too_late(&self) -> Sentence {
@@ -16,46 +16,17 @@ impl Wording<'_> {
         Sentence { headline: Clause::new(say!(language, "too late", "太迟了")), reason }
     }
 
-    pub(super) fn unchanged(&self) -> Sentence {
-        let (language, achievement) = (self.language, self.achievement(false));
-        let is_move = matches!(self.analysis.action(), Some(Action::Move(..)));
-        if let Some(reason) = self.not_awaited().filter(|_| is_move) {
-            let headline =
-                achievement.followed_by(&say!(language, ", and no later", "，而且没有变慢"));
-            return Sentence { headline, reason };
-        }
-
-        let action = match self.analysis.action() {
-            Some(Action::Drop(_)) => say!(language, "lost message", "消息丢失"),
-            Some(Action::Duplicate(_)) => say!(language, "duplicate", "消息重复"),
-            Some(Action::Delay(..) | Action::Hold(_)) => say!(language, "delay", "延迟"),
-            Some(Action::Move(..)) => say!(language, "move", "移动"),
-            _ => say!(language, "intervention", "干预"),
-        };
-        let on_time = say!(language, ", as early as without it", "，时间也和原来一样");
-        Sentence {
-            headline: Clause::new(say!(
-                language,
-                "the {action} made no difference",
-                "这次{action}没有影响"
-            )),
-            reason: achievement.followed_by(&on_time).sentence(language),
-        }
-    }
-
     pub(super) fn survived(&self) -> Sentence {
         let language = self.language;
-        let achieved = self.achievement(false).sentence(language);
+        // A forecast has the result as its headline, and needs only the reasons.
+        let is_forecast = self.scope == Scope::Forecast;
+        let achieved = (!is_forecast).then(|| self.achievement(false).sentence(language));
+
         if let Some(lie) = self.equivocation() {
-            let result = self.takeover().map_or(achieved, |it| it.sentence(language));
+            let result = self.takeover().map(|it| it.sentence(language)).or(achieved);
             return Sentence {
                 headline: Clause::new(say!(language, "the lie fails", "欺骗没有得逞")),
-                reason: self.join([
-                    Some(lie),
-                    Some(result),
-                    self.served_later(),
-                    self.left_behind(),
-                ]),
+                reason: self.join([Some(lie), result, self.served_later(), self.left_behind()]),
             };
         }
         if let Some(headline) = self.deposing() {
@@ -69,14 +40,18 @@ impl Wording<'_> {
             let answerer = self.analysis.trial.answer.map(|answer| answer.at.process);
             let is_by_other =
                 self.purpose == Purpose::Log && answerer.is_some_and(|p| !self.now.leads(p));
-            let achieved = Some(achieved).filter(|_| !is_by_other);
+            let achieved = achieved.filter(|_| !is_by_other);
 
             let reason = [reason.or(achieved), self.grown_timeouts(), self.overwriting()];
             return Sentence { headline, reason: self.join(reason) };
         }
         if let Some(overwrite) = self.overwrite() {
-            let reason = self.join([overwrite.excuse(language), Some(achieved)]);
+            let reason = self.join([overwrite.excuse(language), achieved]);
             return Sentence { headline: overwrite.clause(language), reason };
+        }
+        if let Some(headline) = self.achievement_with_suspicion() {
+            let reason = self.join([self.cause_of_suspicion(), Some(self.side_effects())]);
+            return Sentence { headline, reason };
         }
 
         let kind = self.analysis.action().and_then(Action::kind);
@@ -96,11 +71,12 @@ impl Wording<'_> {
             .or_else(|| self.repaired())
             .or_else(|| self.other_round())
             .or_else(|| self.participation())
+            .or_else(|| self.honesty())
             .or_else(|| self.already_final().filter(|_| is_fault))
             .or_else(|| self.running_quorum())
-            .unwrap_or_else(|| self.usual_reason());
-        let reason = self.join([Some(cause), self.overwriting(), self.served_later()]);
-        Sentence { headline, reason }
+            .or_else(|| (!is_forecast).then(|| self.usual_reason()));
+        let reason = [cause, Some(self.side_effects()), self.overwriting(), self.served_later()];
+        Sentence { headline, reason: self.join(reason) }
     }
 
     pub(super) fn takeover(&self) -> Option<Clause> {
@@ -141,24 +117,26 @@ impl Wording<'_> {
     }
 
     pub(super) fn mistaken_for_crashed(&self) -> Option<String> {
-        let p = self.analysis.old_leader?.process;
-        let is_only_slow =
-            self.now.slow().contains(p) && self.now.engine().network().cuts.is_empty();
-        // A process that goes on to depose leaders does not follow for long.
-        let is_back = self.now.standing(p).epoch == self.analysis.new_leader()?.epoch
+        let (p, leader) = (self.analysis.old_leader?.process, self.analysis.new_leader()?);
+        if !self.now.slow().contains(p) || !self.now.engine().network().cuts.is_empty() {
+            return None;
+        }
+
+        let mistake = say!(
+            self.language,
+            "{p} is only slow, but the others took it for crashed.",
+            "{p} 只是慢，却被当成已经崩溃。"
+        );
+
+        // A replica has the number of a new view as soon as it asks for that view. And one that goes
+        // on to depose leaders does not follow for long.
+        let standing = self.now.standing(p);
+        let follows = standing.epoch == leader.epoch
+            && standing.role.is_some_and(|role| role.kind == RoleKind::Follower)
             && self.analysis.disruption.is_none();
-        is_only_slow.then(|| match is_back {
-            true => say!(
-                self.language,
-                "{p} was only slow, but the others took it for crashed. It is back, and follows.",
-                "{p} 只是慢，却被当成已经崩溃。现在它已恢复，但不再是领导者。"
-            ),
-            false => say!(
-                self.language,
-                "{p} is only slow, but the others took it for crashed.",
-                "{p} 只是慢，却被当成已经崩溃。"
-            ),
-        })
+        let leader = leader.process;
+        let sequel = say!(self.language, "It now follows {leader}.", "现在它跟随 {leader}。");
+        Some(self.join([Some(mistake), follows.then_some(sequel)]))
     }
 
     /// Returns the headline for a decision that differs from the one without the action.

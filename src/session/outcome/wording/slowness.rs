@@ -1,6 +1,6 @@
 //! The sentences about leaders that change because processes are slow.
 
-use super::Wording;
+use super::{Scope, Wording};
 use crate::outcome::disruption::Disruption;
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::say;
@@ -23,7 +23,7 @@ impl Wording<'_> {
             "{p} is slow, so it times out and forces an election.",
             "{p} 太慢，于是超时，发起新的选举。"
         );
-        let forecast = (count > 1).then(|| {
+        let forecast = (count > 1 && self.scope != Scope::Forecast).then(|| {
             say!(
                 language,
                 "If the run goes on, it deposes the leader {count} times in {horizon}.",

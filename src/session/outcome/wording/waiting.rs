@@ -1,6 +1,6 @@
 //! The sentences for runs in which processes keep waiting.
 
-use super::{Sentence, Wording};
+use super::{Scope, Sentence, Wording};
 use crate::outcome::obstacle::{Obstacle, connected_groups};
 use crate::outcome::request::RequestStatus;
 use bivalent_engine::check::{VerdictStatus, link_works};
@@ -119,7 +119,9 @@ impl Wording<'_> {
         let proof = self.impossibility();
         let has_hint = slowness.is_some() || cut_off.is_some() || proof.is_some();
         let is_open = !has_hint && self.broken_assumption().is_none();
-        let wait = (!is_explained).then(|| self.wait(is_partly_served, is_leaderless, is_open));
+        // The headline of a forecast already says that the wait goes on.
+        let is_told = is_explained || self.scope == Scope::Forecast;
+        let wait = (!is_told).then(|| self.wait(is_partly_served, is_leaderless, is_open));
 
         let cause = self.disruption().or_else(|| self.grown_timeouts());
         let reason = [mistake, cut_off, slowness, cause, cure, wait, proof, self.overwriting()];

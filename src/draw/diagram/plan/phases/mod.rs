@@ -90,14 +90,17 @@ impl<'a> Instances<'a> {
         })
     }
 
-    /// Returns the first instance in which one step sent different values in the same phase.
+    /// Returns the first instance in which one step sent different values in the same phase, or a
+    /// forgery changed a value.
     fn first_equivocated(&self, events: &[&EventView]) -> Option<usize> {
+        let mut originals = BTreeMap::new();
         for event in events {
             let mut values = BTreeMap::new();
             for message in &event.sends {
-                if let Some(phase) = phase_of(message)
-                    && *values.entry(phase).or_insert(message.mark) != message.mark
-                {
+                let Some(phase) = phase_of(message) else { continue };
+                let first = *values.entry(phase).or_insert(message.mark);
+                let original = *originals.entry((&message.id, phase)).or_insert(message.mark);
+                if message.mark != first || message.mark != original {
                     return self.all.iter().position(|(name, _)| self.includes(name, phase));
                 }
             }
@@ -148,6 +151,10 @@ pub fn arrange(
             figure.nodes[node].step = event.step;
         }
         for message in messages(event).filter(|it| it.from != it.to && !run.hides_message(it)) {
+            // A forgery takes the place of its original, even if it belongs to another instance.
+            if message.forged {
+                figure.arrows.retain(|arrow| arrow.id != message.id);
+            }
             let is_included = phase_of(message).is_some_and(|it| instances.includes(name, it));
             let Some(column) = column(&message.kind).filter(|_| is_included) else { continue };
             let is_received = event.received.as_ref().is_some_and(|it| std::ptr::eq(it, message));

@@ -1,0 +1,187 @@
+//! Finds what an action changes in a run that serves every process, besides the result.
+
+use super::cursor::Cursor;
+use super::request::id_space;
+use super::trial::Trial;
+use crate::failure::Failure;
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{ProtocolText, Purpose};
+use bivalent_engine::sim::{ProcessId, ProcessSet, Time};
+use bivalent_wire::identifiers::PeerView;
+use bivalent_wire::words::Language;
+use std::collections::BTreeMap;
+
+/// The difference of times that counts as none.
+pub(super) const TOLERANCE: Time = Time::millis(1);
+
+/// The differences between a run and the same run without its last action.
+#[derive(Clone, Default)]
+pub(super) struct SideEffects {
+    /// The first false suspicion that the other run lacks.
+    pub suspicion: Option<Suspicion>,
+    /// A property or an assumption that ends worse. It is not set beside a suspicion, which says more.
+    pub failure: Option<Failure>,
+    /// The nodes of an overlay that end with other tables.
+    pub changed_tables: ProcessSet,
+    /// Those of them whose tables are stale only in this run.
+    pub stale_tables: ProcessSet,
+    /// The processes that are served later, and by how much.
+    pub delays: BTreeMap<ProcessId, Time>,
+}
+
+/// The timeout of a request to a node that is running.
+#[derive(Clone, Copy)]
+pub(super) struct Suspicion {
+    pub node: ProcessId,
+    pub suspect: ProcessId,
+    pub step: u32,
+}
+
+impl SideEffects {
+    /// Compares `trial`, which began at `start` and has been watched, with `baseline`, which began
+    /// at `before`. Both have served every process.
+    pub fn find(start: &Cursor, trial: &Trial, before: &Cursor, baseline: &Trial) -> Self {
+        let end = &trial.cursor;
+        let is_overlay = end.goal.purpose == Purpose::Lookup;
+        let unmet = unmet_properties(end);
+
+        // A timeout can fire long after the answer, but most runs have nothing to compare by then.
+        let is_needed = is_overlay || !unmet.is_empty();
+        let baseline = if is_needed { baseline.clone().watched() } else { baseline.clone() };
+        let (ours, usual) = (Course::of(start, trial), Course::of(before, &baseline));
+
+        let mut effects = Self {
+            suspicion: ours.suspicions.iter().copied().find(|it| !usual.has_suspicion(it)),
+            delays: ours.delays_against(&usual),
+            ..Self::default()
+        };
+        effects.compare_tables(end, &baseline.cursor);
+
+        let ends_worse = |index: &usize| status(end, *index) != status(&baseline.cursor, *index);
+        if effects.suspicion.is_none()
+            && let Some(property) = unmet.into_iter().find(ends_worse)
+        {
+            effects.failure = Some(Failure { property, step: failing_step(start, end, property) });
+        }
+        effects
+    }
+
+    /// True if nothing differs, apart from the times of the `exempt` processes.
+    pub fn are_limited_to(&self, exempt: ProcessSet) -> bool {
+        self.suspicion.is_none()
+            && self.failure.is_none()
+            && self.changed_tables.is_empty()
+            && self.delays.keys().all(|p| exempt.contains(*p))
+    }
+
+    /// Returns the step from which the suspicion or the failure is a fact.
+    pub fn step(&self) -> Option<u32> {
+        self.suspicion.map(|it| it.step).or(self.failure.map(|it| it.step))
+    }
+
+    fn compare_tables(&mut self, end: &Cursor, usual_end: &Cursor) {
+        for (p, (ours, usual)) in end.scenario.ids().zip(nodes(end).iter().zip(&nodes(usual_end))) {
+            if !end.running().contains(p) || ours.tables == usual.tables {
+                continue;
+            }
+
+            self.changed_tables.insert(p);
+            if has_stale_entry(ours) && !has_stale_entry(usual) {
+                self.stale_tables.insert(p);
+            }
+        }
+    }
+}
+
+/// The events of a trial that are compared.
+#[derive(Default)]
+struct Course {
+    /// The times at which each process is first and last served.
+    services: BTreeMap<ProcessId, (Time, Time)>,
+    suspicions: Vec<Suspicion>,
+}
+
+impl Course {
+    fn of(start: &Cursor, trial: &Trial) -> Self {
+        let mut course = Self::default();
+        let is_overlay = start.goal.purpose == Purpose::Lookup;
+        let end = trial.served_at.filter(|_| !is_overlay).unwrap_or(trial.cursor.step());
+
+        let mut now = start.following(&trial.cursor);
+        let mut waiting = now.waiting();
+        while now.step() < end && now.advance() {
+            let (running, still_waiting) = (now.running(), now.waiting());
+            for p in waiting.without(still_waiting).intersection(running).iter() {
+                course.note_service(p, now.now());
+            }
+            waiting = still_waiting;
+
+            if let Some((node, suspect)) = now.effects.timeout
+                && running.contains(suspect)
+            {
+                course.suspicions.push(Suspicion { node, suspect, step: now.step() });
+            }
+        }
+
+        // No monitor counts the origin of a lookup as waiting.
+        if is_overlay && let Some(answer) = trial.answer {
+            course.note_service(answer.at.process, answer.time);
+        }
+        course
+    }
+
+    fn note_service(&mut self, p: ProcessId, time: Time) {
+        self.services.entry(p).or_insert((time, time)).1 = time;
+    }
+
+    fn has_suspicion(&self, other: &Suspicion) -> bool {
+        self.suspicions.iter().any(|it| (it.node, it.suspect) == (other.node, other.suspect))
+    }
+
+    fn delays_against(&self, usual: &Self) -> BTreeMap<ProcessId, Time> {
+        let delay = |(p, (first, last)): (&ProcessId, &(Time, Time))| {
+            let (usual_first, usual_last) = usual.services.get(p)?;
+            let delays = [last.since(*usual_last), first.since(*usual_first)];
+            Some((*p, delays.into_iter().find(|delay| *delay >= TOLERANCE)?))
+        };
+        self.services.iter().filter_map(delay).collect()
+    }
+}
+
+fn status(now: &Cursor, property: usize) -> VerdictStatus {
+    now.state.monitors()[property].status(now.engine())
+}
+
+/// Returns the indices of the properties that have failed, or are pending when nothing more happens.
+fn unmet_properties(end: &Cursor) -> Vec<usize> {
+    let is_unmet = |property: &usize| match status(end, *property) {
+        VerdictStatus::Violated | VerdictStatus::Impossible => true,
+        VerdictStatus::Pending => end.engine().is_quiescent(),
+        VerdictStatus::Holds | VerdictStatus::Unknown => false,
+    };
+    (0..end.state.monitors().len()).filter(is_unmet).collect()
+}
+
+/// Returns the first step that shows that a property is unmet at `end`.
+fn failing_step(start: &Cursor, end: &Cursor, property: usize) -> u32 {
+    let verdict = status(end, property);
+    // Until the run is over, a pending property may still come to hold.
+    if verdict == VerdictStatus::Pending {
+        return end.step();
+    }
+
+    let mut now = start.following(end);
+    while status(&now, property) != verdict && now.step() < end.step() && now.advance() {}
+    now.step()
+}
+
+/// Returns the nodes of an overlay, by process number.
+fn nodes(now: &Cursor) -> Vec<PeerView> {
+    let Some(space) = id_space(now) else { return Vec::new() };
+    now.protocol().overlay(&space, now.engine(), None, Language::English).nodes
+}
+
+fn has_stale_entry(node: &PeerView) -> bool {
+    let mut cells = node.tables.iter().flat_map(|table| &table.rows).flatten();
+    cells.any(|cell| cell.correction.is_some())
+}

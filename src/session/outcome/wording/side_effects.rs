@@ -1,0 +1,124 @@
+//! The sentences that compare a run with the same run without its last action.
+
+use super::{Scope, Sentence, Wording};
+use crate::outcome::side_effects::Suspicion;
+use bivalent_engine::run::Purpose;
+use bivalent_engine::sim::{Action, ProcessSet};
+use bivalent_wire::words::{Clause, agreeing};
+use bivalent_wire::{OutcomeKind, say};
+
+/// The maximum number of affected processes that are named.
+const MAX_NAMED: u32 = 3;
+
+impl Wording<'_> {
+    pub(super) fn unchanged(&self) -> Sentence {
+        let (language, achievement) = (self.language, self.achievement(false));
+        if !self.makes_no_difference() {
+            let headline =
+                achievement.followed_by(&say!(language, ", and no later", "，而且没有变慢"));
+            return Sentence { headline, reason: self.join([self.not_awaited(), self.delay()]) };
+        }
+
+        let action = self.action_noun();
+        let headline = say!(language, "the {action} made no difference", "这次{action}没有影响");
+        let on_time = say!(language, ", as early as without it", "，时间也和原来一样");
+        Sentence {
+            headline: Clause::new(headline),
+            reason: achievement.followed_by(&on_time).sentence(language),
+        }
+    }
+
+    /// True if the run is unchanged, and not even a process that has moved is served later.
+    pub(super) fn makes_no_difference(&self) -> bool {
+        self.analysis.kind == OutcomeKind::Unchanged && self.analysis.side_effects.delays.is_empty()
+    }
+
+    fn action_noun(&self) -> String {
+        let language = self.language;
+        match self.analysis.action() {
+            Some(Action::Drop(_)) => say!(language, "lost message", "消息丢失"),
+            Some(Action::Duplicate(_)) => say!(language, "duplicate", "消息重复"),
+            Some(Action::Delay(..) | Action::Hold(_)) => say!(language, "delay", "延迟"),
+            Some(Action::Move(..)) => say!(language, "move", "移动"),
+            _ => say!(language, "intervention", "干预"),
+        }
+    }
+
+    /// Returns the headline for a run in which the action makes a node suspect a running one.
+    pub(super) fn achievement_with_suspicion(&self) -> Option<Clause> {
+        let Suspicion { node, suspect, .. } = self.analysis.side_effects.suspicion?;
+        let suspects = if self.scope == Scope::Forecast { "suspects" } else { "suspected" };
+        Some(self.achievement(false).followed_by(&say!(
+            self.language,
+            ", but {node} wrongly {suspects} {suspect}",
+            "，但 {node} 误判 {suspect} 已崩溃"
+        )))
+    }
+
+    /// Says why a node has suspected a running one.
+    pub(super) fn cause_of_suspicion(&self) -> Option<String> {
+        let Suspicion { node, suspect, .. } = self.analysis.side_effects.suspicion?;
+        Some(say!(
+            self.language,
+            "{node} got no reply in time, and took {suspect} for crashed.",
+            "{node} 没有及时收到应答，便以为 {suspect} 崩溃了。"
+        ))
+    }
+
+    /// Says what else the action has changed.
+    pub(super) fn side_effects(&self) -> String {
+        // Among several actions, a reader could not tell which one is meant.
+        let delay = self.delay().filter(|_| self.scope != Scope::WholeRun);
+        self.join([delay, self.unmet_property(), self.changed_tables()])
+    }
+
+    fn delay(&self) -> Option<String> {
+        let (language, delays) = (self.language, &self.analysis.side_effects.delays);
+        // The clock of an asynchronous run only counts events.
+        let longest = delays.values().max().filter(|_| self.now.engine().is_timed())?;
+
+        let (action, ms) = (self.action_noun(), longest.0 / 1000);
+        let late: ProcessSet = delays.keys().copied().collect();
+        let who = match late.len() {
+            _ if self.purpose == Purpose::Lookup => say!(language, "the lookup", "查找"),
+            ..=MAX_NAMED => self.names(late),
+            count => {
+                let count = self.number(count);
+                say!(language, "{count} processes", "{count} 个进程")
+            }
+        };
+        let up_to = if late.len() > 1 { say!(language, "up to ", "最多") } else { String::new() };
+        Some(say!(
+            language,
+            "The {action} holds up {who} by {up_to}{ms} ms.",
+            "这次{action}使 {who} {up_to}晚了 {ms} 毫秒。"
+        ))
+    }
+
+    fn unmet_property(&self) -> Option<String> {
+        let monitor = &self.now.state.monitors()[self.analysis.side_effects.failure?.property];
+        Some(monitor.verdict(self.now.engine(), self.language).why)
+    }
+
+    fn changed_tables(&self) -> Option<String> {
+        let (language, effects) = (self.language, &self.analysis.side_effects);
+        // While maintenance goes on, a difference may be a matter of timing.
+        let is_final = self.analysis.trial.cursor.engine().is_quiescent();
+        if effects.changed_tables.is_empty() || !is_final {
+            return None;
+        }
+
+        let are_stale = !effects.stale_tables.is_empty();
+        let nodes = if are_stale { effects.stale_tables } else { effects.changed_tables };
+        let who = match nodes.len() {
+            ..=MAX_NAMED => self.names(nodes),
+            count => say!(language, "{count} nodes", "{count} 个节点"),
+        };
+        let ends = agreeing(nodes.len(), "ends", "end");
+        Some(self.foreseen(if are_stale {
+            say!(language, "{who} {ends} up with a wrong table", "{who} 的表最终有误")
+        } else {
+            say!(language, "{who} {ends} up with a different table", "{who} 的表最终与原来不同")
+        }))
+    }
+}
