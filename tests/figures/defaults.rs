@@ -81,6 +81,22 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
         (PARTITION, "Raft: the leader is cut off, and its entry is overwritten"),
         ("commit?n=3&do=3:crash.0", ": the coordinator crashes, and p1 and p2 are blocked"),
         ("pbft?do=5:crash.4", ": p4 crashes, and no process is left to make a request"),
+        (
+            "pbft?do=crash.1;crash.2;crash.4",
+            "PBFT: p1, p2 and p4 crash, and no process is left to make a request",
+        ),
+        (
+            "pbft?do=turn.1-2-3.equivocate",
+            "tolerates one; but p1, p2 and p3 have not lied yet, and p4 gets an answer",
+        ),
+        (
+            "paxos?n=3&do=crash.1;recover.1;crash.2",
+            ": the proposer crashes and restarts, p2 crashes, and Y is chosen",
+        ),
+        (
+            "paxos?do=lag.1.900;lag.1.0;lag.2.900",
+            ": the proposer is slow for a while, p2 is slow, and Y is chosen",
+        ),
         ("pbft?do=crash.0", ": the primary crashes, and p1 is the new primary"),
         ("paxos?proposers=1&do=3:crash.0", "crashes, and no process has a value to propose"),
         ("paxos?proposers=1&do=4:split.4", ": p4 is cut off, and X is chosen, but not all know it"),
@@ -105,7 +121,7 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
         ("chandra-toueg?n=3&do=split.1;13:join", ": p1 is cut off for a while, and Z is decided"),
         (
             "ring?numbers=rising&beginners=1&do=crash.4;6:recover.4;11:split.3",
-            ": p4 crashes, p4 restarts, p3 is cut off, and the system is blocked",
+            ": p4 crashes and restarts, p3 is cut off, and the system is blocked",
         ),
         // The partition comes after the violation.
         (

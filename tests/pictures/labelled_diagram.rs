@@ -190,6 +190,19 @@ fn phase_figure_has_the_messages_of_the_paper() {
 }
 
 #[test]
+fn forged_message_is_drawn_once_and_is_not_lost() {
+    for axis in [DiagramAxis::Phase, DiagramAxis::Order] {
+        for step in [3, 24] {
+            let link = format!("#v1/pbft?do=2:turn.0.hand;forge.0-3.digest.1&at={step}");
+            let diagram = english(&link, axis);
+            let arrows = diagram.cache.plan.arrows.iter().filter(|arrow| arrow.id == "0-3");
+            let forged: Vec<bool> = arrows.map(|arrow| arrow.forged).collect();
+            assert_eq!(forged, [true], "{link}");
+        }
+    }
+}
+
+#[test]
 fn phase_figure_says_who_was_told_which_request() {
     let link = "#v1/pbft?n=6&clients=2&do=turn.0.equivocate&at=51";
     let diagram = english(link, DiagramAxis::Phase);

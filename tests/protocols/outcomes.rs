@@ -123,6 +123,9 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("lamport?n=3&do=3:delay.0-1.70", Safe, "max(4, 1) + 1 = 5"),
     ("memory?protection=ecc&do=ask.1.flip.3", Safe, "The fault causes no error"),
     ("chord?n=8&do=lag.3.900", Violated, "N19 wrongly suspected N25"),
+    ("commit?n=3&do=5:drop.0-4;drop.0-3", Survived, "The lost message holds up p1 by 397 ms."),
+    ("pbft?do=turn.1-2-3.equivocate", Survived, "but have followed the protocol so far"),
+    ("pbft?do=crash.1;crash.2;crash.4", Blocked, "Blocked. No process is left"),
 ];
 
 #[test]
@@ -140,6 +143,52 @@ fn sentences_use_the_terms_of_their_protocol() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// Pastry, Chord and One-Hop with the nodes of their first screens, up to the first action.
+const PASTRY: &str = "pastry?n=12&ids=0010,0210,1020,1300,2001,2130,2210,2302,2320,2331,3110,3300\
+    &do=ask.1.lookup.2332";
+const CHORD: &str = "chord?n=10&ids=1,8,14,21,32,38,42,48,51,56&do=ask.1.lookup.54";
+const ONE_HOP: &str = "one-hop?n=12&ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&do=ask.11.join";
+
+#[test]
+fn overlays_say_what_an_action_changes_besides_the_result() {
+    for (start, actions, part) in [
+        (PASTRY, "3:drop.4-2", "The lookup finds 2331, but 0210 wrongly suspected 2001."),
+        (PASTRY, "3:move.0.450.550", "The move made no difference."),
+        (CHORD, "3:drop.6-2", "If the run goes on, N8 ends up with a wrong table."),
+        (CHORD, "3:drop.6-1", "The lost message holds up the lookup by 199 ms."),
+        (CHORD, "3:lag.6.600", "From N8 it took several routes"),
+        (CHORD, "3:crash.1", "N8's lookup was in progress, and does not complete. A test lookup"),
+        (ONE_HOP, "8:drop.0-1", "but N59 wrongly suspected N1."),
+    ] {
+        let outcome = open(&format!("{start};{actions}")).outcome(English).expect(actions);
+        assert!(outcome.text(English).contains(part), "{actions}: {outcome:?}");
+    }
+}
+
+#[test]
+fn a_false_suspicion_is_a_forecast_until_its_timeout_fires() {
+    let mut run = open(&format!("{CHORD};3:drop.6-2"));
+    let step = run.outcome(English).expect("an outcome").step;
+    for (step, is_forecast) in [(step - 1, true), (step, false)] {
+        run.seek(step);
+        let outcome = run.view_so_far(English).outcome.expect("an outcome");
+        assert_eq!(outcome.is_forecast, is_forecast, "{outcome:?}");
+    }
+}
+
+#[test]
+fn a_forecast_has_its_reason_and_follows_the_authors_own_request() {
+    let text = |link| open(link).view_so_far(English).outcome.expect(link).text(English);
+    assert_eq!(
+        text("commit?n=3&do=crash.0&at=1"),
+        "If the run goes on, p1 and p2 are blocked. \
+         In that run: p1 and p2 voted yes and cannot decide without p0."
+    );
+
+    let interrupted = text("register?n=3&operations=0&do=ask.0.write;crash.0&at=2");
+    assert!(interrupted.starts_with("p0's write was in progress"), "{interrupted}");
 }
 
 #[test]

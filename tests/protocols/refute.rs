@@ -75,6 +75,8 @@ const REGRESSIONS: &[&str] = &[
     "#v1/attempts?n=1&do=3:pause.0;resume.0;6:fails.0.omission&at=6",
     "#v1/initially-dead?n=3&do=26:crashduring.2.2;crash.1;recover.1.nothing;31:crashduring.0.0&at=41",
     "#v1/initially-dead?seed=951624453&do=12:dup.2-6;crashduring.3.2;drop.3-7;delay.0-5.151;hurry.0-2.105;fails.2.omission;join;fire.1-1;dup.2-6;30:fails.4.any;41:crash.0;crashes.stop.lost.kept.lost;join;dup.4-7;59:delay.0-5.77;drop.0-5;split.2;crash.1&at=76",
+    "#v1/commit?n=3&do=5:drop.0-4;drop.0-3&at=21",
+    "#v1/one-hop?ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&do=ask.11.join;3:drop.10-1&at=3",
 ];
 
 #[test]

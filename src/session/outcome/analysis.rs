@@ -519,9 +519,14 @@ fn origin_of_interrupted_lookup(before: &Cursor, after: &Cursor) -> Option<Proce
         return None;
     }
 
-    // A recursive lookup goes on without its origin.
     let origin = Lookup::at(before).filter(Lookup::is_running)?.origin();
-    (crashed.contains(origin) && !Lookup::at(after)?.is_running()).then_some(origin)
+    if !crashed.contains(origin) {
+        return None;
+    }
+
+    // A lookup that ends at the key's owner can do without its origin.
+    let trial = Trial::run(after, Request::passive(after), budget(after.scenario.processes));
+    (trial.lookup_status() == Some(LookupStatus::Failed)).then_some(origin)
 }
 
 fn added_requests(run: &OpenRun, trial: &Trial) -> Vec<Intervention> {

@@ -7,7 +7,7 @@ use crate::failure::Failure;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{ProtocolText, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet, Time};
-use bivalent_wire::identifiers::PeerView;
+use bivalent_wire::identifiers::{PeerCell, PeerView};
 use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 
@@ -81,7 +81,7 @@ impl SideEffects {
 
     fn compare_tables(&mut self, end: &Cursor, usual_end: &Cursor) {
         for (p, (ours, usual)) in end.scenario.ids().zip(nodes(end).iter().zip(&nodes(usual_end))) {
-            if !end.running().contains(p) || ours.tables == usual.tables {
+            if !end.running().contains(p) || entries(ours).eq(entries(usual)) {
                 continue;
             }
 
@@ -181,7 +181,15 @@ fn nodes(now: &Cursor) -> Vec<PeerView> {
     now.protocol().overlay(&space, now.engine(), None, Language::English).nodes
 }
 
+fn cells(node: &PeerView) -> impl Iterator<Item = &PeerCell> {
+    node.tables.iter().flat_map(|table| &table.rows).flatten()
+}
+
+/// Returns the contents of a node's tables, without the remarks that compare them with ideal ones.
+fn entries(node: &PeerView) -> impl Iterator<Item = (Option<u32>, &str)> {
+    cells(node).map(|cell| (cell.node, cell.text.as_str()))
+}
+
 fn has_stale_entry(node: &PeerView) -> bool {
-    let mut cells = node.tables.iter().flat_map(|table| &table.rows).flatten();
-    cells.any(|cell| cell.correction.is_some())
+    cells(node).any(|cell| cell.correction.is_some())
 }

@@ -97,7 +97,9 @@ pub fn describe_violation(name: &str, title: &str, language: Language) -> String
     match name {
         ONE_CHOSEN => say!(language, "two values are chosen", "选定了两个值"),
         "one-value" => say!(language, "one slot gets two values", "同一个槽位出现了两个值"),
-        "one-leader" => say!(language, "a slice has a wrong leader", "切片出现了错误的领导者"),
+        "one-leader" => {
+            say!(language, "the wrong process is taken for a leader", "错误的进程被当成了领导者")
+        }
         "election-safety" => say!(language, "one term has two leaders", "同一任期出现了两个领导者"),
         LEADER_COMPLETENESS => {
             say!(language, "a leader lacks a committed entry", "领导者缺少已提交的条目")

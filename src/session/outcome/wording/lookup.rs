@@ -76,7 +76,7 @@ impl Wording<'_> {
 
     pub(super) fn route(&self) -> Option<String> {
         let lookup @ Lookup { trace, .. } = self.analysis.trial.lookup.as_ref()?;
-        let (language, origin) = (self.language, ProcessId(trace.origin));
+        let language = self.language;
 
         let baseline = self.analysis.baseline.as_ref().and_then(|it| it.lookup.as_ref());
         let former = baseline.and_then(|it| it.trace.owner).filter(|it| Some(*it) != trace.owner);
@@ -90,28 +90,36 @@ impl Wording<'_> {
             return Some(self.join([self.unanswered_hops(), Some(succession)]));
         }
 
-        let route = list(language, trace.hops.iter().map(|(_, to)| ProcessId(*to)));
-        let way = match trace.hops.len() {
-            // The hops leave out the requests that got no answer, and would make it seem quick.
-            0 | 1 if lookup.has_missed_node() => None,
-            0 => Some(say!(
-                language,
-                "{origin} knew the answer itself.",
-                "{origin} 自己就知道答案。"
-            )),
-            1 => Some(say!(
-                language,
-                "It took one hop from {origin}.",
-                "从 {origin} 出发，只用了一跳。"
-            )),
-            _ => Some(say!(
-                language,
-                "From {origin} it went to {route}.",
-                "它从 {origin} 出发，经过了 {route}。"
-            )),
-        };
-        let text = self.join([way, self.unanswered_hops()]);
+        let text = self.join([self.way(lookup), self.unanswered_hops()]);
         (!text.is_empty()).then_some(text)
+    }
+
+    /// Says which nodes the lookup has reached.
+    fn way(&self, lookup: &Lookup) -> Option<String> {
+        let (language, origin, hops) = (self.language, lookup.origin(), &lookup.trace.hops);
+        let nodes = list(language, hops.iter().map(|(_, to)| ProcessId(*to)));
+        let is_path = hops.windows(2).all(|pair| pair[0].1 == pair[1].0);
+        let is_iterative = hops.iter().all(|(from, _)| *from == origin.0);
+
+        Some(match hops.len() {
+            // The hops leave out the requests that got no answer, and would make it seem quick.
+            0 | 1 if lookup.has_missed_node() => return None,
+            0 => say!(language, "{origin} knew the answer itself.", "{origin} 自己就知道答案。"),
+            1 => say!(language, "It took one hop from {origin}.", "从 {origin} 出发，只用了一跳。"),
+            _ if is_path => say!(
+                language,
+                "From {origin} it went to {nodes}.",
+                "它从 {origin} 出发，经过了 {nodes}。"
+            ),
+            _ if is_iterative => {
+                say!(language, "{origin} asked {nodes}.", "{origin} 询问了 {nodes}。")
+            }
+            _ => say!(
+                language,
+                "From {origin} it took several routes, which reached {nodes}.",
+                "它从 {origin} 出发，分几路到达了 {nodes}。"
+            ),
+        })
     }
 
     /// Names the nodes that have not answered the lookup, and the one that was tried instead.

@@ -140,7 +140,7 @@ impl Wording<'_> {
     }
 
     /// Returns the headline for a decision that differs from the one without the action.
-    fn other_value(&self) -> Option<Clause> {
+    pub(super) fn other_value(&self) -> Option<Clause> {
         let usual = self.analysis.baseline.as_ref()?.cursor.decided_value()?;
         self.now.decided_value().filter(|value| *value != usual && self.purpose.decides_once())?;
 

@@ -68,7 +68,9 @@ impl Wording<'_> {
     /// Says what else the action has changed.
     pub(super) fn side_effects(&self) -> String {
         // Among several actions, a reader could not tell which one is meant.
-        let delay = self.delay().filter(|_| self.scope != Scope::WholeRun);
+        let is_clear = self.scope != Scope::WholeRun;
+        // The times of two different decisions are not comparable.
+        let delay = self.delay().filter(|_| is_clear && self.other_value().is_none());
         self.join([delay, self.unmet_property(), self.changed_tables()])
     }
 
@@ -118,7 +120,11 @@ impl Wording<'_> {
         Some(self.foreseen(if are_stale {
             say!(language, "{who} {ends} up with a wrong table", "{who} 的表最终有误")
         } else {
-            say!(language, "{who} {ends} up with a different table", "{who} 的表最终与原来不同")
+            say!(
+                language,
+                "{who} {ends} up with a different table as a result",
+                "{who} 的表因此与原来不同"
+            )
         }))
     }
 }
