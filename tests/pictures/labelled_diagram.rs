@@ -191,8 +191,8 @@ fn phase_figure_has_the_messages_of_the_paper() {
 
 #[test]
 fn forged_message_is_drawn_once_and_is_not_lost() {
-    for axis in [DiagramAxis::Phase, DiagramAxis::Order] {
-        for step in [3, 24] {
+    for axis in [DiagramAxis::Phase, DiagramAxis::Causal] {
+        for step in [4, 24] {
             let link = format!("#v1/pbft?do=2:turn.0.hand;forge.0-3.digest.1&at={step}");
             let diagram = english(&link, axis);
             let arrows = diagram.cache.plan.arrows.iter().filter(|arrow| arrow.id == "0-3");

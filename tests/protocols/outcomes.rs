@@ -155,7 +155,8 @@ const ONE_HOP: &str = "one-hop?n=12&ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&
 fn overlays_say_what_an_action_changes_besides_the_result() {
     for (start, actions, part) in [
         (PASTRY, "3:drop.4-2", "The lookup finds 2331, but 0210 wrongly suspected 2001."),
-        (PASTRY, "3:move.0.450.550", "The move made no difference."),
+        (PASTRY, "3:move.4.450.550", "The move made no difference."),
+        (PASTRY, "3:move.0.450.550", "0010 ends up with a different table"),
         (CHORD, "3:drop.6-2", "If the run goes on, N8 ends up with a wrong table."),
         (CHORD, "3:drop.6-1", "The lost message holds up the lookup by 199 ms."),
         (CHORD, "3:lag.6.600", "From N8 it took several routes"),
@@ -180,14 +181,18 @@ fn a_false_suspicion_is_a_forecast_until_its_timeout_fires() {
 
 #[test]
 fn a_forecast_has_its_reason_and_follows_the_authors_own_request() {
-    let text = |link| open(link).view_so_far(English).outcome.expect(link).text(English);
+    let text = |link, step| {
+        let mut run = open(link);
+        run.seek(step);
+        run.view_so_far(English).outcome.expect(link).text(English)
+    };
     assert_eq!(
-        text("commit?n=3&do=crash.0&at=1"),
+        text("commit?n=3&do=crash.0", 1),
         "If the run goes on, p1 and p2 are blocked. \
          In that run: p1 and p2 voted yes and cannot decide without p0."
     );
 
-    let interrupted = text("register?n=3&operations=0&do=ask.0.write;crash.0&at=2");
+    let interrupted = text("register?n=3&operations=0&do=ask.0.write;crash.0", 2);
     assert!(interrupted.starts_with("p0's write was in progress"), "{interrupted}");
 }
 

@@ -110,7 +110,8 @@ impl Wording<'_> {
             return None;
         }
 
-        let are_stale = !effects.stale_tables.is_empty();
+        // After a move, an entry may be marked as stale only because another node is now nearer.
+        let are_stale = !effects.stale_tables.is_empty() && effects.suspicion.is_some();
         let nodes = if are_stale { effects.stale_tables } else { effects.changed_tables };
         let who = match nodes.len() {
             ..=MAX_NAMED => self.names(nodes),
