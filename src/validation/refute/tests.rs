@@ -245,7 +245,7 @@ fn claim_of_no_difference_is_checked_against_the_run_without_the_action() {
         &do=ask.11.join;3:drop.10-1;ask.5.lookup.1";
     for (link, action_step, expected) in [
         ("#v1/commit?n=3&do=5:drop.0-4;drop.0-3", 6, Some("p1 is served later")),
-        (ONE_HOP, 3, Some("`assumptions` is broken")),
+        (ONE_HOP, 3, Some("`separate-joins` is broken")),
         ("#v1/paxos?do=drop.0-2", 1, None),
     ] {
         let scenario = Link::read(link).expect("a valid link").scenario;
