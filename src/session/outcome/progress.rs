@@ -12,12 +12,12 @@ use bivalent_wire::{RunView, say};
 const MAX_NAMED: u32 = 2;
 
 impl OpenRun {
-    /// True if the run is of a program that Python would run differently.
+    /// True if the run is of a program whose warning withholds the tick.
     pub(super) fn is_unproved(&self) -> bool {
         self.difference_line().is_some()
     }
 
-    /// Returns a line of the run's program that Python would run differently.
+    /// Returns a line of the run's program whose warning withholds the tick.
     pub fn difference_line(&self) -> Option<u32> {
         // The flag keeps the compiler out of the small engines.
         if !parts::own::PART.is_linked() || *self.protocol() != AnyProtocol::Own {

@@ -377,7 +377,10 @@ impl OpenRun {
         let before = self.tree.branches().iter().find(|branch| Some(branch.id) == now.parent)?;
         let [before, now] = [before, now].map(|branch| branch.scenario.interventions.len());
         let is_set = matches!(self.tree.current_branch().cause, BranchCause::Set { .. });
-        let is_intended = self.script.performed.contains_key(&self.tree.current_branch().id)
+        // With a restored rule, later moves may name messages that are no longer sent.
+        let has_restored_rule = self.switch_difference(language).is_some();
+        let is_intended = has_restored_rule
+            || self.script.performed.contains_key(&self.tree.current_branch().id)
             || matches!(&self.tree.current_branch().cause, BranchCause::Set { parameter, .. } if parameter == run::IdSpace::IDS.name);
         match before.checked_sub(now).filter(|_| is_set && !is_intended)? {
             0 => None,

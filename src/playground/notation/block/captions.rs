@@ -4,6 +4,7 @@ use crate::Session;
 use crate::notation::shortened;
 use bivalent_protocols::own;
 use bivalent_wire::block::{Block, BlockError, CaptionLine, StepName};
+use bivalent_wire::words::first_sentence;
 use bivalent_wire::words::{Language, clip};
 use bivalent_wire::{EventView, Stop, say};
 
@@ -108,7 +109,10 @@ impl Steps {
 pub fn step_names(descriptions: &[&str]) -> Vec<Option<String>> {
     let comparables: Vec<String> = descriptions.iter().map(|text| comparable(text)).collect();
     let name = |(index, description): (usize, &&str)| {
-        let clause = description.split([',', '，', ':', '：', '。']).next()?.trim_end_matches('.');
+        let clause = first_sentence(description)
+            .split([',', '，', ':', '：', '。'])
+            .next()?
+            .trim_end_matches('.');
         let words = comparable(clause);
         let is_first = comparables.iter().position(|text| text.contains(&words)) == Some(index);
         // These would be read as a number, a setting or a quotation.
