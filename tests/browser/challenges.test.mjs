@@ -83,6 +83,7 @@ test("the ladder of failure models leads from a flipped bit to PBFT", async (t) 
   await solved(page, "fell silent");
 
   await next("Each sends its value once.");
+  await page.locator(".allowed-note", { hasText: "A crash destroys" }).waitFor();
   await handle(page, 0).click();
   await next("Two rounds survive any one crash.");
   await token("0-4").click();
@@ -238,4 +239,5 @@ test("on a phone, one button lists the challenges", async (t) => {
   await page.locator(".sentence", { hasText: "Make another move" }).waitFor();
   await handle(page, 1).tap();
   await solved(page, "X and Y are both chosen.");
+  await page.getByRole("tab", { name: "Ballots", selected: true }).waitFor();
 });

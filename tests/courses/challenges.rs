@@ -1,6 +1,7 @@
 //! Tests every challenge of the first screens through the worker, as the page plays it.
 
 use bivalent::session::{Condition, Link, gallery};
+use bivalent::wire::presentation::ViewKind;
 use bivalent::wire::{
     Answer, ChallengeVerdict, ChallengeView, Command, Gesture, Move, Request, RunView,
     VerdictStatus,
@@ -15,6 +16,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of steps for which a run goes on without an action.
 const IDLE_STEPS: u32 = 200;
+
+/// The length of an English lead that fills about four lines on a phone.
+const MAX_LEAD_LENGTH: usize = 110;
 
 /// The names of challenges in published addresses, and in the stars that browsers have stored.
 const PUBLISHED_NAMES: &str = "
@@ -451,6 +455,25 @@ fn every_challenge_is_in_a_ladder_and_has_its_own_names_and_valid_conditions() {
             assert_eq!(condition.parse::<Condition>().err(), None, "{}", spec.name);
         }
     }
+}
+
+#[test]
+fn every_challenge_that_waits_has_a_short_lead() {
+    for Entry { spec, .. } in all().into_iter().filter(|entry| !entry.spec.plays) {
+        let lead = spec.lead.expect(spec.name).say(Language::English);
+        assert!(lead.chars().count() <= MAX_LEAD_LENGTH, "{}: {lead}", spec.name);
+    }
+}
+
+#[test]
+fn a_win_by_a_lie_says_and_shows_who_was_told_what() {
+    let mut player = Player::at_start(named("pbft-equivocate"));
+    player.send(Command::Solve);
+
+    let moves: Vec<&str> = player.view.screen.acted.iter().map(|it| it.text.as_str()).collect();
+    assert_eq!(moves, ["p0 tells p2: Y.", "p0 tells p3: Y."]);
+    assert_eq!(player.view.screen.pictures, [ViewKind::Network, ViewKind::Phases]);
+    assert_eq!(player.view.opens.0, ViewKind::Phases);
 }
 
 #[test]

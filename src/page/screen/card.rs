@@ -17,12 +17,17 @@ use crate::search::SearchResult;
 use crate::session::SessionHandle;
 use crate::state::{IdentityRc, LayoutAction, PageState, tab_title};
 use bivalent_wire::figure::Figure;
+use bivalent_wire::intervention::{CrashRetention, parse_crash_semantics};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{RunView, StepNote, phrase};
+use bivalent_wire::{ChallengeView, Gesture, RunView, StepNote, phrase};
 use yew::prelude::*;
 
 pub const VIEWS: Phrase = phrase!("Views", "视图");
+const CRASH_DESTROYS: Phrase = phrase!(
+    "A crash destroys the sender's messages in flight.",
+    "发送方一崩溃，还在路上的消息也会丢失。"
+);
 
 /// The parts of a card, from top to bottom. Any of them may be empty.
 #[derive(Default)]
@@ -111,6 +116,21 @@ pub fn narration(
     SentenceProps { children, ..narrate(state, view, captions, None) }
 }
 
+/// Returns a warning if the challenge allows crashes, and they destroy messages that have been sent.
+pub fn crash_note(challenge: &ChallengeView, view: &RunView) -> Option<Phrase> {
+    let is_destructive = parse_crash_semantics(&view.crashes)?.outbound == CrashRetention::Lost;
+    (is_destructive && challenge.gestures.contains(&Gesture::Crash)).then_some(CRASH_DESTROYS)
+}
+
+/// Returns the position of the picture that a phone opens: the first, until another explains a win.
+fn first_tab(state: &PageState, view: &RunView) -> usize {
+    let is_won = state.reached_verdict().is_some_and(|verdict| verdict.is_solved);
+    if !is_won {
+        return 0;
+    }
+    view.screen.pictures.iter().position(|picture| *picture == view.opens.0).unwrap_or(0)
+}
+
 #[derive(PartialEq, Properties)]
 pub struct RunCardProps {
     pub state: PageState,
@@ -132,7 +152,8 @@ pub fn RunCard(props: &RunCardProps) -> Html {
     let is_roomy = use_is_roomy();
     let tab = use_state_eq(|| 0);
     let set_tab = tab.setter();
-    use_effect_with((pictures.clone(), view.protocol.clone()), move |_| set_tab.set(0));
+    let first = first_tab(state, view);
+    use_effect_with((pictures.clone(), view.protocol.clone(), first), move |_| set_tab.set(first));
 
     // A history needs the whole width, and explains the picture above it.
     let history = state.open_challenge().and_then(|challenge| challenge.history.as_deref());
@@ -165,6 +186,7 @@ pub fn RunCard(props: &RunCardProps) -> Html {
         }
         _ => renderer.panel(kind),
     };
+    let note = state.open_challenge().and_then(|challenge| crash_note(challenge, view));
     let card = Card {
         class: classes!(
             view.screen.is_wide.then_some("is-wide"),
@@ -182,6 +204,7 @@ pub fn RunCard(props: &RunCardProps) -> Html {
                 } else {
                     { for shown.first().map(|first| gesture_hints(*first, view, language)) }
                 }
+                if let Some(note) = note { <p class="allowed-note">{ note.say(language) }</p> }
             </>
         },
         properties: properties(state, view, &Figure::default()),

@@ -151,9 +151,11 @@ pub fn grid<'a>(
                 ),
                 false => String::new(),
             };
+            let is_check_bit = protection.is_check_bit(bit);
             group.cells.push(GridCell {
                 process: p.0,
                 column,
+                form: if is_check_bit { CellForm::Tentative } else { CellForm::Plain },
                 text,
                 is_conflict,
                 about,
@@ -172,10 +174,26 @@ pub fn grid<'a>(
     }
     GridView {
         groups: vec![group],
-        key: vec![(
-            GridSymbol::Conflict,
-            say!(language, "Flipped since the last write", "上次写入后翻转的位"),
-        )],
+        key: key(protection, language),
         ..GridView::new(&say!(language, "Bits", "内存"), 0..all.processes())
     }
+}
+
+/// Returns the key of the grid, which says what the check bits can do.
+fn key(protection: Protection, language: Language) -> Vec<(GridSymbol, String)> {
+    let flipped = say!(language, "Flipped since the last write", "上次写入后翻转的位");
+    let flipped = (GridSymbol::Conflict, flipped);
+
+    let check_bits = match protection {
+        Protection::Unprotected | Protection::Triple => return vec![flipped],
+        Protection::Hamming => say!(
+            language,
+            "Check bits: they correct one flip, and detect two",
+            "校验位：能纠正一位错，检测两位错"
+        ),
+        Protection::HammingWithoutParity => {
+            say!(language, "Check bits: they correct one flip", "校验位：能纠正一位错")
+        }
+    };
+    vec![(GridSymbol::Cell(CellForm::Tentative), check_bits), flipped]
 }

@@ -53,6 +53,11 @@ impl Protection {
         }
     }
 
+    /// True if the bit at this position belongs to the Hamming code and not to the byte.
+    pub fn is_check_bit(self, position: u32) -> bool {
+        matches!(self, Self::Hamming | Self::HammingWithoutParity) && !DATA.contains(&position)
+    }
+
     /// Encodes a byte as a memory word.
     pub fn encode(self, value: u8) -> u32 {
         let value = u32::from(value);

@@ -42,7 +42,7 @@ pub struct ChallengeSpec {
     /// The first half of the title, in place of the algorithm's promise.
     pub premise: Option<Phrase>,
     pub title: Phrase,
-    /// What the picture cannot show, such as the winner of a race.
+    /// The fact that the challenge rests on. Every challenge that waits has one.
     pub lead: Option<Phrase>,
 
     /// The source of the program that `start` runs.
@@ -53,7 +53,7 @@ pub struct ChallengeSpec {
     pub plays: bool,
     /// The pictures, if they are not the algorithm's usual ones.
     pub pictures: &'static [ViewKind],
-    /// The pictures that replace those after the first move, if any do.
+    /// The pictures that replace those after the moves, if any do. The last explains a win.
     pub result_pictures: &'static [ViewKind],
     pub gestures: &'static [Gesture],
     pub click: Option<ClickSpec>,

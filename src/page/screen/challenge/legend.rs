@@ -21,8 +21,8 @@ fn effect(
         Gesture::Crash if is_overlay => phrase!("crash a node", "让节点崩溃"),
         Gesture::Crash => phrase!("crash a process", "让进程崩溃"),
         Gesture::Drop => phrase!("drop a message", "丢弃消息"),
-        Gesture::Drag if is_overlay => phrase!("drag a node away", "把节点拖远"),
-        Gesture::Drag => phrase!("drag a process away", "把进程拖远"),
+        Gesture::Drag if is_overlay => phrase!("drag a node to slow it", "拖远节点使它变慢"),
+        Gesture::Drag => phrase!("drag a process to slow it", "拖远进程使它变慢"),
         Gesture::Lie => phrase!("change your messages", "篡改你的消息"),
         Gesture::Deliver => phrase!("deliver a message", "送达消息"),
         Gesture::Timeout => phrase!("time out a proposer", "让提案者超时"),
@@ -43,7 +43,7 @@ fn name(challenge: &ChallengeView, gesture: Gesture, language: Language) -> Stri
     let name = match gesture {
         Gesture::Crash => phrase!("crash", "崩溃"),
         Gesture::Drop => phrase!("drop", "丢消息"),
-        Gesture::Drag => phrase!("drag", "拖远"),
+        Gesture::Drag => phrase!("slow", "拖慢"),
         Gesture::Deliver => phrase!("deliver", "送达"),
         Gesture::Timeout => phrase!("time out", "超时"),
         Gesture::Click => return verb(challenge).to_owned(),
@@ -61,10 +61,10 @@ fn alternatives(challenge: &ChallengeView, is_overlay: bool, language: Language)
         parts.push(match gesture {
             Gesture::Drag if has_both => continue,
             Gesture::Crash if has_both && is_overlay => {
-                say!(language, "crash or drag a node", "让节点崩溃或把它拖远")
+                say!(language, "crash a node or drag it to slow it", "让节点崩溃或拖远使它变慢")
             }
             Gesture::Crash if has_both => {
-                say!(language, "crash or drag a process", "让进程崩溃或把它拖远")
+                say!(language, "crash a process or drag it to slow it", "让进程崩溃或拖远使它变慢")
             }
             _ => effect(challenge, gesture, is_overlay, language),
         });
@@ -153,6 +153,16 @@ pub(super) fn instruction(
         Gesture::Deliver => {
             say!(language, "{click} a message to deliver it.", "{click}消息，它才会送达。")
         }
+        Gesture::Lie => say!(
+            language,
+            "{click} your messages to change what they say.",
+            "{click}你的消息，改变它的内容。"
+        ),
+        Gesture::Send => say!(
+            language,
+            "Drag from one line to another to send a message.",
+            "从一条线拖到另一条线，就能发送消息。"
+        ),
         Gesture::Slide => {
             say!(language, "Drag an operation along its line.", "沿着时间线拖动一个操作。")
         }
@@ -166,6 +176,6 @@ pub(super) fn instruction(
             let verb = verb(challenge);
             say!(language, "{click} a circle to {verb} it.", "{click}圆圈即可{verb}。")
         }
-        _ => return None,
+        Gesture::Timeout => return None,
     })
 }

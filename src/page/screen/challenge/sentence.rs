@@ -5,17 +5,17 @@ use crate::components::icons;
 use crate::components::sentence::{SentenceProps, Tone};
 use crate::platform::browser;
 use crate::run::narration::{narrate, stop_captions};
+use crate::screen::card::crash_note;
 use crate::screen::lies;
 use crate::state::{ChallengeStage, PageState};
 use crate::texts;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ChallengeVerdict, ChallengeView, Gesture, RunView, Valency, phrase, say};
 
-const WAITING: Phrase = phrase!("Time stands still until you act.", "你不动手，时间就不会前进。");
+const WAITING: Phrase = phrase!("Time stands still.", "时间已暂停。");
+const BIVALENT: Phrase =
+    phrase!("Bivalent: both values can still be chosen.", "二价：两个值都还可能被选定。");
 const GOING_ON: Phrase = phrase!("Make another move, or press Play.", "再走一步，或者点击播放。");
-const CLICK_TO_LIE: Phrase =
-    phrase!("Click your messages to change what they say.", "点击你的消息，改变它的内容。");
-const TAP_TO_LIE: Phrase = phrase!("Tap your messages to lie.", "轻触你的消息，改变它的内容。");
 const NEXT_EDIT: Phrase = phrase!("Make another move.", "再走一步。");
 const RUNNING: Phrase = phrase!("Time goes on.", "时间继续前进。");
 const MOUSE_GESTURES: Phrase = phrase!(
@@ -69,40 +69,33 @@ fn plain(text: &str) -> SentenceProps {
     SentenceProps { text: text.to_owned().into(), ..SentenceProps::default() }
 }
 
+/// Returns the sentence while time stands still. Until the first move, its headline is the lead.
 fn waiting(state: &PageState, view: &RunView, challenge: &ChallengeView) -> SentenceProps {
     let (language, is_touch) = (state.language, browser::has_coarse_pointer());
     let is_stepped = challenge.gestures.contains(&Gesture::Deliver);
-    let last_move = view.screen.acted.last().filter(|_| !is_stepped);
+    let valency = state.game.current_graph(view).map(|graph| graph.valency());
+    let is_bivalent = matches!(valency, Some(Valency::Bivalent));
+    let status = if is_bivalent { BIVALENT.say(language) } else { WAITING.say(language) };
 
-    let text = if state.shows_home() {
+    let (headline, text) = if let Some(summary) = lies::summary(state, view) {
+        (summary, challenge.lead.clone())
+    } else if is_stepped && challenge.spent > 0 {
+        (status.to_owned(), view.happened.clone())
+    } else if let Some(action) = view.screen.acted.last() {
+        (action.text.clone(), GOING_ON.say(language).to_owned())
+    } else if state.shows_home() {
         // The home page shows the lead beside the card, and has no room for a legend.
         let gestures = if is_touch { TOUCH_GESTURES } else { MOUSE_GESTURES };
-        gestures.say(language).to_owned()
-    } else if is_stepped && challenge.spent > 0 {
-        view.happened.clone()
-    } else if last_move.is_some() && !challenge.gestures.contains(&Gesture::Lie) {
-        GOING_ON.say(language).to_owned()
-    } else if challenge.lead.is_empty() && !state.challenge.shows_hint() {
-        instructions(challenge, is_touch, language)
+        let note = crash_note(challenge, view).map_or("", |note| note.say(language));
+        (gestures.say(language).to_owned(), [status, note].join(language.gap()))
+    } else if state.challenge.shows_hint() {
+        // The hint takes the room of the instructions.
+        (challenge.lead.clone(), status.to_owned())
+    } else if let Some(instruction) = new_gesture(state, challenge, is_touch) {
+        (challenge.lead.clone(), instruction)
     } else {
-        challenge.lead.clone()
-    };
-
-    let valency = state.game.current_graph(view).map(|graph| graph.valency());
-    let headline = match (valency, last_move) {
-        _ if let Some(summary) = lies::summary(state, view) => summary,
-        (_, None) if challenge.gestures.contains(&Gesture::Lie) => {
-            let instruction = if is_touch { TAP_TO_LIE } else { CLICK_TO_LIE };
-            instruction.say(language).to_owned()
-        }
-        (Some(Valency::Bivalent), _) => say!(
-            language,
-            "Bivalent: both values can still be chosen.",
-            "二价：两个值都还可能被选定。"
-        ),
-        (_, Some(action)) => action.text.clone(),
-        _ => new_gesture(state, challenge, is_touch)
-            .unwrap_or_else(|| WAITING.say(language).to_owned()),
+        let gestures = instructions(challenge, is_touch, language);
+        (challenge.lead.clone(), [status, gestures.as_str()].join(language.gap()))
     };
 
     let (mark, headline) = (Some(icons::pause()), headline.into());

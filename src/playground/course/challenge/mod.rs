@@ -21,7 +21,7 @@ use bivalent_engine::sim::Action;
 use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};
 use bivalent_session::OpenRun;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ChallengeVerdict, ChallengeView, Gesture, LossView, RunView};
+use bivalent_wire::{ChallengeVerdict, ChallengeView, Gesture, LossView, MessageView, RunView};
 
 /// A challenge by which a run is judged.
 #[derive(Clone)]
@@ -36,6 +36,8 @@ pub struct Challenge {
     clicks: Vec<Vec<Action>>,
     /// The messages that are shown as lost at the start.
     earlier_losses: Vec<LossView>,
+    /// The messages that are in flight at the start.
+    first_messages: Vec<MessageView>,
     /// The latest attempt. Every step of playback asks for it, and judging takes a replay.
     judged: Option<Judged>,
 }
@@ -62,8 +64,17 @@ impl Challenge {
         let clicks = spec.click.iter().flat_map(|click| click.actions);
         let clicks = clicks.copied().map(parse_move).collect::<Option<_>>()?;
 
-        let earlier_losses = Vec::new();
-        Some(Self { ladder, index, spec, start, then, clicks, earlier_losses, judged: None })
+        Some(Self {
+            ladder,
+            index,
+            spec,
+            start,
+            then,
+            clicks,
+            earlier_losses: Vec::new(),
+            first_messages: Vec::new(),
+            judged: None,
+        })
     }
 
     /// Opens the link of an attempt, or else the challenge's start.
@@ -73,7 +84,9 @@ impl Challenge {
     pub fn open(mut self, attempt: Option<&str>) -> Result<Box<Session>, OpenError> {
         let link = Link { scenario: self.first_scenario(), checks: Vec::new() };
         let mut session = open_at_link_step(link)?;
-        self.earlier_losses = session.network_view(Language::English).losses;
+        let network = session.network_view(Language::English);
+        self.earlier_losses = network.losses;
+        self.first_messages = network.messages;
 
         if let Some(link) = attempt {
             session = salvage(link)?;

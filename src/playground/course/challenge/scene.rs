@@ -26,6 +26,7 @@ impl Challenge {
 
         let is_own = |step: u32| attempt.own.iter().any(|done| done.step == step);
         view.screen.acted.retain(|action| is_own(action.step));
+        self.describe_lies(view, language);
         view.can_undo &= !attempt.own.is_empty();
         self.hide_earlier_losses(view);
 
@@ -39,12 +40,19 @@ impl Challenge {
     }
 
     fn choose_pictures(&self, view: &mut RunView, attempt: &Attempt) {
-        let shows_result = attempt.spent > 0 && !self.spec.result_pictures.is_empty();
+        let awaits_move = view.challenge.as_ref().is_some_and(ChallengeView::awaits_counted_move);
+        let has_moved = attempt.spent > 0 && !awaits_move;
+        let shows_result = has_moved && !self.spec.result_pictures.is_empty();
         let pictures = if shows_result { self.spec.result_pictures } else { self.spec.pictures };
         let Some(first) = pictures.first() else { return };
         view.screen.pictures = pictures.to_vec();
         view.screen.is_wide &= pictures.len() > 1;
-        view.opens.0 = *first;
+
+        // A phone has room for one picture, so a win opens the one that explains it.
+        let verdict = view.challenge.as_ref().and_then(|challenge| challenge.verdict.as_ref());
+        let is_won = verdict.is_some_and(|it| it.is_solved && it.step <= view.step);
+        let explanation = self.spec.result_pictures.last().filter(|_| is_won);
+        view.opens.0 = *explanation.unwrap_or(first);
 
         // The ring follows the latest lookup and dims all others, and a miss ends with its result.
         // Neither helps a challenge that is about several.
@@ -55,6 +63,30 @@ impl Challenge {
         let verdict = view.challenge.as_mut().and_then(|challenge| challenge.verdict.as_mut());
         if let Some(miss) = verdict.filter(|verdict| !verdict.is_solved) {
             miss.text.clear();
+        }
+    }
+
+    /// Words each of the visitor's lies as who tells what to whom.
+    fn describe_lies(&self, view: &mut RunView, language: Language) {
+        for message in &self.first_messages {
+            let Some(lie) = &message.lie else { continue };
+            let (from, to) = (view.name(message.from), view.name(message.to));
+            let value = lie.mark.map(|value| view.value_name(value));
+            let Some(claim) = value.or_else(|| lie.label.claim.clone()) else { continue };
+
+            let withholding = format!("drop.{}", message.id);
+            for action in &mut view.screen.acted {
+                if action.act == lie.act {
+                    action.text = say!(
+                        language,
+                        "{from} tells {to}: {claim}.",
+                        "{from} 对 {to} 说 {claim}。"
+                    );
+                } else if action.act == withholding {
+                    action.text =
+                        say!(language, "{from} tells {to} nothing.", "{from} 对 {to} 保持沉默。");
+                }
+            }
         }
     }
 
