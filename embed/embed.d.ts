@@ -886,7 +886,16 @@ export type Command =
     }
   | "solve"
   | { checkText: { text: string } }
-  | "checkFurther";
+  | "checkFurther"
+  | { seekRule: { key: string } }
+  | {
+      switch: {
+        /** The parameters and their values. */
+        settings: Array<[string, string]>;
+        /** True if they restore a rule. Views then have the `difference` from the run without it. */
+        isOn: boolean;
+      };
+    };
 
 /** One row of a comparison. */
 export interface ComparedEnding {
@@ -2837,6 +2846,16 @@ export interface RowView {
   cells: Array<HoldingView>;
 }
 
+/** The first step at which a run differs from the same run without a rule. */
+export interface RunDifference {
+  /** The step; null if none of the first 1,000 steps differs. */
+  step: number | null;
+  /** The description of that step in the other run. Empty if the other run has ended. */
+  other: string;
+  /** The parameters that the other run has changed, with their values there. */
+  settings: Array<[string, string]>;
+}
+
 /** Statistics of an interval of virtual time. */
 export interface SampleView {
   /** The end of the interval, in microseconds. */
@@ -3530,6 +3549,12 @@ export interface View {
   fifo: boolean;
   /** A one-sentence description of this step. */
   happened: string;
+  /** The keys of the algorithm's rules that this step uses, that of its trigger first. */
+  rules: Array<string>;
+  /** The numbers that the rules have in this run, such as the size of a quorum. */
+  rules_note: string | null;
+  /** The comparison with the run from which the `switch` command has made this branch. */
+  difference: RunDifference | null;
   /** The branches in the order in which they were made. */
   branches: Array<BranchView>;
   /** True if there is a user action to undo. */

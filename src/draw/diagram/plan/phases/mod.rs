@@ -111,6 +111,12 @@ impl<'a> Instances<'a> {
 
 /// True if a first screen shows the outcome of making a process Byzantine.
 fn is_outcome_of_lie(view: &RunView) -> bool {
+    // A challenge may be won long after the lie, which its picture must still show.
+    let verdict = view.challenge.as_ref().and_then(|challenge| challenge.verdict.as_ref());
+    if verdict.is_some_and(|it| it.is_solved && it.step == view.step) {
+        return true;
+    }
+
     view.screen.is_opening
         && view.screen.acted.last().is_some_and(|action| action.kind == ActionKind::Byzantine)
         && view.outcome.as_ref().is_some_and(|outcome| outcome.step == view.step)
