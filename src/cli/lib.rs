@@ -274,7 +274,12 @@ fn print(report: &Report) -> u8 {
 
 /// Prints a line to standard error. Write errors are ignored, since they cannot be reported.
 fn print_notice(line: &str) {
-    let _ = writeln!(io::stderr(), "{}", text::escape_controls(line));
+    let line = text::escape_controls(line);
+    if cfg!(test) {
+        // The test harness captures only what this macro prints.
+        return eprintln!("{line}");
+    }
+    let _ = writeln!(io::stderr(), "{line}");
 }
 
 fn language_parser() -> impl TypedValueParser<Value = Language> {

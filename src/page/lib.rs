@@ -18,6 +18,7 @@
 //! | `components` | buttons, dialogs, tabs, icons and other widgets |
 //! | `glossary` | underlined terms and their definitions |
 //! | `gallery` | the switcher and search; lists of scenarios, lessons and papers; the fault-tolerance table |
+//! | `rules` | an algorithm's rules, and the switches of their clauses |
 //! | `search` | the search for counterexamples |
 //! | `run` | the views of a simulation run |
 //! | `history` | the editor for histories of operations |
@@ -45,6 +46,7 @@ mod history;
 mod manual;
 mod overlay;
 mod platform;
+mod rules;
 mod run;
 mod screen;
 mod script;
@@ -72,7 +74,7 @@ pub fn start_embed() {
 
 /// Mounts a component in place of the placeholder that was shown during loading.
 fn mount<C: BaseComponent<Properties = ()>>() {
-    std::panic::set_hook(Box::new(report_panic));
+    yew::set_custom_panic_hook(Box::new(report_panic));
     let container = browser::document().and_then(|document| document.get_element_by_id("app"));
     if let Some(container) = container {
         browser::save_placeholder(&container);

@@ -14,7 +14,6 @@
 //! | the actions for a sequence diagram | `trace` |
 //! | the graph of configurations | `graph/` |
 //! | the sentence, hints and screen-reader announcements | `narration`, `gestures`, `announcer` |
-//! | the algorithm's rules and their switches | `rules/` |
 //! | any of these views, by its kind | `panel` |
 
 pub mod announcer;
@@ -39,7 +38,6 @@ pub mod properties;
 pub mod quorums;
 pub mod replicated_log;
 pub mod route;
-pub mod rules;
 pub mod shortcuts;
 pub mod side_by_side;
 pub mod spread;

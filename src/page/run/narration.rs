@@ -2,9 +2,9 @@
 //! an action or an outcome. Paused, it is about the current step.
 
 use super::graph::game_sentence;
-use super::rules::difference_sentence;
 use crate::components::sentence::{SentenceProps, Tone};
 use crate::components::{icons, outcome_sentence};
+use crate::rules::difference_sentence;
 use crate::state::outcome::reached_outcome;
 use crate::state::{PageState, Screen};
 use bivalent_wire::presentation::ViewKind;

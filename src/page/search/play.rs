@@ -8,7 +8,7 @@ use crate::components::{icons, outcome_button, stop_class};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::platform::viewport::use_is_narrow_layout;
-use crate::run::rules::{REPLAY_WITH_RULE, difference_sentence};
+use crate::rules::{REPLAY_WITH_RULE, difference_sentence};
 use crate::session::SessionHandle;
 use crate::state::outcome::reached_outcome;
 use crate::state::{IdentityRc, LayoutAction, PageState};

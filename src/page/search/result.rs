@@ -6,7 +6,7 @@ use super::play::button;
 use crate::components::icons;
 use crate::components::sentence::{Sentence, SentenceProps, Tone};
 use crate::context::{PageContext, use_page_context};
-use crate::run::rules::{REPLAY_WITH_RULE, show_me_button};
+use crate::rules::{REPLAY_WITH_RULE, show_me_button};
 use crate::session::SessionHandle;
 use crate::session::search::{resume_search, stop_search, watch_stuck_run};
 use crate::state::outcome::failed_property;

@@ -26,7 +26,7 @@ test("every challenge and the first part of every lesson open", async (t) => {
   // The page follows the address without a reload, which would take seconds.
   const visit = async (address, shown) => {
     await page.evaluate((address) => {
-      history.pushState(null, "", address);
+      history.pushState([history.state[0] + 2, true], "", address);
       dispatchEvent(new PopStateEvent("popstate"));
     }, address);
     await shown.or(page.locator("#failure:visible")).first().waitFor();

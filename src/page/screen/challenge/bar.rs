@@ -5,7 +5,7 @@ use crate::components::sentence::{Sentence, SentenceProps};
 use crate::components::session_button;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_is_narrow_layout;
-use crate::run::rules::REPLAY_WITH_RULE;
+use crate::rules::REPLAY_WITH_RULE;
 use crate::screen::lies::send_button;
 use crate::session::SessionHandle;
 use crate::shell::run_layout::LayoutProps;

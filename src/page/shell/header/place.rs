@@ -1,6 +1,6 @@
 //! The user's place: its name, and the tabs that lead on from it.
 
-use crate::run::rules::RULES;
+use crate::rules::RULES;
 use crate::session::catalog::OWN_PROTOCOL;
 use crate::state::{Document, Menu, PageState, Screen};
 use crate::texts;

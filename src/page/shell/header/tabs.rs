@@ -8,7 +8,7 @@ use crate::gallery::lessons::AlgorithmLessons;
 use crate::gallery::scenarios::ScenarioList;
 use crate::gallery::switcher::{CASES_ADDRESS, intercept_click};
 use crate::manual::ManualPage;
-use crate::run::rules::PlainRules;
+use crate::rules::PlainRules;
 use crate::session::SessionHandle;
 use crate::session::catalog::OWN_PROTOCOL;
 use crate::state::{Dialog, Document, LayoutAction, Menu, PageState, Screen};

@@ -122,9 +122,15 @@ fn equivocation(
     let pairs = arrows.iter().filter(|it| it.is_conflicting);
     let pairs = pairs.filter_map(|b| Some((sent_with(b.from).find(|a| a.mark != b.mark)?, b)));
     let (a, b) = pairs.min_by_key(|(a, _)| a.from)?;
+
+    // A receiver acts on the first version that it gets. A later retransmission would blur the lie.
+    let first_mark = |to: u32| sent_with(a.from).find(|it| it.receiver == to).map(|it| it.mark);
     let receivers = |arrow: &PlanArrow| {
         let same = sent_with(arrow.from).filter(|it| it.mark == arrow.mark);
-        let ids: BTreeSet<u32> = same.map(|it| it.receiver).collect();
+        let all: BTreeSet<u32> = same.map(|it| it.receiver).collect();
+        let mut ids = all.clone();
+        ids.retain(|id| first_mark(*id) == Some(arrow.mark));
+        let ids = if ids.is_empty() { all } else { ids };
         list(language, ids.into_iter().filter_map(|id| Some(&run.view.process(id)?.name)))
     };
     let (first, second) = (receivers(a), receivers(b));
