@@ -82,9 +82,14 @@ pub fn invitation(
     })
 }
 
-/// Renders the button that plays the prepared run of the clause that is off.
+/// Renders the button that plays the prepared run of the clause that is off, unless it is open.
 pub fn show_me_button(session: &SessionHandle, state: &PageState) -> Option<Html> {
-    let link = prepared_run(state, state.off_switch()?)?.link.clone();
+    let prepared = prepared_run(state, state.off_switch()?)?;
+    if state.run_view()?.scenario.as_ref() == Some(&prepared.name) {
+        return None;
+    }
+
+    let link = prepared.link.clone();
     let show = move |session: &SessionHandle| {
         session.return_to_picture();
         open_scenario(session, &link);

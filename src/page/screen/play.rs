@@ -124,6 +124,8 @@ fn free_play_sentence(
         sentence.children = replay;
     } else if state.invites_to_challenge() {
         sentence.children = invitation_button(session, state.language);
+    } else if sentence.children == Html::default() {
+        sentence.children = rules::show_me_button(session, state).unwrap_or_default();
     }
     if sentence.tone == Tone::Watching && sentence.headline.is_empty() {
         sentence.chip = rules::rule_chip(session, state, view);
@@ -131,7 +133,7 @@ fn free_play_sentence(
     html! { <Sentence ..sentence /> }
 }
 
-/// Renders the challenge, else the injected bug, else the scenario's title, else the promise.
+/// Renders the challenge, else the bug or the clause that is off, else the scenario's title, else the promise.
 pub(super) fn title(page: &PageContext, state: &PageState, view: &RunView) -> Html {
     let (language, screen, algorithm) = (page.language, &view.screen, &view.algorithm);
     if let Some(challenge) = state.open_challenge() {
@@ -142,10 +144,13 @@ pub(super) fn title(page: &PageContext, state: &PageState, view: &RunView) -> Ht
         let bug = injected_bug(page, state).map_or(&first.title, |bug| &bug.title);
         return heading(&with_bug, bug, language);
     }
-    if let Some(switch) = state.off_switch().filter(|_| view.screen.is_opening) {
+    // The scenario of a setting has a title of its own.
+    if let Some(switch) = state.off_switch().filter(|it| view.scenario.as_ref() != Some(&it.name)) {
         return heading(&say!(language, "{algorithm}:", "{algorithm}："), &switch.title, language);
     }
-    let is_scenario = view.scenario.is_some() && !screen.is_opening && view.outcome.is_none();
+    // With its rule restored, a bug's scenario no longer shows what its title says.
+    let is_changed = view.outcome.is_some() || view.difference.is_some();
+    let is_scenario = view.scenario.is_some() && !screen.is_opening && !is_changed;
     match state.figure.alternative() {
         Some(alternative) => heading(&alternative.what_if.question, "", language),
         None if is_scenario || screen.promise.is_empty() => heading(&view.title, "", language),

@@ -55,10 +55,13 @@ impl PageState {
         self.rules()?.off_switch(self.run_view()?)
     }
 
-    /// Returns the settings that switch every clause on, and remove any other injected bug.
+    /// Returns the settings that remove the injected bugs, or else switch a clause on.
     pub fn restoring_settings(&self) -> Settings {
         let Some(view) = self.run_view() else { return Settings::new() };
-        self.rules().unwrap_or(&RuleList::default()).restoring(view)
+
+        // A bug's scenario may also fix the timing. Without that, the runs would not be comparable.
+        let rules = self.rules().filter(|_| view.broken_rules.is_empty());
+        rules.unwrap_or(&RuleList::default()).restoring(view)
     }
 
     /// True if the simple screen's card has a place for the rules. FLP's game is not about them.
