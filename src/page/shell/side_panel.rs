@@ -91,6 +91,7 @@ fn summary(page: &PageContext, state: &PageState) -> Html {
     };
 
     let game = state.run_view().filter(|view| has_graph(view.scenario.as_deref()));
+    let has_rules = game.is_none() && state.rules().is_some();
     html! {
         <>
             <>{ head }</>
@@ -98,7 +99,7 @@ fn summary(page: &PageContext, state: &PageState) -> Html {
             { what_if_comparison(state) }
             if let Some(view) = game.cloned() { <GameCommentary {view} game={state.game.clone()} /> }
             { state.run_view().and_then(|view| comparison_link(page, view)) }
-            if game.is_none() { <Rules state={state.clone()} /> }
+            <div class="side-rules">if has_rules { <Rules state={state.clone()} /> }</div>
             { state.document.as_ref().map(|document| model_summary(page, document)) }
         </>
     }
