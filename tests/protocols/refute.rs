@@ -77,6 +77,7 @@ const REGRESSIONS: &[&str] = &[
     "#v1/initially-dead?seed=951624453&do=12:dup.2-6;crashduring.3.2;drop.3-7;delay.0-5.151;hurry.0-2.105;fails.2.omission;join;fire.1-1;dup.2-6;30:fails.4.any;41:crash.0;crashes.stop.lost.kept.lost;join;dup.4-7;59:delay.0-5.77;drop.0-5;split.2;crash.1&at=76",
     "#v1/commit?n=3&do=5:drop.0-4;drop.0-3&at=21",
     "#v1/one-hop?ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&do=ask.11.join;3:drop.10-1&at=3",
+    "#v1/attempts?n=2&do=6:crashduring.1.1;ask.1.repeat;10:recover.1.nothing;16:crash.0;18:recover.0.nothing&at=18",
 ];
 
 #[test]

@@ -28,11 +28,19 @@ impl Wording<'_> {
                 self.is_obstructed(&Cursor::at(self.run, step))
             }
             OutcomeKind::Survived | OutcomeKind::Unchanged => {
-                assumed.is_empty() && trial.served_at.is_some_and(|served| served <= step)
+                let is_served = trial.served_at.is_some_and(|served| served <= step);
+                assumed.is_empty() && is_served && self.has_final_decisions(step)
             }
             OutcomeKind::Violated => *was_violated && self.analysis.start.step() <= step,
             OutcomeKind::Safe | OutcomeKind::Stalled | OutcomeKind::TooLate => false,
         }
+    }
+
+    /// True if every process has, at `step`, the decision of which the sentence tells. One that has
+    /// lost its decision with its disk counts as served before it decides again.
+    fn has_final_decisions(&self, step: u32) -> bool {
+        let (now, shown) = (Cursor::at(self.run, step), &self.analysis.shown);
+        shown.running().iter().all(|p| now.decision(p) == shown.decision(p))
     }
 
     /// True if the reason for which processes stay blocked already holds at `now`.
