@@ -6,6 +6,9 @@ use crate::scenarios::{Settings, View};
 use serde::Deserialize;
 use std::path::Path;
 
+/// The budget of a guided challenge, which the page does not show. No order of clicks reaches it.
+const GUIDED_BUDGET: u32 = 12;
+
 /// A file of challenges. It becomes a `&[ChallengeSpec]`.
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -31,9 +34,13 @@ struct Challenge {
     #[serde(default)]
     plays: bool,
     #[serde(default)]
+    guided: bool,
+    #[serde(default)]
     pictures: Vec<View>,
     #[serde(default)]
     result_pictures: Vec<View>,
+    #[serde(default)]
+    sketch: bool,
     gestures: Vec<Gesture>,
     click: Option<Click>,
     budget: Option<u32>,
@@ -43,7 +50,7 @@ struct Challenge {
     condition: String,
     stop: Option<String>,
     moves: Vec<String>,
-    hint: Text,
+    hint: Option<Text>,
 
     #[serde(default)]
     ring: Vec<Ring>,
@@ -81,8 +88,10 @@ struct Click {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Repair {
+    #[serde(default)]
     settings: Settings,
-    label: Text,
+    label: Option<Text>,
+    stop: Option<String>,
     headline: Text,
     text: Text,
 }
@@ -126,10 +135,11 @@ impl Click {
 
 impl Repair {
     fn to_rust(&self) -> String {
-        let Self { settings: Settings(settings), label, headline, text } = self;
+        let Self { settings: Settings(settings), label, stop, headline, text } = self;
+        let label = option(label.as_ref());
         format!(
             "crate::shared::challenge::RepairSpec {{ settings: &{settings:?}, \
-             label: {label}, result: ({headline}, {text}) }}"
+             label: {label}, stop: {stop:?}, result: ({headline}, {text}) }}"
         )
     }
 }
@@ -155,6 +165,12 @@ impl Challenge {
             return Err("needs both the gesture `click` and the key `click`, or neither");
         }
 
+        if self.guided == self.hint.is_some() {
+            return Err("needs either `guided` or a `hint`");
+        }
+        if self.guided && (self.plays || self.budget.is_some()) {
+            return Err("is `guided`, which excludes `plays` and `budget`");
+        }
         if self.plays && self.budget.is_some() {
             return Err("has both `plays` and a `budget`");
         }
@@ -168,12 +184,14 @@ impl Challenge {
     }
 
     fn to_rust(&self) -> String {
-        let Self { name, replaces, title, plays, budget, then, moves, .. } = self;
+        let Self { name, replaces, title, plays, guided, budget, then, moves, .. } = self;
         let Self { condition, stop, hint, solved: Solved { headline, text, callout }, .. } = self;
 
         let (premise, lead) = (option(self.text.as_ref()), option(self.lead.as_ref()));
         let (start, callout) = (&self.start.0, option(callout.as_ref()));
-        let rung = option(self.rung.as_ref());
+        let (rung, hint) = (option(self.rung.as_ref()), option(hint.as_ref()));
+        let budget = if *guided { Some(GUIDED_BUDGET) } else { *budget };
+        let sketch = self.sketch || self.gestures.contains(&Gesture::Lie);
         let program = option(self.program.as_deref().map(included));
         let pictures = slice(self.pictures.iter().map(|view| view.to_rust()));
         let result_pictures = slice(self.result_pictures.iter().map(|view| view.to_rust()));
@@ -186,11 +204,11 @@ impl Challenge {
         format!(
             "ChallengeSpec {{ name: {name:?}, replaces: &{replaces:?}, rung: {rung}, \
              premise: {premise}, title: {title}, lead: {lead}, program: {program}, \
-             start: {start:?}, plays: {plays}, pictures: {pictures}, \
-             result_pictures: {result_pictures}, gestures: {gestures}, click: {click}, \
-             budget: {budget:?}, then: &{then:?}, condition: {condition:?}, stop: {stop:?}, \
-             moves: &{moves:?}, hint: {hint}, ring: {ring}, callout: {callout}, \
-             solved: ({headline}, {text}), unmet: {unmet}, repair: {repair} }}"
+             start: {start:?}, plays: {plays}, guided: {guided}, pictures: {pictures}, \
+             result_pictures: {result_pictures}, sketch: {sketch}, gestures: {gestures}, \
+             click: {click}, budget: {budget:?}, then: &{then:?}, condition: {condition:?}, \
+             stop: {stop:?}, moves: &{moves:?}, hint: {hint}, ring: {ring}, \
+             callout: {callout}, solved: ({headline}, {text}), unmet: {unmet}, repair: {repair} }}"
         )
     }
 }

@@ -17,6 +17,8 @@ pub struct Ladders {
 struct Ladder {
     name: String,
     challenges: Vec<String>,
+    #[serde(default)]
+    unlisted: Vec<String>,
     next: Option<String>,
     page: Option<Page>,
 }
@@ -45,11 +47,11 @@ impl Page {
 impl Content for Ladders {
     fn validate(&self) -> Result<(), String> {
         check_names(self.all.iter().map(|ladder| &ladder.name))?;
-        for Ladder { name, challenges, next, .. } in &self.all {
+        for Ladder { name, challenges, unlisted, next, .. } in &self.all {
             if challenges.is_empty() {
                 return Err(format!("the ladder `{name}` has no challenge"));
             }
-            check_names(challenges)?;
+            check_names(challenges.iter().chain(unlisted))?;
 
             if let Some(next) = next
                 && self.all.iter().all(|ladder| ladder.name != *next)
@@ -61,11 +63,11 @@ impl Content for Ladders {
     }
 
     fn to_rust(&self) -> String {
-        slice(self.all.iter().map(|Ladder { name, challenges, next, page }| {
+        slice(self.all.iter().map(|Ladder { name, challenges, unlisted, next, page }| {
             let page = option(page.as_ref().map(Page::to_rust));
             format!(
-                "LadderSpec {{ name: {name:?}, challenges: &{challenges:?}, next: {next:?}, \
-                 page: {page} }}"
+                "LadderSpec {{ name: {name:?}, challenges: &{challenges:?}, unlisted: &{unlisted:?}, \
+                 next: {next:?}, page: {page} }}"
             )
         }))
     }

@@ -58,7 +58,7 @@ impl OpenRun {
     }
 
     /// Returns the result of [`Self::switch`], if it has made the current branch.
-    pub(crate) fn switch_difference(&self, language: Language) -> Option<RunDifference> {
+    pub fn switch_difference(&self, language: Language) -> Option<RunDifference> {
         let branch = self.tree.current_branch().id;
         let comparison = self.comparison.as_ref().filter(|it| it.branch == branch)?;
         let first = comparison.difference.as_ref();

@@ -6,7 +6,7 @@ use bivalent::wire::{
     Answer, ChallengeVerdict, ChallengeView, Command, Gesture, Move, Request, RunView,
     VerdictStatus,
 };
-use bivalent::words::Language;
+use bivalent::words::{Language, Phrase};
 use bivalent::worker::Worker;
 use bivalent_playground::catalog;
 use bivalent_protocols::AnyProtocol;
@@ -98,6 +98,18 @@ impl Player {
         self.verdict().unwrap_or_else(|| panic!("no verdict in {}", self.view.link)).clone()
     }
 
+    /// Replays a win with its repair, as the page does, and goes to the step at which that pauses.
+    #[track_caller]
+    fn replay(&mut self) -> ChallengeVerdict {
+        let settings = self.challenge().repair_settings.clone();
+        self.send(Command::Switch { settings, is_on: true });
+
+        let verdict = self.finish();
+        assert!(verdict.is_repaired && !verdict.is_solved, "{verdict:?} in {}", self.view.link);
+        self.send(Command::Seek { step: verdict.step });
+        verdict
+    }
+
     #[track_caller]
     fn challenge(&self) -> &ChallengeView {
         self.view.challenge.as_ref().unwrap_or_else(|| panic!("free play: {}", self.view.link))
@@ -114,6 +126,15 @@ impl Player {
     fn meets(&mut self, condition: &str) -> bool {
         match self.ask(Command::Judge { conditions: vec![condition.to_owned()] }) {
             Answer::Judged(results) => results[0].met,
+            other => panic!("{other:?}"),
+        }
+    }
+
+    /// Returns the process of the current step.
+    fn last_process(&mut self) -> Option<u32> {
+        let step = self.view.step;
+        match self.ask(Command::Events { from: step, to: step + 1 }) {
+            Answer::Events(batch) => batch.events[0].process,
             other => panic!("{other:?}"),
         }
     }
@@ -174,14 +195,21 @@ fn all() -> Vec<Entry> {
     let mut all = Vec::new();
     // `history_challenges.rs` tests the ladder that has no runs.
     for ladder in LADDERS.iter().filter(|ladder| ladder.name != "history") {
-        let specs = ladder.resolve().unwrap_or_else(|| panic!("{} has a wrong name", ladder.name));
-        all.extend((0..).zip(specs).map(|(index, spec)| Entry {
-            ladder: ladder.name,
-            index,
-            spec,
-        }));
+        for (index, name) in (0..).zip(ladder.names()) {
+            let spec = ladder.challenge(index).unwrap_or_else(|| panic!("there is no {name}"));
+            all.push(Entry { ladder: ladder.name, index, spec });
+        }
     }
     all
+}
+
+/// Returns the challenges with a budget of moves that the visitor must choose well.
+fn puzzles() -> Vec<Entry> {
+    all().into_iter().filter(|Entry { spec, .. }| spec.budget.is_some() && !spec.guided).collect()
+}
+
+fn guided() -> Vec<Entry> {
+    all().into_iter().filter(|entry| entry.spec.guided).collect()
 }
 
 fn named(name: &str) -> Entry {
@@ -220,26 +248,20 @@ fn attempts(entry: Entry) -> Vec<Vec<String>> {
     found.into_values().collect()
 }
 
-/// Returns the link of a run without its bug, if it has one.
-fn without_bug(view: &RunView) -> Option<String> {
-    let bug = view.broken_rules.first()?;
-    let mut link = Link::read(&view.link).expect("the link of a view opens");
-    link.scenario.set(&bug.parameter, &bug.restored).expect("a bug can be removed");
-    Some(Link { checks: Vec::new(), ..link }.write())
-}
-
 #[test]
-fn the_solution_wins_but_not_without_the_bug_and_doing_nothing_loses() {
+fn the_solution_wins_but_not_in_its_replay_and_doing_nothing_loses() {
     for entry @ Entry { spec, .. } in all() {
         let name = spec.name;
         let mut player = Player::at_start(entry);
         assert!(!player.view.by_hand, "{name} would open in the workbench");
         assert_eq!(player.verdict(), None, "{name} has a verdict at its start");
 
+        // The goal of a guided challenge is what the algorithm would do by itself.
+        assert!(!player.meets(spec.condition), "{name} is met at its start");
         player.send(Command::Step { steps: IDLE_STEPS });
-        assert!(!player.meets(spec.condition), "{name} is met by doing nothing");
+        assert!(spec.guided || !player.meets(spec.condition), "{name} is met by doing nothing");
         if !spec.plays && player.view.step > player.challenge().start {
-            let is_stepped = spec.gestures.contains(&Gesture::Deliver);
+            let is_stepped = player.challenge().is_stepped();
             let reason =
                 if is_stepped { "Only your own moves count here." } else { "You made no move." };
             assert_eq!(player.finish().headline, reason, "{name}");
@@ -251,10 +273,15 @@ fn the_solution_wins_but_not_without_the_bug_and_doing_nothing_loses() {
         assert!(verdict.is_solved, "the moves do not win {name}: {verdict:?}");
         assert!(!verdict.ring.is_empty(), "the win of {name} marks nothing");
 
-        if let Some(link) = without_bug(&player.view) {
-            let mut player = Player::open(Command::Open { link });
+        if !player.view.broken_rules.is_empty() || spec.repair.is_some() {
+            player.replay();
+            assert_eq!(player.view.broken_rules, [], "{name}");
+            assert_eq!(player.challenge().repair, None, "{name}");
+
             player.send(Command::Seek { step: verdict.step + IDLE_STEPS });
-            assert!(!player.meets(spec.condition), "{name} is met without its bug");
+            assert!(!player.meets(spec.condition), "{name} is met despite its repair");
+            player.send(Command::Undo);
+            assert!(player.has_won(), "{name}");
         }
     }
 }
@@ -293,12 +320,20 @@ fn play(entry: Entry, moves: &[String]) -> Result<bool, String> {
     } else {
         is_unfinished || spec.unmet.iter().any(|(condition, _)| player.meets(condition))
     };
-    if has_reason { Ok(is_solved) } else { Err(format!("{about}: step {step} shows no reason")) }
+    if !has_reason {
+        return Err(format!("{about}: step {step} shows no reason"));
+    }
+
+    if player.challenge().repair.is_some() {
+        let ChallengeVerdict { step, headline, text, .. } = player.replay();
+        println!("{about}: the replay pauses at step {step}: {headline} | {text}");
+    }
+    Ok(is_solved)
 }
 
 #[test]
 fn a_sample_of_attempts_gets_reasons() {
-    for entry in sample(all().into_iter().filter(|entry| entry.spec.budget.is_some())) {
+    for entry in sample(puzzles()) {
         for next in sample(Player::at_start(entry).possible_moves()) {
             assert_eq!(play(entry, &[next]).err(), None);
         }
@@ -311,8 +346,8 @@ fn a_sample_of_attempts_gets_reasons() {
 #[ignore = "slow"]
 fn at_most_one_attempt_in_three_wins_and_every_miss_has_a_reason() {
     let prefix = std::env::var("BIVALENT_CHALLENGE").unwrap_or_default();
-    let mut entries = all();
-    entries.retain(|Entry { spec, .. }| spec.budget.is_some() && spec.name.starts_with(&prefix));
+    let mut entries = puzzles();
+    entries.retain(|entry| entry.spec.name.starts_with(&prefix));
     assert!(!entries.is_empty(), "no challenge with a budget begins with `{prefix}`");
 
     let mut faults = Vec::new();
@@ -366,28 +401,182 @@ fn the_weaker_powers_win_no_later_rung() {
 }
 
 #[test]
-fn a_repair_makes_the_solution_lose() {
-    let mut entries = all();
-    entries.retain(|entry| entry.spec.repair.is_some());
-    assert!(!entries.is_empty());
+fn a_scripted_replay_reaches_its_stop_without_a_violation_in_either_order_of_the_moves() {
+    for entry @ Entry { spec, .. } in all() {
+        let Some(repair) = &spec.repair else { continue };
+        let reversed = spec.moves.iter().rev().copied().collect();
 
-    for entry @ Entry { spec, .. } in entries {
-        let name = spec.name;
-        let mut player = Player::at_start(entry);
+        for moves in BTreeSet::from([spec.moves.to_vec(), reversed]) {
+            // A process cannot restart before its crash.
+            if moves[0].starts_with("recover") {
+                continue;
+            }
+            let mut player = Player::at_start(entry);
+            moves.iter().for_each(|next| player.gesture(next));
+            player.finish();
+
+            let verdict = player.replay();
+            assert_eq!(verdict.headline, repair.result.0.say(Language::English));
+            assert!(repair.stop.is_none_or(|stop| player.meets(stop)), "{}", spec.name);
+            let is_safe = player.view.lanes.iter().all(|it| it.verdict != VerdictStatus::Violated);
+            assert!(is_safe, "{}", spec.name);
+        }
+    }
+}
+
+#[test]
+fn another_win_replays_its_own_moves_to_their_first_difference() {
+    let entry = named("pbft-small-quorum");
+    let mut player = Player::at_start(entry);
+    player.gesture("forge.0-1.request.4;forge.0-3.request.4");
+    assert!(player.finish().is_solved);
+
+    let verdict = player.replay();
+    assert_eq!(player.view.difference.as_ref().and_then(|it| it.step), Some(verdict.step));
+    assert_eq!(verdict.text, player.view.happened);
+    assert!(player.view.link.contains("forge.0-1.request.4"));
+    assert!(!player.challenge().accepts_moves);
+
+    let reloaded = Player::with_link(entry, Some(player.view.link.clone()));
+    assert_eq!(reloaded.verdict(), Some(&verdict));
+}
+
+#[test]
+fn only_a_win_keeps_its_challenge_with_other_rules() {
+    let mut player = Player::at_start(named("paxos-two-values"));
+    for next in ["crash.0", "recover.0"] {
+        player.gesture(next);
+        assert_eq!(player.challenge().repair, None);
         let early = player.ask(Command::Perform { action: Move::Setting, rewinds: true });
-        assert!(matches!(early, Answer::Error { .. }), "{name} is repaired before its win");
+        assert!(matches!(early, Answer::Error { .. }));
 
-        player.send(Command::Solve);
-        assert!(player.challenge().repair.is_some(), "{name}");
-        player.make(Move::Setting);
-        let verdict = player.finish();
-        assert!(verdict.is_repaired && !verdict.is_solved, "{name}: {verdict:?}");
-        assert_eq!(player.challenge().repair, None, "{name}");
-
-        player.send(Command::Step { steps: IDLE_STEPS });
-        assert!(!player.meets(spec.condition), "{name} is met despite its repair");
+        player.send(Command::Switch { settings: vec![("bug".into(), "none".into())], is_on: true });
+        assert_eq!(player.view.challenge, None);
         player.send(Command::Undo);
-        assert!(player.has_won(), "{name}");
+    }
+
+    player.send(Command::Solve);
+    let settings = vec![("bug".into(), "ignore-votes".into())];
+    player.send(Command::Switch { settings, is_on: false });
+    assert_eq!(player.view.challenge, None);
+}
+
+/// Makes the hinted moves of a guided challenge until it ends.
+fn follow_hints(player: &mut Player) {
+    while player.verdict().is_none() {
+        let ChallengeView { hint, next_move, .. } = player.challenge().clone();
+        assert!(!hint.is_empty(), "no hint in {}", player.view.link);
+        player.make(next_move.expect("a hint has its move"));
+        assert!(!player.view.happened.is_empty(), "no reason in {}", player.view.link);
+    }
+}
+
+#[test]
+fn the_hints_win_a_guided_challenge_after_a_detour() {
+    for entry in sample(guided()) {
+        let mut player = Player::at_start(entry);
+        let detour = player.possible_moves().pop().expect("a first move");
+        player.gesture(&detour);
+        if player.verdict().is_some_and(|verdict| !verdict.is_solved) {
+            player.send(Command::Undo);
+        }
+
+        follow_hints(&mut player);
+        assert!(player.has_won(), "{} after {detour}", entry.spec.name);
+    }
+}
+
+/// With `--nocapture`, this prints the reason for every click.
+#[test]
+#[ignore = "slow"]
+fn every_order_of_guided_clicks_ends_in_a_win_or_a_stated_miss() {
+    fn explore(
+        entry: Entry,
+        player: &mut Player,
+        seen: &mut BTreeSet<Vec<String>>,
+        made: &[String],
+    ) {
+        let link = player.view.link.clone();
+        if let Some(verdict) = player.verdict() {
+            let is_stated =
+                |(_, text): &(_, Phrase)| text.say(Language::English) == verdict.headline;
+            return assert!(verdict.is_solved || entry.spec.unmet.iter().any(is_stated), "{link}");
+        }
+        assert!(!player.challenge().hint.is_empty(), "no hint in {link}");
+
+        for next in player.possible_moves() {
+            player.gesture(&next);
+            println!("{} {next}: {}", entry.spec.name, player.view.happened);
+
+            // Clicks at different processes commute, so one order stands for all that give each
+            // process the same sequence.
+            let process = player.last_process();
+            let mut longer = [made, &[format!("{process:?} {next}")]].concat();
+            longer.sort_by(|a, b| a.split(' ').next().cmp(&b.split(' ').next()));
+            if seen.insert(longer.clone()) {
+                explore(entry, player, seen, &longer);
+            }
+            player.send(Command::Undo);
+        }
+    }
+
+    for entry in guided() {
+        explore(entry, &mut Player::at_start(entry), &mut BTreeSet::new(), &[]);
+    }
+}
+
+#[test]
+fn a_harmful_click_ends_a_guided_attempt_at_once() {
+    let mut player = Player::at_start(named("paxos-guide-rival"));
+    player.gesture("next.0-6");
+    assert_eq!(player.finish().headline, "p1 had not heard of ballot 6, so it voted for X.");
+    assert!(!player.challenge().accepts_moves);
+}
+
+#[test]
+fn a_click_is_explained_by_its_first_step_that_sends() {
+    let mut player = Player::at_start(named("paxos-guide-ask"));
+    follow_hints(&mut player);
+    assert!(player.view.happened.starts_with("p0 sends accept"), "{}", player.view.happened);
+    assert_eq!(player.view.rules, ["propose"]);
+
+    let mut player = Player::at_start(named("pbft-guide-confirm"));
+    player.gesture("next.2-5;next.3-5;next.0-4");
+    assert!(player.view.happened.contains("executes X"), "{}", player.view.happened);
+}
+
+#[test]
+fn a_batch_is_offered_while_its_messages_exist_and_is_undone_as_one_move() {
+    let mut player = Player::at_start(named("pbft-guide-carry-over"));
+    let batch = "next.2-8;next.3-8";
+    assert_eq!(player.possible_moves(), [batch]);
+
+    player.gesture(batch);
+    assert_eq!(player.possible_moves(), ["next.1-8", "next.1-9"]);
+    assert_eq!(player.challenge().spent, 1);
+
+    player.send(Command::Undo);
+    assert_eq!(player.possible_moves(), [batch]);
+    assert!(!player.view.can_undo);
+}
+
+#[test]
+fn a_guided_challenge_has_only_the_timers_of_its_solution() {
+    let entry = named("raft-guide-elect");
+    let mut player = Player::at_start(entry);
+    assert_eq!(player.possible_moves(), ["fire.0-1"]);
+
+    let other = Command::Perform { action: Move::Gesture("fire.1-1".into()), rewinds: true };
+    assert!(matches!(player.ask(other), Answer::Error { .. }));
+}
+
+#[test]
+fn an_unlisted_challenge_is_not_in_the_catalog() {
+    let catalog = catalog(&gallery(Language::English), Vec::new(), &[], Language::English);
+    for Entry { ladder, index, spec } in all() {
+        let is_listed = (index as usize) < catalog.ladder(ladder).expect(ladder).steps.len();
+        assert_eq!(catalog.challenge(spec.name).is_some(), is_listed, "{}", spec.name);
+        assert!(!(spec.guided && is_listed), "{} would earn a star", spec.name);
     }
 }
 
@@ -458,8 +647,8 @@ fn every_challenge_is_in_a_ladder_and_has_its_own_names_and_valid_conditions() {
 }
 
 #[test]
-fn every_challenge_that_waits_has_a_short_lead() {
-    for Entry { spec, .. } in all().into_iter().filter(|entry| !entry.spec.plays) {
+fn every_puzzle_that_waits_has_a_short_lead() {
+    for Entry { spec, .. } in all().into_iter().filter(|it| !it.spec.plays && !it.spec.guided) {
         let lead = spec.lead.expect(spec.name).say(Language::English);
         assert!(lead.chars().count() <= MAX_LEAD_LENGTH, "{}: {lead}", spec.name);
     }

@@ -7,10 +7,12 @@ use crate::session::SessionHandle;
 use crate::state::PageState;
 use bivalent_wire::rules::Switch;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{RunDifference, RunView, ScenarioView, VerdictStatus, phrase, say};
+use bivalent_wire::{
+    ChallengeView, RunDifference, RunView, ScenarioView, VerdictStatus, phrase, say,
+};
 use yew::prelude::*;
 
-pub const REPLAY_WITH_RULE: Phrase = phrase!("Replay with the rule", "恢复规则并重放");
+pub const REPLAY_WITH_RULE: Phrase = ChallengeView::REPLAY_WITH_RULE;
 const SHOW_ME: Phrase = phrase!("Show me", "演示给我看");
 const NO_DIFFERENCE: Phrase =
     phrase!("No step of this run changes.", "这次运行的每一步都没有变化。");

@@ -1,4 +1,4 @@
-//! Opens challenges: on the home page, from an algorithm's name and from an address.
+//! Opens challenges: on the home page, in a lesson, from an algorithm's name and from an address.
 
 use super::SessionHandle;
 use crate::platform::browser;
@@ -95,19 +95,28 @@ impl SessionHandle {
         self.open_challenge(&ladder.name, index, Entry::Start, Screen::Play);
     }
 
+    /// Opens a challenge, listed or not, as the run of the open lesson's part.
+    pub fn open_lesson_challenge(&self, ladder: &str, index: usize) {
+        self.open_challenge(ladder, index, Entry::Start, Screen::Lesson);
+    }
+
     /// Opens a challenge of the open ladder at its start.
     pub fn go_to_challenge(&self, index: usize) {
         let state = self.state();
         let Some(ladder) = state.ladder().cloned() else { return };
-        if state.screen == Screen::Home {
-            return self.open_home_challenge(index, Entry::Start);
+        match state.screen {
+            Screen::Home => return self.open_home_challenge(index, Entry::Start),
+            Screen::Lesson => return self.open_lesson_challenge(&ladder.name, index),
+            _ => {}
         }
 
         let is_restart = state.open_challenge().is_some_and(|open| open.index as usize == index);
         if !is_restart {
             self.push_address(&Address::default());
         }
-        self.replace_address(&Address::of_challenge(&ladder.steps[index].name, ""));
+        if let Some(listed) = ladder.steps.get(index) {
+            self.replace_address(&Address::of_challenge(&listed.name, ""));
+        }
         self.open_challenge(&ladder.name, index, Entry::Start, Screen::Play);
     }
 
@@ -133,6 +142,9 @@ impl SessionHandle {
             let verdict = challenge.verdict.as_ref();
             let misses = verdict.is_some_and(|verdict| !verdict.is_solved && !verdict.is_repaired);
             self.dispatch(ChallengeAction::Act { misses });
+            if challenge.is_guided {
+                self.dispatch(ChallengeAction::EndHint);
+            }
         }
     }
 
@@ -149,7 +161,9 @@ impl SessionHandle {
     }
 
     fn open_challenge(&self, ladder: &str, index: usize, entry: Entry, screen: Screen) {
-        self.leave_lesson();
+        if screen != Screen::Lesson {
+            self.leave_lesson();
+        }
         self.leave_run(false);
         self.dispatch(CourseAction::SetWorksheet(None));
 
@@ -182,7 +196,8 @@ impl SessionHandle {
         let open = |stage| self.dispatch(ChallengeAction::Open(challenge.name.clone(), stage));
 
         if let Entry::Link(_) = entry {
-            let is_win = challenge.verdict.as_ref().is_some_and(|verdict| verdict.is_solved);
+            let verdict = challenge.verdict.as_ref();
+            let is_win = verdict.is_some_and(|verdict| verdict.is_solved || verdict.is_repaired);
             // Reloading the result of *Show me* must not earn its star.
             let step = ladder.steps.get(challenge.index as usize);
             let has_star = step.is_some_and(|step| self.state().challenge.is_solved(step));

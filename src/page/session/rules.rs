@@ -2,6 +2,7 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
+use crate::state::outcome::verdict;
 use crate::state::{LayoutAction, PageAction, RulesLayout};
 use bivalent_wire::rules::Switch;
 use bivalent_wire::{Answer, Command, say};
@@ -52,16 +53,11 @@ impl SessionHandle {
         let Some((rules, view)) = state.rules().zip(state.run_view()) else { return };
         let settings = rules.switching_off(switch, view);
         self.execute_command(Command::Switch { settings, is_on: false });
-
-        let session = self.clone();
-        self.send_request_then(Command::Look, move |_| {
-            if session.state().is_simple() && !browser::prefers_reduced_motion() {
-                session.play_from(None);
-            }
-        });
+        self.play_restarted_run();
     }
 
-    /// Restores the correct algorithm, and plays the same moves up to the first step that differs.
+    /// Restores the correct algorithm, and plays the same moves up to the first step that differs. A
+    /// challenge stays open, and its verdict may name a later step.
     pub fn replay_with_rule(&self) {
         let settings = self.state().restoring_settings();
         self.leave_story();
@@ -71,9 +67,12 @@ impl SessionHandle {
         let session = self.clone();
         self.send_request_then(Command::Look, move |answer| {
             let Answer::View(view) = answer else { return };
-            match view.difference.as_ref().and_then(|difference| difference.step) {
+            let difference = view.difference.as_ref().and_then(|difference| difference.step);
+            let start = view.challenge.as_ref().map_or(0, |challenge| challenge.start);
+            match verdict(view).map(|verdict| verdict.step).or(difference) {
                 Some(step) if browser::prefers_reduced_motion() => session.seek(step),
-                Some(step) if step > 0 => session.replay(0, step),
+                // A bug may already have mattered in the steps that set a challenge's scene.
+                Some(step) if step > 0 => session.replay(start.min(step - 1), step),
                 _ => {}
             }
         });

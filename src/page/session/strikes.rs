@@ -1,7 +1,7 @@
-//! Shows the user's crashes and drops before the engine has answered.
+//! Shows the user's crashes, drops and deliveries before the engine has answered.
 //!
 //! The answer may rewind the run and replace the whole picture. So it waits until the disc has
-//! greyed or the message has shrunk, as if the engine were that slow.
+//! greyed or the message has shrunk or arrived, as if the engine were that slow.
 
 use super::SessionHandle;
 use crate::platform::browser;
@@ -12,7 +12,17 @@ use bivalent_wire::{Command, Move, Response};
 /// The duration of the animation in www/style/stage.css, in milliseconds.
 const STRIKE_MS: i32 = 200;
 
-/// The crashes and drops that the page shows, but the engine has not confirmed.
+/// The duration of a delivered message's flight in www/style/challenge.css, in milliseconds.
+const FLIGHT_MS: i32 = 500;
+
+/// The effect of one command on the picture.
+pub(super) enum Strike {
+    /// Crashes a process or drops a message.
+    Fault(Selection),
+    Delivery(Vec<Selection>),
+}
+
+/// The strikes that the page shows, but the engine has not confirmed.
 #[derive(Default)]
 pub(super) struct Strikes {
     /// The id of the latest one's request.
@@ -30,31 +40,47 @@ impl Strikes {
     }
 }
 
-/// Returns the process that a command crashes, or the message that it drops.
-pub(super) fn struck_item(command: &Command) -> Option<Selection> {
+/// Returns the process that a command crashes, or the messages that it drops or delivers.
+pub(super) fn struck_item(command: &Command) -> Option<Strike> {
     let act = match command {
         Command::Perform { action: Move::Gesture(act), .. } => act,
         Command::Act { act } | Command::Intervene { act } => act,
         _ => return None,
     };
-    match act.parse().ok()? {
-        Action::Crash(process) => Some(Selection::Process(process.0)),
-        Action::Drop(message) => Some(Selection::Message(message.to_string())),
+    let delivered = |action: &str| match action.parse().ok()? {
+        Action::Deliver(message) => Some(Selection::Message(message.to_string())),
         _ => None,
+    };
+
+    match act.parse() {
+        Ok(Action::Crash(process)) => Some(Strike::Fault(Selection::Process(process.0))),
+        Ok(Action::Drop(message)) => Some(Strike::Fault(Selection::Message(message.to_string()))),
+        _ => act.split(';').map(delivered).collect::<Option<_>>().map(Strike::Delivery),
     }
 }
 
 impl SessionHandle {
-    /// Shows an item as crashed or dropped until `request` is answered.
-    pub(super) fn strike(&self, item: Selection, request: u32) {
+    /// Shows items as crashed, dropped or delivered until `request` is answered.
+    pub(super) fn strike(&self, strike: Strike, request: u32) {
+        let (items, milliseconds) = match strike {
+            Strike::Fault(item) => (vec![item], STRIKE_MS),
+            Strike::Delivery(messages) if self.state().is_stepped() => (messages, FLIGHT_MS),
+            // Elsewhere a delivery comes from a menu or a graph, and not from a click on its message.
+            Strike::Delivery(_) => return,
+        };
+
         self.strikes.borrow_mut().request = Some(request);
-        let is_drawn = browser::has_element(&format!(".stage-drawing {}", item.css_selector()));
-        self.dispatch(SelectionAction::Strike(item));
+        let is_drawn = items
+            .iter()
+            .any(|item| browser::has_element(&format!(".stage-drawing {}", item.css_selector())));
+        for item in items {
+            self.dispatch(SelectionAction::Strike(item));
+        }
 
         if is_drawn && !browser::prefers_reduced_motion() {
             self.strikes.borrow_mut().held.get_or_insert_default();
             let session = self.clone();
-            browser::set_timeout(STRIKE_MS, move || session.release_responses());
+            browser::set_timeout(milliseconds, move || session.release_responses());
         }
     }
 

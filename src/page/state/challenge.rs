@@ -1,10 +1,12 @@
 //! The visitor's stars, and the help that the open challenge has given so far.
 
-use super::{Document, PageAction, PageState, Selection, progress};
+use super::{Document, PageAction, PageState, Screen, Selection, progress};
+use crate::platform::browser;
 use bivalent_wire::catalog::Catalog;
 use bivalent_wire::intervention::Action;
 use bivalent_wire::{
     ChallengeVerdict, ChallengeView, Gesture, HOME_LADDER, Ladder, LadderStep, Move, Valency,
+    phrase, say,
 };
 use std::collections::BTreeSet;
 
@@ -42,6 +44,8 @@ pub enum ChallengeAction {
         misses: bool,
     },
     Hint,
+    /// Withdraws a hint that was about one move.
+    EndHint,
     /// Awards and stores the star of the challenge with this name.
     Award(String),
 }
@@ -73,6 +77,7 @@ impl ChallengeState {
                 }
             }
             ChallengeAction::Hint => self.has_asked_for_hint = true,
+            ChallengeAction::EndHint => (self.misses, self.has_asked_for_hint) = (0, false),
             ChallengeAction::Award(name) => {
                 if name == self.name {
                     (self.misses, self.has_asked_for_hint) = (0, false);
@@ -124,15 +129,35 @@ impl ChallengeState {
 }
 
 impl PageState {
-    /// Returns the open challenge. The workbench and a presentation show its run without it.
+    /// Returns the open challenge. The workbench shows its run without it, and so does a presentation,
+    /// unless that is of a lesson.
     pub fn open_challenge(&self) -> Option<&ChallengeView> {
-        let is_shown = self.is_simple_at_desk() && !self.layout.is_presenting();
+        let is_shown = self.screen == Screen::Lesson
+            || self.is_simple_at_desk() && !self.layout.is_presenting();
         let challenge = match self.document.as_ref()? {
             Document::Run(view) => &view.challenge,
             Document::History(view) => &view.challenge,
             Document::Overlay(_) => return None,
         };
         challenge.as_ref().filter(|_| is_shown)
+    }
+
+    /// Returns the open challenge if its ladder lists it. Only such a one has an address and a star.
+    pub fn listed_challenge(&self) -> Option<&ChallengeView> {
+        let listed = self.ladder()?.steps.len();
+        self.open_challenge().filter(|challenge| (challenge.index as usize) < listed)
+    }
+
+    /// True if the visitor runs the algorithm by hand.
+    pub fn is_guided(&self) -> bool {
+        self.open_challenge().is_some_and(|challenge| challenge.is_guided)
+    }
+
+    /// True if the run has reached the win of the open challenge, or replays it with the repair.
+    pub fn has_won_challenge(&self) -> bool {
+        let verdict = self.open_challenge().and_then(|challenge| challenge.verdict.as_ref());
+        let is_replay = verdict.is_some_and(|verdict| verdict.is_repaired);
+        is_replay || self.reached_verdict().is_some_and(|verdict| verdict.is_solved)
     }
 
     /// Returns the ladder of the open run or history.
@@ -142,21 +167,6 @@ impl PageState {
             Document::History(view) => view.ladder.as_ref(),
             Document::Overlay(_) => None,
         }
-    }
-
-    /// Returns the ladder that follows the open lesson. Of the algorithms that the lesson teaches, it
-    /// prefers the one that is shown, and then those for which the lesson is most relevant.
-    pub fn ladder_of_lesson(&self) -> Option<&Ladder> {
-        let lesson = &self.course.open_lesson.as_ref()?.id;
-        let catalog = self.navigation.catalog.as_ref()?;
-        let shown = self.document.as_ref().map(Document::page_name);
-
-        let ranked = catalog.ladders.iter().filter_map(|ladder| {
-            let rank =
-                catalog.algorithm(&ladder.name)?.lessons.iter().position(|it| it == lesson)?;
-            Some(((shown != Some(ladder.name.as_str()), rank), ladder))
-        });
-        ranked.min_by_key(|(rank, _)| *rank).map(|(_, ladder)| ladder)
     }
 
     /// Returns the current step. A history has no steps, and its challenges use step 0.
@@ -181,10 +191,33 @@ impl PageState {
 
     /// True if only the visitor's moves take the open challenge's run forward.
     pub fn is_stepped(&self) -> bool {
-        self.open_challenge().is_some_and(|it| it.gestures.contains(&Gesture::Deliver))
+        self.open_challenge().is_some_and(ChallengeView::is_stepped)
     }
 
-    /// Returns the one value that such a run can still decide, once the search has found that. The
+    /// Says how to make the next move of a guided challenge.
+    pub fn guided_instruction(&self) -> Option<String> {
+        let (challenge, view) = (self.open_challenge()?, self.run_view()?);
+        let language = self.language;
+        let is_touch = browser::has_coarse_pointer();
+        let click = if is_touch { phrase!("Tap", "轻触") } else { phrase!("Click", "点击") };
+        let click = click.say(language);
+
+        let can_deliver =
+            challenge.gestures.contains(&Gesture::Deliver) && !view.messages.is_empty();
+        Some(if challenge.click.is_some() {
+            say!(
+                language,
+                "{click} “Read” to deliver a replica's messages.",
+                "{click}“读取”，把消息送达那个副本。"
+            )
+        } else if can_deliver {
+            say!(language, "{click} a message to deliver it.", "{click}消息，它才会送达。")
+        } else {
+            say!(language, "{click} “Time out” to end the wait.", "{click}“超时”，结束等待。")
+        })
+    }
+
+    /// Returns the one value that a stepped run can still decide, once the search has found that. The
     /// attempt is lost then.
     pub fn only_possible_value(&self) -> Option<u32> {
         let graph = self.game.current_graph(self.run_view()?)?;
@@ -223,6 +256,11 @@ impl PageState {
     /// Returns the process or the message that the hint points at.
     pub fn hinted_item(&self) -> Option<Selection> {
         let Move::Gesture(actions) = self.hinted_move()? else { return None };
+
+        let click = self.open_challenge()?.click.as_ref();
+        if let Some(process) = click.and_then(|it| it.acts.iter().position(|act| act == actions)) {
+            return Some(Selection::Process(process as u32));
+        }
 
         // The visitor must take back a lie that the solution lacks, and need not repeat one of its own.
         let (mut actions, lies) = (actions.split(';'), self.chosen_lies());

@@ -55,9 +55,13 @@ impl PageState {
         self.rules()?.off_switch(self.run_view()?)
     }
 
-    /// Returns the settings that remove the injected bugs, or else switch a clause on.
+    /// Returns the settings that repair what a challenge's win has exploited, or else remove the
+    /// injected bugs, or else switch a clause on.
     pub fn restoring_settings(&self) -> Settings {
         let Some(view) = self.run_view() else { return Settings::new() };
+        if let Some(challenge) = self.open_challenge() {
+            return challenge.repair_settings.clone();
+        }
 
         // A bug's scenario may also fix the timing. Without that, the runs would not be comparable.
         let rules = self.rules().filter(|_| view.broken_rules.is_empty());
@@ -66,9 +70,14 @@ impl PageState {
 
     /// True if the simple screen's card has a place for the rules. FLP's game is not about them.
     pub fn card_has_rules(&self) -> bool {
-        let is_first_screen = self.screen == Screen::Play && self.is_simple() && !self.is_reading();
-        let has_own_rules = self.is_free_play() || self.open_challenge().is_some();
-        is_first_screen && has_own_rules && !self.layout.is_presenting() && self.rules().is_some()
+        let has_challenge = self.open_challenge().is_some();
+        let has_place = match self.screen {
+            Screen::Play if self.is_reading() => false,
+            Screen::Play => self.is_simple() && (has_challenge || self.is_free_play()),
+            Screen::Lesson => has_challenge,
+            _ => false,
+        };
+        has_place && !self.layout.is_presenting() && self.rules().is_some()
     }
 
     pub fn rules_column(&self) -> RulesColumn {

@@ -17,6 +17,8 @@ pub struct LadderSpec {
     /// The algorithm's name in the catalog, or [`bivalent_wire::HOME_LADDER`].
     pub name: &'static str,
     pub challenges: &'static [&'static str],
+    /// The challenges that only lessons show. Their positions follow those of `challenges`.
+    pub unlisted: &'static [&'static str],
     /// The ladder to which the last win leads, if that continues this one's subject.
     pub next: Option<&'static str>,
     pub page: Option<LadderPage>,
@@ -51,10 +53,14 @@ pub struct ChallengeSpec {
     pub start: &'static str,
     /// True if the run plays until the visitor acts, and is rewound for an action that comes late.
     pub plays: bool,
+    /// True if the visitor runs the algorithm by hand, and every click gets its reason.
+    pub guided: bool,
     /// The pictures, if they are not the algorithm's usual ones.
     pub pictures: &'static [ViewKind],
     /// The pictures that replace those after the moves, if any do. The last explains a win.
     pub result_pictures: &'static [ViewKind],
+    /// True if the network shows who says what, and what each process has done.
+    pub sketch: bool,
     pub gestures: &'static [Gesture],
     pub click: Option<ClickSpec>,
     /// The number of moves, between which no time passes. Without it, each move plays on.
@@ -68,7 +74,8 @@ pub struct ChallengeSpec {
     pub stop: Option<&'static str>,
     /// One solution, with the actions of each move in the syntax of links.
     pub moves: &'static [&'static str],
-    pub hint: Phrase,
+    /// The hint. That of a guided challenge is its next move instead.
+    pub hint: Option<Phrase>,
 
     /// The processes that the picture of a win marks.
     pub ring: &'static [Ring],
@@ -101,21 +108,30 @@ pub enum Ring {
 pub struct ClickSpec {
     /// A verb whose object is the process: `restart`.
     pub verb: Phrase,
-    /// The actions for each process, in the syntax of links.
+    /// The actions for each process, in the syntax of links. Empty if a click on it does nothing.
     pub actions: &'static [&'static str],
 }
 
-/// A change of settings with which the solution no longer wins.
+/// The script of the replay with which the solution no longer wins.
 pub struct RepairSpec {
-    /// The parameters to change: (name, value).
+    /// The parameters to change: (name, value). Without any, the replay removes the injected bug.
     pub settings: &'static [(&'static str, &'static str)],
-    /// The label of the button that replays the solution with them.
-    pub label: Phrase,
+    /// The label of the button, if that is not *Replay with the rule*.
+    pub label: Option<Phrase>,
+    /// The condition at whose first step the replay pauses, if that is before its end.
+    pub stop: Option<&'static str>,
     /// The sentences of that run: what has happened, and what that teaches.
     pub result: (Phrase, Phrase),
 }
 
 impl ChallengeSpec {
+    fn named(name: &str) -> Option<&'static Self> {
+        let of_pages = if parts::own::PART.is_linked() { PAGE_CHALLENGES } else { &[] };
+        let screens = AnyProtocol::linked().filter_map(AnyProtocol::screen);
+        let of_screens = screens.flat_map(|screen| screen.challenges);
+        of_screens.chain(of_pages).find(|spec| spec.name == name)
+    }
+
     /// Returns the link of the start, with its program.
     pub fn start_link(&self) -> String {
         match self.program {
@@ -151,7 +167,8 @@ impl ChallengeSpec {
             premise: say(self.premise),
             title: self.title.say(language).to_owned(),
             lead: say(self.lead),
-            hint: self.hint.say(language).to_owned(),
+            hint: say(self.hint),
+            is_guided: self.guided,
             waits: !self.plays,
             gestures: self.gestures.to_vec(),
             click,
@@ -166,16 +183,29 @@ impl LadderSpec {
         LADDERS.iter().find(|ladder| ladder.name == name)
     }
 
-    /// Returns the challenges, or `None` if this engine lacks the protocol of one. Those about
+    /// Returns the ladder of a challenge, listed or not, and its position there. The home page's
+    /// ladder, which comes first and repeats some challenges, is the last resort.
+    pub fn locate(name: &str) -> Option<(&'static Self, u32)> {
+        LADDERS.iter().rev().find_map(|ladder| {
+            let index = ladder.names().position(|known| known == name)?;
+            Some((ladder, index as u32))
+        })
+    }
+
+    /// Returns the names of the listed challenges, and then those of the unlisted ones.
+    pub fn names(&self) -> impl Iterator<Item = &'static str> {
+        self.challenges.iter().chain(self.unlisted).copied()
+    }
+
+    /// Returns the challenge at a position, if this engine has its protocol.
+    pub fn challenge(&self, index: u32) -> Option<&'static ChallengeSpec> {
+        ChallengeSpec::named(self.names().nth(index as usize)?)
+    }
+
+    /// Returns the listed challenges, or `None` if this engine lacks the protocol of one. Those about
     /// histories belong to no protocol.
     pub fn resolve(&self) -> Option<Vec<&'static ChallengeSpec>> {
-        let of_pages = if parts::own::PART.is_linked() { PAGE_CHALLENGES } else { &[] };
-        let find = |name: &&str| {
-            let screens = AnyProtocol::linked().filter_map(AnyProtocol::screen);
-            let of_screens = screens.flat_map(|screen| screen.challenges);
-            of_screens.chain(of_pages).find(|spec| spec.name == *name)
-        };
-        self.challenges.iter().map(find).collect()
+        self.challenges.iter().copied().map(ChallengeSpec::named).collect()
     }
 
     /// Returns the names and titles of the challenges.

@@ -108,6 +108,25 @@ pub fn event_view(
     Some(view)
 }
 
+/// Says what the process of a step does and why, for a reader who has just caused that step.
+pub(crate) fn decision(
+    log: LogReader<'_, AnyProtocol>,
+    step: u32,
+    language: Language,
+) -> Option<String> {
+    let mut view = event_view(log, step, language)?;
+    let explanation = log.explain(step, language);
+    let labels = super::annotations::labels(log, &view, language);
+    let Some(line) = super::sentence::decision_line(log, &explanation, &mut view, language) else {
+        return Some(view.text);
+    };
+
+    let mut sentences = vec![line];
+    sentences.extend(explanation.reasons);
+    sentences.extend(labels.into_iter().filter_map(|label| label.sentence));
+    Some(sentences.join(language.gap()))
+}
+
 /// Returns the direct causal predecessors of a step: the previous step of its process, and the step
 /// that sent the message that it delivers or affects.
 fn causes(log: LogReader<'_, AnyProtocol>, step: u32, event: &Event<AnyProcess>) -> Vec<u32> {

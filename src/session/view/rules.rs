@@ -1,7 +1,23 @@
 //! Finds the rules of the algorithm that a run's current step uses.
 
+use super::describe;
+use crate::OpenRun;
 use bivalent_engine::run::{ProtocolText, TimeMachine, Trigger};
 use bivalent_protocols::AnyProtocol;
+use bivalent_wire::RunView;
+use bivalent_wire::words::Language;
+
+impl OpenRun {
+    /// Gives a view, which may be of a later step, the decision and the rules of the current one.
+    pub fn explain_in(&self, view: &mut RunView, language: Language) {
+        let machine = self.tree.current_run();
+        view.rules = rules_at_current_step(machine).into_iter().map(str::to_owned).collect();
+
+        let decision = describe::decision(machine.log(), machine.step(), language);
+        view.happened = decision.unwrap_or_default();
+        self.names().apply(&mut view.happened);
+    }
+}
 
 /// Returns the keys of the rules that the current step marks, each once. The rule of the step's
 /// trigger comes first.

@@ -60,6 +60,28 @@ pub(super) fn event_line(
     say!(language, "{line}.", "{line}。")
 }
 
+/// Returns the line of an event without its cause, if its process does anything. The line of a
+/// refusal already begins with the decision.
+pub(super) fn decision_line(
+    log: LogReader<'_, AnyProtocol>,
+    explanation: &Explanation,
+    view: &mut EventView,
+    language: Language,
+) -> Option<String> {
+    let p = ProcessId(view.process?);
+    let mut clauses = effects(log, explanation, view, language);
+    if !explanation.covers_messages {
+        clauses.extend(sends(log, view, language));
+    }
+
+    let is_deed = |clause: &Clause| matches!(clause, Clause::Action(_) | Clause::Send { .. });
+    if clauses.is_empty() || !clauses.iter().all(is_deed) {
+        return None;
+    }
+    let deeds = enumerate(None, &clauses, language);
+    Some(say!(language, "{p} {deeds}.", "{p} {deeds}。"))
+}
+
 /// Returns a clause that begins with the decision to ignore or reject a message, in a protocol that
 /// explains its steps.
 fn refusal_of_message(

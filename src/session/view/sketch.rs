@@ -1,4 +1,4 @@
-//! Reduces the network drawing to who says what, for challenges in which the user lies.
+//! Reduces the network drawing to who says what, for challenges about lies.
 
 use crate::OpenRun;
 use bivalent_engine::run::{LoggedEffect, ProtocolText, Sketch};

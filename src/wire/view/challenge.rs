@@ -2,6 +2,8 @@
 
 use super::history::HistoryView;
 use super::screen::Move;
+use crate::phrase;
+use crate::words::Phrase;
 use serde::{Deserialize, Serialize};
 
 /// The name of the home page's ladder.
@@ -83,7 +85,8 @@ pub enum Gesture {
 pub struct ProcessClick {
     /// A verb whose object is the process: `restart`.
     pub verb: String,
-    /// The actions for each process, in the syntax of links: `crash.0;recover.0`.
+    /// The actions for each process, in the syntax of links: `crash.0;recover.0`. Empty if a click on
+    /// it does nothing now.
     pub acts: Vec<String>,
 }
 
@@ -91,7 +94,7 @@ pub struct ProcessClick {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Challenge"))]
 pub struct ChallengeView {
-    /// The position in the ladder, from 0.
+    /// The position in the ladder, from 0. It is past the ladder's steps if only lessons show this one.
     pub index: u32,
     pub name: String,
     /// The first half of the title: `Five servers keep one log.`
@@ -100,6 +103,9 @@ pub struct ChallengeView {
     /// What the picture cannot show. Empty for some challenges.
     pub lead: String,
     pub hint: String,
+    /// True if the user runs the algorithm by hand, and every click gets its reason.
+    #[serde(default)]
+    pub is_guided: bool,
     /// True if the run stands still until the user acts, and is never rewound.
     pub waits: bool,
     /// The step at which the challenge begins.
@@ -126,15 +132,21 @@ pub struct ChallengeView {
     /// The verdict on the user's moves, which may lie ahead. Null before the first move, and until
     /// the run has passed `moment`.
     pub verdict: Option<ChallengeVerdict>,
-    /// The label of the button that replays a win with a repaired system, by the move `setting`.
+    /// The label of the button that replays this win with a repaired system.
     #[serde(default)]
     pub repair: Option<String>,
+    /// The settings with which the command `switch`, or the move `setting`, starts that replay.
+    #[serde(default)]
+    pub repair_settings: Vec<(String, String)>,
     /// The clients' operations so far, if they are among the pictures of a run.
     #[serde(default)]
     pub history: Option<Box<HistoryView>>,
 }
 
 impl ChallengeView {
+    /// The label of the button that replays a run on the correct algorithm.
+    pub const REPLAY_WITH_RULE: Phrase = phrase!("Replay with the rule", "恢复规则并重放");
+
     /// True if the picture accepts this gesture at the current step.
     pub fn accepts(&self, gesture: Gesture) -> bool {
         self.accepts_moves && self.gestures.contains(&gesture)
@@ -143,7 +155,12 @@ impl ChallengeView {
     /// Returns the actions of a click on a process, if the challenge defines them and accepts them now.
     pub fn click_on(&self, process: u32) -> Option<&str> {
         let act = self.click.as_ref()?.acts.get(process as usize)?;
-        self.accepts_moves.then_some(act.as_str())
+        (self.accepts_moves && !act.is_empty()).then_some(act.as_str())
+    }
+
+    /// True if only the user's moves take the run forward.
+    pub fn is_stepped(&self) -> bool {
+        self.is_guided || self.gestures.contains(&Gesture::Deliver)
     }
 
     /// True if time stands still for one of the moves of a budget.

@@ -1,10 +1,13 @@
-//! The parts that a challenge adds to the network: the buttons of timeouts, and the marks of a win.
+//! The parts that a challenge adds to the network: the buttons of timeouts and of batches of
+//! messages, and the marks of a win.
 
 use crate::components::render_svg_element;
 use crate::context::PageContext;
+use crate::state::{PageState, Selection};
 use bivalent_draw::{StageLayout, draw_callout, draw_win};
 use bivalent_wire::intervention::{Action, TimerId};
-use bivalent_wire::{Gesture, ProcessView, say};
+use bivalent_wire::words::{Language, capitalize};
+use bivalent_wire::{ChallengeView, Gesture, ProcessView, RunView, say};
 use yew::prelude::*;
 
 /// The distance from the outline of a process to its button, which clears the arcs of a quorum.
@@ -19,42 +22,100 @@ pub(super) fn challenge_marks(page: &PageContext, picture: &StageLayout) -> Html
     if let Some(verdict) = win.filter(|verdict| verdict.step == picture.view.step) {
         return render_svg_element(&draw_win(picture, &verdict.ring, &verdict.callout));
     }
-    if !challenge.accepts(Gesture::Timeout) || state.only_possible_value().is_some() {
+    if state.only_possible_value().is_some() {
         return Html::default();
     }
-    picture.view.processes.iter().filter_map(|it| timeout_button(page, picture, it)).collect()
+
+    let (view, language) = (&*picture.view, page.language);
+    let button = |process: &ProcessView| {
+        let button = Button::of_batch(&state, view, challenge, process, language);
+        let button = button.or_else(|| Button::of_timeout(challenge, process, language))?;
+        let is_hinted = state.hinted_item() == Some(Selection::Process(process.id));
+        button.render(page, picture, process.id, is_hinted)
+    };
+    view.processes.iter().filter_map(button).collect()
 }
 
-/// Renders the button that fires the next timer of a process, if it has one.
-fn timeout_button(
-    page: &PageContext,
-    picture: &StageLayout,
-    process: &ProcessView,
-) -> Option<Html> {
-    let timer = process.timers.iter().min_by_key(|timer| timer.due)?;
-    let timer = TimerId::parse(&timer.id)?;
+/// A button beside a process.
+struct Button {
+    text: String,
+    /// The name for screen readers, which includes that of the process.
+    label: String,
+    /// The move, in the syntax of links.
+    act: String,
+}
 
-    let (language, name) = (page.language, &process.name);
-    let at = picture.position_of_process(process.id)?;
-    let text = say!(language, "Time out", "超时");
-    let pill = draw_callout(picture, at, picture.viewport.radius + BUTTON_GAP, &text);
-    let label = say!(language, "Time out {name}", "让 {name} 超时");
+impl Button {
+    /// Returns the button that fires the next timer of a process, if it has one.
+    fn of_timeout(
+        challenge: &ChallengeView,
+        process: &ProcessView,
+        language: Language,
+    ) -> Option<Self> {
+        let timer = process.timers.iter().min_by_key(|timer| timer.due);
+        let timer = TimerId::parse(&timer.filter(|_| challenge.accepts(Gesture::Timeout))?.id)?;
 
-    let session = page.session.clone();
-    let fire = Callback::from(move |event: Event| {
-        event.stop_propagation();
-        event.prevent_default();
-        session.apply_actions(&[Action::Fire(timer)]);
-    });
-    let onclick = fire.reform(|event: MouseEvent| event.into());
-    let onkeydown = move |event: KeyboardEvent| {
-        if matches!(event.key().as_str(), "Enter" | " ") {
-            fire.emit(event.into());
+        let name = &process.name;
+        Some(Self {
+            text: say!(language, "Time out", "超时"),
+            label: say!(language, "Time out {name}", "让 {name} 超时"),
+            act: Action::Fire(timer).to_string(),
+        })
+    }
+
+    /// Returns the button that delivers the messages which a guided challenge has for a process.
+    fn of_batch(
+        state: &PageState,
+        view: &RunView,
+        challenge: &ChallengeView,
+        process: &ProcessView,
+        language: Language,
+    ) -> Option<Self> {
+        let act = challenge.click_on(process.id).filter(|_| challenge.is_guided)?;
+        let batch: Vec<_> = view.messages.iter().filter(|it| it.to == process.id).collect();
+        let first = batch.first()?;
+        if state.selection.struck.contains(&Selection::Message(first.id.clone())) {
+            return None;
         }
-    };
-    Some(html! {
-        <g key={process.id} class="timeout-button" role="button" tabindex="0" aria-label={label} {onclick} {onkeydown}>
-            { render_svg_element(&pill) }
-        </g>
-    })
+
+        let (name, title) = (&process.name, capitalize(&first.title));
+        let text = match batch.len() {
+            1 => say!(language, "Read {title}", "读取“{title}”"),
+            count => say!(language, "Read {count} {title}s", "读取 {count} 条“{title}”"),
+        };
+        let label = say!(language, "{name}: {text}", "{name}：{text}");
+        Some(Self { text, label, act: act.to_owned() })
+    }
+
+    fn render(
+        self,
+        page: &PageContext,
+        picture: &StageLayout,
+        process: u32,
+        is_hinted: bool,
+    ) -> Option<Html> {
+        let Self { text, label, act } = self;
+        let at = picture.position_of_process(process)?;
+        let pill = draw_callout(picture, at, picture.viewport.radius + BUTTON_GAP, &text);
+
+        let session = page.session.clone();
+        let press = Callback::from(move |event: Event| {
+            event.stop_propagation();
+            event.prevent_default();
+            session.apply_action_text(act.clone());
+        });
+        let onclick = press.reform(|event: MouseEvent| event.into());
+        let onkeydown = move |event: KeyboardEvent| {
+            if matches!(event.key().as_str(), "Enter" | " ") {
+                press.emit(event.into());
+            }
+        };
+
+        let class = classes!("stage-button", is_hinted.then_some("hinted"));
+        Some(html! {
+            <g key={process} {class} role="button" tabindex="0" aria-label={label} {onclick} {onkeydown}>
+                { render_svg_element(&pill) }
+            </g>
+        })
+    }
 }

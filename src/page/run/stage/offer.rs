@@ -3,7 +3,7 @@
 
 use crate::state::{PageState, Selection, direct_action, other_claim};
 use bivalent_draw::LieChoice;
-use bivalent_wire::intervention::{Action, MessageId};
+use bivalent_wire::intervention::{Action, MessageId, TimerId};
 use bivalent_wire::words::Language;
 use bivalent_wire::{ChallengeView, FailureModel, Gesture, ProcessStatus, RunView, say};
 
@@ -25,6 +25,8 @@ pub enum Click {
     },
     /// Says that the chosen lies leave no move for this one.
     OverBudget,
+    /// Says what to click in a guided challenge.
+    Instruct,
     OpenMenu,
 }
 
@@ -75,6 +77,14 @@ impl Offer {
         challenge: &ChallengeView,
         item: &Selection,
     ) -> Self {
+        // A message that is on its way to its receiver cannot be delivered again.
+        if challenge.is_stepped() && state.selection.struck.contains(item) {
+            return Self { click: None, drag: None };
+        }
+        if challenge.is_guided {
+            return Self { click: guided_click(view, challenge, item), drag: None };
+        }
+
         if let Selection::Process(id) = item
             && let Some((act, defined)) = challenge.click_on(*id).zip(challenge.click.as_ref())
         {
@@ -147,6 +157,7 @@ impl Click {
             Self::Apply(Action::Resume(_)) => say!(language, "to resume", "使其继续运行"),
             Self::Apply(Action::Drop(_)) => say!(language, "to drop", "丢弃这条消息"),
             Self::Apply(Action::Deliver(_)) => say!(language, "to deliver", "送达这条消息"),
+            Self::Apply(Action::Fire(_)) => say!(language, "to time out", "使其超时"),
             Self::Defined { verb, .. } => say!(language, "to {verb}", "{verb}"),
             Self::OpenMenu => say!(language, "for actions", "打开菜单"),
             Self::Lie { next: LieChoice::OtherVersion, claim: Some(claim), .. } => {
@@ -157,8 +168,30 @@ impl Click {
                 say!(language, "to withhold", "扣下这条消息")
             }
             Self::Lie { next: LieChoice::AsSent, .. } => say!(language, "to restore", "恢复原样"),
-            Self::Apply(_) | Self::Explain(_) | Self::OverBudget => return None,
+            Self::Apply(_) | Self::Explain(_) | Self::OverBudget | Self::Instruct => return None,
         })
+    }
+}
+
+/// Returns the click on an item of a guided challenge. A process stands for its button.
+fn guided_click(view: &RunView, challenge: &ChallengeView, item: &Selection) -> Option<Click> {
+    let batch = |process: u32| {
+        let (act, click) = challenge.click_on(process).zip(challenge.click.as_ref())?;
+        Some(Click::Defined { act: act.to_owned(), verb: click.verb.clone() })
+    };
+    let timeout = |process: u32| {
+        let timer = TimerId::parse(&view.process(process)?.timers.first()?.id)?;
+        Some(Click::Apply(Action::Fire(timer)))
+    };
+
+    match item {
+        _ if !challenge.accepts_moves => None,
+        Selection::Process(id) => batch(*id).or_else(|| timeout(*id)).or(Some(Click::Instruct)),
+        Selection::Message(id) if challenge.accepts(Gesture::Deliver) => {
+            MessageId::parse(id).map(Action::Deliver).map(Click::Apply)
+        }
+        Selection::Message(id) => batch(view.message(id)?.to).or(Some(Click::Instruct)),
+        _ => None,
     }
 }
 

@@ -4,10 +4,10 @@ use crate::components::render_svg_element;
 use crate::context::use_page_context;
 use bivalent_draw::{
     LieChoice, MessageToken, Selection, StageHighlights, StageLayout, StageScene, draw_drop_cross,
-    draw_message, draw_other_form, draw_process, draw_timer_buttons, draw_tracks,
-    is_process_unchanged,
+    draw_message, draw_other_form, draw_process, draw_timer_buttons, is_process_unchanged,
 };
 use bivalent_wire::words::Language;
+use bivalent_wire::{ChallengeView, MessageView};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -69,29 +69,38 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
     let entry = all().filter(is_drawn).find(is_next).or_else(|| all().find(is_drawn));
     // The initial positions, since a frame may be shown before playback moves them.
     let places = picture.message_positions(picture.start_playhead());
+    let delivers = picture.view.challenge.as_ref().is_some_and(ChallengeView::is_stepped)
+        && picture.viewport.is_simple;
     let draw = |one: &MessageToken| {
         let is_entry = entry.is_some_and(|entry| entry.message_index == one.message_index);
-        let at = places.get(one.message_index).copied().unwrap_or_default();
-        let id = &messages[one.message_index].id;
-        let is_dropped = highlights.struck.contains(&Selection::Message(id.clone()));
+        let MessageView { id, to, .. } = &messages[one.message_index];
+        let is_struck = highlights.struck.contains(&Selection::Message(id.clone()));
+        let (is_delivered, is_dropped) = (is_struck && delivers, is_struck && !delivers);
+        let at = match is_delivered {
+            true => picture.position_of_process(*to),
+            false => places.get(one.message_index).copied(),
+        };
         let other_form = match highlights.lies.get(id) {
             // The other form would show the message as it was sent.
             Some(LieChoice::OtherVersion | LieChoice::Withheld) => None,
             _ if is_dropped => Some(draw_drop_cross()),
             _ => draw_other_form(picture, one),
         };
-        let token = draw_message(&scene, one, at, is_entry)
+        let token = draw_message(&scene, one, at.unwrap_or_default(), is_entry)
             .with_class_if(aimed.as_ref() == Some(id), "aimed")
             .with_class_if(is_dropped, "is-dropped")
+            .with_class_if(is_delivered, "is-delivered")
             .with_children(other_form);
         render_svg_element(&token)
     };
     if picture.is_crowded() {
         return html! { <g class="messages">{ for entry.map(draw) }</g> };
     }
+    // A button stands for the messages that one click delivers.
+    let has_batches =
+        delivers && picture.view.challenge.as_ref().is_some_and(|it| it.click.is_some());
     html! {
-        <g class="messages">
-            { for draw_tracks(picture).iter().map(render_svg_element) }
+        <g class={classes!("messages", has_batches.then_some("has-batches"))}>
             { for all().filter(is_drawn).map(draw) }
         </g>
     }

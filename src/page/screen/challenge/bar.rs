@@ -1,31 +1,31 @@
 //! The buttons beside the sentence of a challenge, and its stars.
 
+use super::guided::GuidedBar;
 use super::sentence::sentence;
 use crate::components::sentence::{Sentence, SentenceProps};
 use crate::components::session_button;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_is_narrow_layout;
-use crate::rules::REPLAY_WITH_RULE;
 use crate::screen::lies::send_button;
 use crate::session::SessionHandle;
 use crate::shell::run_layout::LayoutProps;
-use crate::state::{ChallengeAction, ChallengeStage, PageState};
+use crate::state::{ChallengeAction, ChallengeStage, PageState, Screen};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ChallengeView, Gesture, Ladder, Move, phrase, say};
+use bivalent_wire::{ChallengeView, Gesture, Ladder, phrase, say};
 use yew::prelude::*;
 
 const LET_ME_TRY: Phrase = phrase!("Let me try", "我来试试");
-const HINT: Phrase = phrase!("Hint", "提示");
+pub(super) const HINT: Phrase = phrase!("Hint", "提示");
 const SHOW_ME: Phrase = phrase!("Show me", "演示给我看");
-const TRY_AGAIN: Phrase = phrase!("Try again", "再试一次");
+pub(super) const TRY_AGAIN: Phrase = phrase!("Try again", "再试一次");
 const TRY_IT: Phrase = phrase!("Try it yourself", "自己试试");
 const NEXT_CHALLENGE: Phrase = phrase!("Next challenge", "下一个挑战");
 const LESSON: Phrase = phrase!("Take the lesson", "去上这一课");
 const NEXT: Phrase = phrase!("Next", "下一个");
 
-const PRIMARY: &str = "button primary";
-const SECONDARY: &str = "button";
+pub(super) const PRIMARY: &str = "button primary";
+pub(super) const SECONDARY: &str = "button";
 
 /// The class of a secondary button that a phone shows too.
 const WAY_ON: &str = "button way-on";
@@ -44,6 +44,10 @@ pub fn ChallengeBar(LayoutProps { state }: &LayoutProps) -> Html {
         return Html::default();
     };
 
+    if challenge.is_guided {
+        return html! { <GuidedBar state={state.clone()} /> };
+    }
+
     let bar = Bar { page, state, ladder, challenge, language: page.language, is_narrow };
     let props = SentenceProps { children: bar.buttons(), ..sentence(state, challenge) };
     html! { <Sentence ..props /> }
@@ -58,7 +62,7 @@ pub fn invitation_button(session: &SessionHandle, language: Language) -> Html {
 fn earned_star(state: &PageState) -> Option<String> {
     let is_own = state.challenge.stage != ChallengeStage::Demonstration;
     let is_won = is_own && state.reached_verdict()?.is_solved;
-    is_won.then_some(state.open_challenge()?.name.clone())
+    is_won.then_some(state.listed_challenge()?.name.clone())
 }
 
 struct Bar<'a> {
@@ -108,39 +112,31 @@ impl Bar<'_> {
         }
     }
 
+    /// Renders the replay, which is the main button until it has been seen, and the way on.
     fn after_win(&self) -> Html {
-        if self.state.challenge.stage == ChallengeStage::Demonstration {
-            return self.restart_button(PRIMARY, TRY_IT);
-        }
-
-        let next = self.state.next_challenge().map(|next| {
-            let label = NEXT_CHALLENGE.say(self.language);
-            self.next_button(PRIMARY, label, move |it| it.go_to_challenge(next))
+        let is_demonstration = self.state.challenge.stage == ChallengeStage::Demonstration;
+        let replay = self.challenge.repair.as_ref().map(|label| {
+            let class = if is_demonstration { WAY_ON } else { PRIMARY };
+            self.button(class, label, SessionHandle::replay_with_rule)
         });
-        let Some(label) = &self.challenge.repair else {
-            let replay = self.replay_with_rule();
-            return html! { <>{ replay }{ next.unwrap_or_else(|| self.final_buttons()) }</> };
+        let is_main = replay.is_none();
+
+        let way_on = if is_demonstration {
+            self.restart_button(PRIMARY, TRY_IT)
+        } else if self.state.screen == Screen::Lesson {
+            // The lesson has its own way on.
+            Html::default()
+        } else if let Some(next) = self.state.next_challenge() {
+            let (class, label) = (if is_main { PRIMARY } else { WAY_ON }, NEXT_CHALLENGE);
+            self.next_button(class, label.say(self.language), move |it| it.go_to_challenge(next))
+        } else {
+            self.final_buttons(is_main)
         };
-
-        // Where the other buttons would not fit beside the repair, they follow it.
-        let repair = |class| self.button(class, label, |it| it.perform(Move::Setting));
-        match next {
-            Some(next) if !self.is_narrow => html! { <>{ repair(SECONDARY) }{ next }</> },
-            _ => repair(PRIMARY),
-        }
-    }
-
-    /// Renders the button that replays a win without the bug that it has exploited.
-    fn replay_with_rule(&self) -> Option<Html> {
-        // The home page has no free play, in which the replay runs.
-        let has_bug = self.state.run_view().is_some_and(|view| !view.broken_rules.is_empty())
-            && !self.state.shows_home();
-        let label = REPLAY_WITH_RULE.say(self.language);
-        has_bug.then(|| self.button("button rule-replay", label, SessionHandle::replay_with_rule))
+        html! { <>{ replay }{ way_on }</> }
     }
 
     /// Renders the ways on from a finished ladder: its lesson, and the next unfinished ladder.
-    fn final_buttons(&self) -> Html {
+    fn final_buttons(&self, is_main: bool) -> Html {
         let (language, catalog) = (self.language, self.page.catalog.as_deref());
         let algorithm = catalog.and_then(|catalog| catalog.algorithm(&self.ladder.name));
         let has_lesson = algorithm.is_some_and(|algorithm| !algorithm.lessons.is_empty());
@@ -157,7 +153,8 @@ impl Bar<'_> {
             let (name, title) = (algorithm.name.clone(), &algorithm.title);
             let label = say!(language, "Next: {title}", "下一个：{title}");
             let open = move |session: &SessionHandle| session.go_to_algorithm(&name);
-            Some(self.next_button(if leads_to_lesson { WAY_ON } else { PRIMARY }, &label, open))
+            let class = if is_main && !leads_to_lesson { PRIMARY } else { WAY_ON };
+            Some(self.next_button(class, &label, open))
         });
 
         let lesson = |class| {
@@ -165,7 +162,7 @@ impl Bar<'_> {
             self.button(class, LESSON.say(language), move |it| it.go_to_lesson_of(&name))
         };
         if leads_to_lesson {
-            html! { <>{ next }{ lesson(PRIMARY) }</> }
+            html! { <>{ next }{ lesson(if is_main { PRIMARY } else { SECONDARY }) }</> }
         } else if has_lesson {
             html! { <>{ lesson(SECONDARY) }{ next }</> }
         } else {

@@ -80,6 +80,10 @@ pub fn legend(challenge: &ChallengeView, is_overlay: bool, language: Language) -
         return Html::default();
     }
 
+    if challenge.is_guided {
+        return guided_legend(challenge, language);
+    }
+
     // The sentence of a run that plays has its captions, and no room to say how to act.
     if let (false, [_]) = (challenge.waits, &challenge.gestures[..]) {
         let text = instructions(challenge, browser::has_coarse_pointer(), language);
@@ -109,6 +113,35 @@ pub fn legend(challenge: &ChallengeView, is_overlay: bool, language: Language) -
             <span class="allowed-full">{ text }</span>
             <span class="allowed-brief">{ brief }</span>
             <span class="moves-left" role="img" aria-label={label}>{ for (0..budget).map(dot) }</span>
+        </p>
+    }
+}
+
+/// Renders the effect of a click, which elsewhere drops a message.
+fn guided_legend(challenge: &ChallengeView, language: Language) -> Html {
+    let is_touch = browser::has_coarse_pointer();
+    let click = if is_touch { phrase!("Tap", "轻触") } else { phrase!("Click", "点击") };
+    let click = click.say(language);
+
+    let delivers = say!(language, "{click} to deliver", "{click}即送达");
+    let (text, brief) = if challenge.click.is_some() {
+        let text = say!(
+            language,
+            "{click} a replica to deliver its messages",
+            "{click}副本，送达发给它的消息"
+        );
+        (text, delivers)
+    } else if challenge.gestures.contains(&Gesture::Deliver) {
+        (say!(language, "{click} a message to deliver it", "{click}消息，把它送达"), delivers)
+    } else {
+        let text = say!(language, "{click} a process to time it out", "{click}进程，让它超时");
+        (text, say!(language, "{click} to time out", "{click}即超时"))
+    };
+
+    html! {
+        <p class="allowed">
+            <span class="allowed-full">{ text }</span>
+            <span class="allowed-brief">{ brief }</span>
         </p>
     }
 }

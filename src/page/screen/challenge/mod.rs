@@ -1,6 +1,7 @@
 //! The parts of a screen that sets a challenge: the bar with its verdict, and the ladder's steps.
 
 mod bar;
+mod guided;
 mod history;
 mod legend;
 mod sentence;

@@ -4,15 +4,18 @@ use super::legend::{instruction, instructions};
 use crate::components::icons;
 use crate::components::sentence::{SentenceProps, Tone};
 use crate::platform::browser;
+use crate::rules::difference_sentence;
 use crate::run::narration::{narrate, stop_captions};
 use crate::screen::card::crash_note;
 use crate::screen::lies;
-use crate::state::{ChallengeStage, PageState};
+use crate::state::{ChallengeStage, PageState, Screen};
 use crate::texts;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{ChallengeVerdict, ChallengeView, Gesture, RunView, Valency, phrase, say};
+use bivalent_wire::{
+    ChallengeVerdict, ChallengeView, RunView, Valency, VerdictStatus, phrase, say,
+};
 
-const WAITING: Phrase = phrase!("Time stands still.", "时间已暂停。");
+pub(super) const WAITING: Phrase = phrase!("Time stands still.", "时间已暂停。");
 const BIVALENT: Phrase =
     phrase!("Bivalent: both values can still be chosen.", "二价：两个值都还可能被选定。");
 const GOING_ON: Phrase = phrase!("Make another move, or press Play.", "再走一步，或者点击播放。");
@@ -39,8 +42,10 @@ pub(super) fn sentence(state: &PageState, challenge: &ChallengeView) -> Sentence
 
         let headline = verdict.headline.clone().into();
         if verdict.is_repaired {
-            let tone = Tone::Survived;
-            return SentenceProps { tone, headline, is_stacked: true, ..plain(&verdict.text) };
+            // Only the page knows the number of the rule that makes a difference.
+            let replay = run.and_then(|view| difference_sentence(state, view));
+            let replay = replay.unwrap_or(SentenceProps { headline, ..plain(&verdict.text) });
+            return SentenceProps { tone: Tone::Survived, is_stacked: true, ..replay };
         }
         SentenceProps { headline, is_failure: verdict.is_failure, ..plain(&verdict.text) }
             .judged(false, language)
@@ -57,29 +62,38 @@ pub(super) fn sentence(state: &PageState, challenge: &ChallengeView) -> Sentence
     } else {
         awaiting_edit(state, challenge)
     };
+    with_hint(state, challenge, sentence)
+}
 
+/// Adds the hint to a sentence, once the visitor needs it.
+pub(super) fn with_hint(
+    state: &PageState,
+    challenge: &ChallengeView,
+    sentence: SentenceProps,
+) -> SentenceProps {
     if !state.challenge.shows_hint() {
         return sentence;
     }
     let hint = &challenge.hint;
-    SentenceProps { hint: say!(language, "Hint: {hint}", "提示：{hint}").into(), ..sentence }
+    SentenceProps {
+        hint: say!(state.language, "Hint: {hint}", "提示：{hint}").into(), ..sentence
+    }
 }
 
-fn plain(text: &str) -> SentenceProps {
+pub(super) fn plain(text: &str) -> SentenceProps {
     SentenceProps { text: text.to_owned().into(), ..SentenceProps::default() }
 }
 
 /// Returns the sentence while time stands still. Until the first move, its headline is the lead.
 fn waiting(state: &PageState, view: &RunView, challenge: &ChallengeView) -> SentenceProps {
     let (language, is_touch) = (state.language, browser::has_coarse_pointer());
-    let is_stepped = challenge.gestures.contains(&Gesture::Deliver);
     let valency = state.game.current_graph(view).map(|graph| graph.valency());
     let is_bivalent = matches!(valency, Some(Valency::Bivalent));
     let status = if is_bivalent { BIVALENT.say(language) } else { WAITING.say(language) };
 
     let (headline, text) = if let Some(summary) = lies::summary(state, view) {
         (summary, challenge.lead.clone())
-    } else if is_stepped && challenge.spent > 0 {
+    } else if challenge.is_stepped() && challenge.spent > 0 {
         (status.to_owned(), view.happened.clone())
     } else if let Some(action) = view.screen.acted.last() {
         (action.text.clone(), GOING_ON.say(language).to_owned())
@@ -158,13 +172,23 @@ fn before_verdict(state: &PageState, view: &RunView, challenge: &ChallengeView) 
     sentence
 }
 
+/// Marks the sentence of a win that earns no star.
+pub(super) fn without_star(win: SentenceProps) -> SentenceProps {
+    SentenceProps { mark: Some(icons::verdict(VerdictStatus::Holds)), ..win }
+}
+
 fn win(state: &PageState, verdict: &ChallengeVerdict) -> SentenceProps {
     let headline = verdict.headline.clone().into();
     let mut sentence =
         SentenceProps { headline, ..plain(&verdict.text) }.judged(true, state.language);
 
+    if state.listed_challenge().is_none() {
+        return without_star(sentence);
+    }
+
+    // A lesson shows one challenge, and not its ladder.
     let is_own = state.challenge.stage != ChallengeStage::Demonstration;
-    if is_own && state.next_challenge().is_none() {
+    if is_own && state.screen != Screen::Lesson && state.next_challenge().is_none() {
         let answer = match state.ladder().map_or(1, |ladder| ladder.steps.len()) {
             1 => texts::SOLVED,
             2 => phrase!("Both solved.", "两个挑战都完成了。"),

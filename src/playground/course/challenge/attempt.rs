@@ -1,12 +1,12 @@
 //! Reads the visitor's moves from a run of a challenge.
 
-use super::Challenge;
+use super::{Challenge, verdict};
 use crate::task::LinkInterventions;
 use crate::{Link, open_at_start};
 use bivalent_engine::run::{Intervention, Scenario};
 use bivalent_engine::sim::Action;
-use bivalent_wire::Gesture;
 use bivalent_wire::words::Language;
+use bivalent_wire::{EventView, Gesture};
 
 /// What the visitor has done in a challenge.
 #[derive(Clone)]
@@ -16,7 +16,7 @@ pub(super) struct Attempt {
     pub own: Vec<Intervention>,
     /// The number of moves that they amount to.
     pub spent: u32,
-    /// True if the run has the settings of the challenge's repair.
+    /// True if the run replays a win with the settings of the challenge's repair.
     pub is_repaired: bool,
 }
 
@@ -48,7 +48,19 @@ impl Attempt {
         }
 
         let attempt = Self { scenario: scenario.clone(), own: own.to_vec(), spent, is_repaired };
-        (!is_repaired || challenge.is_solution(&attempt)).then_some(attempt)
+        (!is_repaired || attempt.wins_without_repair(challenge)).then_some(attempt)
+    }
+
+    /// Returns the same moves with the settings of the challenge's start.
+    pub fn without_repair(&self, challenge: &Challenge) -> Self {
+        let interventions = self.scenario.interventions.clone();
+        let scenario = Scenario { interventions, ..challenge.start.clone() };
+        Self { scenario, is_repaired: false, ..self.clone() }
+    }
+
+    fn wins_without_repair(&self, challenge: &Challenge) -> bool {
+        let verdict = verdict::judge(challenge, &self.without_repair(challenge), Language::English);
+        verdict.is_some_and(|verdict| verdict.is_solved)
     }
 
     /// Returns the visitor's actions.
@@ -89,12 +101,20 @@ impl Challenge {
             Action::Lag(..) => Gesture::Drag,
             Action::Forge(..) => Gesture::Lie,
             Action::Deliver(_) => Gesture::Deliver,
+            Action::Fire(_) if self.spec.guided && !self.is_in_solution(&action.to_string()) => {
+                return false;
+            }
             Action::Fire(_) => Gesture::Timeout,
             Action::Input(_, request) if request.starts_with("flip.") => Gesture::Bit,
             Action::Input(..) => Gesture::Send,
             _ => return false,
         };
         self.spec.gestures.contains(&gesture)
+    }
+
+    /// True if an action, in the syntax of links, is one of the solution's moves.
+    pub(super) fn is_in_solution(&self, action: &str) -> bool {
+        self.spec.moves.contains(&action)
     }
 
     /// True if the start makes this process Byzantine.
@@ -116,9 +136,11 @@ fn local_deliveries(scenario: &Scenario, own: &[Intervention]) -> usize {
     let Ok(mut run) = open_at_start(link) else { return 0 };
     run.seek(last);
 
-    let is_local = |step: &&u32| {
-        let event = run.events(**step, **step + 1, Language::English).events.pop();
-        event.and_then(|event| event.received).is_some_and(|message| message.from == message.to)
-    };
-    deliveries.iter().filter(is_local).count()
+    let event = |step: u32| run.events(step, step + 1, Language::English).events.pop();
+    deliveries.into_iter().filter_map(event).filter(is_local_delivery).count()
+}
+
+/// True if a process receives a message that it has sent to itself.
+pub(super) fn is_local_delivery(event: &EventView) -> bool {
+    event.received.as_ref().is_some_and(|message| message.from == message.to)
 }

@@ -5,6 +5,7 @@
 //! reloads and shared links need no bookkeeping.
 
 mod attempt;
+mod guide;
 mod history;
 mod moves;
 mod repair;
@@ -20,6 +21,7 @@ use bivalent_engine::run::{Intervention, Scenario};
 use bivalent_engine::sim::Action;
 use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};
 use bivalent_session::OpenRun;
+use bivalent_wire::rules::Settings;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ChallengeVerdict, ChallengeView, Gesture, LossView, MessageView, RunView};
 
@@ -32,14 +34,18 @@ pub struct Challenge {
     start: Scenario,
     /// The requests that follow the visitor's moves.
     then: Vec<Action>,
-    /// The actions of a click on each process, if the challenge defines them.
+    /// The actions of each click on a process that the challenge defines.
     clicks: Vec<Vec<Action>>,
+    /// The settings with which a win is replayed. Empty if there is no bug and no repair.
+    repair: Settings,
     /// The messages that are shown as lost at the start.
     earlier_losses: Vec<LossView>,
     /// The messages that are in flight at the start.
     first_messages: Vec<MessageView>,
     /// The latest attempt. Every step of playback asks for it, and judging takes a replay.
     judged: Option<Judged>,
+    /// The latest run that is no attempt. Finding that out may take a replay too.
+    free_play: Option<Scenario>,
 }
 
 #[derive(Clone)]
@@ -58,11 +64,13 @@ impl Challenge {
     /// Finds a challenge by its ladder and its position there.
     pub fn find(ladder: &str, index: u32) -> Option<Self> {
         let ladder = LadderSpec::named(ladder)?;
-        let spec = *ladder.resolve()?.get(index as usize)?;
+        let spec = ladder.challenge(index)?;
         let start = Link::read(&spec.start_link()).ok()?.scenario;
         let then = spec.then.iter().map(|text| text.parse().ok()).collect::<Option<_>>()?;
         let clicks = spec.click.iter().flat_map(|click| click.actions);
-        let clicks = clicks.copied().map(parse_move).collect::<Option<_>>()?;
+        let clicks = clicks.copied().filter(|actions| !actions.is_empty());
+        let clicks = clicks.map(parse_move).collect::<Option<_>>()?;
+        let repair = repair::settings(spec, &start);
 
         Some(Self {
             ladder,
@@ -71,9 +79,11 @@ impl Challenge {
             start,
             then,
             clicks,
+            repair,
             earlier_losses: Vec::new(),
             first_messages: Vec::new(),
             judged: None,
+            free_play: None,
         })
     }
 
@@ -112,19 +122,29 @@ impl Challenge {
 
     /// True if nothing happens but the visitor's moves, each of which is judged at once.
     fn is_stepped(&self) -> bool {
-        self.spec.gestures.contains(&Gesture::Deliver)
+        self.spec.guided || self.spec.gestures.contains(&Gesture::Deliver)
+    }
+
+    /// Reads a run as an attempt, or takes the result for the previous view.
+    fn take_attempt(&mut self, run: &Scenario) -> Option<Judged> {
+        let known = self.judged.take().filter(|it| it.attempt.scenario == *run);
+        if known.is_some() || self.free_play.as_ref() == Some(run) {
+            return known;
+        }
+
+        let attempt = Attempt::read(self, run);
+        self.free_play = attempt.is_none().then(|| run.clone());
+        Some(Judged { attempt: attempt?, verdict: None })
     }
 
     /// Adds the challenge and its verdict to the view of `run`.
     pub(crate) fn add_to(&mut self, view: &mut RunView, run: &OpenRun, language: Language) {
-        let known = self.judged.take().filter(|it| it.attempt.scenario == *run.scenario());
-        let read = || Some(Judged { attempt: Attempt::read(self, run.scenario())?, verdict: None });
-        let Some(mut judged) = known.or_else(read) else { return };
+        let Some(mut judged) = self.take_attempt(run.scenario()) else { return };
 
         let (moment, verdict) = self.progress(&mut judged, view.step, language);
         let accepts_moves = match self.spec.budget {
             Some(budget) => moment == Some(view.step) && judged.attempt.spent < budget,
-            None => true,
+            None => !judged.attempt.is_repaired,
         };
 
         let spec = self.spec;
@@ -136,13 +156,19 @@ impl Challenge {
             accepts_moves,
             next_move: accepts_moves.then(|| self.next_move(&judged.attempt, run)).flatten(),
             verdict,
-            repair: self.repair_label(&judged.attempt, language),
             ..spec.view(self.index, language)
         });
 
         self.set_scene(view, &judged.attempt, language);
-        if spec.gestures.contains(&Gesture::Lie) {
+        self.add_repair(view, &judged.attempt, language);
+        if spec.sketch {
             run.sketch(view, language);
+        }
+        if self.is_stepped() {
+            self.explain_last_move(view, &judged.attempt, run, language);
+        }
+        if spec.guided {
+            self.guide(view, language);
         }
         self.judged = Some(judged);
     }
@@ -169,12 +195,13 @@ impl Challenge {
             None => attempt.own.is_empty(),
         };
         let last = attempt.last_step(self.start.at);
+        let is_final = |verdict: ChallengeVerdict| verdict.step <= last;
 
-        if !can_go_on {
+        if attempt.is_repaired || !can_go_on {
             (None, judge())
         } else if self.spec.plays {
             (None, None)
-        } else if self.is_stepped() && judge().is_some_and(|verdict| verdict.is_solved) {
+        } else if self.is_stepped() && judge().is_some_and(is_final) {
             (None, judge())
         } else if step <= last {
             (Some(last), None)

@@ -46,8 +46,9 @@ impl Challenge {
             return Ok(None);
         }
 
+        let attempt = Attempt::read(self, run.scenario());
+        let attempt = attempt.filter(|attempt| !attempt.is_repaired).ok_or(NOT_ALLOWED)?;
         if let Some(budget) = self.spec.budget {
-            let attempt = Attempt::read(self, run.scenario()).ok_or(NOT_ALLOWED)?;
             match run.current_step().cmp(&attempt.last_step(self.start.at)) {
                 Ordering::Less => return Err(TOO_EARLY),
                 Ordering::Greater => return Err(TOO_LATE),
@@ -62,8 +63,8 @@ impl Challenge {
 
     /// Makes a move of the visitor in a run that is an attempt.
     pub(crate) fn make(&self, run: &mut OpenRun, next: &Move) -> Result<(), PerformError> {
-        if *next == Move::Setting && self.spec.repair.is_some() {
-            return self.repair(run);
+        if *next == Move::Setting && !self.repair.is_empty() {
+            return self.replay_with_repair(run);
         }
 
         let Some(mut actions) = self.admit(run, next).map_err(PerformError::Unavailable)? else {
@@ -120,6 +121,12 @@ impl Challenge {
         let is_made = |next: &&str| next.split(';').all(is_done);
         let (made, open): (Vec<&str>, Vec<&str>) =
             self.spec.moves.iter().copied().partition(is_made);
+
+        // A guided challenge ends at the first move that does harm, so any other is only a detour.
+        let is_possible = |next: &&str| next.split(';').all(|it| run.check_action(it).is_ok());
+        if self.spec.guided {
+            return open.into_iter().find(is_possible).map(|next| Move::Gesture(next.to_owned()));
+        }
 
         // Without a rewind, the solution is out of reach after any other move. Where each move takes
         // a step, it is also after a move out of turn.

@@ -3,7 +3,7 @@
 use super::attempt::Attempt;
 use super::{Challenge, ring};
 use crate::{Condition, ConditionFacts, Link, Session, open_at_start};
-use bivalent_protocols::shared::challenge::ChallengeSpec;
+use bivalent_protocols::shared::challenge::{ChallengeSpec, RepairSpec};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ChallengeVerdict, Outcome, OutcomeKind, VerdictStatus, phrase, say};
 use std::ops::RangeInclusive;
@@ -40,6 +40,11 @@ pub(super) fn judge(
     attempt: &Attempt,
     language: Language,
 ) -> Option<ChallengeVerdict> {
+    let script = challenge.script_of(attempt).filter(|_| attempt.is_repaired);
+    if attempt.is_repaired && script.is_none() {
+        return challenge.first_difference(attempt, language);
+    }
+
     let spec = challenge.spec;
     let goal: Condition = spec.condition.parse().ok()?;
     let last = attempt.last_step(challenge.start.at);
@@ -61,25 +66,23 @@ pub(super) fn judge(
     };
     let mut judge = Judge { spec, attempt, goal, run, outcome, steps: last..=end, language };
 
+    if let Some(script) = script {
+        return judge.scripted_replay(script);
+    }
+
     let facts = judge.facts_at(end);
     if !attempt.own.is_empty() && judge.goal.holds(&facts) {
         return judge.win();
     }
 
-    if let Some(repair) = &spec.repair
-        && attempt.is_repaired
+    if spec.guided
+        && let Some((_, reason)) = judge.unmet(&facts)
     {
-        let (headline, text) = repair.result;
-        return Some(ChallengeVerdict {
-            step: end,
-            is_repaired: true,
-            headline: judge.say(headline.say(language)),
-            text: judge.say(text.say(language)),
-            ..ChallengeVerdict::default()
-        });
+        let headline = judge.say(reason.say(language));
+        return Some(ChallengeVerdict { step: last, headline, ..ChallengeVerdict::default() });
     }
 
-    // Such an attempt is over only when its moves are spent, or the visitor has let the run play.
+    // A stepped attempt is over only when its moves are spent, or the visitor has let the run play.
     let has_moves_left = spec.budget.is_some_and(|budget| attempt.spent < budget);
     if challenge.is_stepped() && has_moves_left {
         let headline = RAN_ON.say(language).to_owned();
@@ -107,6 +110,22 @@ impl Judge<'_> {
             }
         }
         high
+    }
+
+    fn scripted_replay(&mut self, script: &RepairSpec) -> Option<ChallengeVerdict> {
+        let step = match script.stop {
+            Some(stop) => self.first_step(&stop.parse().ok()?, *self.steps.start()),
+            None => *self.steps.end(),
+        };
+
+        let (headline, text) = script.result;
+        Some(ChallengeVerdict {
+            step,
+            is_repaired: true,
+            headline: self.say(headline.say(self.language)),
+            text: self.say(text.say(self.language)),
+            ..ChallengeVerdict::default()
+        })
     }
 
     fn win(&mut self) -> Option<ChallengeVerdict> {

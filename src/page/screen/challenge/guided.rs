@@ -1,0 +1,95 @@
+//! The bar of a guided challenge: the reason for the last click, the closing sentence, *Undo* and
+//! *Hint*.
+
+use super::bar::{HINT, PRIMARY, SECONDARY, TRY_AGAIN};
+use super::sentence::{WAITING, plain, with_hint, without_star};
+use crate::components::sentence::{Sentence, SentenceProps, Tone};
+use crate::components::session_button;
+use crate::context::use_page_context;
+use crate::platform::browser;
+use crate::rules::rule_chip;
+use crate::session::SessionHandle;
+use crate::shell::run_layout::LayoutProps;
+use crate::state::{ChallengeAction, PageState};
+use crate::texts;
+use bivalent_wire::{ChallengeView, Command, RunView};
+use yew::prelude::*;
+
+/// The selector of the buttons and messages that take the next move.
+const MOVES: &str = ".stage-button, .messages:not(.has-batches) .token [tabindex=\"0\"]";
+
+#[component]
+pub(super) fn GuidedBar(LayoutProps { state }: &LayoutProps) -> Html {
+    let session = &use_page_context().session;
+
+    // A button on the picture disappears with its move, and the keyboard would lose its place.
+    let awaiting = state.open_challenge().filter(|it| it.accepts_moves).map(|it| it.spent);
+    use_effect_with(awaiting, |spent| {
+        if spent.is_some_and(|spent| spent > 0) && browser::is_focus_lost() {
+            browser::focus(MOVES);
+        }
+    });
+
+    let (view, challenge) = (state.run_view(), state.open_challenge());
+    let Some((view, challenge)) = view.zip(challenge) else { return html! { <div /> } };
+    let reason = SentenceProps { chip: rule_chip(session, state, view), ..plain(&view.happened) };
+
+    let (above, sentence) = match state.reached_verdict() {
+        Some(verdict) => {
+            let closing =
+                SentenceProps { headline: verdict.headline.clone().into(), ..plain(&verdict.text) };
+            let closing = match verdict.is_solved {
+                true => {
+                    without_star(SentenceProps { tone: Tone::Solved, is_stacked: true, ..closing })
+                }
+                false => closing.judged(false, state.language),
+            };
+            (Some(reason), closing)
+        }
+        None if challenge.spent > 0 => (None, with_hint(state, challenge, reason)),
+        None => {
+            let text = state.guided_instruction().unwrap_or_default();
+            let headline = WAITING.say(state.language).into();
+            (None, with_hint(state, challenge, SentenceProps { headline, ..plain(&text) }))
+        }
+    };
+
+    let sentence = SentenceProps { children: buttons(session, state, view, challenge), ..sentence };
+    html! {
+        <div class="guided-bar">
+            <div class="guided-reason">if let Some(reason) = above { <Sentence ..reason /> }</div>
+            <Sentence ..sentence />
+        </div>
+    }
+}
+
+fn buttons(
+    session: &SessionHandle,
+    state: &PageState,
+    view: &RunView,
+    challenge: &ChallengeView,
+) -> Html {
+    let language = state.language;
+    let is_won = state.has_won_challenge();
+    let is_lost = state.reached_verdict().is_some() && !is_won;
+
+    let undoing = session.clone();
+    let undo = html! {
+        <button type="button" class={if is_lost { PRIMARY } else { SECONDARY }} disabled={!view.can_undo}
+            onclick={move |_| undoing.execute_command(Command::Undo)}>
+            { texts::UNDO_LABEL.say(language) }
+        </button>
+    };
+
+    let index = challenge.index as usize;
+    let other = if is_won {
+        Html::default()
+    } else if challenge.accepts_moves {
+        let hint = |session: &SessionHandle| session.dispatch(ChallengeAction::Hint);
+        session_button(session, SECONDARY, HINT.say(language).into(), hint)
+    } else {
+        let restart = move |session: &SessionHandle| session.go_to_challenge(index);
+        session_button(session, SECONDARY, TRY_AGAIN.say(language).into(), restart)
+    };
+    html! { <>{ undo }{ other }</> }
+}
