@@ -170,7 +170,7 @@ test("the log fills vote by vote, and tells how a view came about", async (t) =>
   await account.waitFor();
   const story = await account.innerText();
   assert.match(story, /View change to view 1/);
-  assert.match(story, /1: p4#1 prepared in view 0; signed by p0 \(PRE-PREPARE\)/);
+  assert.match(story, /1: X prepared in view 0; signed by p0 \(PRE-PREPARE\)/);
   assert.match(story, /with a certificate for view 0 from/);
   await accessible(page);
   await showView(page, "Messages");

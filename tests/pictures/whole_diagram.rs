@@ -232,7 +232,7 @@ fn a_phone_keeps_the_variable_that_changes_at_a_caption() {
     let shows_result = |step: u32| {
         let link = format!("#v1/pbft?jitter=0&at=29&fig-from=27&fig-view=stage&notes={step}:Done");
         let film = Film::record(&link, English).expect("a figure").into_narrow();
-        film.frame(0, ColourTheme::Light).svg.contains(">p4#1: 0<")
+        film.frame(0, ColourTheme::Light).svg.contains(">0 (request 1)<")
     };
     // The client accepts its result at step 27.
     assert_eq!([29, 27].map(shows_result), [false, true]);

@@ -362,7 +362,7 @@ fn log_view_shows_phases_votes_and_water_marks() {
     assert_eq!((ledger.focus, ledger.rows.len()), (Some(1), 1));
     let cell = |p: usize| &ledger.rows[0].cells[p];
     assert_eq!([0, 1, 2, 3].map(|p| cell(p).stage), [1, 1, 2, 1], "only p2 is prepared");
-    assert_eq!(cell(2).what.as_deref(), Some("p4#1"));
+    assert_eq!(cell(2).what.as_deref(), Some("X"));
     let votes = |p: usize, stage: u32| {
         let found = cell(p).votes.iter().find(|(of, _)| *of == stage).map(|(_, votes)| votes);
         let votes = found.expect("these are gathered");
@@ -375,6 +375,18 @@ fn log_view_shows_phases_votes_and_water_marks() {
     assert!(end.holders.iter().all(|holder| holder.room == (8, 16)), "two checkpoints are stable");
     let done = end.rows.iter().find(|row| row.place == 9).expect("place 9 is in the log");
     assert!(done.cells.iter().all(|cell| cell.stage == 4));
+}
+
+#[test]
+fn inspector_names_requests_as_the_pictures_do() {
+    let view = view_at("#v1/pbft", 5);
+    let field = |process: usize, title: &str| {
+        let mut fields = view.processes[process].state.iter();
+        fields.find(|field| field.title == title).expect("the field exists").value.as_str()
+    };
+    assert_eq!(field(2, "log"), "1: X prepared");
+    assert_eq!(field(2, "pending requests"), "X");
+    assert_eq!(field(4, "request"), "X: a := 10");
 }
 
 /// Returns the explanation of a view change, one line per item.
@@ -404,8 +416,8 @@ fn view_change_explanation_covers_requesters_certificates_and_slots() {
     }
     let begun = view_change_explanation(link, 65);
     for line in [
-        "1: p4#1 prepared in view 0; signed by p0 (PRE-PREPARE), p1 and p2 (PREPARE)",
-        "1: p4#1, with a certificate for view 0 from p1, p2 and p3",
+        "1: X prepared in view 0; signed by p0 (PRE-PREPARE), p1 and p2 (PREPARE)",
+        "1: X, with a certificate for view 0 from p1, p2 and p3",
     ] {
         assert!(begun.contains(line), "{line}:\n{begun}");
     }

@@ -27,14 +27,6 @@ use bivalent_wire::{QuorumProgress, ReplicatedLogView, SummaryView};
 use bivalent_wire::{phrase, say};
 use std::sync::Arc;
 
-fn request_id(request: &SignedRequest) -> RequestId {
-    RequestId { client: request.signer(), timestamp: request.timestamp }
-}
-
-fn format_request(request: &SignedRequest) -> String {
-    format!("{} {}", request_id(request), request.operation)
-}
-
 /// Returns a request in the form that a view replaces by its letter in the pictures.
 pub(super) fn request_name(digest: Digest) -> String {
     match display_value(digest) {
@@ -47,14 +39,6 @@ pub(super) fn request_name(digest: Digest) -> String {
 fn describe_request(request: &SignedRequest, language: Language) -> String {
     let (name, operation) = (request_name(Digest::of_request(request)), request.operation);
     say!(language, "{name}: {operation}", "{name}：{operation}")
-}
-
-/// Returns the ID of the request with this digest, or the digest itself if the request is unknown.
-fn request_label(replica_state: &ReplicaState, digest: Digest) -> String {
-    match replica_state.bodies.get(&digest) {
-        Some(request) => request_id(request).to_string(),
-        None => digest.to_string(),
-    }
 }
 
 /// Describes a log entry: its sequence number, its request and the phase that it has reached.
@@ -70,7 +54,7 @@ fn describe_entry(
     };
     let proposal = entry.pre_prepare.map(|vote| vote.digest);
     let digest = entry.committed.or(proposal);
-    let what = digest.map_or_else(|| "?".to_owned(), |digest| request_label(replica_state, digest));
+    let what = digest.map_or_else(|| "?".to_owned(), request_name);
     format!("{sequence}: {what} {}", word.say(language))
 }
 
@@ -126,7 +110,7 @@ fn current_entry(replica_state: &ReplicaState, language: Language) -> StateEntry
     let stage = views::completed_phases(replica_state, sequence).checked_sub(1);
     let stage = stage.and_then(|stage| PHASE_LABELS.get(stage as usize));
     let stage = stage.map_or("", |stage| stage.say(language));
-    let what = request_label(replica_state, digest);
+    let what = request_name(digest);
     StateEntry::new(
         phrase!("seq", "序号"),
         say!(language, "{sequence}: {what} {stage}", "{sequence}：{what} {stage}"),
@@ -155,7 +139,8 @@ fn role(replica: &Replica, language: Language) -> String {
 fn replica_summary(replica: &Replica, language: Language) -> ProcessSummary {
     let replica_state = &replica.state;
     let (low, high) = replica.water_marks();
-    let waiting = join_or_dash(replica_state.waiting.iter().map(|(id, _)| id.to_string()), " ");
+    let waiting = replica_state.waiting.iter().map(|(_, digest)| request_name(*digest));
+    let waiting = join_or_dash(waiting, " ");
     let state =
         replica_state.tentative.as_ref().map_or(&replica_state.service, |ahead| &ahead.state);
     let asked: Vec<String> = replica_state
@@ -200,12 +185,18 @@ fn replica_summary(replica: &Replica, language: Language) -> ProcessSummary {
 fn client_summary(client: &Client, language: Language) -> ProcessSummary {
     let client_state = &client.state;
     let pending = client_state.pending.as_ref();
-    let asks = or_dash(pending.map(|pending| format_request(&pending.request)));
-    let result = or_dash(client_state.accepted.map(|(id, result)| format!("{id}: {result}")));
+    let asks = or_dash(pending.map(|pending| describe_request(&pending.request, language)));
+    // The client forgets an answered request, and with it the digest that gives it its letter.
+    let result = or_dash(client_state.accepted.map(|(RequestId { timestamp, .. }, result)| {
+        say!(language, "{result} (request {timestamp})", "{result}（请求 {timestamp}）")
+    }));
     let replies = or_dash(pending.map(|pending| {
         let one = |reply: &Signed<super::messages::Reply>| match reply.outcome {
             ReplyResult::Full(result) => format!("{}: {result}", reply.signer()),
-            ReplyResult::Digest(digest) => format!("{}: {digest}", reply.signer()),
+            ReplyResult::Digest(_) => {
+                let replica = reply.signer();
+                say!(language, "{replica}: hash", "{replica}: 摘要")
+            }
         };
         pending.replies.iter().map(one).collect::<Vec<_>>().join(" ")
     }));

@@ -5,10 +5,11 @@ use super::config::Config;
 use super::digest::{Digest, display_value};
 use super::justification::{Justification, justify_assignment};
 use super::messages::{NewView, PreparedCertificate, PreparedClaim, ViewChange, Vote};
-use super::monitors::{RequestId, SequenceNumber};
+use super::monitors::SequenceNumber;
 use super::process::PbftProcess;
 use super::replica::{Replica, signers};
 use super::state::{LogEntry, ReplicaState};
+use super::text::request_name;
 use super::view_change::compute_view_start;
 use bivalent_engine::run::{MessageComplexity, MessageCount, quorum_progress};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
@@ -61,21 +62,11 @@ fn is_down(configuration: &dyn GlobalState<PbftProcess>, p: ProcessId) -> bool {
     configuration.state_of(p).status.is_down()
 }
 
-/// Resolves a digest to a request ID, if any replica knows the request.
-struct RequestNames<'a>(Vec<(ProcessId, &'a Replica)>);
-
-impl RequestNames<'_> {
-    fn name(&self, digest: Digest, language: Language) -> String {
-        if digest == Digest::NULL {
-            return say!(language, "null", "空请求");
-        }
-        let known = self.0.iter().find_map(|(_, replica)| replica.state.bodies.get(&digest));
-        known.map_or_else(
-            || digest.to_string(),
-            |request| {
-                RequestId { client: request.signer(), timestamp: request.timestamp }.to_string()
-            },
-        )
+/// Returns the name that the pictures give a request.
+fn name_of(digest: Digest, language: Language) -> String {
+    match digest {
+        Digest::NULL => say!(language, "null", "空请求"),
+        _ => request_name(digest),
     }
 }
 
@@ -85,7 +76,6 @@ pub fn log_table(
     language: Language,
 ) -> Option<ReplicatedLogView> {
     let all = replicas(configuration);
-    let names = RequestNames(all.clone());
     let memories = || all.iter().map(|(_, replica)| &replica.state);
     let first = memories().map(|state| state.low_water_mark).min()? + 1;
     let logged = memories().filter_map(|state| state.log.keys().next_back().copied());
@@ -99,10 +89,7 @@ pub fn log_table(
     let to = last.min(from + MAX_ROWS - 1);
     let row = |sequence| LogRowView {
         place: sequence,
-        cells: all
-            .iter()
-            .map(|(_, replica)| log_cell(replica, sequence, &names, language))
-            .collect(),
+        cells: all.iter().map(|(_, replica)| log_cell(replica, sequence, language)).collect(),
     };
     Some(ReplicatedLogView {
         title: phrase!("Log", "日志").say(language).to_owned(),
@@ -146,12 +133,7 @@ fn replica_header(
     }
 }
 
-fn log_cell(
-    replica: &Replica,
-    sequence: SequenceNumber,
-    names: &RequestNames<'_>,
-    language: Language,
-) -> LogEntryView {
+fn log_cell(replica: &Replica, sequence: SequenceNumber, language: Language) -> LogEntryView {
     let state = &replica.state;
     let stage = completed_phases(state, sequence);
     if sequence <= state.low_water_mark {
@@ -176,7 +158,7 @@ fn log_cell(
         digest.is_some_and(|digest| !state.has_request(digest) && sequence > state.last_executed);
     let note = lacks.then(|| say!(language, "the request body is missing", "缺少请求内容"));
     LogEntryView {
-        what: digest.map(|digest| names.name(digest, language)),
+        what: digest.map(|digest| name_of(digest, language)),
         mark: digest.and_then(display_value).map(|value| value.0),
         term: None,
         stage,
@@ -253,7 +235,6 @@ pub fn explain_view_change(
     language: Language,
 ) -> Option<SummaryView> {
     let all = replicas(configuration);
-    let names = RequestNames(all.clone());
     let rules = all.first()?.1.config;
     let is_up = |(p, _): &&(ProcessId, &Replica)| !is_down(configuration, *p);
     let view = all.iter().filter(is_up).map(|(_, replica)| replica.state.view).max()?;
@@ -281,7 +262,7 @@ pub fn explain_view_change(
                 "VIEW-CHANGEs at the new primary, {primary}",
                 "新主节点 {primary} 收到的视图切换消息"
             ),
-            lines: describe_view_changes(&rules, &held, begun.is_some(), &names, language),
+            lines: describe_view_changes(&rules, &held, begun.is_some(), language),
         },
     ];
     if let Some(new_view) = begun {
@@ -292,7 +273,7 @@ pub fn explain_view_change(
                 "Request chosen for each sequence number",
                 "每个序号为什么是这个请求"
             ),
-            lines: explain_new_view(&rules, new_view, &names, language),
+            lines: explain_new_view(&rules, new_view, language),
         });
     }
     let title = say!(language, "View change to view {view}", "切换到视图 {view} 的过程");
@@ -342,7 +323,6 @@ fn describe_view_changes(
     rules: &Config,
     held: &[Arc<Signed<ViewChange>>],
     begun: bool,
-    names: &RequestNames<'_>,
     language: Language,
 ) -> Vec<SummaryLineView> {
     let mut lines: Vec<SummaryLineView> = Vec::new();
@@ -357,7 +337,7 @@ fn describe_view_changes(
             false => say!(language, "stable checkpoint {stable}", "稳定检查点 {stable}"),
         };
         lines.push(SummaryLineView { who: Some(change.signer().0), text: says, mark: None });
-        lines.extend(change.prepared.iter().map(|one| describe_claim(one, names, language)));
+        lines.extend(change.prepared.iter().map(|one| describe_claim(one, language)));
     }
     let have = held.len() as u32;
     let need = rules.quorum;
@@ -387,13 +367,9 @@ fn describe_view_changes(
 }
 
 /// Describes one prepared claim in a VIEW-CHANGE, and its proof.
-fn describe_claim(
-    one: &PreparedClaim,
-    names: &RequestNames<'_>,
-    language: Language,
-) -> SummaryLineView {
+fn describe_claim(one: &PreparedClaim, language: Language) -> SummaryLineView {
     let PreparedClaim { view, sequence, digest, proof } = one;
-    let what = names.name(*digest, language);
+    let what = name_of(*digest, language);
     let there = concat_spaced(&what, "在视图");
     let text = match proof {
         Some(PreparedCertificate { pre_prepare, prepares }) => {
@@ -422,7 +398,6 @@ fn describe_claim(
 fn explain_new_view(
     rules: &Config,
     new_view: &Signed<NewView>,
-    names: &RequestNames<'_>,
     language: Language,
 ) -> Vec<SummaryLineView> {
     let changes = &new_view.view_changes;
@@ -446,7 +421,7 @@ fn explain_new_view(
     for vote in &new_view.pre_prepares {
         let sequence = vote.sequence;
         let digest = vote.digest;
-        let what = names.name(digest, language);
+        let what = name_of(digest, language);
         let expected =
             begins.order.iter().find(|(at, _)| *at == sequence).map(|(_, digest)| *digest);
         let why = match expected == Some(digest) {
