@@ -155,11 +155,9 @@ test("a link that loses or is slow shows it, with a word, one way", async (t) =>
   await form.getByLabel("extra delay, ms").fill("30");
   await form.getByRole("button", { name: "Set" }).click();
   await page.locator('[data-link="0-1"] .lossy.slow').waitFor();
-  assert.equal(await page.locator('[data-link="0-1"] .link-label').count(), 1);
-  assert.equal(await page.locator('[data-link="0-1"] .link-label').textContent(), "12.5% lost, +30 ms");
+  assert.deepEqual(await page.locator(".link-label").allTextContents(), ["12.5% lost, +30 ms"]);
   assert.match(await page.locator(".legend").textContent(), /lossy/);
   assert.match(await page.locator(".legend").textContent(), /slow/);
-  assert.equal(await page.locator('[data-link="0-2"] .link-label').count(), 0);
 });
 
 test("distance is time: a scale, and the change of latency while a process is dragged", async (t) => {

@@ -58,7 +58,8 @@ fn drawn_texts(picture: &StageLayout, selected: Option<Selection>) -> Vec<String
     let processes =
         picture.view.processes.iter().filter_map(|process| draw_process(&scene, process));
     let mut texts = Vec::new();
-    processes.chain([draw_links(&scene)]).for_each(|it| collect_texts(&it, &mut texts));
+    let links = draw_links(&scene);
+    processes.chain([links.lines, links.labels]).for_each(|it| collect_texts(&it, &mut texts));
     texts
 }
 

@@ -83,7 +83,7 @@ fn crash_is_drawn_before_the_view_has_it() {
 
     let disc = draw_process(&scene, &picture.view.processes[1]).expect("p1 exists");
     assert_eq!([count(&disc, "is-down"), count(&disc, "crash-sign")], [1, 1]);
-    assert_eq!(count(&draw_links(&scene), "to-crashed"), 2);
+    assert_eq!(count(&draw_links(&scene).lines, "to-crashed"), 2);
 }
 
 #[test]

@@ -105,7 +105,7 @@ fn dropped_message_leaves_its_value_and_a_label() {
     let link = "#v1/attempts?n=3&values=odd-one-out&rule=all-but-one&do=4:drop.0-2";
     let picture = &lay_out(&mut run_at(link, 9), DESK);
     let scene = StageScene { picture, language: English, highlights: &StageHighlights::default() };
-    assert_eq!(texts(&draw_links(&scene)), ["X", "dropped"]);
+    assert_eq!(texts(&draw_links(&scene).labels), ["X", "dropped"]);
 }
 
 #[test]
@@ -114,7 +114,7 @@ fn crash_leaves_one_cross_on_each_link() {
     let picture = &lay_out(&mut run_at(link, 8), DESK);
     let scene = StageScene { picture, language: English, highlights: &StageHighlights::default() };
     assert_eq!(picture.view.losses.len(), 4);
-    assert_eq!(texts(&draw_links(&scene)), ["2 messages lost"; 2]);
+    assert_eq!(texts(&draw_links(&scene).labels), ["2 messages lost"; 2]);
 }
 
 #[test]
@@ -153,4 +153,13 @@ fn requests_have_the_letters_of_the_phase_figure() {
     let view = run_at("#v1/pbft?n=6&clients=2", 0).view(English);
     let marks = view.messages.iter().filter_map(|message| message.mark);
     assert_eq!(marks.map(|value| view.value_name(value)).collect::<Vec<_>>(), ["X", "Y"]);
+}
+
+#[test]
+fn going_back_to_the_start_does_not_turn_a_run_into_a_drawing() {
+    assert!(!run_at(bivalent::wire::FLP_LINK, 0).view(English).by_hand);
+
+    let mut run = run_at("#v1/paxos?n=3&proposers=0&do=ask.0.propose.0", 5);
+    run.seek(0);
+    assert!(!run.view(English).by_hand);
 }

@@ -6,6 +6,7 @@ mod discs;
 mod drawing;
 mod gestures;
 mod labelled_diagram;
+mod legibility;
 mod network;
 mod trace_marks;
 mod value_bands;

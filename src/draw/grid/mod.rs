@@ -15,7 +15,7 @@ use crate::scene::element::{
 };
 use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::path::{arrowhead, line_path};
-use crate::scene::text::{bold_width, text_width};
+use crate::scene::text::{MIN_FONT_SIZE, bold_width, text_width};
 use crate::scene::wrap::wrap_text;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
@@ -140,7 +140,7 @@ fn with_role(element: SvgElement, role: &str, label: &str) -> SvgElement {
 /// Returns a centred text at the largest size up to [`FONT_SIZE`] that fits, if that is legible.
 fn fitted(class: &str, text: &str, at: Point, room: f64) -> Option<SvgElement> {
     let size = (room / bold_width(text, 1.0)).min(FONT_SIZE) as u32;
-    (size >= 9 && !text.is_empty())
+    (f64::from(size) >= MIN_FONT_SIZE && !text.is_empty())
         .then(|| text_element(class, at, text).with_attribute("font-size", size))
 }
 
@@ -321,7 +321,7 @@ impl<'a> GridPainter<'a> {
         let badge = if remark.mark.is_some() { 23.0 } else { 0.0 };
         let room = room - badge - if is_boxed { 12.0 } else { 0.0 };
         let measure = if remark.tone == LabelTone::Plain { text_width } else { bold_width };
-        let size = (room / measure(&remark.text, 1.0)).clamp(9.0, FONT_SIZE).floor();
+        let size = (room / measure(&remark.text, 1.0)).clamp(MIN_FONT_SIZE, FONT_SIZE).floor();
         let width = measure(&remark.text, size);
         let frame = Rect::from_centre(Point::new(x, y), (width + badge) / 2.0 + 6.0, 10.0);
         let text = text_element(

@@ -9,7 +9,7 @@ use crate::scene::element::{
 use crate::scene::geometry::Point;
 use crate::scene::labels::BYZANTINE_LABEL;
 use crate::scene::shape::jagged_outline;
-use crate::scene::text::{bold_width, capitalized};
+use crate::scene::text::{MIN_FONT_SIZE, bold_width, capitalized};
 use bivalent_wire::{GridRow, GridSymbol, GridView};
 
 pub(super) const MAX_HEADER_WIDTH: f64 = 110.0;
@@ -72,7 +72,8 @@ impl GridPainter<'_> {
             let y = 4.3 + (nth as f64 - (shown.len() - 1) as f64 / 2.0) * 15.0;
             let text =
                 text_element(if nth == 0 { "role" } else { "role-term" }, Point::new(x, y), text);
-            (size >= 8.0).then(|| text.with_attribute("font-size", size.min(FONT_SIZE) as u32))
+            (size >= MIN_FONT_SIZE)
+                .then(|| text.with_attribute("font-size", size.min(FONT_SIZE) as u32))
         };
         let byzantine = row.byzantine.then(|| BYZANTINE_LABEL.say(self.options.language));
         let about = [row.name.as_str()].into_iter().chain(byzantine);

@@ -46,7 +46,7 @@ impl StageLayout {
     }
 }
 
-/// Draws the band and its sentence, if the run has a final quorum.
+/// Draws the band, if the run has a final quorum.
 pub(super) fn draw_band(picture: &StageLayout) -> Option<SvgElement> {
     let quorum = latest_final_quorum(&picture.view)?;
     let points: Vec<Point> =
@@ -55,11 +55,14 @@ pub(super) fn draw_band(picture: &StageLayout) -> Option<SvgElement> {
     let lines = spanning_tree(&points).into_iter().map(|(a, b)| line_path(points[a], points[b]));
     let width = round_to_tenths(2.0 * (picture.viewport.radius + MARGIN));
     let band = path_element("", lines.fold(dot, |path, line| path + &line));
-    let caption = picture.band_caption.as_ref().map(|(area, text)| {
-        let Point { x, y } = area.centre();
-        text_element("", Point::new(x, y + 4.5), text)
-    });
     let group =
         group_element("quorum-band").with_class(&mark_class(&picture.view.values, quorum.mark));
-    Some(group.with_children([band.with_attribute("stroke-width", width)]).with_children(caption))
+    Some(group.with_children([band.with_attribute("stroke-width", width)]))
+}
+
+/// Draws the sentence about the band, if it has room.
+pub(super) fn draw_band_caption(picture: &StageLayout) -> Option<SvgElement> {
+    let (area, text) = picture.band_caption.as_ref()?;
+    let Point { x, y } = area.centre();
+    Some(text_element("band-caption", Point::new(x, y + 4.5), text))
 }

@@ -9,7 +9,7 @@ use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::value_name;
 use crate::scene::path::round_to_tenths;
 use crate::scene::shape::jagged_outline;
-use crate::scene::text::bold_width;
+use crate::scene::text::{MIN_FONT_SIZE, bold_width};
 use bivalent_wire::{ProcessStatus, ProcessView, RoleKind, RunView};
 
 /// The least radius, in page pixels, of a disc that shows its decision.
@@ -26,9 +26,6 @@ const MIN_RADIUS_FOR_BOLT: f64 = 13.0;
 
 /// A smaller node of an overlay has no room for a bolt.
 const MIN_DOT_RADIUS_FOR_BOLT: f64 = 6.0;
-
-/// The least font size of a name above a decision or a bolt.
-const MIN_NAME_SIZE: f64 = 8.0;
 
 /// The symbols of a leader, a crash and a permanent crash, for a disc of radius 30.
 const CROWN_PATH: &str = "M-7 5L-9-5L-3.5-1L0-7L3.5-1L9-5L7 5z";
@@ -148,11 +145,11 @@ impl Disc<'_> {
         let radius = self.viewport.radius;
         let name = shortened_name(&self.process.name, &self.all_names(), radius);
         let fitting = radius * 1.45 / bold_width(&name, 1.0);
-        if fitting < MIN_NAME_SIZE {
+        if fitting < MIN_FONT_SIZE {
             return None;
         }
 
-        let size = (radius * 0.44).clamp(MIN_NAME_SIZE, fitting);
+        let size = (radius * 0.44).clamp(MIN_FONT_SIZE, fitting);
         let text = text_element("process-name", Point::new(0.0, -radius * 0.28), name);
         Some(text.with_attribute("font-size", size as u32))
     }

@@ -1,7 +1,7 @@
 //! Draws the network links, showing which are lossy, slow or cut, and the regions of a partition.
 
 use super::StageScene;
-use super::band::draw_band;
+use super::band::{draw_band, draw_band_caption};
 use super::layout::{StageLayout, is_partitioned, partition_groups};
 use super::selection::Selection;
 use super::small_overlay::draw_id_space;
@@ -77,12 +77,17 @@ struct LinkPainter<'a> {
     view: &'a RunView,
     /// The groups of processes into which a partition splits the network.
     groups: Vec<Vec<u32>>,
-    labels: Vec<LinkLabel>,
 }
 
-/// Draws the bottom layer: the regions of a partition, a quorum's band, an overlay's ring, the
-/// network links and their losses.
-pub fn draw_links(scene: &StageScene<'_>) -> SvgElement {
+/// The two layers below the processes. The arrows of messages pass between them.
+pub struct LinkLayers {
+    pub lines: SvgElement,
+    pub labels: SvgElement,
+}
+
+/// Draws the regions of a partition, a quorum's band, an overlay's ring, the network links and
+/// their losses.
+pub fn draw_links(scene: &StageScene<'_>) -> LinkLayers {
     let StageScene { picture, language, highlights } = *scene;
     let view = &*picture.view;
     let groups = partition_groups(view);
@@ -94,23 +99,31 @@ pub fn draw_links(scene: &StageScene<'_>) -> SvgElement {
     let mut taken = picture.process_areas.clone();
     let labels = labels((view, language), (&picture.viewport, &picture.points), &taken);
     taken.extend(labels.iter().map(|label| label.bounds));
-    let drawing = LinkPainter { scene, view, groups, labels };
+    let drawing = LinkPainter { scene, view, groups };
     let pair = |&(a, b): &(u32, u32)| {
         let there = direction(view, &cuts, a, b);
         let back = direction(view, &cuts, b, a);
         drawing.pair(there, back, entry == Some((a, b)))
     };
-    // An overlay marks the sides at its nodes.
-    let regions = (!drawing.groups.is_empty() && view.overlay.is_none()).then(|| {
-        let regions = drawing.groups.iter().map(|group| drawing.region(group, &mut taken));
-        group_element("regions").with_children(regions)
-    });
     let links = group_element("links").with_children(pairs.iter().filter_map(pair));
-    let ring = id_space_of(view).and_then(|space| draw_id_space(scene, space));
-    let losses = picture.losses.iter().map(|mark| mark.draw(picture));
-    let layers =
-        regions.into_iter().chain(draw_band(picture)).chain(ring).chain([links]).chain(losses);
-    group_element("").with_key("links").with_children(layers)
+
+    // An overlay marks the sides at its nodes.
+    let sides = if view.overlay.is_none() { &drawing.groups[..] } else { &[] };
+    let regions = sides.iter().map(|side| drawing.region(side));
+    let regions = (!sides.is_empty()).then(|| group_element("regions").with_children(regions));
+    let region_names = sides.iter().filter_map(|side| drawing.region_name(side, &mut taken));
+    let (ring, ring_labels) = id_space_of(view).and_then(|it| draw_id_space(scene, it)).unzip();
+
+    let lines = regions.into_iter().chain(draw_band(picture)).chain(ring).chain([links]);
+    let labels = region_names
+        .chain(draw_band_caption(picture))
+        .chain(ring_labels)
+        .chain(labels.iter().map(LinkLabel::draw))
+        .chain(picture.losses.iter().map(|mark| mark.draw(picture)));
+    LinkLayers {
+        lines: group_element("").with_key("links").with_children(lines),
+        labels: group_element("").with_key("labels").with_children(labels),
+    }
 }
 
 impl LinkPainter<'_> {
@@ -140,7 +153,6 @@ impl LinkPainter<'_> {
             .with_attribute("aria-haspopup", "dialog")
             .with_attribute("tabindex", if entry { 0 } else { -1 })
             .with_attribute("aria-label", self.aria_label(there, back));
-        let labels = self.labels.iter().filter(|label| label.is_of(&there, &back));
         let name = format!("{}-{}", there.from, there.to);
         let link = group_element("link-of")
             .with_key(&name)
@@ -150,8 +162,7 @@ impl LinkPainter<'_> {
             .with_attribute("data-link", name)
             .with_children(whole)
             .with_children(ways.filter(|_| !plain && !parted))
-            .with_children([reach])
-            .with_children(labels.map(LinkLabel::draw));
+            .with_children([reach]);
         Some(link)
     }
 
@@ -179,24 +190,32 @@ impl LinkPainter<'_> {
         format!("{said}{stop}{}", LINK_HINT.say(language))
     }
 
-    /// Draws a labelled, rounded region around a group of processes that can still communicate.
-    fn region(&self, ids: &[u32], taken: &mut Vec<Rect>) -> SvgElement {
+    /// Draws a rounded region around a group of processes that can still communicate.
+    fn region(&self, ids: &[u32]) -> SvgElement {
         let picture = self.scene.picture;
         let points = members(&picture.points, ids);
         let wide = 2.0 * (picture.viewport.radius + MARGIN);
         let shape = outline(&picture.points, ids, &points, wide / 2.0);
+        group_element("region").with_children([
+            path_element("region-edge", &shape)
+                .with_attribute("stroke-width", round_to_tenths(wide + 2.5)),
+            path_element("region-inside", &shape)
+                .with_attribute("stroke-width", round_to_tenths(wide)),
+        ])
+    }
+
+    /// Draws the name of a region if it has room, and adds its area to `taken`.
+    fn region_name(&self, ids: &[u32], taken: &mut Vec<Rect>) -> Option<SvgElement> {
+        let picture = self.scene.picture;
+        if picture.viewport.is_simple {
+            return None;
+        }
+
+        let points = members(&picture.points, ids);
         let name = region_label(self.view, self.scene.language, ids);
-        let position = name_position(&picture.viewport, &points, &name, taken)
-            .filter(|_| !picture.viewport.is_simple);
-        taken.extend(position.map(|position| name_bounds(position, &name)));
-        group_element("region")
-            .with_children([
-                path_element("region-edge", &shape)
-                    .with_attribute("stroke-width", round_to_tenths(wide + 2.5)),
-                path_element("region-inside", &shape)
-                    .with_attribute("stroke-width", round_to_tenths(wide)),
-            ])
-            .with_children(position.map(|position| text_element("region-name", position, name)))
+        let position = name_position(&picture.viewport, &points, &name, taken)?;
+        taken.push(name_bounds(position, &name));
+        Some(text_element("region-name", position, name))
     }
 }
 
@@ -266,18 +285,12 @@ fn style(quality: &LinkQualityView) -> &'static str {
 
 /// A label that shows the quality of one direction of a link.
 struct LinkLabel {
-    from: u32,
-    to: u32,
     text: String,
     at: Point,
     bounds: Rect,
 }
 
 impl LinkLabel {
-    fn is_of(&self, there: &DirectedLink, back: &DirectedLink) -> bool {
-        [there, back].iter().any(|way| (way.from, way.to) == (self.from, self.to))
-    }
-
     fn draw(&self) -> SvgElement {
         text_element("link-label", self.at, &self.text).with_attribute("dy", "0.36em").aria_hidden()
     }
@@ -310,7 +323,7 @@ fn labels(
         let bounds = [aside, 0.0, -aside].into_iter().flat_map(areas).find(is_free)?;
         taken.push(bounds);
         let at = bounds.centre();
-        Some(LinkLabel { from: link.from, to: link.to, text, at, bounds })
+        Some(LinkLabel { text, at, bounds })
     };
     if view.links.len() > MAX_LABELLED_LINKS {
         Vec::new()

@@ -34,7 +34,7 @@ pub use disc::BOLT_PATH;
 pub use drag::ProcessDrag;
 pub use drag_marks::{draw_drag_callout, draw_drag_marks};
 pub use layout::{ChannelLayout, MessageToken, StageLayout, partition_groups};
-pub use links::{describe_link_quality, draw_links, visible_links};
+pub use links::{LinkLayers, describe_link_quality, draw_links, visible_links};
 pub use losses::draw_drop_cross;
 pub use motion::{Playhead, PreviousFrame, StageMotion, is_under_way};
 pub use pill::is_tampered_with;

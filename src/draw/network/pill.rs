@@ -117,6 +117,8 @@ pub struct Pill {
     parts: Vec<Part>,
     is_held: bool,
     is_reply: bool,
+    /// The message's column in the protocol's phase diagram, whose colour the outline takes.
+    phase: Option<usize>,
 }
 
 impl Pill {
@@ -162,7 +164,10 @@ impl Pill {
         );
         parts.extend(label.claim.clone().map(|claim| Part::Text(claim, "kind")));
         parts.extend((count > 1).then(|| Part::Text(format!("×{count}"), "count")));
-        Self { parts, ..Self::dot(message, form) }
+
+        let mut figures = view.phases.iter();
+        let phase = figures.find_map(|it| it.iter().position(|phase| phase.kind == message.kind));
+        Self { parts, phase, ..Self::dot(message, form) }
     }
 
     /// Creates the marker that tells only the number of messages.
@@ -172,7 +177,7 @@ impl Pill {
             PillForm::Token => format!("×{count}"),
             _ => say!(language, "{count} messages", "{count} 条消息"),
         };
-        Self { form, parts: vec![Part::Text(text, "count")], is_held, is_reply: false }
+        Self { form, parts: vec![Part::Text(text, "count")], is_held, is_reply: false, phase: None }
     }
 
     /// Creates the marker without words or symbols: a dot, which is hollow for a reply.
@@ -182,6 +187,7 @@ impl Pill {
             parts: Vec::new(),
             is_held: message.held,
             is_reply: message.label.accepts.is_some(),
+            phase: None,
         }
     }
 
@@ -233,18 +239,17 @@ impl Pill {
                 format!("M-{inner} -{y}H-{x}V{y}H-{inner}M{inner} -{y}H{x}V{y}H{inner}"),
             )
         });
-        let pill = group_element("said").with_class_if(self.is_reply, "reply").with_children(clasp);
+        let phase = self.phase.map(|phase| format!("phase-{phase}")).unwrap_or_default();
+        let pill = group_element("said")
+            .with_class_if(self.is_reply, "reply")
+            .with_class(&phase)
+            .with_children(clasp);
         if self.parts.is_empty() {
             return pill.with_children([circle_element("token-dot", DOT_RADIUS)]);
         }
         if let [Part::Value(value, letters)] = &self.parts[..] {
-            return pill.with_children([badge_with_text(
-                *value,
-                letters,
-                Point::ZERO,
-                BARE_RADIUS,
-                false,
-            )]);
+            let badge = badge_with_text(*value, letters, Point::ZERO, BARE_RADIUS, false);
+            return pill.with_children([badge.with_class("bare")]);
         }
         let mut right = -self.content_width() / 2.0 - GAP;
         let part = |part: &Part| {

@@ -27,9 +27,6 @@ const STRETCH: (f64, f64) = (420.0, 1.4);
 /// On the simple screen, a narrower panel has shorter labels.
 const NARROW_WIDTH: f64 = 440.0;
 
-/// On the simple screen, the drawing shrinks as a whole in a panel that is lower than this.
-const MIN_SIMPLE_HEIGHT: f64 = 240.0;
-
 /// The extra room between a slow process and the others, in process coordinates.
 const SLOW_GAP: i32 = 120;
 
@@ -69,8 +66,7 @@ impl StageViewport {
     pub fn simple(panel: Size, processes: &[ProcessView], max_zoom: f64) -> Self {
         let count = processes.len().clamp(3, 8) as f64;
         let enough = Size::new(400.0 + 30.0 * count, 260.0 + 22.0 * count);
-        let min_zoom = (panel.height / MIN_SIMPLE_HEIGHT).clamp(0.6, 1.0);
-        Self::with(panel, processes, enough.zoom_into(panel).clamp(min_zoom, max_zoom), true)
+        Self::with(panel, processes, enough.zoom_into(panel).clamp(1.0, max_zoom), true)
     }
 
     fn with(panel: Size, processes: &[ProcessView], zoom: f64, is_simple: bool) -> Self {

@@ -5,7 +5,7 @@ use super::labels::{badge_text, value_look};
 use super::path::round_to_tenths;
 use super::shape::{Primitive, baseline_offset, value_shape};
 use super::styles::shapes::VALUE_COLOUR_COUNT;
-use super::text::bold_width;
+use super::text::{MIN_FONT_SIZE, bold_width};
 use std::fmt::Display;
 
 /// An SVG element. Its appearance comes from the style sheet, through its classes.
@@ -191,7 +191,8 @@ pub fn badge_with_text(
 /// Returns the font size at which a name fits into a circle, or `None` if it is too long.
 pub fn name_size(name: &str, radius: f64) -> Option<u32> {
     let fitting = radius * 1.75 / bold_width(name, 1.0);
-    (fitting >= 9.0 || name.len() <= 3).then(|| fitting.min(radius * 0.3 + 7.5).max(8.0) as u32)
+    let size = fitting.min(radius * 0.3 + 7.5).max(MIN_FONT_SIZE);
+    (fitting >= MIN_FONT_SIZE || name.len() <= 3).then_some(size as u32)
 }
 
 /// Returns a name if it fits into a circle, or else an abbreviation that differs from those of `all`
@@ -206,7 +207,7 @@ pub fn shortened_name(name: &str, all: &[&str], radius: f64) -> String {
 /// Draws a [`shortened_name`] in a circle, `down` from its centre.
 pub fn name_element(name: &str, all: &[&str], radius: f64, down: f64) -> SvgElement {
     let text = shortened_name(name, all, radius);
-    let size = name_size(&text, radius).unwrap_or(9);
+    let size = name_size(&text, radius).unwrap_or(MIN_FONT_SIZE as u32);
     text_element("process-name", Point::new(0.0, down + f64::from(size) * 0.34), text)
         .with_attribute("font-size", size)
 }

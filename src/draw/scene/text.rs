@@ -1,5 +1,8 @@
 //! Measurement and formatting of the texts in a drawing.
 
+/// The smallest font size that is legible on a phone. A text that needs less is shortened or omitted.
+pub const MIN_FONT_SIZE: f64 = 10.0;
+
 /// Estimates the width of a line of text in the page's typeface, at regular weight.
 pub fn text_width(text: &str, size: f64) -> f64 {
     let width = |letter: char| match letter {

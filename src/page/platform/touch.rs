@@ -1,8 +1,6 @@
-//! Keeps a touch that drags something from scrolling the page.
-//!
-//! CSS cannot do this for a part of a drawing: a canvas has no inner elements, and WebKit ignores
-//! `touch-action` on those of an SVG.
+//! Tells a finger that drags something from one that scrolls or pinches.
 
+use super::browser;
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{AddEventListenerOptions, Element};
 use yew::prelude::*;
@@ -10,8 +8,29 @@ use yew::prelude::*;
 /// The duration from which a touch is a long press, in milliseconds.
 pub const LONG_PRESS_MS: i32 = 500;
 
+/// True for a finger that touches the screen while another is down. It belongs to a pinch.
+pub fn is_second_finger(event: &PointerEvent) -> bool {
+    event.pointer_type() == "touch" && !event.is_primary()
+}
+
+/// Calls `cancel_drag` when a second finger lands anywhere on the page. The closure of the first
+/// render is kept.
+#[hook]
+pub fn use_second_finger<F: Fn() + 'static>(cancel_drag: F) {
+    use_effect_with((), move |()| {
+        browser::add_removable_listener("pointerdown", move |event| {
+            if event.dyn_ref().is_some_and(is_second_finger) {
+                cancel_drag();
+            }
+        })
+    });
+}
+
 /// Prevents a touch within `node` from scrolling while `is_dragging` returns true. The closure of
 /// the first render is kept.
+///
+/// CSS cannot do this for a part of a drawing: a canvas has no inner elements, and WebKit ignores
+/// `touch-action` on those of an SVG.
 #[hook]
 pub fn use_touch_drag<F: Fn() -> bool + 'static>(node: &NodeRef, is_dragging: F) {
     use_effect_with(node.clone(), move |node| {

@@ -14,6 +14,12 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+const LINK_LAYER: usize = 0;
+const TRACK_LAYER: usize = 1;
+
+/// The layer of the processes and of all labels that stand still.
+const LABEL_LAYER: usize = 2;
+
 /// The topmost layer of a drawing, whose parts move.
 pub const MOVING_LAYER: usize = 3;
 
@@ -25,7 +31,7 @@ pub type SvgNode = (&'static str, Vec<String>, String, Vec<usize>);
 #[derive(Default, Serialize)]
 pub struct StageDelta {
     /// The redrawn parts: layer, name and SVG node index (`None` if the part was removed). The
-    /// layers are network links, processes, message paths and messages.
+    /// layers are network links, message paths, processes and messages.
     pub parts: Vec<(usize, String, Option<usize>)>,
     /// The messages that move before the next step or have moved: id, and start and end coordinates
     /// in tenths of a unit.
@@ -135,10 +141,12 @@ impl StageRecorder {
     fn changed_parts(&mut self, shot: &StageSnapshot) -> Vec<(usize, String, Option<usize>)> {
         let scene = shot.scene(self.language);
         let mut now: BTreeMap<(usize, String), usize> = BTreeMap::new();
-        now.insert((0, "pattern".to_owned()), self.intern(hatch_pattern()));
-        now.insert((0, "links".to_owned()), self.intern(draw_links(&scene)));
+        let links = draw_links(&scene);
+        now.insert((LINK_LAYER, "pattern".to_owned()), self.intern(hatch_pattern()));
+        now.insert((LINK_LAYER, "links".to_owned()), self.intern(links.lines));
+        now.insert((LABEL_LAYER, "labels".to_owned()), self.intern(links.labels));
         for one in &shot.picture.view.processes {
-            let name = (1, format!("p{}", one.id));
+            let name = (LABEL_LAYER, format!("p{}", one.id));
             let is_alike = self.before.as_ref().is_some_and(|before| {
                 is_process_unchanged(&before.scene(self.language), &scene, one.id)
             });
@@ -147,12 +155,12 @@ impl StageRecorder {
             let node = known.or_else(|| drawn().map(|element| self.intern(element)));
             now.extend(node.map(|node| (name, node)));
             if let Some(timers) = draw_still_timers(&shot.picture, one) {
-                now.insert((1, format!("t{}", one.id)), self.intern(timers));
+                now.insert((LABEL_LAYER, format!("t{}", one.id)), self.intern(timers));
             }
         }
         for track in draw_tracks(&shot.picture) {
             let name = track.key.clone().unwrap_or_default();
-            now.insert((2, name), self.intern(track));
+            now.insert((TRACK_LAYER, name), self.intern(track));
         }
         for (name, element) in self.tokens(&scene) {
             now.insert((MOVING_LAYER, name), self.intern(element));

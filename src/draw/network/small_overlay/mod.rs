@@ -117,8 +117,11 @@ fn dimmed_nodes(view: &RunView, space: &IdSpaceView) -> Vec<bool> {
     view.processes.iter().map(|process| dims && !has_part(process)).collect()
 }
 
-/// Draws the identifier space of an overlay.
-pub(super) fn draw_id_space(scene: &StageScene<'_>, space: &IdSpaceView) -> Option<SvgElement> {
+/// Draws the identifier space of an overlay, and returns its lines and its labels.
+pub(super) fn draw_id_space(
+    scene: &StageScene<'_>,
+    space: &IdSpaceView,
+) -> Option<(SvgElement, SvgElement)> {
     let StageScene { picture, language, highlights } = *scene;
     let layout = picture.id_layout()?;
     let selected = match highlights.selected {
@@ -169,13 +172,18 @@ pub(super) fn draw_id_space(scene: &StageScene<'_>, space: &IdSpaceView) -> Opti
         description.push(text);
     }
     let handle = (!space.is_tree).then(|| painter.handle(highlights.selected.as_ref()));
+    let verdict = space.shown_lookup().map_or("lookup-running", lookup_class);
+    let labels = group_element("id-labels")
+        .with_class(verdict)
+        .aria_hidden()
+        .with_children(std::mem::take(&mut painter.pen.labels));
     let layer = painter
         .pen
         .finish()
-        .with_class(space.shown_lookup().map_or("lookup-running", lookup_class))
+        .with_class(verdict)
         .with_attribute("role", "img")
         .with_attribute("aria-label", description.join(&say!(language, ". ", "。")));
-    Some(group_element("").with_children([layer]).with_children(handle))
+    Some((group_element("").with_children([layer]).with_children(handle), labels))
 }
 
 impl Painter<'_> {

@@ -27,7 +27,7 @@ use crate::components::fitted::max_zoom;
 use crate::components::{Drawing, icons, render_svg_element};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
-use crate::platform::touch::use_touch_drag;
+use crate::platform::touch::{use_second_finger, use_touch_drag};
 use crate::platform::viewport::use_element_size;
 use crate::state::{
     ActionRejectionReasons, Dialog, IdentityRc, LayoutAction, PageState, PropertyHighlight,
@@ -37,8 +37,8 @@ use crate::texts;
 use bivalent_draw::{
     EventCache, HIT_RADIUS, LieChoice, Point, PreviousFrame, Size, StageHighlights, StageLayout,
     StageScene, StageViewport, SvgElement, draw_callout, draw_drag_callout, draw_drag_marks,
-    draw_invitation, draw_link_legend, draw_links, draw_message_batch, draw_scale_bar, extend_line,
-    hatch_pattern, invited_process, line_path, partition_groups, round_to_tenths,
+    draw_invitation, draw_link_legend, draw_links, draw_message_batch, draw_scale_bar, draw_tracks,
+    extend_line, hatch_pattern, invited_process, line_path, partition_groups, round_to_tenths,
 };
 use bivalent_wire::RunView;
 use bivalent_wire::intervention::{Action, ProcessId};
@@ -165,6 +165,13 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         presses,
         roving: RovingFocus { message: roving.setter(), takes_focus, link: roving_link.setter() },
     };
+    let pinched = controller.clone();
+    use_second_finger(move || {
+        let is_pressed = pinched.drag.borrow().is_some();
+        if is_pressed {
+            pinched.cancel_drag();
+        }
+    });
     let up = {
         let session = page.session.clone();
         let done = controller.on_pointer_up();
@@ -190,6 +197,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let scene = StageScene { picture: &picture, language: page.language, highlights: &marks };
     let view_box =
         format!("0 0 {} {}", round_to_tenths(frame.width), round_to_tenths(frame.height));
+    let links = draw_links(&scene);
     let around = [draw_scale_bar(&scene), Some(draw_link_legend(&scene))];
     let class = classes!(
         "stage-drawing",
@@ -215,7 +223,9 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                         onclick={controller.on_click()} onkeydown={controller.on_keydown()} {onfocusin}
                         onfocusout={controller.on_focus_out()}>
                         <Drawing element={hatch_pattern()} />
-                        <Drawing element={draw_links(&scene)} />
+                        <Drawing element={links.lines} />
+                        <Drawing element={tracks(&picture)} />
+                        <Drawing element={links.labels} />
                         { for around.iter().flatten().map(render_svg_element) }
                         { renderer.drag_preview() }
                         <g>
@@ -241,6 +251,12 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
             }
         </section>
     }
+}
+
+/// Draws the arrows of the messages in flight. A crowd has them in its own layer.
+fn tracks(picture: &StageLayout) -> SvgElement {
+    let tracks = if picture.is_crowded() { Vec::new() } else { draw_tracks(picture) };
+    SvgElement::new("g", "tracks").with_children(tracks)
 }
 
 /// The buttons for the network menu and for an overlay's identifiers.

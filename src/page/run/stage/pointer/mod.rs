@@ -3,6 +3,7 @@
 mod simple;
 
 use crate::platform::browser;
+use crate::platform::touch::is_second_finger;
 use crate::run::shortcuts::partition_action;
 use crate::session::SessionHandle;
 use crate::state::{Selection, SelectionAction};
@@ -143,6 +144,9 @@ impl PointerController {
     pub fn on_pointer_down(&self) -> Callback<PointerEvent> {
         let controller = self.clone();
         Callback::from(move |event: PointerEvent| {
+            if is_second_finger(&event) {
+                return;
+            }
             let start = controller.point_of(&event);
             if controller.is_simple() {
                 return controller.press_simple(&event, start);
@@ -330,12 +334,15 @@ impl PointerController {
     /// scroll.
     pub fn on_pointer_cancel(&self) -> Callback<PointerEvent> {
         let controller = self.clone();
-        Callback::from(move |_| {
-            controller.session.end_gesture();
-            controller.drag.take();
-            controller.let_go();
-            controller.preview.set(DragPreview::Nothing);
-        })
+        Callback::from(move |_| controller.cancel_drag())
+    }
+
+    /// Ends a press or a drag without its effect.
+    pub fn cancel_drag(&self) {
+        self.session.end_gesture();
+        self.drag.take();
+        self.let_go();
+        self.preview.set(DragPreview::Nothing);
     }
 
     pub fn on_click(&self) -> Callback<MouseEvent> {
