@@ -177,6 +177,11 @@ if (isFrame) {
   addEventListener("keydown", passKey, true);
 }
 
+// CSS cannot ask whether a pinch has magnified the page.
+visualViewport?.addEventListener("resize", () => {
+  document.documentElement.classList.toggle("is-magnified", (visualViewport?.scale ?? 1) > 1.05);
+});
+
 // A vertical wheel movement over an embedded diagram scrolls the article.
 if (parent !== window) {
   const isScroll = ({ ctrlKey, metaKey, deltaX, deltaY }) => !ctrlKey && !metaKey && Math.abs(deltaY) > Math.abs(deltaX);

@@ -48,6 +48,13 @@ test("an action discards the later faults and captions of a built-in scenario, b
   }
 });
 
+test("a fault that is also a stop has one label", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?tab=play#v1/paxos?do=14:crash.0&at=27");
+  await page.locator(".rail-marks .stop .label:not(.crowded)", { hasText: "p0 crashes" }).waitFor();
+  assert.equal(await page.locator(".rail-marks .fault .label:not(.crowded)").count(), 0);
+});
+
 test("a shared violation does not blame its reader, and plays from the start", async (t) => {
   const { open } = await chromium(t);
   const page = await open(LOST_DISK);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { point } from "./diagram.mjs";
-import { fragment, handle, menu, opened, phone, rewritten } from "./story.mjs";
+import { fragment, handle, menu, opened, phone, rewritten, runView } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 import { shown, weblog } from "./weblog.mjs";
 
@@ -20,6 +20,19 @@ async function swipe(page, from, [dx, dy]) {
   const send = (type, ...touchPoints) => session.send("Input.dispatchTouchEvent", { type, touchPoints });
   await send("touchStart", from);
   for (let part = 1; part <= 10; part++) await send("touchMove", { x: from.x + (dx * part) / 10, y: from.y + (dy * part) / 10 });
+  await send("touchEnd");
+  await session.detach();
+}
+
+/** Puts down two fingers, and spreads them sideways. The first one moves by `drag` before the second lands. */
+async function pinch(page, from, drag = [0, 0]) {
+  const session = await page.context().newCDPSession(page);
+  const send = (type, ...touchPoints) => session.send("Input.dispatchTouchEvent", { type, touchPoints });
+  const finger = (id, dx) => ({ id, x: from.x + drag[0] + dx, y: from.y + drag[1] });
+  await send("touchStart", { id: 0, ...from });
+  await send("touchMove", finger(0, 0));
+  await send("touchStart", finger(0, 0), finger(1, 40));
+  for (let part = 1; part <= 10; part++) await send("touchMove", finger(0, -6 * part), finger(1, 40 + 6 * part));
   await send("touchEnd");
   await session.detach();
 }
@@ -50,6 +63,45 @@ test("a tap on a process still opens its menu", async (t) => {
   await handle(page, 3).tap();
   await menu(page).waitFor();
   assert.doesNotMatch(await fragment(page), /move/);
+});
+
+test("a second finger cancels a drag, and a pinch magnifies the page without a partition", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "#v1/paxos?at=3", { ...PHONE, simple: true });
+  const { link } = await runView(page);
+
+  await pinch(page, await centre(page.locator(".stage-drawing")));
+  await page.locator(".is-magnified").waitFor();
+  assert.equal((await runView(page)).link, link);
+
+  const session = await page.context().newCDPSession(page);
+  await session.send("Emulation.setPageScaleFactor", { pageScaleFactor: 1 });
+  await page.locator(".is-magnified").waitFor({ state: "detached" });
+  await pinch(page, await centre(handle(page, 3)), [0, -60]);
+  await page.locator(".is-lifted").waitFor({ state: "detached" });
+  assert.equal((await runView(page)).link, link);
+});
+
+test("a second finger puts a dragged operation back", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/history?name=new-then-old", { ...PHONE, simple: true });
+  const bar = page.locator('[data-place="2"]');
+  const before = await bar.textContent();
+  await pinch(page, await centre(bar), [-50, -50]);
+  await page.getByRole("button", { name: "Undo", disabled: false }).waitFor();
+  await runView(page);
+  await until(async () => (await bar.textContent()) === before, "the operation as it was");
+});
+
+test("a second finger cancels the drag of a large overlay's node", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/pastry?nodes=16&seed=7&do=move.1.500000.500000", { touch: true, reducedMotion: "reduce" });
+  const plane = page.locator("canvas.over:not(.ring)");
+  await plane.waitFor();
+  const link = () => page.evaluate(() => bivalent.link());
+  const before = await link();
+  await pinch(page, await centre(plane), [0, -60]);
+  assert.equal(await link(), before);
 });
 
 /** Opens an article that can scroll, with an embed of `link`. */

@@ -16,6 +16,11 @@ pub struct DialogProps {
     pub onclose: Callback<()>,
 }
 
+/// True if an event targets the dialog itself. One on its content targets a child.
+fn is_on_backdrop(event: &MouseEvent, dialog: &NodeRef) -> bool {
+    dialog.get().is_some_and(|dialog| event.target_dyn_into() == Some(dialog))
+}
+
 /// A native modal `<dialog>`, which traps the focus and closes on Escape.
 #[component]
 pub fn Dialog(props: &DialogProps) -> Html {
@@ -34,21 +39,24 @@ pub fn Dialog(props: &DialogProps) -> Html {
             }
         }
     });
+
+    // A selection of text that is dragged past the edge also ends with a click on the dialog itself.
+    let is_backdrop_pressed = use_mut_ref(|| false);
+    let onmousedown = {
+        let (node, is_backdrop_pressed) = (node.clone(), is_backdrop_pressed.clone());
+        move |event: MouseEvent| *is_backdrop_pressed.borrow_mut() = is_on_backdrop(&event, &node)
+    };
     let onclick = {
-        let node = node.clone();
-        let onclose = props.onclose.clone();
-        Callback::from(move |event: MouseEvent| {
-            // A click on the backdrop targets the dialog itself, and a click on the content targets
-            // a child.
-            let dialog = node.cast::<web_sys::Node>();
-            if dialog.is_some() && event.target_dyn_into::<web_sys::Node>() == dialog {
+        let (node, onclose) = (node.clone(), props.onclose.clone());
+        move |event: MouseEvent| {
+            if is_backdrop_pressed.take() && is_on_backdrop(&event, &node) {
                 onclose.emit(());
             }
-        })
+        }
     };
     html! {
         <dialog ref={node} class={classes!("sheet", props.class.clone())} aria-label={props.title.clone()}
-            onclose={props.onclose.reform(|_| ())} {onclick}>
+            onclose={props.onclose.reform(|_| ())} {onmousedown} {onclick}>
             <div class="sheet-body">
                 <header class="sheet-head">
                     <h2>{ &props.title }</h2>

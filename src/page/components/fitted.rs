@@ -4,8 +4,24 @@ use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::state::PageState;
+use bivalent_draw::{MIN_FONT_SIZE, SvgElement};
 use web_sys::HtmlElement;
 use yew::prelude::*;
+
+/// The font size of the small labels in pictures.
+const LABEL_SIZE: f64 = 11.0;
+
+/// Returns the smallest scale of a picture: `usual`, or on a phone one that keeps its labels legible.
+pub fn min_zoom(usual: f64) -> f64 {
+    if browser::is_narrow_layout() { MIN_FONT_SIZE / LABEL_SIZE } else { usual }
+}
+
+/// Returns the scale at which the smallest text of a drawing is just legible.
+pub fn legible_zoom(element: &SvgElement) -> f64 {
+    let size = element.attributes.iter().find(|(name, _)| *name == "font-size");
+    let size = size.and_then(|(_, size)| size.parse().ok()).unwrap_or(LABEL_SIZE);
+    element.children.iter().map(legible_zoom).fold(MIN_FONT_SIZE / size, f64::max)
+}
 
 /// Returns the largest factor by which the simple screen magnifies a picture.
 pub fn max_zoom(state: &PageState) -> f64 {
@@ -42,5 +58,18 @@ pub fn Fitted(props: &FittedProps) -> Html {
         <div class="fitted" ref={room}>
             <div class="fitted-content" ref={content}>{ props.children.clone() }</div>
         </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn smallest_text_limits_how_far_a_drawing_shrinks() {
+        let text = |size| SvgElement::new("text", "").with_attribute("font-size", size);
+        let drawing = |size| SvgElement::new("g", "").with_children([text(12), text(size)]);
+        assert!(legible_zoom(&drawing(12)) < 1.0);
+        assert!(legible_zoom(&drawing(10)) >= 1.0);
     }
 }

@@ -4,6 +4,8 @@
 use crate::components::ValueBadge;
 use crate::context::PageContext;
 use crate::platform::browser;
+use crate::platform::touch::is_second_finger;
+use crate::session::SessionHandle;
 use bivalent_draw::Point;
 use bivalent_wire::figure::TimeDirection;
 use bivalent_wire::{ConsistencyVerdictView, HistoryValue, MAX_CLIENTS, OperationView};
@@ -36,6 +38,16 @@ pub struct BarDrag {
     sent: String,
     /// True after the bar has moved and was released, until the click that follows has passed.
     is_released: bool,
+}
+
+impl BarDrag {
+    /// Puts the operation back where the drag began.
+    pub fn cancel(self, session: &SessionHandle) {
+        let original = self.original.text();
+        if self.sent != original && !self.is_released {
+            session.apply_action_text(format!("~set.{}.{original}", self.index));
+        }
+    }
 }
 
 /// The end of the time axis, and a setter that freezes it during a drag.
@@ -130,7 +142,7 @@ impl BarContext<'_> {
         let Self { time, unit, .. } = *self;
         let keep = self.axis_end.freeze.clone();
         Callback::from(move |event: PointerEvent| {
-            let Some(bar) = bar_of(&event) else { return };
+            let Some(bar) = bar_of(&event).filter(|_| !is_second_finger(&event)) else { return };
             let area = bar.get_bounding_client_rect();
             let (start, length) = if time.is_down() {
                 (area.top(), area.height())

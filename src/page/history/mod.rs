@@ -8,9 +8,11 @@ mod moves;
 use self::bars::{AxisEnd, BarContext, BarDrag};
 use self::form::{OperationForm, add_operation_button, object_select};
 use self::moves::{Held, MoveBar, Slide, hinted_operation};
+use crate::components::fitted::min_zoom;
 use crate::components::{Drawing, IconButton, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
+use crate::platform::touch::use_second_finger;
 use crate::platform::viewport::use_element_size;
 use crate::state::{IdentityRc, PageState};
 use crate::texts;
@@ -300,6 +302,18 @@ fn Board(props: &BoardProps) -> Html {
     let frozen = use_state_eq(|| None::<u32>);
     let now = frozen.unwrap_or_else(|| axis_end(view).max(*first_end));
     let end = AxisEnd { now, freeze: frozen.setter() };
+    use_second_finger({
+        let (session, drag, freeze) = (page.session.clone(), drag.clone(), frozen.setter());
+        let (release, pressed_at) = (slide.held.setter(), slide.pressed_at.clone());
+        move || {
+            if let Some(drag) = drag.take() {
+                drag.cancel(&session);
+            }
+            freeze.set(None);
+            pressed_at.take();
+            release.set(None);
+        }
+    });
     let figure = Figure::of_link(&view.link);
     let draw = |width: f64| {
         let options = PictureOptions::new(&figure, width, page.language);
@@ -316,7 +330,7 @@ fn Board(props: &BoardProps) -> Html {
         let needed =
             if view.operations.len() > FEW_OPERATIONS { DEFAULT_WIDTH } else { SHORT_WIDTH };
         let widest = (width / needed).clamp(1.0, MAX_ZOOM);
-        (size.height / fitted_height).clamp(MIN_ZOOM, widest)
+        (size.height / fitted_height).clamp(min_zoom(MIN_ZOOM), widest)
     } else {
         1.0
     };

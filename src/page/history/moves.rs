@@ -4,6 +4,7 @@
 //! until the user lets go of it.
 
 use super::bars::{BarContext, bar_of, position};
+use crate::platform::touch::is_second_finger;
 use crate::state::PageState;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ChallengeView, Gesture, Move, OperationView, phrase};
@@ -115,7 +116,7 @@ impl MoveBar<'_> {
     fn ondown(&self) -> Callback<PointerEvent> {
         let (pressed_at, time) = (self.slide.pressed_at.clone(), self.context.time);
         Callback::from(move |event: PointerEvent| {
-            let Some(bar) = bar_of(&event) else { return };
+            let Some(bar) = bar_of(&event).filter(|_| !is_second_finger(&event)) else { return };
             // If the capture fails, dragging still works while the pointer is on the bar.
             let _ = bar.set_pointer_capture(event.pointer_id());
             pressed_at.replace(Some(position(&event, time).x));

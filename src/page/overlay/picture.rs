@@ -357,7 +357,16 @@ impl PictureController {
         let node = self.node_at(at, touch);
         let mut state = self.state.borrow_mut();
         state.pointers.insert(event.pointer_id(), at);
-        state.pressed = Some(PointerPress { start: at, last: at, node, moved: false, touch });
+
+        // A second finger turns a tap or a drag into a pinch.
+        let is_pinch = state.pointers.len() > 1;
+        let node = node.filter(|_| !is_pinch);
+        state.pressed = Some(PointerPress { start: at, last: at, node, moved: is_pinch, touch });
+        if let Some(scene) = state.scene.as_mut().filter(|_| is_pinch) {
+            scene.dragged = None;
+        }
+        drop(state);
+        self.request_paint();
     }
 
     fn drag(&self, event: PointerEvent) {
@@ -405,10 +414,6 @@ impl PictureController {
         let mut state = self.state.borrow_mut();
         let before = state.pointers.insert(finger, at)?;
         let other = state.pointers.iter().find(|(id, _)| **id != finger).map(|(_, at)| *at)?;
-        if let Some(press) = &mut state.pressed {
-            press.moved = true;
-            press.node = None;
-        }
         let factor = distance(other, at) / distance(other, before).max(1.0);
         let middle = Point::new(f64::midpoint(other.x, at.x), f64::midpoint(other.y, at.y));
         Some(self.viewport(&state).zoomed(factor, middle))

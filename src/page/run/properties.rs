@@ -9,7 +9,7 @@ use crate::state::outcome::failed_property;
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction};
 use crate::texts;
 use bivalent_wire::figure::Figure;
-use bivalent_wire::property::RING_INVARIANTS;
+use bivalent_wire::property::{RING_INVARIANTS, is_assumption};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
 use bivalent_wire::{phrase, say};
@@ -17,6 +17,8 @@ use yew::prelude::*;
 
 pub(super) const HISTORY: Phrase =
     phrase!("View and edit the history of operations", "查看并编辑操作历史");
+
+const ASSUMPTIONS: Phrase = phrase!("assumptions", "前提");
 
 #[derive(PartialEq, Properties)]
 pub struct PropertyListProps {
@@ -87,6 +89,10 @@ pub fn MainProperties(props: &MainPropertiesProps) -> Html {
     let row = |property: &PropertyStatus| {
         let mut property = property.clone();
         property.is_unproved |= props.is_inconclusive;
+        // One-Hop has several assumptions. The reason says which one is broken.
+        if is_assumption(&property.name) {
+            ASSUMPTIONS.say(page.language).clone_into(&mut property.title);
+        }
         entry(page, list, &property, None, Html::default())
     };
     let (session, is_open) = (page.session.clone(), reason.is_some());

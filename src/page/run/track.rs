@@ -5,7 +5,10 @@ use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
 use crate::state::IdentityRc;
 use bivalent_draw::Size;
-use bivalent_wire::{FaultKind, RunView, ScriptedFault, Stop, StopKind, VerdictStatus};
+use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::{
+    FLP_LINK, FLP_NAME, FaultKind, RunView, ScriptedFault, Stop, StopKind, VerdictStatus,
+};
 use yew::prelude::*;
 
 /// The width of a Latin character of a label, in pixels. Other characters count double.
@@ -122,7 +125,11 @@ pub fn Track(TrackProps { view, end, shows_script }: &TrackProps) -> Html {
         let (at, (_, size)) = (x(fault.step), label(&fault.title));
         let sides = [at + ICON_WIDTH + 0.1, at - ICON_WIDTH - 0.1 - size];
         let mut inside = sides.into_iter().filter(|left| (0.0..width - size).contains(left));
-        let left = inside.find(|left| row.occupy(*left, size));
+        let labelled = stops.iter().zip(&lefts).filter(|(_, left)| left.is_some());
+        let is_named_below = labelled
+            .map(|(stop, _)| stop)
+            .any(|stop| stop.step == fault.step && stop.title == fault.title);
+        let left = inside.find(|left| !is_named_below && row.occupy(*left, size));
         let shape = html! {
             <>
                 // Lost messages come in bursts, whose stems would hide the track.
@@ -157,6 +164,15 @@ pub fn Track(TrackProps { view, end, shows_script }: &TrackProps) -> Html {
     }
 }
 
+/// Returns the first step on the card's track. FLP's game has no move before its proposals.
+pub fn first_step(view: &RunView) -> u32 {
+    if view.scenario.as_deref() != Some(FLP_NAME) {
+        return 0;
+    }
+    let start = LinkFragment::read(FLP_LINK).ok();
+    start.and_then(|start| start.field("at")?.parse().ok()).unwrap_or(0)
+}
+
 /// Returns the last step of a run that has no author: its outcome, or the end of its script.
 pub fn last_step(view: &RunView) -> u32 {
     // An endless opening has stops, but no length.
@@ -174,6 +190,12 @@ mod tests {
         let mut row = Row::default();
         let placed = [(100.0, 50.0), (155.0, 50.0), (160.0, 50.0), (20.0, 70.0)];
         assert_eq!(placed.map(|(left, width)| row.occupy(left, width)), [true, false, true, true]);
+    }
+
+    #[test]
+    fn track_of_the_game_starts_after_the_proposals() {
+        let game = RunView { scenario: Some(FLP_NAME.to_owned()), ..RunView::default() };
+        assert_eq!([first_step(&game), first_step(&RunView::default())], [6, 0]);
     }
 
     #[test]

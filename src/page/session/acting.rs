@@ -2,7 +2,7 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::{PageAction, SelectionAction};
+use crate::state::{PageAction, SelectionAction, direct_action};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::intervention::{Action, ProcessId, format_actions};
 use bivalent_wire::{Answer, Command, Move};
@@ -33,6 +33,15 @@ impl SessionHandle {
         !state.is_simple() && !state.playback.playing && !self.is_interrupted()
     }
 
+    /// True if an action repeats a crash or a drop that the view does not show yet.
+    fn repeats_strike(&self, act: &str) -> bool {
+        let state = self.state();
+        let Some(view) = state.run_view() else { return false };
+        let mut pending =
+            state.selection.struck.iter().filter_map(|item| direct_action(view, item));
+        pending.any(|action| action.to_string() == act)
+    }
+
     /// Applies a gesture or a button, and plays on to its outcome unless the workbench is paused.
     pub fn perform(&self, action: Move) {
         self.perform_move(action, self.is_paused_workbench());
@@ -42,12 +51,12 @@ impl SessionHandle {
         self.leave_story();
         let was_playing = self.state().playback.playing;
         // A step that playback requested now would follow the action, and could pass its outcome.
-        self.pause();
+        self.pause_for_action();
 
         let command = if stays_paused {
             Command::Edit { action }
         } else {
-            Command::Perform { action, rewinds: self.state().is_simple() }
+            Command::Perform { action, rewinds: self.state().rewinds_actions() }
         };
         let session = self.clone();
         self.send_request_quietly(command, move |answer| {
@@ -86,6 +95,10 @@ impl SessionHandle {
     }
 
     fn apply_text(&self, act: String, stays_paused: bool) {
+        if self.repeats_strike(&act) {
+            return;
+        }
+
         let state = self.state();
         let is_overlay = state.run_view().is_some_and(|view| view.overlay.is_some());
         let resumes = state.course.open_lesson.is_some() || (is_overlay && act.starts_with("ask."));

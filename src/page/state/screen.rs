@@ -4,9 +4,6 @@ use super::{Document, OpenQuestion, PageState};
 use bivalent_wire::intervention::Action;
 use bivalent_wire::{IdentityRc, RunView, TaskRestrictions, has_graph};
 
-/// The maximum number of processes on the simple screen, except in an overlay or a story.
-const MAX_SIMPLE_PROCESSES: usize = 9;
-
 /// The screen that the page shows. Only [`PageAction::Enter`](super::PageAction::Enter) changes it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Screen {
@@ -26,6 +23,9 @@ pub enum Screen {
 }
 
 impl Screen {
+    /// The maximum number of processes on the simple screen, except in an overlay or a story.
+    pub const MAX_PROCESSES: usize = 9;
+
     /// Returns the screen for a scenario that is chosen on this one.
     pub fn for_next_run(self) -> Self {
         if self == Self::Workbench { self } else { Self::Play }
@@ -68,6 +68,13 @@ impl PageState {
         self.layout.is_presenting() || self.is_simple_at_desk()
     }
 
+    /// True if an action may go back to the step at which it matters. The engine judges such an
+    /// action by the rules of the run's challenge, so it must not while the challenge is hidden.
+    pub fn rewinds_actions(&self) -> bool {
+        let has_challenge = self.run_view().is_some_and(|view| view.challenge.is_some());
+        if has_challenge { self.open_challenge().is_some() } else { self.is_simple() }
+    }
+
     /// True if the page shows the simple screen when it is not presenting.
     pub fn is_simple_at_desk(&self) -> bool {
         match self.screen {
@@ -87,7 +94,7 @@ impl PageState {
         match &self.document {
             Some(Document::Run(view)) => {
                 let is_small =
-                    view.processes.len() <= MAX_SIMPLE_PROCESSES || view.overlay.is_some();
+                    view.processes.len() <= Screen::MAX_PROCESSES || view.overlay.is_some();
                 let needs_editor = match question {
                     Some(asked) => {
                         view.trace.is_some() || view.program.is_some() && asked.allows_editing()
@@ -125,9 +132,10 @@ impl PageState {
         !self.tool_restrictions().forbids(verb)
     }
 
-    /// True if the card stands beside the text of a lesson or an exercise.
+    /// True if the card is that of a lesson or an exercise. A lesson's challenge has *Play*'s instead.
     pub fn has_lesson_layout(&self) -> bool {
-        self.course.open_lesson.is_some() || self.is_exercise()
+        let is_lesson = self.course.open_lesson.is_some() && self.open_challenge().is_none();
+        is_lesson || self.is_exercise()
     }
 
     /// True if an action plays on to its outcome. Lessons, tasks, diagrams, FLP's game and the

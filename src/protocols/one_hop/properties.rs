@@ -39,7 +39,7 @@ const COMPLETE_TABLES: Property = Property {
 
 const SEPARATE_JOINS: Property = Property {
     name: property::SEPARATE_JOINS,
-    title: phrase!("assumption: separate joins", "假设：加入互不重叠"),
+    title: phrase!("separate joins (assumed)", "加入互不重叠（前提）"),
     holds: phrase!(
         "No join has overlapped with another event. Otherwise two nodes can briefly lead one slice.",
         "加入从未与其他事件重叠。否则两个节点可能短暂地领导同一个切片。"
@@ -48,7 +48,7 @@ const SEPARATE_JOINS: Property = Property {
 
 const NO_FALSE_SUSPICION: Property = Property {
     name: ASSUMPTIONS,
-    title: phrase!("assumption: accurate timeouts", "假设：超时不误判"),
+    title: phrase!("accurate timeouts (assumed)", "超时不误判（前提）"),
     holds: phrase!(
         "No live node has been suspected. Otherwise two nodes can lead one slice.",
         "没有在线节点被怀疑过。否则两个节点可能同时领导一个切片。"

@@ -108,8 +108,7 @@ impl OpenRun {
             main_properties,
             failed_property: failed.map(str::to_owned),
             operations: latest_operations(self.protocol(), machine),
-            // An opening that waits for its first request is no drawing.
-            by_hand: self.tree.is_manual() && self.scenario().name.as_deref() != Some(OPENING),
+            by_hand: self.is_drawn_by_hand(),
             clocks: self.scenario().clocks,
             edge_lag: match engine.is_timed() && self.trace().is_none() {
                 true => latencies::edge_lag(machine, &stage.processes),
@@ -164,6 +163,13 @@ impl OpenRun {
             self.describe_trace(&trace, &mut view, language);
         }
         view
+    }
+
+    /// True if the user draws the run. An opening or a game that waits for its first request looks
+    /// the same, but is no drawing.
+    fn is_drawn_by_hand(&self) -> bool {
+        let name = self.scenario().name.as_deref();
+        name != Some(OPENING) && !has_graph(name) && self.tree.is_manual_throughout()
     }
 
     /// Returns the part of [`Self::view`] that is needed to draw the network. Its cost does not

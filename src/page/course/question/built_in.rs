@@ -1,10 +1,13 @@
-//! Recognises a built-in exercise, to show its title and offer the next one.
+//! Recognises a built-in exercise, to show its title and its words in the page's language, and to
+//! offer the next one.
 
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::lesson::{fetch_exercise_list, open_exercise};
+use crate::state::OpenQuestion;
 use crate::state::progress::is_exercise_done;
-use bivalent_wire::{ExerciseView, say};
+use bivalent_wire::words::Language;
+use bivalent_wire::{ExerciseView, Question, say};
 use yew::prelude::*;
 
 #[derive(Default, PartialEq)]
@@ -12,28 +15,62 @@ pub struct BuiltInExercise {
     pub title: Option<String>,
     /// The next exercise of the list that is not done yet.
     next: Option<ExerciseView>,
+    /// The question in the page's language, if its link is in the other one.
+    translation: Option<Question>,
 }
 
 /// Looks up the question with this link. The result is empty if it is not a built-in exercise.
 #[hook]
-pub fn use_built_in_exercise(link: Option<String>) -> UseStateHandle<BuiltInExercise> {
+pub fn use_built_in_exercise(link: String) -> UseStateHandle<BuiltInExercise> {
     let language = use_page_context().language;
     let found = use_state_eq(BuiltInExercise::default);
     let setter = found.setter();
     use_effect_with((link, language), move |(link, language)| {
-        let Some(link) = link.clone().filter(|_| !browser::is_embedded()) else { return };
-        fetch_exercise_list(*language, move |list| {
-            let list = list.unwrap_or_default();
-            if let Some(exercise) = list.with_link(&link) {
-                let next = list.after(&exercise.name).find(|it| !is_exercise_done(it)).cloned();
-                setter.set(BuiltInExercise { title: Some(exercise.title.clone()), next });
-            }
-        });
+        if !browser::is_embedded() {
+            look_up(link.clone(), *language, setter);
+        }
     });
     found
 }
 
+fn look_up(link: String, language: Language, found: UseStateSetter<BuiltInExercise>) {
+    fetch_exercise_list(language, move |list| {
+        let list = list.unwrap_or_default();
+        let Some(exercise) = list.with_link(&link).cloned() else { return };
+        let next = list.after(&exercise.name).find(|it| !is_exercise_done(it)).cloned();
+        let title = Some(exercise.title);
+        if exercise.link == link {
+            return found.set(BuiltInExercise { title, next, translation: None });
+        }
+
+        let other = match language {
+            Language::English => Language::Chinese,
+            Language::Chinese => Language::English,
+        };
+        fetch_exercise_list(other, move |list| {
+            // A teacher may have reworded the exercise, and those words stay.
+            let original = list.as_ref().and_then(|list| list.named(&exercise.name));
+            let is_verbatim = original.is_some_and(|original| original.link == link);
+            let translation = Question::of_link(&exercise.link).ok().flatten();
+            found.set(BuiltInExercise {
+                title,
+                next,
+                translation: translation.filter(|_| is_verbatim),
+            });
+        });
+    });
+}
+
 impl BuiltInExercise {
+    /// Returns the question with its words in the page's language.
+    pub fn translate(&self, asked: &OpenQuestion) -> OpenQuestion {
+        let mut asked = asked.clone();
+        if let Some(Question { text, asks, .. }) = self.translation.clone() {
+            (asked.question.text, asked.question.asks) = (text, asks);
+        }
+        asked
+    }
+
     pub fn next_button(&self, page: &PageContext) -> Option<Html> {
         let (session, next) = (page.session.clone(), self.next.clone()?);
         let title = &next.title;

@@ -53,6 +53,8 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let QuestionProps { asked, link, worksheet } = props;
+    let exercise = use_built_in_exercise(asked.link.clone());
+    let asked = &exercise.translate(asked);
     let (kind, content) = match &asked.question.asks {
         QuestionKind::Answers(answers) => (
             texts::QUESTION_TITLE,
@@ -64,8 +66,7 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
         ),
     };
     let title = worksheet.as_ref().map(|sheet| &*sheet.worksheet.title).filter(|it| !it.is_empty());
-    let exercise = use_built_in_exercise(worksheet.is_none().then(|| asked.link.clone()));
-    let title = title.or(exercise.title.as_deref());
+    let title = title.or(exercise.title.as_deref().filter(|_| worksheet.is_none()));
     let next = match worksheet {
         Some(sheet) => Some(render_next_button(page, sheet)),
         None if asked.solved.is_some() || asked.answer.is_some() => exercise.next_button(page),

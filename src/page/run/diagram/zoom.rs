@@ -1,5 +1,6 @@
 //! Chooses the magnification of the diagram on the simple screen.
 
+use crate::components::fitted::min_zoom;
 use bivalent_draw::{LayoutCache, Size};
 use bivalent_wire::figure::TimeDirection;
 use std::rc::Rc;
@@ -32,12 +33,13 @@ pub fn fit(
     max_zoom: f64,
     arrange: impl Fn(f64) -> Arrangement,
 ) -> Arrangement {
+    let min_zoom = min_zoom(MIN_ZOOM);
     let across = room.height / (MARGINS + LINE_SPACING * lines as f64);
-    let largest = (room.width / AMPLE_LENGTH).max(1.0).min(across).clamp(MIN_ZOOM, max_zoom);
+    let largest = (room.width / AMPLE_LENGTH).max(1.0).min(across).clamp(min_zoom, max_zoom);
     let mut best = arrange(largest);
     if !best.fits && largest > 1.0 {
         best = arrange(1.0);
     }
-    let smallest = (!best.fits && largest > MIN_ZOOM).then(|| arrange(MIN_ZOOM));
+    let smallest = (!best.fits && largest > min_zoom).then(|| arrange(min_zoom));
     smallest.filter(|arrangement| arrangement.fits).unwrap_or(best)
 }

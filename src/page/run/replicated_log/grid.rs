@@ -1,6 +1,6 @@
 //! A grid, drawn to the width of its container, or scaled into it on the simple screen.
 
-use crate::components::fitted::{max_zoom, shows_details};
+use crate::components::fitted::{legible_zoom, max_zoom, shows_details};
 use crate::components::{format_tenths, render_svg_element};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
@@ -124,12 +124,16 @@ pub fn Grid(props: &GridProps) -> Html {
             open_menu_at(&session, Selection::Process(id), &event);
         }
     });
+    let mut scrolls = false;
     let picture = if size.width == 0.0 {
         Html::default()
     } else if state.is_simple() {
         let width = props.content.layout_width(size, &state);
         let GridPicture { element, table_size, .. } = props.content.draw(width, &page);
-        let shown = table_size.scaled_by(table_size.zoom_into(size).min(size.width / width));
+        let fitting = table_size.zoom_into(size).min(size.width / width);
+        let legible = if browser::is_narrow_layout() { legible_zoom(&element) } else { 0.0 };
+        scrolls = fitting < legible;
+        let shown = table_size.scaled_by(fitting.max(legible));
         let view_box = format!("0 0 {:.1} {:.1}", table_size.width, table_size.height);
         html! {
             <svg width={format_tenths(shown.width)} height={format_tenths(shown.height)} viewBox={view_box} {onclick} {oncontextmenu} {onkeydown}>
@@ -143,7 +147,8 @@ pub fn Grid(props: &GridProps) -> Html {
     let class = classes!(
         "log-grid-room",
         state.is_simple().then_some("fitted"),
+        scrolls.then_some("scrolls"),
         (!shows_details(&state)).then_some("without-details")
     );
-    html! { <div {class} ref={room}>{ picture }</div> }
+    html! { <div {class} ref={room} tabindex={scrolls.then_some("0")}>{ picture }</div> }
 }

@@ -337,7 +337,7 @@ impl CanvasState {
         self.hold_clock(true);
         self.pointers.push((event.pointer_id(), at));
         self.gesture = match self.pointers[..] {
-            [(_, a), (_, b)] => PointerMode::Pinch(distance(a, b), midpoint(a, b)),
+            [(_, a), (_, b), ..] => PointerMode::Pinch(distance(a, b), midpoint(a, b)),
             _ if self.is_axis(at) => PointerMode::Scrub,
             _ if let Some(process) = self.cut_handle_at(at, is_touch) => {
                 PointerMode::DragCut(process)
@@ -495,7 +495,7 @@ impl CanvasState {
     }
 
     fn pinch(&mut self, was: f64, from: Point) {
-        let [(_, a), (_, b)] = self.pointers[..] else { return };
+        let [(_, a), (_, b), ..] = self.pointers[..] else { return };
         let now = distance(a, b).max(1.0);
         let to = midpoint(a, b);
         self.gesture = PointerMode::Pinch(now, to);

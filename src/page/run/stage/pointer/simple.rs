@@ -115,8 +115,11 @@ impl PointerController {
     pub(super) fn click_simple(&self, event: &MouseEvent, at: Point) {
         let state = self.session.state();
         let item = self.aimed_item(event, at);
+        // The second click of a double click would restart the process that the first has crashed.
+        let is_repeated = event.detail() > 1 && matches!(item, Selection::Process(_));
         match self.offer(&item).click {
             _ if state.selection.is_menu_open => self.session.dispatch(SelectionAction::Deselect),
+            Some(Click::Apply(_)) if is_repeated => {}
             Some(click) => {
                 // The message stays under the mouse, so its callout names the next version.
                 if let Click::Lie { id, .. } = &click
@@ -138,6 +141,10 @@ impl PointerController {
             Click::OverBudget => {
                 let text = OVER_BUDGET.say(self.session.state().language);
                 self.session.dispatch(PageAction::ShowToast(text.to_owned()));
+            }
+            Click::Instruct => {
+                let text = self.session.state().guided_instruction().unwrap_or_default();
+                self.session.dispatch(PageAction::ShowToast(text));
             }
             Click::OpenMenu => self.session.select_and_pause(item),
         }
