@@ -4,13 +4,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { chooseTab } from "./navigation.mjs";
-import { handle, opened } from "./story.mjs";
+import { handle, opened, runView } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 const STILL = { simple: true, reducedMotion: "reduce" };
 const LAPTOP = { width: 1280, height: 720 };
 const SHORT_PHONE = { width: 390, height: 664 };
-const MAX_CONTROLS = 30;
+const MAX_CONTROLS = 32;
 
 const PAXOS = "#v1/paxos?proposers=1&backoff=on&name=opening";
 
@@ -55,15 +55,50 @@ test("three clicks block Paxos, its remedy works, and Undo takes back one action
   await until(async () => (await link(page)) === blocked, "the blocked run");
 });
 
-test("an opening plays by itself and repeats, and a button plays on to its outcome", async (t) => {
+test("an opening plays by itself and repeats, and the visitor can skip from an action to its outcome", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "?algorithm=commit", { simple: true });
   const letter = page.locator(".sentence-mark");
   await letter.filter({ hasText: "d" }).waitFor();
   await letter.filter({ hasText: /[abc]/ }).waitFor();
+  // A slow machine could reach the outcome between two calls, so the page presses the button itself.
+  const skipped = page.waitForFunction(() => {
+    const skip = document.querySelector(".sentence .skip");
+    const said = document.querySelector(".sentence > p").textContent;
+    skip?.click();
+    return skip && said;
+  }, null, { polling: 10 });
   await button(page, "Crash the coordinator").click();
+  assert.match(await (await skipped).jsonValue(), /p0 crashes/);
   await page.locator(".sentence.is-stuck", { hasText: /voted yes/ }).waitFor();
   await button(page, "Play").waitFor();
+});
+
+test("Space pauses a run that waits at a caption", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "?algorithm=raft", { simple: true });
+  await page.locator(".sentence-mark", { hasText: "a" }).waitFor();
+  await page.keyboard.press("Space");
+  await button(page, "Play").waitFor();
+});
+
+test("a phone resizes Paxos, partitions it and heals it", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, PAXOS, { ...STILL, viewport: SHORT_PHONE, touch: true });
+  for (let added = 0; added < 3; added++) await button(page, "Add a process").tap();
+  await handle(page, 7).waitFor();
+  await button(page, "Undo").tap();
+  await page.locator(".card-size", { hasText: "7" }).waitFor();
+
+  await button(page, "Partition").tap();
+  for (const name of ["p0", "p1", "p2"]) await page.getByRole("checkbox", { name }).check();
+  await page.getByRole("dialog").getByRole("button", { name: "Partition", exact: true }).tap();
+  await outcome(page).waitFor();
+  assert.equal((await runView(page)).cuts.length, 2 * 3 * 4);
+
+  await page.locator(".screen-actions").getByRole("button", { name: "Heal the network" }).tap();
+  await page.locator(".sentence.is-survived").waitFor();
+  assert.deepEqual((await runView(page)).cuts, []);
 });
 
 test("the track of an endless opening reaches its last stop before it plays", async (t) => {

@@ -152,6 +152,23 @@ fn third_late_crash_blocks_paxos_and_the_remedy_does_not_rewind() {
 }
 
 #[test]
+fn gesture_on_the_way_to_an_outcome_never_rewinds() {
+    let after_first_crash = || {
+        let mut session = opening("paxos");
+        session.seek(4);
+        session.perform(&gesture("crash.4"), true, English).expect("p4 is up");
+        session
+    };
+    let first = after_first_crash().view(English);
+    for step in first.step..first.outcome.expect("an outcome").step {
+        let mut session = after_first_crash();
+        session.seek(step);
+        session.perform(&gesture("crash.3"), true, English).expect("p3 is up");
+        assert_eq!(session.at(), step + 1);
+    }
+}
+
+#[test]
 fn paxos_without_its_only_proposer_waits_for_another_value() {
     let mut session = opening("paxos");
     session.seek(24);

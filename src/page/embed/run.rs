@@ -3,13 +3,13 @@
 use super::attack::explain_failure;
 use super::{EmbedContext, EmbedControls, EmbedParts, YOUR_TURN};
 use crate::components::sentence::{Sentence, Tone};
-use crate::components::{IconButton, Tabs, icons, session_button, speed_select};
+use crate::components::{IconButton, Tabs, icons, session_button};
 use crate::figure::picture::render_picture;
 use crate::figure::playback::{FigurePlayback, end};
 use crate::run::gestures::gesture_hints;
 use crate::run::track::last_step;
 use crate::screen::card::{self, VIEWS};
-use crate::screen::track::{play_button, run_track, undo_button};
+use crate::screen::track::{play_button, run_track, speed_button, undo_button};
 use crate::session::SessionHandle;
 use crate::state::IdentityRc;
 use crate::texts;
@@ -138,7 +138,7 @@ fn controls(
             { run_track(session, view, steps, captions) }
             if can_act && (is_full || view.script.is_changed) { { undo_button(session, view, language) } }
             if can_act && is_full { { button(icons::redo(), texts::REDO_LABEL, Command::Redo, !view.can_redo) } }
-            if is_full { { speed_select(session, language, embed.state.playback.speed) } }
+            if is_full || (can_act && view.script.is_changed) { { speed_button(session, embed.state.playback.speed, language) } }
         </>
     }
 }

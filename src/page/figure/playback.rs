@@ -1,7 +1,6 @@
 //! Plays the author's figure: its range of steps, the pauses at its captions, and its loop.
 
 use crate::platform::browser;
-use crate::script::PAUSE_EVENT;
 use crate::session::SessionHandle;
 use crate::state::{PageState, PlaybackAction};
 use bivalent_wire::figure::{CaptionPause, Figure, LOOP_PAUSE_MS};
@@ -27,11 +26,10 @@ pub struct FigurePlayback {
 
 impl FigurePlayback {
     pub fn toggle(&self) {
-        if self.is_running { self.stop() } else { self.session.play() }
+        self.session.toggle_playback();
     }
 
     pub fn stop(&self) {
-        self.cancel_hold();
         self.session.pause();
     }
 
@@ -42,8 +40,9 @@ impl FigurePlayback {
 
     /// Pauses, then plays from step `from` or from the current step.
     fn hold(&self, milliseconds: u32, from: Option<u32>) {
+        self.holds.set(self.holds.get().wrapping_add(1));
         self.session.dispatch(PlaybackAction::Hold(true));
-        self.session.pause();
+        self.session.halt();
         let playback = self.clone();
         let hold = self.holds.get();
         browser::set_timeout(milliseconds as i32, move || {
@@ -51,7 +50,7 @@ impl FigurePlayback {
                 // A reader who opened a menu or chose a lie is about to intervene.
                 let state = playback.session.state();
                 let intervenes = state.selection.is_menu_open || state.has_chosen_lies();
-                if !intervenes && state.layout.dialog.is_none() {
+                if state.playback.is_holding && !intervenes && state.layout.dialog.is_none() {
                     playback.session.play_from(from);
                 }
                 playback.cancel_hold();
@@ -108,14 +107,8 @@ pub fn use_figure_playback(
         is_repeating: use_memo(state.figure.opened, |_| Cell::new(false)),
     };
     use_effect_with((figure.is_some(), state.figure.opened), {
-        let (playback, paused) = (playback.clone(), playback.clone());
-        move |_| {
-            let remove = browser::add_removable_listener(PAUSE_EVENT, move |_| paused.stop());
-            move || {
-                remove();
-                playback.cancel_hold();
-            }
-        }
+        let playback = playback.clone();
+        move |_| move || playback.cancel_hold()
     });
     let previous = use_memo((), |()| Cell::new((0, false)));
     let view = state.run_view().cloned();

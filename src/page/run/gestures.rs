@@ -17,6 +17,11 @@ const BRIEF_MENU: Phrase = phrase!("*Click* for a menu, or *drag*", "*点击*打
 const DROP: Phrase = phrase!("Click a message to *drop* it", "点击消息将其*丢弃*");
 const DRAG: Phrase = phrase!("*Drag* a process to slow it", "*拖动*进程使其变慢");
 const DRAG_NODE: Phrase = phrase!("*Drag* a node to slow it", "*拖动*节点使其变慢");
+const PARTITION: Phrase = phrase!("Draw a line to *partition*", "画线制造*网络分区*");
+const SUMMARY: Phrase = phrase!(
+    "Click to *crash* or *drop*. *Drag* to slow. Draw a line to *partition*.",
+    "点进程*崩溃*，点消息*丢弃*，*拖动*变慢，画线*分区*"
+);
 const BRIEF: Phrase = phrase!("*Crash*, *drop* or *drag*", "点进程*崩溃*，点消息*丢弃*");
 const DELAY_ARROW: Phrase = phrase!("*Drag* an arrowhead to delay it", "*拖动*箭头以延迟消息");
 const SEND: Phrase = phrase!("Drag between lines to *send*", "在两条线之间拖动以*发送*");
@@ -27,28 +32,42 @@ const BRIEF_ARROW: Phrase = phrase!("*Drag* or *drop* an arrow", "*拖动*或*�
 pub fn workbench_hints(view: &RunView, language: Language) -> Html {
     let (click, drag) =
         if view.overlay.is_some() { (OPEN_NODE_MENU, DRAG_NODE) } else { (OPEN_MENU, DRAG) };
-    render_hints(vec![(icons::more(), click), (icons::drag(), drag)], BRIEF_MENU, language)
+    render_hints(vec![(icons::more(), click), (icons::drag(), drag)], None, BRIEF_MENU, language)
 }
 
 /// Renders the hints of a picture in which a click acts at once.
 pub fn gesture_hints(picture: ViewKind, view: &RunView, language: Language) -> Html {
     let (crash, drag) =
         if view.overlay.is_some() { (CRASH_NODE, DRAG_NODE) } else { (CRASH, DRAG) };
-    let (hints, brief) = match picture {
+    match picture {
         ViewKind::Network => {
-            ([(icons::crash(), crash), (icons::close(), DROP), (icons::drag(), drag)], BRIEF)
+            let hints = vec![
+                (icons::crash(), crash),
+                (icons::close(), DROP),
+                (icons::drag(), drag),
+                (icons::cut_link(), PARTITION),
+            ];
+            render_hints(hints, Some(SUMMARY), BRIEF, language)
         }
-        ViewKind::Diagram if view.screen.pictures == [ViewKind::Diagram] => (
-            [(icons::drag(), DELAY_ARROW), (icons::zoom_in(), SEND), (icons::close(), DROP_ARROW)],
-            BRIEF_ARROW,
-        ),
-        _ => return Html::default(),
-    };
-    render_hints(hints.into(), brief, language)
+        ViewKind::Diagram if view.screen.pictures == [ViewKind::Diagram] => {
+            let hints = vec![
+                (icons::drag(), DELAY_ARROW),
+                (icons::zoom_in(), SEND),
+                (icons::close(), DROP_ARROW),
+            ];
+            render_hints(hints, None, BRIEF_ARROW, language)
+        }
+        _ => Html::default(),
+    }
 }
 
-/// Renders hints, and a few words that replace them where they do not fit.
-fn render_hints(hints: Vec<(Html, Phrase)>, brief: Phrase, language: Language) -> Html {
+/// Renders hints. Where they do not fit, a `summary` replaces them, or else a few `brief` words.
+fn render_hints(
+    hints: Vec<(Html, Phrase)>,
+    summary: Option<Phrase>,
+    brief: Phrase,
+    language: Language,
+) -> Html {
     let hint = |class: &'static str, icon: Html, text: Phrase| {
         let part = |(nth, part): (usize, &str)| match nth % 2 {
             0 => html! { { part } },
@@ -60,6 +79,7 @@ fn render_hints(hints: Vec<(Html, Phrase)>, brief: Phrase, language: Language) -
     html! {
         <p class="gestures">
             { for hints.into_iter().map(|(icon, text)| hint("gesture", icon, text)) }
+            { for summary.map(|summary| hint("gestures-summary", Html::default(), summary)) }
             { hint("gestures-brief", Html::default(), brief) }
         </p>
     }

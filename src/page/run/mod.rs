@@ -2,7 +2,7 @@
 //!
 //! | on the page | modules |
 //! |---|---|
-//! | processes and messages in flight, with their context menus | `stage/`, `menu/`, `shortcuts` |
+//! | processes and messages in flight, with their context menus | `stage/`, `menu/`, `shortcuts`, `partition` |
 //! | space-time diagram | `diagram/` |
 //! | playback, undo, branches, run until, notes | `timeline`, `branches`, `until`, `note` |
 //! | the current event and the verdicts | `status`, `properties` |
@@ -31,6 +31,7 @@ pub mod narration;
 pub mod node_tables;
 pub mod note;
 pub mod panel;
+pub mod partition;
 pub mod pending;
 pub mod process_table;
 pub mod program;

@@ -1,15 +1,17 @@
 //! Chooses the one sentence below the picture of a run. During playback it changes only at a stop,
-//! an action or an outcome. Paused, it is about the current step.
+//! an action, a milestone or an outcome. Paused, it is about the current step.
 
 use super::graph::game_sentence;
 use crate::components::sentence::{SentenceProps, Tone};
 use crate::components::{icons, outcome_sentence};
 use crate::rules::difference_sentence;
 use crate::state::outcome::reached_outcome;
+pub use crate::state::remark::stop_captions;
+use crate::state::remark::{Remark, RemarkKind, latest_remark};
 use crate::state::{PageState, Screen};
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::words::Phrase;
-use bivalent_wire::{Outcome, RunView, StepNote, Stop, StopKind, Story, phrase};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Outcome, RunView, StepNote, Stop, StopKind, Story, phrase, say};
 
 const BEGINNING: Phrase = phrase!("The run begins.", "运行开始。");
 
@@ -36,7 +38,9 @@ pub fn narrate(
         return readers_outcome(state, view).unwrap_or_else(|| event(state, view));
     }
 
-    if let Some(sentence) = difference_sentence(state, view) {
+    if let Some(remark) = &state.playback.remark {
+        in_passing(remark, state.language)
+    } else if let Some(sentence) = difference_sentence(state, view) {
         sentence
     } else if let Some(outcome) = shown_outcome(state, view) {
         outcome_sentence(view, outcome)
@@ -51,15 +55,13 @@ pub fn comments_on_game(state: &PageState, view: &RunView) -> bool {
     view.opens.0 == ViewKind::Game && state.is_simple() && !has_other_text
 }
 
-/// Returns the captions of the run's stops.
-pub fn stop_captions(view: &RunView) -> Vec<StepNote> {
-    view.script.stops.iter().filter(|stop| !stop.is_milestone).map(Stop::note).collect()
-}
-
 /// Returns the outcome, unless it could give away an answer or the author has written the ending.
 pub fn shown_outcome<'a>(state: &PageState, view: &'a RunView) -> Option<&'a Outcome> {
     let is_narrated = !view.script.is_changed && !view.notes.is_empty();
-    let has_other_text = is_narrated || state.has_search_result() || state.awaits_difference();
+    let has_other_text = is_narrated
+        || state.playback.remark.is_some()
+        || state.has_search_result()
+        || state.awaits_difference();
     let outcome = reached_outcome(view).filter(|_| state.is_free_play() && !has_other_text);
     outcome.filter(|outcome| !is_outdated(state, view, outcome))
 }
@@ -67,7 +69,9 @@ pub fn shown_outcome<'a>(state: &PageState, view: &'a RunView) -> Option<&'a Out
 /// True if the visitor has paused a run of their own, and wants to know about its current step.
 fn is_inspecting(state: &PageState, view: &RunView) -> bool {
     let is_own = state.screen == Screen::Play && view.notes.is_empty();
-    is_own && state.playback.is_paused() && view.step > 0
+    // The run also stands still while a crash or a drop is animated.
+    let is_acting = !state.selection.struck.is_empty();
+    is_own && state.playback.is_paused() && !is_acting && view.step > 0
 }
 
 /// True if the visitor has stepped past an outcome. A failure stays, and so does any result at the
@@ -89,7 +93,7 @@ fn commentary(state: &PageState, view: &RunView, captions: &[StepNote]) -> Sente
         return match latest {
             // An author's caption keeps its words, and takes the colour of a failure.
             Some(remark) if remark.step >= conclusion.step && is_written(view, remark.step) => {
-                SentenceProps { tone: sentence.tone, ..remark.sentence }
+                SentenceProps { tone: sentence.tone, ..in_full(&remark) }
             }
             _ => sentence,
         };
@@ -101,9 +105,11 @@ fn commentary(state: &PageState, view: &RunView, captions: &[StepNote]) -> Sente
         Some(remark) if remark.step < view.step && is_inspecting(state, view) => {
             plain(&view.happened)
         }
-        Some(remark) => remark.sentence,
+        Some(remark) => in_full(&remark),
         None if view.step > 0 && !state.playback.playing => plain(&view.happened),
         None if is_free && !is_starting => plain(&view.about),
+        // A run with another size has lost the captions of its opening.
+        None if is_free && view.script.is_changed => plain(BEGINNING.say(state.language)),
         None => SentenceProps::default(),
     }
 }
@@ -119,30 +125,21 @@ fn plain(text: &str) -> SentenceProps {
     SentenceProps { text: text.to_owned().into(), ..SentenceProps::default() }
 }
 
-/// A sentence, and the step from which it applies.
-struct Remark {
-    step: u32,
-    sentence: SentenceProps,
+fn in_full(remark: &Remark) -> SentenceProps {
+    let mark = match remark.kind {
+        RemarkKind::Caption(index) => Some(Stop::letter(index).into()),
+        RemarkKind::Action(kind) => Some(icons::action(kind)),
+        RemarkKind::Milestone(_) => None,
+    };
+    SentenceProps { mark, ..plain(&remark.text) }
 }
 
-/// Returns the latest caption so far or, if `is_free`, a later action or milestone.
-fn latest_remark(view: &RunView, captions: &[StepNote], is_free: bool) -> Option<Remark> {
-    let remark =
-        |step, text: &str, mark| Remark { step, sentence: SentenceProps { mark, ..plain(text) } };
-    let caption = captions.iter().rposition(|caption| caption.step <= view.step).map(|index| {
-        let StepNote { step, text } = &captions[index];
-        remark(*step, text, Some(Stop::letter(index).into()))
-    });
-    // An author's caption stays until the next one.
-    if !is_free || (caption.is_some() && !view.notes.is_empty() && !view.script.is_changed) {
-        return caption;
+/// Returns a remark for a reader whose eyes are on the picture.
+fn in_passing(remark: &Remark, language: Language) -> SentenceProps {
+    match &remark.kind {
+        RemarkKind::Milestone(title) => plain(&say!(language, "{title}.", "{title}。")),
+        _ => in_full(remark),
     }
-    let action = view.screen.acted.iter().rfind(|action| action.step <= view.step);
-    let action = action.map(|it| remark(it.step, &it.text, Some(icons::action(it.kind))));
-    let milestone =
-        view.script.stops.iter().rfind(|stop| stop.is_milestone && stop.step <= view.step);
-    let milestone = milestone.map(Stop::note).map(|it| remark(it.step, &it.text, None));
-    [milestone, action, caption].into_iter().flatten().max_by_key(|remark| remark.step)
 }
 
 /// True if the unchanged run of a lesson's section is at its last step, and may tell its result.

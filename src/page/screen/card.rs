@@ -2,7 +2,7 @@
 
 use super::challenge::{HistoryDiagram, legend};
 use crate::components::sentence::{Sentence, SentenceProps};
-use crate::components::{Tabs, outcome_button};
+use crate::components::{Tabs, outcome_button, session_button};
 use crate::context::use_page_context;
 use crate::figure::what_ifs::what_if_comparison;
 use crate::platform::browser;
@@ -15,6 +15,7 @@ use crate::run::panel::PanelRenderer;
 use crate::run::properties::{MainProperties, main_property_names};
 use crate::search::SearchResult;
 use crate::session::SessionHandle;
+use crate::state::outcome::paced_outcome_step;
 use crate::state::{IdentityRc, LayoutAction, PageState, tab_title};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::intervention::{CrashRetention, parse_crash_semantics};
@@ -24,6 +25,7 @@ use bivalent_wire::{ChallengeView, Gesture, RunView, StepNote, phrase};
 use yew::prelude::*;
 
 pub const VIEWS: Phrase = phrase!("Views", "视图");
+const SKIP: Phrase = phrase!("Skip to the result", "直接看结果");
 const CRASH_DESTROYS: Phrase = phrase!(
     "A crash destroys the sender's messages in flight.",
     "发送方一崩溃，还在路上的消息也会丢失。"
@@ -90,7 +92,7 @@ pub fn search_or(state: &PageState, sentence: Html) -> Html {
     html! { if state.has_search_result() { <SearchResult state={state.clone()} /> } else { { sentence } } }
 }
 
-/// Renders the sentence of a run. With `can_act`, an outcome has its button.
+/// Renders the sentence of a run. With `can_act`, it has the button of an outcome, or that skips to it.
 pub fn sentence(
     session: &SessionHandle,
     view: &RunView,
@@ -112,8 +114,21 @@ pub fn narration(
 ) -> SentenceProps {
     let state = &*session.state();
     let outcome = shown_outcome(state, view).filter(|_| can_act && !comments_on_game(state, view));
-    let children = outcome.map(|it| outcome_button(session, view, it)).unwrap_or_default();
+    let children = match outcome {
+        Some(outcome) => outcome_button(session, view, outcome),
+        None if can_act && plays_consequences(state, view) => {
+            let label = SKIP.say(state.language).into();
+            session_button(session, "button skip", label, SessionHandle::skip_to_outcome)
+        }
+        None => Html::default(),
+    };
     SentenceProps { children, ..narrate(state, view, captions, None) }
+}
+
+/// True while free play is on its way from an action to the outcome.
+pub fn plays_consequences(state: &PageState, view: &RunView) -> bool {
+    let is_ahead = paced_outcome_step(state).is_some_and(|step| step > view.step);
+    (state.playback.playing && is_ahead) || state.playback.remark.is_some()
 }
 
 /// Returns a warning if the challenge allows crashes, and they destroy messages that have been sent.
@@ -128,7 +143,9 @@ fn first_tab(state: &PageState, view: &RunView) -> usize {
     if !is_won {
         return 0;
     }
-    view.screen.pictures.iter().position(|picture| *picture == view.opens.0).unwrap_or(0)
+    let has_history = state.open_challenge().is_some_and(|challenge| challenge.history.is_some());
+    let explanation = if has_history { ViewKind::History } else { view.opens.0 };
+    view.screen.pictures.iter().position(|picture| *picture == explanation).unwrap_or(0)
 }
 
 #[derive(PartialEq, Properties)]
@@ -137,6 +154,9 @@ pub struct RunCardProps {
     pub view: IdentityRc<RunView>,
     pub pictures: Vec<ViewKind>,
     pub sentence: Html,
+    /// The control for the number of processes.
+    #[prop_or_default]
+    pub size: Option<Html>,
     #[prop_or_default]
     pub track: Html,
 }
@@ -157,7 +177,7 @@ pub fn RunCard(props: &RunCardProps) -> Html {
 
     // A history needs the whole width, and explains the picture above it.
     let history = state.open_challenge().and_then(|challenge| challenge.history.as_deref());
-    let is_upright = is_upright || history.is_some();
+    let is_stacked = is_upright || history.is_some();
 
     let has_picture_tabs = is_narrow && !is_upright && pictures.len() > 1;
     let open = if has_picture_tabs && *tab < pictures.len() { *tab } else { 0 };
@@ -190,13 +210,14 @@ pub fn RunCard(props: &RunCardProps) -> Html {
     let card = Card {
         class: classes!(
             view.screen.is_wide.then_some("is-wide"),
-            is_upright.then_some("is-upright")
+            is_stacked.then_some("is-upright")
         ),
         tools: html! {
             <>
                 if words.len() > 1 {
                     <Tabs label={VIEWS.say(language)} {words} open={if shows_rules_tab { rules_tab } else { open }} {onopen} />
                 }
+                { for props.size.clone() }
                 if shows_rules_tab {
                     // The gestures belong to the picture.
                 } else if let Some(challenge) = state.open_challenge() {

@@ -1,11 +1,11 @@
 //! An algorithm's first screen, with a challenge or in free play. It also shows scenarios and bugs.
 
-use super::card::{RunCard, narration};
+use super::card::{RunCard, narration, plays_consequences};
 use super::challenge::{ChallengeBar, Steps, invitation_button};
 use super::heading;
 use super::lies;
 use super::overlay;
-use super::track::{play_button, run_track, step_buttons, undo_button};
+use super::track::{play_button, run_track, speed_button, step_buttons, undo_button};
 use crate::components::sentence::{Sentence, Tone};
 use crate::components::{ACTIONS, IconButton, icons, labelled, named_buttons, session_button};
 use crate::context::{PageContext, use_page_context};
@@ -17,11 +17,13 @@ use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::rules;
 use crate::run::graph::{GraphSearch, game_actions};
 use crate::run::narration::stop_captions;
-use crate::run::track::last_step;
+use crate::run::partition::PartitionButton;
+use crate::run::track::{first_step, last_step};
 use crate::search::find_counterexample;
 use crate::session::SessionHandle;
 use crate::shell::actions::RunActions;
 use crate::shell::run_layout::LayoutProps;
+use crate::shell::system_size::size_control;
 use crate::state::PageState;
 use crate::texts;
 use bivalent_wire::figure::{CaptionPause, Figure};
@@ -58,11 +60,39 @@ fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
 #[component]
 pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
     let page = &use_page_context();
-    let (session, language) = (&page.session, page.language);
-    let playback = use_figure_playback(session, state, figure_of(state));
     let shows_tables = overlay::use_tables(state.run_view().map(|view| &**view));
     let is_upright = use_is_upright_tablet();
     let is_phone = use_is_narrow_layout() && !is_upright;
+    let Some(view) = state.run_view() else { return Html::default() };
+
+    html! {
+        <main class="screen">
+            <div class="screen-head">{ title(page, state, view) }<Steps state={state.clone()} /></div>
+            <PlayCard state={state.clone()} pictures={overlay::pictures(view, *shows_tables, is_phone)} />
+            if state.is_stepped() {
+                // The card has the search of the game.
+            } else if view.opens.0 == ViewKind::Game {
+                { game_actions(page, state, view, Html::default()) }
+            } else {
+                { action_row(page, state, view) }
+            }
+            { overlay::links(page, view, &shows_tables) }
+        </main>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct PlayCardProps {
+    pub state: PageState,
+    pub pictures: Vec<ViewKind>,
+}
+
+/// The card of a challenge or of free play.
+#[component]
+pub(super) fn PlayCard(PlayCardProps { state, pictures }: &PlayCardProps) -> Html {
+    let page = &use_page_context();
+    let (session, language) = (&page.session, page.language);
+    let playback = use_figure_playback(session, state, figure_of(state));
     let Some(view) = state.run_view() else { return Html::default() };
     let is_game = view.opens.0 == ViewKind::Game;
 
@@ -75,33 +105,31 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
         Some(index) => restarting.go_to_challenge(index),
         None => restarting.navigate_to(&opening, !is_game),
     };
+    let is_free = challenge.is_none() && !is_game;
+    let size = size_control(session, view, language).filter(|_| is_free);
     let track = html! {
         <>
             if !state.is_stepped() { { play_button(&playback, language) } }
-            if challenge.is_none() && !is_game { { step_buttons(&playback, session, view, language) } }
-            { run_track(session, view, 0..=last_step(view), &captions) }
+            if is_free { { step_buttons(&playback, session, view, language) } }
+            { run_track(session, view, first_step(view)..=last_step(view), &captions) }
+            if is_free { { speed_button(session, state.playback.speed, language) } }
             { undo_button(session, view, language) }
             <IconButton icon={icons::skip_to_start()} label={START_OVER.say(language)} worded=true onclick={start_over} />
         </>
     };
+    // A lesson leads the reader from move to move.
+    let is_guided = state.is_guided();
+    let track = if is_guided { Html::default() } else { track };
     let sentence = match challenge {
         Some(_) => html! { <ChallengeBar state={state.clone()} /> },
         None if state.has_chosen_lies() => lies::sentence(session, state, view),
         None => free_play_sentence(session, state, view, &captions),
     };
     html! {
-        <main class="screen">
-            <div class="screen-head">{ title(page, state, view) }<Steps state={state.clone()} /></div>
-            <RunCard state={state.clone()} view={view.clone()} pictures={overlay::pictures(view, *shows_tables, is_phone)} {sentence} {track} />
-            if state.is_stepped() {
-                <GraphSearch view={view.clone()} game={state.game.clone()} />
-            } else if is_game {
-                { game_actions(page, state, view, Html::default()) }
-            } else {
-                { action_row(page, state, view) }
-            }
-            { overlay::links(page, view, &shows_tables) }
-        </main>
+        <>
+            <RunCard state={state.clone()} view={view.clone()} pictures={pictures.clone()} {sentence} {size} {track} />
+            if state.is_stepped() && !is_guided { <GraphSearch view={view.clone()} game={state.game.clone()} /> }
+        </>
     }
 }
 
@@ -120,6 +148,9 @@ fn free_play_sentence(
     }
 
     let mut sentence = narration(session, view, captions, true);
+    if plays_consequences(state, view) {
+        return html! { <Sentence ..sentence /> };
+    }
     if let Some(replay) = rules::replay_button(session, state, view) {
         sentence.children = replay;
     } else if state.invites_to_challenge() {
@@ -158,7 +189,7 @@ pub(super) fn title(page: &PageContext, state: &PageState, view: &RunView) -> Ht
     }
 }
 
-/// Renders a scenario's what-ifs, or else the algorithm's named actions, and the search.
+/// Renders a scenario's what-ifs, or else the algorithm's named actions and the partition, and the search.
 pub(super) fn action_row(page: &PageContext, state: &PageState, view: &RunView) -> Html {
     let (session, language) = (&page.session, page.language);
 
@@ -169,6 +200,9 @@ pub(super) fn action_row(page: &PageContext, state: &PageState, view: &RunView) 
 
     let what_ifs =
         what_if_buttons(session, state).filter(|_| !view.screen.is_opening || state.is_story());
+    // A partition shows only in the picture of the network.
+    let has_network = view.screen.pictures.contains(&ViewKind::Network);
+    let has_partition = has_network && what_ifs.is_none() && !state.is_story();
     let search = labelled(icons::explore(), texts::FIND_COUNTEREXAMPLE_LABEL.say(language));
     html! {
         <div class="screen-actions" role="group" aria-label={ACTIONS.say(language)}>
@@ -179,6 +213,9 @@ pub(super) fn action_row(page: &PageContext, state: &PageState, view: &RunView) 
                     bugs={Html::default()} can_search=false is_requests_only=true />
             } else {
                 { named_buttons(session, view) }
+            }
+            if let Some(view) = state.run_view().filter(|_| has_partition) {
+                <PartitionButton view={view.clone()} />
             }
             if !state.is_story() {
                 { session_button(session, "button screen-search", search, find_counterexample) }

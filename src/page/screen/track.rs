@@ -1,11 +1,12 @@
 //! The card's track: a slider with lettered stops and the user's actions, between its buttons.
 
-use crate::components::{IconButton, format_tenths, icons};
+use crate::components::{IconButton, format_tenths, icons, speed_select};
 use crate::context::use_page_context;
 use crate::figure::playback::FigurePlayback;
 use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::session::SessionHandle;
+use crate::state::pacing::speed_symbol;
 use crate::texts;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ActionKind, Command, RunView, StepNote, Stop, UserAction, say};
@@ -227,6 +228,16 @@ pub fn step_buttons(
             <IconButton class="card-step" icon={icons::step_forward()} label={texts::STEP_FORWARD_LABEL.say(language)}
                 disabled={view.quiescent} onclick={on_click(Command::Step { steps: 1 })} />
         </>
+    }
+}
+
+/// Renders the workbench's list of speeds behind a short label.
+pub fn speed_button(session: &SessionHandle, speed: usize, language: Language) -> Html {
+    html! {
+        <div class="card-speed">
+            <span aria-hidden="true">{ speed_symbol(speed, language) }</span>
+            { speed_select(session, language, speed) }
+        </div>
     }
 }
 

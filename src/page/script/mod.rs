@@ -14,9 +14,6 @@ use yew::prelude::*;
 /// The window event that makes an embedded page reread its options from the URL.
 pub const RELOAD_SETTINGS_EVENT: &str = "bivalent-settings";
 
-/// The window event that tells an embedded page that a script paused it.
-pub const PAUSE_EVENT: &str = "bivalent-pause";
-
 /// Sends scripts the `stop` event whenever `is_playing` becomes false.
 #[hook]
 pub fn use_stop_event(is_playing: bool, view: Option<&IdentityRc<RunView>>) {

@@ -2,7 +2,7 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::script::{PAUSE_EVENT, RELOAD_SETTINGS_EVENT, RunPosition, to_js};
+use crate::script::{RELOAD_SETTINGS_EVENT, RunPosition, to_js};
 use bivalent_wire::{Answer, Command, unpack};
 use js_sys::{Function, Uint8Array};
 use wasm_bindgen::{JsValue, closure::Closure};
@@ -57,10 +57,7 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
     let number = argument.as_f64().unwrap_or_default() as u32;
     match call {
         "play" => session.play(),
-        "pause" => {
-            session.pause();
-            browser::dispatch_window_event(PAUSE_EVENT);
-        }
+        "pause" => session.pause(),
         "save" if session.state().course.open_question.is_some() => {
             return reply.reject_with("an open question cannot be saved");
         }

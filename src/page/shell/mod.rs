@@ -15,6 +15,6 @@ pub mod preferences;
 pub mod run_layout;
 pub mod setup;
 pub mod side_panel;
-mod system_size;
+pub mod system_size;
 pub mod toast;
 pub mod update;

@@ -1,10 +1,17 @@
-//! The settings that change the number of processes. In links, PBFT's `n` includes its clients,
-//! but the form counts them apart.
+//! The controls that change the number of processes. In links, PBFT's `n` includes its clients,
+//! but the controls count them apart.
 
+use crate::components::{IconButton, icons};
+use crate::session::SessionHandle;
+use crate::state::Screen;
 use bivalent_wire::words::Language;
-use bivalent_wire::{CLIENTS, ParameterView, say};
+use bivalent_wire::{CLEAN_RUN, CLIENTS, Command, ParameterView, RunView, say};
+use yew::prelude::*;
 
 const PROCESSES: &str = "n";
+
+/// The least number of servers on the card. A single one has nobody to talk to.
+const MIN_SERVERS: u64 = 2;
 
 #[derive(Clone, Copy)]
 pub(super) struct SystemSize {
@@ -33,6 +40,14 @@ impl SystemSize {
         }
     }
 
+    /// Returns the link's fields for `change` more servers, if the card has room for them.
+    fn fields_on_card(self, change: i64) -> Option<String> {
+        let servers = self.servers.checked_add_signed(change)?;
+        let processes = servers + self.clients.unwrap_or(0);
+        let fits = servers >= MIN_SERVERS && processes <= Screen::MAX_PROCESSES as u64;
+        fits.then(|| format!("{PROCESSES}={processes}"))
+    }
+
     /// Turns the field for all processes into one for the replicas.
     pub(super) fn separate_clients(self, parameters: &mut [ParameterView], language: Language) {
         let Some(clients) = self.clients else { return };
@@ -57,6 +72,53 @@ impl SystemSize {
     }
 }
 
+/// Renders the card's "− 5 +". An overlay has none, because its nodes join and leave.
+pub fn size_control(session: &SessionHandle, view: &RunView, language: Language) -> Option<Html> {
+    let size = SystemSize::of(&view.protocol, &view.parameters)?;
+    if view.overlay.is_some() {
+        return None;
+    }
+
+    let (name, remove, add) = match size.clients {
+        Some(_) => (
+            say!(language, "Replicas", "副本数"),
+            say!(language, "Remove a replica", "减少一个副本"),
+            say!(language, "Add a replica", "增加一个副本"),
+        ),
+        None => (
+            say!(language, "Processes", "进程数"),
+            say!(language, "Remove a process", "减少一个进程"),
+            say!(language, "Add a process", "增加一个进程"),
+        ),
+    };
+    let button = |icon: Html, label: String, change: i64| {
+        let session = session.clone();
+        // A quick second click must count from the result of the first.
+        let onclick = move |()| session.when_answered(move |session| resize(session, change));
+        html! { <IconButton {icon} {label} disabled={size.fields_on_card(change).is_none()} {onclick} /> }
+    };
+    Some(html! {
+        <div class="card-size" role="group" aria-label={name.clone()} title={name}>
+            { button(icons::zoom_out(), remove, -1) }
+            <p aria-live="polite">
+                <b>{ size.servers }</b>
+                if let Some(f) = view.tolerated { <small>{ format!("f = {f}") }</small> }
+            </p>
+            { button(icons::plus(), add, 1) }
+        </div>
+    })
+}
+
+/// Starts the run again with `change` more servers.
+fn resize(session: &SessionHandle, change: i64) {
+    let state = session.state();
+    let size = state.run_view().and_then(|view| SystemSize::of(&view.protocol, &view.parameters));
+    if let Some(value) = size.and_then(|size| size.fields_on_card(change)) {
+        session.execute_command(Command::Set { parameter: CLEAN_RUN.to_owned(), value });
+        session.play_restarted_run();
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -67,5 +129,14 @@ mod tests {
         assert_eq!(size.fields_after("n", "7").as_deref(), Some("n=8"));
         assert_eq!(size.fields_after("clients", "2").as_deref(), Some("n=6&clients=2"));
         assert_eq!(size.fields_after("seed", "2"), None);
+    }
+
+    #[test]
+    fn clients_take_room_on_the_card() {
+        let replicas = |servers| SystemSize { servers, clients: Some(2) };
+        assert_eq!(replicas(6).fields_on_card(1).as_deref(), Some("n=9"));
+        assert_eq!(replicas(7).fields_on_card(1), None);
+        assert_eq!(replicas(3).fields_on_card(-1).as_deref(), Some("n=4"));
+        assert_eq!(replicas(2).fields_on_card(-1), None);
     }
 }

@@ -1,5 +1,6 @@
 //! Reads from a view how its run has turned out. It uses no browser APIs.
 
+use super::PageState;
 use bivalent_wire::{
     Answer, ChallengeVerdict, ChallengeView, Outcome, PropertyStatus, RunView, Story, VerdictStatus,
 };
@@ -30,6 +31,18 @@ pub fn halting_step(view: &RunView) -> Option<u32> {
     let moment = moment.filter(|moment| *moment >= view.step);
     let verdict = verdict(view).map(|verdict| verdict.step);
     moment.or(verdict).or(view.outcome.as_ref().map(|outcome| outcome.step))
+}
+
+/// Returns the step of the outcome to which a card in free play plays at the run's own pace, so
+/// that the visitor can act again on the way.
+pub fn paced_outcome_step(state: &PageState) -> Option<u32> {
+    let view = state.run_view()?;
+    let is_free_play = state.is_simple() && state.is_free_play() && view.challenge.is_none();
+    let is_demonstration = state.search.is_some() || state.awaits_difference();
+    if !is_free_play || is_demonstration || !view.script.is_changed {
+        return None;
+    }
+    view.outcome.as_ref().map(|outcome| outcome.step)
 }
 
 /// Returns the property that the engine reports as failed.

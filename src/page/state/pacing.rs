@@ -4,9 +4,8 @@
 //! is paced by events. It depends only on the time and the view, and uses no browser APIs.
 
 use bivalent_draw::{Playhead, StageMotion, is_under_way};
-use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
-use bivalent_wire::{NextStep, RunView};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{NextStep, RunView, phrase, say};
 
 /// The playback speeds: a label and a factor relative to normal speed.
 pub const PLAYBACK_SPEEDS: [(Phrase, f64); 5] = [
@@ -27,7 +26,8 @@ const MAX_FOLLOWABLE_FACTOR: f64 = 10.0;
 /// The time within which playback reaches a given step, in milliseconds.
 pub const PLAY_TO_MS: f64 = 20_000.0;
 
-/// The time within which playback reaches the outcome of an action, in milliseconds.
+/// The time within which a challenge or the workbench reaches the outcome of an action, in
+/// milliseconds. Free play takes as long as the run needs.
 pub const OUTCOME_MS: f64 = 4_500.0;
 
 /// The time that is allowed for the rest of a playback that is overdue, in milliseconds.
@@ -38,6 +38,10 @@ const EVENT_MS: f64 = 500.0;
 
 /// The playback time of a message on a typical link at normal speed, in milliseconds.
 const LINK_MS: f64 = 1200.0;
+
+/// The playback time of a slow message while no faster one is in flight, as a multiple of a typical
+/// message's. Waiting for it is idle time, but it must still look slow.
+const SLOW_LINK_FACTOR: f64 = 3.0;
 
 /// The length of a typical link, in the units of process positions.
 const TYPICAL_DISTANCE: u64 = 600;
@@ -189,12 +193,23 @@ fn follows_clock(view: &RunView) -> Option<bool> {
 fn usual_rate(view: &RunView) -> f64 {
     let extra_ms = f64::from(view.jitter) / 2.0 + f64::from(view.quality.slow);
     let latency = view.base as f64 + (view.per_unit * TYPICAL_DISTANCE) as f64 + extra_ms * 1000.0;
-    latency.max(1000.0) / LINK_MS.max(CROWD_MS * view.messages.len() as f64)
+    latency.max(1000.0) / link_ms(view)
 }
 
-/// Returns the usual rate, or a higher one if the next event is far away.
+/// Returns the playback time of a message on a typical link, which is longer in a crowd.
+fn link_ms(view: &RunView) -> f64 {
+    LINK_MS.max(CROWD_MS * view.messages.len() as f64)
+}
+
+/// Returns the usual rate, or a higher one if the next event is far away or all messages are slow.
 fn clock_rate(view: &RunView, coming: &NextStep) -> f64 {
-    usual_rate(view).max(coming.time.saturating_sub(view.now) as f64 / MAX_GAP_MS)
+    let gap = coming.time.saturating_sub(view.now);
+    let in_flight = view.messages.iter().filter(|message| is_under_way(view, message));
+    let fastest = in_flight.map(|message| message.due.saturating_sub(message.sent)).min();
+
+    let over_gap = gap as f64 / MAX_GAP_MS;
+    let over_slow_links = fastest.unwrap_or(0) as f64 / (SLOW_LINK_FACTOR * link_ms(view));
+    usual_rate(view).max(over_gap).max(over_slow_links)
 }
 
 /// Returns a lower bound on the number of steps that happen up to a virtual time.
@@ -206,6 +221,15 @@ fn steps_due(view: &RunView, coming: &NextStep, time: f64) -> u32 {
 /// Returns true if a viewer can follow single events at `speed`, an index into [`PLAYBACK_SPEEDS`].
 pub fn shows_individual_events(speed: usize) -> bool {
     factor(speed) <= MAX_FOLLOWABLE_FACTOR
+}
+
+/// Returns a speed in a few characters: `4×`.
+pub fn speed_symbol(speed: usize, language: Language) -> String {
+    // The last speed is limited by the device, and not by its factor.
+    if speed + 1 == PLAYBACK_SPEEDS.len() {
+        return say!(language, "Max", "最快");
+    }
+    format!("{}×", factor(speed))
 }
 
 fn factor(speed: usize) -> f64 {

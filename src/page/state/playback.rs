@@ -1,6 +1,7 @@
 //! The playback controls: playing or paused, the speed, and "Run until".
 
 use super::pacing;
+use super::remark::Remark;
 use bivalent_wire::StopCondition;
 
 /// The state of the playback controls.
@@ -14,6 +15,9 @@ pub struct PlaybackState {
     pub is_holding: bool,
     /// The playback speed, as an index into [`PLAYBACK_SPEEDS`](pacing::PLAYBACK_SPEEDS).
     pub speed: usize,
+    /// The remark that the sentence shows while the consequences of an action play. It may lag
+    /// behind the run, so that there is time to read it.
+    pub remark: Option<Remark>,
 }
 
 /// A change of the [`PlaybackState`].
@@ -25,6 +29,8 @@ pub enum PlaybackAction {
     /// Starts or ends a pause from which playback resumes by itself.
     Hold(bool),
     Speed(usize),
+    /// Shows a remark, or leaves the sentence to the current step.
+    Remark(Option<Remark>),
 }
 
 impl Default for PlaybackState {
@@ -34,6 +40,7 @@ impl Default for PlaybackState {
             playing: false,
             is_holding: false,
             speed: pacing::NORMAL_SPEED_INDEX,
+            remark: None,
         }
     }
 }
@@ -53,6 +60,7 @@ impl PlaybackState {
             PlaybackAction::Play(playing) => self.playing = playing,
             PlaybackAction::Hold(is_holding) => self.is_holding = is_holding,
             PlaybackAction::Speed(speed) => self.speed = speed,
+            PlaybackAction::Remark(remark) => self.remark = remark,
         }
     }
 }

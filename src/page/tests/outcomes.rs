@@ -1,9 +1,28 @@
-//! Tests the time to an outcome against the real worker.
+//! Tests the pace and the time from an action to its outcome against the real worker.
 
 use super::playback::{FRAME_MS, ask, open};
 use crate::state::pacing::{Destination, NORMAL_SPEED_INDEX, OUTCOME_MS, PacingDecision, Playback};
 use bivalent_playground::worker::Worker;
-use bivalent_wire::{Answer, Command, Move, RunView};
+use bivalent_wire::{Answer, Command, Move, OutcomeKind, RunView};
+use std::collections::BTreeMap;
+
+/// Links, and a gesture in each.
+const GESTURES: [(&str, &str); 5] = [
+    ("#v1/raft?at=59", "crash.3"),
+    ("#v1/raft?at=59", "split.3"),
+    ("#v1/pbft?at=29", "crash.0"),
+    ("#v1/paxos", "crash.2;crash.3;crash.4"),
+    ("#v1/commit?n=3&at=2", "crash.0"),
+];
+
+/// The playback from an action to its outcome.
+struct Consequences {
+    kind: OutcomeKind,
+    milliseconds: u32,
+    /// The time on screen of each message that was sent to another process and has arrived, in
+    /// ascending order.
+    flights: Vec<u32>,
+}
 
 fn view_after(worker: &mut Worker, command: Command) -> RunView {
     match ask(worker, command) {
@@ -12,41 +31,78 @@ fn view_after(worker: &mut Worker, command: Command) -> RunView {
     }
 }
 
-/// Returns the milliseconds for which an action plays until its outcome.
-fn play_to_outcome(link: &str, act: &str) -> u32 {
+/// Plays an action to its outcome, within `deadline_ms` if there is one.
+fn play_to_outcome(link: &str, act: &str, deadline_ms: Option<f64>) -> Consequences {
     let worker = &mut Worker::default();
     open(worker, link);
     let action = Move::Gesture(act.to_owned());
     let mut view = view_after(worker, Command::Perform { action, rewinds: true });
-    let step = view.outcome.as_ref().expect("every action has an outcome").step;
+    let outcome = view.outcome.clone().expect("every action has an outcome");
+    let step = outcome.step;
+
     let mut playback = Playback::default();
     playback.show(&view, false);
-    playback.start(Some(Destination { step, within_ms: OUTCOME_MS }));
+    playback.start(deadline_ms.map(|within_ms| Destination { step, within_ms }));
+
     let mut milliseconds = 0;
+    let mut departures = BTreeMap::new();
+    let mut flights = Vec::new();
     while view.step < step {
         match playback.tick(f64::from(milliseconds), &view, NORMAL_SPEED_INDEX, false) {
             PacingDecision::Wait => {}
             PacingDecision::Stop => panic!("{link} ends before the outcome of {act}"),
             PacingDecision::Steps(steps) => {
-                view = view_after(worker, Command::Step { steps: steps.min(step - view.step) });
+                let before = view.step;
+                view = view_after(worker, Command::Step { steps: steps.min(step - before) });
                 playback.show(&view, true);
+
+                let arrived =
+                    departures.extract_if(.., |id: &String, _| view.message(id).is_none());
+                flights.extend(arrived.map(|(_, departure)| milliseconds - departure));
+                let sent =
+                    view.messages.iter().filter(|it| it.sent_step > before && it.from != it.to);
+                departures.extend(sent.map(|message| (message.id.clone(), milliseconds)));
             }
         }
         milliseconds += FRAME_MS;
     }
-    milliseconds
+    flights.sort_unstable();
+    Consequences { kind: outcome.kind, milliseconds, flights }
 }
 
 #[test]
-fn outcome_is_reached_within_five_seconds() {
-    for (link, act) in [
-        ("#v1/raft?at=59", "crash.3"),
-        ("#v1/raft?at=59", "split.3"),
-        ("#v1/pbft?at=29", "crash.0"),
-        ("#v1/paxos", "crash.2;crash.3;crash.4"),
-        ("#v1/commit?n=3&at=2", "crash.0"),
-    ] {
-        let milliseconds = play_to_outcome(link, act);
+fn hurried_outcome_is_reached_within_five_seconds() {
+    for (link, act) in GESTURES {
+        let Consequences { milliseconds, .. } = play_to_outcome(link, act, Some(OUTCOME_MS));
         assert!(milliseconds <= 5000, "{link} with {act}: {milliseconds} ms");
+    }
+}
+
+#[test]
+fn typical_message_takes_at_least_800_ms_after_a_gesture_in_free_play() {
+    for (link, act) in GESTURES {
+        let Consequences { flights, .. } = play_to_outcome(link, act, None);
+        let median = flights[flights.len() / 2];
+        assert!(median >= 800, "{link} with {act}: {flights:?}");
+    }
+}
+
+#[test]
+fn wait_for_slow_messages_is_shortened() {
+    let played = play_to_outcome("#v1/commit?n=3&at=1", "lag.0.800", None);
+    assert!(played.milliseconds <= 15_000, "{} ms", played.milliseconds);
+    assert!(played.flights.iter().all(|flight| *flight >= 2400), "{:?}", played.flights);
+}
+
+#[test]
+fn blocked_run_gets_its_verdict_without_long_retries() {
+    for (link, act) in [
+        ("#v1/paxos", "crash.2;crash.3;crash.4"),
+        ("#v1/raft?at=59", "crash.0;crash.1;crash.3"),
+        ("#v1/pbft?at=29", "crash.0;crash.1"),
+    ] {
+        let Consequences { kind, milliseconds, .. } = play_to_outcome(link, act, None);
+        assert_eq!(kind, OutcomeKind::Blocked, "{link} with {act}");
+        assert!(milliseconds <= 15_000, "{link} with {act}: {milliseconds} ms");
     }
 }

@@ -118,9 +118,20 @@ impl OpenRun {
         let is_immediate = timing == Timing::Exact || actions.iter().any(is_request);
         let step = if is_immediate { self.current_step() } else { self.after_scripted_requests() };
         let mut draft = Draft::at(self, step)?;
-        let is_late = timing == Timing::Rewind && draft.run.has_chosen();
+        // A user who is watching the consequences of an action aims at what is on the screen.
+        let is_late = timing == Timing::Rewind && draft.run.has_chosen() && !self.awaits_outcome();
         draft.apply(actions)?;
         if is_late { draft.rewound() } else { Ok(draft) }
+    }
+
+    /// True between the user's last action and its outcome.
+    fn awaits_outcome(&self) -> bool {
+        if !self.has_acted() {
+            return false;
+        }
+        let now = self.current_step();
+        let has_passed_action = self.outcome_action_step().is_some_and(|step| step <= now);
+        has_passed_action && self.outcome(Language::English).is_some_and(|it| now < it.step)
     }
 
     fn draft_remedy(&self) -> Result<Draft, PerformError> {

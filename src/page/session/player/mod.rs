@@ -1,9 +1,12 @@
 //! Moves the run through time: play, pause, seek and "Run until".
 
+mod remarks;
+
+use self::remarks::RemarkTimer;
 use super::SessionHandle;
 use crate::platform::browser;
 use crate::platform::client::PendingRequest;
-use crate::state::outcome::{halting_step, reached_outcome};
+use crate::state::outcome::{halting_step, paced_outcome_step, reached_outcome};
 use crate::state::pacing::{Destination, OUTCOME_MS, PLAY_TO_MS, PacingDecision, Playback};
 use crate::state::{
     PageAction, PageState, PlaybackAction, PropertyHighlight, Selection, SelectionAction,
@@ -95,6 +98,7 @@ pub(super) struct Player {
     /// True while the user aims at a message or holds a process.
     is_clock_held: bool,
     playhead_listener: Option<PlayheadListener>,
+    remark_timer: RemarkTimer,
 }
 
 impl Player {
@@ -172,8 +176,9 @@ impl SessionHandle {
         self.player.borrow_mut().figure_end = end;
     }
 
+    /// Plays or pauses. A run that waits at a caption counts as playing.
     pub fn toggle_playback(&self) {
-        if self.state().playback.playing { self.pause() } else { self.play() }
+        if self.state().playback.is_paused() { self.play() } else { self.pause() }
     }
 
     /// Starts playback. A finished run restarts from step 0.
@@ -211,19 +216,44 @@ impl SessionHandle {
                 // Until then, the workbench pauses at each stop.
                 has_passed_actions(&view, start)
             };
-            let is_open_ended = state.is_free_play() && seeks_outcome;
+            let has_outcomes = state.is_free_play() || state.open_challenge().is_some();
+            let is_open_ended = has_outcomes && seeks_outcome;
             let ahead = halting_step(&view).filter(|end| is_open_ended && *end > start);
             player.stop_at = player.stop_at.or(ahead);
             let within_ms =
                 if std::mem::take(&mut player.expects_outcome) { OUTCOME_MS } else { PLAY_TO_MS };
-            player.playback.start(player.stop_at.map(|step| Destination { step, within_ms }));
+            let deadline = player.stop_at.filter(|step| Some(*step) != paced_outcome_step(&state));
+            player.playback.start(deadline.map(|step| Destination { step, within_ms }));
         }
         if let Some(step) = step {
             self.dispatch(SelectionAction::SetHighlight(None));
             let request_id = self.send_request(Command::Seek { step });
             self.player.borrow_mut().playback.pending_request = Some(request_id);
         }
+        self.update_remark();
         self.next_tick();
+    }
+
+    /// Goes to the outcome of the last action at once.
+    pub fn skip_to_outcome(&self) {
+        let state = self.state();
+        let Some((step, view)) = paced_outcome_step(&state).zip(state.run_view()) else { return };
+        self.pause_for_action();
+
+        // A run that never ends may have passed its outcome while a remark was being read.
+        let step = step.max(view.step);
+        let session = self.clone();
+        self.send_request_then(Command::Seek { step }, move |_| session.clear_remark());
+    }
+
+    /// Plays a run that has just started again on the simple screen, once the worker has answered.
+    pub fn play_restarted_run(&self) {
+        let session = self.clone();
+        self.send_request_then(Command::Look, move |_| {
+            if session.state().is_simple() && !browser::prefers_reduced_motion() {
+                session.play_from(None);
+            }
+        });
     }
 
     /// Plays up to `step`. Jumps there without animation if `step` is already reached, the run is
@@ -280,7 +310,22 @@ impl SessionHandle {
         script.next_pause(state.run_view()?.step)
     }
 
+    /// Pauses until the user moves the run.
     pub fn pause(&self) {
+        self.pause_for_action();
+        self.clear_remark();
+    }
+
+    /// Pauses until the worker has answered an action. The remark stays until the action replaces it.
+    pub(super) fn pause_for_action(&self) {
+        self.halt();
+        if self.state().playback.is_holding {
+            self.dispatch(PlaybackAction::Hold(false));
+        }
+    }
+
+    /// Stops the run. Unlike [`Self::pause`], this lets a remark or a caption have its time.
+    pub fn halt(&self) {
         self.player.borrow_mut().after_lookup = None;
         self.player.borrow_mut().interruption = None;
         if self.state().playback.playing {
@@ -370,7 +415,7 @@ impl SessionHandle {
                     self.send_request(Command::Until { until: StopCondition::Violation, steps });
                 self.player.borrow_mut().playback.pending_request = Some(request_id);
             }
-            PacingDecision::Stop => return self.pause(),
+            PacingDecision::Stop => return self.halt(),
         }
         self.player.borrow().notify_playhead();
         self.next_tick();
@@ -396,8 +441,9 @@ impl SessionHandle {
         let stop = stop.filter(|_| !plays_on || self.state().is_at_difference());
         let answered = self.player.borrow_mut().after_lookup.take_if(|_| !has_running_lookup(view));
         if view.quiescent || stop.is_some() || answered == Some(AfterLookup::Pause) {
-            self.pause();
+            self.halt();
         }
+        self.update_remark();
         // A user who has paused may move past the target.
         if let Some(stop) = stop.filter(|stop| is_playing && step > *stop) {
             self.seek(stop);
@@ -480,7 +526,7 @@ impl SessionHandle {
             return;
         };
         if !self.player.borrow().has_destination() && !awaits_other_violation(&state, view) {
-            self.pause();
+            self.halt();
         }
         // The sentence of a card, or of an outcome, already gives the reason.
         let is_expanded = !state.is_simple() && view.outcome.is_none();
