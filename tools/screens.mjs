@@ -150,10 +150,10 @@ export const SCREENS = [
   // Lessons
   { name: "lesson-question", link: "?lesson=paxos&beat=2" },
   { name: "lesson-answer", link: "?lesson=paxos&beat=2", steps: [click(".answer"), see(".reveal")] },
-  { name: "lesson-task", link: "?lesson=paxos&beat=11" },
+  { name: "lesson-task", link: "?lesson=dht&beat=kademlia" },
   { name: "lesson-proof", link: "?lesson=adversary&beat=9", steps: [click(".answer"), see(".reveal")] },
-  { name: "lesson-presented", link: "?lesson=paxos&beat=8", steps: [see(".prediction"), press("f"), see(".lecture")] },
-  { name: "lesson-keys", link: "?lesson=keys&beat=1" },
+  { name: "lesson-presented", link: "?lesson=paxos&beat=promise", steps: [see(".prediction"), press("f"), see(".lecture")] },
+  { name: "lesson-keys", link: "?lesson=keys&beat=by-hand" },
   { name: "lesson-last", link: "?lesson=clocks&beat=13" },
 
   // Questions that a link asks

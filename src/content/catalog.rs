@@ -39,7 +39,10 @@ pub struct ManualEntry {
 impl Content for Entry {
     fn validate(&self) -> Result<(), String> {
         check_names(&self.aliases)?;
-        check_names(&self.lessons)
+
+        // An entry may name a section after `#`.
+        let id = |entry: &String| entry.split('#').next().unwrap_or_default().to_owned();
+        check_names(&self.lessons.iter().map(id).collect::<Vec<_>>())
     }
 
     fn to_rust(&self) -> String {

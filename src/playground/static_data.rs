@@ -100,6 +100,8 @@ fn list_entry(lesson: &Lesson) -> LessonEntry {
         about: lesson.about.clone(),
         minutes: lesson.minutes,
         beats: lesson.beats.len() as u32,
+        core: lesson.chapter_of(0).len() as u32,
+        names: lesson.beats.iter().map(|it| it.names().map(str::to_owned).collect()).collect(),
     }
 }
 

@@ -61,12 +61,17 @@ fn every_lesson_is_valid_and_matches_across_languages() {
 fn every_lesson_has_predictions_tasks_and_a_free_play_ending() {
     for name in LESSONS {
         let lesson = draft(name, "en").lesson;
-        assert!((10..=16).contains(&lesson.beats.len()), "{name}: {} beats", lesson.beats.len());
+        let longest = (0..lesson.beats.len()).map(|beat| lesson.chapter_of(beat).len()).max();
+        assert!(
+            lesson.beats.len() >= 10 && longest <= Some(16),
+            "{name}: {longest:?} beats in a chapter"
+        );
         let with = |has: fn(&bivalent::wire::LessonSection) -> bool| {
             lesson.beats.iter().filter(|beat| has(beat)).count()
         };
         assert!(with(|beat| beat.prediction.is_some()) >= 5, "{name} asks too little");
-        assert!(with(|beat| beat.task.is_some()) >= 3, "{name} leaves too little to do");
+        let tasks = with(|beat| beat.task.is_some() || beat.challenge.is_some());
+        assert!(tasks >= 2, "{name} leaves too little to do");
         assert!(
             lesson.beats.last().is_some_and(|beat| beat.yours.is_some()),
             "{name}: it is yours"
@@ -443,4 +448,151 @@ fn tabs_figure_and_properties_are_read_and_checked() {
     assert!(problems(&with("tabs: log"), &with("tabs: log")).contains("no view `log`"));
     let error = read("good", &with("figure: diamond")).expect_err("no such figure").to_string();
     assert!(error.contains("commuting-steps"), "{error}");
+}
+
+/// The parts that the numbers in old addresses stood for, and `OLD>NEW` for one that was replaced.
+const OLD_PARTS: [(&str, &str); 4] = [
+    (
+        "paxos",
+        "one majority split again prepare>ask accept>vote take-over>adopt highest>retry lowest \
+         promise two-down>no-majority three-down>no-majority duel duel-by-hand leader yours",
+    ),
+    (
+        "log",
+        "many>elect new-leader>successor old-leader>two-leaders comes-back no-answer up-to-date \
+         majority counted paxos disk newest at-once connected two-down>copy lose-it>any-vote yours",
+    ),
+    (
+        "liars",
+        "one break>why why stuck four quorum>small-quorum view-change commit>no-commit \
+         lose>no-commit liar hand reply>answer too-many three-generals four-generals yours",
+    ),
+    (
+        "keys",
+        "by-hand rows hundred-thousand last-step leaf-set table-first line three four>gap fifteen \
+         everybody news crossing short which",
+    ),
+];
+
+#[test]
+fn old_numbers_and_names_lead_to_their_parts() {
+    let mut count = 0;
+    for (name, parts) in OLD_PARTS {
+        let lesson = draft(name, "en").lesson;
+        let part_at = |beat: &str| lesson.beats[lesson.position(beat)].id.as_str();
+        for (number, part) in (1..).zip(parts.split(' ')) {
+            let (old, new) = part.split_once('>').unwrap_or((part, part));
+            assert_eq!(part_at(old), new, "{name}: the tick of {old}");
+
+            let expected = if number == 1 { &lesson.beats[0].id } else { new };
+            assert_eq!(part_at(&format!("{number}")), expected, "{name}: number {number}");
+            count += 1;
+        }
+        assert_eq!(part_at("99"), part_at(&parts.split(' ').count().to_string()));
+    }
+    assert_eq!(count, 63);
+}
+
+#[test]
+fn without_numbered_a_number_is_a_position() {
+    let lesson = draft("clocks", "en").lesson;
+    let positions = ["", "0", "1", "3", "99", "chain", "unknown"].map(|beat| lesson.position(beat));
+    assert_eq!(positions, [0, 0, 0, 2, lesson.beats.len() - 1, 2, 0]);
+}
+
+#[test]
+fn core_chapters_need_no_question_and_no_menu() {
+    for (name, length) in [("paxos", 8), ("log", 9), ("liars", 9), ("keys", 8)] {
+        let lesson = draft(name, "en").lesson;
+        assert_eq!(lesson.chapter_of(length - 1), 0..length, "{name}");
+        assert_eq!(lesson.chapter_of(length).start, length, "{name}");
+
+        // In Pastry's large network, a click picks the next hop.
+        let mut core = lesson.beats[..length].iter().filter(|beat| beat.id != "by-hand");
+        assert!(core.all(|beat| beat.challenge.is_some()), "{name}");
+    }
+}
+
+#[test]
+fn shown_position_of_an_answer_does_not_give_it_away() {
+    let mut right_at = [0; 8];
+    for beat in LESSONS.into_iter().flat_map(|name| draft(name, "en").lesson.beats) {
+        let Some(prediction) = &beat.prediction else { continue };
+        let order = beat.answer_order();
+        assert!((0..prediction.options.len()).all(|index| order.contains(&index)), "{}", beat.id);
+        right_at[order.iter().position(|index| prediction.options[*index].right).unwrap()] += 1;
+    }
+    let questions: usize = right_at.iter().sum();
+    assert!(right_at.iter().all(|count| 2 * count < questions), "{right_at:?}");
+}
+
+#[test]
+fn explanation_grows_with_the_run() {
+    let then = "First.\n\nAt [one](@1).\n\nAt [one](@1) and [two](@2).\n\nLast.";
+    let beat = read("good", &GOOD.replace("So it is.", then)).unwrap().lesson.beats.remove(0);
+    let paragraphs = [0, 1, 2].map(|step| beat.then_up_to(step).matches("<p>").count());
+    assert_eq!(paragraphs, [0, 2, 3]);
+}
+
+/// A valid lesson with one guided section.
+const GUIDED: &str = "---
+title: A lesson
+about: One thing.
+minutes: 1
+order: 1
+numbered: first, first
+---
+
+## First {#first}
+chapter: The basics
+challenge: raft-guide-elect
+rules: campaign, win
+replaces: earlier
+
+A **term** has one leader.
+";
+
+#[test]
+fn checker_detects_unknown_names_and_long_guided_sections() {
+    assert_eq!(problems(GUIDED, GUIDED), "");
+    for (from, to, found) in [
+        ("campaign, win", "campaign, promise", "no rule `promise`"),
+        ("first, first", "first, second", "`second`, which is no section"),
+        ("replaces: earlier", "replaces: first", "leads to a section already"),
+        ("one leader", "one **leader**", "2 bold terms"),
+        ("one leader", &"one more word\n".repeat(16), "52 words"),
+        ("leader.\n", "leader.\n\n## Next {#next}\n\nMore.\n", "no run"),
+    ] {
+        let text = GUIDED.replacen(from, to, 1);
+        let wrong = problems(&text, &text);
+        assert!(wrong.contains(found), "{from} -> {to}: {wrong}");
+    }
+
+    for (from, to, found) in [
+        ("The basics", "基础", ""),
+        ("chapter: The basics\n", "", "differ"),
+        ("guide-elect", "guide-copy", "differ"),
+        ("campaign, win", "win", "differ"),
+        ("earlier", "older", "differ"),
+        ("first, first", "first", "differ"),
+        ("one leader", "one **leader**", "2 bold terms"),
+    ] {
+        let wrong = problems(GUIDED, &GUIDED.replacen(from, to, 1));
+        assert!(wrong.contains(found) && wrong.is_empty() == found.is_empty(), "{to}: {wrong}");
+    }
+}
+
+#[test]
+fn challenge_excludes_a_run_and_a_task() {
+    for (from, to, line, what) in [
+        ("guide-elect", "guide-misspelt", 11, "no challenge"),
+        ("rules: campaign, win", "run: #v1/raft", 12, "excludes `run`"),
+        ("leader.\n", "leader.\n\n### yours\nGo on.\n", 9, "excludes"),
+        ("one leader", "[one leader](@1)", 9, "excludes"),
+        ("challenge: raft-guide-elect", "run: #v1/raft", 9, "has `rules`"),
+    ] {
+        let error = read("bad", &GUIDED.replacen(from, to, 1)).expect_err(to);
+        assert!(error.what.contains(what), "{to}: {error}");
+        assert_eq!(error.line, line, "{to}: {error}");
+    }
 }

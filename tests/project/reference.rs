@@ -317,7 +317,8 @@ fn lesson_table(language: Language) -> String {
             (Some(title), Language::Chinese) => title.zh.0.as_str(),
             (None, _) => protocol.info().title.say(language),
         };
-        let lesson = entry.lessons.first().map(|name| code(&format!("?lesson={name}")));
+        let lesson = entry.lessons.first().map(|name| name.replace('#', "&beat="));
+        let lesson = lesson.map(|name| code(&format!("?lesson={name}")));
 
         let ladder = LADDERS.iter().find(|ladder| ladder.name == protocol.info().name);
         let challenges = ladder.map(|ladder| ladder.challenges).unwrap_or_default();

@@ -96,8 +96,9 @@ fn lessons_use_no_retired_word() {
     let lessons = files("www/lessons", "md");
     assert!(!lessons.is_empty());
     for (path, text) in lessons {
-        let is_condition = |line: &&str| line.starts_with("shows:");
-        let text = text.lines().filter(|line| !is_condition(line)).collect::<Vec<_>>().join("\n");
+        let keys = ["shows:", "challenge:", "numbered:", "replaces:"];
+        let has_names = |line: &&str| keys.iter().any(|key| line.starts_with(key));
+        let text = text.lines().filter(|line| !has_names(line)).collect::<Vec<_>>().join("\n");
         let complaints: Vec<String> = text.split("\n\n").flat_map(retired_words).collect();
         assert!(complaints.is_empty(), "{}: {complaints:?}", path.display());
     }

@@ -7,8 +7,8 @@ use super::switcher::{ALL_EXERCISES, ALL_LESSONS, dialog_link};
 use crate::context::{PageContext, use_page_context};
 use crate::session::lesson::{LessonProgress, resume_lesson};
 use crate::state::Dialog;
-use bivalent_wire::catalog::PAPERS_TITLE;
-use bivalent_wire::words::Phrase;
+use bivalent_wire::catalog::{Algorithm, PAPERS_TITLE};
+use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{LessonEntry, phrase, say};
 use yew::prelude::*;
 
@@ -31,13 +31,14 @@ pub struct AlgorithmLessonsProps {
 pub fn AlgorithmLessons(props: &AlgorithmLessonsProps) -> Html {
     let page = &use_page_context();
     let Some(catalog) = &page.catalog else { return catalog_notice(page) };
-    let ids = catalog.algorithm(&props.protocol).map_or(&[][..], |algorithm| &algorithm.lessons);
+    let subject = catalog.algorithm(&props.protocol);
+    let ids: Vec<&str> = subject.into_iter().flat_map(Algorithm::lesson_ids).collect();
     let lessons = ids.iter().filter_map(|id| catalog.lesson(id));
     let note = if ids.is_empty() { NO_LESSON } else { ABOUT };
     html! {
         <div class="tab-list">
             <p class="quiet list-note">{ note.say(page.language) }</p>
-            <ol class="plain lesson-list">{ for lessons.map(|lesson| entry(page, lesson)) }</ol>
+            <ol class="plain lesson-list">{ for lessons.map(|lesson| entry(page, lesson, subject)) }</ol>
             <p class="list-note">{ dialog_link(page, ALL_LESSONS, Dialog::Lessons) }</p>
         </div>
     }
@@ -51,7 +52,7 @@ pub fn LessonIndex() -> Html {
     html! {
         <div class="lesson-index">
             <p class="quiet">{ ABOUT.say(page.language) }</p>
-            <ol class="plain lesson-list">{ for catalog.lessons.iter().map(|lesson| entry(page, lesson)) }</ol>
+            <ol class="plain lesson-list">{ for catalog.lessons.iter().map(|lesson| entry(page, lesson, None)) }</ol>
             { fault_tolerance::open_table_button(page) }
             <p class="list-note">{ dialog_link(page, ALL_EXERCISES, Dialog::Exercises) }</p>
             <p class="list-note">{ dialog_link(page, PAPERS_TITLE, Dialog::Papers) }</p>
@@ -59,22 +60,33 @@ pub fn LessonIndex() -> Html {
     }
 }
 
-fn entry(page: &PageContext, lesson: &LessonEntry) -> Html {
-    let language = page.language;
-    let LessonProgress { last_beat, done, .. } = LessonProgress::load(&lesson.id);
-    let (minutes, beats, done) = (lesson.minutes, lesson.beats, done.len());
-    let length = match last_beat {
-        None => {
-            say!(language, "{beats} parts, {minutes} minutes", "{beats} 小节，约 {minutes} 分钟")
-        }
-        Some(_) => say!(
-            language,
-            "{done} of {beats} parts done, {minutes} minutes",
-            "{beats} 小节已完成 {done} 小节，约 {minutes} 分钟",
-        ),
-    };
-    let (session, id) = (page.session.clone(), lesson.id.clone());
-    let onclick = Callback::from(move |_| resume_lesson(&session, &id));
-    let length = html! { <span class="scenario-expect">{ length }</span> };
+fn entry(page: &PageContext, lesson: &LessonEntry, subject: Option<&Algorithm>) -> Html {
+    let (session, id, subject) = (page.session.clone(), lesson.id.clone(), subject.cloned());
+    let onclick = Callback::from(move |_| resume_lesson(&session, &id, subject.as_ref()));
+    let length = html! { <span class="scenario-expect">{ length(lesson, page.language) }</span> };
     html! { <li>{ list_button(&lesson.title, &lesson.about, length, false, onclick) }</li> }
+}
+
+/// Describes the first chapter, which is all that most readers need, and then the others.
+fn length(lesson: &LessonEntry, language: Language) -> String {
+    let progress = LessonProgress::load(&lesson.id);
+    let parts = |sections: &[Vec<String>]| {
+        let is_done = |names: &&Vec<String>| progress.is_done(names.iter().map(String::as_str));
+        let (total, done) = (sections.len(), sections.iter().filter(is_done).count());
+        match progress.has_begun() {
+            true => {
+                say!(language, "{done} of {total} parts done", "{total} 小节已完成 {done} 小节")
+            }
+            false => say!(language, "{total} parts", "{total} 小节"),
+        }
+    };
+
+    let (core, later) = lesson.names.split_at(lesson.core as usize);
+    let (core, minutes) = (parts(core), lesson.minutes);
+    let length = say!(language, "{core}, {minutes} minutes", "{core}，约 {minutes} 分钟");
+    if later.is_empty() {
+        return length;
+    }
+    let later = parts(later);
+    say!(language, "{length}. In depth: {later}", "{length}。深入：{later}")
 }

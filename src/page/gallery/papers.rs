@@ -5,6 +5,7 @@ use super::scenarios::{list_button, open_scenario};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::lesson;
+use crate::state::address::LessonAddress;
 use bivalent_wire::catalog::PAPERS_ABOUT;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::{MilestoneTarget, MilestoneView};
@@ -33,7 +34,7 @@ fn entry(page: &PageContext, stop: &MilestoneView) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| match &play {
         MilestoneTarget::Lesson(name) => {
             browser::close_open_dialog();
-            lesson::open_lesson(&session, name, 0);
+            lesson::open_lesson(&session, LessonAddress::new(name, ""));
         }
         MilestoneTarget::Link(link) => open_scenario(&session, link),
     });

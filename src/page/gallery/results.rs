@@ -8,6 +8,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::lesson;
 use crate::state::Dialog;
+use crate::state::address::LessonAddress;
 use crate::texts;
 use bivalent_wire::catalog::{EntryKind, SearchEntry, SearchIndex};
 use bivalent_wire::words::{Language, Phrase};
@@ -112,11 +113,11 @@ fn result(page: &PageContext, entry: &SearchEntry) -> Html {
     let (kind, session, target) = (*kind, page.session.clone(), target.clone());
     let onclick = Callback::from(move |_| match kind {
         EntryKind::Algorithm => session.go_to_algorithm(&target),
-        EntryKind::Lesson => lesson::resume_lesson(&session, &target),
+        EntryKind::Lesson => lesson::resume_lesson(&session, &target, None),
         EntryKind::LessonPart => {
-            let (id, index) = target.split_once('/').unwrap_or((&target, ""));
+            let (id, beat) = target.split_once('/').unwrap_or((&target, ""));
             browser::close_open_dialog();
-            lesson::open_lesson(&session, id, index.parse().unwrap_or(0));
+            lesson::open_lesson(&session, LessonAddress::new(id, beat));
         }
         EntryKind::Exercise => lesson::go_to_exercise(&session, &target),
         EntryKind::Scenario | EntryKind::Bug => open_scenario(&session, &target),

@@ -86,20 +86,35 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
 #[derive(PartialEq, Properties)]
 pub struct PlainRulesProps {
     pub protocol: AttrValue,
+    /// The name of the switch whose clause is off.
+    pub off: Option<String>,
 }
 
 /// An algorithm's rules without a run, whose marks could give away the answer to a question.
 #[component]
-pub fn PlainRules(PlainRulesProps { protocol }: &PlainRulesProps) -> Html {
+pub fn PlainRules(PlainRulesProps { protocol, off }: &PlainRulesProps) -> Html {
     let page = &use_page_context();
     let algorithm = page.catalog.as_ref().and_then(|catalog| catalog.algorithm(protocol));
     let Some(rules) = algorithm.map(|algorithm| &algorithm.rules) else {
         return catalog_notice(page);
     };
 
-    let items =
-        Items { page, rules, off: None, marked: Vec::new(), remark: None, has_controls: false };
-    html! { <div class="tab-list rules" tabindex="0">{ items.render() }</div> }
+    let off = off.as_ref().and_then(|name| rules.switch(name));
+    html! { <div class="tab-list rules" tabindex="0">{ Items::plain(page, rules, off).render() }</div> }
+}
+
+/// Renders the rules with these keys, and marks those of the current step.
+pub fn some_rules(page: &PageContext, state: &PageState, keys: &[String]) -> Html {
+    let Some((rules, view)) = state.rules().zip(state.run_view()) else { return Html::default() };
+    let marked = view.rules.iter().filter_map(|key| rules.position(key)).collect();
+    let items = Items { marked, ..Items::plain(page, rules, rules.off_switch(view)) };
+
+    let shown = keys.iter().filter_map(|key| rules.position(key));
+    html! {
+        <ol class="plain rules" aria-label={RULES.say(page.language)}>
+            { for shown.map(|index| items.item(index, &rules.rules[index])) }
+        </ol>
+    }
 }
 
 fn off_remark(switch: &Switch, language: Language) -> String {
@@ -118,7 +133,13 @@ struct Items<'a> {
     has_controls: bool,
 }
 
-impl Items<'_> {
+impl<'a> Items<'a> {
+    /// Returns a list without marks and controls.
+    fn plain(page: &'a PageContext, rules: &'a RuleList, off: Option<&'a Switch>) -> Self {
+        let remark = off.map(|switch| (switch.rule, off_remark(switch, page.language)));
+        Self { page, rules, off, marked: Vec::new(), remark, has_controls: false }
+    }
+
     /// Renders the rules below the headings of their roles.
     fn render(&self) -> Html {
         let numbered: Vec<(usize, &Rule)> = self.rules.rules.iter().enumerate().collect();

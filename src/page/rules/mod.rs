@@ -3,7 +3,7 @@
 mod list;
 mod sentence;
 
-pub use self::list::{PlainRules, Rules};
+pub use self::list::{PlainRules, Rules, some_rules};
 pub use self::sentence::{
     REPLAY_WITH_RULE, difference_sentence, invitation, replay_button, rule_chip, show_me_button,
 };

@@ -43,7 +43,11 @@ pub(super) fn screen(state: &PageState, view: &IdentityRc<HistoryView>) -> Html 
 
 /// Renders the card of a challenge. Its verdicts are no buttons, because their reasons would give
 /// the answer.
-fn challenge_card(state: &PageState, view: &IdentityRc<HistoryView>, open: &ChallengeView) -> Html {
+pub(super) fn challenge_card(
+    state: &PageState,
+    view: &IdentityRc<HistoryView>,
+    open: &ChallengeView,
+) -> Html {
     let chip = |verdict: &ConsistencyVerdictView| {
         let (model, language) = (&verdict.title, state.language);
         let word = verdict_word(verdict.status).say(language);

@@ -13,6 +13,7 @@ use crate::glossary;
 use crate::platform::browser;
 use crate::run::stage::render_network_view;
 use crate::session::SessionHandle;
+use crate::session::lesson::resume_lesson;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::{ChallengeState, Dialog, LayoutAction};
 use bivalent_wire::figure::Figure;
@@ -123,8 +124,16 @@ impl TileProgress {
     }
 }
 
+/// Follows a click on an algorithm's tile, or on one of the lessons above the tiles.
 fn open_tile(session: &SessionHandle, event: &MouseEvent) {
     let target = event.target_dyn_into::<Element>();
+    if let Some(lesson) = target.as_ref().and_then(|link| link.get_attribute("data-lesson")) {
+        if intercept_click(event) {
+            resume_lesson(session, &lesson, None);
+        }
+        return;
+    }
+
     let tile = target.and_then(|target| target.closest("[data-algorithm]").ok()?);
     let Some(name) = tile.and_then(|tile| tile.get_attribute("data-algorithm")) else { return };
     if name.is_empty() {

@@ -1,12 +1,13 @@
 //! A lesson or an exercise: its text beside the card.
 
 use super::lesson_card::lesson_card;
+use super::lesson_challenge;
 use crate::components::{action_button, action_row, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::course::lesson::lesson_text;
 use crate::course::question::render_question_panel;
 use crate::platform::browser;
-use crate::platform::viewport::use_is_narrow_layout;
+use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::run::graph::game_buttons;
 use crate::shell::actions::RunActions;
 use crate::shell::header::heading;
@@ -43,7 +44,12 @@ const TOUCH_MENUS: Phrase = phrase!(
 pub fn LessonScreen(LayoutProps { state }: &LayoutProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
+    let is_upright = use_is_upright_tablet();
     let reading = state.course.open_lesson.as_ref();
+    if let Some(reading) = reading.filter(|reading| reading.has_challenge()) {
+        return lesson_challenge::screen(page, state, reading, is_narrow && !is_upright);
+    }
+
     let is_turn = match reading {
         Some(reading) => reading.is_readers_turn(),
         None => state.course.has_task(),

@@ -9,6 +9,7 @@ mod history;
 mod home;
 mod lesson;
 mod lesson_card;
+mod lesson_challenge;
 mod lies;
 mod overlay;
 mod play;

@@ -2,10 +2,12 @@
 
 use super::card::{RunCard, sentence};
 use super::lesson_card::{document_card, lesson_card, marked_answer};
-use super::{heading, play};
+use super::{heading, lesson_challenge, play};
 use crate::components::{IconButton, icons};
 use crate::context::{PageContext, use_page_context};
-use crate::course::lesson::{SectionTask, answers, judged_link, markup, section_count};
+use crate::course::lesson::{
+    ChallengeTask, SectionTask, answers, judged_link, markup, section_count,
+};
 use crate::course::question::render_question_panel;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::graph::GraphSearch;
@@ -26,7 +28,7 @@ const STOP: Phrase = phrase!("Stop presenting", "结束演示");
 #[derive(Default)]
 struct Slide {
     title: Html,
-    /// The text that a lesson's question refers to.
+    /// The text that a lesson's question or challenge refers to.
     premise: Html,
     /// The position in a lesson.
     place: String,
@@ -45,9 +47,10 @@ pub fn Presentation(LayoutProps { state }: &LayoutProps) -> Html {
         None => document_slide(page, state, is_narrow),
     };
     let is_turn = reading.is_none_or(OpenLesson::is_readers_turn);
+    let has_lesson_card = reading.is_some_and(|reading| !reading.has_challenge());
     let session = page.session.clone();
     html! {
-        <main class={classes!("screen", "lecture", reading.map(|_| "lesson-screen"), is_turn.then_some("hands-on"))}>
+        <main class={classes!("screen", "lecture", has_lesson_card.then_some("lesson-screen"), is_turn.then_some("hands-on"))}>
             <div class="lecture-head">
                 { slide.title }
                 <p>{ slide.place }</p>
@@ -78,16 +81,22 @@ fn lesson_slide(
         (None, Some(task)) => html! {
             <SectionTask key={reading.beat} task={task.clone()} progress={reading.progress} link={judged_link(state, reading)} />
         },
+        _ if reading.has_challenge() => {
+            html! { <ChallengeTask key={reading.beat} state={state.clone()} /> }
+        }
         _ => answers(page, reading, marked_answer(state, reading)),
     };
     Some(Slide {
         // A question may have several paragraphs, which `h1` cannot contain.
         title: html! { <div class="screen-title" role="heading" aria-level="1" tabindex="-1">{ title }</div> },
         premise: html! {
-            if section.prediction.is_some() { <div class="lecture-premise">{ markup(&section.text) }</div> }
+            if section.prediction.is_some() || reading.has_challenge() { <div class="lecture-premise">{ markup(&section.text) }</div> }
         },
         place: say!(language, "{name}, {count}", "{name}，{count}"),
-        body: lesson_card(page, state, is_narrow),
+        body: match reading.has_challenge() {
+            true => lesson_challenge::card(state, false),
+            false => lesson_card(page, state, is_narrow),
+        },
         foot,
     })
 }

@@ -4,7 +4,7 @@
 use super::{SessionHandle, layout};
 use crate::platform::browser::{self, HistoryEntry};
 use crate::state::Screen;
-use crate::state::address::{self, Address, EXERCISE, STORY, TAB};
+use crate::state::address::{self, Address, EXERCISE, LessonAddress, STORY, TAB};
 use bivalent_wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
 
@@ -203,11 +203,16 @@ impl SessionHandle {
         });
     }
 
-    /// Writes the URL of page `beat` of a lesson to the address bar. All pages of a lesson share
-    /// one history entry.
-    pub fn write_lesson_url(&self, lesson: &str, beat: usize) {
-        let address = Address::of_lesson(lesson, beat);
-        if browser::query_parameter(address::LESSON).as_deref() == Some(lesson) {
+    /// Writes the address of a lesson's part. All parts of a lesson share one history entry.
+    pub fn write_lesson_url(&self, mut part: LessonAddress) {
+        // The lesson's own subject goes without saying.
+        let catalog = self.state().navigation.catalog.clone();
+        let own = catalog.as_ref().and_then(|catalog| catalog.subject_of(&part.id));
+        part.algorithm.take_if(|name| own.is_some_and(|own| own.name == *name));
+
+        let is_open = browser::query_parameter(address::LESSON).as_ref() == Some(&part.id);
+        let address = Address::of_lesson(part);
+        if is_open {
             self.replace_address(&address);
         } else {
             self.push_address(&address);

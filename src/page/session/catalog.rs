@@ -2,7 +2,7 @@
 
 use super::{SessionHandle, lesson};
 use crate::platform::browser;
-use crate::state::address::{Address, LESSON};
+use crate::state::address::{Address, LESSON, LessonAddress};
 use crate::state::{IdentityRc, LayoutAction, OpenedText, PageAction, Screen};
 use crate::texts;
 use bivalent_wire::catalog::Catalog;
@@ -221,7 +221,8 @@ impl SessionHandle {
             match catalog.and_then(|catalog| catalog.lesson(&algorithm)) {
                 Some(found) => {
                     session.set_query_parameter(LESSON, &found.id);
-                    lesson::resume_lesson(session, &found.id);
+                    let subject = catalog.and_then(|catalog| catalog.algorithm(&algorithm));
+                    lesson::resume_lesson(session, &found.id, subject);
                 }
                 None if link.starts_with("#v1/") => session.open_link(Screen::Play, link),
                 None => session.open_algorithm(&algorithm, Screen::Play),
@@ -238,23 +239,31 @@ impl SessionHandle {
         let algorithm = algorithm.to_owned();
         self.with_catalog(Box::new(move |session, catalog| {
             let language = session.state().language;
-            let first = catalog.and_then(|it| it.algorithm(&algorithm)?.lessons.first());
-            match first {
-                Some(id) => lesson::resume_lesson(session, id),
+            let subject = catalog.and_then(|catalog| catalog.algorithm(&algorithm));
+            match subject.and_then(|subject| subject.lesson_ids().next()) {
+                Some(id) => lesson::resume_lesson(session, id, subject),
                 None => session.report_error(LESSON_UNAVAILABLE.say(language).to_owned()),
             }
         }));
     }
 
-    /// Handles a lesson whose file could not be loaded: `name` may be an algorithm's.
-    pub(super) fn open_lesson_by_alias(&self, name: &str, beat: usize) {
-        let name = name.to_owned();
+    /// Handles a lesson whose file could not be loaded: its name may be an algorithm's.
+    pub(super) fn open_lesson_by_alias(&self, LessonAddress { id: name, beat, .. }: LessonAddress) {
         self.with_catalog(Box::new(move |session, catalog| {
             let language = session.state().language;
+            let subject = catalog.and_then(|catalog| catalog.algorithm(&name));
             let message = match catalog.map(|catalog| catalog.lesson(&name)) {
                 Some(Some(found)) if found.id != name => {
                     session.set_query_parameter(LESSON, &found.id);
-                    return lesson::open_lesson(session, &found.id, beat);
+                    let start = lesson::start_for(&found.id, subject);
+                    let part =
+                        if beat.is_empty() { start } else { LessonAddress { beat, ..start } };
+                    return lesson::open_lesson(session, part);
+                }
+                // No lesson treats this algorithm.
+                Some(None) if subject.is_some() => {
+                    session.leave_lesson();
+                    return session.open_algorithm(&name, Screen::Play);
                 }
                 Some(None) => say!(
                     language,

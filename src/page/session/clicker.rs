@@ -8,8 +8,8 @@ use bivalent_wire::Command;
 fn stops(state: &PageState) -> Vec<u32> {
     let Some(view) = state.run_view() else { return Vec::new() };
     if let Some(reading) = &state.course.open_lesson {
-        // A static figure hides the run.
-        return if state.lesson_figure().is_some() {
+        // A static figure hides the run, and a challenge has moves instead.
+        return if state.lesson_figure().is_some() || reading.has_challenge() {
             Vec::new()
         } else {
             reading.stops(view.target)
@@ -22,10 +22,15 @@ fn stops(state: &PageState) -> Vec<u32> {
     steps
 }
 
-/// Plays to the next stop, or jumps there during playback. After a section's last stop, opens the
-/// next section.
+/// Plays to the next stop, or jumps there during playback. In a guided challenge, makes the next
+/// move. After a section's last stop or move, opens the next section.
 pub fn forward(session: &SessionHandle) {
     let state = (*session.state()).clone();
+    let guided = state.open_challenge().filter(|it| it.is_guided && !state.has_won_challenge());
+    if let Some(next) = guided.and_then(|challenge| challenge.next_move.clone()) {
+        return session.perform(next);
+    }
+
     let running = state.run_view().filter(|view| !view.quiescent);
     let next = running.and_then(|view| stops(&state).into_iter().find(|stop| *stop > view.step));
     let reading = state.course.open_lesson.as_ref();

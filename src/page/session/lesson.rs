@@ -3,13 +3,14 @@
 use super::SessionHandle;
 use super::catalog::fetch_data;
 use crate::platform::browser;
-use crate::state::address::TITLE;
+use crate::state::address::{LessonAddress, TITLE};
 use crate::state::worksheet::import_legacy_progress;
 use crate::state::{
     CourseAction, IdentityRc, LayoutAction, OpenLesson, Screen, Selection, SelectionAction,
     progress,
 };
 use crate::texts;
+use bivalent_wire::catalog::Algorithm;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ExerciseList, ExerciseView, Lesson, LessonSection, Worksheet};
@@ -23,11 +24,10 @@ const NO_EXERCISE: Phrase = phrase!(
 /// The user's progress in a lesson, as saved in `localStorage`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonProgress {
-    /// The index of the lesson section that was open last, or `None` if the lesson was never
-    /// opened.
-    pub last_beat: Option<usize>,
-    /// The ids of the completed lesson sections.
-    pub done: BTreeSet<String>,
+    /// The name of the section that was open last. Earlier versions stored its index.
+    position: String,
+    /// The names of the completed sections, some of which may have been deleted since.
+    done: BTreeSet<String>,
     /// The index of the option that the user chose, by lesson section id.
     answers: BTreeMap<String, usize>,
 }
@@ -41,25 +41,43 @@ impl LessonProgress {
     fn parse(text: &str) -> Self {
         let mut parts = text.split(';');
         let mut next = || parts.next().unwrap_or_default();
-        let (at, done, answers) = (next(), next(), next());
+        let (position, done, answers) = (next(), next(), next());
         let done = done.split(',').filter(|name| !name.is_empty()).map(str::to_owned);
         let answer = |text: &str| {
             let (beat, answer) = text.split_once('=')?;
             Some((beat.to_owned(), answer.parse().ok()?))
         };
         let answers = answers.split(',').filter_map(answer);
-        Self { last_beat: at.parse().ok(), done: done.collect(), answers: answers.collect() }
+        Self { position: position.to_owned(), done: done.collect(), answers: answers.collect() }
     }
 
     fn encode(&self) -> String {
         let done: Vec<&str> = self.done.iter().map(String::as_str).collect();
         let answer = |(beat, answer): (&String, &usize)| format!("{beat}={answer}");
         let answers: Vec<String> = self.answers.iter().map(answer).collect();
-        format!("{};{};{}", self.last_beat.unwrap_or(0), done.join(","), answers.join(","))
+        format!("{};{};{}", self.position, done.join(","), answers.join(","))
     }
 
     fn save(&self, lesson: &str) {
         browser::save_local(&key(lesson), &self.encode());
+    }
+
+    /// Returns the section that was open last, as an address names it.
+    fn last_beat(&self) -> String {
+        match self.position.parse::<usize>() {
+            Ok(index) => index.saturating_add(1).to_string(),
+            Err(_) => self.position.clone(),
+        }
+    }
+
+    /// True if the user has opened the lesson before.
+    pub fn has_begun(&self) -> bool {
+        *self != Self::default()
+    }
+
+    /// True if the user has completed the section with these names: its own, and those it replaces.
+    pub fn is_done<'a>(&self, mut names: impl Iterator<Item = &'a str>) -> bool {
+        names.any(|name| self.done.contains(name))
     }
 
     /// Saves section `beat` of a lesson as completed.
@@ -93,23 +111,35 @@ fn key(lesson: &str) -> String {
     format!("bivalent.lesson.{lesson}")
 }
 
-/// Opens a lesson at the section with index `beat`.
-pub fn open_lesson(session: &SessionHandle, id: &str, beat: usize) {
-    session.write_lesson_url(id, beat);
-    session.dispatch(CourseAction::SetLesson(OpenLesson::new(id.to_owned(), beat)));
+/// Opens a part of a lesson.
+pub fn open_lesson(session: &SessionHandle, part: LessonAddress) {
+    session.write_lesson_url(part.clone());
+    let reading = OpenLesson::new(part.id.clone(), part.algorithm.clone());
+    session.dispatch(CourseAction::SetLesson(reading));
     session.enter(Screen::Lesson);
-    fetch(session, session.state().language, id, Some(beat));
+    fetch(session, session.state().language, part, true);
 }
 
-/// Opens a lesson at the section that the user read last.
-pub fn resume_lesson(session: &SessionHandle, id: &str) {
+/// Returns the part at which a lesson begins for a visitor who comes from `subject`.
+pub(super) fn start_for(id: &str, subject: Option<&Algorithm>) -> LessonAddress {
+    let beat = subject.and_then(|subject| subject.section_in(id)).unwrap_or_default();
+    let algorithm = subject.map(|subject| subject.name.clone());
+    LessonAddress { algorithm, ..LessonAddress::new(id, beat) }
+}
+
+/// Opens a lesson at the part that treats `subject`, or else at the one that the user read last.
+pub fn resume_lesson(session: &SessionHandle, id: &str, subject: Option<&Algorithm>) {
     browser::close_open_dialog();
-    open_lesson(session, id, LessonProgress::load(id).last_beat.unwrap_or(0));
+    let mut part = start_for(id, subject);
+    if part.beat.is_empty() {
+        part.beat = LessonProgress::load(id).last_beat();
+    }
+    open_lesson(session, part);
 }
 
 /// Reloads the open lesson in another language without restarting the run.
 pub fn reload_in_language(session: &SessionHandle, language: Language, id: &str) {
-    fetch(session, language, id, None);
+    fetch(session, language, LessonAddress::new(id, ""), false);
 }
 
 /// True if the table of titles in the page's HTML has no lesson with this identifier.
@@ -119,27 +149,26 @@ fn is_unlisted(id: &str) -> bool {
     titles.is_some_and(|titles| !titles.contains(&format!("\"lesson={id}\"")))
 }
 
-/// Fetches a lesson and, if the section index `beat` is given, opens that section's run.
-fn fetch(session: &SessionHandle, language: Language, id: &str, beat: Option<usize>) {
-    if is_unlisted(id) {
-        return session.open_lesson_by_alias(id, beat.unwrap_or(0));
+/// Fetches a lesson. With `opens`, it then goes to the part and opens its run.
+fn fetch(session: &SessionHandle, language: Language, part: LessonAddress, opens: bool) {
+    if is_unlisted(&part.id) {
+        return session.open_lesson_by_alias(part);
     }
-    let (session, name) = (session.clone(), id.to_owned());
-    fetch_data(id, texts::language_tag(language), move |lesson: Option<Lesson>| {
+    let (session, id) = (session.clone(), part.id.clone());
+    fetch_data(&id, texts::language_tag(language), move |lesson: Option<Lesson>| {
         // The user may have gone back, or opened another lesson, while this one was loading.
-        if session.state().course.open_lesson.as_ref().is_none_or(|open| open.id != name) {
+        if session.state().course.open_lesson.as_ref().is_none_or(|open| open.id != part.id) {
             return;
         }
         let lesson = lesson.filter(|lesson| !lesson.beats.is_empty());
-        let Some(lesson) = lesson else {
-            return session.open_lesson_by_alias(&name, beat.unwrap_or(0));
-        };
+        let Some(lesson) = lesson else { return session.open_lesson_by_alias(part) };
+
         let lesson = IdentityRc::new(lesson);
-        let answers = LessonProgress::load(&lesson.id).answers_in(&lesson);
-        session.dispatch(CourseAction::LessonLoaded(lesson.clone(), answers));
-        if let Some(beat) = beat {
-            open_section_run(&session, &lesson, beat);
+        if opens {
+            go_to_section(&session, &lesson, lesson.position(&part.beat));
         }
+        let answers = LessonProgress::load(&lesson.id).answers_in(&lesson);
+        session.dispatch(CourseAction::LessonLoaded(lesson, answers));
     });
 }
 
@@ -208,23 +237,43 @@ pub fn go_to_section(session: &SessionHandle, lesson: &IdentityRc<Lesson>, beat:
     session.pause();
     session.dispatch(CourseAction::GoToBeat(beat));
     open_section_run(session, lesson, beat);
+    save_position(session, lesson, beat);
 }
 
-/// Opens the run of lesson section `beat`, at the step at which the section begins.
+/// Opens the challenge of section `beat`, or its run at the step at which the section begins.
 fn open_section_run(session: &SessionHandle, lesson: &Lesson, beat: usize) {
-    let beat = beat.min(lesson.beats.len().saturating_sub(1));
-    let runs = lesson.beats.iter().take(beat + 1).rev();
-    if let Some(run) = runs.filter_map(|beat| beat.run.as_ref()).next() {
+    let section = &lesson.beats[beat];
+    if let Some(challenge) = &section.challenge {
+        return session.open_lesson_challenge(&challenge.ladder, challenge.index as usize);
+    }
+
+    if let Some(run) = lesson.beats[..=beat].iter().rev().find_map(|beat| beat.run.as_ref()) {
         session.open_scenario_url(run, false);
     }
-    if let Some(process) = lesson.beats[beat].look {
+    if let Some(process) = section.look {
         session.when_answered(move |session| {
             session.dispatch(SelectionAction::Inspect(Selection::Process(process)))
         });
     }
-    let progress = LessonProgress { last_beat: Some(beat), ..LessonProgress::load(&lesson.id) };
-    progress.save(&lesson.id);
-    session.write_lesson_url(&lesson.id, beat);
+}
+
+/// Writes section `beat` of the open lesson to the address bar, and saves it for the next visit.
+fn save_position(session: &SessionHandle, lesson: &Lesson, beat: usize) {
+    let state = session.state();
+    let name = &lesson.beats[beat].id;
+    let algorithm = state.course.open_lesson.as_ref().and_then(|it| it.algorithm.clone());
+
+    // A visit to the part on Kademlia must not make Chord's lesson resume there.
+    let catalog = state.navigation.catalog.as_ref();
+    let is_guest = algorithm.as_ref().is_some_and(|name| {
+        let subject = catalog.and_then(|catalog| catalog.algorithm(name));
+        subject.is_none_or(|subject| subject.section_in(&lesson.id).is_some())
+    });
+    if !is_guest {
+        let saved = LessonProgress::load(&lesson.id);
+        LessonProgress { position: name.clone(), ..saved }.save(&lesson.id);
+    }
+    session.write_lesson_url(LessonAddress { algorithm, ..LessonAddress::new(&lesson.id, name) });
 }
 
 /// Forgets the answer to the current section's question, and opens its run again.
@@ -252,10 +301,20 @@ pub fn play_section(session: &SessionHandle, section: &LessonSection) {
 
 /// Reopens the suspended lesson, if any, with the run as it is now.
 pub fn return_to_lesson(session: &SessionHandle) {
-    let Some(reading) = session.state().course.suspended_lesson.clone() else { return };
-    session.write_lesson_url(&reading.id, reading.beat);
+    let state = session.state();
+    let Some(reading) = state.course.suspended_lesson.clone() else { return };
+    let beat = reading.section().map_or("", |section| &section.id);
+    let algorithm = reading.algorithm.clone();
+    let part = LessonAddress { algorithm, ..LessonAddress::new(&reading.id, beat) };
+
+    // The tools of the workbench are no moves of a challenge.
+    if reading.has_challenge() {
+        return open_lesson(session, part);
+    }
+
+    session.write_lesson_url(part);
     // The user may have switched the language in the workbench.
-    reload_in_language(session, session.state().language, &reading.id);
+    reload_in_language(session, state.language, &reading.id);
     session.dispatch(CourseAction::SetSuspended(None));
     session.dispatch(CourseAction::SetLesson(reading));
     session.enter(Screen::Lesson);
@@ -269,14 +328,31 @@ mod tests {
     fn progress_round_trips() {
         let done = ["two", "message"].map(str::to_owned).into();
         let answers = [("two".to_owned(), 1)].into();
-        let progress = LessonProgress { last_beat: Some(4), done, answers };
+        let progress = LessonProgress { position: "chain".to_owned(), done, answers };
         assert_eq!(LessonProgress::parse(&progress.encode()), progress);
         let before = LessonProgress { answers: BTreeMap::new(), ..progress };
         assert_eq!(
-            LessonProgress::parse("4;message,two"),
+            LessonProgress::parse("chain;message,two"),
             before,
             "as it was kept without answers"
         );
-        assert_eq!(LessonProgress::parse("nonsense"), LessonProgress::default());
+        assert!(!LessonProgress::parse("").has_begun());
+    }
+
+    #[test]
+    fn progress_from_before_the_core_chapter_keeps_its_meaning() {
+        let text = include_str!("../../../www/lessons/log/en.md");
+        let lesson = bivalent_playground::lesson::read("log", text).unwrap().lesson;
+        let progress = LessonProgress::parse("3;comes-back,many,old-leader;comes-back=1,many=2");
+
+        let last = lesson.position(&progress.last_beat());
+        assert_eq!(lesson.beats[last].id, "comes-back");
+        let done = lesson.beats.iter().filter(|beat| progress.is_done(beat.names()));
+        let done: Vec<&str> = done.map(|beat| beat.id.as_str()).collect();
+        assert_eq!(done, ["elect", "two-leaders", "comes-back"]);
+
+        // The answer to a deleted question passes to no other.
+        assert_eq!(progress.answers_in(&lesson), [(last, 1)].into());
+        assert!(lesson.beats[last].prediction.as_ref().unwrap().options[1].right);
     }
 }

@@ -65,7 +65,7 @@ impl SessionHandle {
         }
 
         match subject {
-            Subject::Lesson { id, beat } => lesson::open_lesson(self, &id, beat),
+            Subject::Lesson(part) => lesson::open_lesson(self, part),
             Subject::LessonOf(algorithm) => self.open_lesson_of(algorithm, link),
             Subject::Algorithm(name) => self.open_algorithm(&name, screen),
             Subject::Exercise(names) => self.open_named_exercise(names, screen, link),

@@ -13,8 +13,8 @@ use crate::platform::theme::Theme;
 use crate::session::SessionHandle;
 use crate::state::PageState;
 use bivalent_wire::figure::Figure;
-use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
+use bivalent_wire::{ChallengeView, phrase};
 use yew::prelude::*;
 
 const ABOUT_VIEW: Phrase =
@@ -67,7 +67,7 @@ impl Assignment {
             about,
         };
 
-        if let Some(challenge) = state.open_challenge() {
+        if let Some(challenge) = addressed_challenge(state) {
             let title = [&*challenge.premise, &challenge.title].join(state.language.gap());
             let address = SessionHandle::challenge_address(&challenge.name, "");
             return Some(Self {
@@ -177,6 +177,11 @@ pub fn DocumentShare(
     html! { <SharePanel {link} {thumbnail} {choice} {figure} {data} annotation={Some(annotation)} /> }
 }
 
+/// Returns the open challenge, unless its address is that of a lesson's part.
+fn addressed_challenge(state: &PageState) -> Option<&ChallengeView> {
+    state.open_challenge().filter(|_| state.course.open_lesson.is_none())
+}
+
 /// Returns the link of the document itself. That of a win also names its challenge.
 fn run_link(
     state: &PageState,
@@ -193,7 +198,7 @@ fn run_link(
     };
 
     let verdict = state.reached_verdict();
-    let (address, about) = match state.open_challenge() {
+    let (address, about) = match addressed_challenge(state) {
         Some(challenge) if verdict.is_some_and(|verdict| verdict.is_solved) => {
             (SessionHandle::challenge_address(&challenge.name, fragment), ABOUT_WIN)
         }

@@ -48,12 +48,27 @@ pub enum Subject {
     Link,
     /// The page of an algorithm, by any of its names.
     Algorithm(String),
-    /// A part of a lesson, counted from 0.
-    Lesson { id: String, beat: usize },
+    Lesson(LessonAddress),
     /// The lesson of an algorithm, at the part that was read last.
     LessonOf(String),
     /// A challenge, or exercises that are separated by commas.
     Exercise(String),
+}
+
+/// A part of a lesson.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LessonAddress {
+    pub id: String,
+    /// The part's name, or its number from 1. Empty for the beginning.
+    pub beat: String,
+    /// The algorithm from which the visitor came.
+    pub algorithm: Option<String>,
+}
+
+impl LessonAddress {
+    pub fn new(id: &str, beat: &str) -> Self {
+        Self { id: id.to_owned(), beat: beat.to_owned(), algorithm: None }
+    }
 }
 
 /// The meaning of an address of the app.
@@ -77,17 +92,16 @@ impl Address {
         Self { subject: Subject::Exercise(name.to_owned()), ..Self::of_link(Screen::Play, link) }
     }
 
-    pub fn of_lesson(id: &str, beat: usize) -> Self {
-        let subject = Subject::Lesson { id: id.to_owned(), beat };
-        Self { subject, ..Self::of_link(Screen::Lesson, "") }
+    pub fn of_lesson(part: LessonAddress) -> Self {
+        Self { subject: Subject::Lesson(part), ..Self::of_link(Screen::Lesson, "") }
     }
 
     /// Reads an address. Only an arrival can be a story: the page writes links with titles and
     /// interventions too, and reloading one of those must not leave the user's own run.
     pub fn read(query: &dyn Fn(&str) -> Option<String>, fragment: &str, is_arrival: bool) -> Self {
         if let Some(id) = query(LESSON).filter(|id| is_lesson_id(id)) {
-            let number = query(BEAT).and_then(|beat| beat.parse::<usize>().ok()).unwrap_or(1);
-            return Self::of_lesson(&id, number.saturating_sub(1));
+            let beat = query(BEAT).unwrap_or_default();
+            return Self::of_lesson(LessonAddress { id, beat, algorithm: query(ALGORITHM) });
         }
 
         let link = if fragment.len() > 1 { fragment } else { "" };
@@ -111,17 +125,19 @@ impl Address {
 
     /// Returns every query parameter that says what to show, with its value unless it is absent.
     pub fn query(&self) -> [(&'static str, Option<String>); 8] {
-        let (mut lesson, mut number, mut exercise, mut algorithm) = (None, None, None, None);
+        let (mut lesson, mut beat, mut exercise, mut algorithm) = (None, None, None, None);
         match self.subject.clone() {
             Subject::Link => {}
             Subject::Algorithm(name) => algorithm = Some(name),
-            Subject::Lesson { id, beat } => (lesson, number) = (Some(id), Some(beat + 1)),
+            Subject::Lesson(part) => {
+                (lesson, beat, algorithm) = (Some(part.id), Some(part.beat), part.algorithm);
+            }
             Subject::LessonOf(name) => lesson = Some(name),
             Subject::Exercise(names) => exercise = Some(names),
         }
         [
             (LESSON, lesson),
-            (BEAT, number.map(|number| number.to_string())),
+            (BEAT, beat.filter(|beat| !beat.is_empty())),
             (EXERCISE, exercise),
             (TITLE, None),
             (ALGORITHM, algorithm),
@@ -213,7 +229,12 @@ mod tests {
             Address::of_link(Screen::Editor, &EditorLink::write("x = 1", None)),
             Address::of_challenge("paxos-no-majority", ""),
             Address::of_challenge("paxos-no-majority", RUN),
-            Address::of_lesson("log", 2),
+            Address::of_lesson(LessonAddress::new("log", "")),
+            Address::of_lesson(LessonAddress::new("log", "catch-up")),
+            Address::of_lesson(LessonAddress {
+                algorithm: Some("kademlia".to_owned()),
+                ..LessonAddress::new("dht", "kademlia")
+            }),
         ] {
             assert_eq!(read(&written(&address), false), address);
         }

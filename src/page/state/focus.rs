@@ -17,8 +17,9 @@ fn view_of_bug(view: &RunView) -> Option<ViewKind> {
 }
 
 impl PageState {
+    /// Returns the lesson's section, if it has a run of its own.
     fn lesson_section(&self) -> Option<&LessonSection> {
-        self.course.open_lesson.as_ref()?.section()
+        self.course.open_lesson.as_ref()?.section().filter(|section| section.challenge.is_none())
     }
 
     /// Returns the static figure of the lesson's section, unless the reader has opened another tab.

@@ -1,12 +1,16 @@
 //! The open lesson and the position in it.
 
-use bivalent_wire::{IdentityRc, Lesson, LessonSection};
+use super::PageState;
+use bivalent_wire::catalog::Algorithm;
+use bivalent_wire::{ChallengeView, IdentityRc, Lesson, LessonSection};
 use std::collections::BTreeMap;
 
 /// The state of the open lesson.
 #[derive(Clone, PartialEq)]
 pub struct OpenLesson {
     pub id: String,
+    /// The name of the algorithm from which the visitor came.
+    pub algorithm: Option<String>,
     /// The index of the current section of the lesson.
     pub beat: usize,
     /// The lesson, once it is loaded.
@@ -24,16 +28,17 @@ pub struct SectionProgress {
     /// True once the run has reached the end of the section.
     pub has_arrived: bool,
     pub shows_hint: bool,
-    /// True once the task's goals have been met.
+    /// True once the task's goals have been met, or the challenge has been won.
     pub is_solved: bool,
 }
 
 impl OpenLesson {
     /// Creates the state of a lesson that is not loaded yet.
-    pub fn new(id: String, beat: usize) -> Self {
+    pub fn new(id: String, algorithm: Option<String>) -> Self {
         Self {
             id,
-            beat,
+            algorithm,
+            beat: 0,
             lesson: None,
             answers: BTreeMap::new(),
             progress: SectionProgress::default(),
@@ -45,6 +50,11 @@ impl OpenLesson {
         self.lesson.as_ref()?.beats.get(self.beat)
     }
 
+    /// True if a challenge supplies the current section's run and task.
+    pub fn has_challenge(&self) -> bool {
+        self.section().is_some_and(|section| section.challenge.is_some())
+    }
+
     /// Returns the index of the option chosen for the current lesson section's question.
     pub fn current_answer(&self) -> Option<usize> {
         self.answers.get(&self.beat).copied()
@@ -53,6 +63,11 @@ impl OpenLesson {
     /// True if the section has played, or has nothing to play.
     pub fn has_played(&self) -> bool {
         self.section().is_some_and(|section| self.progress.has_arrived || !section.plays())
+    }
+
+    /// True from the start of the section's run until it reaches the section's end.
+    pub fn is_playing_out(&self) -> bool {
+        self.progress.has_started && !self.has_played()
     }
 
     /// True if the section asks for a prediction that has not been made, or is still loading.
@@ -80,6 +95,27 @@ impl OpenLesson {
     }
 }
 
+impl PageState {
+    /// Returns the challenge of the lesson's section, once it has replaced the previous section's.
+    pub fn section_challenge(&self) -> Option<&ChallengeView> {
+        let wanted = self.course.open_lesson.as_ref()?.section()?.challenge.as_ref()?;
+        self.open_challenge().filter(|open| open.name == wanted.name)
+    }
+
+    /// Returns the algorithm under whose name the lesson is open: the one from which the visitor
+    /// came, else the shown one if the lesson has parts on it, else the lesson's own.
+    pub fn lesson_subject(&self) -> Option<&Algorithm> {
+        let OpenLesson { id, algorithm, .. } = self.course.open_lesson.as_ref()?;
+        let catalog = self.navigation.catalog.as_ref()?;
+
+        let origin = algorithm.as_ref().and_then(|name| catalog.algorithm(name));
+        let origin = origin.filter(|origin| origin.lesson_ids().any(|listed| listed == id));
+        let shown = self.document.as_ref().and_then(|it| catalog.algorithm(it.page_name()));
+        let shown = shown.filter(|shown| shown.section_in(id).is_some());
+        origin.or(shown).or_else(|| catalog.subject_of(id))
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -89,7 +125,7 @@ mod tests {
         let then = [20, 3, 12, 20].map(|step| format!("<button data-to=\"{step}\">")).concat();
         let section = LessonSection { until: Some(23), then: Some(then), ..Default::default() };
         let lesson = IdentityRc::new(Lesson { beats: vec![section], ..Lesson::default() });
-        let reading = OpenLesson { lesson: Some(lesson), ..OpenLesson::new(String::new(), 0) };
+        let reading = OpenLesson { lesson: Some(lesson), ..OpenLesson::new(String::new(), None) };
         assert_eq!(reading.stops(10), [10, 12, 20, 23]);
         assert_eq!(reading.stops(30), [30]);
     }

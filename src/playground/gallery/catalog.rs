@@ -212,7 +212,7 @@ mod tests {
         for (name, AlgorithmContent { folder, listing, .. }) in algorithms() {
             let (file, group) = (format!("{folder}/catalog.toml"), listing.group);
             assert!(GROUPS.iter().any(|it| it.0 == group), "{file}: there is no group `{group}`");
-            for id in listing.lessons {
+            for id in catalog.algorithm(name).unwrap().lesson_ids() {
                 assert!(lessons.iter().any(|it| it == id), "{file}: there is no lesson `{id}`");
             }
             if let Err(error) = Document::open(&catalog.algorithm(name).unwrap().link) {
@@ -220,8 +220,9 @@ mod tests {
             }
         }
         for example in example_programs() {
-            for id in example.algorithm(Language::English).lessons {
-                assert!(lessons.contains(&id), "{}: there is no lesson `{id}`", example.case.name);
+            for id in example.algorithm(Language::English).lesson_ids() {
+                let name = example.case.name;
+                assert!(lessons.iter().any(|it| it == id), "{name}: there is no lesson `{id}`");
             }
         }
     }
@@ -240,9 +241,9 @@ mod tests {
                 assert!(bug.is_some_and(|bug| bug.scenario.is_some()), "{value}");
             }
         }
-        let lessons: Vec<_> = catalog.algorithms.iter().flat_map(|it| &it.lessons).collect();
-        assert!(lessons.iter().all(|id| lesson_ids().contains(id)), "{lessons:?}");
-        assert!(lesson_ids().iter().all(|id| lessons.contains(&id)), "{lessons:?}");
+        for id in lesson_ids() {
+            assert!(catalog.subject_of(&id).is_some(), "no algorithm lists the lesson `{id}`");
+        }
         let exercises = exercises(Language::English);
         for exercise in exercises.topics.iter().flat_map(|topic| &topic.exercises) {
             let is_listed =
@@ -259,7 +260,7 @@ mod tests {
             ("pbft", "pbft", "liars"),
             ("2PC", "commit", "adversary"),
             ("two-phase-commit", "commit", "adversary"),
-            ("multipaxos", "multi-paxos", "paxos"),
+            ("multipaxos", "multi-paxos", "log"),
             ("FLP", "flp", "adversary"),
             ("initially-dead", "initially-dead", "adversary"),
             ("linearizability", "history", "registers"),
@@ -269,6 +270,35 @@ mod tests {
             assert_eq!(catalog.lesson(guess).unwrap().id, lesson);
         }
         assert!(catalog.algorithm("zab").is_none() && catalog.algorithm("").is_none());
+    }
+
+    #[test]
+    fn lessons_have_their_own_subjects() {
+        let (_, catalog) = english();
+        for (lesson, subject) in [
+            ("adversary", "flp"),
+            ("failures", "failures"),
+            ("log", "raft"),
+            ("clocks", "lamport"),
+            ("keys", "pastry"),
+            ("slices", "one-hop"),
+        ] {
+            assert_eq!(catalog.subject_of(lesson).unwrap().name, subject);
+        }
+    }
+
+    #[test]
+    fn sections_that_algorithms_name_exist() {
+        let (_, catalog) = english();
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www/lessons");
+        for algorithm in &catalog.algorithms {
+            for id in algorithm.lesson_ids() {
+                let Some(section) = algorithm.section_in(id) else { continue };
+                let text = std::fs::read_to_string(folder.join(id).join("en.md")).unwrap();
+                let heading = format!(" {{#{section}}}");
+                assert!(text.contains(&heading), "{}: `{id}` has no `{section}`", algorithm.name);
+            }
+        }
     }
 
     #[test]

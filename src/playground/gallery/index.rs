@@ -4,6 +4,7 @@ use super::examples::example_programs;
 use super::glossary::GlossaryEntry;
 use crate::challenge::history_challenges;
 use crate::exercises::exercises;
+use crate::lesson::plain_text;
 use bivalent_history::lab;
 use bivalent_protocols::programs::{CASES, Case};
 use bivalent_protocols::shared::challenge::LADDERS;
@@ -39,8 +40,8 @@ pub fn search_indexes(
 /// Returns the entries of a lesson's parts. Of the `translation` they have only the titles, because
 /// the lessons are most of the index.
 fn part_entries(lesson: &Lesson, translation: &Lesson) -> Vec<SearchEntry> {
-    let part = |(index, (part, translated)): (usize, (&LessonSection, &LessonSection))| {
-        let target = format!("{}/{index}", lesson.id);
+    let part = |(part, translated): (&LessonSection, &LessonSection)| {
+        let target = format!("{}/{}", lesson.id, part.id);
         let mut entry = entry(EntryKind::LessonPart, &target, &part.title, &lesson.title, "");
         entry.names += &format!("|{}", normalize(&translated.title));
         let mut texts = vec![&part.text];
@@ -55,13 +56,7 @@ fn part_entries(lesson: &Lesson, translation: &Lesson) -> Vec<SearchEntry> {
             .extend(texts.into_iter().map(|html| format!(" {}", normalize(&plain_text(html)))));
         entry
     };
-    lesson.beats.iter().zip(&translation.beats).enumerate().map(part).collect()
-}
-
-/// Removes the tags of generated HTML, in which `<` always starts one.
-fn plain_text(html: &str) -> String {
-    let pieces = html.split('<').map(|piece| piece.split_once('>').map_or(piece, |it| it.1));
-    pieces.collect()
+    lesson.beats.iter().zip(&translation.beats).map(part).collect()
 }
 
 /// Returns an index with the texts of one language. The order of its entries is the same in both.
@@ -105,7 +100,8 @@ fn index(
     for lesson in &catalog.lessons {
         let mut entry = entry(EntryKind::Lesson, &lesson.id, &lesson.title, "", &lesson.about);
         entry.keywords = keywords(gallery, |topic| topic.lessons.contains(&lesson.id));
-        for algorithm in catalog.algorithms.iter().filter(|it| it.lessons.contains(&lesson.id)) {
+        let lists_it = |it: &&Algorithm| it.lesson_ids().any(|id| id == lesson.id);
+        for algorithm in catalog.algorithms.iter().filter(lists_it) {
             entry.text += &format!(" {}", normalize(&algorithm.title));
         }
         entries.push(entry);

@@ -4,6 +4,7 @@
 use crate::Focus;
 use crate::presentation::ViewKind;
 use serde::{Deserialize, Serialize};
+use std::ops::Range;
 
 /// The list of all lessons.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -24,6 +25,12 @@ pub struct LessonEntry {
     pub minutes: u32,
     /// The number of sections.
     pub beats: u32,
+    /// The number of sections in the first chapter.
+    #[serde(default)]
+    pub core: u32,
+    /// The [names](LessonSection::names) of each section.
+    #[serde(default)]
+    pub names: Vec<Vec<String>>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -37,6 +44,35 @@ pub struct Lesson {
     pub minutes: u32,
     /// The sections, in order.
     pub beats: Vec<LessonSection>,
+    /// The names of the sections that the numbers in old addresses lead to. Empty if no section has
+    /// moved.
+    #[serde(default)]
+    pub numbered: Vec<String>,
+}
+
+impl Lesson {
+    /// Returns the index of the section that an address calls `beat`: one of its names, or a number
+    /// from 1. Anything else is the beginning.
+    pub fn position(&self, beat: &str) -> usize {
+        let named = |name: &str| self.beats.iter().position(|it| it.names().any(|it| it == name));
+        if let Some(index) = named(beat) {
+            return index;
+        }
+
+        let Ok(number @ 2..) = beat.parse::<usize>() else { return 0 };
+        match self.numbered.get(number - 1).or(self.numbered.last()) {
+            Some(name) => named(name).unwrap_or(0),
+            None => number.min(self.beats.len()).saturating_sub(1),
+        }
+    }
+
+    /// Returns the indexes of the sections in the chapter that contains section `beat`.
+    pub fn chapter_of(&self, beat: usize) -> Range<usize> {
+        let count = self.beats.len();
+        let starts = || (0..count).filter(|index| self.beats[*index].chapter.is_some());
+        let start = starts().rfind(|start| *start <= beat).unwrap_or(0);
+        start..starts().find(|start| *start > beat).unwrap_or(count)
+    }
 }
 
 /// One section of a lesson: a short text shown next to a live run.
@@ -45,6 +81,18 @@ pub struct LessonSection {
     /// The section's name within the lesson.
     pub id: String,
     pub title: String,
+    /// The title of the chapter that the section starts.
+    #[serde(default)]
+    pub chapter: Option<String>,
+    /// The names of deleted sections, whose addresses and ticks lead to this one.
+    #[serde(default)]
+    pub replaces: Vec<String>,
+    /// The challenge that supplies the run, the task and the verdict.
+    #[serde(default)]
+    pub challenge: Option<SectionChallenge>,
+    /// The keys of the rules that appear after the first move in the challenge.
+    #[serde(default)]
+    pub rules: Vec<String>,
     /// The scenario URL that the section opens; `None` to continue with the previous section's run.
     pub run: Option<String>,
     /// The step to which the run plays when the reader continues.
@@ -79,14 +127,53 @@ pub struct LessonSection {
 }
 
 impl LessonSection {
+    /// Returns the name, and then those of the sections that this one replaces.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        std::iter::once(&self.id).chain(&self.replaces).map(String::as_str)
+    }
+
     /// Returns the steps that the section's texts link to, in ascending order.
     pub fn linked_steps(&self) -> Vec<u32> {
         let texts = [Some(&self.text), self.then.as_ref(), self.yours.as_ref()];
-        let links = texts.into_iter().flatten().flat_map(|text| text.split("data-to=\"").skip(1));
-        let mut steps: Vec<u32> =
-            links.filter_map(|rest| rest.split('"').next()?.parse().ok()).collect();
+        let mut steps: Vec<u32> = texts.into_iter().flatten().flat_map(|it| steps_in(it)).collect();
         steps.sort_unstable();
         steps
+    }
+
+    /// Returns the part of `then` that a run at `step` has reached: up to the last paragraph that
+    /// links to steps, none of them later.
+    pub fn then_up_to(&self, step: u32) -> &str {
+        let then = self.then.as_deref().unwrap_or_default();
+        let (mut end, mut reached) = (0, 0);
+        for paragraph in then.split_inclusive("</p>") {
+            end += paragraph.len();
+            match steps_in(paragraph).max() {
+                Some(last) if last > step => break,
+                Some(_) => reached = end,
+                None => {}
+            }
+        }
+        &then[..reached]
+    }
+
+    /// Returns the indexes of the prediction's options, in the order in which they are shown.
+    ///
+    /// Authors tend to put the right answer in the same place. The file's order must stay, because
+    /// stored answers are indexes.
+    pub fn answer_order(&self) -> Vec<usize> {
+        let count = self.prediction.as_ref().map_or(0, |prediction| prediction.options.len());
+        let mut seed = self
+            .id
+            .bytes()
+            .fold(0_u32, |hash, byte| hash.wrapping_mul(31).wrapping_add(u32::from(byte)))
+            as usize;
+
+        let mut order: Vec<usize> = (0..count).collect();
+        for last in (1..count).rev() {
+            order.swap(last, seed % (last + 1));
+            seed /= last + 1;
+        }
+        order
     }
 
     /// True if the section plays its run or applies scripted actions.
@@ -98,6 +185,19 @@ impl LessonSection {
     pub fn is_hands_on(&self) -> bool {
         self.task.is_some() || self.yours.is_some()
     }
+}
+
+/// Returns the steps that generated HTML links to.
+fn steps_in(html: &str) -> impl Iterator<Item = u32> {
+    html.split("data-to=\"").skip(1).filter_map(|rest| rest.split('"').next()?.parse().ok())
+}
+
+/// The challenge of a section, with its place in a ladder.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SectionChallenge {
+    pub name: String,
+    pub ladder: String,
+    pub index: u32,
 }
 
 /// A static figure of the FLP proof.

@@ -58,7 +58,15 @@ impl Catalog {
     /// Finds a lesson by its identifier, or by a name of the algorithm that it teaches.
     pub fn lesson(&self, name: &str) -> Option<&LessonEntry> {
         let with_id = |id: &str| self.lessons.iter().find(|it| it.id.eq_ignore_ascii_case(id));
-        with_id(name).or_else(|| with_id(self.algorithm(name)?.lessons.first()?))
+        with_id(name).or_else(|| with_id(self.algorithm(name)?.lesson_ids().next()?))
+    }
+
+    /// Returns the algorithm that a lesson is about: the first whose main lesson it is as a whole, or
+    /// else the first that lists it.
+    pub fn subject_of(&self, lesson: &str) -> Option<&Algorithm> {
+        let is_main = |it: &&Algorithm| it.lessons.first().is_some_and(|first| first == lesson);
+        let lists = |it: &&Algorithm| it.lesson_ids().any(|id| id == lesson);
+        self.algorithms.iter().find(is_main).or_else(|| self.algorithms.iter().find(lists))
     }
 }
 
@@ -74,12 +82,24 @@ pub struct Algorithm {
     pub aliases: Vec<String>,
     /// The link that the algorithm's page opens with.
     pub link: String,
-    /// The identifiers of its lessons, most relevant first.
+    /// Its lessons, most relevant first. `dht#kademlia` names the section that treats it.
     pub lessons: Vec<String>,
     pub rules: RuleList,
     pub bugs: Vec<Bug>,
     /// The names of its exercises.
     pub exercises: Vec<String>,
+}
+
+impl Algorithm {
+    /// Returns the identifiers of its lessons.
+    pub fn lesson_ids(&self) -> impl Iterator<Item = &str> {
+        self.lessons.iter().map(|entry| entry.split_once('#').map_or(&**entry, |(id, _)| id))
+    }
+
+    /// Returns the name of the section that treats the algorithm, in a lesson about another.
+    pub fn section_in(&self, lesson: &str) -> Option<&str> {
+        self.lessons.iter().find_map(|entry| entry.strip_prefix(lesson)?.strip_prefix('#'))
+    }
 }
 
 /// A case as the editor opens it.
@@ -143,7 +163,7 @@ pub enum EntryKind {
 pub struct SearchEntry {
     pub kind: EntryKind,
     /// The link of a scenario or bug, or the name of an algorithm, lesson, exercise, case or
-    /// challenge. Empty for a term and for the papers, and `LESSON/INDEX` for a lesson part.
+    /// challenge. Empty for a term and for the papers, and `LESSON/NAME` for a lesson part.
     pub target: String,
     pub title: String,
     /// The title of the entry's algorithm, or the translation of a term.

@@ -1,40 +1,42 @@
-//! The way from a lesson's section to the others and, after the last, to its challenges.
+//! The way from a lesson's section to the others and, after a chapter, to the algorithm.
 
-use crate::components::{IconButton, icons};
+use crate::components::{IconButton, icons, session_button};
 use crate::context::PageContext;
 use crate::platform::browser;
+use crate::session::SessionHandle;
 use crate::session::layout::set_presentation_mode;
-use crate::session::lesson::go_to_section;
+use crate::session::lesson::{LessonProgress, go_to_section};
 use crate::state::{Dialog, IdentityRc, LayoutAction, OpenLesson};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Lesson, LessonSection, phrase, say};
-use std::collections::BTreeSet;
+use bivalent_wire::{Lesson, phrase, say};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 const BACK: Phrase = phrase!("Back", "上一节");
 const NEXT: Phrase = phrase!("Next", "下一节");
 const SKIP: Phrase = phrase!("Skip", "跳过");
+const GO_DEEPER: Phrase = phrase!("Go deeper", "继续深入");
+const PLAY: Phrase = phrase!("Play", "去体验");
 const CHALLENGES: Phrase = phrase!("Challenges", "去挑战");
 const PARTS: Phrase = phrase!("Parts of the lesson", "课程进度");
 
-/// Returns the position of the section with index `beat`, as in "8 of 16".
+/// Returns the position of the section with index `beat` in its chapter, as in "3 of 9".
 pub fn section_count(lesson: &Lesson, beat: usize, language: Language) -> String {
-    let (number, total) = (beat + 1, lesson.beats.len());
+    let chapter = lesson.chapter_of(beat);
+    let (number, total) = (beat - chapter.start + 1, chapter.len());
     say!(language, "{number} of {total}", "{number} / {total}")
 }
 
-/// Renders the footer. `done` has the ids of the completed sections.
+/// Renders the footer. With `is_next`, the reader has nothing left to do in the section.
 pub(super) fn footer(
     page: &PageContext,
     lesson: &IdentityRc<Lesson>,
     reading: &OpenLesson,
-    done: &BTreeSet<String>,
-    shows_explanation: bool,
+    saved: &LessonProgress,
+    is_next: bool,
 ) -> Html {
-    let language = page.language;
-    let beat = reading.beat;
+    let (language, beat) = (page.language, reading.beat);
     let turn = {
         let (session, lesson) = (page.session.clone(), lesson.clone());
         Callback::from(move |beat: usize| {
@@ -42,59 +44,101 @@ pub(super) fn footer(
             browser::focus_when_rendered(".lesson-text h1");
         })
     };
-    let is_last = beat + 1 == lesson.beats.len();
-    let state = page.session.state();
-    let ladder = state.ladder_of_lesson().filter(|_| is_last);
-    let session = page.session.clone();
-    let onward: Callback<MouseEvent> = match lesson.beats[beat].until {
-        // A run that is still playing skips to its end first, so that its result is not missed.
-        Some(until) if reading.progress.has_started && !shows_explanation => {
-            Callback::from(move |_| session.seek(until))
-        }
-        _ if let Some(ladder) = ladder.cloned() => Callback::from(move |_| {
-            let index = session.state().challenge.unsolved(&ladder, 0).unwrap_or(0);
-            session.start_challenge(&ladder, index);
-        }),
-        _ if is_last => {
-            Callback::from(move |_| session.dispatch(LayoutAction::OpenDialog(Dialog::Lessons)))
-        }
-        _ => turn.reform(move |_| beat + 1),
-    };
-    let label = match (is_last, reading.awaits_prediction()) {
-        (true, _) if ladder.is_some() => CHALLENGES,
-        (true, _) => texts::LESSONS_LABEL,
-        (false, true) => SKIP,
-        (false, false) => NEXT,
-    };
-    let option = |(index, section): (usize, &LessonSection)| {
-        let tick = if done.contains(&section.id) { " ✓" } else { "" };
-        html! {
-            <option value={index.to_string()} selected={index == beat}>{ format!("{}. {}{tick}", index + 1, section.title) }</option>
-        }
-    };
     let onchange = turn.reform(move |event: Event| {
         let select = event.target_dyn_into::<HtmlSelectElement>();
         select.and_then(|select| select.value().parse().ok()).unwrap_or(beat)
     });
-    let is_done = shows_explanation && done.contains(&lesson.beats[beat].id);
+    let is_done =
+        |index: usize| saved.is_done(lesson.beats[index].names()) || (index == beat && is_next);
+
+    let is_last = beat + 1 == lesson.beats.len();
+    let ends_core = beat + 1 == lesson.chapter_of(0).end && !is_last;
+    let (label, onward) = way_on(page, lesson, reading, &turn, ends_core);
     let session = page.session.clone();
     let present = move |()| set_presentation_mode(&session, true);
     html! {
         <div class="lesson-turn">
-            <button type="button" class="button" disabled={beat == 0} onclick={turn.reform(move |_: MouseEvent| beat.saturating_sub(1))}>
-                { icons::step_back() }{ BACK.say(language) }
+            <button type="button" class="button lesson-back" disabled={beat == 0} onclick={turn.reform(move |_: MouseEvent| beat.saturating_sub(1))}>
+                { icons::step_back() }<span>{ BACK.say(language) }</span>
             </button>
             <IconButton class="lesson-present" icon={icons::maximize()} label={texts::PRESENT_LABEL.say(language)} key_hint="F" worded=true
                 onclick={present} />
             <span class="lesson-count">
                 <span aria-hidden="true">{ section_count(lesson, beat, language) }</span>{ icons::chevron_down() }
-                <select aria-label={PARTS.say(language)} {onchange}>{ for lesson.beats.iter().enumerate().map(option) }</select>
+                <select aria-label={PARTS.say(language)} {onchange}>{ contents(lesson, beat, &is_done) }</select>
             </span>
-            <button type="button" class={classes!("button", "lesson-next", is_done.then_some("primary"))} onclick={onward}>
+            if ends_core { { session_button(&page.session, "button lesson-play", PLAY.say(language).into(), go_to_subject) } }
+            <button type="button" class={classes!("button", "lesson-next", is_next.then_some("primary"))} onclick={onward}>
                 { label.say(language) }
-                // The longest label needs the arrow's room.
-                if ladder.is_none() { { icons::step_forward() } }
+                // The longer labels need the arrow's room.
+                if !ends_core && !is_last { { icons::step_forward() } }
             </button>
         </div>
     }
+}
+
+/// Returns the label and the effect of the last button.
+fn way_on(
+    page: &PageContext,
+    lesson: &Lesson,
+    reading: &OpenLesson,
+    turn: &Callback<usize>,
+    ends_core: bool,
+) -> (Phrase, Callback<MouseEvent>) {
+    let (session, beat) = (page.session.clone(), reading.beat);
+
+    // A run that is still playing skips to its end first, so that its result is not missed.
+    if let Some(until) = lesson.beats[beat].until.filter(|_| reading.is_playing_out()) {
+        return (NEXT, Callback::from(move |_| session.seek(until)));
+    }
+    if beat + 1 < lesson.beats.len() {
+        let label = match reading.awaits_prediction() {
+            _ if ends_core => GO_DEEPER,
+            true => SKIP,
+            false => NEXT,
+        };
+        return (label, turn.reform(move |_| beat + 1));
+    }
+
+    let state = page.session.state();
+    let subject = state.lesson_subject().zip(page.catalog.as_ref());
+    match subject.and_then(|(subject, catalog)| catalog.ladder(&subject.name)).cloned() {
+        Some(ladder) => {
+            let start = move |_| {
+                let index = session.state().challenge.unsolved(&ladder, 0).unwrap_or(0);
+                session.start_challenge(&ladder, index);
+            };
+            (CHALLENGES, Callback::from(start))
+        }
+        None => {
+            let open = move |_| session.dispatch(LayoutAction::OpenDialog(Dialog::Lessons));
+            (texts::LESSONS_LABEL, Callback::from(open))
+        }
+    }
+}
+
+fn go_to_subject(session: &SessionHandle) {
+    if let Some(subject) = session.state().lesson_subject() {
+        session.go_to_algorithm(&subject.name);
+    }
+}
+
+/// Renders an option for each section, below the title of its chapter if there are several.
+fn contents(lesson: &Lesson, open: usize, is_done: &dyn Fn(usize) -> bool) -> Html {
+    let option = |index: usize| {
+        let number = index - lesson.chapter_of(index).start + 1;
+        let tick = if is_done(index) { " ✓" } else { "" };
+        let text = format!("{number}. {}{tick}", lesson.beats[index].title);
+        html! { <option value={index.to_string()} selected={index == open}>{ text }</option> }
+    };
+    let all = 0..lesson.beats.len();
+    if lesson.chapter_of(0) == all {
+        return all.map(option).collect();
+    }
+
+    let chapter = |start: usize| {
+        let title = lesson.beats[start].chapter.as_ref().unwrap_or(&lesson.title);
+        html! { <optgroup label={title.clone()}>{ for lesson.chapter_of(start).map(&option) }</optgroup> }
+    };
+    all.filter(|index| lesson.chapter_of(*index).start == *index).map(chapter).collect()
 }

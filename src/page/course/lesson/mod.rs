@@ -1,9 +1,11 @@
 //! The text of a lesson. Each section ("beat") may have a prediction question, an explanation and a
-//! task.
+//! task, or else a challenge.
 
+mod challenge;
 mod footer;
 mod task;
 
+pub use challenge::ChallengeTask;
 pub use footer::section_count;
 pub use task::SectionTask;
 
@@ -44,7 +46,9 @@ pub fn lesson_text(state: &PageState, reading: &OpenLesson, tools: Html) -> Html
             if let (Some(lesson), Some(section)) = (&reading.lesson, reading.section()) {
                 <SectionText key={format!("{}/{}", lesson.id, reading.beat)} lesson={lesson.clone()} reading={reading.clone()}
                     is_at_end={document.is_some_and(|document| is_at_end(document, section))}
-                    is_playing={state.playback.playing} link={judged_link(state, reading)} {tools} />
+                    step={state.run_view().filter(|_| reading.is_playing_out()).map(|view| view.step)}
+                    is_playing={state.playback.playing} link={judged_link(state, reading)}
+                    has_replay={state.section_challenge().is_some_and(|it| it.repair.is_some())} {tools} />
             } else {
                 <p role="status">{ LOADING.say(state.language) }</p>
             }
@@ -74,8 +78,12 @@ struct SectionProps {
     lesson: IdentityRc<Lesson>,
     reading: OpenLesson,
     is_at_end: bool,
+    /// The run's step, while it plays to the end of the section.
+    step: Option<u32>,
     is_playing: bool,
     link: Option<AttrValue>,
+    /// True while the card offers to replay a win with the rule.
+    has_replay: bool,
     tools: Html,
 }
 
@@ -88,20 +96,27 @@ fn SectionText(props: &SectionProps) -> Html {
     let section = &lesson.beats[reading.beat];
     let progress = reading.progress;
     let answer = reading.current_answer();
-    let mut done = LessonProgress::load(&lesson.id).done;
+    let saved = LessonProgress::load(&lesson.id);
     let explains = match section.prediction {
         Some(_) => answer.is_some(),
-        None => reading.has_played() || done.contains(&section.id),
+        None if section.challenge.is_some() => progress.is_solved,
+        None => reading.has_played() || saved.is_done(section.names()),
     };
     let is_completed = explains && (section.task.is_none() || progress.is_solved);
-    done.extend(is_completed.then(|| section.id.clone()));
     use_effect_with(is_completed.then(|| (lesson.id.clone(), section.id.clone())), |completed| {
         if let Some((lesson, section)) = completed {
             LessonProgress::mark_section_completed(lesson, section);
         }
     });
     use_playback_progress(props);
-    let explanation = use_scroll_to_explanation(explains && progress.has_started);
+    let farthest = use_farthest_step(props.step);
+    let then = match reading.is_playing_out() {
+        true => farthest.map(|step| section.then_up_to(step)),
+        false => section.then.as_deref().filter(|_| explains),
+    };
+    let then = then.unwrap_or_default();
+    let is_news = progress.has_started || (section.challenge.is_some() && explains);
+    let explanation = use_scroll_to_explanation(is_news.then_some(then.len()));
     let session = page.session.clone();
     let onclick = move |event: MouseEvent| {
         let Some(clicked) = event.target_dyn_into::<Element>() else { return };
@@ -118,9 +133,13 @@ fn SectionText(props: &SectionProps) -> Html {
     let restart = move |_: MouseEvent| lesson::restart_section(&session);
     let chosen = section.prediction.as_ref().and_then(|asked| asked.options.get(answer?));
     let is_turn = reading.is_readers_turn();
+    let chapter = Some(lesson.chapter_of(reading.beat).start).filter(|start| *start > 0);
+    let chapter = chapter.and_then(|start| lesson.beats[start].chapter.as_ref());
+    let is_next = is_completed && !reading.is_playing_out() && !props.has_replay;
     html! {
         <>
             <article class="lesson-beat" tabindex="0" {onclick}>
+                if let Some(chapter) = chapter { <p class="lesson-chapter">{ chapter }</p> }
                 <h1 tabindex="-1">{ &section.title }</h1>
                 { prose(&section.text) }
                 if let Some(prediction) = &section.prediction {
@@ -132,7 +151,7 @@ fn SectionText(props: &SectionProps) -> Html {
                 }
                 <div ref={explanation} role="status">
                     if let Some(option) = chosen { { feedback(option, language) } }
-                    if let (true, Some(then)) = (explains, &section.then) { { prose(then) } }
+                    if !then.is_empty() { { prose(then) } }
                 </div>
                 if !reading.has_played() && !reading.awaits_prediction() {
                     { run_button(page, section, progress.has_started) }
@@ -145,14 +164,15 @@ fn SectionText(props: &SectionProps) -> Html {
                     { prose(yours) }
                 }
                 <div>{ props.tools.clone() }</div>
-                if explains {
+                // The card of a challenge has its own buttons.
+                if explains && section.challenge.is_none() {
                     <p class="ways-out">
                         <button type="button" class="text-link" onclick={restart}>{ AGAIN.say(language) }</button>
                         if reading.beat + 1 == lesson.beats.len() { { dialog_link(page, ALL_LESSONS, Dialog::Lessons) } }
                     </p>
                 }
             </article>
-            { footer(page, lesson, reading, &done, explains) }
+            { footer(page, lesson, reading, &saved, is_next) }
         </>
     }
 }
@@ -177,12 +197,22 @@ fn use_playback_progress(props: &SectionProps) {
     });
 }
 
-/// Returns the reference for the explanation, which scrolls into view with the chosen answer.
+/// Returns the farthest step since playback began, so that going back hides no text.
 #[hook]
-fn use_scroll_to_explanation(is_shown: bool) -> NodeRef {
+fn use_farthest_step(step: Option<u32>) -> Option<u32> {
+    let farthest = use_mut_ref(|| None);
+    let step = step.and(step.max(*farthest.borrow()));
+    farthest.replace(step);
+    step
+}
+
+/// Returns the reference for the explanation, which scrolls into view with the chosen answer
+/// whenever its `length` changes.
+#[hook]
+fn use_scroll_to_explanation(length: Option<usize>) -> NodeRef {
     let explanation = use_node_ref();
-    use_effect_with((is_shown, explanation.clone()), |(is_shown, explanation)| {
-        if let Some(explanation) = explanation.cast::<Element>().filter(|_| *is_shown) {
+    use_effect_with((length, explanation.clone()), |(length, explanation)| {
+        if let Some(explanation) = explanation.cast::<Element>().filter(|_| length.is_some()) {
             let section = explanation.parent_element();
             let answer =
                 section.and_then(|section| section.query_selector(CHOSEN_SELECTOR).ok()?);
@@ -219,12 +249,17 @@ fn linked_challenge(pressed: &Element) -> Option<String> {
 pub fn answers(page: &PageContext, reading: &OpenLesson, chosen: Option<usize>) -> Html {
     let Some(lesson) = reading.lesson.clone() else { return Html::default() };
     let beat = reading.beat;
-    let options = lesson.beats[beat].prediction.iter().flat_map(|prediction| &prediction.options);
+    let Some(prediction) = &lesson.beats[beat].prediction else { return Html::default() };
+
+    let order = lesson.beats[beat].answer_order();
+    let options = order.iter().map(|index| &prediction.options[*index]);
     let answers: Vec<_> = options.map(|option| (markup(&option.text), option.right)).collect();
+    let chosen = order.iter().position(|index| Some(*index) == chosen);
+
     let session = page.session.clone();
-    let onchoose = Callback::from(move |option| {
+    let onchoose = Callback::from(move |place: usize| {
         session.pause();
-        lesson::record_answer(&session, &lesson, beat, Some(option));
+        lesson::record_answer(&session, &lesson, beat, Some(order[place]));
         lesson::play_section(&session, &lesson.beats[beat]);
     });
     html! { <AnswerChoices {answers} {chosen} {onchoose} /> }

@@ -84,7 +84,7 @@ impl Place {
             };
         };
 
-        let (title, algorithm, protocol) = match taught_algorithm(state, document) {
+        let (title, algorithm, protocol) = match state.lesson_subject() {
             Some(Algorithm { title, name, .. }) => (&**title, &**name, &**name),
             // The rungs of such a ladder run several protocols, so it has the lists of none.
             None if document.ladder_with_page().is_some() && state.open_challenge().is_some() => {
@@ -148,15 +148,6 @@ fn current_tab(state: &PageState) -> Option<Tab> {
         Screen::Play if state.fits_simple_screen() => Some(Tab::Play),
         Screen::Play | Screen::Workbench => Some(Tab::Workbench),
     }
-}
-
-/// Returns the algorithm that the open lesson teaches. Its sections may show the runs of others.
-fn taught_algorithm<'a>(state: &'a PageState, document: &Document) -> Option<&'a Algorithm> {
-    let id = &state.course.open_lesson.as_ref()?.id;
-    let algorithms = &state.navigation.catalog.as_ref()?.algorithms;
-    let mut taught = algorithms.iter().filter(|algorithm| algorithm.lessons.contains(id));
-    let shown = taught.clone().find(|algorithm| algorithm.name == document.page_name());
-    shown.or_else(|| taught.next())
 }
 
 fn algorithm_title<'a>(state: &'a PageState, document: &'a Document) -> &'a str {

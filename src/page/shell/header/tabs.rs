@@ -11,7 +11,7 @@ use crate::manual::ManualPage;
 use crate::rules::PlainRules;
 use crate::session::SessionHandle;
 use crate::session::catalog::OWN_PROTOCOL;
-use crate::state::{Dialog, Document, LayoutAction, Menu, PageState, Screen};
+use crate::state::{Dialog, Document, LayoutAction, Menu, OpenLesson, PageState, Screen};
 use yew::prelude::*;
 
 /// Renders the content of a list.
@@ -29,7 +29,10 @@ pub fn list(menu: Menu, place: &Place, state: &PageState) -> Html {
                 <ScenarioList {protocol} current={current.to_owned()} {injected} {is_large} only_bugs={menu == Menu::Bugs} />
             }
         }
-        Menu::Rules => html! { <PlainRules {protocol} /> },
+        Menu::Rules => {
+            let off = state.off_switch().filter(|_| state.is_exercise());
+            html! { <PlainRules {protocol} off={off.map(|switch| switch.name.clone())} /> }
+        }
         Menu::Exercises => html! { <AlgorithmExercises {protocol} /> },
         Menu::More => Html::default(),
     }
@@ -61,12 +64,17 @@ pub fn link(page: &PageContext, place: &Place, tab: Tab) -> Html {
 
 fn follow(session: &SessionHandle, tab: Tab, algorithm: &str) {
     let state = session.state();
+    let reading = state.course.open_lesson.as_ref().or(state.course.suspended_lesson.as_ref());
     session.dispatch(LayoutAction::Close);
     match tab {
         Tab::Lessons => session.dispatch(LayoutAction::OpenDialog(Dialog::Lessons)),
         Tab::Editor if state.screen != Screen::Editor => session.go_to_algorithm(OWN_PROTOCOL),
         Tab::Lesson => session.go_to_lesson_of(algorithm),
         Tab::Workbench if state.is_simple_at_desk() => session.move_run_to(Screen::Workbench),
+        // A lesson's challenge may have no screen of its own.
+        Tab::Play if reading.is_some_and(OpenLesson::has_challenge) => {
+            session.go_to_algorithm(algorithm)
+        }
         Tab::Play if state.screen == Screen::Workbench && state.fits_simple_screen() => {
             session.move_run_to(Screen::Play);
         }

@@ -1,23 +1,39 @@
 //! Validates a parsed lesson against its runs and across its languages.
 
+use super::markdown::plain_text;
 use super::read::ParsedLesson;
+use crate::challenge::history_challenges;
 use crate::{Condition, ConditionFacts, Link, open};
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{OverlayKind, OverlaySession};
+use bivalent_protocols::AnyProtocol;
+use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Focus, LessonSection, ProofFigure};
+use bivalent_wire::{Focus, Lesson, LessonSection, ProofFigure, SectionChallenge};
+use std::collections::BTreeSet;
+
+/// The limits of a section with a guided challenge, which teaches one idea and fits a phone.
+const MAX_GUIDED_WORDS: usize = 50;
+const MAX_GUIDED_TERMS: usize = 1;
+const MAX_GUIDED_MOVES: usize = 8;
 
 /// Returns one message for each problem in the two language versions of a lesson.
 pub fn check(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<String> {
     let mut problems = compare_languages(english, chinese);
+    problems.extend(check_names(&english.lesson));
+
     let mut run = None;
-    for (beat, shows) in english.lesson.beats.iter().zip(&english.shows) {
-        run = beat.run.clone().or(run);
-        let found = match &run {
-            None => vec!["the section has no run".to_owned()],
-            Some(run) => check_section(beat, run, shows.as_deref()),
+    for (index, (beat, shows)) in english.lesson.beats.iter().zip(&english.shows).enumerate() {
+        // The next section cannot continue the run of a challenge.
+        run = beat.run.clone().or(run).filter(|_| beat.challenge.is_none());
+        let found = match (&beat.challenge, &run) {
+            (Some(challenge), _) => {
+                check_challenge(challenge, beat, chinese.lesson.beats.get(index))
+            }
+            (None, Some(run)) => check_section(beat, run, shows.as_deref()),
+            (None, None) => vec!["the section has no run".to_owned()],
         };
         problems.extend(found.into_iter().map(|what| format!("{}: {what}", beat.id)));
     }
@@ -28,6 +44,10 @@ pub fn check(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<String> {
 #[derive(Debug, PartialEq)]
 struct SectionStructure<'a> {
     id: &'a str,
+    starts_chapter: bool,
+    replaces: &'a [String],
+    challenge: Option<&'a SectionChallenge>,
+    rules: &'a [String],
     run: Option<&'a str>,
     until: Option<u32>,
     does: Option<&'a str>,
@@ -47,6 +67,10 @@ fn structure(beat: &LessonSection) -> SectionStructure<'_> {
     let goals = beat.task.iter().flat_map(|task| &task.goals);
     SectionStructure {
         id: &beat.id,
+        starts_chapter: beat.chapter.is_some(),
+        replaces: &beat.replaces,
+        challenge: beat.challenge.as_ref(),
+        rules: &beat.rules,
         run: beat.run.as_deref(),
         until: beat.until,
         does: beat.does.as_deref(),
@@ -85,6 +109,67 @@ fn compare_languages(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<Stri
     problems.extend(steps.map(|(a, _)| format!("{}: the languages link to different steps", a.id)));
     if english.shows != chinese.shows || english.order != chinese.order {
         problems.push("the languages differ in `shows` or `order`".to_owned());
+    }
+    if left.numbered != right.numbered {
+        problems.push("the languages differ in `numbered`".to_owned());
+    }
+    problems
+}
+
+/// Checks that each name in `numbered` and `replaces` leads to exactly one section.
+fn check_names(lesson: &Lesson) -> Vec<String> {
+    let mut problems = Vec::new();
+    let mut known: BTreeSet<&String> = lesson.beats.iter().map(|beat| &beat.id).collect();
+    for name in lesson.numbered.iter().filter(|name| !known.contains(name)) {
+        problems.push(format!("`numbered` names `{name}`, which is no section"));
+    }
+    for name in lesson.beats.iter().flat_map(|beat| &beat.replaces) {
+        if !known.insert(name) {
+            problems.push(format!("`replaces` names `{name}`, which leads to a section already"));
+        }
+    }
+    problems
+}
+
+fn spec_of(
+    SectionChallenge { ladder, index, .. }: &SectionChallenge,
+) -> Option<&'static ChallengeSpec> {
+    match ladder.as_str() {
+        lab::NAME => history_challenges()?.get(*index as usize).copied(),
+        _ => LadderSpec::named(ladder)?.challenge(*index),
+    }
+}
+
+/// Checks the rules and the limits of a section with a challenge. The challenge has its own tests.
+fn check_challenge(
+    challenge: &SectionChallenge,
+    beat: &LessonSection,
+    translation: Option<&LessonSection>,
+) -> Vec<String> {
+    let Some(spec) = spec_of(challenge) else {
+        return vec![format!("no challenges.toml defines `{}`", challenge.name)];
+    };
+
+    let link = LinkFragment::read(spec.start).ok();
+    let protocol = link.and_then(|link| AnyProtocol::from_name(link.name()));
+    let rules = protocol.map_or(&[][..], |protocol| protocol.content().rules.rules);
+    let missing = beat.rules.iter().filter(|key| rules.iter().all(|rule| rule.key != *key));
+    let mut problems: Vec<String> =
+        missing.map(|key| format!("the algorithm has no rule `{key}`")).collect();
+    if !spec.guided {
+        return problems;
+    }
+
+    let terms = |beat: &LessonSection| beat.text.matches("<strong>").count();
+    let most_terms = terms(beat).max(translation.map_or(0, terms));
+    for (what, count, limit) in [
+        ("words", plain_text(&beat.text).split_whitespace().count(), MAX_GUIDED_WORDS),
+        ("bold terms", most_terms, MAX_GUIDED_TERMS),
+        ("moves", spec.moves.len(), MAX_GUIDED_MOVES),
+    ] {
+        if count > limit {
+            problems.push(format!("{count} {what}, but a guided section has at most {limit}"));
+        }
     }
     problems
 }

@@ -56,6 +56,12 @@ pub fn inline_html(text: &str, line: usize) -> Result<String, LessonError> {
     inner.map(str::to_owned).ok_or_else(|| LessonError::at(line, what))
 }
 
+/// Removes the tags of generated HTML, in which `<` always starts one.
+pub(crate) fn plain_text(html: &str) -> String {
+    let pieces = html.split('<').map(|piece| piece.split_once('>').map_or(piece, |it| it.1));
+    pieces.collect()
+}
+
 fn math<'a>(formula: &str, display: DisplayMode, line: usize) -> Result<Event<'a>, LessonError> {
     let storage = Storage::new();
     let config = RenderConfig { display_mode: display, ..RenderConfig::default() };

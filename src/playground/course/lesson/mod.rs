@@ -57,6 +57,10 @@
 //!   prediction has one correct answer (`[x]`), and every answer has feedback. A task has
 //!   conditions (their grammar is in [`wire`](bivalent_wire)'s `condition`), a hint, and a solution
 //!   with which the build verifies that it is solvable.
+//! * `challenge` names a challenge that supplies the run, the task and the verdict instead, and
+//!   `rules` the rules that appear after its first move. `chapter` starts a chapter.
+//! * `replaces`, and `numbered` in the front matter, keep old addresses and progress working after
+//!   sections are deleted or moved.
 //! * The rest is Markdown without HTML. A link points to a step (`@12`), a challenge
 //!   (`?exercise=NAME`) or a page (`https://...`).
 //!
@@ -71,4 +75,5 @@ mod read;
 
 pub use check::check;
 pub use error::LessonError;
+pub(crate) use markdown::plain_text;
 pub use read::{ParsedLesson, read};

@@ -3,15 +3,21 @@
 use super::error::LessonError;
 use super::markdown::{inline_html, markdown_to_html};
 use crate::Condition;
-use bivalent_wire::{AnswerOption, Lesson, LessonSection, LessonTask, Prediction, TaskGoal};
+use bivalent_protocols::shared::challenge::LadderSpec;
+use bivalent_wire::{
+    AnswerOption, Lesson, LessonSection, LessonTask, Prediction, SectionChallenge, TaskGoal,
+};
 use serde::de::DeserializeOwned;
 
 /// The maximum line width of a lesson file, in columns (a Chinese character takes two). Lines with
-/// a scenario URL are exempt.
+/// a scenario URL, and `numbered`, are exempt.
 const MAX_COLUMNS: usize = 100;
 
 /// The last step that `focus` can name.
 const MAX_FOCUS_STEP: u32 = 10_000;
+
+/// The keys that a section with a challenge may have. The challenge supplies the rest.
+const KEYS_BESIDE_CHALLENGE: [&str; 4] = ["challenge", "rules", "chapter", "replaces"];
 
 /// A parsed lesson, with the data that only the build needs.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,7 +50,11 @@ pub fn read(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
             "about" => lesson.about = value.to_owned(),
             "minutes" => lesson.minutes = number(line, value)?,
             "order" => order = number(line, value)?,
-            _ => return Err(LessonError::at(line, "expected title, about, minutes or order")),
+            "numbered" => lesson.numbered = names(value),
+            _ => {
+                let what = "expected title, about, minutes, order or numbered";
+                return Err(LessonError::at(line, what));
+            }
         }
     }
     if lesson.title.is_empty() || lesson.about.is_empty() || lesson.minutes == 0 || order == 0 {
@@ -63,13 +73,24 @@ pub fn read(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
 }
 
 fn is_too_long(line: &str) -> bool {
-    let is_link = ["run: ", "solution: "].iter().any(|name| line.starts_with(name));
+    let is_exempt = ["run: ", "solution: ", "numbered: "].iter().any(|name| line.starts_with(name));
     let columns = |c: char| if c >= '\u{2e80}' { 2 } else { 1 };
-    !is_link && line.chars().map(columns).sum::<usize>() > MAX_COLUMNS
+    !is_exempt && line.chars().map(columns).sum::<usize>() > MAX_COLUMNS
 }
 
 fn number(line: usize, text: &str) -> Result<u32, LessonError> {
     text.parse().map_err(|_| LessonError::at(line, format!("`{text}` is not a number")))
+}
+
+/// Splits a list of names at its commas.
+fn names(text: &str) -> Vec<String> {
+    text.split([',', '，']).map(|name| name.trim().to_owned()).collect()
+}
+
+fn challenge(line: usize, name: &str) -> Result<SectionChallenge, LessonError> {
+    let (ladder, index) = LadderSpec::locate(name)
+        .ok_or_else(|| LessonError::at(line, format!("there is no challenge `{name}`")))?;
+    Ok(SectionChallenge { name: name.to_owned(), ladder: ladder.name.to_owned(), index })
 }
 
 /// Parses the name of a view or a figure.
@@ -147,6 +168,10 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
     let fields: Fields<'_> = lines[1..].iter().map_while(|line| field(*line)).collect();
     for &(line, name, value) in &fields {
         match name {
+            "chapter" => beat.chapter = Some(value.to_owned()),
+            "replaces" => beat.replaces = names(value),
+            "challenge" => beat.challenge = Some(challenge(line, value)?),
+            "rules" => beat.rules = names(value),
             "run" => beat.run = Some(value.to_owned()),
             "until" => beat.until = Some(number(line, value)?),
             "does" => beat.does = Some(value.to_owned()),
@@ -154,13 +179,14 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
             "shows" => shows = Some(value.to_owned()),
             "view" => beat.focus.view = Some(variant(line, value)?),
             "tabs" => {
-                let tabs = value.split([',', '，']).map(|tab| variant(line, tab.trim()));
+                let tabs = names(value).into_iter().map(|tab| variant(line, &tab));
                 beat.tabs = tabs.collect::<Result<_, _>>()?;
             }
             "figure" => beat.figure = Some(variant(line, value)?),
             "focus" => beat.focus.steps = steps(line, value)?,
             _ => {
-                let what = "expected run, until, does, look, shows, view, tabs, figure or focus";
+                let what = "expected run, until, does, look, shows, view, tabs, figure, focus, \
+                            challenge, rules, chapter or replaces";
                 return Err(LessonError::at(line, what));
             }
         }
@@ -183,6 +209,7 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
     if beat.text.is_empty() {
         return Err(LessonError::at(line, "a section begins with text"));
     }
+    check_challenge_keys(line, &beat, &fields)?;
     let goals = beat.task.iter().flat_map(|task| &task.goals).map(|goal| &goal.condition);
     // `check` reports the conditions that do not parse.
     let conditions = shows.iter().chain(goals).filter_map(|text| text.parse::<Condition>().ok());
@@ -190,6 +217,29 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
         beat.properties.extend(condition.properties().map(str::to_owned));
     }
     Ok((beat, shows))
+}
+
+/// Checks that the section at `line` has either a challenge or a run of its own.
+fn check_challenge_keys(
+    line: usize,
+    beat: &LessonSection,
+    fields: &Fields<'_>,
+) -> Result<(), LessonError> {
+    if beat.challenge.is_none() {
+        return match beat.rules.is_empty() {
+            true => Ok(()),
+            false => Err(LessonError::at(line, "only a section with a challenge has `rules`")),
+        };
+    }
+
+    if let Some((line, name, _)) = fields.iter().find(|it| !KEYS_BESIDE_CHALLENGE.contains(&it.1)) {
+        return Err(LessonError::at(*line, format!("`challenge` excludes `{name}`")));
+    }
+    if beat.prediction.is_some() || beat.is_hands_on() || !beat.linked_steps().is_empty() {
+        let what = "`challenge` excludes predict, do, yours and links to steps";
+        return Err(LessonError::at(line, what));
+    }
+    Ok(())
 }
 
 /// Splits off the items of a list, each with its continuation lines (indented by two spaces).

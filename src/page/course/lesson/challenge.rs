@@ -1,0 +1,37 @@
+//! The task of a section that has a challenge, and the rules that it is about.
+
+use crate::context::use_page_context;
+use crate::platform::browser;
+use crate::rules::some_rules;
+use crate::shell::run_layout::LayoutProps;
+use crate::state::{CourseAction, OpenLesson};
+use yew::prelude::*;
+
+/// The challenge's title and, after the first move, the section's rules. A win completes the section.
+#[component]
+pub fn ChallengeTask(LayoutProps { state }: &LayoutProps) -> Html {
+    let page = &use_page_context();
+    let challenge = state.section_challenge();
+    let is_won = challenge.is_some() && state.has_won_challenge();
+
+    let (session, is_guided) = (page.session.clone(), state.is_guided());
+    use_effect_with(is_won, move |is_won| {
+        if *is_won {
+            session.dispatch(CourseAction::Progress(|progress| progress.is_solved = true));
+        }
+        // The message that had the focus has arrived, and nothing else is left to do.
+        if *is_won && is_guided {
+            browser::focus(".lesson-next");
+        }
+    });
+
+    let section = state.course.open_lesson.as_ref().and_then(OpenLesson::section);
+    let has_moved = is_won || challenge.is_some_and(|challenge| challenge.spent > 0);
+    let keys = section.map(|section| &section.rules).filter(|keys| has_moved && !keys.is_empty());
+    html! {
+        <div class="challenge-task">
+            <h2>{ challenge.map_or("", |challenge| &challenge.title) }</h2>
+            if let Some(keys) = keys { { some_rules(page, state, keys) } }
+        </div>
+    }
+}

@@ -1,0 +1,63 @@
+//! A lesson's section with a challenge: its text beside the card of *Play*.
+
+use super::history::challenge_card;
+use super::play::PlayCard;
+use crate::context::PageContext;
+use crate::course::lesson::{ChallengeTask, lesson_text};
+use crate::run::panel::PanelRenderer;
+use crate::state::{Document, OpenLesson, PageState};
+use bivalent_wire::presentation::ViewKind;
+use yew::prelude::*;
+
+pub fn screen(page: &PageContext, state: &PageState, reading: &OpenLesson, is_phone: bool) -> Html {
+    let log = log_for_phone(page, state).filter(|_| is_phone);
+    let has_log = log.is_some();
+    let task = html! {
+        <>
+            <div class="lesson-log">{ log }</div>
+            <ChallengeTask state={state.clone()} />
+        </>
+    };
+
+    let class = classes!(
+        "screen",
+        "with-prose",
+        "lesson-screen",
+        "with-challenge",
+        state.is_guided().then_some("guided-part"),
+        has_log.then_some("with-log")
+    );
+    html! {
+        <main {class}>
+            <div class="screen-prose">{ lesson_text(state, reading, task) }</div>
+            <div class="lesson-run">{ card(state, has_log) }</div>
+        </main>
+    }
+}
+
+/// Renders the card of the section's challenge. With `omits_log`, the log is shown elsewhere.
+pub fn card(state: &PageState, omits_log: bool) -> Html {
+    match (&state.document, state.open_challenge()) {
+        (Some(Document::History(view)), Some(open)) => challenge_card(state, view, open),
+        (Some(Document::Run(view)), Some(_)) => {
+            let mut pictures = view.screen.pictures.clone();
+            pictures.retain(|kind| !omits_log || *kind != ViewKind::Log);
+            html! { <PlayCard state={state.clone()} {pictures} /> }
+        }
+        // The challenge is still loading.
+        _ => html! { <div class="card" /> },
+    }
+}
+
+/// Renders the log that a guided challenge changes, once the reader has made a move. A phone has no
+/// room for it in the card, where the clicks need the network, so it takes the place of the text.
+fn log_for_phone(page: &PageContext, state: &PageState) -> Option<Html> {
+    let (view, challenge) = (state.run_view()?, state.section_challenge()?);
+    let has_entries = view.ledger.as_ref().is_some_and(|log| !log.rows.is_empty());
+    let is_subject = has_entries && view.screen.pictures.contains(&ViewKind::Log);
+
+    (challenge.is_guided && challenge.spent > 0 && is_subject).then(|| {
+        PanelRenderer { page, state, latest: view, view, log: &state.log, is_narrow: true }
+            .panel(ViewKind::Log)
+    })
+}
