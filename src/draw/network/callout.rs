@@ -84,6 +84,23 @@ pub fn draw_callout(picture: &StageLayout, at: Point, clearance: f64, text: &str
     callout(area.copied().unwrap_or_default(), text)
 }
 
+impl StageLayout {
+    /// Draws callouts like [`draw_callout`], given as (point, text), but so that none covers another.
+    pub fn draw_callouts(&self, callouts: &[(Point, &str)], clearance: f64) -> Vec<SvgElement> {
+        let mut placed: Vec<Rect> = Vec::new();
+        for (at, text) in callouts {
+            let covered = |area: &Rect| {
+                let count =
+                    |others: &[Rect]| others.iter().filter(|it| it.intersects(area)).count();
+                (count(&placed), count(&self.process_areas))
+            };
+            let best = areas_around(self, *at, clearance, text).into_iter().min_by_key(covered);
+            placed.push(best.unwrap_or_default());
+        }
+        placed.into_iter().zip(callouts).map(|(area, (_, text))| callout(area, text)).collect()
+    }
+}
+
 /// Draws a callout above a point, or else beside it. It covers whatever is there, so that it does
 /// not jump while the point moves.
 pub(super) fn draw_callout_above(

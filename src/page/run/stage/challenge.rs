@@ -4,7 +4,7 @@
 use crate::components::render_svg_element;
 use crate::context::PageContext;
 use crate::state::{PageState, Selection};
-use bivalent_draw::{StageLayout, draw_callout, draw_win};
+use bivalent_draw::{StageLayout, SvgElement, draw_win};
 use bivalent_wire::intervention::{Action, TimerId};
 use bivalent_wire::words::{Language, capitalize};
 use bivalent_wire::{ChallengeView, Gesture, ProcessView, RunView, say};
@@ -28,16 +28,26 @@ pub(super) fn challenge_marks(page: &PageContext, picture: &StageLayout) -> Html
 
     let (view, language) = (&*picture.view, page.language);
     let button = |process: &ProcessView| {
-        let button = Button::of_batch(&state, view, challenge, process, language);
-        let button = button.or_else(|| Button::of_timeout(challenge, process, language))?;
-        let is_hinted = state.hinted_item() == Some(Selection::Process(process.id));
-        button.render(page, picture, process.id, is_hinted)
+        let batch = Button::of_batch(&state, view, challenge, process, language);
+        batch.or_else(|| Button::of_timeout(challenge, process, language))
     };
-    view.processes.iter().filter_map(button).collect()
+    let buttons: Vec<Button> = view.processes.iter().filter_map(button).collect();
+
+    let position = |process| picture.position_of_process(process).unwrap_or_default();
+    let callouts: Vec<_> = buttons.iter().map(|it| (position(it.process), &*it.text)).collect();
+    let pills = picture.draw_callouts(&callouts, picture.viewport.radius + BUTTON_GAP);
+
+    let hinted = state.hinted_item();
+    let render = |(button, pill): (Button, &SvgElement)| {
+        let is_hinted = hinted == Some(Selection::Process(button.process));
+        button.render(page, pill, is_hinted)
+    };
+    buttons.into_iter().zip(&pills).map(render).collect()
 }
 
 /// A button beside a process.
 struct Button {
+    process: u32,
     text: String,
     /// The name for screen readers, which includes that of the process.
     label: String,
@@ -57,6 +67,7 @@ impl Button {
 
         let name = &process.name;
         Some(Self {
+            process: process.id,
             text: say!(language, "Time out", "超时"),
             label: say!(language, "Time out {name}", "让 {name} 超时"),
             act: Action::Fire(timer).to_string(),
@@ -84,20 +95,11 @@ impl Button {
             count => say!(language, "Read {count} {title}s", "读取 {count} 条“{title}”"),
         };
         let label = say!(language, "{name}: {text}", "{name}：{text}");
-        Some(Self { text, label, act: act.to_owned() })
+        Some(Self { process: process.id, text, label, act: act.to_owned() })
     }
 
-    fn render(
-        self,
-        page: &PageContext,
-        picture: &StageLayout,
-        process: u32,
-        is_hinted: bool,
-    ) -> Option<Html> {
-        let Self { text, label, act } = self;
-        let at = picture.position_of_process(process)?;
-        let pill = draw_callout(picture, at, picture.viewport.radius + BUTTON_GAP, &text);
-
+    fn render(self, page: &PageContext, pill: &SvgElement, is_hinted: bool) -> Html {
+        let Self { process, label, act, .. } = self;
         let session = page.session.clone();
         let press = Callback::from(move |event: Event| {
             event.stop_propagation();
@@ -112,10 +114,10 @@ impl Button {
         };
 
         let class = classes!("stage-button", is_hinted.then_some("hinted"));
-        Some(html! {
+        html! {
             <g key={process} {class} role="button" tabindex="0" aria-label={label} {onclick} {onkeydown}>
-                { render_svg_element(&pill) }
+                { render_svg_element(pill) }
             </g>
-        })
+        }
     }
 }

@@ -7,7 +7,7 @@ use bivalent_draw::{
     draw_message, draw_other_form, draw_process, draw_timer_buttons, is_process_unchanged,
 };
 use bivalent_wire::words::Language;
-use bivalent_wire::{ChallengeView, MessageView};
+use bivalent_wire::{ChallengeView, Gesture, MessageView};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -96,11 +96,15 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
     if picture.is_crowded() {
         return html! { <g class="messages">{ for entry.map(draw) }</g> };
     }
-    // A button stands for the messages that one click delivers.
-    let has_batches =
-        delivers && picture.view.challenge.as_ref().is_some_and(|it| it.click.is_some());
+
+    // In a guided challenge, either the messages or the buttons beside the processes take the clicks.
+    let guided = picture.view.challenge.as_ref().filter(|it| delivers && it.is_guided);
+    let class = guided.map(|it| match it.gestures.contains(&Gesture::Deliver) {
+        true => "takes-clicks",
+        false => "has-buttons",
+    });
     html! {
-        <g class={classes!("messages", has_batches.then_some("has-batches"))}>
+        <g class={classes!("messages", class)}>
             { for all().filter(is_drawn).map(draw) }
         </g>
     }

@@ -16,7 +16,7 @@ use bivalent_wire::{ChallengeView, Command, RunView};
 use yew::prelude::*;
 
 /// The selector of the buttons and messages that take the next move.
-const MOVES: &str = ".stage-button, .messages:not(.has-batches) .token [tabindex=\"0\"]";
+const MOVES: &str = ".stage-button, .takes-clicks .token [tabindex=\"0\"]";
 
 #[component]
 pub(super) fn GuidedBar(LayoutProps { state }: &LayoutProps) -> Html {
@@ -42,7 +42,11 @@ pub(super) fn GuidedBar(LayoutProps { state }: &LayoutProps) -> Html {
                 true => {
                     without_star(SentenceProps { tone: Tone::Solved, is_stacked: true, ..closing })
                 }
-                false => closing.judged(false, state.language),
+                // No star is at stake, so a miss shows no outline of one.
+                false => {
+                    let mark = Some(Html::default());
+                    SentenceProps { mark, ..closing.judged(false, state.language) }
+                }
             };
             (Some(reason), closing)
         }

@@ -92,7 +92,7 @@ fn waiting(state: &PageState, view: &RunView, challenge: &ChallengeView) -> Sent
     let status = if is_bivalent { BIVALENT.say(language) } else { WAITING.say(language) };
 
     let (headline, text) = if let Some(summary) = lies::summary(state, view) {
-        (summary, challenge.lead.clone())
+        (summary, lead(state, challenge).to_owned())
     } else if challenge.is_stepped() && challenge.spent > 0 {
         (status.to_owned(), view.happened.clone())
     } else if let Some(action) = view.screen.acted.last() {
@@ -102,6 +102,8 @@ fn waiting(state: &PageState, view: &RunView, challenge: &ChallengeView) -> Sent
         let gestures = if is_touch { TOUCH_GESTURES } else { MOUSE_GESTURES };
         let note = crash_note(challenge, view).map_or("", |note| note.say(language));
         (gestures.say(language).to_owned(), [status, note].join(language.gap()))
+    } else if state.screen == Screen::Lesson {
+        (status.to_owned(), instructions(challenge, is_touch, language))
     } else if state.challenge.shows_hint() {
         // The hint takes the room of the instructions.
         (challenge.lead.clone(), status.to_owned())
@@ -114,6 +116,11 @@ fn waiting(state: &PageState, view: &RunView, challenge: &ChallengeView) -> Sent
 
     let (mark, headline) = (Some(icons::pause()), headline.into());
     SentenceProps { mark, headline, is_stacked: true, ..plain(&text) }
+}
+
+/// Returns the challenge's lead, unless a lesson's text takes its place.
+fn lead<'a>(state: &PageState, challenge: &'a ChallengeView) -> &'a str {
+    if state.screen == Screen::Lesson { "" } else { &challenge.lead }
 }
 
 /// Says how to make a gesture that the visitor may not know: a rung's new power, or a click that
@@ -136,7 +143,7 @@ fn awaiting_edit(state: &PageState, challenge: &ChallengeView) -> SentenceProps 
         0 => instructions(challenge, browser::has_coarse_pointer(), state.language),
         _ => NEXT_EDIT.say(state.language).to_owned(),
     };
-    SentenceProps { headline: headline.into(), is_stacked: true, ..plain(&challenge.lead) }
+    SentenceProps { headline: headline.into(), is_stacked: true, ..plain(lead(state, challenge)) }
 }
 
 /// Returns the sentence while the run is on its way to the moment or to the verdict.

@@ -5,6 +5,7 @@ use super::attempt::{Attempt, is_local_delivery};
 use super::{Challenge, parse_move};
 use bivalent_engine::sim::Action;
 use bivalent_session::{OpenRun, open_at_link_step};
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, capitalize};
 use bivalent_wire::{Gesture, Move, RunView, say};
 use std::cmp::Reverse;
@@ -38,7 +39,10 @@ impl Challenge {
 
     /// Reduces a view to what a guided challenge is about, and words its hint.
     pub(super) fn guide(&self, view: &mut RunView, language: Language) {
+        // The visitor clicks in the network, so it gets the room, also after a win.
+        (view.screen.is_wide, view.opens.0) = (false, ViewKind::Network);
         view.main_properties.clear();
+
         for process in &mut view.processes {
             process.timers.retain(|timer| self.is_in_solution(&format!("fire.{}", timer.id)));
 
