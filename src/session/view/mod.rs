@@ -437,6 +437,10 @@ impl OpenRun {
         {
             return heading(&Scenario { name: None, ..now.clone() });
         }
+        // A drawing on an empty diagram changes nothing that the scenario's title could name.
+        if original.scenario.interventions.is_empty() && self.is_drawn_by_hand() {
+            return heading(now);
+        }
         let title = if invites { title } else { original.title };
         (run::changed_title(title, language), summary.say(language).to_owned())
     }
