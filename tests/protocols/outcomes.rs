@@ -124,7 +124,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("memory?protection=ecc&do=ask.1.flip.3", Safe, "The fault causes no error"),
     ("chord?n=8&do=lag.3.900", Violated, "N19 wrongly suspected N25"),
     ("commit?n=3&do=5:drop.0-4;drop.0-3", Survived, "The lost message holds up p1 by 397 ms."),
-    ("pbft?do=turn.1-2-3.equivocate", Survived, "but have followed the protocol so far"),
+    ("pbft?do=turn.1-2-3.equivocate", Survived, "but told no lie before this result"),
     ("pbft?do=crash.1;crash.2;crash.4", Blocked, "Blocked. No process is left"),
 ];
 

@@ -44,15 +44,16 @@ fn sends(run: &OpenRun, step: u32) -> impl Iterator<Item = (ProcessId, &AnyMessa
 }
 
 impl Wording<'_> {
-    /// Says that the Byzantine processes have not used their power.
+    /// Says that the Byzantine processes have not used their power. The sentence stays on screen at
+    /// later steps, in which they may lie, so it names the time for which it holds.
     pub(super) fn honesty(&self) -> Option<String> {
         let byzantine = self.byzantine_but_honest()?;
         let (who, count) = (self.names(byzantine), byzantine.len());
-        let (is, has) = (agreeing(count, "is", "are"), agreeing(count, "has", "have"));
+        let is = agreeing(count, "is", "are");
         Some(say!(
             self.language,
-            "{who} {is} Byzantine, but {has} followed the protocol so far.",
-            "{who} 是拜占庭节点，但至今都遵守了协议。"
+            "{who} {is} Byzantine, but told no lie before this result.",
+            "{who} 是拜占庭节点，但在得出这个结果之前没有作恶。"
         ))
     }
 
