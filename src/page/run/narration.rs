@@ -69,9 +69,7 @@ pub fn shown_outcome<'a>(state: &PageState, view: &'a RunView) -> Option<&'a Out
 /// True if the visitor has paused a run of their own, and wants to know about its current step.
 fn is_inspecting(state: &PageState, view: &RunView) -> bool {
     let is_own = state.screen == Screen::Play && view.notes.is_empty();
-    // The run also stands still while a crash or a drop is animated.
-    let is_acting = !state.selection.struck.is_empty();
-    is_own && state.playback.is_paused() && !is_acting && view.step > 0
+    is_own && state.playback.is_paused() && !state.playback.awaits_action && view.step > 0
 }
 
 /// True if the visitor has stepped past an outcome. A failure stays, and so does any result at the
@@ -100,13 +98,14 @@ fn commentary(state: &PageState, view: &RunView, captions: &[StepNote]) -> Sente
     }
 
     // The description would only flash before the first caption of an opening.
-    let is_starting = view.screen.is_opening && state.playback.playing;
+    let is_playing = state.playback.playing || state.playback.awaits_action;
+    let is_starting = view.screen.is_opening && is_playing;
     match latest {
         Some(remark) if remark.step < view.step && is_inspecting(state, view) => {
             plain(&view.happened)
         }
         Some(remark) => in_full(&remark),
-        None if view.step > 0 && !state.playback.playing => plain(&view.happened),
+        None if view.step > 0 && !is_playing => plain(&view.happened),
         None if is_free && !is_starting => plain(&view.about),
         // A run with another size has lost the captions of its opening.
         None if is_free && view.script.is_changed => plain(BEGINNING.say(state.language)),

@@ -140,7 +140,8 @@ pub fn crash_note(challenge: &ChallengeView, view: &RunView) -> Option<Phrase> {
 /// Returns the position of the picture that a phone opens: the first, until another explains a win.
 fn first_tab(state: &PageState, view: &RunView) -> usize {
     let is_won = state.reached_verdict().is_some_and(|verdict| verdict.is_solved);
-    if !is_won {
+    // The last click of a guided challenge has its result in the network.
+    if !is_won || state.is_guided() {
         return 0;
     }
     let has_history = state.open_challenge().is_some_and(|challenge| challenge.history.is_some());

@@ -15,6 +15,7 @@ pub mod preferences;
 pub mod run_layout;
 pub mod setup;
 pub mod side_panel;
+pub mod storage;
 pub mod system_size;
 pub mod toast;
 pub mod update;

@@ -13,6 +13,8 @@ pub struct PlaybackState {
     pub playing: bool,
     /// True during a pause from which playback resumes by itself, such as that at a caption.
     pub is_holding: bool,
+    /// True if playback has stopped only until the worker answers an action.
+    pub awaits_action: bool,
     /// The playback speed, as an index into [`PLAYBACK_SPEEDS`](pacing::PLAYBACK_SPEEDS).
     pub speed: usize,
     /// The remark that the sentence shows while the consequences of an action play. It may lag
@@ -28,6 +30,8 @@ pub enum PlaybackAction {
     Play(bool),
     /// Starts or ends a pause from which playback resumes by itself.
     Hold(bool),
+    /// Starts or ends the wait for the answer to an action.
+    AwaitAction(bool),
     Speed(usize),
     /// Shows a remark, or leaves the sentence to the current step.
     Remark(Option<Remark>),
@@ -39,6 +43,7 @@ impl Default for PlaybackState {
             running_until: None,
             playing: false,
             is_holding: false,
+            awaits_action: false,
             speed: pacing::NORMAL_SPEED_INDEX,
             remark: None,
         }
@@ -57,8 +62,12 @@ impl PlaybackState {
             PlaybackAction::RunUntil(until) => {
                 self.running_until = until.map(|until| (until, step))
             }
-            PlaybackAction::Play(playing) => self.playing = playing,
+            PlaybackAction::Play(playing) => {
+                self.playing = playing;
+                self.awaits_action &= !playing;
+            }
             PlaybackAction::Hold(is_holding) => self.is_holding = is_holding,
+            PlaybackAction::AwaitAction(awaits) => self.awaits_action = awaits,
             PlaybackAction::Speed(speed) => self.speed = speed,
             PlaybackAction::Remark(remark) => self.remark = remark,
         }

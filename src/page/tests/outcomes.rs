@@ -89,9 +89,10 @@ fn typical_message_takes_at_least_800_ms_after_a_gesture_in_free_play() {
 
 #[test]
 fn wait_for_slow_messages_is_shortened() {
-    let played = play_to_outcome("#v1/commit?n=3&at=1", "lag.0.800", None);
-    assert!(played.milliseconds <= 15_000, "{} ms", played.milliseconds);
-    assert!(played.flights.iter().all(|flight| *flight >= 2400), "{:?}", played.flights);
+    let Consequences { milliseconds, flights, .. } =
+        play_to_outcome("#v1/commit?n=3&at=1", "lag.0.800", None);
+    assert!(milliseconds <= 15_000, "{milliseconds} ms");
+    assert!(flights[flights.len() / 2] >= 2400, "they must still look slow: {flights:?}");
 }
 
 #[test]

@@ -173,7 +173,9 @@ impl OpenRun {
     fn adopt(&mut self, draft: Draft, timing: Timing) -> Result<(), RunError> {
         let Draft { run, mut performed, cause, is_replayed, applied } = draft;
         let mut scenario = run.scenario().clone();
-        if !applied.is_empty() && timing != Timing::Exact {
+        // Whoever builds a network of their own wants to see its tables, and no lookup that tests them.
+        let builds_network = run.is_own_network() && applied.iter().all(is_request);
+        if !applied.is_empty() && timing != Timing::Exact && !builds_network {
             let requests = run.outcome_requests();
             scenario.interventions.extend(requests.iter().cloned());
             performed.added_requests.extend(requests);

@@ -243,7 +243,7 @@ impl SessionHandle {
         // A run that never ends may have passed its outcome while a remark was being read.
         let step = step.max(view.step);
         let session = self.clone();
-        self.send_request_then(Command::Seek { step }, move |_| session.clear_remark());
+        self.send_request_then(Command::Seek { step }, move |_| session.release_sentence());
     }
 
     /// Plays a run that has just started again on the simple screen, once the worker has answered.
@@ -312,13 +312,21 @@ impl SessionHandle {
 
     /// Pauses until the user moves the run.
     pub fn pause(&self) {
-        self.pause_for_action();
-        self.clear_remark();
+        self.halt();
+        self.end_hold();
+        self.release_sentence();
     }
 
-    /// Pauses until the worker has answered an action. The remark stays until the action replaces it.
+    /// Pauses until the worker has answered an action. The sentence of a playing run stays.
     pub(super) fn pause_for_action(&self) {
+        if self.state().playback.playing {
+            self.dispatch(PlaybackAction::AwaitAction(true));
+        }
         self.halt();
+        self.end_hold();
+    }
+
+    fn end_hold(&self) {
         if self.state().playback.is_holding {
             self.dispatch(PlaybackAction::Hold(false));
         }

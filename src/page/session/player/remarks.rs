@@ -19,7 +19,7 @@ pub(super) struct RemarkTimer {
 impl SessionHandle {
     /// Shows the remark that is due, unless the present one is still being read.
     pub(super) fn update_remark(&self) {
-        if self.player.borrow().remark_timer.is_running {
+        if self.player.borrow().remark_timer.is_running || self.state().playback.awaits_action {
             return;
         }
 
@@ -34,10 +34,13 @@ impl SessionHandle {
     }
 
     /// Leaves the sentence to the current step at once.
-    pub(super) fn clear_remark(&self) {
+    pub(super) fn release_sentence(&self) {
         self.player.borrow_mut().remark_timer.is_running = false;
         if self.state().playback.remark.is_some() {
             self.dispatch(PlaybackAction::Remark(None));
+        }
+        if self.state().playback.awaits_action {
+            self.dispatch(PlaybackAction::AwaitAction(false));
         }
     }
 
