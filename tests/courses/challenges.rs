@@ -257,9 +257,8 @@ fn the_solution_wins_but_not_in_its_replay_and_doing_nothing_loses() {
         assert_eq!(player.verdict(), None, "{name} has a verdict at its start");
 
         // The goal of a guided challenge is what the algorithm would do by itself, given time.
-        assert!(!spec.guided || !player.meets(spec.condition), "{name} is met at its start");
-        player.send(Command::Step { steps: IDLE_STEPS });
-        assert!(spec.guided || !player.meets(spec.condition), "{name} is met by doing nothing");
+        player.send(Command::Step { steps: if spec.guided { 0 } else { IDLE_STEPS } });
+        assert!(!player.meets(spec.condition), "{name} is met by doing nothing");
         if !spec.plays && player.view.step > player.challenge().start {
             let is_stepped = player.challenge().is_stepped();
             let reason =
