@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { showView } from "./frame.mjs";
 import { headerTab } from "./navigation.mjs";
+import { goToPart } from "./lesson.mjs";
 import { chromium, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce", panels: "" };
@@ -35,15 +36,15 @@ test("n and f change only the picture, and Run it opens the violation that it pr
 
 test("a lesson part opens its view, and the reader's own tab lasts until the next part", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=liars&beat=5", still);
+  const page = await open("?lesson=liars&beat=four", still);
   await openTab(page, "Quorums");
   await page.getByRole("tab", { name: "Network" }).click();
   await page.locator(".answer").first().click();
   await page.locator(".reveal").waitFor();
   await openTab(page, "Network");
-  await page.locator(".lesson-next").click();
-  await openTab(page, "Log");
-  await page.locator(".lesson-turn select").selectOption("13");
+  await page.locator(".lesson-next.primary").click();
+  await openTab(page, "Phases");
+  await goToPart(page, "liars", "three-generals");
   await page.locator(".card .diagram").waitFor();
   assert.equal(await page.locator(".program").count(), 0, "the generals are not shown as source code");
 });

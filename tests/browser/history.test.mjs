@@ -32,7 +32,7 @@ test("the way back leads from a lesson to the run that was open, with all that w
 
   await page.goForward();
   await beat(page).waitFor();
-  assert.match(page.url(), /lesson=clocks&beat=2$/, "the lesson where it was left");
+  assert.match(page.url(), /lesson=clocks&beat=message$/, "the lesson where it was left");
 });
 
 test("the way back leads from a lesson to the first page, and closes a menu before it leads anywhere", async (t) => {

@@ -8,14 +8,33 @@ const folder = new URL("../../www/lessons/", import.meta.url);
 
 export const LESSONS = readdirSync(folder);
 
-/** Returns the parts of a lesson: title, run and Markdown source. */
+/** Returns the parts of a lesson: name, title, run or challenge, and Markdown source. */
 export function beats(lesson, language = "en") {
   const sources = readFileSync(new URL(`${lesson}/${language}.md`, folder), "utf8").split(/^## /m).slice(1);
   let run;
   return sources.map((source) => {
     run = /^run: (.*)$/m.exec(source)?.[1] ?? run;
-    return { title: /^(.*) \{#/.exec(source)[1], run, source };
+    const [, title, name] = /^(.*) \{#(.*)\}/.exec(source);
+    return { name, title, run, challenge: /^challenge: (.*)$/m.exec(source)?.[1], source };
   });
+}
+
+/** Returns the part with this name. */
+export const part = (lesson, name, language = "en") => beats(lesson, language).find((it) => it.name === name);
+
+/** Chooses a part from the list in the footer. */
+export async function goToPart(page, lesson, name, language = "en") {
+  const parts = beats(lesson, language);
+  const index = parts.findIndex((it) => it.name === name);
+  await page.locator(".lesson-turn select").selectOption(String(index));
+  await beat(page, parts[index].title);
+}
+
+/** Wins the part's challenge with its own solution. The page must prefer reduced motion. */
+export async function showSolution(page) {
+  await page.getByRole("button", { name: /^(Hint|提示)$/ }).click();
+  await page.getByRole("button", { name: /^(Show me|演示给我看)$/ }).click();
+  await page.locator(".sentence.is-solved").waitFor();
 }
 
 /** Waits until the part with this title is shown with its run. */

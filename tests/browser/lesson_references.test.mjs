@@ -34,6 +34,8 @@ const visibleNames = (page, selector) =>
 async function missingReferences(page, source) {
   const text = source.replace(/^(run|solution): .*$/gm, "").replace(/\s+/g, " ");
   const controls = await visibleNames(page, "button, summary, .top-tab");
+  // The name of a button on the picture includes its process.
+  controls.push(...(await page.locator(".stage-button").allTextContents()));
   const named = [...text.matchAll(/(?<!\*)\*([A-Z][^*]*)\*(?!\*)/g)].map((match) => match[1]);
   const missing = named.filter((name) => !NOT_ON_SCREEN.includes(name) && !controls.includes(name));
   for (const [phrase, selector] of PICTURES) {

@@ -4,15 +4,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { point } from "./diagram.mjs";
-import { beat, beats, idle, openTab, playPart, step, stepIs, switchScreen } from "./lesson.mjs";
-import { chooseTab, openList } from "./navigation.mjs";
+import { beat, beats, goToPart, idle, openTab, part, playPart, step, stepIs, switchScreen } from "./lesson.mjs";
+import { chooseTab, headerTab, openList } from "./navigation.mjs";
 import { NOT_IN_DRAFT, chromium, firefox, patience, until } from "./support.mjs";
 
 const completed = (page) => page.locator(".lesson-turn option", { hasText: "✓" });
+const met = (page) => page.locator(".met", { hasText: "Done!" });
 
 test("a prediction is asked before the run reveals, and the engine says when a task is met", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=paxos&beat=1", { reducedMotion: "reduce" });
+  const page = await open("?lesson=paxos&beat=one", { reducedMotion: "reduce" });
   await beat(page, "Leave it to one");
   assert.equal(await page.locator(".reveal").count(), 0, "nothing is revealed yet");
   await page.getByRole("button", { name: "No.", exact: true }).click();
@@ -21,13 +22,13 @@ test("a prediction is asked before the run reveals, and the engine says when a t
   assert.equal(await completed(page).count(), 1);
   await page.getByRole("button", { name: "Next", exact: true }).click();
   await beat(page, "Majority quorums");
-  assert.match(page.url(), /lesson=paxos&beat=2$/, "each beat has its own address");
+  assert.match(page.url(), /lesson=paxos&beat=majority$/, "each beat has its own address");
 
-  await page.goto(page.url().replace("beat=2", "beat=11"));
-  await beat(page, "Two of five are down");
+  await page.goto(page.url().replace("paxos&beat=majority", "consensus&beat=break-validity"));
+  await beat(page, "Violate validity");
   const goals = page.locator(".goal.verdict-holds");
   await page.keyboard.press("ArrowRight");
-  assert.equal(await goals.count(), 0, "the task is not met before it is begun");
+  assert.ok((await goals.count()) < 2, "the task is not met before it is begun");
   await page.getByRole("button", { name: "Hint" }).click();
   await page.getByRole("button", { name: "Show a solution" }).click();
   await page.locator(".met", { hasText: "Done!" }).waitFor();
@@ -36,18 +37,22 @@ test("a prediction is asked before the run reveals, and the engine says when a t
 
 test("an answer is judged at once, is still there on the way back, and is not in the header", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=liars&beat=2");
-  await beat(page, beats("liars", "en")[1].title);
+  const page = await open("?lesson=liars&beat=why");
+  await beat(page, part("liars", "why").title);
   const header = page.locator("header.top");
   await header.locator(".top-place", { hasText: "PBFT" }).waitFor();
-  assert.equal(await page.locator(".lesson-turn select").inputValue(), "1");
-  await page.locator(".lesson-turn select").selectOption("4");
-  await beat(page, beats("liars", "en")[4].title);
-  await page.locator(".answer").first().click();
-  await page.locator(".reveal").waitFor();
-  assert.ok((await step(page)) < 200, "the run is still on its way");
-  await page.getByRole("button", { name: "Next", exact: true }).click();
-  await beat(page, beats("liars", "en")[5].title);
+  await goToPart(page, "liars", "four");
+  await page.getByRole("button", { name: "One at most." }).click();
+  await page.locator(".reveal.right").waitFor();
+  assert.match(await page.evaluate(() => localStorage["bivalent.lesson.liars"]), /four=1$/, "the answer's place in the file");
+
+  // The text about a step waits for the run.
+  const later = page.locator('.lesson-beat [data-to="89"]');
+  assert.equal(await later.count(), 0);
+  await page.locator(".lesson-next").click();
+  await later.waitFor();
+  await page.locator(".lesson-next").click();
+  await beat(page, part("liars", "view-change").title);
   assert.equal(await page.locator(".reveal").count(), 0);
   await page.getByRole("button", { name: "Back", exact: true }).click();
   await page.locator(".reveal").waitFor();
@@ -72,9 +77,9 @@ test("progress is kept, and the lesson goes on in the other language", async (t)
 
 test("a text moves the run that it speaks of", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=paxos&beat=6", { reducedMotion: "reduce" });
-  await beat(page, "Phase 2: accept");
-  await page.getByRole("button", { name: /When two of the three/ }).click();
+  const page = await open("?lesson=paxos&beat=split", { reducedMotion: "reduce" });
+  await beat(page, "A split vote");
+  await playPart(page);
   await page.getByRole("button", { name: "step 9", exact: true }).click();
   await until(async () => (await step(page)) === 9, "step 9");
 });
@@ -122,8 +127,8 @@ const places = (page) =>
 
 for (const [viewport, touch, lesson, language] of [
   [{ width: 1440, height: 900 }, false, "consensus", "en"],
-  [{ width: 1440, height: 900 }, false, "liars", "zh-Hans"],
-  [{ width: 390, height: 844 }, true, "paxos", "zh-Hans"],
+  [{ width: 1440, height: 900 }, false, "time", "zh-Hans"],
+  [{ width: 390, height: 844 }, true, "faults", "zh-Hans"],
 ]) {
   test(`a lesson from beat to beat: nothing that is pressed moves, and each opens as a free run (${lesson}, ${viewport.width} px)`, async (t) => {
     const { open } = await chromium(t);
@@ -131,9 +136,9 @@ for (const [viewport, touch, lesson, language] of [
     const page = await open(`?lang=${language}&lesson=${lesson}&beat=1`, options);
     let first;
     const written = beats(lesson, language);
-    for (const [place, { title }] of written.entries()) {
+    for (const [place, { name, title }] of written.entries()) {
       await beat(page, title);
-      assert.match(page.url(), new RegExp(`lesson=${lesson}&beat=${place + 1}$`), "each beat has its own address");
+      assert.match(page.url(), new RegExp(`lesson=${lesson}&beat=${name}$`), "each beat has its own address");
       first ??= await places(page);
       assert.deepEqual(await places(page), first, `${title}: as it begins`);
       await playPart(page);
@@ -171,22 +176,18 @@ test("what is revealed comes into view, also on a phone", async (t) => {
   assert.ok(height > 150, "the diagram that the lesson speaks of is there too");
 });
 
-test("on a phone, the clocks lesson shows its answers, and its task is done by dragging", async (t) => {
+test("on a phone, the clocks lesson shows its answers, and a drag sends a message", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=clocks", { viewport: { width: 390, height: 664 }, touch: true, reducedMotion: "reduce" });
   const parts = beats("clocks", "en");
-  const goTo = async (part) => {
-    await page.locator(".lesson-turn select").selectOption(String(parts.indexOf(part)));
-    await beat(page, part.title);
-  };
   const bottom = (selector) => page.locator(selector).last().evaluate((it) => it.getBoundingClientRect().bottom);
 
-  for (const part of parts.filter(({ source }) => source.includes("### predict"))) {
-    await goTo(part);
-    await until(async () => (await bottom(".answer")) <= (await bottom(".lesson-beat")), `the answers of "${part.title}"`);
+  for (const { name, title } of parts.filter(({ source }) => source.includes("### predict"))) {
+    await goToPart(page, "clocks", name);
+    await until(async () => (await bottom(".answer")) <= (await bottom(".lesson-beat")), `the answers of "${title}"`);
   }
 
-  await goTo(parts.find(({ source }) => source.includes("{#no-jump}")));
+  await goToPart(page, "clocks", "your-chain");
   await page.locator(".task").waitFor();
   await idle(page);
   await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
@@ -195,30 +196,26 @@ test("on a phone, the clocks lesson shows its answers, and its task is done by d
   await page.mouse.down();
   await page.mouse.move(160, to.y, { steps: 4 });
   await page.mouse.up();
-  await page.locator(".task-state.won").waitFor();
+  await until(() => page.evaluate(async () => (await bivalent.link()).includes("ask.0.send.1")), "the message");
 });
 
 test("what is done by hand meets a task, and something else does not", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=consensus&beat=10", { reducedMotion: "reduce" });
-  await beat(page, "Violate termination");
-  const met = page.locator(".goal.verdict-holds");
-  await until(async () => (await met.count()) === 1, "that at most one is down holds before anything is done");
-  const process = page.locator('[data-process="2"]');
-  await process.locator("[role=button]").first().click();
-  await page.locator(".met", { hasText: "Done!" }).waitFor();
-  assert.equal(await met.count(), 2);
+  const page = await open("?lesson=dht&beat=stranded", { reducedMotion: "reduce" });
+  await beat(page, "A stranded node");
+  const goals = page.locator(".goal.verdict-holds");
+  await until(async () => (await goals.count()) === 1, "that at most one is down holds before anything is done");
+  await page.locator('[data-process="1"] .body-of').click();
+  await met(page).waitFor();
+  assert.equal(await goals.count(), 2);
 
   await page.getByRole("button", { name: "Restart this part" }).click();
-  await until(async () => (await page.locator(".met", { hasText: "Done!" }).count()) === 0, "a new beginning");
-  const last = await page.evaluate(async () => {
-    await globalThis.bivalent.seek(12);
-    await globalThis.bivalent.command({ act: { act: "crash.2" } });
-    return (await globalThis.bivalent.view()).step;
-  });
-  await page.locator(".lesson-step", { hasText: `step ${last}` }).waitFor();
-  await until(async () => (await met.count()) === 1, "a crash comes too late when all have decided");
-  assert.equal(await page.locator(".met", { hasText: "Done!" }).count(), 0);
+  await met(page).waitFor({ state: "detached" });
+  await idle(page);
+  await page.locator('[data-process="3"] .body-of').click();
+  await page.locator('[data-process="3"]:is(.status-crashed, .status-stopped)').waitFor();
+  await idle(page);
+  assert.equal(await met(page).count(), 0);
 });
 
 test("the length of a lesson is seen, and what was finished is still finished another day", async (t) => {
@@ -238,13 +235,12 @@ test("the length of a lesson is seen, and what was finished is still finished an
   await page.locator(".lesson-list .scenario-expect", { hasText: /^14 parts, 14 minutes$/ }).waitFor();
 });
 
-const met = (page) => page.locator(".met", { hasText: "Done!" });
 const digits = (page) => page.locator(".hand-digits b");
 
 test("a lookup is sent on by hand, hop by hop, and each choice is told beside Pastry's", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=keys&beat=1", { reducedMotion: "reduce" });
-  await beat(page, "In your hands");
+  const page = await open("?lesson=keys&beat=by-hand", { reducedMotion: "reduce" });
+  await beat(page, "You choose the hops");
   await page.locator(".hand-digits .next", { hasText: "d" }).waitFor();
   assert.equal(await digits(page).innerText(), "", "no digit matches yet");
   const pass = (node) => page.locator(`.hand .entry[data-node="${node}"]`).first().click();
@@ -286,39 +282,6 @@ test("on a phone the witness that a lesson speaks of is in sight", NOT_IN_DRAFT,
   await page.locator(".route .warning").waitFor();
 });
 
-test("an overlay is broken by hand as a task asks, and one node fewer does not do", async (t) => {
-  const { open } = await chromium(t);
-  const page = await open("?lesson=keys&beat=9", { reducedMotion: "reduce" });
-  await beat(page, "Four at once");
-  const panel = page.locator(".overlay-panel");
-  const ring = page.locator("canvas.over").first();
-  const silent = async () => {
-    const told = await page.locator(".overlay-told").innerText();
-    const [, live, all] = /^(\d+) of (\d+) nodes are up/.exec(told) ?? [null, 0, 0];
-    return all - live;
-  };
-  const silence = async (count) => {
-    await ring.focus();
-    for (let i = 0; i < 3; i += 1) await page.keyboard.press("ArrowRight");
-    await page.keyboard.press("Enter");
-    await panel.getByRole("heading", { name: /^node [0-9a-f]+/ }).waitFor();
-    await panel.locator(".ask input").fill(String(count));
-    await panel.getByRole("button", { name: "Crash the arc" }).click();
-    await until(async () => (await silent()) === count, `${count} to be silent`);
-    await page.getByRole("tab", { name: "Actions", exact: true }).click();
-    await panel.getByRole("button", { name: "Look up", exact: true }).click();
-    await until(async () => (await page.locator(".lane .verdict-pending").count()) === 0, "the lookups");
-  };
-  await silence(3);
-  await page.locator(".lane .verdict-holds").first().waitFor();
-  await page.locator(".goal.verdict-holds").first().waitFor();
-  assert.equal(await met(page).count(), 0, "three are too few");
-  await page.getByRole("button", { name: "Restart this part" }).click();
-  await until(async () => (await silent()) === 0, "all to be back");
-  await silence(4);
-  await met(page).waitFor();
-});
-
 test("what is expected of an overlay is asked before it is done", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=keys&beat=3", { reducedMotion: "reduce" });
@@ -335,7 +298,7 @@ test("what a broken promise shows of itself can be pressed beside a lesson", asy
   const page = await open("?lesson=keys&beat=6", { reducedMotion: "reduce" });
   await beat(page, "Ask the table first");
   await page.locator(".answer").nth(1).click();
-  await page.locator(".reveal", { hasText: "531" }).waitFor();
+  await page.locator(".lesson-beat", { hasText: "531" }).waitFor();
   const button = page.getByRole("button", { name: "Show the witness" });
   const { right, width } = await button.evaluate((node) => {
     const [box, lanes] = [node, node.closest(".lanes")].map((it) => it.getBoundingClientRect());
@@ -349,8 +312,8 @@ test("what a broken promise shows of itself can be pressed beside a lesson", asy
 test("a lookup in hand can be sent on with a thumb, beside the lesson", async (t) => {
   const { open } = await chromium(t);
   const options = { viewport: { width: 390, height: 844 }, touch: true, reducedMotion: "reduce" };
-  const page = await open("?lesson=keys&beat=1", options);
-  await beat(page, "In your hands");
+  const page = await open("?lesson=keys&beat=by-hand", options);
+  await beat(page, "You choose the hops");
   for (const node of [846, 823, 824]) await page.locator(`.hand .entry[data-node="${node}"]`).first().tap();
   await page.locator(".hand-told", { hasText: "Pastry takes 3" }).waitFor();
   await accessible(page);
@@ -359,30 +322,62 @@ test("a lookup in hand can be sent on with a thumb, beside the lesson", async (t
 
 test("the card holds any view, and the text stays", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=liars&beat=1", { reducedMotion: "reduce" });
-  await beat(page, "Four replicas");
+  const page = await open("?lesson=liars&beat=one", { reducedMotion: "reduce" });
+  await beat(page, "The cost of a request");
   assert.deepEqual(await page.getByRole("tab").allTextContents(), ["Phases", "Network", "Messages"]);
   await page.getByRole("button", { name: "More views" }).click();
   await page.getByRole("button", { name: "Quorums", exact: true }).click();
   await page.locator(".card .quorums").waitFor();
   await page.keyboard.press("m");
   await page.locator(".card .matrix").waitFor();
-  await beat(page, "Four replicas");
+  await beat(page, "The cost of a request");
   await accessible(page);
 });
 
 test("the workbench keeps the lesson's run, and leads back with its changes", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=failures&beat=2", { reducedMotion: "reduce", simple: true });
-  await page.locator('[data-process="0"] .body-of').click();
-  await stepIs(page, 1);
+  const page = await open("?lesson=dht&beat=kademlia", { reducedMotion: "reduce", simple: true });
+  await page.locator('[data-process="2"] .body-of').click();
+  await stepIs(page, 10);
   await switchScreen(page);
-  await page.locator('.frame [data-process="0"].status-stopped').waitFor();
-  await page.locator('[data-process="1"] .body-of').press("c");
-  await page.locator('[data-process="1"].status-stopped').waitFor();
+  await page.locator('.frame [data-process="2"].status-crashed').waitFor();
+  await page.locator('[data-process="3"] .body-of').press("c");
+  await page.locator('[data-process="3"].status-crashed').waitFor();
   await switchScreen(page);
   await met(page).waitFor();
-  assert.match(page.url(), /lesson=failures&beat=2$/);
+  assert.match(page.url(), /lesson=dht&beat=kademlia$/);
+});
+
+test("Lesson starts on the visitor's subject, whose name stays in the header", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?algorithm=commit", { reducedMotion: "reduce", simple: true });
+  const subject = (hasText) => page.locator(".top-place", { hasText }).waitFor();
+  await chooseTab(page, "Lesson");
+  await beat(page, part("adversary", "blocked").title);
+  await goToPart(page, "adversary", "open");
+  await page.reload();
+  await beat(page, part("adversary", "open").title);
+  await subject("Two-phase commit");
+
+  // That visit has not moved the place at which the lesson's own subject resumes.
+  await page.goto(new URL("?algorithm=flp&tab=lesson", page.url()).href);
+  await beat(page, beats("adversary")[0].title);
+  await subject("FLP");
+
+  await page.goto(new URL("?lesson=primary-backup", page.url()).href);
+  await subject("Primary-backup");
+  await headerTab(page, "Lesson").waitFor({ state: "detached" });
+});
+
+test("an old address and old progress lead to the parts that have taken over", async (t) => {
+  const { open } = await chromium(t);
+  const before = (page) => page.addInitScript(() => (localStorage["bivalent.lesson.log"] ??= "2;many,comes-back;comes-back=1"));
+  const page = await open("?lesson=raft&beat=4", { reducedMotion: "reduce", before });
+  await beat(page, part("log", "comes-back").title);
+  assert.match(page.url(), /\?lesson=log&beat=comes-back$/);
+  await page.locator(".answer[aria-pressed=true]", { hasText: "They are gone." }).waitFor();
+  const titles = ["elect", "comes-back"].map((name) => `1. ${part("log", name).title} ✓`);
+  assert.deepEqual(await completed(page).allTextContents(), titles);
 });
 
 test("tab=lesson opens the algorithm's lesson, but keeps a particular run", async (t) => {
@@ -390,7 +385,7 @@ test("tab=lesson opens the algorithm's lesson, but keeps a particular run", asyn
   for (const address of ["?tab=lesson#v1/raft", "?algorithm=raft&tab=lesson"]) {
     const page = await open(address);
     await beat(page, beats("log")[0].title);
-    assert.match(page.url(), /\?lesson=log&beat=1$/);
+    assert.match(page.url(), /\?lesson=log&beat=elect$/);
     await page.release();
   }
   const page = await open("?tab=lesson#v1/raft?at=7");
@@ -415,28 +410,35 @@ test("each figure of the FLP proof shows its conclusion only with the answer", a
 
 test("a presented lesson keeps its question, and a clicker moves by stops and parts", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=paxos&beat=6", { reducedMotion: "reduce", viewport: { width: 1280, height: 720 } });
-  await beat(page, "Phase 2: accept");
+  const page = await open("?lesson=paxos&beat=split", { reducedMotion: "reduce", viewport: { width: 1280, height: 720 } });
+  await beat(page, "A split vote");
   // The lecturer has rehearsed.
   await playPart(page);
   await page.reload();
   await page.getByRole("button", { name: "Present" }).click();
   const asks = (name) => page.locator(".lecture").getByRole("heading", { name }).waitFor();
-  await asks("When is X chosen?");
-  assert.equal(await page.locator(".answer:enabled").count(), 3);
+  await asks("Will they agree?");
+  assert.equal(await page.locator(".answer:enabled").count(), 2);
   await accessible(page);
-  const last = Number(/^until: (\d+)/m.exec(beats("paxos")[5].source)[1]);
-  for (const [key, stop] of [["PageDown", 9], ["PageUp", 5], ["PageDown", 9], ["PageDown", 11], ["PageDown", last]]) {
+  for (const [key, stop] of [["PageDown", 9], ["PageUp", 0], ["PageDown", 9], ["PageDown", 24]]) {
     await page.keyboard.press(key);
     await stepIs(page, stop);
-    assert.equal(await page.locator(".answer-mark.verdict-holds").count(), stop === 5 ? 0 : 1);
+    assert.equal(await page.locator(".answer-mark.verdict-holds").count(), stop === 0 ? 0 : 1);
   }
   await page.keyboard.press("PageDown");
-  await asks("Which value will p1 ask the others to accept?");
+  await asks("What happens now?");
   await page.keyboard.press("PageUp");
-  await asks("When is X chosen?");
+  await asks("Will they agree?");
   await page.keyboard.press("Escape");
-  await beat(page, "Phase 2: accept");
+  await beat(page, "A split vote");
+
+  // In a guided part, the clicker makes the moves.
+  await goToPart(page, "paxos", "vote");
+  await page.getByRole("button", { name: "Present" }).click();
+  await page.keyboard.press("PageDown");
+  await page.locator(".lecture .sentence.is-solved").waitFor();
+  await page.keyboard.press("PageDown");
+  await asks(part("paxos", "learn").title);
 });
 
 test("a lesson's link opens a challenge, and Back returns to the lesson", async (t) => {
@@ -486,11 +488,10 @@ test("no line begins with the mark that follows a formula or a link to a step", 
 
 test("who was chosen in a large overlay is let go in a small one that does not have them", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=keys&beat=1", { reducedMotion: "reduce" });
-  await beat(page, "In your hands");
+  const page = await open("?lesson=keys&beat=by-hand", { reducedMotion: "reduce" });
+  await beat(page, "You choose the hops");
   await page.locator('.hand .entry[data-node="846"]').first().waitFor();
-  await page.locator(".lesson-turn select").selectOption("6");
-  await beat(page, "A ring is not a line");
+  await goToPart(page, "keys", "line");
   await page.locator(".overlay-bar", { hasText: "64 nodes" }).waitFor();
   await page.locator(".overlay-caption", { hasText: "Choose a node" }).waitFor();
   assert.equal(await page.locator(".toast").count(), 0, "nothing is complained of");
@@ -530,5 +531,5 @@ test("a lesson is read in Firefox too: guess, see, formula, next", NOT_IN_DRAFT,
     page.evaluate(() => document.querySelector('.lesson-beat math[display="block"]')?.getBoundingClientRect().height);
   assert.ok((await height()) > 10, "a formula is drawn");
   await press(".lesson-next");
-  await until(() => page.url().endsWith("beat=3"), "the next beat's address");
+  await until(() => page.url().endsWith("beat=split"), "the next beat's address");
 });

@@ -34,9 +34,15 @@ test("every challenge and the first part of every lesson open", async (t) => {
     await idle(page);
   };
 
+  // Some challenges have no address but that of a lesson's part.
+  const partsOf = (lesson) => beats(lesson).map(({ name, challenge }) => [challenge, `?lesson=${lesson}&beat=${name}`]);
+  const parts = new Map(LESSONS.flatMap(partsOf));
+
   const all = challenges();
   assert.ok(all.length >= 55, `only ${all.length} challenges were found`);
-  for (const { name, title } of all) await visit(`?exercise=${name}`, page.getByRole("heading", { name: title }));
+  for (const { name, title } of all) {
+    await visit(parts.get(name) ?? `?exercise=${name}`, page.getByRole("heading", { name: title }));
+  }
 
   for (const lesson of LESSONS) {
     const [{ title }] = beats(lesson);
