@@ -35,7 +35,12 @@ pub fn SearchResults(props: &SearchResultsProps) -> Html {
         (_, Err(notice)) => return html! { <div class="results">{ notice }</div> },
         (Some(query), Ok(index)) => (query, index),
     };
-    let Found { entries: found, is_partial } = query.search(&index);
+    let Found { entries: mut found, is_partial } = query.search(&index);
+    if browser::is_single_file() {
+        // A case leads to its page on the site.
+        found.retain(|entry| entry.kind != EntryKind::Case);
+    }
+
     let (typed, count) = (props.query.trim(), found.len());
     let summary = match (query.missing_topic(&index), count) {
         (Some(note), _) => note.to_owned(),

@@ -1,5 +1,6 @@
 //! The user's place: its name, and the tabs that lead on from it.
 
+use crate::platform::browser;
 use crate::rules::RULES;
 use crate::session::catalog::OWN_PROTOCOL;
 use crate::state::{Document, Menu, PageState, Screen};
@@ -30,6 +31,7 @@ impl Tab {
     const OF_ALGORITHM: [Self; 6] =
         [Self::Play, Self::Lesson, Self::Scenarios, Self::Rules, Self::Exercises, Self::Workbench];
     const OF_SITE: [Self; 4] = [Self::Cases, Self::Lessons, Self::Editor, Self::Manual];
+    const OF_SINGLE_FILE: [Self; 2] = [Self::Lessons, Self::Editor];
 
     pub fn label(self) -> Phrase {
         match self {
@@ -75,11 +77,13 @@ impl Place {
         let current = current_tab(state);
         let is_outside = matches!(state.screen, Screen::Home | Screen::Editor);
         let Some(document) = state.document.as_ref().filter(|_| !is_outside) else {
+            let tabs: &[Tab] =
+                if browser::is_single_file() { &Tab::OF_SINGLE_FILE } else { &Tab::OF_SITE };
             return Self {
                 title: texts::ALGORITHMS_LABEL.say(state.language).to_owned(),
                 algorithm: String::new(),
                 protocol: String::new(),
-                tabs: Tab::OF_SITE.to_vec(),
+                tabs: tabs.to_vec(),
                 current,
             };
         };
