@@ -7,7 +7,7 @@ export function readPlayerFile(page) {
   const part = (pattern) => pattern.exec(page)?.[1] ?? "";
   return {
     language: part(/<html lang="([\w-]+)"/),
-    styles: part(/<style>([^]*?)<\/style>/),
+    styles: part(/<style[^>]*>([^]*?)<\/style>/),
     heights: { wide: Number(part(/data-height="(\d+)"/)), narrow: Number(part(/data-narrow-height="(\d+)"/)) },
     figure: /** @type {RecordedFigure} */ (JSON.parse(part(/ id="figure">([^<]*)</))),
   };

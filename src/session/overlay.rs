@@ -99,6 +99,14 @@ impl OpenRun {
             })
     }
 
+    /// True for an overlay whose identifiers the user has listed, outside any built-in scenario.
+    pub(crate) fn is_own_network(&self) -> bool {
+        let Scenario { name, settings, .. } = self.scenario();
+        self.id_space().is_some()
+            && name.is_none()
+            && !settings.text_value(&IdSpace::IDS).is_empty()
+    }
+
     /// Starts an empty run with other identifiers, given as `BITS&IDS&JOINS` and further fields.
     pub(crate) fn set_identifiers(&mut self, values: &str) -> Result<(), RunError> {
         let mut values = values.split('&');

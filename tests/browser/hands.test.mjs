@@ -370,9 +370,7 @@ test("every verb on a process, by menu; what is impossible says why", async (t) 
   await written(page, /resume\.1/);
 
   await handle(page, 1).click();
-  await openMore(page);
-  await group(page, "Fire a timer");
-  await menu(page).locator("details details[open] .button").first().click();
+  await menu(page).getByRole("button", { name: /^Fire “/ }).first().click();
   await written(page, /fire\.1-\d/);
   await handle(page, 1).click();
   await openMore(page);

@@ -57,9 +57,10 @@ test("on a phone, a key moves to a node that joins through a chosen contact", as
   await page.locator(".card .lane-title", { hasText: "retrievable data" }).waitFor();
   await request(page, "Join", "N1", "7");
   await page.waitForURL(/join-via\.1/);
-  await sentence(page, "A test lookup finds");
+  await sentence(page, "with a new lookup");
   await button(page, "Stabilize").click();
   await sentence(page, "finds N");
+  assert.doesNotMatch(page.url(), /lookup/);
   await button(page, "Tables").click();
   await page.locator(".stored-keys", { hasText: "K6 at N7" }).waitFor();
   assert.deepEqual(await page.locator(".stored-keys span").allInnerTexts(), ["K1 at N1", "K2 at N3", "K6 at N7"]);

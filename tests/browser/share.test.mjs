@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { append, editorText, says, type } from "./editor.mjs";
+import { append, editorText, paste, says, type } from "./editor.mjs";
 import { useTool } from "./frame.mjs";
 import { chooseTab } from "./navigation.mjs";
 import { closeShare, download, editFigure, openShare, sharedText } from "./sharing.mjs";
@@ -52,7 +52,7 @@ test("a run, a history and an overlay have embed code, and a local address start
     const share = await openShare(page);
     await share.getByText("no one else can open a link or an iframe").waitFor();
     await share.locator(".share-poster img").waitFor();
-    assert.match(await sharedText(page, "Embed"), /<script src="\.\/figures\/embed\.js"/);
+    assert.match(await sharedText(page, "Embed"), /<script src="\/figures\/embed\.js"/);
     assert.match(await sharedText(page, "Embed", "Any web page"), new RegExp(`^<iframe src=".*${link.split("?")[0]}`));
     await page.release();
   }
@@ -60,10 +60,13 @@ test("a run, a history and an overlay have embed code, and a local address start
 
 test("a lesson and an exercise are shared as themselves until the reader acts", async (t) => {
   const { open } = await chromium(t);
-  for (const address of ["?lesson=paxos&beat=2", "?exercise=one-late-message"]) {
+  for (const address of ["?lesson=paxos&beat=majority", "?exercise=one-late-message"]) {
     const page = await open(address, { reducedMotion: "reduce" });
     await page.locator(".card-picture").first().waitFor();
     assert.ok((await sharedText(page)).endsWith(address));
+    const frame = await sharedText(page, "Embed", "Any web page");
+    assert.match(frame, address.includes("lesson") ? /\/\?lesson=paxos&amp;beat=majority&amp;lang=en"/ : /embed\.html.*&amp;ask=/);
+    await (await openShare(page, "Embed", "Files")).locator(".warning", { hasText: "Files cannot" }).waitFor();
     await closeShare(page);
 
     await page.evaluate(() => bivalent.command({ intervene: { act: "crash.1" } }));
@@ -72,6 +75,37 @@ test("a lesson and an exercise are shared as themselves until the reader acts", 
     assert.ok((await sharedText(page)).endsWith(address));
     await page.release();
   }
+});
+
+test("a figure has the workbench's views, the typed title and the remembered folder", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "#v1/commit?n=3&at=6", { reducedMotion: "reduce" });
+  await page.getByRole("tab", { name: "Network" }).click();
+  const share = await openShare(page);
+  await share.getByLabel("Title").fill("All <vote> yes");
+  assert.match(await sharedText(page), /fig-title=All%20%3Cvote%3E%20yes/);
+
+  await openShare(page, "Embed", "Files");
+  await share.getByLabel("Address of the folder").fill("/blog/figures");
+  assert.match(await sharedText(page, "Embed"), /fig-view=[a-z,]*stage.* label="All &#60;vote&#62; yes".* player="\/blog\/figures\/commit-/);
+  await closeShare(page);
+  await openShare(page, "Embed", "Files");
+  assert.equal(await share.getByLabel("Address of the folder").inputValue(), "/blog/figures");
+});
+
+test("a pasted link opens as in the address bar, and a damaged one shows no other program", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "#v1/commit?n=3&at=6", { reducedMotion: "reduce" });
+  await paste(page.locator("body"), "https://bivalent.example/#v1/commit?n=3&do=3:crash.0&at=3");
+  await page.locator(".story h1", { hasText: "the coordinator crashes" }).waitFor();
+
+  const damaged = "#v1/write?text=K04tLE3NS051yUxML0rM5VIIzsgv";
+  await paste(page.locator("body"), `https://bivalent.example/${damaged}`);
+  await says(page, "Ask for the link again");
+  assert.equal(await editorText(page), "");
+  await page.reload();
+  await says(page, "Ask for the link again");
+  assert.equal(await fragment(page), damaged);
 });
 
 /** Unpacks the files that the directory of an uncompressed ZIP archive lists. */
@@ -104,7 +138,8 @@ test("an edited figure plays its recorded what-if on another site without the en
   await press("Done");
   await page.locator(".figure-preview:not(.stale)").getByRole("button", { name: "What if Ann crashes?" }).waitFor();
   assert.match(await sharedText(page, "Embed", "Markdown"), /^title: "<b> \{\{ Commit }}$[^]*^what if: What if Ann crashes\?\n {2}after: /m);
-  const code = await sharedText(page, "Embed", "Files");
+  await (await openShare(page, "Embed", "Files")).getByLabel("Address of the folder").fill("./figures/");
+  const code = await sharedText(page, "Embed");
   unzip((await download(page)).bytes, folder);
   assert.doesNotMatch(code, /<b>|\{\{/);
   writeFileSync(join(folder, "article.html"), `<!doctype html><meta charset="utf-8"><link rel="icon" href="icon.svg">${code}`);
@@ -209,6 +244,14 @@ test("a link that is shared while an action still plays ends at its outcome", as
   await address.waitFor();
   const { outcome } = await runView(page);
   assert.match(await address.inputValue(), new RegExp(`^[^?]*#v1/.*&at=${outcome.step}&`));
+});
+
+test("a prepared run that is still playing is shared to its end", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/paxos?name=two-proposers", { simple: true });
+  await page.locator(".card-play").waitFor();
+  const { script } = await page.evaluate(() => bivalent.play().then(() => bivalent.view()));
+  assert.match(await sharedText(page), new RegExp(`&at=${script.length}\\b`));
 });
 
 test("the sentence of a story with two pictures covers no part of the network", async (t) => {

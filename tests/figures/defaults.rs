@@ -87,7 +87,7 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
         ),
         (
             "pbft?do=turn.1-2-3.equivocate",
-            "tolerates one; but p1, p2 and p3 have not lied yet, and p4 gets an answer",
+            "tolerates one; but p4 gets an answer before any lie by p1, p2 and p3",
         ),
         (
             "paxos?n=3&do=crash.1;recover.1;crash.2",
@@ -292,4 +292,45 @@ fn every_button_of_a_first_screen_gives_a_story_with_its_outcome() {
         }
     }
     assert!(told >= sample_size(10, 100), "only {told} stories have an outcome");
+}
+
+#[test]
+fn timers_fired_by_hand_are_told_and_shown_in_the_network() {
+    let split_vote = story("raft?n=4&name=opening&do=fire.0-1;fire.1-1", Some(14));
+    assert_eq!(split_vote.title, "Raft: p0 and p1 time out");
+    assert_eq!((split_vote.view, split_vote.second_view), (ViewKind::Network, None));
+
+    let retry = story("paxos?name=opening&do=fire.0-1", Some(20));
+    assert!(
+        retry.title.starts_with("Paxos: p0's timer “try a new ballot” fires"),
+        "{}",
+        retry.title
+    );
+}
+
+#[test]
+fn only_timers_outside_a_schedule_are_the_users_actions() {
+    let acted = |link: &str| {
+        let actions = run(open(link).1).screen.acted;
+        actions.into_iter().map(|action| action.act).collect::<Vec<_>>()
+    };
+    assert_eq!(acted("#v1/raft?n=4&do=fire.0-1;fire.1-1&at=2"), ["fire.0-1", "fire.1-1"]);
+    assert_eq!(acted("#v1/raft?n=4&do=fire.0-1;next.0-1&at=2"), [""; 0]);
+}
+
+#[test]
+fn a_join_in_ones_own_network_adds_no_lookup_and_shows_the_new_nodes_table() {
+    let (mut worker, _) = open("#v1/chord?n=9&bits=5&ids=1,4,9,11,14,18,20,21,28");
+    let mut perform = |gesture: &str| {
+        let action = Move::Gesture(gesture.to_owned());
+        let end = run(ask(&mut worker, Command::Perform { action, rewinds: true })).outcome;
+        run(ask(&mut worker, Command::Seek { step: end.expect("an outcome").step }))
+    };
+    perform("add-node=7");
+    let view = perform("ask.9.upkeep;ask.1.upkeep");
+    assert!(!view.link.contains("lookup"), "{}", view.link);
+
+    let film = Film::record(&view.link, English).expect("it can be recorded");
+    assert_eq!(film.title, "Chord: N7 joins");
+    assert!(film.bare_poster(ColourTheme::Light).contains("N7: Finger table"));
 }

@@ -183,7 +183,7 @@ fn sequence_diagram_has_an_arrow_for_every_message() {
 fn html_export_is_self_contained_and_runs_only_its_own_script() {
     for language in [Language::English, Language::Chinese] {
         let html = file(run(CRASHED, 20).as_mut(), ExportFormat::Html, language);
-        assert!(html.contains("default-src 'none'; script-src 'sha256-"), "its policy");
+        assert!(html.contains("default-src 'none'; script-src 'nonce-"), "its policy");
         for reach in ["http://", "https://", "src=", "href=", "url(", "@import", " style=\"", " on"]
         {
             let rest = html.replace("http://www.w3.org/2000/svg", "").replace("url(\"#", "");
@@ -192,6 +192,23 @@ fn html_export_is_self_contained_and_runs_only_its_own_script() {
             assert!(!markup.contains(" onclick="), "no handlers in the markup");
         }
     }
+}
+
+#[test]
+fn player_allows_its_script_and_style_by_a_nonce_that_depends_on_its_texts() {
+    let nonce_of = |title: &str| {
+        let link = format!("#v1/commit?n=3&at=2&fig-title={title}");
+        let film = bivalent::export::Film::record(&link, Language::English).expect("it opens");
+        let html = String::from_utf8_lossy(film.player_file().content.bytes()).into_owned();
+        let (_, rest) = html.split_once("script-src 'nonce-").expect("a policy");
+        let nonce = rest.split('\'').next().unwrap_or_default();
+
+        assert!(html.contains(&format!("style-src 'nonce-{nonce}';")) && !html.contains("unsafe-"));
+        assert_eq!(html.matches(&format!(" nonce=\"{nonce}\">")).count(), 2);
+        nonce.to_owned()
+    };
+    let nonce = nonce_of("One");
+    assert_ne!(nonce_of(&nonce), nonce);
 }
 
 #[test]

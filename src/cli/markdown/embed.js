@@ -745,7 +745,11 @@
       const player = this.#player;
       setTimeout(() => {
         if (!player || player !== this.#player || this.#hasPlayerAnswered) return;
-        console.warn(`bivalent-run: the player "${player.src}" did not load, so the engine is used`);
+        const instead = this.#hasEngine ? "The engine is used instead." : "The still picture is shown instead.";
+        console.warn(
+          `bivalent-run: the player "${player.src}" did not load. Check that the file is there, and that its host allows frames: ` +
+            `X-Frame-Options must be SAMEORIGIN and not DENY, and frame-ancestors in Content-Security-Policy must allow 'self'. ${instead}`,
+        );
         this.#isPlayerBroken = true;
         this.#closePlayer();
         this.#wake();

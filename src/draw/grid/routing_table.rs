@@ -29,6 +29,13 @@ pub fn routing_node(run: &RunView) -> u32 {
     if let Some(join) = space.and_then(|space| space.join.as_ref()) {
         return join.node;
     }
+    // A lookup of the new node's own identifier shows how the others route to it.
+    if let Some(space) = space
+        && let Some(newcomer) = space.newcomer
+        && space.destination() != Some(space.nodes[newcomer as usize].id)
+    {
+        return newcomer;
+    }
     let Some(lookup) = space.and_then(|space| space.lookup.as_ref()) else {
         return run.processes.iter().find(|node| !node.status.is_down()).map_or(0, |node| node.id);
     };

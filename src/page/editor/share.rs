@@ -62,7 +62,8 @@ pub fn EditorShare(EditorShareProps { editor, check, is_case }: &EditorShareProp
     let start = check.answer.as_ref().and_then(|answer| answer.start.as_deref());
     // An edited case keeps its title, but its poster would show another program.
     let preview = use_preview_page(start, None, language);
-    let case_page = use_case_page(is_case.then(|| editor.text.clone()), language);
+    let has_case_page = *is_case && !browser::is_single_file();
+    let case_page = use_case_page(has_case_page.then(|| editor.text.clone()), language);
     let app_address = |link: &str| address_at(preview, browser::page_url() + link);
 
     let title_with_fix = title_with_fix(&figure.title, editor, check, language);

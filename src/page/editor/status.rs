@@ -8,8 +8,9 @@ use crate::context::PageContext;
 use crate::session::SessionHandle;
 use crate::state::{Edit, EditorAction, EditorState, Storage};
 use bivalent_wire::check::{CheckResult, TextCheck};
-use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{VerdictStatus, phrase};
+use bivalent_wire::fragment::FragmentError;
+use bivalent_wire::words::{Language, LocalizedError, Phrase, capitalize};
+use bivalent_wire::{VerdictStatus, phrase, say};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -28,6 +29,8 @@ const OLD_FIGURE: Phrase =
     phrase!("The figure is from before your edit.", "图中是修改之前的结果。");
 const HINT: Phrase =
     phrase!("Edit the text, and the checker searches again.", "修改文本，模型检测器就会重新搜索。");
+
+const DAMAGED: Phrase = phrase!("This link cannot be opened.", "无法打开这个链接。");
 
 const STOP: Phrase = phrase!("Stop", "停止");
 const RESUME: Phrase = phrase!("Resume", "继续检查");
@@ -52,8 +55,11 @@ pub fn status_line(
     checker: &Rc<Checker>,
 ) -> Html {
     let language = page.language;
-    let Status { class, icon, headline, detail, button } = status(page, check, checker);
-    let is_unedited = editor.storage == Storage::None;
+    let Status { class, icon, headline, detail, button } = match &editor.damaged {
+        Some((_, error)) => of_damaged_link(error, language),
+        None => status(page, check, checker),
+    };
+    let is_unedited = editor.storage == Storage::None && editor.damaged.is_none();
     let has_hint = is_unedited && button.is_none() && class == "violated";
     let button = button.map(|(label, onclick)| {
         html! { <button type="button" class="button" {onclick}>{ label.say(language) }</button> }
@@ -68,6 +74,17 @@ pub fn status_line(
             <>{ progress }</>
             <>{ button }</>
         </div>
+    }
+}
+
+fn of_damaged_link(error: &FragmentError, language: Language) -> Status {
+    let why = capitalize(&error.explain(language));
+    Status {
+        class: "violated",
+        icon: icons::alert(),
+        headline: DAMAGED.say(language).to_owned(),
+        detail: say!(language, "{why}. Ask for the link again.", "{why}。请向对方重新索取链接。"),
+        button: None,
     }
 }
 

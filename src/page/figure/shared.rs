@@ -1,8 +1,7 @@
-//! The address under which a run is shared, and the story that its reader gets.
+//! The story that the reader of a shared run gets.
 
 use super::story::use_story;
 use crate::context::use_page_context;
-use crate::platform::browser;
 use crate::state::IdentityRc;
 use crate::state::outcome::{ends_counterexample, opens_as_story};
 use bivalent_wire::figure::Figure;
@@ -10,9 +9,7 @@ use bivalent_wire::{RunView, Story};
 use yew::prelude::*;
 
 pub struct SharedLink {
-    /// The whole address. It has no query, so its run ends at its `at`.
-    pub address: String,
-    /// True if the address opens as a story.
+    /// True if the link opens as a story.
     pub is_story: bool,
     /// The story of a run, with its title and its last step, once the engine has told it.
     pub story: Option<IdentityRc<Story>>,
@@ -32,7 +29,7 @@ pub fn use_shared_link(link: String) -> SharedLink {
 
     let told_link = (is_story && run.is_some()).then(|| link.clone());
     let story = use_story(told_link, run.and_then(|run| last_step(run, &figure)));
-    SharedLink { address: browser::page_url() + &link, is_story, story }
+    SharedLink { is_story, story }
 }
 
 /// Returns the last step of the story, or `None` if the link names none and so plays on.

@@ -10,13 +10,11 @@ use crate::state::{
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::trace::TEXT_FIELD;
-use bivalent_wire::words::{LocalizedError, Phrase};
-use bivalent_wire::{Answer, Command, EditorLink, phrase};
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Answer, Command, EditorLink};
 
 const FIRST_EXAMPLE: Phrase =
     Phrase { en: include_str!("first-example.py"), zh: include_str!("first-example.zh-Hans.py") };
-
-const DAMAGED: Phrase = phrase!("Ask for the link again.", "请向对方重新索取链接。");
 
 /// The `sessionStorage` key that is set once this tab's older drafts have been adopted.
 const ADOPTED_KEY: &str = "bivalent.adopted";
@@ -96,19 +94,16 @@ impl SessionHandle {
                     text: latest.unwrap_or(text),
                     draft,
                     fix,
+                    damaged: None,
                 }
             }
             Ok(_) => self.latest_text(),
-            Err(error) => {
-                let language = self.state().language;
-                let (why, advice) = (error.explain(language), DAMAGED.say(language));
-                self.report_error(bivalent_wire::say!(
-                    language,
-                    "{why}. {advice}",
-                    "{why}。{advice}"
-                ));
-                self.latest_text()
-            }
+            // The reader would take any other text for the sender's.
+            Err(error) => OpenedText {
+                damaged: Some((fragment.to_owned(), error)),
+                is_from_link: true,
+                ..OpenedText::default()
+            },
         };
         self.show_editor(opened);
         true
@@ -148,7 +143,10 @@ impl SessionHandle {
     /// Returns the fragment that opens the editor as it is now.
     pub fn editor_link(&self) -> String {
         let editor = &self.state().editor;
-        EditorLink::write(&editor.text, editor.fix.as_deref())
+        match &editor.damaged {
+            Some((link, _)) => link.clone(),
+            None => EditorLink::write(&editor.text, editor.fix.as_deref()),
+        }
     }
 
     /// Opens a run of the editor's text in the workbench.
@@ -193,6 +191,11 @@ impl SessionHandle {
 
     /// Opens the editor on a block that shows the open document, up to the end of its timeline.
     pub fn edit_figure(&self) {
+        self.edit_figure_with(str::to_owned);
+    }
+
+    /// Like [`Self::edit_figure`], with the link that `change` makes of the document's.
+    pub fn edit_figure_with(&self, change: impl FnOnce(&str) -> String + 'static) {
         self.pause();
         let state = self.state();
         let hides_end = state.course.open_question.is_some();
@@ -206,7 +209,7 @@ impl SessionHandle {
         let session = self.clone();
         self.send_request_then(query, move |answer| {
             if let Answer::Link(link) = answer {
-                session.open_text(link);
+                session.open_text(&change(link));
             }
         });
     }

@@ -1,7 +1,8 @@
 //! Imports runs, traces and operation histories from a file picker, drag and drop, or the clipboard.
 
 use super::SessionHandle;
-use crate::platform::browser;
+use crate::platform::browser::{self, HistoryEntry};
+use crate::state::address::{Address, EXERCISE, LESSON, TAB};
 use crate::state::{Dialog, LayoutAction, PageAction, Screen};
 use bivalent_wire as wire;
 use bivalent_wire::words::Phrase;
@@ -9,7 +10,7 @@ use bivalent_wire::{notation, phrase};
 use js_sys::Uint8Array;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{ClipboardEvent, DragEvent, Element, File, FileList};
+use web_sys::{ClipboardEvent, DragEvent, Element, File, FileList, UrlSearchParams};
 
 /// The maximum size of a file to open, in bytes. The worker has the same limit.
 const MAX_FILE_BYTES: f64 = 32.0 * 1024.0 * 1024.0;
@@ -61,8 +62,61 @@ pub fn import_files(
     });
 }
 
+/// Opens a text as the address bar would, if it is a link. Returns false for any other text.
+pub fn follow_if_link(session: &SessionHandle, text: &str) -> bool {
+    let Some(PastedLink { query, fragment }) = PastedLink::read(text) else { return false };
+    let Ok(given) = UrlSearchParams::new_with_str(query.unwrap_or_default()) else { return false };
+
+    let mut values = Address::default().query().map(|(name, _)| (name, given.get(name)));
+    // A fragment alone replaces that of the present address, so the workbench stays open.
+    if query.is_none()
+        && let Some((_, tab)) = values.iter_mut().find(|(name, _)| *name == TAB)
+    {
+        *tab = browser::query_parameter(TAB);
+    }
+    let changes = values.each_ref().map(|(name, value)| (*name, value.as_deref()));
+
+    session.pause();
+    session.save_open_run();
+    browser::close_open_dialog();
+    session.dispatch(LayoutAction::Close);
+    let entry = HistoryEntry { number: session.screen_entry() + 2, is_arrival: true };
+    browser::push_url(&browser::url_with_changes(&changes, fragment), entry);
+    session.handle_navigation();
+    true
+}
+
+/// The parts of a link that say what to open. Whichever copy of the app it names, it opens in this one.
+#[derive(Debug, PartialEq, Eq)]
+struct PastedLink<'a> {
+    /// The query without its `?`; `None` if the text is only a fragment.
+    query: Option<&'a str>,
+    fragment: &'a str,
+}
+
+impl<'a> PastedLink<'a> {
+    fn read(text: &'a str) -> Option<Self> {
+        let text = text.trim();
+        let (page, fragment) = text.split_at(text.find('#').unwrap_or(text.len()));
+        let is_address = page.contains("://") && !page.contains(['(', '<', '"']);
+        if text.contains(char::is_whitespace) || !is_address && !page.is_empty() {
+            return None;
+        }
+
+        let query = is_address.then(|| page.split_once('?').map_or("", |(_, query)| query));
+        let parameters = query.unwrap_or_default().split('&').filter_map(|it| it.split_once('='));
+        let mut names = parameters.map(|(name, _)| name);
+        let names_subject = names.any(|name| [LESSON, EXERCISE, "algorithm"].contains(&name));
+        let has_run = fragment.starts_with("#v1/") || fragment.starts_with("#v1z/");
+        (names_subject || has_run).then_some(Self { query, fragment })
+    }
+}
+
 /// Opens a text. If a table is refused, it opens in a text field instead.
 fn import_or_correct(session: &SessionHandle, text: String, on_error: impl FnOnce(&str) + 'static) {
+    if follow_if_link(session, &text) {
+        return;
+    }
     if session.state().screen == Screen::Editor {
         return match text.contains('\0') {
             true => on_error(NOT_TEXT.say(session.state().language)),
@@ -143,6 +197,7 @@ fn report_read_error(session: &SessionHandle, why: &str) {
 fn looks_importable(text: &str) -> bool {
     let is_address = text.contains("://") && !text.trim().contains(char::is_whitespace);
     text.contains("sequenceDiagram")
+        || PastedLink::read(text).is_some()
         || text.contains([':', '：', '\t', '|']) && !is_address
         || text.trim().lines().count() == 1 && (text.contains("#v1/") || text.contains("#v1z/"))
 }
@@ -150,4 +205,30 @@ fn looks_importable(text: &str) -> bool {
 fn has_files(event: &DragEvent) -> bool {
     let types = event.data_transfer().map(|transfer| transfer.types());
     types.is_some_and(|types| types.includes(&JsValue::from_str("Files"), 0))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_link_of_any_copy_is_recognized_and_other_text_is_not() {
+        let run = "#v1/paxos?n=3";
+        let links = [
+            ("#v1/paxos?n=3\n", None, run),
+            ("https://a.example/previews/paxos.en.html#v1/paxos?n=3", Some(""), run),
+            ("file:///C:/a%20b/x.html?exercise=one#v1/paxos?n=3", Some("exercise=one"), run),
+            ("https://a.example/?lang=en&lesson=paxos", Some("lang=en&lesson=paxos"), ""),
+        ];
+        for (text, query, fragment) in links {
+            assert_eq!(PastedLink::read(text), Some(PastedLink { query, fragment }), "{text}");
+        }
+
+        let block = "#v1/paxos?n=3\ntitle: Paxos";
+        for text in
+            ["", "https://a.example/?q=lesson#top", "[a](https://a.example/#v1/raft)", block]
+        {
+            assert_eq!(PastedLink::read(text), None, "{text}");
+        }
+    }
 }

@@ -16,6 +16,10 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ExerciseList, ExerciseView, Lesson, LessonSection, Worksheet};
 use std::collections::{BTreeMap, BTreeSet};
 
+const NO_EMBEDDED_EXERCISE: Phrase = phrase!(
+    "This exercise does not exist or could not be loaded. If it is a challenge, open it in Bivalent, and copy its iframe from Share.",
+    "没有这个名称的练习，或者无法加载。如果这是一个挑战，请在 Bivalent 中打开它，从“分享”里复制它的 iframe。"
+);
 const NO_EXERCISE: Phrase = phrase!(
     "This exercise does not exist or could not be loaded. All exercises are listed under Algorithms, Exercises.",
     "没有这个名称的练习，或者无法加载。全部练习在“算法”菜单的“练习”里。"
@@ -225,7 +229,8 @@ pub fn open_exercises(
         if let Some(link) = link.filter(|_| is_complete || !browser::is_embedded()) {
             session.open_on(screen, &link, false);
         } else {
-            session.report_error(NO_EXERCISE.say(language).to_owned());
+            let error = if browser::is_embedded() { NO_EMBEDDED_EXERCISE } else { NO_EXERCISE };
+            session.report_error(error.say(language).to_owned());
             session.open_fallback_run();
         }
         then(&session);

@@ -16,8 +16,8 @@ use bivalent_wire::words::{LocalizedError, Phrase};
 use bivalent_wire::{Answer, Command, EditorLink, Question, Worksheet};
 
 const NO_EMBEDDED_LESSON: Phrase = phrase!(
-    "A lesson cannot be embedded. To embed one of its runs, open that part of the lesson and use Share.",
-    "课程不能嵌入。要嵌入其中的一次运行，请打开课程的相应部分，再使用“分享”。"
+    "A lesson cannot be embedded by this element. Open it in Bivalent, and copy its iframe from Share.",
+    "课程不能用这个元素嵌入。请在 Bivalent 中打开课程，从“分享”里复制它的 iframe。"
 );
 
 impl SessionHandle {

@@ -5,29 +5,36 @@ use crate::state::outcome::halting_step;
 use crate::state::{Dialog, LayoutAction, PageState};
 use bivalent_wire::Command;
 
-/// Returns the step for which the simple screen is playing: a story's end, or an action's outcome.
+/// Returns the step for which the run is playing: the end of a story or of a prepared run, or on the
+/// simple screen an action's outcome.
 fn destination(state: &PageState) -> Option<u32> {
     let view = state.run_view()?;
-    if !state.playback.playing {
+    if state.playback.is_paused() {
         return None;
     }
 
+    // The end of a challenge's, a lesson's or a question's run is for its reader to find.
+    let hides_end = state.open_challenge().is_some() || state.is_reading();
     if state.is_story() {
         state.figure.whole.as_ref().map(|whole| whole.step)
     } else if view.script.is_changed {
-        halting_step(view)
-    } else {
+        halting_step(view).filter(|_| state.is_simple())
+    } else if hides_end {
         None
+    } else {
+        let end = view.script.length.max(halting_step(view).unwrap_or(0));
+        (end > view.step).then_some(end)
     }
 }
 
 impl SessionHandle {
     /// Stops the run at the step where its link should end, and opens the share dialog.
     ///
-    /// That is the step that the user sees, unless the simple screen is still playing after an action.
+    /// That is the step that the user sees, unless the run is still playing towards an end.
     pub fn open_share_dialog(&self) {
         let state = self.state();
-        if !state.is_simple() || state.run_view().is_none() {
+        let stays = !state.is_simple() && destination(&state).is_none();
+        if stays || state.run_view().is_none() {
             self.pause();
             return self.dispatch(LayoutAction::OpenDialog(Dialog::Share));
         }

@@ -1,8 +1,9 @@
 //! The data about the open run, overlay network or history that the share dialog needs.
 
-use crate::state::{Document, IdentityRc, PageState};
+use crate::platform::browser;
+use crate::state::{Document, IdentityRc, PageState, Pane};
+use bivalent_wire::figure::{Figure, FigureViews};
 use bivalent_wire::overlay::OverlayPropertyStatus;
-use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{
     ConsistencyVerdictView, Counterexample, PropertyStatus, RunView, VerdictStatus,
 };
@@ -25,10 +26,17 @@ pub struct ShareTarget {
     pub finding: Option<Counterexample>,
     /// True for a large overlay network.
     pub is_overlay: bool,
-    /// The view that the user has chosen.
-    pub open_view: Option<ViewKind>,
+    /// The views that are open in the workbench.
+    pub open_views: Option<OpenViews>,
     /// True if the shared item has a history of client operations.
     pub has_history: bool,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub struct OpenViews {
+    pub views: FigureViews,
+    /// True if the user has opened one of them. Otherwise the run's link opens them anyway.
+    pub are_chosen: bool,
 }
 
 impl ShareTarget {
@@ -70,16 +78,31 @@ impl ShareTarget {
                 .filter(|it| state.run_view().is_some_and(|run| run.step == it.last_step))
                 .cloned(),
             is_overlay: matches!(document, Document::Overlay(_)),
-            open_view: state.run_view().and_then(|view| chosen_view(state, view)),
+            open_views: state.run_view().and_then(|view| open_views(state, view)),
             has_history,
         })
     }
 }
 
-/// Returns the last tab that the user opened among those that a figure can show, unless it opens by
-/// itself.
-fn chosen_view(state: &PageState, run: &RunView) -> Option<ViewKind> {
-    (state.layout.chosen.iter().rev().copied())
-        .find(|view| view.is_available(run) && *view != ViewKind::Inspector)
-        .filter(|view| ![run.opens.0, run.opens.1].contains(view))
+/// Returns the views of the workbench's panes that a figure can show.
+fn open_views(state: &PageState, run: &RunView) -> Option<OpenViews> {
+    if state.is_simple() {
+        return None;
+    }
+    let panes = match (state.panes(run, browser::is_narrow_layout()), state.layout.maximized) {
+        ((first, _), Some(Pane::First)) => [first, None],
+        ((_, second), Some(Pane::Second)) => [second, None],
+        ((first, second), None) => [first, second],
+    };
+    let active = panes.into_iter().flatten().map(|pane| pane.active);
+    let mut shown = active.filter(|view| view.is_available(run));
+    let views = FigureViews { first: shown.next()?, second: shown.next() };
+
+    let opens_by_itself = |view| [run.opens.0, run.opens.1].contains(&view);
+    let is_chosen = |view| state.layout.chosen.contains(&view) && !opens_by_itself(view);
+    let are_chosen = views.iter().any(is_chosen);
+
+    // The views that a link's author chose stay until the user opens another.
+    let has_authors_views = Figure::of_link(&run.link).view.is_some();
+    (are_chosen || !has_authors_views).then_some(OpenViews { views, are_chosen })
 }

@@ -3,12 +3,16 @@
 use super::SharePanel;
 use super::content::ShareTarget;
 use super::data::DataTab;
+use super::embed::Task;
 use super::figure::{SharedFigure, Shot, use_recorded};
 use super::link::{OfferedLink, link_choice};
+use super::poster::title_field;
+use super::presentation::{Presentation, use_is_settled};
 use super::preview::{address_at, use_preview_page};
 use crate::components::{icons, session_button};
 use crate::context::use_page_context;
 use crate::figure::shared::{SharedLink, use_shared_link};
+use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::session::SessionHandle;
 use crate::state::PageState;
@@ -47,6 +51,7 @@ const QUESTION: Phrase = phrase!("A question for students", "给学生出题");
 
 /// The challenge, lesson or exercise in which a run is open.
 struct Assignment {
+    task: Task,
     link: OfferedLink,
     /// The label of the checkbox that chooses it instead of the run.
     choice: Phrase,
@@ -72,6 +77,7 @@ impl Assignment {
             let address = SessionHandle::challenge_address(&challenge.name, "");
             return Some(Self {
                 link: link(&title, address, ABOUT_CHALLENGE),
+                task: Task::Challenge,
                 choice: ONLY_CHALLENGE,
                 start: challenge.start,
                 question: None,
@@ -85,6 +91,7 @@ impl Assignment {
                     SessionHandle::own_address(),
                     ABOUT_LESSON,
                 ),
+                task: Task::Lesson,
                 choice: ONLY_LESSON,
                 start: if has_moves { 0 } else { run.map_or(0, |run| run.step) },
                 question: None,
@@ -95,6 +102,7 @@ impl Assignment {
         let asked = state.course.open_question.as_ref()?;
         Some(Self {
             link: link(&asked.question.text, SessionHandle::own_address(), ABOUT_EXERCISE),
+            task: Task::Question,
             choice: ONLY_EXERCISE,
             start: asked.start.as_ref().map_or(0, |start| start.step),
             question: Some(asked.link.clone()),
@@ -118,13 +126,14 @@ pub fn DocumentShare(
     let page = &use_page_context();
     let (state, language) = (page.session.state(), page.language);
     let omits_moves = use_state_eq(|| false);
+    let typed_title = use_state_eq(|| None::<AttrValue>);
 
     let fragment = match &target.finding {
         Some(finding) => finding.shared_link(&target.link),
         None => target.link.to_string(),
     };
     let shared = use_shared_link(fragment.clone());
-    let of_run = run_link(&state, target, &fragment, shared);
+    let usual_title = usual_title(&state, target, &fragment, &shared);
     let preview = use_preview_page(Some(&fragment), Figure::of_link(&fragment).title, language);
 
     let assignment = Assignment::of(&state);
@@ -134,23 +143,43 @@ pub fn DocumentShare(
     };
     let assignment = assignment.filter(|it| !it.has_moves || *omits_moves);
 
+    // An assignment has its own title. A link names views only if it would open others.
+    let own_title = typed_title.as_deref().and_then(Presentation::title_of);
+    let own_title = own_title.filter(|_| assignment.is_none());
+    let is_settled = use_is_settled(own_title.clone());
+    let chosen_views = target.open_views.filter(|open| open.are_chosen).map(|open| open.views);
+    let of_link = Presentation { title: own_title.clone(), views: chosen_views };
+    let of_figure =
+        Presentation { views: target.open_views.map(|open| open.views), ..of_link.clone() };
+    let title = own_title.map_or_else(|| usual_title.clone(), AttrValue::from);
+    let of_run = run_link(
+        &state,
+        title,
+        &of_link.apply(&fragment),
+        shared.is_story || of_link.title.is_some(),
+    );
+
     // The picture of an assignment is its reader's first one, which does not show how the run ends.
     let opening = assignment.as_ref().zip(target.run.as_ref()).map(|(assignment, run)| {
         let view = run.screen.pictures.first().copied().unwrap_or(run.opens.0);
         Shot { link: target.link.clone(), frame: Some((view, assignment.start)) }
     });
-    let has_opening = opening.is_some();
-    let opening = use_recorded(opening);
+    // A thumbnail has no title, so it stays while the author types one.
+    let untitled = Presentation { title: None, views: chosen_views }.apply(&fragment);
+    let link_shot = opening.unwrap_or(Shot { link: untitled.into(), frame: None });
+    let thumbnail = use_recorded(Some(link_shot.clone()));
 
     let (title, fragment) = match &assignment {
         Some(Assignment { question: Some(question), link, .. }) => {
             (link.title.clone(), question.clone())
         }
-        _ => (of_run.title.clone(), fragment),
+        _ => (of_run.title.clone(), of_figure.apply(&fragment)),
     };
     let fragment = AttrValue::from(fragment);
-    let files = use_recorded(Some(Shot { link: fragment.clone(), frame: None }));
-    let thumbnail = if has_opening { opening } else { files.clone() };
+    let figure_shot = Shot { link: fragment.clone(), frame: None };
+    let is_same_shot = figure_shot == link_shot;
+    let files = use_recorded((is_settled && !is_same_shot).then_some(figure_shot));
+    let files = if is_same_shot { thumbnail.clone() } else { files.filter(|_| is_settled) };
     let figure = SharedFigure {
         title,
         link: fragment.clone(),
@@ -160,21 +189,29 @@ pub fn DocumentShare(
         page_language: language,
     };
 
+    let task = assignment.as_ref().map(|assignment| assignment.task);
+    let title_field = task.is_none().then(|| title_field(&usual_title, &typed_title, language));
     let mut link = assignment.map_or(of_run, |assignment| assignment.link);
     link.address = address_at(preview, link.address.to_string()).into();
 
     let data = html! { <DataTab theme={*theme} target={target.clone()} /> };
     let edit = html! { <>{ EDIT.say(language) }{ icons::step_forward() }</> };
+    let open_editor = move |session: &SessionHandle| {
+        let presentation = of_link.clone();
+        session.edit_figure_with(move |link| presentation.apply(link));
+    };
     let annotation = html! {
         <>
             <h3>{ CAPTIONS.say(language) }</h3>
             <p>{ ABOUT_CAPTIONS.say(language) }</p>
-            { session_button(&page.session, "button what-if", edit, SessionHandle::edit_figure) }
+            { session_button(&page.session, "button what-if", edit, open_editor) }
             <h3>{ QUESTION.say(language) }</h3>
             { question_form.clone() }
         </>
     };
-    html! { <SharePanel {link} {thumbnail} {choice} {figure} {data} annotation={Some(annotation)} /> }
+    html! {
+        <SharePanel {link} {thumbnail} {choice} embeds_choice=true {figure} {title_field} {task} {data} annotation={Some(annotation)} />
+    }
 }
 
 /// Returns the open challenge, unless its address is that of a lesson's part.
@@ -182,28 +219,31 @@ fn addressed_challenge(state: &PageState) -> Option<&ChallengeView> {
     state.open_challenge().filter(|_| state.course.open_lesson.is_none())
 }
 
-/// Returns the link of the document itself. That of a win also names its challenge.
-fn run_link(
+/// Returns the title that the document has unless its author types another.
+fn usual_title(
     state: &PageState,
     target: &ShareTarget,
     fragment: &str,
-    shared: SharedLink,
-) -> OfferedLink {
-    let title = match (shared.story, state.open_challenge()) {
+    shared: &SharedLink,
+) -> AttrValue {
+    match (&shared.story, state.open_challenge()) {
         (Some(story), _) => story.title.clone().into(),
         (None, Some(challenge)) => challenge.title.clone().into(),
         (None, None) => {
             Figure::of_link(fragment).title.map_or_else(|| target.title.clone(), AttrValue::from)
         }
-    };
+    }
+}
 
+/// Returns the link of the document itself. That of a win also names its challenge.
+fn run_link(state: &PageState, title: AttrValue, fragment: &str, is_story: bool) -> OfferedLink {
     let verdict = state.reached_verdict();
     let (address, about) = match addressed_challenge(state) {
         Some(challenge) if verdict.is_some_and(|verdict| verdict.is_solved) => {
             (SessionHandle::challenge_address(&challenge.name, fragment), ABOUT_WIN)
         }
-        _ if shared.is_story => (shared.address, ABOUT_STORY),
-        _ => (shared.address, ABOUT_VIEW),
+        _ if is_story => (browser::page_url() + fragment, ABOUT_STORY),
+        _ => (browser::page_url() + fragment, ABOUT_VIEW),
     };
     OfferedLink { title, address: address.into(), about }
 }

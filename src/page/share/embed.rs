@@ -2,11 +2,13 @@
 
 use super::download::{chip, download_button};
 use super::figure::SharedFigure;
-use super::link::{is_app_local, local_notice};
-use super::standalone::{standalone_code, use_standalone_archive};
-use crate::components::use_copy_field;
+use super::link::{OfferedLink, is_app_local, local_notice};
+use super::page_frame::page_iframe;
+use super::standalone::{folder_field, remembered_folder, standalone_code, use_standalone_archive};
+use crate::components::{use_copy_field, with_code};
 use crate::context::use_page_context;
 use crate::manual::ManualPage;
+use crate::platform::browser;
 use bivalent_wire::block::fenced;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -45,8 +47,37 @@ impl Place {
                 "把这段代码粘贴到文章里。每个页面只需要一行脚本。"
             ),
             Self::Files => phrase!(
-                "Unpack the download beside your page, and paste these lines. The figure then plays on any static site.",
-                "把下载的文件解压到网页旁边，再粘贴这几行，插图就能在任何静态网站上播放。"
+                "Unpack the download among your site's static files, such as `static/` in Hugo or `docs/` in MkDocs, and paste these lines into the post. Hugo also needs `markup.goldmark.renderer.unsafe = true`.",
+                "把下载的文件解压到网站的静态文件目录，例如 Hugo 的 `static/` 或 MkDocs 的 `docs/`，再把这几行粘贴到文章里。Hugo 还需要设置 `markup.goldmark.renderer.unsafe = true`。"
+            ),
+        }
+    }
+}
+
+/// A thing for the reader to do, which only the engine can judge.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Task {
+    /// The question in the figure's link, which an embed asks too.
+    Question,
+    Challenge,
+    Lesson,
+}
+
+impl Task {
+    /// Returns the warning beside the figure's files.
+    fn warning(self) -> Phrase {
+        match self {
+            Self::Question => phrase!(
+                "Files cannot ask the question: they show only its run. To ask it, choose Any web page.",
+                "文件无法提问，只会显示这次运行。要提问，请选择“任何网页”。"
+            ),
+            Self::Challenge => phrase!(
+                "Files cannot hold the challenge: they show only its run. To let readers play it, choose Any web page.",
+                "文件无法包含挑战，只会显示这次运行。要让读者挑战，请选择“任何网页”。"
+            ),
+            Self::Lesson => phrase!(
+                "Files cannot hold the lesson: they show only its run. To embed the lesson, choose Any web page.",
+                "文件无法包含课程，只会显示这次运行。要嵌入课程，请选择“任何网页”。"
             ),
         }
     }
@@ -54,28 +85,53 @@ impl Place {
 
 #[derive(PartialEq, Properties)]
 pub struct EmbedTabProps {
+    pub link: OfferedLink,
     pub figure: SharedFigure,
+    pub task: Option<Task>,
+    pub link_poster: Html,
+    pub figure_poster: Html,
+    /// The checkbox that chooses between a task and the user's own run.
+    pub choice: Html,
     /// The control at the start of the row of buttons.
     pub more: Html,
 }
 
 #[component]
-pub fn EmbedTab(EmbedTabProps { figure, more }: &EmbedTabProps) -> Html {
+pub fn EmbedTab(props: &EmbedTabProps) -> Html {
+    let EmbedTabProps { link, figure, task, link_poster, figure_poster, choice, more } = props;
     let language = use_page_context().language;
-    let place = use_state_eq(|| if is_app_local() { Place::Files } else { Place::Frame });
-    let is_files = *place == Place::Files;
+    let chosen = use_state_eq(|| if is_app_local() { Place::Files } else { Place::Frame });
+    let typed_folder = use_state_eq(remembered_folder);
+
+    // A block needs the hosted script, and holds only a run.
+    let needs_app = matches!(task, Some(Task::Challenge | Task::Lesson));
+    let has_block = !needs_app && !browser::is_single_file();
+    let is_offered = |place: &Place| has_block || *place != Place::Markdown;
+    let set_chosen = chosen.setter();
+    use_effect_with(is_offered(&chosen), move |is_offered| {
+        if !is_offered {
+            set_chosen.set(Place::Frame);
+        }
+    });
+    let place = *chosen;
+    let is_files = place == Place::Files;
     let files = figure.recorded();
 
     // A figure that cannot be recorded, such as a very long one, still works in a frame.
     let has_frame = figure.files.is_some() && !figure.link.is_empty();
-    let code = figure.code(|snippet| match (*place, files) {
+    let code = figure.code(|snippet| match (place, files) {
+        (Place::Frame, _) if needs_app => page_iframe(&link.address, &link.title, language),
+        (Place::Frame, _) if has_frame && browser::is_single_file() => {
+            page_iframe(snippet.link, snippet.title, figure.language())
+        }
         (Place::Frame, _) if has_frame => snippet.iframe(),
         (Place::Markdown, _) => format!("{}\n{}\n", fenced(&figure.block), snippet.script()),
-        (Place::Files, Some(files)) => standalone_code(&snippet, files),
+        (Place::Files, Some(files)) => standalone_code(&snippet, files, &typed_folder),
         _ => String::new(),
     });
     let has_code = !code.is_empty();
-    let copy = use_copy_field(CODE.say(language).into(), code.into(), COPY, 4);
+    let copy =
+        use_copy_field(CODE.say(language).into(), code.into(), COPY, if is_files { 2 } else { 4 });
 
     let archive = use_standalone_archive(if is_files { files } else { None }, language);
     let error = match (&figure.files, &archive) {
@@ -84,25 +140,35 @@ pub fn EmbedTab(EmbedTabProps { figure, more }: &EmbedTabProps) -> Html {
         _ => None,
     };
 
+    let poster = if task.is_some() && !is_files { link_poster } else { figure_poster };
+    let places = Place::ALL.into_iter().filter(is_offered);
     let guide = ManualPage::Embedding;
     html! {
-        <div class="share-panel">
-            <div class="chips" role="group" aria-label={WHERE.say(language)}>
-                { for Place::ALL.map(|it| chip(it.title().say(language), &place, it)) }
+        <>
+            { poster.clone() }
+            <div class="share-panel">
+                <div class="chips" role="group" aria-label={WHERE.say(language)}>
+                    { for places.map(|it| chip(it.title().say(language), &chosen, it)) }
+                </div>
+                if let Some(task) = task.filter(|_| is_files) { <p class="warning">{ task.warning().say(language) }</p> }
+                <p>
+                    { with_code(place.instructions().say(language)) }{ language.gap() }
+                    if !browser::is_single_file() {
+                        <a href={guide.path(language)} target="_blank">{ guide.title().say(language) }</a>
+                    }
+                </p>
+                if is_files { { folder_field(&typed_folder, language) } }
+                { copy.field.clone() }
+                <>{ choice.clone() }</>
+                if let Some(error) = error { <p class="warning" role="alert">{ error }</p> }
+                if !is_files { { local_notice(language) } }
+                { copy.status.clone() }
+                <div class="share-actions">
+                    <span>{ more.clone() }</span>
+                    { copy.button(if is_files { "button" } else { "button primary" }) }
+                    if is_files { { download_button(archive.and_then(Result::ok), language) } }
+                </div>
             </div>
-            <p>
-                { place.instructions().say(language) }{ language.gap() }
-                <a href={guide.path(language)} target="_blank">{ guide.title().say(language) }</a>
-            </p>
-            { copy.field.clone() }
-            if let Some(error) = error { <p class="warning" role="alert">{ error }</p> }
-            if !is_files { { local_notice(language) } }
-            { copy.status.clone() }
-            <div class="share-actions">
-                <span>{ more.clone() }</span>
-                { copy.button(if is_files { "button" } else { "button primary" }) }
-                if is_files { { download_button(archive.and_then(Result::ok), language) } }
-            </div>
-        </div>
+        </>
     }
 }

@@ -17,6 +17,10 @@ const LOCAL: Phrase = phrase!(
     "This address is local, so no one else can open a link or an iframe. To publish, choose Embed, and then Files.",
     "这是本地地址，别人打不开链接和 iframe。要发布，请选择“嵌入”里的“文件”。"
 );
+const ON_DISK: Phrase = phrase!(
+    "Whoever gets this link needs this file too. They open the file, and paste the link anywhere on its page.",
+    "对方也需要这个文件：先打开文件，再把链接粘贴到页面任意处。"
+);
 /// The length above which some chat programs truncate a URL.
 const LONG_LINK_CHARS: usize = 2000;
 
@@ -63,13 +67,14 @@ pub fn LinkTab(LinkTabProps { link, choice, more }: &LinkTabProps) -> Html {
     let OfferedLink { title, address, about } = link;
     let label = texts::SCENARIO_URL_LABEL.say(language);
     let copy = use_copy_field(label.into(), address.clone(), texts::COPY_LINK_LABEL, 1);
+    let is_on_disk = browser::is_single_file() && browser::page_url().starts_with("file:");
     html! {
         <div class="share-panel">
             <p>{ about.say(language) }</p>
             { copy.field.clone() }
             <>{ choice.clone() }</>
             if address.len() > LONG_LINK_CHARS { <p class="warning">{ LONG.say(language) }</p> }
-            <>{ local_notice(language) }</>
+            if is_on_disk { <p class="share-local">{ ON_DISK.say(language) }</p> } else { { local_notice(language) } }
             { copy.status.clone() }
             <div class="share-actions">
                 <span>{ more.clone() }</span>

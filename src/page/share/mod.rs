@@ -12,7 +12,10 @@ mod download;
 mod embed;
 mod figure;
 mod link;
+mod page_frame;
 mod picture;
+mod poster;
+mod presentation;
 pub mod preview;
 mod renderer;
 mod standalone;
@@ -24,20 +27,20 @@ pub use self::download::FilePanel;
 pub use self::figure::{Recorded, SharedFigure};
 pub use self::link::{OfferedLink, link_choice};
 
-use self::embed::EmbedTab;
+use self::embed::{EmbedTab, Task};
 use self::link::LinkTab;
 use self::picture::PictureTab;
+use self::poster::poster;
 use crate::components::{Tabs, icons};
 use crate::context::use_page_context;
-use crate::platform::{browser, files};
+use crate::platform::browser;
 use bivalent_wire::phrase;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 
 const WAYS: Phrase = phrase!("Ways to share", "分享方式");
 const ANNOTATE: Phrase = phrase!("Add captions or a question", "添加说明文字或问题");
 const BACK: Phrase = phrase!("Back", "返回");
-const DRAWING: Phrase = phrase!("Drawing the figure", "正在绘制插图");
 
 #[derive(Clone, Copy, PartialEq)]
 enum Tab {
@@ -62,6 +65,15 @@ pub struct SharePanelProps {
     /// The checkbox that chooses another link, if there is one.
     pub choice: Html,
     pub figure: SharedFigure,
+    /// The field that edits the title of the link and of the figure.
+    #[prop_or_default]
+    pub title_field: Option<Html>,
+    /// What the link asks its reader to do, which the figure cannot.
+    #[prop_or_default]
+    pub task: Option<Task>,
+    /// True if `choice` also chooses what is embedded.
+    #[prop_or_default]
+    pub embeds_choice: bool,
     /// The content of the tab *Data*.
     pub data: Html,
     /// The ways to add captions or a question.
@@ -71,7 +83,8 @@ pub struct SharePanelProps {
 
 #[component]
 pub fn SharePanel(props: &SharePanelProps) -> Html {
-    let SharePanelProps { link, thumbnail, choice, figure, data, annotation } = props;
+    let SharePanelProps { link, thumbnail, choice, figure, title_field, data, annotation, .. } =
+        props;
     let language = use_page_context().language;
     let open = use_state_eq(|| 0);
     let is_annotating = use_state_eq(|| false);
@@ -100,13 +113,19 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
         }
     };
 
+    let caption = |title: &AttrValue| title_field.clone().unwrap_or_else(|| html! { { title } });
+    let link_poster = poster(thumbnail, caption(&link.title), language);
     let content = match TABS[*open].0 {
         Tab::Link => html! {
-            <>{ poster(thumbnail, &link.title, language) }<LinkTab link={link.clone()} choice={choice.clone()} {more} /></>
+            <>{ link_poster }<LinkTab link={link.clone()} choice={choice.clone()} {more} /></>
         },
-        Tab::Embed => html! {
-            <>{ poster(&figure.files, &figure.title, language) }<EmbedTab figure={figure.clone()} {more} /></>
-        },
+        Tab::Embed => {
+            let figure_poster = poster(&figure.files, caption(&figure.title), language);
+            let choice = if props.embeds_choice { choice.clone() } else { Html::default() };
+            html! {
+                <EmbedTab link={link.clone()} figure={figure.clone()} task={props.task} {link_poster} {figure_poster} {choice} {more} />
+            }
+        }
         Tab::Picture => html! { <PictureTab figure={figure.clone()} /> },
         Tab::Data => data.clone(),
     };
@@ -117,20 +136,5 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
             <Tabs label={WAYS.say(language)} {words} open={*open} onopen={move |index| set_open.set(index)} />
             <>{ content }</>
         </div>
-    }
-}
-
-fn poster(recorded: &Recorded, title: &AttrValue, language: Language) -> Html {
-    html! {
-        <figure class="share-poster">
-            <div>
-                if let Some(Ok(files)) = recorded {
-                    <img src={files::svg_data_url(&files.thumbnail)} alt="" />
-                } else if recorded.is_none() {
-                    <progress aria-label={DRAWING.say(language)} />
-                }
-            </div>
-            <figcaption>{ title }</figcaption>
-        </figure>
     }
 }

@@ -7,6 +7,7 @@ use super::renderer::renderer_notice;
 use super::still::{Still, use_still};
 use crate::components::use_copy_field;
 use crate::context::use_page_context;
+use crate::platform::browser;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ExportFormat, phrase};
 use yew::prelude::*;
@@ -50,8 +51,8 @@ const KINDS: [(Kind, Phrase, Phrase); 5] = [
         Kind::Animation(AnimationFormat::Svg),
         phrase!("Animated SVG", "SVG 动画"),
         phrase!(
-            "The GIF's animation, sharp at every size. It needs no scripts.",
-            "与 GIF 相同的动画，任意放大都清晰，无需脚本。"
+            "An animation that is sharp at every size. It needs no scripts.",
+            "动画，任意放大都清晰，无需脚本。"
         ),
     ),
     (
@@ -79,7 +80,11 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
     let cancelled = use_state_eq(|| None);
     let attempt = use_state_eq(|| 0);
 
-    let (kind, _, about) = KINDS[*chosen];
+    // `bivalent.html` lacks the renderer of GIFs.
+    let is_offered =
+        |(kind, ..): &(Kind, Phrase, Phrase)| *kind != GIF || !browser::is_single_file();
+    let kinds: Vec<_> = KINDS.into_iter().filter(is_offered).collect();
+    let (kind, _, about) = kinds[*chosen];
     let is_cancelled = *cancelled == Some(kind);
     let (link, poster) = figure.shown();
     let (still, format, animation) = match kind {
@@ -130,7 +135,7 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
     let (checked, set_narrow) = (*is_narrow, is_narrow.setter());
     html! {
         <FilePanel {result} {percent} {actions}>
-            { kind_chips(KINDS.iter().map(|kind| kind.1), &chosen, language) }
+            { kind_chips(kinds.iter().map(|kind| kind.1), &chosen, language) }
             <p>{ about.say(language) }</p>
             { theme_chips(&shade, language) }
             if kind == GIF {

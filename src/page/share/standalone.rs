@@ -2,6 +2,7 @@
 
 use super::archive::zip;
 use super::download::ExportResult;
+use crate::components::with_code;
 use crate::platform::browser;
 use bivalent_wire::figure::FigureFiles;
 use bivalent_wire::snippet::{
@@ -9,6 +10,7 @@ use bivalent_wire::snippet::{
 };
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ExportedFile, FileContent, phrase};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const NOT_LOADED: Phrase = phrase!(
@@ -16,19 +18,60 @@ const NOT_LOADED: Phrase = phrase!(
     "未能加载插图所需的脚本。请检查网络连接，然后重新打开此对话框。"
 );
 
-/// Returns the lines to paste into a page that has the unpacked archive beside it. `snippet` gives
-/// the link, the title, the attributes and the app's address.
-pub fn standalone_code(snippet: &Snippet<'_>, files: &FigureFiles) -> String {
+const FOLDER: Phrase = phrase!("Address of the folder", "文件夹的地址");
+const ABOUT_FOLDER: Phrase = phrase!(
+    "Write `./figures/` for a plain page beside the folder, or `/blog/figures/` for a site under `/blog/`.",
+    "普通网页与文件夹放在一起时，填 `./figures/`；网站位于 `/blog/` 之下时，填 `/blog/figures/`。"
+);
+
+/// The address at which a site generator publishes the archive's folder.
+const USUAL_FOLDER: &str = "/figures/";
+const FOLDER_STORAGE_KEY: &str = "bivalent.figures";
+
+/// Returns the folder's address as the author last typed it.
+pub fn remembered_folder() -> AttrValue {
+    browser::load_local(FOLDER_STORAGE_KEY).map_or(USUAL_FOLDER.into(), AttrValue::from)
+}
+
+/// Renders the field for the address of the unpacked folder.
+pub fn folder_field(typed: &UseStateHandle<AttrValue>, language: Language) -> Html {
+    let set_typed = typed.setter();
+    let oninput = move |event: InputEvent| {
+        let address = event.target_unchecked_into::<HtmlInputElement>().value();
+        browser::save_local(FOLDER_STORAGE_KEY, &address);
+        set_typed.set(address.into());
+    };
+    html! {
+        <div class="share-folder">
+            <label for="share-folder">{ FOLDER.say(language) }</label>
+            <input id="share-folder" type="text" value={(**typed).clone()} placeholder={USUAL_FOLDER} {oninput}
+                spellcheck="false" autocomplete="off" autocapitalize="off" aria-describedby="share-folder-about" />
+            <p class="quiet" id="share-folder-about">{ with_code(ABOUT_FOLDER.say(language)) }</p>
+        </div>
+    }
+}
+
+/// Returns the address that a typed one stands for, with a final slash.
+fn folder_address(typed: &str) -> String {
+    match typed.trim() {
+        "" => USUAL_FOLDER.to_owned(),
+        address => format!("{}/", address.trim_end_matches('/')),
+    }
+}
+
+/// Returns the lines to paste into a page, for the unpacked archive at the address `folder`.
+/// `snippet` gives the link, the title, the attributes and the app's address.
+pub fn standalone_code(snippet: &Snippet<'_>, files: &FigureFiles, folder: &str) -> String {
     let mut attributes = snippet.attributes.to_vec();
-    // Readers can change the run if they can reach this copy of the app.
-    if !is_local_address(snippet.home) {
+    // Readers can change the run if they can reach this copy of the app, and it has an embed.
+    if !is_local_address(snippet.home) && !browser::is_single_file() {
         attributes.push(("home", snippet.home.to_owned()));
     }
 
     let recording = Recording { name: unique_name(files), ..Recording::from(files) };
     let snippet = Snippet {
         attributes: &attributes,
-        folder: &format!("./{FIGURES}/"),
+        folder: &folder_address(folder),
         recording: Some(&recording),
         ..*snippet
     };

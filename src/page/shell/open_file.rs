@@ -63,7 +63,9 @@ pub fn OpenFileForm() -> Html {
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         let set_error = set_error.clone();
-        if let Some(field) = field.cast::<HtmlTextAreaElement>() {
+        if let Some(field) = field.cast::<HtmlTextAreaElement>()
+            && !import::follow_if_link(&session, &field.value())
+        {
             session
                 .import_run(field.value(), move |why| set_error.set(Some(why.to_owned().into())));
         }

@@ -1,6 +1,7 @@
 //! The editor's text. Everything else that the editor shows is computed from it.
 
 use super::drafts::Draft;
+use bivalent_wire::fragment::FragmentError;
 use std::ops::Range;
 use yew::AttrValue;
 
@@ -17,6 +18,8 @@ pub struct EditorState {
     pub is_typed: bool,
     /// True if the text came from a link, whose reader wants to see the figure first.
     pub is_from_link: bool,
+    /// The link that could not be opened and the reason, until the user types a text.
+    pub damaged: Option<(String, FragmentError)>,
     /// Counts the opened texts. Each has its own undo history.
     pub opened: u32,
     /// Counts the changes that the text field has yet to show.
@@ -43,6 +46,7 @@ pub struct OpenedText {
     pub draft: Option<Draft>,
     pub fix: Option<String>,
     pub is_from_link: bool,
+    pub damaged: Option<(String, FragmentError)>,
 }
 
 /// The cause of a change to the text.
@@ -75,7 +79,7 @@ pub enum EditorAction {
 impl EditorState {
     pub(super) fn apply(&mut self, action: EditorAction) {
         match action {
-            EditorAction::Open(OpenedText { text, draft, fix, is_from_link }) => {
+            EditorAction::Open(OpenedText { text, draft, fix, is_from_link, damaged }) => {
                 let draft = draft.unwrap_or_else(Draft::unused);
                 *self = Self {
                     text: text.into(),
@@ -85,6 +89,7 @@ impl EditorState {
                     may_convert: !is_from_link,
                     is_typed: false,
                     is_from_link,
+                    damaged,
                     opened: self.opened + 1,
                     revision: self.revision + 1,
                     selection: None,
@@ -92,6 +97,7 @@ impl EditorState {
             }
             EditorAction::Edit { text, edit, draft, storage } => {
                 (self.text, self.draft, self.storage) = (text.into(), draft, storage);
+                self.damaged = None;
                 self.may_convert = edit == Edit::Pasted;
                 self.is_typed = matches!(edit, Edit::Typed | Edit::Cleared);
                 self.revision += u32::from(matches!(edit, Edit::Inserted(_) | Edit::Converted));

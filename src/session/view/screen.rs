@@ -88,9 +88,11 @@ impl OpenRun {
             Some(performed) => performed.added_requests.contains(done),
             None => self.outcome_action_step().is_some_and(|step| done.step > step),
         };
-        let describe = |Intervention { step, action }: &Intervention| {
+        let all = &self.scenario().interventions;
+        let kinds = ActionKinds::of(all);
+        let describe = |done @ Intervention { step, action }: &Intervention| {
             let protocol = self.protocol();
-            let kind = action.kind().filter(|_| !is_refused(self.tree.current_run(), *step))?;
+            let kind = kinds.get(done).filter(|_| !is_refused(self.tree.current_run(), *step))?;
             let key = self.id_space().and_then(|ids| self.requested_key(&ids, action));
             let typed = action.clone().try_map_input(|input| protocol.parse_input(&input)).ok()?;
             let named = |id| describe::message_text_from_id(id, language);
@@ -123,7 +125,6 @@ impl OpenRun {
             }
             Some(action)
         };
-        let all = &self.scenario().interventions;
         let gestures =
             all.chunk_by(|first, next| is_one_drag(first, next) || is_one_round(first, next));
         let mut actions: Vec<_> =
@@ -158,6 +159,7 @@ impl OpenRun {
             | Action::Mute(p)
             | Action::Deafen(p)
             | Action::Send(p, ..) => p.to_string(),
+            Action::Fire(timer) => timer.process.to_string(),
             Action::Forge(message, ..) | Action::Replay(message, _) => message.from.to_string(),
             Action::Partition(group) | Action::SetBehaviour(group, _) => {
                 let names: Vec<String> = group.iter().map(ProcessId::to_string).collect();
@@ -169,6 +171,33 @@ impl OpenRun {
             | Action::SetLink(Some((from, to)), _) => format!("{from} → {to}"),
             _ => say!(language, "network", "网络"),
         }
+    }
+}
+
+/// The classification of a run's interventions.
+///
+/// A timer that is fired among chosen deliveries is part of a schedule, such as a search writes.
+/// Any other was fired by hand, and is a timing fault like a delay.
+pub(crate) struct ActionKinds {
+    /// The steps of the timers that were fired by hand, in order.
+    fired_by_hand: Vec<u32>,
+}
+
+impl ActionKinds {
+    pub fn of(all: &[Intervention]) -> Self {
+        let is_fire = |done: &&Intervention| matches!(done.action, Action::Fire(_));
+        let is_choice =
+            |done: &Intervention| matches!(done.action, Action::Deliver(_) | Action::Choose(..));
+
+        let bursts = all.chunk_by(|one, next| one.step + 1 == next.step);
+        let by_hand = bursts.filter(|burst| !burst.iter().any(is_choice)).flatten();
+        Self { fired_by_hand: by_hand.filter(is_fire).map(|done| done.step).collect() }
+    }
+
+    /// Returns the kind of an intervention, or `None` if it only orders events.
+    pub fn get(&self, done: &Intervention) -> Option<ActionKind> {
+        let is_fired_by_hand = self.fired_by_hand.binary_search(&done.step).is_ok();
+        if is_fired_by_hand { Some(ActionKind::Delay) } else { done.action.kind() }
     }
 }
 

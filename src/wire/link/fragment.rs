@@ -62,6 +62,11 @@ pub struct LinkFragment {
 pub enum FragmentError {
     #[error("this is not a link: expected #v1/PROTOCOL?..., as in #v1/paxos?n=5")]
     NotALink,
+    /// The address names a challenge, a lesson or an exercise, and holds no run.
+    #[error(
+        "only the app can open a challenge, a lesson or an exercise, so files cannot hold one: put its address in an iframe, or share one of its runs"
+    )]
+    NeedsApp,
     #[error("the link is too long: at most {MAX_LENGTH} characters, even when unpacked")]
     TooLong,
     /// The URL has a format version that this build does not know.
@@ -94,6 +99,9 @@ impl LinkFragment {
     pub fn read(text: &str) -> Result<Self, FragmentError> {
         if text.len() > MAX_LENGTH {
             return Err(FragmentError::TooLong);
+        }
+        if names_assignment(text) {
+            return Err(FragmentError::NeedsApp);
         }
         let fragment = unescaped(text);
         let fragment = after_hash(&fragment);
@@ -224,6 +232,14 @@ pub fn invalid_field_warning(reason: &str, language: Language) -> String {
     )
 }
 
+/// True for the address of a challenge, a lesson or an exercise, without a run.
+fn names_assignment(text: &str) -> bool {
+    let Some((page, query)) = text.trim().split_once('?') else { return false };
+    let names_one =
+        |parameter: &str| matches!(parameter.split_once('='), Some(("exercise" | "lesson", _)));
+    page.contains("://") && !text.contains('#') && query.split('&').any(names_one)
+}
+
 fn after_hash(text: &str) -> &str {
     without_question(text.trim().rsplit('#').next().unwrap_or_default())
 }
@@ -282,6 +298,7 @@ impl LocalizedError for FragmentError {
     fn chinese(&self) -> String {
         match self {
             Self::NotALink => "这不是链接：应形如 #v1/协议?...，例如 #v1/paxos?n=5".to_owned(),
+            Self::NeedsApp => "挑战、课程和练习只能在应用中打开，无法保存为文件：请把它的地址放进 iframe，或分享其中的一次运行".to_owned(),
             Self::TooLong => format!("链接过长：最多 {MAX_LENGTH} 个字符，解压后也是如此"),
             Self::Version(version) => format!(
                 "此链接的版本是 `{version}`，而本页面读取 v1：请重新加载页面，或在生成它的地方打开"

@@ -103,16 +103,11 @@ impl Snippet<'_> {
 
     /// Returns a frame that needs neither the script nor any file.
     pub fn iframe(&self) -> String {
-        let [home, link, title] = [self.home, self.link, self.title].map(escape);
         let settings = self.attributes.iter().filter(|(name, _)| *name != "width");
         let query: Vec<String> = settings.map(|(name, value)| format!("{name}={value}")).collect();
-        let query = escape(&query.join("&"));
-        let width = escape(self.attribute("width").unwrap_or("100%"));
+        let address = format!("{}embed.html?{}{}", self.home, query.join("&"), self.link);
         let height = self.recording.map_or(0, |it| it.heights.0).max(540);
-        format!(
-            "<iframe src=\"{home}embed.html?{query}{link}\" title=\"{title}\" width=\"{width}\" \
-             height=\"{height}\" frameborder=\"0\" loading=\"lazy\"></iframe>"
-        )
+        iframe(&address, self.title, self.attribute("width").unwrap_or("100%"), height)
     }
 
     /// Returns Markdown for a picture that links to the run. Its file name ends in `extension`.
@@ -135,6 +130,15 @@ impl Snippet<'_> {
     fn query(&self) -> &'static str {
         if self.attribute("lang") == Some("zh-Hans") { "?lang=zh-Hans" } else { "" }
     }
+}
+
+/// Returns an iframe of any address.
+pub fn iframe(address: &str, title: &str, width: &str, height: u32) -> String {
+    let [address, title, width] = [address, title, width].map(escape);
+    format!(
+        "<iframe src=\"{address}\" title=\"{title}\" width=\"{width}\" \
+         height=\"{height}\" frameborder=\"0\" loading=\"lazy\"></iframe>"
+    )
 }
 
 /// Converts the text of `embed.js` to a copy that does not expect Bivalent in its own folder.

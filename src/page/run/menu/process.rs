@@ -8,11 +8,11 @@ use crate::state::{Selection, SelectionAction};
 use crate::texts;
 use bivalent_draw::id_space_of;
 use bivalent_wire::intervention::{Action, LocalClock, ProcessId, RecoveredState, TimerId};
-use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{
     FailureModel, InputView, ProcessStatus, ProcessView, ReplicatedLogView, RunView, TimerView,
 };
+use bivalent_wire::{phrase, say};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ const ASK: Phrase = phrase!("Other requests", "其他请求");
 const CRASH_DURING: Phrase = phrase!("Crash in the middle of its next step", "在下一步中途崩溃");
 const SCHEDULE_CRASH: Phrase = phrase!("Crash", "崩溃");
 const AFTER: Phrase = phrase!("after this many actions", "在多少个动作之后");
-const TIMERS: Phrase = phrase!("Fire a timer now", "立即触发定时器");
+const TIMERS: Phrase = phrase!("Other timers", "其他定时器");
 const CLOCK: Phrase = phrase!("Set its clock", "设置它的时钟");
 const AHEAD: Phrase = phrase!("ahead by (ms)", "快多少毫秒");
 const DRIFT: Phrase = phrase!("drift (ppm)", "漂移（ppm）");
@@ -44,6 +44,9 @@ const MAX_DRIFT_PPM: i64 = 500_000;
 /// The maximum number of protocol inputs, such as client requests, shown directly in the menu. Of
 /// more, only the first is.
 const MAX_INLINE_INPUTS: usize = 2;
+
+/// The maximum number of timers that are shown directly in the menu.
+const MAX_INLINE_TIMERS: usize = 2;
 
 /// The maximum number of network links or receivers that get a button each.
 const MAX_BUTTONS: usize = 12;
@@ -85,7 +88,7 @@ pub fn actions_to_validate(view: &RunView, process: &ProcessView) -> Vec<Action>
         .collect()
 }
 
-/// Renders the menu of a process: the main faults and requests, and all others under "More".
+/// Renders the menu of a process: the main faults, timers and requests, and all others under "More".
 pub fn render_process_menu(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let (first, rest) = menu_items(process);
     let all = accepted_inputs(&props.view, process.id);
@@ -94,6 +97,8 @@ pub fn render_process_menu(page: &PageContext, props: &MenuProps, process: &Proc
     let is_outside = node.is_some_and(|node| !node.is_member);
     let join = all.iter().filter(|_| is_outside).find(|input| input.name == JOIN);
     let (main, others) = all.split_at(if all.len() > MAX_INLINE_INPUTS { 1 } else { all.len() });
+    let (timers, other_timers) =
+        process.timers.split_at(process.timers.len().min(MAX_INLINE_TIMERS));
     let rules = page.session.state().tool_restrictions();
     let more = html! {
         <>
@@ -101,7 +106,9 @@ pub fn render_process_menu(page: &PageContext, props: &MenuProps, process: &Proc
                 { group(ASK.say(page.language).to_owned(), inputs(page, props, process.id, others)) }
             }
             if !rules.forbids("crashduring") { { crash_during(page, props, process) } }
-            { timers(page, props, process) }
+            if !other_timers.is_empty() {
+                { group(TIMERS.say(page.language).to_owned(), timer_buttons(page, props, other_timers)) }
+            }
             { clock(page, props, process) }
             { links(page, props, process) }
             if !rules.only_timing { { failures(page, props, process) } }
@@ -111,6 +118,7 @@ pub fn render_process_menu(page: &PageContext, props: &MenuProps, process: &Proc
     html! {
         <>
             <div class="buttons">{ for first.iter().map(|one| menu_button(page, props, one)) }</div>
+            if !timers.is_empty() { { timer_buttons(page, props, timers) } }
             if !rules.only_timing {
                 { choices(page, props, process) }
                 { inputs(page, props, process.id, join.map_or(main, std::slice::from_ref)) }
@@ -227,22 +235,19 @@ fn crash_during(page: &PageContext, props: &MenuProps, process: &ProcessView) ->
     group(CRASH_DURING.say(language).to_owned(), form)
 }
 
-fn timers(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
-    if process.timers.is_empty() {
-        return html! {};
-    }
-    let timer = |timer: &TimerView| {
+/// Renders a button that fires each of the timers.
+fn timer_buttons(page: &PageContext, props: &MenuProps, timers: &[TimerView]) -> Html {
+    let button = |timer: &TimerView| {
         let Some(id) = TimerId::parse(&timer.id) else { return html! {} };
-        let on_apply = props.on_apply(page, vec![Action::Fire(id)]);
+        let (on_apply, title) = (props.on_apply(page, vec![Action::Fire(id)]), &timer.title);
         html! {
             <button type="button" class="button" onclick={on_apply.reform(|_: MouseEvent| ())}>
-                <span>{ &timer.title }</span>
+                <span>{ say!(page.language, "Fire “{title}”", "触发“{title}”") }</span>
                 <span class="quiet">{ texts::format_virtual_time(page.language, timer.due) }</span>
             </button>
         }
     };
-    let content = html! { <div class="buttons">{ for process.timers.iter().map(timer) }</div> };
-    group(TIMERS.say(page.language).to_owned(), content)
+    html! { <div class="buttons">{ for timers.iter().map(button) }</div> }
 }
 
 fn clock(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {

@@ -35,6 +35,8 @@ pub struct HeaderProps {
     /// The content of the open list.
     list: Html,
     is_home: bool,
+    /// False on the home page, until the visitor has a win to share.
+    can_share: bool,
     is_workbench: bool,
     has_settings: bool,
     can_search: bool,
@@ -46,6 +48,7 @@ impl HeaderProps {
     pub fn of(state: &PageState) -> Self {
         let (place, menu) = (Place::of(state), state.layout.menu());
         let is_workbench = state.screen != Screen::Editor && !state.is_simple_at_desk();
+        let is_won = state.reached_verdict().is_some_and(|verdict| verdict.is_solved);
         let has_parameters =
             matches!(state.document, Some(Document::Run(_) | Document::Overlay(_)));
         Self {
@@ -54,6 +57,7 @@ impl HeaderProps {
             theme: state.theme,
             menu,
             is_home: state.screen == Screen::Home,
+            can_share: state.screen != Screen::Home || is_won,
             is_workbench,
             has_settings: is_workbench && has_parameters,
             can_search: state.screen == Screen::Play && !is_workbench && state.is_free_play(),
@@ -85,7 +89,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
     let is_roomy = use_is_roomy();
-    let HeaderProps { place, is_home, .. } = props;
+    let HeaderProps { place, can_share, .. } = props;
 
     let title = html! { <><span>{ &place.title }</span>{ icons::chevron_down() }</> };
     let open_switcher =
@@ -103,7 +107,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             <div class="top-tools">
                 { tools::language_button(page) }
                 { more_menu(page, props, is_narrow) }
-                if !is_home { { tools::share_button(page) } }
+                if *can_share { { tools::share_button(page) } }
             </div>
         </header>
     }

@@ -5,7 +5,7 @@
 use super::code::CodeLine;
 use super::style::{SCENE_STYLES, colours, language_tag};
 use super::{Film, Layout, Moment, WIDTHS, still};
-use base64ct::{Base64, Encoding};
+use base64ct::{Base64UrlUnpadded, Encoding};
 use bivalent_draw::{escape_markup as escape, max_text_width, wrap_text};
 use bivalent_wire::figure::{CaptionPause, LOOP_PAUSE_MS};
 use bivalent_wire::what_if::{
@@ -125,22 +125,22 @@ impl Page {
         let Self { meta, header, after, .. } = self;
         let sheet = without_comments(&self.sheet);
         let script = without_comments(&format!("{SCRIPT}{}", self.script));
-        let (script_hash, sheet_hash) = (csp_hash(&script), csp_hash(&sheet));
         let [title, heading, bugs, description] =
             [&self.title, &film.title, &film.bugs.join(" · "), &film.description]
                 .map(|it| escape(it));
         let (height, narrow_height) = heights(film);
         let data = json_script("figure", &player_data(film));
+        let nonce = nonce(&[meta, &title, &heading, &bugs, header, &description, after, &data]);
         format!(
             "<!doctype html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n\
              <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; \
-             script-src '{script_hash}'; style-src '{sheet_hash}'; base-uri 'none'; form-action 'none'\">\n\
+             script-src 'nonce-{nonce}'; style-src 'nonce-{nonce}'; base-uri 'none'; form-action 'none'\">\n\
              <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-             {meta}\n<title>{title}</title>\n<style>{sheet}</style>\n</head>\n<body>\n\
+             {meta}\n<title>{title}</title>\n<style nonce=\"{nonce}\">{sheet}</style>\n</head>\n<body>\n\
              <main aria-label=\"{heading}\" data-height=\"{height}\" data-narrow-height=\"{narrow_height}\">\
              <header><h1>{heading}</h1><p>{bugs}</p>{header}</header>\
              <noscript>{description}</noscript></main>\n\
-             {after}{data}<script>{script}</script>\n</body>\n</html>\n",
+             {after}{data}<script nonce=\"{nonce}\">{script}</script>\n</body>\n</html>\n",
             language_tag(film.language),
         )
     }
@@ -173,9 +173,13 @@ pub fn json_script(id: &str, data: &impl Serialize) -> String {
     format!("<script type=\"application/json\" id=\"{id}\">{json}</script>\n")
 }
 
-/// Returns the hash by which a content security policy allows an inline script or stylesheet.
-fn csp_hash(text: &str) -> String {
-    format!("sha256-{}", Base64::encode_string(&Sha256::digest(text.as_bytes())))
+/// Returns the nonce by which the policy allows the page's script and style sheet. Unlike their
+/// hashes, it stays valid when a site minifies or formats them.
+///
+/// It is a hash of the page's texts, so none of them can contain it, and the file is reproducible.
+fn nonce(texts: &[&str]) -> String {
+    let digest = texts.iter().fold(Sha256::new(), Sha256::chain_update).finalize();
+    Base64UrlUnpadded::encode_string(&digest[..18])
 }
 
 fn player_data(film: &Film) -> PlayerData<'_> {

@@ -4,7 +4,7 @@ use crate::{Document, what_if};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::words::{Language, clip};
-use bivalent_wire::{RunView, say};
+use bivalent_wire::{RunView, say, without_question};
 
 /// A problem that does not prevent an export.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,6 +66,14 @@ pub fn figure_warnings(link: &str, at: Option<u32>, language: Language) -> Vec<E
     session.seek(end.max(run_end));
     let run = session.view(language);
     let mut warnings = run_warnings(&run, language);
+    if without_question(link) != link {
+        let text = say!(
+            language,
+            "A figure's files cannot ask the link's question, and show only its run. To ask it, embed the link in an iframe.",
+            "插图文件无法提出链接中的问题，只会显示这次运行。要提问，请用 iframe 嵌入这个链接。"
+        );
+        warnings.push(ExportWarning { subject: WarningSubject::Run, text });
+    }
     for alternative in what_if::list(link, end.min(run.step), language).unwrap_or_default().all {
         let question = &alternative.what_if.question;
         let own = alternative.warnings.iter().filter(|text| !run.warnings.contains(text));

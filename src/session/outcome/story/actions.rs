@@ -4,8 +4,8 @@ use super::messages::ToldMessage;
 use crate::OpenRun;
 use crate::join::asked_to_join;
 use crate::view::describe::describe_intervention;
-use crate::view::screen::is_one_drag;
-use bivalent_engine::run::{Intervention, ProtocolText};
+use crate::view::screen::{ActionKinds, is_one_drag};
+use bivalent_engine::run::{Intervention, ProtocolText, Trigger};
 use bivalent_engine::sim::{Action, Event};
 use bivalent_wire::words::{Language, list as join_names};
 use bivalent_wire::{ActionKind, say};
@@ -22,6 +22,8 @@ pub(super) struct ToldAction {
     pub clause: String,
     /// The message that the action affects, if it is described in full.
     pub message: Option<ToldMessage>,
+    /// True if it fires a timer by which a process gives up waiting, such as an election timeout.
+    pub is_timeout: bool,
 }
 
 impl ToldAction {
@@ -37,6 +39,10 @@ impl ToldAction {
         !self.is_request() && !self.is_repair()
     }
 
+    pub fn fires_timer(&self) -> bool {
+        matches!(self.action, Action::Fire(_))
+    }
+
     /// True for a request that leaves an overlay's membership as it is.
     pub fn is_routine(&self) -> bool {
         let is_leave = matches!(&self.action, Action::Input(_, request) if request == "leave");
@@ -49,13 +55,18 @@ impl ToldAction {
     }
 }
 
-/// Returns the faults and repairs up to the current step, and the requests that the built-in
-/// scenario lacks. Refused interventions, and those that only order events, are left out.
+/// Returns the faults and repairs up to the current step, and the requests and fired timers that the
+/// built-in scenario lacks. Refused interventions, and those that only order events, are left out.
 pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
     let (log, all) = (run.tree.current_run().log(), &run.scenario().interventions);
+    let kinds = ActionKinds::of(all);
     let mut is_partitioned = false;
     let tell = |(index, done): (usize, &Intervention)| {
-        let (step, kind) = (done.step, done.action.kind()?);
+        let (step, kind) = (done.step, kinds.get(done)?);
+        if let Action::Fire(_) = done.action {
+            return fired_timer(run, done, kind, language);
+        }
+
         let Event::Intervention(typed) = &log.step_record(step)?.event else { return None };
         let is_scripted =
             kind == ActionKind::Request && run.script.built_in_interventions().contains(done);
@@ -94,7 +105,38 @@ pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
             }
             _ => describe_intervention(log, typed, if is_detailed { step } else { 0 }, language),
         };
-        Some(ToldAction { step, action: done.action.clone(), kind, clause, message })
+        Some(ToldAction {
+            step,
+            action: done.action.clone(),
+            kind,
+            clause,
+            message,
+            is_timeout: false,
+        })
     };
     all.iter().enumerate().filter_map(tell).collect()
+}
+
+/// Describes a timer that was fired by hand. The log has it as the timer's own event.
+fn fired_timer(
+    run: &OpenRun,
+    done: &Intervention,
+    kind: ActionKind,
+    language: Language,
+) -> Option<ToldAction> {
+    if done.step > run.current_step() || run.script.built_in_interventions().contains(done) {
+        return None;
+    }
+    let reaction = run.tree.current_run().log().reactions(done.step).next()?;
+    let Trigger::Timer(timer) = reaction.trigger else { return None };
+
+    let (p, is_timeout) = (reaction.process, run.protocol().is_timer_prominent(timer));
+    let clause = if is_timeout {
+        say!(language, "{p} times out", "{p} 超时")
+    } else {
+        let title = run.protocol().timer_title(timer).say(language);
+        say!(language, "{p}'s timer “{title}” fires", "{p} 的定时器“{title}”触发")
+    };
+    let action = done.action.clone();
+    Some(ToldAction { step: done.step, action, kind, clause, message: None, is_timeout })
 }

@@ -31,6 +31,11 @@ pub(super) fn usual_views(run: &RunView) -> FigureViews {
     view.into()
 }
 
+fn has_log_entries(run: &RunView) -> bool {
+    let rows = run.ledger.iter().flat_map(|log| &log.rows);
+    rows.flat_map(|row| &row.cells).any(|cell| cell.what.is_some())
+}
+
 fn with_network(second: ViewKind) -> FigureViews {
     FigureViews { first: ViewKind::Network, second: Some(second) }
 }
@@ -41,9 +46,12 @@ impl Narrator<'_> {
         let has_fault = self.actions.iter().any(|told| told.is_fault());
         let second = run.screen.pictures.get(1).copied().filter(|view| view.is_available(run));
         let is_long = run.step > MAX_GLANCED_STEPS;
+        let has_fired_timer = self.actions.iter().any(|told| told.fires_timer());
         match &run.overlay {
             Some(space) if space.eviction().is_some() => with_network(ViewKind::Inspector),
-            Some(space) if space.destination().is_some() && !has_fault => {
+            Some(space)
+                if (space.destination().is_some() || space.newcomer.is_some()) && !has_fault =>
+            {
                 with_network(ViewKind::Inspector)
             }
             Some(_) => ViewKind::Network.into(),
@@ -54,6 +62,14 @@ impl Narrator<'_> {
             // The picture of phases shows one request, and not the view change before it.
             None if second == Some(ViewKind::Phases) && self.turns.leader.is_some() => {
                 usual_views(run)
+            }
+            // Only the network shows the roles and the votes that a timeout changes. A program has none.
+            None if has_fired_timer && run.program.is_none() => {
+                let second = second.filter(|view| *view != ViewKind::Log || has_log_entries(run));
+                FigureViews {
+                    first: ViewKind::Network,
+                    second: second.filter(|view| *view != ViewKind::Network),
+                }
             }
             // The pictures that the sender saw show the fault and the result at once.
             None if is_long

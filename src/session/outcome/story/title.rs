@@ -27,6 +27,7 @@ enum Verb {
     Crash,
     Restart,
     Pause,
+    TimeOut,
     Isolate,
     Slow,
     Move,
@@ -56,6 +57,7 @@ impl<'a> Group<'a> {
             _ if told.is_repair() => return None,
             Action::Crash(p) => (Verb::Crash, one(p)),
             Action::Pause(p) => (Verb::Pause, one(p)),
+            Action::Fire(timer) if told.is_timeout => (Verb::TimeOut, one(&timer.process)),
             Action::Partition(group) => (Verb::Isolate, group),
             Action::Lag(p, _) => (Verb::Slow, one(p)),
             Action::Move(p, _) => (Verb::Move, one(p)),
@@ -112,11 +114,10 @@ impl Narrator<'_> {
                 // A success proves nothing about the limit if nobody has lied.
                 true if is_success && let Some(honest) = honest => {
                     let who = list(language, honest.iter());
-                    let has = agreeing(honest.len(), "has", "have");
                     say!(
                         language,
-                        "{first}; but {who} {has} not lied yet, and {result}",
-                        "{first}；但 {who} 还没有作恶，{result}"
+                        "{first}; but {result} before any lie by {who}",
+                        "{first}；但在 {who} 作恶之前，{result}"
                     )
                 }
                 true if is_success => {
@@ -405,6 +406,7 @@ impl Narrator<'_> {
                 say!(language, "pause{s} for a while", "一度暂停")
             }
             Verb::Pause => say!(language, "pause{s}", "暂停"),
+            Verb::TimeOut => say!(language, "time{s} out", "超时"),
             Verb::Isolate if count == 1 && self.has_ended(group) => {
                 say!(language, "{is} cut off for a while", "一度被隔离")
             }

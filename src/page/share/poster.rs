@@ -1,0 +1,52 @@
+//! The picture that the reader gets, and the title below it.
+
+use super::figure::Recorded;
+use crate::platform::files;
+use bivalent_wire::figure::MAX_TITLE_CHARS;
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+const DRAWING: Phrase = phrase!("Drawing the figure", "正在绘制插图");
+const TITLE: Phrase = phrase!("Title", "标题");
+
+/// Renders a poster. `caption` is its title, or the [`title_field`].
+pub fn poster(recorded: &Recorded, caption: Html, language: Language) -> Html {
+    html! {
+        <figure class="share-poster">
+            <div>
+                if let Some(Ok(files)) = recorded {
+                    <img src={files::svg_data_url(&files.thumbnail)} alt="" />
+                } else if recorded.is_none() {
+                    <progress aria-label={DRAWING.say(language)} />
+                }
+            </div>
+            <figcaption>{ caption }</figcaption>
+        </figure>
+    }
+}
+
+/// Renders the field in which the author edits the title. `usual` applies until they type one.
+pub fn title_field(
+    usual: &AttrValue,
+    typed: &UseStateHandle<Option<AttrValue>>,
+    language: Language,
+) -> Html {
+    let value = typed.as_ref().unwrap_or(usual).clone();
+    let set_typed = typed.setter();
+    let oninput = move |event: InputEvent| {
+        let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+        set_typed.set(Some(text.replace('\n', " ").into()));
+    };
+    // The field wraps a long title, which still is one line.
+    let onkeydown = |event: KeyboardEvent| {
+        if event.key() == "Enter" && !event.is_composing() {
+            event.prevent_default();
+        }
+    };
+    html! {
+        <textarea class="share-title" rows="2" aria-label={TITLE.say(language)} placeholder={usual.clone()}
+            maxlength={MAX_TITLE_CHARS.to_string()} {value} {oninput} {onkeydown} />
+    }
+}

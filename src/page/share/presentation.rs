@@ -1,0 +1,61 @@
+//! What the author changes about a shared figure: its title and its views.
+
+use crate::platform::browser;
+use bivalent_wire::block::Block;
+use bivalent_wire::figure::{FigureViews, MAX_TITLE_CHARS};
+use bivalent_wire::words::Language;
+use std::cell::Cell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The pause in the typing after which a figure is recorded with its new title, in milliseconds.
+const TYPING_PAUSE_MS: i32 = 400;
+
+/// The parts of a figure that replace those of its link.
+#[derive(Clone, Default, PartialEq)]
+pub struct Presentation {
+    pub title: Option<String>,
+    pub views: Option<FigureViews>,
+}
+
+impl Presentation {
+    /// Returns the title that the text of the title's field stands for, unless it is blank.
+    pub fn title_of(typed: &str) -> Option<String> {
+        let title: String = typed.trim().chars().take(MAX_TITLE_CHARS).collect();
+        (!title.is_empty()).then_some(title)
+    }
+
+    /// Writes the parts into a link's fragment.
+    pub fn apply(&self, link: &str) -> String {
+        if *self == Self::default() {
+            return link.to_owned();
+        }
+        let Ok(mut block) = Block::of_link(link, Language::English) else { return link.to_owned() };
+
+        if let Some(views) = self.views {
+            block.figure.set_views(views);
+        }
+        block.figure.title = self.title.clone().or(block.figure.title.take());
+        block.link()
+    }
+}
+
+/// Returns true once the title has stayed the same for a moment. Each recording starts a worker.
+#[hook]
+pub fn use_is_settled(title: Option<String>) -> bool {
+    let settled = use_state_eq(|| title.clone());
+    let is_settled = *settled == title;
+
+    let set_settled = settled.setter();
+    use_effect_with(title, move |title| {
+        let (title, is_current) = (title.clone(), Rc::new(Cell::new(true)));
+        let is_still_current = is_current.clone();
+        browser::set_timeout(TYPING_PAUSE_MS, move || {
+            if is_still_current.get() {
+                set_settled.set(title);
+            }
+        });
+        move || is_current.set(false)
+    });
+    is_settled
+}
