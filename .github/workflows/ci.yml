@@ -12,6 +12,10 @@ on:
         description: Whether to run `make test-all` instead of the checks of pull requests
         type: boolean
         default: false
+      untested:
+        description: Whether to build the site without running any check
+        type: boolean
+        default: false
 permissions:
   contents: read
 jobs:
@@ -24,7 +28,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/machine
       - name: Run the checks of pull requests
-        if: ${{ !inputs.all }}
+        if: ${{ !inputs.all && !inputs.untested }}
         run: .ci/run
       - name: Run all tests
         if: inputs.all

@@ -1,8 +1,10 @@
-# Deploys main to GitHub Pages after the checks of pull requests have passed.
+# Deploys main to GitHub Pages after the checks of pull requests have passed. A manual run only builds and
+# deploys, which gives a fork its own site without a commit.
 name: publish
 on:
   push:
     branches: [main]
+  workflow_dispatch:
 permissions:
   contents: read
   pages: write
@@ -24,6 +26,7 @@ jobs:
     uses: ./.github/workflows/ci.yml
     with:
       host: ${{ needs.address.outputs.url }}/
+      untested: ${{ github.event_name == 'workflow_dispatch' }}
   publish:
     needs: checks
     runs-on: ubuntu-24.04
