@@ -26,6 +26,10 @@ const integrity = (name) => `sha256-${digest(readFileSync(join(folder, name))).d
 
 /** Bundles a script, and gives the name of the file that came of it. */
 async function bundle(name, source, { define = {}, hashed = true, ...options } = {}) {
+  const constants = Object.fromEntries(Object.entries(define).map(([key, value]) => [key, JSON.stringify(value)]));
+  // A classic script has no `import.meta`. In a worker, its address is the location.
+  if (options.format === "iife") constants["import.meta.url"] = "location.href";
+
   const { metafile } = await build({
     entryPoints: { [name]: source },
     outdir: folder,
@@ -34,7 +38,7 @@ async function bundle(name, source, { define = {}, hashed = true, ...options } =
     format: "esm",
     target: "es2022",
     minify: isRelease,
-    define: Object.fromEntries(Object.entries(define).map(([key, value]) => [key, JSON.stringify(value)])),
+    define: constants,
     metafile: true,
     logLevel: "warning",
     ...options,
@@ -65,7 +69,7 @@ function saveOpening(svg) {
 }
 
 /** Bundles a program that Trunk and wasm-bindgen have left in the folder with the script that starts it. */
-async function program(name, source, define) {
+async function program(name, source, define, format = "esm") {
   const left = readdirSync(folder);
   const find = (end) => join(folder, left.find((file) => new RegExp(`^${name}(-[0-9a-f]+)?${end}$`).test(file)));
   const [glue, linked] = [find("\\.js"), find("_bg\\.wasm")];
@@ -75,7 +79,7 @@ async function program(name, source, define) {
   const wasm = `${stem}-${digest(module).digest("hex").slice(0, 8).toUpperCase()}.wasm`;
   writeFileSync(join(folder, wasm), module);
   rmSync(linked);
-  const script = await bundle(stem, source, { define: { ...define, PROGRAM: wasm }, alias: { program: glue } });
+  const script = await bundle(stem, source, { define: { ...define, PROGRAM: wasm }, alias: { program: glue }, format });
   rmSync(glue);
   return { script, wasm, bytes };
 }
@@ -127,7 +131,8 @@ let raster = "";
 // tools/play.mjs builds this one later.
 if (isPlay) raster = "./raster/raster.js";
 if (isRelease && !process.env.BIVALENT_DRAFT) raster = `./${(await program("raster", "www/raster.js")).script}`;
-const engine = await program("engine", "www/engine.js", { RASTER: raster });
+// bivalent.html starts it as a classic worker.
+const engine = await program("engine", "www/engine.js", { RASTER: raster }, "iife");
 // A development build has only the small engines that it asks for; see tools/programs.sh.
 const small = {};
 for (const file of readdirSync(folder).sort()) {
@@ -147,7 +152,7 @@ await scriptPage("recorder", "script-src 'self' 'wasm-unsafe-eval'; worker-src '
 // A development build has the JSON translator inside the page; see src/web/json.rs.
 const json = isRelease ? (await program("json", "www/program.js")).script : "";
 const programs = { ENGINE: engine, SMALL_PROGRAMS: small, ENGINE_TABLE: table, JSON_PROGRAM: json, RASTER: raster };
-const start = { ...programs, EDITOR: `./${editor}`, PREVIEW: `./${preview}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
+const start = { ...programs, EDITOR: editor, PREVIEW: preview, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
 const withoutHome = template.replace(/<!-- home -->[^]*<!-- \/home -->/, "");
 // Its address cannot tell a page that it is the embed, because some hosts drop ".html".
 await page("embed.html", withoutHome.replace("<html ", "<html data-embed "), "frame");

@@ -6,6 +6,9 @@ import { lower } from "./css.mjs";
 
 /** @import { Language } from "./case-tiles.mjs" */
 
+/** Only a release has bivalent.html; see tools/staged.sh. */
+const hasSingleFile = process.env.TRUNK_PROFILE === "release";
+
 const TEXTS = {
   en: {
     algorithms: "Algorithms",
@@ -18,6 +21,7 @@ const TEXTS = {
     more: "More",
     themes: { system: "Theme: system", light: "Theme: light", dark: "Theme: dark" },
     help: "Help",
+    download: "Download for offline use",
     open: "Open a file",
     share: "Share",
   },
@@ -32,6 +36,7 @@ const TEXTS = {
     more: "更多",
     themes: { system: "主题：跟随系统", light: "主题：浅色", dark: "主题：深色" },
     help: "帮助",
+    download: "下载离线版",
     open: "打开文件",
     share: "分享",
   },
@@ -45,6 +50,7 @@ const ICONS = {
   theme: '<circle cx="10" cy="10" r="6.5"/><path class="solid" d="M10 3.5a6.5 6.5 0 0 0 0 13z"/>',
   help: '<path d="M7 7.5a3 3 0 1 1 4.5 2.5c-1 .6-1.5 1.2-1.5 2.5M10 15.5v.5"/>',
   note: '<path d="M4 3h12v14H4zM7 7h6M7 10h6M7 13h3"/>',
+  download: '<path d="M10 3v10M6 9l4 4 4-4M4 17h12"/>',
   plus: '<path d="M10 4v12M4 10h12"/>',
 };
 
@@ -108,10 +114,12 @@ export function header({ language, translation, root = "../", current, share }) 
   const tabsInMenu = tab("cases") + tab("lessons") + tab("editor");
 
   const { system, light, dark } = texts.themes;
+  const download = `<a class="tool" href="${root}bivalent.html" download>${icon("download")}<span>${texts.download}</span></a>`;
   const more = `<nav aria-label="${texts.sections}">${tabsInMenu}</nav>
 <button type="button" class="tool" id="top-theme" data-system="${system}" data-light="${light}" data-dark="${dark}">${icon("theme")}<span>${system}</span></button>
 <a class="tool" href="${links.help}">${icon("help")}<span>${texts.help}</span></a>
 <a class="tool" href="${links.manual}">${icon("note")}<span>${texts.manual}</span></a>
+${hasSingleFile ? download : ""}
 <a class="tool" href="${links.open}">${icon("plus")}<span>${texts.open}</span></a>`;
 
   return `<header class="top">

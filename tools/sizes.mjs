@@ -18,6 +18,7 @@ export async function compress(bytes) {
 /** Returns the row of the summary that a file is counted in. */
 function group(path) {
   if (path.includes(sep)) return `${path.split(sep)[0]}/`;
+  if (path === "bivalent.html") return path;
   return path.endsWith(".wasm") ? path.replace(/-\w+\.wasm$/, ".wasm") : "other files";
 }
 

@@ -70,3 +70,9 @@ fi
 [ ! -d target/manual ] || cp -r target/manual "$TRUNK_STAGING_DIR/manual"
 say "Bundling the scripts and styles."
 node tools/bundle.mjs
+
+# It comes last, so that the offline copy does not contain it.
+if [ "$TRUNK_PROFILE" = release ]; then
+    say "Packing the app into bivalent.html."
+    node tools/single-file.mjs "$TRUNK_STAGING_DIR"
+fi

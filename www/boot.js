@@ -3,12 +3,11 @@
 
 import { compile } from "./compile.js";
 import { smallEngineFor, SwitchingWorker, unpacked } from "./engines.js";
+import { address, isSingleFile } from "./files.js";
 import { offer, tell } from "./script.js";
 import { followBuilds, isRendererBeingBuilt } from "./play.js";
 import { advanceFirstPaint, showEngineNotice } from "./progress.js";
 import { isUpdateWaiting, keepForLater, letUpdateIn } from "./update.js";
-
-const address = (name) => new URL(name, import.meta.url);
 
 /** Waits for a file that the page cannot do without; see www/guard.js. */
 async function needed(name, loading) {
@@ -40,8 +39,8 @@ function download(engine, report, priority) {
   return Object.assign(downloads.get(engine), report && { report });
 }
 
-/** The service worker has stored the full engine, but no small ones. */
-const hasFullEngine = () => downloads.get(ENGINE)?.isReady || (!IS_EMBED && navigator.serviceWorker?.controller);
+/** The service worker and bivalent.html have the full engine, but no small ones. */
+const hasFullEngine = () => isSingleFile || downloads.get(ENGINE)?.isReady || (!IS_EMBED && navigator.serviceWorker?.controller);
 
 /** Returns the name of the small engine to download for an address, or `undefined` for the full engine. */
 async function chooseEngine(search, link) {
@@ -61,7 +60,8 @@ const firstModule = needed(firstEngine.wasm, firstDownload.module);
 function startEngine({ isNeededToStart = false } = {}) {
   const full = downloads.get(ENGINE);
   const [engine, module] = full?.isReady ? [ENGINE, full.module] : [firstEngine, firstModule];
-  const worker = new Worker(address(engine.script), { type: "module" });
+  // In a page from a disk, Chromium starts no module from a blob as a worker.
+  const worker = new Worker(address(engine.script), { type: isSingleFile ? "classic" : "module" });
   const fail = (event) => {
     // The page hears only of an engine that ran.
     event.stopImmediatePropagation();
@@ -168,7 +168,10 @@ let first = startEngine({ isNeededToStart: true });
 /** What the program asks of its page. */
 globalThis.bivalentPage = Object.freeze({
   version: PAGE_VERSION,
-  jsonProgram: address(JSON_PROGRAM).href,
+  jsonProgram: JSON_PROGRAM,
+  address: (name) => address(name).href,
+  /** True if the site has bivalent.html; see tools/staged.sh. */
+  offersSingleFile: !DEVELOPMENT && !isSingleFile,
   engine() {
     const worker = first ?? startEngine();
     first = null;
@@ -196,8 +199,9 @@ globalThis.bivalentPage = Object.freeze({
   tell,
 });
 
-if (PLAY && !IS_EMBED) followBuilds();
-if (!DEVELOPMENT && !IS_EMBED && window === top) {
+const isSite = !IS_EMBED && !isSingleFile;
+if (PLAY && isSite) followBuilds();
+if (!DEVELOPMENT && isSite && window === top) {
   const isReturning = recordVisit() || Boolean(navigator.serviceWorker?.controller);
   // A single look at the home page is not worth 3 MB more.
   addEventListener(isReturning ? "bivalent-shown" : "bivalent-left-home", prefetch, { once: true });

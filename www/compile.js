@@ -1,6 +1,8 @@
 // @ts-check
 // Downloads and compiles a WebAssembly program.
 
+import { address, isSingleFile } from "./files.js";
+
 /**
  * Reports the size of each chunk of a response as it arrives.
  * @param {Response} response
@@ -8,7 +10,7 @@
  */
 function counted(response, report) {
   // A returning visitor has the files, and the browser's cache of compiled code would not recognize a copy.
-  if (navigator.serviceWorker?.controller || !response.body) return response;
+  if (isSingleFile || navigator.serviceWorker?.controller || !response.body) return response;
   const counter = new TransformStream({
     transform(chunk, out) {
       report(chunk.length);
@@ -25,7 +27,7 @@ function counted(response, report) {
  * @param {RequestPriority} priority
  */
 export async function compile(name, report, priority = "auto") {
-  const file = await fetch(new URL(name, import.meta.url), { priority });
+  const file = await fetch(address(name), { priority });
   if (!file.ok) throw new Error(`${name}: ${file.status}`);
   const response = counted(file, report);
   const isTyped = response.headers.get("Content-Type") === "application/wasm";

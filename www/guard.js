@@ -4,6 +4,8 @@
 
 (() => {
   const panel = document.getElementById("failure");
+  // bivalent.html loads nothing from a host, and so needs no origin either.
+  const isSingleFile = document.documentElement.hasAttribute("data-single-file");
 
   /** Shows one sentence on the cause, and a way to try again that keeps the run. */
   function show(cause, details) {
@@ -22,6 +24,7 @@
 
   /** Finds out why a file did not load. Asking for it anew also replaces a damaged copy in the cache. */
   async function causeOf(address) {
+    if (isSingleFile) return "damaged";
     if (!navigator.onLine) return "connection";
     try {
       const { ok } = await fetch(address, { cache: "reload" });
@@ -52,7 +55,8 @@
   // The page around an embed gives up on a frame that has loaded and stays silent.
   if (parent !== window) parent.postMessage({ bivalent: 1, event: "progress", detail: 0 }, "*");
   // Embeds had the page's own address before they had a program of their own.
-  if (new URLSearchParams(location.search).has("embed") && !document.documentElement.hasAttribute("data-embed")) {
+  const isOldEmbed = new URLSearchParams(location.search).has("embed") && !document.documentElement.hasAttribute("data-embed");
+  if (isOldEmbed && !isSingleFile) {
     location.replace(`embed.html${location.search}${location.hash}`);
   }
   document.getElementById("failure-again").addEventListener("click", () => location.reload());
@@ -74,6 +78,6 @@
     }
   });
 
-  if (self.origin === "null") show("sandbox", "");
+  if (self.origin === "null" && !isSingleFile) show("sandbox", "");
   else if (typeof WebAssembly !== "object") show("unsupported", "");
 })();

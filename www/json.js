@@ -1,6 +1,8 @@
 // @ts-check
 // Loads src/web/json.rs, the program that translates scripts' commands and answers. Few visitors need it.
 
+import { address } from "./files.js";
+
 /** @typedef {{ packCommand(json: string): Uint8Array, answerToJson(packet: Uint8Array): string }} Translator */
 
 const scope = /** @type {{ bivalentJson?: Translator, bivalentPage?: { jsonProgram: string } }} */ (globalThis);
@@ -23,7 +25,7 @@ async function load() {
   try {
     if (!scope.bivalentJson) {
       // A browser retries a module that failed to load only under another address.
-      const program = await import(`${scope.bivalentPage?.jsonProgram}?${attempts++}`);
+      const program = await import(address(`${scope.bivalentPage?.jsonProgram}?${attempts++}`).href);
       await program.default();
     }
   } catch (error) {

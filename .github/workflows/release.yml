@@ -1,4 +1,4 @@
-# Releases a version tag once every check has passed: the command, the site archive and the npm package.
+# Releases a version tag once every check has passed: the command, the site archive, bivalent.html and the npm package.
 name: release
 on:
   push:
@@ -37,11 +37,12 @@ jobs:
           name: built
       - name: Create a draft release
         run: gh release view "$TAG" || gh release create "$TAG" --draft --verify-tag --generate-notes --prerelease="$PRERELEASE"
-      - name: Attach the site and the npm package
+      - name: Attach the site, bivalent.html and the npm package
         working-directory: target/package
         run: |
-          sha256sum -- *.tar.gz *.tgz >bivalent-site.sha256
-          gh release upload "$TAG" ./*.tar.gz ./*.tgz bivalent-site.sha256 --clobber
+          cp ../../dist/bivalent.html .
+          sha256sum -- *.tar.gz *.tgz bivalent.html >bivalent-site.sha256
+          gh release upload "$TAG" ./*.tar.gz ./*.tgz bivalent.html bivalent-site.sha256 --clobber
   command:
     needs: draft
     strategy:

@@ -1,6 +1,7 @@
 //! The link to the start page.
 
 use crate::context::use_page_context;
+use crate::platform::browser;
 use yew::prelude::*;
 
 /// The product name, as a link to the home page.
@@ -14,5 +15,5 @@ pub fn HomeLink() -> Html {
             session.go_home();
         }
     });
-    html! { <a class="brand" href="./" {onclick}><span>{ "Bivalent" }</span></a> }
+    html! { <a class="brand" href={browser::page_url()} {onclick}><span>{ "Bivalent" }</span></a> }
 }

@@ -184,6 +184,10 @@ pub fn setup() -> Html {
     stroked_icon("M3 6h8M15 6h2M13 4v4M3 14h2M9 14h8M7 12v4")
 }
 
+pub fn download() -> Html {
+    stroked_icon("M10 3v10M6 9l4 4 4-4M4 17h12")
+}
+
 pub fn share() -> Html {
     stroked_icon("M10 12V3M6.5 6.5L10 3l3.5 3.5M4 10v7h12v-7")
 }

@@ -58,6 +58,7 @@ pub fn Switcher(props: &SwitcherProps) -> Html {
             </section>
         }
     };
+    let is_site = !browser::is_single_file();
     html! {
         <div class="switcher" onkeydown={handle_key}>
             { search_field(PLACEHOLDER.say(language), query.setter()) }
@@ -74,12 +75,14 @@ pub fn Switcher(props: &SwitcherProps) -> Html {
                 }
             </div>
             <div class="switcher-more">
-                <a href={CASES_ADDRESS.say(language)}>{ texts::CASES_LABEL.say(language) }</a>
+                if is_site { <a href={CASES_ADDRESS.say(language)}>{ texts::CASES_LABEL.say(language) }</a> }
                 { dialog_link(page, texts::LESSONS_LABEL, Dialog::Lessons) }
                 { dialog_link(page, texts::EXERCISES_LABEL, Dialog::Exercises) }
                 { for algorithms.iter().filter(|it| it.group.is_empty()).map(link) }
-                <a href={POST_ADDRESS.say(language)}>{ POST.say(language) }</a>
-                <a href={ManualPage::Contents.path(language)}>{ texts::MANUAL_LABEL.say(language) }</a>
+                if is_site {
+                    <a href={POST_ADDRESS.say(language)}>{ POST.say(language) }</a>
+                    <a href={ManualPage::Contents.path(language)}>{ texts::MANUAL_LABEL.say(language) }</a>
+                }
                 { dialog_link(page, FAULT_TABLE_LABEL, Dialog::FaultTolerance) }
                 { dialog_link(page, PAPERS_TITLE, Dialog::Papers) }
             </div>

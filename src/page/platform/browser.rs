@@ -44,6 +44,17 @@ pub fn is_embedded() -> bool {
     has_element(":root[data-embed]") || query_parameter("embed").is_some()
 }
 
+/// Returns true if the app runs from `bivalent.html`, which has no manual, post, case pages, embed
+/// or GIF renderer beside it.
+pub fn is_single_file() -> bool {
+    has_element(":root[data-single-file]")
+}
+
+/// Returns true if this site has `bivalent.html`. A development build has none.
+pub fn offers_single_file() -> bool {
+    boot_member("offersSingleFile").is_some_and(|answer| answer.is_truthy())
+}
+
 /// Returns `localStorage`. An embed has none, so that only its host page configures it.
 fn local_storage() -> Option<Storage> {
     if is_embedded() {
@@ -280,8 +291,9 @@ pub fn base_url() -> String {
 
 /// Returns the URL of this document, without query and fragment.
 fn own_url() -> String {
-    let Some(location) = window().map(|window| window.location()) else { return String::new() };
-    location.origin().unwrap_or_default() + &location.pathname().unwrap_or_default()
+    // In Firefox, the origin of a file on a disk is "null".
+    let address = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
+    address.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
 /// Returns a query parameter of the URL.
@@ -364,14 +376,19 @@ pub fn version() -> String {
     boot_member("version").and_then(|version| version.as_string()).unwrap_or_default()
 }
 
-/// Fetches one of the page's own files. `then` gets `None` if the request fails.
-pub fn fetch(address: &str, then: impl FnOnce(Option<Vec<u8>>) + 'static) {
-    let address = address.to_owned();
-    spawn_local(async move { then(fetch_bytes(&address).await) });
+/// Returns the URL of one of the page's own files, or `None` if `bivalent.html` does not contain it.
+pub fn file_url(name: &str) -> Option<String> {
+    call_boot_script("address", &[name.into()])?.as_string()
 }
 
-async fn fetch_bytes(address: &str) -> Option<Vec<u8>> {
-    let response = JsFuture::from(window()?.fetch_with_str(address)).await.ok()?;
+/// Fetches one of the page's own files. `then` gets `None` if the request fails.
+pub fn fetch(name: &str, then: impl FnOnce(Option<Vec<u8>>) + 'static) {
+    let name = name.to_owned();
+    spawn_local(async move { then(fetch_bytes(&name).await) });
+}
+
+async fn fetch_bytes(name: &str) -> Option<Vec<u8>> {
+    let response = JsFuture::from(window()?.fetch_with_str(&file_url(name)?)).await.ok()?;
     let response: Response = response.dyn_into().ok().filter(Response::ok)?;
     let buffer = JsFuture::from(response.array_buffer().ok()?).await.ok()?;
     Some(js_sys::Uint8Array::new(&buffer).to_vec())

@@ -277,8 +277,19 @@ fn legend(language: Language) -> Html {
                     { VALUES.say(language) }
                 </li>
             </ul>
-            <p class="quiet"><a href="licenses.txt">{ LICENSES.say(language) }</a></p>
+            { licenses_link(language) }
         </>
+    }
+}
+
+fn licenses_link(language: Language) -> Html {
+    const FILE: &str = "licenses.txt";
+    // The URL of a file inside bivalent.html expires when the user leaves the page.
+    let download = browser::is_single_file().then_some(FILE);
+    html! {
+        if let Some(href) = browser::file_url(FILE) {
+            <p class="quiet"><a {href} {download}>{ LICENSES.say(language) }</a></p>
+        }
     }
 }
 

@@ -8,8 +8,11 @@ use crate::platform::theme::Theme;
 use crate::session::SessionHandle;
 use crate::state::{Dialog, LayoutAction, PageAction};
 use crate::texts;
+use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
+
+const DOWNLOAD: Phrase = phrase!("Download for offline use", "下载离线版");
 
 pub fn language_button(page: &PageContext) -> Html {
     let other = match page.language {
@@ -56,9 +59,16 @@ pub fn common_rows(page: &PageContext, theme: Theme) -> Html {
         <>
             { session_button(&page.session, "tool", labelled(icons::theme(), theme_label.say(language)), next_theme) }
             { dialog_row(page, icons::help(), texts::HELP_LABEL, Dialog::Help) }
-            <a class="tool" href={ManualPage::Contents.path(language)}>
-                { labelled(icons::note(), texts::MANUAL_LABEL.say(language)) }
-            </a>
+            if !browser::is_single_file() {
+                <a class="tool" href={ManualPage::Contents.path(language)}>
+                    { labelled(icons::note(), texts::MANUAL_LABEL.say(language)) }
+                </a>
+            }
+            if browser::offers_single_file() {
+                <a class="tool" href="bivalent.html" download="bivalent.html">
+                    { labelled(icons::download(), DOWNLOAD.say(language)) }
+                </a>
+            }
             { dialog_row(page, icons::plus(), texts::OPEN_FILE_LABEL, Dialog::OpenFile) }
         </>
     }
