@@ -297,8 +297,8 @@ test("what a broken promise shows of itself can be pressed beside a lesson", asy
   const { open } = await chromium(t);
   const page = await open("?lesson=keys&beat=6", { reducedMotion: "reduce" });
   await beat(page, "Ask the table first");
-  await page.locator(".answer").nth(1).click();
-  await page.locator(".lesson-beat", { hasText: "531" }).waitFor();
+  await page.getByRole("button", { name: "About a tenth never arrives." }).click();
+  await page.locator(".reveal", { hasText: "531" }).waitFor();
   const button = page.getByRole("button", { name: "Show the witness" });
   const { right, width } = await button.evaluate((node) => {
     const [box, lanes] = [node, node.closest(".lanes")].map((it) => it.getBoundingClientRect());
@@ -469,8 +469,7 @@ test("no line begins with the mark that follows a formula or a link to a step", 
   const options = { viewport: { width: 390, height: 844 }, touch: true, reducedMotion: "reduce" };
   const page = await open("?lang=zh-Hans&lesson=liars&beat=4", options);
   await beat(page, "那就把法定人数加大");
-  await page.locator(".answer").first().click();
-  await page.locator(".reveal").waitFor();
+  await playPart(page);
   const broken = await page.evaluate(() =>
     [...document.querySelectorAll(".lesson-beat :is(math:not([display=block]), .step-link)")]
       .filter(({ nextSibling: after }) => /^[,.;:?!，。；：、？！]/.test(after?.data ?? ""))
