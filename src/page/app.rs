@@ -16,6 +16,7 @@ use crate::shell::header::{Header, HeaderProps, heading, use_tab_title};
 use crate::shell::keyboard;
 use crate::shell::preferences::{apply_preferences, preferred_language, preferred_theme};
 use crate::shell::side_panel::SidePanel;
+use crate::shell::storage::StorageBanner;
 use crate::shell::toast::render_error_toast;
 use crate::shell::update::UpdateBanner;
 use crate::state::{LayoutAction, LayoutState, PageState, Screen};
@@ -107,6 +108,7 @@ pub fn App() -> Html {
             if !state.layout.is_presenting() { <Header ..HeaderProps::of(&state) /> }
             { recording }
             <UpdateBanner />
+            <StorageBanner />
             <TermDefinition />
             if is_simple {
                 { content }

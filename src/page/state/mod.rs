@@ -22,6 +22,7 @@ mod playback;
 pub mod progress;
 mod question;
 pub mod reading;
+pub mod remark;
 mod rules;
 mod screen;
 mod search;
