@@ -3,11 +3,15 @@
 use crate::simulator::actions::opening;
 use crate::support::variants::{injected_bugs, max_states, searchable_bugs};
 use bivalent::protocols::AnyProtocol;
-use bivalent::session::{Link, Session, open, open_at_link_step, open_at_start};
+use bivalent::session::{Link, Session, gallery, open, open_at_link_step, open_at_start};
 use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::wire::search::series::{SearchSeries, ShownFinding, SystemKind};
 use bivalent::wire::{Conclusion, SearchRound, SearchTarget, VerdictStatus};
 use bivalent::words::Language::English;
+use bivalent_playground::catalog;
+
+/// The states after which the search with a clause off must have a counterexample or bounds to state.
+const STATES_PER_SWITCH: u64 = 200_000;
 
 fn first_screen(protocol: &str, bug: &str) -> Box<Session> {
     let opening = AnyProtocol::from_name(protocol).and_then(AnyProtocol::opening).expect(protocol);
@@ -66,6 +70,37 @@ fn any_bug_in_any_first_screen_has_a_scenario_to_fall_back_on() {
         })
     });
     assert_eq!(bugs, []);
+}
+
+#[test]
+#[ignore = "slow"]
+fn search_with_any_clause_off_finds_a_failure_or_states_its_bounds() {
+    let gallery = gallery(English);
+    let mut switch_count = 0;
+    for algorithm in catalog(&gallery, Vec::new(), &[], English).algorithms {
+        for switch in &algorithm.rules.switches {
+            let about = format!("{} {}", algorithm.name, switch.name);
+            let mut run = first_screen(&algorithm.name, "none");
+            for (name, value) in algorithm.rules.switching_off(switch, &run.view(English)) {
+                run.set(&name, &value).expect(&about);
+            }
+            assert!(switch.is_off(&run.view(English)), "{about}");
+            switch_count += 1;
+
+            let series = search(&run, STATES_PER_SWITCH);
+            if series.best_finding().is_some() {
+                continue;
+            }
+
+            // The page then offers the prepared run. The tests of the rules check that it fails.
+            let (_, searched) = series.reported();
+            let has_bounds = searched.table(English).is_some() || searched.stuck_trace().is_some();
+            assert!(has_bounds, "{about}: {}", series.summary(English).text);
+            let scenarios = gallery.scenarios(&algorithm.name);
+            assert!(scenarios.iter().any(|it| it.name == switch.scenario), "{about}");
+        }
+    }
+    assert_eq!(switch_count, 40);
 }
 
 #[test]
