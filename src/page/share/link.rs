@@ -18,7 +18,7 @@ const LOCAL: Phrase = phrase!(
     "这是本地地址，别人打不开链接和 iframe。要发布，请选择“嵌入”里的“文件”。"
 );
 const ON_DISK: Phrase = phrase!(
-    "Whoever gets this link needs this file too. They open the file, and paste the link anywhere on its page.",
+    "The reader of this link needs this file too. They open the file, and paste the link anywhere on its page.",
     "对方也需要这个文件：先打开文件，再把链接粘贴到页面任意处。"
 );
 /// The length above which some chat programs truncate a URL.
