@@ -3,13 +3,17 @@
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::rules::some_rules;
-use crate::shell::run_layout::LayoutProps;
-use crate::state::{CourseAction, OpenLesson};
+use crate::state::{CourseAction, OpenLesson, PageState};
 use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct ChallengeTaskProps {
+    pub state: PageState,
+}
 
 /// The challenge's title and, after the first move, the section's rules. A win completes the section.
 #[component]
-pub fn ChallengeTask(LayoutProps { state }: &LayoutProps) -> Html {
+pub fn ChallengeTask(ChallengeTaskProps { state }: &ChallengeTaskProps) -> Html {
     let page = &use_page_context();
     let challenge = state.section_challenge();
     let is_won = challenge.is_some() && state.has_won_challenge();
