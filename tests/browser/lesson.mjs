@@ -32,6 +32,10 @@ export async function goToPart(page, lesson, name, language = "en") {
 
 /** Wins the part's challenge with its own solution. The page must prefer reduced motion. */
 export async function showSolution(page) {
+  // A challenge whose run plays offers its hint only after a miss.
+  const challenge = await page.evaluate(async () => (await globalThis.bivalent.view())?.challenge);
+  if (challenge?.waits === false) await page.locator('[data-process="1"] .body-of').click();
+
   await page.getByRole("button", { name: /^(Hint|提示)$/ }).click();
   await page.getByRole("button", { name: /^(Show me|演示给我看)$/ }).click();
   await page.locator(".sentence.is-solved").waitFor();
