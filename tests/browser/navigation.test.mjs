@@ -19,7 +19,7 @@ test("the home page shows every tile without scrolling, and Raft is one click aw
     const { y, height } = await page.locator(lowest).last().boundingBox();
     assert.ok(y + height <= viewport.height, `${lowest} ends at ${y + height}`);
   }
-  await page.getByRole("link", { name: /^Raft/ }).click();
+  await page.locator(".tiles").getByRole("link", { name: /^Raft/ }).click();
   await page.getByRole("heading", { name: "Five servers keep one log." }).waitFor();
   await page.getByRole("button", { name: "Pause" }).waitFor();
   await page.getByRole("button", { name: "Crash the leader" }).click();

@@ -20,7 +20,7 @@ for (const viewport of sample(SIZES, 3)) {
       ["adversary&beat=4", ".graph-panel"],
       ["adversary&beat=16", ".graph-panel", "en"],
       ["clocks&beat=4", ".diagram-room"],
-      ["liars&beat=2", ".stage-room"],
+      ["dht&beat=kademlia", ".stage-room"],
       ["registers&beat=4", ".lab-room"],
       ["keys&beat=6", "canvas.over"],
     ]) {
