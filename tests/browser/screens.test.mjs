@@ -103,7 +103,7 @@ test("an algorithm has the same tabs on every screen, and nothing remembers the 
 
   await headerTab(page, "Workbench").click();
   await page.locator("a.brand").click();
-  await page.getByRole("link", { name: /^Paxos/ }).click();
+  await page.locator(".tiles").getByRole("link", { name: /^Paxos/ }).click();
   await page.locator('.steps [aria-current="step"]').waitFor();
   await isCurrent(page, "Play");
 
