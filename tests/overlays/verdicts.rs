@@ -315,8 +315,9 @@ fn joining_and_stabilizing_chord_makes_no_lookup_that_must_fail() {
     for action in ["add-node=7&1", "ask.0.upkeep;ask.1.upkeep;ask.2.upkeep;ask.3.upkeep"] {
         run.perform(&Move::Gesture(action.to_owned()), true, English).expect(action);
         run.step(500);
-        let outcome = run.view(English).outcome.expect(action);
-        assert_eq!((outcome.kind, outcome.assumed), (OutcomeKind::Survived, None));
+        let view = run.view(English);
+        assert_eq!(view.outcome.expect(action).kind, OutcomeKind::Survived);
+        assert!(!view.link.contains("lookup"), "{}", view.link);
     }
     let acted = run.view(English).screen.acted;
     assert_eq!(acted.iter().map(|action| &*action.target).collect::<Vec<_>>(), ["N7", "4 nodes"]);
