@@ -493,7 +493,7 @@ export type CellForm = "plain" | "check" | "badge" | "ringed" | "tentative" | "f
 
 /** The open challenge. */
 export interface Challenge {
-  /** The position in the ladder, from 0. */
+  /** The position in the ladder, from 0. It is past the ladder's steps if only lessons show this one. */
   index: number;
   name: string;
   /** The first half of the title: `Five servers keep one log.` */
@@ -502,6 +502,8 @@ export interface Challenge {
   /** What the picture cannot show. Empty for some challenges. */
   lead: string;
   hint: string;
+  /** True if the user runs the algorithm by hand, and every click gets its reason. */
+  is_guided: boolean;
   /** True if the run stands still until the user acts, and is never rewound. */
   waits: boolean;
   /** The step at which the challenge begins. */
@@ -524,8 +526,10 @@ export interface Challenge {
    * the run has passed `moment`.
    */
   verdict: ChallengeVerdict | null;
-  /** The label of the button that replays a win with a repaired system, by the move `setting`. */
+  /** The label of the button that replays this win with a repaired system. */
   repair: string | null;
+  /** The settings with which the command `switch`, or the move `setting`, starts that replay. */
+  repair_settings: Array<[string, string]>;
   /** The clients' operations so far, if they are among the pictures of a run. */
   history: LabView | null;
 }
@@ -2582,7 +2586,10 @@ export interface Posed {
 export interface ProcessClick {
   /** A verb whose object is the process: `restart`. */
   verb: string;
-  /** The actions for each process, in the syntax of links: `crash.0;recover.0`. */
+  /**
+   * The actions for each process, in the syntax of links: `crash.0;recover.0`. Empty if a click on
+   * it does nothing now.
+   */
   acts: Array<string>;
 }
 
