@@ -71,7 +71,7 @@ pub struct Objection {
 #[serde(deny_unknown_fields)]
 pub struct ListedAlgorithm {
     pub about: Text,
-    pub lesson: String,
+    pub lesson: Option<String>,
     pub rule: String,
 }
 

@@ -97,7 +97,8 @@ impl Case {
 /// The entry of a case whose program is also listed among the algorithms.
 pub struct ListedAlgorithm {
     pub about: Phrase,
-    pub lesson: &'static str,
+    /// The part of a lesson that treats the algorithm.
+    pub lesson: Option<&'static str>,
     /// The program's setting that makes it incorrect if it is switched off.
     pub rule: &'static str,
 }

@@ -65,7 +65,7 @@ impl ExampleProgram {
             group: GROUP.say(language).to_owned(),
             aliases: aliases.map(compact).collect(),
             link: link_of(scenario(self.case.name, &self.source(language))),
-            lessons: vec![self.listing.lesson.to_owned()],
+            lessons: self.listing.lesson.into_iter().map(str::to_owned).collect(),
             ..Algorithm::default()
         }
     }
