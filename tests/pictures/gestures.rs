@@ -156,10 +156,6 @@ fn requests_have_the_letters_of_the_phase_figure() {
 }
 
 #[test]
-fn going_back_to_the_start_does_not_turn_a_run_into_a_drawing() {
+fn the_game_of_flp_is_no_drawing_at_its_start() {
     assert!(!run_at(bivalent::wire::FLP_LINK, 0).view(English).by_hand);
-
-    let mut run = run_at("#v1/paxos?n=3&proposers=0&do=ask.0.propose.0", 5);
-    run.seek(0);
-    assert!(!run.view(English).by_hand);
 }

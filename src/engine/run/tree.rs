@@ -466,13 +466,6 @@ impl<P: Protocol> RunTree<P> {
             .is_some()
     }
 
-    /// Like [`RunTree::is_manual`], but also considers the later steps that have been simulated, so
-    /// that going back does not change the answer.
-    pub fn is_manual_throughout(&self) -> bool {
-        let last = self.machine.log().last_step();
-        ManualRun::from_run(&self.machine, &self.current_branch().scenario, last).is_some()
-    }
-
     /// Returns the whole run as a manual run, if it is one.
     fn manual_run(&mut self) -> Option<ManualRun> {
         let here = self.machine.step();

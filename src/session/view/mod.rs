@@ -169,7 +169,7 @@ impl OpenRun {
     /// the same, but is no drawing.
     fn is_drawn_by_hand(&self) -> bool {
         let name = self.scenario().name.as_deref();
-        name != Some(OPENING) && !has_graph(name) && self.tree.is_manual_throughout()
+        name != Some(OPENING) && !has_graph(name) && self.tree.is_manual()
     }
 
     /// Returns the part of [`Self::view`] that is needed to draw the network. Its cost does not
