@@ -40,6 +40,27 @@ fn search(run: &Session, max_states: u64) -> SearchSeries {
     series
 }
 
+/// Like [`search`], but with simulated rounds, and it skips a further system that cannot be searched.
+/// Returns `None` if the first one cannot.
+fn search_as_the_page(run: &Session, max_states: u64) -> Option<SearchSeries> {
+    let plan = run.plan_search(English);
+    let systems: Vec<_> = plan.systems.iter().map(|system| open_at_end(&system.link)).collect();
+    let portfolio = SearchPortfolio::new(SearchTarget::Violation, None).with_simulated_rounds();
+    let mut series = SearchSeries::new(plan, &portfolio);
+
+    while series.best_finding().is_none()
+        && series.visited_state_count() <= max_states
+        && let Some(job) = series.assign()
+    {
+        match systems[job.system].search(SearchTarget::Violation, job.round, English) {
+            Ok(result) => series.record(job, result),
+            Err(_) if series.skip(job) => {}
+            Err(_) => return None,
+        }
+    }
+    Some(series)
+}
+
 fn shown(run: &Session) -> ShownFinding {
     let series = search(run, 2_000_000);
     let (_, finding) = series.best_finding().expect("there is a counterexample");
@@ -87,7 +108,11 @@ fn search_with_any_clause_off_finds_a_failure_or_states_its_bounds() {
             assert!(switch.is_off(&run.view(English)), "{about}");
             switch_count += 1;
 
-            let series = search(&run, STATES_PER_SWITCH);
+            // If the search cannot start, the page shows the prepared run at once.
+            let Some(series) = search_as_the_page(&run, STATES_PER_SWITCH) else {
+                assert!(run.plan_search(English).prepared.is_some(), "{about}");
+                continue;
+            };
             if series.best_finding().is_some() {
                 continue;
             }
