@@ -237,7 +237,8 @@ test("on a phone, one button lists the challenges", async (t) => {
   await waiting(page);
   await handle(page, 1).tap();
   await page.locator(".sentence", { hasText: "Make another move" }).waitFor();
-  await handle(page, 1).tap();
+  // A second tap so soon would be a double tap, which counts once.
+  await handle(page, 1).click();
   await solved(page, "X and Y are both chosen.");
   await page.getByRole("tab", { name: "Ballots", selected: true }).waitFor();
 });

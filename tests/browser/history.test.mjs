@@ -23,7 +23,7 @@ test("the way back leads from a lesson to the run that was open, with all that w
   // The previous run stays until the engine for the lesson has loaded.
   await isDown(page).waitFor({ state: "detached" });
   await page.locator(".lesson-next").click();
-  await until(() => page.url().endsWith("beat=2"), "the next part's address");
+  await until(() => page.url().endsWith("beat=message"), "the next part's address");
 
   await back(page);
   await isDown(page).waitFor();
