@@ -244,14 +244,23 @@ impl Request {
         let starts_work = matches!(action, Action::Input(..) | Action::Recover(..));
         let settles_until = if starts_work { after.step() + MAX_SETTLING_STEPS } else { 0 };
         let due = Self { avoided, settles_until, ..Self::due() };
-        match Lookup::at(before) {
+
+        // Maintenance continues the latest join. In one's own network, that has no lookup to repeat.
+        let last = Lookup::at(before);
+        let is_upkeep = matches!(action, Action::Input(_, text) if text == "upkeep");
+        let newcomer = if is_upkeep && last.is_none() {
+            let earlier = &before.scenario.interventions;
+            earlier.iter().rev().find_map(|done| asked_to_join(&done.action))
+        } else {
+            asked_to_join(action)
+        };
+
+        match last {
             Some(last) if last.is_running() && after.running().contains(last.origin()) => {
                 Self::made(after, last.origin(), last.trace.key)
             }
             // Until then a new node can find the others, but they cannot find it.
-            _ if let Some(p) =
-                asked_to_join(action).filter(|_| after.goal.joins_need_maintenance) =>
-            {
+            _ if let Some(p) = newcomer.filter(|_| after.goal.joins_need_maintenance) => {
                 let key = space.format.after(space.id(p), 1);
                 Self { key, first_asked: p.0, avoided: ProcessSet::default(), ..due }
             }
