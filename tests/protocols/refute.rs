@@ -78,6 +78,7 @@ const REGRESSIONS: &[&str] = &[
     "#v1/commit?n=3&do=5:drop.0-4;drop.0-3&at=21",
     "#v1/one-hop?ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&do=ask.11.join;3:drop.10-1&at=3",
     "#v1/attempts?n=2&do=6:crashduring.1.1;ask.1.repeat;10:recover.1.nothing;16:crash.0;18:recover.0.nothing&at=18",
+    "#v1/paxos?n=1&schedule=gst.100&do=8:pause.0;10:resume.0&at=11",
     "#v1/own?code=dZJNjqMwEIX3nKLUvTFqhDK9jMScYJazi6LIQBGsGBvZhgwazd2n_JdOt2gWiaCqXr332a_wWzsuQZseDbQbdFJ3N3uEHqVY6ZNWHYLSbhTqCsiNFPSx4woGLaW-1_BLqJuFG-IMbkRholRdBCFo4FDcuXB-uoHTGfafV5jQWn5FC9wCU8vUoqnAour9_8rlgmUx0v6eZP7-A_hWiEyA5NZBFIHB6ImMdyPMRne0pUjRsA-OCnofKObF8o3FRccdWaVb3W_BkaUdghAJB4L8Qrs4p1Xh-2LotwZ-hNeUvObzTHOMhXJFWXOkMrR5UUaI0dgKXhKJlwpSe0qffaY6y3AyrOR9d_E-0LjdU_0itmeLK3tHk12VnonVRII7j3wDhQSULkrYTbfDBEoP6Nl9lPm67_i9kzC4Vzk-EW9g4n8y3lSHt3QK4dqc4vSZWmM9lLzNQRi6LUJRHOOwZ4ld0vePGIBLyYJOfUXH5goOJfxs4uzpcA5CsxeJvJ6Gn4_D4KRXZGGq_NTxuJP5yKLy-3m37aka8OCKyi3kcbvQz2XkK15acsISfcyGDLrFqJBGomJz_dhbQtPA-0eOj8niPw&do=ask.3.say.1&at=2",
 ];
 

@@ -10,6 +10,7 @@ use bivalent_engine::run::{
 use bivalent_engine::sim::{Action, Event, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::OpenRun;
+use bivalent_wire::property::ONE_CHOSEN;
 use bivalent_wire::{ProcessView, RoleKind, RunView};
 use std::collections::BTreeMap;
 
@@ -93,9 +94,10 @@ impl Facts<'_> {
             ["Every", "process", "decided", value, ..] => {
                 Some(self.view.processes.iter().all(|process| has_decided(process, value)))
             }
-            [value, "is", "chosen", ..] => Some(
-                is_decided(value) || locked.is_some_and(|it| self.view.value_name(it.0) == value),
-            ),
+            [value, "is", "chosen", ..] => {
+                let is_locked = locked.is_some_and(|it| self.view.value_name(it.0) == value);
+                Some(is_decided(value) || is_locked || self.has_chosen_alone())
+            }
             [value, "is", "decided", ..] if value != "Nothing" => {
                 // A decision stands even if those that still run have lost it with their disks.
                 let losses = self.run.tree().current_run().engine().storage_losses();
@@ -114,6 +116,13 @@ impl Facts<'_> {
             }
             _ => None,
         }
+    }
+
+    /// True if the only process has voted. That chooses a value, but agreement reports no lock for a
+    /// majority of one.
+    fn has_chosen_alone(&self) -> bool {
+        let one_chosen = self.view.lanes.iter().find(|property| property.name == ONE_CHOSEN);
+        self.view.processes.len() == 1 && one_chosen.is_some_and(|it| !it.witness.is_empty())
     }
 
     /// Checks what is said to have happened on the way to this step.
