@@ -1,7 +1,7 @@
 //! Reads histories as textbooks print them, with the operations after their process: `P1: W(x)1 R(y)0`.
 //!
-//! Such a history has no times, unless its operations are drawn as intervals: `|--Wx1--|`. Prose
-//! around it is skipped, but a line with an operation is either read or an error.
+//! Such a history has no times, unless its operations are drawn as intervals: `|--Wx1--|` or
+//! `--|Wx1|--`. Prose around it is skipped, but a line with an operation is either read or an error.
 
 pub mod initial;
 mod syntax;
@@ -15,8 +15,8 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::{Phrase, clip};
 use std::collections::{BTreeMap, BTreeSet};
 use syntax::{
-    find_operation, inner_label, interval_ends, is_call, is_operation, label, operation,
-    without_remark,
+    find_operation, inner_label, interval_ends, is_call, is_operation, is_timeline, label,
+    operation, without_remark,
 };
 
 /// The number of columns that an operation without an interval occupies.
@@ -105,7 +105,7 @@ pub fn read(text: &str) -> Result<RawHistory<'_>, HistoryError> {
     let similar = notation::process_lines(text, is_operation);
     let similar: BTreeSet<usize> = similar.iter().map(|row| row.entries.line).collect();
     let is_double_spaced = similar.iter().all(|line| !similar.contains(&(line + 1)));
-    let mut reader = Reader::default();
+    let mut reader = Reader { has_timeline: has_timeline(text), ..Reader::default() };
     for (row, rest) in lines(text).zip(text.lines()) {
         let line = row.entries.line;
         let found = find_operation(Scanner { line, column: 0, rest });
@@ -129,6 +129,15 @@ pub fn read(text: &str) -> Result<RawHistory<'_>, HistoryError> {
     Ok(RawHistory { initial, has_rows: true, ..reader.history })
 }
 
+/// True if the operations are drawn on dashed lines.
+fn has_timeline(text: &str) -> bool {
+    lines(text).zip(text.lines()).any(|(row, line)| {
+        // In a table, dashes mark an empty cell.
+        let is_table_row = !row.name.is_empty() && line.trim_start().starts_with('|');
+        !is_table_row && is_timeline(row.entries)
+    })
+}
+
 /// The part of a process that has been read.
 struct Process {
     line: usize,
@@ -147,13 +156,14 @@ struct Reader<'a> {
     /// the next exercise.
     paragraph: usize,
     rows: usize,
+    has_timeline: bool,
 }
 
 impl<'a> Reader<'a> {
     fn read_row(&mut self, Row { name, mut entries, .. }: Row<'a>) -> Result<(), HistoryError> {
         self.rows += 1;
         let count = self.history.entries.len();
-        let [_, mut opened] = interval_ends(&mut entries);
+        let [_, mut opened] = interval_ends(&mut entries, self.has_timeline);
         if !name.is_empty() || opened.is_some() {
             self.current = name;
         }
@@ -171,7 +181,7 @@ impl<'a> Reader<'a> {
             if !follows_operation || next == self.current {
                 self.paragraph += 1;
             }
-            [_, opened] = interval_ends(&mut entries);
+            [_, opened] = interval_ends(&mut entries, self.has_timeline);
             let is_column_heading = !follows_operation && entries.rest.is_empty();
             self.current = if is_column_heading { "" } else { next };
         }
@@ -209,7 +219,14 @@ impl<'a> Reader<'a> {
         if process.paragraph != *paragraph {
             return Err(HistoryError::Line { line, expected: ONE_HISTORY, found: name });
         }
-        let [closed, next] = interval_ends(entries);
+
+        let is_pending = entries.rest.trim_start().starts_with(['-', '.', '…']);
+        let [closed, next] = interval_ends(entries, self.has_timeline);
+        // The bar before this operation has only closed the previous one.
+        if self.has_timeline && closed.is_none() && !is_pending {
+            return Err(before.error(INTERVALS).into());
+        }
+
         // Without intervals, columns only order the operations of a process and place their bars.
         let column = process.free_column.max(before.column as u64);
         process.free_column = column + BAR_COLUMNS + 1;

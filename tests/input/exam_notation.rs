@@ -255,6 +255,16 @@ fn history_is_checked_for_linearizability_only_if_it_has_intervals() {
         ("Initially x = 5. / P1: R(x)5 cas(x,5,6) cas(x,5,7) fails", &[("sequential", true)]),
         ("C1: |-Wx1-| / C2:     |-Rx0-|", &[("linearizable", true), ("sequential", true)]),
         ("|-Wx1-| /          |-Rx0-|", &[("linearizable", false), ("sequential", true)]),
+        (
+            "P: --|Wx1|--------> / Q: --------|Rx0|-->",
+            &[("linearizable", false), ("sequential", true)],
+        ),
+        (
+            "P: |Wx1|--|Wx2|--> / Q: --------[Rx1]-->",
+            &[("linearizable", true), ("sequential", true)],
+        ),
+        ("P: --Wx1--------> / Q: --------Rx0-->", &[("sequential", true)]),
+        ("|P1|Wx1|--| / |P2|--|Rx0|", &[("sequential", true)]),
         ("|-Wx1-- /          |-Rx0-|", &[("linearizable", true), ("sequential", true)]),
     ] {
         let lanes = history(text).lanes;

@@ -124,12 +124,29 @@ pub fn operation<'a>(scanner: &mut Scanner<'a>) -> Option<(Option<&'a str>, RawA
 }
 
 /// Takes the gap before an operation. Returns the columns at which it closes and opens an interval.
-pub fn interval_ends(scanner: &mut Scanner<'_>) -> [Option<u64>; 2] {
+///
+/// Bars also separate the cells of a table. So one opens an interval only if dashes follow it, or if
+/// the history `has_timeline`.
+pub fn interval_ends(scanner: &mut Scanner<'_>, has_timeline: bool) -> [Option<u64>; 2] {
     let start = scanner.column;
     let gap = scanner.gap();
     let column = |at: usize| (start + gap[..at].chars().count()) as u64;
-    let opens = gap.rfind(['|', '[']).filter(|at| gap[*at..].contains('-'));
+    let opens = gap.rfind(['|', '[']).filter(|at| has_timeline || gap[*at..].contains('-'));
     [gap.find(['|', ']']), opens].map(|at| at.map(column))
+}
+
+/// True if a row's first operation stands between bars on a dashed line: `--|W(x)1|--`.
+pub fn is_timeline(mut entries: Scanner<'_>) -> bool {
+    let before = entries.gap().trim_end();
+    if operation(&mut entries).is_none() {
+        return false;
+    }
+
+    let after = entries.gap().trim_start();
+    match (before.strip_suffix(['|', '[']), after.strip_prefix(['|', ']'])) {
+        (Some(left), Some(right)) => left.ends_with("--") || right.starts_with("--"),
+        _ => false,
+    }
 }
 
 /// Takes a label such as `P1:` or `Process three (slow):`, and returns the name in it.
