@@ -9,7 +9,7 @@ use serde_json::json;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The run: a URL, the part after its #, or a .py or .md file. The adversary starts at the link's current step
+    /// The run: a URL, the part after its #, or a file. The adversary starts at the link's current step
     #[arg(default_value = "v1/paxos?n=3&at=0")]
     pub link: String,
     /// Number of stages; each ends by delivering the oldest pending message or event

@@ -1,11 +1,10 @@
 //! `check`: checks the consistency of a history of operations.
 
-use super::program::BlockRun;
-use super::{CommandResult, OutputFormat, Report, UNKNOWN, VIOLATED, import, text};
+use super::input::{self, Options, Source};
+use super::{CommandResult, OutputFormat, Report, UNKNOWN, VIOLATED, program, text};
 use bivalent_history::{
     ConsistencyModel, DEFAULT_LIMIT, DataModelKind, Evidence, RecordedHistory, read,
 };
-use bivalent_playground::Document;
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::words::{Language, LocalizedError, group_digits};
 use bivalent_wire::{ConsistencyVerdictView, VerdictStatus};
@@ -38,9 +37,9 @@ pub struct Arguments {
     /// Also checks causal consistency and the four session guarantees
     #[arg(long)]
     weaker: bool,
-    /// Memory limit, at which the check ends as inconclusive; a higher limit allows a longer search
-    #[arg(long, value_name = "MEGABYTES", default_value_t = DEFAULT_MEGABYTES)]
-    memory: usize,
+    /// Memory limit, in megabytes or as in 8G, at which the check ends as inconclusive
+    #[arg(long, value_name = "SIZE", value_parser = text::parse_size, default_value_t = DEFAULT_MEGABYTES as u64)]
+    memory: u64,
     #[command(flatten)]
     format: OutputFormat,
 }
@@ -63,7 +62,8 @@ pub fn check_history(arguments: &Arguments, language: Language) -> CommandResult
         questions.truncate(1);
     }
     questions.extend(ConsistencyModel::WEAK.into_iter().filter(|_| arguments.weaker));
-    let limit = arguments.memory.saturating_mul(VALUES_PER_MEGABYTE);
+    let megabytes = usize::try_from(arguments.memory >> 20).unwrap_or(usize::MAX);
+    let limit = megabytes.saturating_mul(VALUES_PER_MEGABYTE);
     let answers = questions.into_iter().map(|it| record.judge(it, limit, language));
     let answers: Vec<ConsistencyVerdictView> = answers.collect();
     let is_any = |status| answers.iter().any(|it| it.status == status);
@@ -101,32 +101,16 @@ fn read_history(
     model: Option<DataModelKind>,
     language: Language,
 ) -> Result<RecordedHistory, Box<dyn std::error::Error>> {
-    let name = file.to_string_lossy();
-    if super::program::is_source_file(&name) && !super::program::is_markdown(file) {
-        let link = super::program::link_of_file(&name, BlockRun::Figure, true, language)?;
-        return history_from_link(&link, language);
+    let source = Source::read(file)?;
+    // A recorded history is read directly, because it may be too large for a link.
+    if let Source::File { path, text } = &source
+        && !program::is_python(path)
+        && !is_link(text)
+    {
+        return Ok(read(text, model).map_err(|error| error.explain(language))?);
     }
-    if !file.exists() && LinkFragment::read(&name).is_ok() {
-        return history_from_link(&name, language);
-    }
-    let text = import::read_text(file).map_err(|error| format!("cannot read {name}: {error}"))?;
-    // The file or standard input may itself contain a link.
-    let is_line = text.len() < 100_000 && text.trim().lines().count() == 1;
-    if is_line && !text.trim_start().starts_with(['{', '[']) && LinkFragment::read(&text).is_ok() {
-        return history_from_link(&text, language);
-    }
-    Ok(read(&text, model).map_err(|error| error.explain(language))?)
-}
 
-/// Returns the operation history that a URL encodes, or that the clients of its simulated run
-/// produce.
-fn history_from_link(
-    link: &str,
-    language: Language,
-) -> Result<RecordedHistory, Box<dyn std::error::Error>> {
-    let resolved = super::editor_link::resolve(link, BlockRun::Figure, true, language)?;
-    let link = resolved.as_deref().unwrap_or(link);
-    let opened = Document::open(link).map_err(|error| error.explain(language))?;
+    let opened = input::resolve(source, Options::default(), language)?.into_document(language)?;
     opened.history().ok_or_else(|| {
         say!(
             language,
@@ -135,6 +119,12 @@ fn history_from_link(
         )
         .into()
     })
+}
+
+/// True if a file contains only a link.
+fn is_link(text: &str) -> bool {
+    let is_line = text.len() < 100_000 && text.trim().lines().count() == 1;
+    is_line && !text.trim_start().starts_with(['{', '[']) && LinkFragment::read(text).is_ok()
 }
 
 fn format_verdict(

@@ -1,22 +1,22 @@
 //! `draw`: draws a run's space-time diagram, an overlay network's ring or a history's timeline.
 
 use super::export::open_document;
-use super::{CommandResult, Report, text};
+use super::{CommandResult, files, text};
 use bivalent_draw::{MAX_VISIBLE_STEPS, render_history_svg, render_sketch_svg};
 use bivalent_playground::export::{export_overlay, session_svg};
 use bivalent_playground::{Document, recent_events};
-use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ColourTheme, DiagramAxis, ExportFormat, FigureOptions, ShownClocks};
+use bivalent_wire::{
+    ColourTheme, DiagramAxis, ExportFormat, FigureOptions, FileContent, ShownClocks,
+};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use std::fs;
 use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The run, overlay or history: a URL, the part after its #, or a .py or .md file
+    /// The run, overlay or history: a URL, the part after its #, or a file
     pub link: String,
-    /// Writes SVG to FILE, or to standard output if FILE is omitted
+    /// Writes SVG to FILE, or to standard output if FILE is - or omitted
     #[arg(long, value_name = "FILE", required = true, num_args = 0..=1)]
     svg: Option<Option<PathBuf>>,
     /// The last step to draw [default: the link's `at`, or else the end of the run, up to step
@@ -63,13 +63,8 @@ pub fn draw_diagram(arguments: &Arguments, language: Language) -> CommandResult 
         }
         Document::Lab(lab) => render_history_svg(&lab.view(language), figure, language),
     };
-    let Some(file) = arguments.svg.iter().flatten().next() else {
-        return Ok(Report { text: picture, notices, ..Report::default() });
-    };
-    let name = file.display();
-    fs::write(file, picture).map_err(|error| format!("cannot write {name}: {error}"))?;
-    notices.push(say!(language, "wrote {name}", "已写入 {name}"));
-    Ok(Report { notices, ..Report::default() })
+    let file = arguments.svg.clone().flatten().unwrap_or_else(|| "-".into());
+    files::write_result(&file, FileContent::Text(picture), notices, language)
 }
 
 /// Parses `--theme`.

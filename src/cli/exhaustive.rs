@@ -172,20 +172,6 @@ fn describe_progress(
     )
 }
 
-/// Parses a size such as `500M` or `1.5GiB`. The units are powers of 1024.
-pub fn parse_size(text: &str) -> Result<u64, String> {
-    let text = text.trim().to_ascii_uppercase();
-    let text = text.strip_suffix("IB").or(text.strip_suffix('B')).unwrap_or(&text);
-    let mut units = [('K', 10), ('M', 20), ('G', 30), ('T', 40)].into_iter();
-    let bytes = units.find_map(|(unit, shift)| {
-        Some(text.strip_suffix(unit)?.trim().parse::<f64>().ok()? * (1u64 << shift) as f64)
-    });
-    let bytes = bytes.filter(|bytes| (f64::from(1 << 20)..=(1u64 << 60) as f64).contains(bytes));
-    bytes
-        .map(|bytes| bytes as u64)
-        .ok_or_else(|| "expected a size of at least 1M with its unit, as in 500M or 8G".to_owned())
-}
-
 fn format_size(bytes: u64) -> String {
     match bytes.div_ceil(1 << 20) {
         mebibytes @ ..1024 => format!("{mebibytes} MiB"),
@@ -202,16 +188,6 @@ pub fn reduction_names(Reductions { merging, symmetry, order }: Reductions) -> V
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn sizes_need_a_unit() {
-        for (text, mebibytes) in [("500M", 500), ("8g", 8192), ("1.5 GiB", 1536), ("2048kb", 2)] {
-            assert_eq!(parse_size(text), Ok(mebibytes << 20), "{text}");
-        }
-        for text in ["", "500", "G", "0M", "-1G", "1K", "nanG", "infG", "5X"] {
-            assert!(parse_size(text).is_err(), "{text}");
-        }
-    }
 
     #[test]
     fn progress_shows_states_rate_depth_and_memory() {

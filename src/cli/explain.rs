@@ -9,7 +9,7 @@ use bivalent_wire::{ParameterView, RunView};
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The link to explain: a URL, the part after its #, or a .py or .md file
+    /// The link to explain: a URL, the part after its #, or a file
     pub link: String,
 }
 

@@ -3,7 +3,7 @@
 use super::draw::{axis_parser, theme_parser};
 use super::run::{DEFAULT_STEP_COUNT, explicit_step};
 use super::stepless::finish_simulation;
-use super::{CommandResult, Report, text};
+use super::{CommandResult, files, text};
 use bivalent_playground::export::{
     ExportWarning, Film, export, export_figure, export_history, export_overlay, figure_warnings,
     rasterize, run_warnings,
@@ -19,19 +19,19 @@ use bivalent_wire::{
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use indicatif::ProgressBar;
 use std::error::Error;
-use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The run, overlay or history: a URL, the part after its #, or a .py or .md file
+    /// The run, overlay or history: a URL, the part after its #, or a file
     pub link: String,
     /// File format. gif, animated-svg, player, poster and panels show the figure that the link describes
-    #[arg(long, value_name = "FORMAT", value_parser = format_parser())]
-    format: Format,
-    /// Output file, or a folder to write it to under its default name [default: standard output,
-    /// for text formats]
-    #[arg(long, value_name = "FILE")]
+    /// [default: by the extension of --out]
+    #[arg(long, value_name = "FORMAT", value_parser = format_parser(), required_unless_present = "out")]
+    format: Option<Format>,
+    /// Output file, a folder to write it to under its default name, or - for standard output
+    /// [default: standard output, for text formats]
+    #[arg(short, long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// The last step of a run to export; a figure's own range takes precedence [default: the link's
     /// `at`, or else the end of the run, up to step 1000]
@@ -58,6 +58,23 @@ enum Format {
     Poster,
 }
 
+impl Format {
+    /// Returns the format that a file's extension stands for.
+    fn of_file(path: &Path) -> Option<Self> {
+        let name = path.file_name()?.to_string_lossy().to_lowercase();
+        if name.ends_with(".gif") {
+            return Some(Self::Gif);
+        }
+
+        let has_ending = |ending: &str| name.ends_with(&format!(".{ending}"));
+        let matching = ExportFormat::ALL
+            .into_iter()
+            .filter(|format| has_ending(format.extension()) || has_ending(format.name()));
+        // `a.animated.svg` also ends in `.svg`.
+        matching.max_by_key(|format| format.extension().len()).map(Self::Engine)
+    }
+}
+
 fn format_parser() -> impl TypedValueParser<Value = Format> {
     let engine = ExportFormat::ALL.map(|format| (format.name(), Format::Engine(format)));
     let figure = [("gif", Format::Gif), ("player", Format::Player), ("poster", Format::Poster)];
@@ -70,26 +87,28 @@ fn format_parser() -> impl TypedValueParser<Value = Format> {
 
 /// Runs `bivalent export`: writes a file in the requested format.
 pub fn export_run(arguments: &Arguments, language: Language) -> CommandResult {
-    const NEEDS_FILE: &str = "a binary format needs --out FILE";
-    if matches!(arguments.format, Format::Gif) && arguments.out.is_none() {
-        return Err(NEEDS_FILE.into());
+    let out = arguments.out.as_deref().unwrap_or(Path::new("-"));
+    let format = arguments.format.or_else(|| Format::of_file(out)).ok_or_else(|| {
+        let name = out.display();
+        say!(
+            language,
+            "the name `{name}` does not tell the format: give --format, or an extension such as .svg, .png, .gif or .html",
+            "无法从名称 `{name}` 判断格式：请指定 --format，或使用 .svg、.png、.gif、.html 等扩展名"
+        )
+    })?;
+    let is_binary = matches!(format, Format::Gif | Format::Engine(ExportFormat::Png));
+    if is_binary && arguments.out.is_none() {
+        return Err("a binary format needs --out FILE".into());
     }
+
     let mut warnings = Vec::new();
-    let file = make_file(arguments, language, &mut warnings)?;
+    let file = make_file(arguments, format, language, &mut warnings)?;
     let notice = |ExportWarning { text, .. }| say!(language, "Warning: {text}", "警告：{text}");
-    let mut notices: Vec<_> = warnings.into_iter().map(notice).chain(file.remark).collect();
-    let Some(out) = &arguments.out else {
-        return match file.content {
-            FileContent::Text(text) => Ok(Report { text, notices, ..Report::default() }),
-            FileContent::Bytes(_) => Err(NEEDS_FILE.into()),
-        };
-    };
-    let out = if out.is_dir() { out.join(file.name) } else { out.clone() };
-    let name = out.display();
-    let written = fs::write(&out, file.content.bytes());
-    written.map_err(|error| format!("cannot write {name}: {error}"))?;
-    notices.push(say!(language, "wrote {name}", "已写入 {name}"));
-    Ok(Report { notices, ..Report::default() })
+    let notices = warnings.into_iter().map(notice).chain(file.remark).collect();
+
+    let is_folder = out.is_dir() && !files::is_standard_stream(out);
+    let out = if is_folder { out.join(file.name) } else { out.to_owned() };
+    files::write_result(&out, file.content, notices, language)
 }
 
 /// Opens a link for drawing or exporting. A run goes to step `to`, or else to the link's step or
@@ -114,6 +133,7 @@ pub fn open_document(
 
 fn make_file(
     arguments: &Arguments,
+    format: Format,
     language: Language,
     warnings: &mut Vec<ExportWarning>,
 ) -> Result<ExportedFile, Box<dyn Error>> {
@@ -124,10 +144,10 @@ fn make_file(
         None => Ok(link.clone()),
     };
     let options = FigureOptions { shade, small: arguments.narrow, ..FigureOptions::default() };
-    if !matches!(arguments.format, Format::Engine(format) if !format.is_figure()) {
+    if !matches!(format, Format::Engine(format) if !format.is_figure()) {
         *warnings = figure_warnings(link, to, language);
     }
-    let format = match arguments.format {
+    let format = match format {
         Format::Player => return Ok(Film::record(&figure_link()?, language)?.player_file()),
         Format::Poster if arguments.narrow => {
             return Ok(Film::record(&figure_link()?, language)?.narrow_poster_file(shade));

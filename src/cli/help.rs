@@ -14,12 +14,14 @@ const GROUPS: [(&str, &[&str]); 5] = [
 pub fn with_grouped_commands(parser: Command) -> Command {
     let mut groups = String::new();
     for (heading, names) in GROUPS {
-        groups += &format!("{heading}:\n");
-        for command in names.iter().filter_map(|name| parser.find_subcommand(name)) {
-            let about = command.get_about().map(ToString::to_string).unwrap_or_default();
-            groups += &format!("  {:<10} {about}\n", command.get_name());
-        }
-        groups.push('\n');
+        // A command of its own makes clap wrap the group at the terminal's width.
+        let members = names.iter().filter_map(|name| parser.find_subcommand(name));
+        let members = members.enumerate().map(|(nth, command)| command.clone().display_order(nth));
+        let mut group = Command::new(heading)
+            .subcommands(members)
+            .disable_help_subcommand(true)
+            .help_template("{name}:\n{subcommands}");
+        groups += &format!("{}\n", group.render_help());
     }
     parser.help_template(format!(
         "{{about}}\n\n{{usage-heading}} {{usage}}\n\n{groups}Options:\n{{options}}{{after-help}}"

@@ -1,6 +1,6 @@
 //! `lessons`: validates a folder of lessons and compiles them, and the catalog, for the page.
 
-use super::encoding::decode_text;
+use super::files::{self, read_text};
 use super::{CommandResult, Report};
 use bivalent_playground::export::link_svg;
 use bivalent_playground::lesson::{ParsedLesson, check, read};
@@ -45,12 +45,11 @@ pub fn compile_lessons(arguments: &Arguments) -> CommandResult {
         return Err(problems.join("\n").into());
     }
     if let Some(out) = &arguments.out {
-        fs::create_dir_all(out).map_err(|error| path_error(out, &error))?;
+        files::create_folder(out)?;
         let glossary =
             arguments.glossary.as_deref().map(read_text).transpose()?.unwrap_or_default();
         for file in data_files(&lessons, &glossary).into_iter().chain(failure_table_files()?) {
-            let path = out.join(file.name);
-            fs::write(&path, file.bytes).map_err(|error| path_error(&path, &error))?;
+            files::write(&out.join(file.name), &file.bytes)?;
         }
     }
     let entry = |[english, _]: &[ParsedLesson; 2]| {
@@ -62,10 +61,6 @@ pub fn compile_lessons(arguments: &Arguments) -> CommandResult {
 
 fn path_error(path: &Path, error: &dyn Error) -> Box<dyn Error> {
     format!("{}: {error}", path.display()).into()
-}
-
-fn read_text(path: &Path) -> Result<String, Box<dyn Error>> {
-    fs::read(path).map(decode_text).map_err(|error| path_error(path, &error))
 }
 
 /// Reads all lessons of a folder, each in both languages.

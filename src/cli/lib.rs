@@ -25,8 +25,10 @@ mod explain;
 mod explore;
 mod export;
 mod figures;
+mod files;
 mod help;
 mod import;
+mod input;
 mod lessons;
 mod list;
 mod mark;
@@ -49,6 +51,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 use std::error::Error;
 use std::io::{self, ErrorKind, Write};
+use std::path::Path;
 use std::process::ExitCode;
 
 /// Exit code: a property violation was found, or fuzzing showed one of Bivalent's verdicts to be
@@ -67,8 +70,8 @@ const PEER_FAILED: u8 = 5;
 const INTERRUPTED: u8 = 130;
 
 const EXAMPLES: &str = "\
-LINK is a full URL or the part after its #. Quote it, because the shell interprets # and &.
-A program's .py file can stand in its place.
+LINK is a full URL or the part after its #. Quote it, because the shell interprets # and &. \
+A program, a Markdown file or any other file that `import` opens can stand in its place, and - is standard input.
 
 Examples:
   bivalent list
@@ -79,7 +82,7 @@ Examples:
   bivalent explore 'v1/commit?n=3' --property termination
   bivalent adversary 'v1/paxos?n=3&at=0' --stages 100
   bivalent draw 'v1/paxos?n=3&at=40' --theme dark --svg
-  bivalent export 'v1/paxos?n=3&at=40' --format mermaid
+  bivalent export 'v1/paxos?n=3&at=40' -o paxos.svg
   bivalent explain 'v1/paxos?n=3&do=12:crash.0;30:recover.0&at=60'
 
 Exit codes:
@@ -214,12 +217,13 @@ fn execute(mut command: Command, lang: Language) -> CommandResult {
         _ => program::BlockRun::Start,
     };
     if let Some(link) = command.link_mut() {
-        if program::is_source_file(link) {
-            *link = program::link_of_file(link, run, warns, lang)?;
-        } else if let Some(resolved) = editor_link::resolve(link, run, warns, lang)? {
-            *link = resolved;
-        }
+        let source = input::Source::read(Path::new(link))?;
+        let options = input::Options { run, warns, part: 0 };
+        let (resolved, notice) = input::resolve(source, options, lang)?.into_link(lang);
+        notice.iter().for_each(|notice| print_notice(notice));
+        *link = resolved;
     }
+
     match command {
         Command::List(arguments) => list::list_protocols(&arguments, lang),
         Command::Run(arguments) => run::replay_run(&arguments, lang),
@@ -253,7 +257,7 @@ pub fn main() -> ExitCode {
         Ok(report) => print(&report),
         Err(error) => {
             print_notice(&format!("error: {}", text::replace_controls(&error.to_string())));
-            BAD_INPUT
+            if error.is::<files::WriteError>() { NOT_WRITTEN } else { BAD_INPUT }
         }
     };
     ExitCode::from(code)

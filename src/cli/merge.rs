@@ -3,10 +3,9 @@
 use super::explore::RandomSearchResult;
 use super::seeds::ShardResult;
 use super::sweep::SweepResult;
-use super::{CommandResult, OutputFormat};
+use super::{CommandResult, OutputFormat, files};
 use bivalent_wire::words::Language;
 use serde::Deserialize;
-use std::fs;
 use std::path::PathBuf;
 
 #[derive(clap::Args)]
@@ -28,8 +27,6 @@ enum ResultFile {
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 enum MergeError {
-    #[error("{0}: {1}")]
-    Unreadable(String, String),
     #[error("{0} is not a result of `sweep --json` or `explore --random --json`")]
     NoResult(String),
     #[error(
@@ -45,8 +42,7 @@ pub fn merge_results(arguments: &Arguments, language: Language) -> CommandResult
     let mut searched = Vec::new();
     for file in &arguments.files {
         let name = file.display().to_string();
-        let text = fs::read_to_string(file)
-            .map_err(|error| MergeError::Unreadable(name.clone(), error.to_string()))?;
+        let text = files::read_text(file)?;
         match serde_json::from_str(&text).map_err(|_| MergeError::NoResult(name))? {
             ResultFile::Swept(one) => swept.push(one),
             ResultFile::Searched(one) => searched.push(one),

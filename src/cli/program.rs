@@ -1,19 +1,17 @@
 //! `program`: checks the source file of a user-defined protocol and prints a URL that runs it.
 
-use super::markdown::fences::Fence;
-use super::markdown::{self, fences};
-use super::{BAD_INPUT, CommandResult, OutputFormat, Report, import, print_notice, text};
+use super::{BAD_INPUT, CommandResult, OutputFormat, Report, files, markdown, print_notice, text};
 use bivalent_history::FileKind;
 use bivalent_playground::export::{
     ProgramDiagnostics, block_diagnostics, block_start, resolve_block, without_files,
 };
-use bivalent_playground::{Link, link_of};
+use bivalent_playground::notation::fences::Fence;
+use bivalent_playground::{Link, link_of, main_blocks};
 use bivalent_protocols::own::{CODE, compile_errors, compile_warnings, scenario_of};
-use bivalent_wire::block::{BlockError, is_bare_program, program_file, starts_program};
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::DiagnosticView;
+use bivalent_wire::block::{BlockError, starts_function};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};
-use bivalent_wire::{DiagnosticView, EditorLink};
 use serde_json::json;
 use std::error::Error;
 use std::path::{Path, PathBuf};
@@ -41,7 +39,7 @@ pub enum BlockRun {
 
 /// A program's link, which is empty if it has errors. Lines are those of the file.
 #[derive(Default)]
-struct Checked {
+pub struct Checked {
     link: String,
     errors: Vec<DiagnosticView>,
     warnings: Vec<DiagnosticView>,
@@ -49,8 +47,7 @@ struct Checked {
 
 /// Checks the source of a user-defined protocol and prints a URL that runs it, or the errors found.
 pub fn check_program(arguments: &Arguments, language: Language) -> CommandResult {
-    let Checked { mut link, errors, warnings } =
-        check_file(&arguments.file, BlockRun::Start, language)?;
+    let Checked { mut link, errors, warnings } = check_file(&arguments.file, language)?;
     if !errors.is_empty() {
         let messages = errors.iter().map(|diagnostic| format_diagnostic(diagnostic, language));
         let (text, notices) = match arguments.format.json {
@@ -73,21 +70,15 @@ pub fn check_program(arguments: &Arguments, language: Language) -> CommandResult
     Ok(Report { text, notices, ..Report::default() })
 }
 
-fn check_file(path: &Path, run: BlockRun, language: Language) -> Result<Checked, Box<dyn Error>> {
-    let name = path.display();
-    let source = import::read_text(path).map_err(|error| format!("cannot read {name}: {error}"))?;
-    let errors = compile_errors(&source, language);
-    if errors.is_empty() {
-        let scenario = scenario_of(&source).map_err(|error| error.explain(language))?;
-        let warnings = compile_warnings(scenario.settings.text_value(&CODE), language);
-        return Ok(Checked { link: link_of(scenario), errors, warnings });
+/// Checks a file that is meant to be a program, whatever its name.
+fn check_file(path: &Path, language: Language) -> Result<Checked, Box<dyn Error>> {
+    let source = files::read_text(path)?;
+    if let Some(checked) = check_if_program(path, &source, BlockRun::Start, language)? {
+        return Ok(checked);
     }
 
-    if let Some((offset, block)) = find_block(&source, language) {
-        let read_file = |file: &str| markdown::program_file::read(path, file, language);
-        return Ok(check_block(&read_file, offset, &block, run, language));
-    }
-    if is_markdown(path) {
+    if has_extension(path, &["md", "markdown", "mdx"]) {
+        let name = path.display();
         return Err(say!(
             language,
             "{name} has no ```bivalent block with a program",
@@ -95,35 +86,56 @@ fn check_file(path: &Path, run: BlockRun, language: Language) -> Result<Checked,
         )
         .into());
     }
+    check_source(&source, language)
+}
+
+/// Checks a file's program or main block. Returns `None` for a file of another kind.
+pub fn check_if_program(
+    path: &Path,
+    source: &str,
+    run: BlockRun,
+    language: Language,
+) -> Result<Option<Checked>, Box<dyn Error>> {
+    // A link compiles too, as a comment. A valid program may quote a block in a docstring.
+    let resembles_program = is_python(path) || source.lines().any(starts_function);
+    if resembles_program && compile_errors(source, language).is_empty() {
+        return check_source(source, language).map(Some);
+    }
+
+    if let Some(Fence { line, text, .. }) = first_block(source, language) {
+        let read_file = |file: &str| markdown::program_file::read(path, file, language);
+        return Ok(Some(check_block(&read_file, line, &text, run, language)));
+    }
+    is_python(path).then(|| check_source(source, language)).transpose()
+}
+
+fn check_source(source: &str, language: Language) -> Result<Checked, Box<dyn Error>> {
+    let errors = compile_errors(source, language);
+    if errors.is_empty() {
+        let scenario = scenario_of(source).map_err(|error| error.explain(language))?;
+        let warnings = compile_warnings(scenario.settings.text_value(&CODE), language);
+        return Ok(Checked { link: link_of(scenario), errors, warnings });
+    }
+
     // An invalid program may look like another file format, but those formats contain no `def`.
-    if let Some(kind) = FileKind::of(&source).filter(|_| !source.contains("def ")) {
+    if let Some(kind) = FileKind::of(source).filter(|_| !source.contains("def ")) {
         return Err(kind.explain(language).into());
     }
     Ok(Checked { errors, ..Checked::default() })
 }
 
-/// Returns the first block that has a program, and the number of lines before it. A file that is
-/// one block needs no fences.
-fn find_block(source: &str, language: Language) -> Option<(usize, String)> {
-    let has_program = |line: &str| starts_program(line) || program_file(line).is_some();
-    let mut fences = fences::find(source, false).fences;
-    let has_editor_link = |line: &str| EditorLink::read(line).is_some();
-    fences.retain(|Fence { text, .. }| {
-        is_bare_program(text) || text.lines().any(|line| has_program(line) || has_editor_link(line))
-    });
-
-    let (count, mut fences) = (fences.len(), fences.into_iter());
-    let Some(Fence { line, text, .. }) = fences.next() else {
-        return source.lines().any(starts_program).then(|| (0, source.to_owned()));
-    };
+/// Returns the first of a file's main blocks, and prints its line if there are others.
+fn first_block(source: &str, language: Language) -> Option<Fence> {
+    let blocks = main_blocks(source);
+    let (count, line) = (blocks.len(), blocks.first()?.line);
     if count > 1 {
         print_notice(&say!(
             language,
-            "This uses the block on line {line}, the first of {count} with a program.",
-            "文件中有 {count} 个带程序的代码块，这里使用第 {line} 行的第一个。"
+            "This uses the block on line {line}, the first of {count}.",
+            "文件中有 {count} 个可用的代码块，这里使用第 {line} 行的第一个。"
         ));
     }
-    Some((line, text))
+    blocks.into_iter().next()
 }
 
 fn check_block(
@@ -157,29 +169,12 @@ fn has_extension(path: &Path, extensions: &[&str]) -> bool {
     path.extension().is_some_and(|own| extensions.iter().any(|it| own.eq_ignore_ascii_case(it)))
 }
 
-pub fn is_markdown(path: &Path) -> bool {
-    has_extension(path, &["md", "markdown", "mdx"])
+pub fn is_python(path: &Path) -> bool {
+    has_extension(path, &["py"])
 }
 
-/// True if an argument names a file with a program. A link may end in `.py` too.
-pub fn is_source_file(argument: &str) -> bool {
-    let path = Path::new(argument);
-    let is_named_so = has_extension(path, &["py"]) || is_markdown(path);
-    is_named_so && (path.is_file() || LinkFragment::read(argument).is_err())
-}
-
-/// Returns the link that runs a file's program, and prints its errors and, if `warns`, its warnings.
-pub fn link_of_file(
-    file: &str,
-    run: BlockRun,
-    warns: bool,
-    language: Language,
-) -> Result<String, Box<dyn Error>> {
-    check_file(Path::new(file), run, language)?.report(file, warns, language)
-}
-
-/// Like [`link_of_file`], for the text of a link. Such a text may come from anyone, so it cannot
-/// name a file.
+/// Returns the link that runs the text of an editor's link, and prints its errors and, if `warns`, its
+/// warnings. Such a text may come from anyone, so it cannot name a file.
 pub fn link_of_text(
     text: &str,
     run: BlockRun,
@@ -192,7 +187,12 @@ pub fn link_of_text(
 
 impl Checked {
     /// Prints the errors and, if `warns`, the warnings. Returns the link unless there are errors.
-    fn report(self, name: &str, warns: bool, language: Language) -> Result<String, Box<dyn Error>> {
+    pub fn report(
+        self,
+        name: &str,
+        warns: bool,
+        language: Language,
+    ) -> Result<String, Box<dyn Error>> {
         if warns {
             self.warnings.iter().for_each(|it| print_notice(&format_warning(it, language)));
         }

@@ -17,7 +17,7 @@ const MAX_WITNESS: usize = 8;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The run: a URL, the part after its #, or a .py or .md file
+    /// The run: a URL, the part after its #, or a file
     pub link: String,
     /// The step to stop at [default: the link's `at`, or else the end of the run, up to step 1000]
     #[arg(long, value_name = "STEP", value_parser = text::parse_steps)]

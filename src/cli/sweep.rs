@@ -20,7 +20,7 @@ const DEFAULT_STEPS: u32 = 2000;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The scenario: a URL, the part after its #, or a .py or .md file
+    /// The scenario: a URL, the part after its #, or a file
     pub link: String,
     /// The seed range: A..B excludes B, A..=B includes it
     #[arg(long, value_name = "A..B")]

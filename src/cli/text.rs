@@ -68,6 +68,25 @@ pub fn parse_steps(text: &str) -> Result<u32, String> {
     text.parse().map_err(|_| format!("expected a whole number between 0 and {most}"))
 }
 
+/// Parses a size such as `500M` or `1.5GiB`. The units are powers of 1024, and a whole number
+/// without a unit counts mebibytes.
+pub fn parse_size(text: &str) -> Result<u64, String> {
+    if let Ok(mebibytes) = text.trim().parse::<u64>() {
+        return Ok(mebibytes.saturating_mul(1 << 20));
+    }
+
+    let text = text.trim().to_ascii_uppercase();
+    let text = text.strip_suffix("IB").or(text.strip_suffix('B')).unwrap_or(&text);
+    let mut units = [('K', 10), ('M', 20), ('G', 30), ('T', 40)].into_iter();
+    let bytes = units.find_map(|(unit, shift)| {
+        Some(text.strip_suffix(unit)?.trim().parse::<f64>().ok()? * (1u64 << shift) as f64)
+    });
+    let bytes = bytes.filter(|bytes| (f64::from(1 << 20)..=(1u64 << 60) as f64).contains(bytes));
+    bytes
+        .map(|bytes| bytes as u64)
+        .ok_or_else(|| "expected a size of at least 1M, as in 500M or 8G".to_owned())
+}
+
 /// Formats a value as indented JSON.
 ///
 /// # Errors
@@ -82,6 +101,18 @@ mod tests {
 
     fn row(cells: &[&str]) -> Vec<String> {
         cells.iter().map(ToString::to_string).collect()
+    }
+
+    #[test]
+    fn size_has_a_unit_or_counts_mebibytes() {
+        for (text, mebibytes) in
+            [("500", 500), ("500M", 500), ("8g", 8192), ("1.5 GiB", 1536), ("2048kb", 2)]
+        {
+            assert_eq!(parse_size(text), Ok(mebibytes << 20), "{text}");
+        }
+        for text in ["", "500B", "G", "0M", "-1G", "1K", "nanG", "infG", "5X"] {
+            assert!(parse_size(text).is_err(), "{text}");
+        }
     }
 
     #[test]

@@ -686,7 +686,6 @@ fn draw_output_is_identical_to_the_pages_drawing() {
     std::fs::remove_file(&file).expect("it can be removed");
 
     assert_rejected(&["draw", link], &["--svg"]);
-    assert_rejected(&["draw", link, "--svg", "/no/such/folder/x.svg"], &["/no/such/folder/x.svg"]);
     assert_rejected(&["draw", link, "--svg", "--axis", "up"], &["order", "lamport", "time"]);
 }
 

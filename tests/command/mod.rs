@@ -1,4 +1,5 @@
 //! Tests of the `bivalent` command.
 
 mod cli;
+mod files;
 mod samples;

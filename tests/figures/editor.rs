@@ -386,6 +386,32 @@ fn document_is_converted_to_its_first_sequence_diagram() {
 }
 
 #[test]
+fn editor_and_command_find_the_same_block() {
+    let block = fenced(SEATS);
+    let after = |margin: &str| block.lines().map(|line| format!("{margin}{line}\n")).collect();
+    for document in [
+        format!("<!--\n{}-->\n\n{block}", fenced(&repaired())),
+        format!("````markdown\n{}````\n\n{block}", fenced(&repaired())),
+        format!("<details>\n{block}</details>\n"),
+        after("> "),
+        after("    "),
+    ] {
+        assert_eq!(converted(&document).as_deref(), Some(SEATS), "{document}");
+        assert_eq!(bivalent_playground::main_blocks(&document)[0].text, SEATS, "{document}");
+    }
+}
+
+#[test]
+fn fenced_snippet_does_not_hide_a_program() {
+    for snippet in ["```python\nx = 1\n```\n", "```bivalent\n#v1/paxos\n```\n"] {
+        assert_eq!(converted(&format!("{snippet}{SEATS}")), None);
+
+        let checked = check(&format!("{SEATS}{snippet}"));
+        assert_eq!(checked.errors[0].line as usize, SEATS.lines().count() + 1, "{snippet}");
+    }
+}
+
+#[test]
 fn empty_text_says_how_to_begin() {
     let check = check(" \n");
     assert_eq!(check.headline, "The text is empty.");

@@ -28,7 +28,7 @@ const DEFAULT_MEMORY_BYTES: u64 = 2 << 30;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The run: a URL, the part after its #, or a .py or .md file. The search starts at the link's current step.
+    /// The run: a URL, the part after its #, or a file. The search starts at the link's current step.
     /// Without other options, it raises the fault budget automatically
     pub link: String,
     /// Time limit of the automatic search, in seconds
@@ -72,9 +72,9 @@ pub struct Arguments {
     #[arg(long, value_name = "N", conflicts_with = "depth_first",
           value_parser = clap::value_parser!(u16).range(1..=1024))]
     workers: Option<u16>,
-    /// Memory limit of each process, such as 500M or 8G [default: 2G]. The automatic search keeps
+    /// Memory limit of each process, in megabytes or as in 8G [default: 2G]. The automatic search keeps
     /// to it by using fewer threads
-    #[arg(long, value_name = "SIZE", value_parser = exhaustive::parse_size, conflicts_with = "random")]
+    #[arg(long, value_name = "SIZE", value_parser = super::text::parse_size, conflicts_with = "random")]
     memory: Option<u64>,
     /// Runs N short random searches instead of an exhaustive one
     #[arg(long, value_name = "N")]

@@ -4,14 +4,13 @@
 mod plot;
 
 use super::overlay::run_with_progress;
-use super::{CommandResult, NOT_WRITTEN, OutputFormat, Report, VIOLATED, print, text};
+use super::{CommandResult, NOT_WRITTEN, OutputFormat, Report, VIOLATED, files, print, text};
 use bivalent_validation::papers::{
     ExperimentSize, PaperFigure, ResultCell, ResultRow, ResultTable, all_figures,
 };
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, clip};
 use serde_json::{Value, json};
-use std::fs;
 use std::path::PathBuf;
 
 #[derive(clap::Args)]
@@ -40,7 +39,7 @@ pub fn reproduce_figures(arguments: &Arguments, language: Language) -> CommandRe
     let mut report = Report::default();
     let mut values = Vec::new();
     if let Some(folder) = &arguments.out {
-        fs::create_dir_all(folder)?;
+        files::create_folder(folder)?;
     }
     for figure in all_figures().filter(|figure| figure.name.starts_with(prefix)) {
         let mut experiment = (figure.start)(size, arguments.seed);
@@ -52,10 +51,8 @@ pub fn reproduce_figures(arguments: &Arguments, language: Language) -> CommandRe
             report.code = VIOLATED;
         }
         if let Some(folder) = &arguments.out {
-            fs::write(
-                folder.join(format!("{name}.svg")),
-                plot::render_svg(figure, &table, language),
-            )?;
+            let plot = plot::render_svg(figure, &table, language);
+            files::write(&folder.join(format!("{name}.svg")), plot.as_bytes())?;
         }
         let text =
             if arguments.format.json { String::new() } else { as_text(figure, &table, language) };

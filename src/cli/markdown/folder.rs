@@ -2,9 +2,9 @@
 //!
 //! No file is deleted: a page that the index does not know may use any figure.
 
-use super::fences;
 use super::paths::relative;
 use base64ct::{Base64, Encoding};
+use bivalent_playground::notation::fences::Blocks;
 use bivalent_wire::say;
 use bivalent_wire::snippet::{FIGURES, Recording};
 use bivalent_wire::words::Language;
@@ -123,7 +123,8 @@ impl Folder {
     /// True if the file in the place of `output` contains a block, and so is somebody's source.
     pub fn has_source_at(&self, output: &Output) -> bool {
         let content = read(&self.path.join(&output.name)).unwrap_or_default();
-        !fences::find(&String::from_utf8_lossy(&content), false).fences.is_empty()
+        let blocks = Blocks::scan(&String::from_utf8_lossy(&content));
+        blocks.fences.iter().any(|fence| fence.is_in("bivalent"))
     }
 
     /// Returns the reason why `output` must not replace the file in its place, if there is one.

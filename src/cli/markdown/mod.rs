@@ -1,18 +1,18 @@
 //! `markdown`: turns the `bivalent` blocks of Markdown files into embeds or linked GIFs.
 
-pub mod fences;
 mod figure;
 mod folder;
 mod paths;
 pub mod program_file;
+mod render;
 mod script;
 
-use self::fences::{Blocks, Fence};
 use self::figure::{Figure, Recorded};
 use self::folder::{Entry, Folder, Output};
 use super::draw::theme_parser;
 use super::{BAD_INPUT, CommandResult, NOT_WRITTEN, Report, text};
 use bivalent_playground::export::{ProgramDiagnostics, block_diagnostics};
+use bivalent_playground::notation::fences::{Blocks, Fence};
 use bivalent_wire::block::BlockError;
 use bivalent_wire::snippet::{FIGURES, Snippet, is_local_address};
 use bivalent_wire::words::{Language, Phrase};
@@ -31,6 +31,11 @@ const DEFAULT_HOME: &str = "/bivalent/";
 const SKIPPED: Phrase = phrase!(
     "this block is skipped: to convert it, start it with ```bivalent after a blank line, outside any indented section or directive",
     "已跳过这个代码块：如需转换，请在空行之后以 ```bivalent 开头，并且不要放在缩进的段落或指令里"
+);
+
+const SKIPPED_DIAGRAM: Phrase = phrase!(
+    "this sequence diagram is skipped: to convert it, put it in a ```mermaid block, outside any shortcode, HTML tag or indented section",
+    "已跳过这张时序图：如需转换，请把它写成 ```mermaid 代码块，并且不要放在短代码、HTML 标签或缩进的段落里"
 );
 
 const KEPT: Phrase = phrase!("this diagram is left to Mermaid", "这张图保留为 Mermaid 代码块");
@@ -144,10 +149,7 @@ impl Conversion<'_> {
     /// Converts a file, or reports its errors.
     fn convert(&mut self, path: &Path, source: &str, name: String) -> Option<Page> {
         let Self { arguments, language, .. } = *self;
-        let Blocks { fences, skipped } = fences::find(source, arguments.mermaid);
-        for line in skipped {
-            self.warn(&format!("{}:{line}: {}", path.display(), SKIPPED.say(language)));
-        }
+        let fences = self.find_figures(path, source);
         let mut block_count = fences.len();
         let mut figures = Vec::new();
         let mut new_figures = Vec::new();
@@ -167,7 +169,7 @@ impl Conversion<'_> {
                     new_figures.extend(self.recorded.get(&entry.recording.name).cloned());
                     figures.push((fence, figure, entry));
                 }
-                Err(error) if fence.is_mermaid => {
+                Err(error) if fence.is_sequence_diagram() => {
                     self.warn(&format!("{} ({})", located(error), KEPT.say(language)));
                     block_count -= 1;
                 }
@@ -191,11 +193,29 @@ impl Conversion<'_> {
         let home = self.home(path, &figures);
         let is_standalone = home.is_none() && arguments.format == Format::Embed;
         let script = (is_standalone && !figures.is_empty()).then(script::standalone);
-        let text = fences::replace(source, &self.replacements(&name, home.as_deref(), figures));
-        let text = if arguments.html { fences::to_html(&text) } else { text };
+        let text = render::replace(source, &self.replacements(&name, home.as_deref(), figures));
+        let text = if arguments.html { render::to_html(&text) } else { text };
         let output =
             Output { name, content: text.into_bytes(), source: fs::canonicalize(path).ok() };
         Some(Page { output, block_count, new_figures, script })
+    }
+
+    /// Returns the blocks to convert, and warns of those that are skipped.
+    fn find_figures(&mut self, path: &Path, source: &str) -> Vec<Fence> {
+        let (name, takes_mermaid) = (path.display(), self.arguments.mermaid);
+        let blocks = Blocks::scan(source);
+        for line in blocks.skipped_blocks("bivalent") {
+            self.warn(&format!("{name}:{line}: {}", SKIPPED.say(self.language)));
+        }
+        if takes_mermaid {
+            for line in blocks.skipped_diagrams() {
+                self.warn(&format!("{name}:{line}: {}", SKIPPED_DIAGRAM.say(self.language)));
+            }
+        }
+
+        let mut fences = blocks.fences;
+        fences.retain(|it| it.is_in("bivalent") || takes_mermaid && it.is_sequence_diagram());
+        fences
     }
 
     /// Resolves a block of the file `page`, and records its figure unless it exists.

@@ -37,6 +37,8 @@ pub fn read(page: &Path, name: &str, language: Language) -> Result<String, Strin
     if !path.is_file() {
         return Err(say!(language, "it is not a regular file", "它不是普通文件"));
     }
+    crate::files::protect(&path);
+
     let (mut bytes, most) = (Vec::new(), MAX_KIB << 10);
     let length = File::open(path).and_then(|file| file.take(most + 1).read_to_end(&mut bytes));
     if length.map_err(unreadable)? as u64 > most {

@@ -6,7 +6,7 @@
 
 mod card;
 
-use super::{CommandResult, Report, lessons};
+use super::{CommandResult, Report, files, lessons};
 use bivalent_draw::escape_markup as escape;
 use bivalent_playground::lesson::ParsedLesson;
 use bivalent_playground::{first_link, gallery, open};
@@ -80,7 +80,7 @@ fn image_file(name: &str, language: Language) -> String {
 /// Writes a link-preview page for every algorithm, built-in scenario and lesson, and their cards.
 pub fn write_previews(arguments: &Arguments) -> CommandResult {
     let Arguments { out, host, only, .. } = arguments;
-    fs::create_dir_all(out).map_err(|error| path_error(out, &error))?;
+    files::create_folder(out)?;
 
     let algorithms = algorithms();
     let mut previews: Vec<Preview> = algorithms.iter().map(algorithm_preview).collect();
@@ -298,8 +298,7 @@ fn page(preview: &Preview, index: usize, host: &str) -> String {
 }
 
 fn write(folder: &Path, name: &str, bytes: &[u8]) -> Result<usize, Box<dyn Error>> {
-    let path = folder.join(name);
-    fs::write(&path, bytes).map_err(|error| path_error(&path, &error))?;
+    files::write(&folder.join(name), bytes)?;
     Ok(bytes.len())
 }
 

@@ -38,6 +38,20 @@ pub fn executions(text: &str) -> Result<Vec<Execution<'_>>, TraceError> {
     if is_too_large { Err(TraceError::too_large()) } else { Ok(all) }
 }
 
+/// True if a text has a line in GoVector's format, or a host with its clock for every second line.
+pub fn has_log_structure(text: &str) -> bool {
+    let (mut lines, mut events) = (0, 0);
+    for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
+        let records = log_line::records(line, ["", ""]);
+        if records.iter().any(Record::is_govector_stamp) {
+            return true;
+        }
+        lines += 1;
+        events += records.iter().filter(|record| record.is_stamp()).count();
+    }
+    events > 1 && 2 * events >= lines
+}
+
 fn sections(text: &str) -> Result<Vec<Section<'_>>, TraceError> {
     let mut all = vec![Section::default()];
     let mut indexes = std::collections::BTreeMap::new();

@@ -52,6 +52,17 @@ impl Record<'_> {
         self.message.is_none() && !has_words(self.after) && self.mentions.iter().any(is_alone)
     }
 
+    /// True if the line is exactly `host {clock}`.
+    pub fn is_govector_stamp(&self) -> bool {
+        self.after.is_empty() && self.clock.contains_key(self.before.trim())
+    }
+
+    /// True if the clock comes with its host, and is not nested in a payload.
+    pub fn is_stamp(&self) -> bool {
+        let is_nested = self.before.matches('{').count() > self.before.matches('}').count();
+        !self.mentions.is_empty() && !is_nested
+    }
+
     /// Returns the event's text, given the mention of its host.
     pub fn text(&self, host: Option<&Mention>) -> String {
         const SEPARATORS: [char; 8] = ['"', ',', ':', '：', ']', '|', ' ', '\t'];

@@ -1,5 +1,6 @@
 //! Finds the sequence diagrams in a text, which may be a Markdown document.
 
+use super::fences::without_comments;
 use bivalent_protocols::diagram::trace::is_header;
 use bivalent_session::TracePart;
 
@@ -8,9 +9,9 @@ fn unquoted(line: &str) -> &str {
     line.trim_start_matches(|it: char| it.is_whitespace() || it == '>')
 }
 
-/// True for a line that begins or ends a diagram in Markdown, HTML or a Hugo page.
+/// True for a line that begins or ends a diagram in Markdown, HTML, or a shortcode of Hugo or Zola.
 pub fn is_fence(line: &str) -> bool {
-    let fences = ["```", "~~~", ":::", "{{<", "<pre", "</pre", "<div", "</div"];
+    let fences = ["```", "~~~", ":::", "{{<", "{{%", "{%", "<pre", "</pre", "<div", "</div"];
     fences.iter().any(|fence| unquoted(line).starts_with(fence))
 }
 
@@ -19,6 +20,8 @@ pub fn diagrams(text: &str) -> Vec<TracePart> {
     if !text.lines().any(|line| is_header(unquoted(line))) {
         return Vec::new();
     }
+
+    let text = without_comments(text);
     let lines: Vec<&str> = text.lines().collect();
     let (mut found, mut offset, mut title) = (Vec::new(), 0, "");
     for block in lines.split(|line| is_fence(line)) {

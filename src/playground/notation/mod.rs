@@ -3,6 +3,7 @@
 
 pub(crate) mod block;
 mod clocks;
+pub mod fences;
 mod hosts;
 mod log;
 mod log_line;
@@ -94,8 +95,15 @@ fn traces(text: &str) -> Option<Result<Vec<TracePart>, TraceError>> {
     if !diagrams.is_empty() {
         return Some(Ok(diagrams));
     }
-    // Other formats contain objects of integers too.
-    if !matches!(FileKind::of(head), None | Some(FileKind::VectorClocks | FileKind::Tlc)) {
+
+    // Other formats contain objects of integers too. Their typical words count only against a text
+    // that lacks the structure of a log, because an event can say anything.
+    let may_be_log = match FileKind::of(head) {
+        None | Some(FileKind::VectorClocks | FileKind::Tlc) => true,
+        Some(FileKind::Binary | FileKind::Markup) => false,
+        Some(_) => log::has_log_structure(head),
+    };
+    if !may_be_log {
         return None;
     }
     match log::executions(text) {

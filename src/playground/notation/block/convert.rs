@@ -1,12 +1,11 @@
 //! Converts what is pasted into the editor to the text of a block.
 
-use super::pasted::fenced;
 use crate::Document;
-use crate::notation::markdown;
+use crate::notation::{fences, markdown};
 use bivalent_protocols::own;
 use bivalent_session::outcome::story;
 use bivalent_wire::EditorLink;
-use bivalent_wire::block::{Block, Subject, link_in};
+use bivalent_wire::block::{Block, Subject, link_in, starts_function};
 use bivalent_wire::figure::MAX_TITLE_CHARS;
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::words::Language;
@@ -22,13 +21,30 @@ pub fn to_block(text: &str, language: Language) -> Option<String> {
 /// Returns a document's first figure, or else its first sequence diagram or program.
 fn best_block(text: &str) -> Option<String> {
     // A diagram without fences is the text itself, and so are the lines of a block around it.
-    if !text.lines().any(markdown::is_fence) {
+    if !text.lines().any(markdown::is_fence) || is_program_with_snippet(text) {
         return None;
     }
-    let first_in =
-        |languages: &[&str]| Some(fenced(text, languages, |_| true)?.lines.join("\n") + "\n");
+
+    let first_in = |language| Some(fences::in_excerpt(text, language).into_iter().next()?.text);
     let first_diagram = || Some(markdown::diagrams(text).into_iter().next()?.source);
-    first_in(&["bivalent"]).or_else(first_diagram).or_else(|| first_in(&["python", "py"]))
+    let first_program = || first_in("python").or_else(|| first_in("py"));
+    first_in("bivalent").or_else(first_diagram).or_else(first_program)
+}
+
+/// True if a function is defined outside the fences. The text is then a program into which something
+/// was pasted, and an error at the fence is better than a verdict on that snippet.
+fn is_program_with_snippet(text: &str) -> bool {
+    let blocks = fences::Blocks::scan(text);
+    let is_definition =
+        |line: &str| starts_function(line) && !line.starts_with(char::is_whitespace);
+    let Some(first) = blocks.lines_outside_code(is_definition).first().copied() else {
+        return false;
+    };
+
+    // A post may also show code in a shortcode or an HTML tag.
+    let is_markup = |line: &str| markdown::is_fence(line) && !line.contains(['`', '~']);
+    let has_skipped_block = blocks.skipped_blocks("bivalent").iter().any(|line| *line < first);
+    !has_skipped_block && !text.lines().take(first).any(is_markup)
 }
 
 fn convert(text: &str, language: Language) -> Option<String> {

@@ -13,6 +13,7 @@ mod source;
 pub(crate) use check::TextChecker;
 pub use convert::to_block;
 pub use locate::{locate_figure_error, located_figure_warnings};
+pub use pasted::main_blocks;
 pub(super) use pasted::read_pasted;
 pub(crate) use resolver::has_property;
 

@@ -1,0 +1,125 @@
+//! Resolves what a command is given: a link, or a file in any format that Bivalent opens.
+
+use super::program::{self, BlockRun};
+use super::{editor_link, files};
+use bivalent_history::FileKind;
+use bivalent_playground::Document;
+use bivalent_playground::notation::recognize;
+use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
+use bivalent_wire::words::{Language, LocalizedError};
+use bivalent_wire::{RunView, say};
+use std::error::Error;
+use std::path::{Path, PathBuf};
+
+/// A command's argument, with the text of the file if it names one.
+pub enum Source {
+    Link(String),
+    File { path: PathBuf, text: String },
+}
+
+impl Source {
+    pub fn read(argument: &Path) -> Result<Self, String> {
+        if !names_file(argument) {
+            return Ok(Self::Link(argument.to_string_lossy().into_owned()));
+        }
+        Ok(Self::File { path: argument.to_owned(), text: files::read_text(argument)? })
+    }
+}
+
+/// True if an argument is a file, or is probably a missing one. A link may end in `.py` too.
+fn names_file(argument: &Path) -> bool {
+    if files::is_standard_stream(argument) || argument.exists() {
+        return true;
+    }
+    let text = argument.to_string_lossy();
+    let resembles_link = text.contains(['#', '?']) || text.contains("://");
+    let has_file_syntax = argument.extension().is_some() || argument.has_root();
+    has_file_syntax && !resembles_link && LinkFragment::read(&text).is_err()
+}
+
+/// What a command wants from its input.
+#[derive(Clone, Copy)]
+pub struct Options {
+    pub run: BlockRun,
+    /// True if a program's warnings are printed.
+    pub warns: bool,
+    /// The index of the diagram or execution, if a file has several.
+    pub part: usize,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        Self { run: BlockRun::Figure, warns: true, part: 0 }
+    }
+}
+
+/// A resolved input.
+pub enum Input {
+    Link(String),
+    /// An imported file, which also knows its other parts.
+    Imported(Document),
+}
+
+/// Resolves the input of any command. Prints the errors of a program or a block.
+pub fn resolve(
+    source: Source,
+    options: Options,
+    language: Language,
+) -> Result<Input, Box<dyn Error>> {
+    let Options { run, warns, part } = options;
+    let (path, text) = match source {
+        Source::File { path, text } => (path, text),
+        Source::Link(link) => {
+            let resolved = editor_link::resolve(&link, run, warns, language)?;
+            return Ok(Input::Link(resolved.unwrap_or(link)));
+        }
+    };
+
+    if let Some(checked) = program::check_if_program(&path, &text, run, language)? {
+        return Ok(Input::Link(checked.report(&path.to_string_lossy(), warns, language)?));
+    }
+    if let Some(link) = editor_link::resolve(text.trim(), run, warns, language)? {
+        return Ok(Input::Link(link));
+    }
+
+    // A link holds only an excerpt of a recorded history.
+    let head = &text[..text.floor_char_boundary(64 * 1024)];
+    if FileKind::of(head) == Some(FileKind::History) && recognize(&text, 0, language).is_none() {
+        return Err(FileKind::History.explain(language).into());
+    }
+    let document = Document::import_in(&text, part, language).map_err(|it| it.explain(language))?;
+    Ok(Input::Imported(document))
+}
+
+impl Input {
+    pub fn into_document(self, language: Language) -> Result<Document, String> {
+        match self {
+            Self::Link(link) => Document::open(&link).map_err(|error| error.explain(language)),
+            Self::Imported(document) => Ok(document),
+        }
+    }
+
+    /// Returns the link, and a notice if it leaves out other parts of the file.
+    pub fn into_link(self, language: Language) -> (String, Option<String>) {
+        let mut document = match self {
+            Self::Link(link) => return (link, None),
+            Self::Imported(document) => document,
+        };
+        let view = document.run(language).ok().map(|run| run.view_without_outcome(language));
+        let notice = view.and_then(|view| other_parts(&view, language));
+        (document.link(LinkEncoding::Readable), notice)
+    }
+}
+
+/// Lists the diagrams or executions of an imported file, if it has several.
+pub fn other_parts(view: &RunView, language: Language) -> Option<String> {
+    let parts = (1..).zip(&view.outline.parts).map(|(nth, title)| format!("\n  {nth}  {title}"));
+    let parts: String = parts.collect();
+    (!parts.is_empty()).then(|| {
+        say!(
+            language,
+            "This is the first of several diagrams or executions. `bivalent import --part N` prints the link of another:{parts}",
+            "文件中有多张时序图或多次执行，这是第一个。`bivalent import --part N` 可以给出其他部分的链接：{parts}"
+        )
+    })
+}

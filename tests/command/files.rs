@@ -1,0 +1,143 @@
+//! Tests how the commands read and write files.
+#![cfg(feature = "cli")]
+
+use std::fs;
+use std::path::PathBuf;
+use std::process::{Command, Output};
+
+const RUN: &str = "#v1/commit?n=3&do=3:crash.0&at=5";
+const DIAGRAM: &str = "sequenceDiagram\n    Shop->>Bank: charge\n";
+const PROGRAM: &str = "def on_start():\n    send(0, \"ping\")\ndef on_ping(sender):\n    pass\n";
+
+/// A temporary folder in which the command runs.
+struct Folder(PathBuf);
+
+impl Folder {
+    fn new(test: &str) -> Self {
+        let path = std::env::temp_dir().join(format!("bivalent-{test}-{}", std::process::id()));
+        fs::create_dir_all(&path).expect("the folder can be created");
+        Self(path)
+    }
+
+    fn write(&self, name: &str, text: &str) {
+        fs::write(self.0.join(name), text).expect("the file can be written");
+    }
+
+    fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.0.join(name)).expect("the file exists")
+    }
+
+    /// Runs a command line, checks its exit code, and returns all that it prints.
+    fn run(&self, line: &str, code: i32) -> String {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
+        command.args(line.split(' ')).current_dir(&self.0).env("COLUMNS", "80");
+        let Output { status, stdout, stderr } = command.output().expect("the command starts");
+        let text = String::from_utf8_lossy(&[stdout, stderr].concat()).into_owned();
+        assert_eq!(status.code(), Some(code), "{line}: {text}");
+        text
+    }
+}
+
+impl Drop for Folder {
+    fn drop(&mut self) {
+        let _ = fs::remove_dir_all(&self.0);
+    }
+}
+
+#[test]
+fn run_and_export_open_what_import_opens() {
+    let folder = Folder::new("inputs");
+    let exported = folder.run(&format!("export {RUN} --format json"), 0);
+    for (name, text, expected) in [
+        ("run.json", &*exported, RUN),
+        ("link.txt", RUN, RUN),
+        ("post.md", &format!("# Post\n\n```bivalent\n{RUN}\n3: A crash.\n```\n"), "3:crash.0"),
+        ("a.py", PROGRAM, "(own)"),
+        ("a.mmd", DIAGRAM, "charge"),
+        ("zola.md", &format!("Text.\n\n{{% mermaid() %}}\n{DIAGRAM}{{% end %}}\nText."), "charge"),
+        (
+            "a.log",
+            "a {\"a\":1}\nPut {\"ClientId\":\"c\"}\nb {\"a\":1, \"b\":1}\nStored\n",
+            "Stored",
+        ),
+        ("b.log", "a {\"a\":1} \"ClientId\"\nb {\"a\":1, \"b\":1} Stored\n", "Stored"),
+        ("table.txt", "S1: p10 a10X\nS2: p10\nS3:\n", "(paxos)"),
+        ("history.txt", "P1: W(x)1\nP2: R(x)1\n", "#v1/history"),
+    ] {
+        folder.write(name, text);
+        for command in ["import", "run"] {
+            let printed = folder.run(&format!("{command} {name}"), 0);
+            assert!(printed.contains(expected), "{command} {name}: {printed}");
+        }
+        assert!(folder.run(&format!("export {name} --format svg"), 0).contains("<svg"), "{name}");
+    }
+    assert!(folder.run("explore history.txt", 2).contains("history"));
+    assert!(folder.run("run missing.mmd", 2).contains("cannot read missing.mmd"));
+}
+
+#[test]
+fn output_name_gives_the_format() {
+    let folder = Folder::new("formats");
+    for (name, format) in [("a.SVG", "svg"), ("a.panels.svg", "panels"), ("a.json", "json")] {
+        folder.run(&format!("export {RUN} -o {name}"), 0);
+        assert_eq!(
+            folder.read(name),
+            folder.run(&format!("export {RUN} --format {format} -o -"), 0)
+        );
+    }
+    assert!(folder.run(&format!("export {RUN} -o a.doc"), 2).contains("--format"));
+    assert!(folder.run(&format!("draw {RUN} --svg -"), 0).contains("<svg"));
+}
+
+#[test]
+fn input_is_never_overwritten() {
+    let folder = Folder::new("overwrite");
+    folder.write("a.py", PROGRAM);
+    folder.write("post.md", "```bivalent\na.py\n```\n");
+    fs::hard_link(folder.0.join("a.py"), folder.0.join("linked.svg")).expect("a link can be made");
+    for line in [
+        "export a.py --format svg -o ./a.py",
+        "export a.py -o linked.svg",
+        "export post.md --format svg -o a.py",
+        "draw a.py --svg a.py",
+    ] {
+        assert!(folder.run(line, 2).contains("would overwrite the input"), "{line}");
+        assert_eq!(folder.read("a.py"), PROGRAM);
+    }
+}
+
+#[test]
+fn failed_write_exits_with_3() {
+    let folder = Folder::new("unwritable");
+    folder.write("file", "");
+    for line in ["export v1/commit -o", "draw v1/commit --svg", "figures --out", "previews . --out"]
+    {
+        assert!(folder.run(&format!("{line} file/a.svg"), 3).contains("cannot write"), "{line}");
+    }
+}
+
+#[test]
+fn skipped_sequence_diagrams_are_named_by_line() {
+    let folder = Folder::new("skipped");
+    let parts = [
+        format!("{{{{< mermaid >}}}}\n{DIAGRAM}{{{{< /mermaid >}}}}\n"),
+        format!("```\n{DIAGRAM}```\n"),
+        format!("<!--\n{DIAGRAM}-->\n"),
+        format!("```mermaid\n{DIAGRAM}```\n"),
+    ];
+    folder.write("post.md", &parts.join("\n"));
+
+    let printed = folder.run("markdown post.md --mermaid --out site", 0);
+    let warnings = printed.lines().filter_map(|line| line.strip_prefix("warning: post.md:"));
+    let lines: Vec<_> = warnings.filter_map(|warning| warning.split(':').next()).collect();
+    assert_eq!(lines, ["2", "7"], "{printed}");
+}
+
+#[test]
+fn help_fits_the_terminal() {
+    let folder = Folder::new("help");
+    for line in ["--help", "export -h"] {
+        let help = folder.run(line, 0);
+        assert!(help.lines().all(|line| line.chars().count() <= 80), "{help}");
+    }
+}
