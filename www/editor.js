@@ -19,6 +19,9 @@ const DAY_MS = 24 * 60 * 60 * 1000;
 /** Indents with tabs if the program does, because Python rejects a mix of tabs and spaces. */
 const indentation = indentUnit.compute(["doc"], ({ doc }) => (/^\t+\S/m.test(doc.toString()) ? "\t" : "    "));
 
+/** Closes brackets, but no quotes: typing a docstring would leave extra ones. It must precede the language's own setting. */
+const closedBrackets = EditorState.languageData.of(() => [{ closeBrackets: { brackets: ["(", "[", "{"] } }]);
+
 /**
  * Accepts the selected completion, or else the first. None is selected at first, so that Enter starts a new line.
  * @param {EditorView} view
@@ -93,7 +96,7 @@ function completion(field) {
 function syntaxOf(field) {
   if (field.dataset.syntax === "mermaid") return mermaid(field);
   if (field.dataset.syntax === "block") return [];
-  return [pythonLanguage, indentation, indentOnInput(), bracketMatching(), closeBrackets()];
+  return [closedBrackets, pythonLanguage, indentation, indentOnInput(), bracketMatching(), closeBrackets()];
 }
 
 /**

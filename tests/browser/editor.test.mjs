@@ -206,6 +206,18 @@ test("a line is pasted at the cursor, and a text that is removed as a whole stay
   assert.deepEqual((await drafts(page)).sort(), ["# Second\nx = 1\n", first, "# Third"]);
 });
 
+test("a typed docstring, a link within a line and a fenced snippet become part of the program", async (t) => {
+  const { page } = await editor(t);
+  const content = page.locator(".cm-content");
+  await type(page, "def always_safe(processes):");
+  await page.keyboard.type('\n"""Safe"""\nreturn True  # see ');
+  await paste(content, "https://a.example/#v1/paxos");
+  await page.keyboard.insertText("\n");
+  await paste(content, "```python\nx = 1\n```");
+  await has(page, "x = 1\n");
+  assert.equal(await editorText(page), 'def always_safe(processes):\n    """Safe"""\n    return True  # see https://a.example/#v1/paxos\nx = 1\n');
+});
+
 test("an error is visible even if CodeMirror cannot be loaded", async (t) => {
   const { open } = await chromium(t, { fresh: true });
   const page = await open("?algorithm=own", { before: (page) => page.route("**/editor-*.js", (route) => route.abort()) });
