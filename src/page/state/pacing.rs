@@ -5,7 +5,7 @@
 
 use bivalent_draw::{Playhead, StageMotion, is_under_way};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{NextStep, RunView, phrase, say};
+use bivalent_wire::{MessageView, NextStep, RunView, phrase, say};
 
 /// The playback speeds: a label and a factor relative to normal speed.
 pub const PLAYBACK_SPEEDS: [(Phrase, f64); 5] = [
@@ -204,12 +204,28 @@ fn link_ms(view: &RunView) -> f64 {
 /// Returns the usual rate, or a higher one if the next event is far away or all messages are slow.
 fn clock_rate(view: &RunView, coming: &NextStep) -> f64 {
     let gap = coming.time.saturating_sub(view.now);
-    let in_flight = view.messages.iter().filter(|message| is_under_way(view, message));
-    let fastest = in_flight.map(|message| message.due.saturating_sub(message.sent)).min();
-
     let over_gap = gap as f64 / MAX_GAP_MS;
-    let over_slow_links = fastest.unwrap_or(0) as f64 / (SLOW_LINK_FACTOR * link_ms(view));
+    let over_slow_links = shortest_flight(view) / (SLOW_LINK_FACTOR * link_ms(view));
     usual_rate(view).max(over_gap).max(over_slow_links)
+}
+
+/// Returns the latency of the fastest message that the viewer must be able to follow, in virtual
+/// microseconds.
+///
+/// While an action's outcome waits for a slow message, the other processes can exchange hundreds of
+/// heartbeats. That is idle time, so those do not count.
+fn shortest_flight(view: &RunView) -> f64 {
+    let latency = |message: &MessageView| message.due.saturating_sub(message.sent) as f64;
+    let in_flight = || view.messages.iter().filter(|message| is_under_way(view, message));
+    let longest = in_flight().map(latency).fold(0.0, f64::max);
+
+    let is_ahead = view.outcome.as_ref().is_some_and(|outcome| outcome.step > view.step);
+    let awaits_outcome = is_ahead && view.script.is_changed && view.challenge.is_none();
+    let is_idle = |message: &MessageView| {
+        let is_much_faster = latency(message) * SLOW_LINK_FACTOR < longest;
+        awaits_outcome && message.label.is_routine && is_much_faster
+    };
+    in_flight().filter(|message| !is_idle(message)).map(latency).fold(longest, f64::min)
 }
 
 /// Returns a lower bound on the number of steps that happen up to a virtual time.

@@ -22,6 +22,8 @@ struct Consequences {
     /// The time on screen of each message that was sent to another process and has arrived, in
     /// ascending order.
     flights: Vec<u32>,
+    /// The same without routine messages, such as heartbeats.
+    notable_flights: Vec<u32>,
 }
 
 fn view_after(worker: &mut Worker, command: Command) -> RunView {
@@ -47,6 +49,7 @@ fn play_to_outcome(link: &str, act: &str, deadline_ms: Option<f64>) -> Consequen
     let mut milliseconds = 0;
     let mut departures = BTreeMap::new();
     let mut flights = Vec::new();
+    let mut notable_flights = Vec::new();
     while view.step < step {
         match playback.tick(f64::from(milliseconds), &view, NORMAL_SPEED_INDEX, false) {
             PacingDecision::Wait => {}
@@ -58,16 +61,24 @@ fn play_to_outcome(link: &str, act: &str, deadline_ms: Option<f64>) -> Consequen
 
                 let arrived =
                     departures.extract_if(.., |id: &String, _| view.message(id).is_none());
-                flights.extend(arrived.map(|(_, departure)| milliseconds - departure));
+                for (_, (departure, is_notable)) in arrived {
+                    flights.push(milliseconds - departure);
+                    if is_notable {
+                        notable_flights.push(milliseconds - departure);
+                    }
+                }
+
                 let sent =
                     view.messages.iter().filter(|it| it.sent_step > before && it.from != it.to);
-                departures.extend(sent.map(|message| (message.id.clone(), milliseconds)));
+                departures
+                    .extend(sent.map(|it| (it.id.clone(), (milliseconds, !it.label.is_routine))));
             }
         }
         milliseconds += FRAME_MS;
     }
     flights.sort_unstable();
-    Consequences { kind: outcome.kind, milliseconds, flights }
+    notable_flights.sort_unstable();
+    Consequences { kind: outcome.kind, milliseconds, flights, notable_flights }
 }
 
 #[test]
@@ -93,6 +104,17 @@ fn wait_for_slow_messages_is_shortened() {
         play_to_outcome("#v1/commit?n=3&at=1", "lag.0.800", None);
     assert!(milliseconds <= 15_000, "{milliseconds} ms");
     assert!(flights[flights.len() / 2] >= 2400, "they must still look slow: {flights:?}");
+}
+
+#[test]
+fn heartbeats_do_not_prolong_the_wait_for_a_slow_server() {
+    // The leader's case includes an election.
+    for (act, most_ms) in [("lag.3.2400", 30_000), ("lag.1.2400", 15_000)] {
+        let Consequences { milliseconds, notable_flights: flights, .. } =
+            play_to_outcome("#v1/raft?at=59", act, None);
+        assert!(milliseconds <= most_ms, "{act}: {milliseconds} ms");
+        assert!(flights[flights.len() / 4] >= 800, "{act}: {flights:?}");
+    }
 }
 
 #[test]
