@@ -15,7 +15,7 @@ const MAX_STATES: u64 = 2_000_000;
 pub const DEEP_BUGS: &[(&str, &str, u64)] = &[("raft", "old-replies-count", 2_800_000)];
 
 /// The bugs that exhaustive and random rounds cannot find. Simulated rounds find most (`liveness.rs`).
-/// `tools/bench-convictions.mjs` reads this list.
+/// `tools/bench-counterexamples.mjs` reads this list.
 pub const UNSEARCHABLE_BUGS: &[(&str, &[&str])] = &[
     ("ben-or", &["no-coin"]),
     ("dls", &["keeps-locks"]),
