@@ -78,6 +78,13 @@ for (const [width, height, touch] of [[1440, 900, false], [390, 844, true]]) {
   });
 }
 
+test("on a phone, an embed shows all of a long sentence", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("embed.html?embed=1#v1/raft?at=59", { simple: true, viewport: { width: 360, height: 664 }, touch: true, reducedMotion: "reduce" });
+  const sentence = page.locator(".sentence > p", { hasText: "By its count" });
+  assert.equal(await sentence.evaluate((text) => text.scrollHeight - text.clientHeight), 0);
+});
+
 test("an embed keeps its height while its run goes on, also where lines are short", async (t) => {
   const { open } = await article(t);
   const page = await open("", { viewport: { width: 390, height: 844 }, touch: true });

@@ -45,7 +45,9 @@ pub fn Fitted(props: &FittedProps) -> Html {
     let state = use_page_context().session.state();
     let (room, content) = (use_node_ref(), use_node_ref());
     let (room_size, content_size) = (use_element_size(&room), use_element_size(&content));
-    let zoom = content_size.zoom_into(room_size).min(max_zoom(&state));
+    let fitting = content_size.zoom_into(room_size).min(max_zoom(&state));
+    let zoom = fitting.max(min_zoom(0.0));
+    let scrolls = fitting < zoom;
     use_effect_with((content.clone(), zoom, content_size), |(content, zoom, size)| {
         if let Some(content) = content.cast::<HtmlElement>().filter(|_| size.height > 0.0) {
             browser::set_style(&content, "--zoom", &format!("{zoom:.3}"));
@@ -55,7 +57,7 @@ pub fn Fitted(props: &FittedProps) -> Html {
         return props.children.clone();
     }
     html! {
-        <div class="fitted" ref={room}>
+        <div class={classes!("fitted", scrolls.then_some("scrolls"))} ref={room}>
             <div class="fitted-content" ref={content}>{ props.children.clone() }</div>
         </div>
     }

@@ -207,7 +207,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         };
         let arrange = |time| match max_zoom {
             Some(max_zoom) => {
-                zoom::fit(size.turned(time), cache.rows(), max_zoom, |zoom| arrange_at(time, zoom))
+                let (room, min_zoom) = (size.turned(time), zoom::min_zoom(view));
+                zoom::fit(room, cache.rows(), min_zoom, max_zoom, |zoom| arrange_at(time, zoom))
             }
             None => arrange_at(time, 1.0),
         };

@@ -1,7 +1,9 @@
 //! Chooses the magnification of the diagram on the simple screen.
 
-use crate::components::fitted::min_zoom;
+use crate::components::fitted;
+use crate::platform::browser;
 use bivalent_draw::{LayoutCache, Size};
+use bivalent_wire::RunView;
 use bivalent_wire::figure::TimeDirection;
 use std::rc::Rc;
 
@@ -25,15 +27,24 @@ pub struct Arrangement {
     pub zoom: f64,
 }
 
+/// Returns the smallest scale at which a run's diagram is legible.
+pub fn min_zoom(view: &RunView) -> f64 {
+    // The names and numbers of a sequence diagram can have the smallest font already.
+    if view.trace.is_some() && browser::is_narrow_layout() {
+        return 1.0;
+    }
+    fitted::min_zoom(MIN_ZOOM)
+}
+
 /// Returns the largest arrangement that shows the whole run, or else one of at most natural size.
 /// The width of `room` lies along time.
 pub fn fit(
     room: Size,
     lines: usize,
+    min_zoom: f64,
     max_zoom: f64,
     arrange: impl Fn(f64) -> Arrangement,
 ) -> Arrangement {
-    let min_zoom = min_zoom(MIN_ZOOM);
     let across = room.height / (MARGINS + LINE_SPACING * lines as f64);
     let largest = (room.width / AMPLE_LENGTH).max(1.0).min(across).clamp(min_zoom, max_zoom);
     let mut best = arrange(largest);
