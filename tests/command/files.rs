@@ -60,7 +60,7 @@ fn run_and_export_open_what_import_opens() {
             "a {\"a\":1}\nPut {\"ClientId\":\"c\"}\nb {\"a\":1, \"b\":1}\nStored\n",
             "Stored",
         ),
-        ("b.log", "a {\"a\":1} \"ClientId\"\nb {\"a\":1, \"b\":1} Stored\n", "Stored"),
+        ("b.log", "a {\"a\":1} \"ClientId\"\rb {\"a\":1, \"b\":1} Stored\n", "Stored"),
         ("table.txt", "S1: p10 a10X\nS2: p10\nS3:\n", "(paxos)"),
         ("history.txt", "P1: W(x)1\nP2: R(x)1\n", "#v1/history"),
     ] {

@@ -85,9 +85,8 @@ fn traces(text: &str) -> Option<Result<Vec<TracePart>, TraceError>> {
     if FileKind::by_signature(text).is_some() {
         return None;
     }
-    let head = &text[..text.floor_char_boundary(64 * 1024)];
     if text.len() > MAX_BYTES {
-        return traces(head).map(|_| Err(TraceError::too_large()));
+        return traces(head(text)).map(|_| Err(TraceError::too_large()));
     }
     let clean = text.contains(['\r', '\u{1b}']).then(|| cleaned(text));
     let text = clean.as_deref().unwrap_or(text);
@@ -98,10 +97,10 @@ fn traces(text: &str) -> Option<Result<Vec<TracePart>, TraceError>> {
 
     // Other formats contain objects of integers too. Their typical words count only against a text
     // that lacks the structure of a log, because an event can say anything.
-    let may_be_log = match FileKind::of(head) {
+    let may_be_log = match FileKind::of(head(text)) {
         None | Some(FileKind::VectorClocks | FileKind::Tlc) => true,
         Some(FileKind::Binary | FileKind::Markup) => false,
-        Some(_) => log::has_log_structure(head),
+        Some(_) => log::has_log_structure(head(text)),
     };
     if !may_be_log {
         return None;
@@ -110,6 +109,11 @@ fn traces(text: &str) -> Option<Result<Vec<TracePart>, TraceError>> {
         Ok(all) if all.is_empty() => None,
         all => Some(all.and_then(|all| all.iter().map(clocks::convert).collect())),
     }
+}
+
+/// Returns as much of a text as it takes to recognize its notation.
+fn head(text: &str) -> &str {
+    &text[..text.floor_char_boundary(64 * 1024)]
 }
 
 /// Returns a text with Unix line endings, and without a terminal's colour codes.

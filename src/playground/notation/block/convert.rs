@@ -43,7 +43,8 @@ fn is_program_with_snippet(text: &str) -> bool {
 
     // A post may also show code in a shortcode or an HTML tag.
     let is_markup = |line: &str| markdown::is_fence(line) && !line.contains(['`', '~']);
-    let has_skipped_block = blocks.skipped_blocks("bivalent").iter().any(|line| *line < first);
+    let skipped = ["bivalent", "python", "py"].map(|language| blocks.skipped_blocks(language));
+    let has_skipped_block = skipped.concat().iter().any(|line| *line < first);
     !has_skipped_block && !text.lines().take(first).any(is_markup)
 }
 
