@@ -19,18 +19,18 @@ const VIEWPORT = { width: 1280, height: 720 };
 const PARTS = [".top", ".side", ".actions", ".panes", ".status-line", ".timeline"];
 
 /** The times for which an animation shows its first and its last picture, and each one between, in hundredths of a second. */
-const DELAYS = { first: 200, between: 16, last: 450 };
+const DELAYS = { first: 200, between: 30, last: 450 };
 
 const server = await serve({ root: process.argv[2] ?? "dist" });
 const browser = await launch();
 
 /**
- * Saves an animation in which two challenges are solved: one by a click, and one by a drag.
+ * Saves an animation in which a clause of Paxos is switched off, two values are chosen, and the rule is restored.
  * @param {string} locale
  * @param {string} language
  */
-async function filmWin(locale, language) {
-  const page = await browser.newPage({ viewport: { width: 1200, height: 680 }, locale, reducedMotion: "reduce", serviceWorkers: "block" });
+async function filmRule(locale, language) {
+  const page = await browser.newPage({ viewport: { width: 1400, height: 790 }, locale, reducedMotion: "reduce", serviceWorkers: "block" });
   const frames = mkdtempSync(join(tmpdir(), "bivalent-"));
   /** @type {string[]} */
   const sequence = [];
@@ -41,34 +41,38 @@ async function filmWin(locale, language) {
     sequence.push("-delay", String(delay), path);
   };
 
-  /** @type {(name: string, target: string, distances: number[]) => Promise<void>} */
-  const solve = async (name, target, distances) => {
-    await page.goto(`${server.url}?exercise=${name}`);
-    const box = await page.locator(`${target} .body-of`).boundingBox();
-    if (!box) throw new Error(`${name} does not show ${target}`);
-    const start = Number(await page.getByRole("slider").inputValue());
-
-    const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-    await page.mouse.move(x, y);
-    await shoot(DELAYS.first);
-    await page.mouse.down();
-    for (const distance of distances) {
-      await page.mouse.move(x - distance, y + distance / 8);
-      await shoot(distance === distances.at(-1) ? DELAYS.first : DELAYS.between);
-    }
-    await page.mouse.up();
-    await page.locator(".sentence.is-solved").waitFor();
-    await page.mouse.move(0, 0);
-
+  /** Films the run from its start to the step that is shown. */
+  const replay = async () => {
     const end = Number(await page.getByRole("slider").inputValue());
-    for (let step = start + 1; step <= end; step += 1) {
+    for (let step = 1; step <= end; step += 1) {
       await page.evaluate(`bivalent.command({ seek: { step: ${step} } })`);
       await shoot(step === end ? DELAYS.last : DELAYS.between);
     }
   };
 
-  await solve("naive-disagree", '[data-message="0-2"]', []);
-  await solve("raft-two-leaders", '[data-process="0"]', [25, 50, 75, 100, 125]);
+  await page.goto(`${server.url}#v1/paxos?n=3&name=opening&proposers=1`);
+  const clause = page.locator('[data-switch="ignore-votes"]');
+  await clause.hover();
+  await shoot(DELAYS.first);
+
+  await clause.click();
+  const showMe = page.getByRole("button", { name: /^(Show me|演示给我看)$/ }).first();
+  await showMe.hover();
+  await shoot(DELAYS.first);
+
+  await showMe.click();
+  await page.locator(".track-stop").first().waitFor();
+  await page.getByRole("slider").press("End");
+  const restore = page.getByRole("button", { name: /^(Replay with the rule|恢复规则并重放)$/ }).first();
+  await restore.waitFor();
+  await page.locator("h1").click();
+  await replay();
+
+  await restore.click();
+  await page.locator(".rule-remark", { hasText: /Without it|没有/ }).waitFor();
+  await page.locator("h1").click();
+  await shoot(DELAYS.last);
+
   execFileSync("convert", ["-loop", "0", ...sequence, "+dither", "-layers", "Optimize", `${folder}screen.${language}.gif`]);
   rmSync(frames, { recursive: true });
 }
@@ -112,8 +116,8 @@ async function photographEditor(locale, language) {
   await page.screenshot({ path: `${folder}editor.${language}.png` });
 }
 
-await filmWin("en", "en");
-await filmWin("zh-CN", "zh-Hans");
+await filmRule("en", "en");
+await filmRule("zh-CN", "zh-Hans");
 const page = await blockedPaxos();
 await page.getByRole("link", { name: "Workbench" }).click();
 await page.locator(".place [data-process]").first().waitFor();
