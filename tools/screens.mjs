@@ -120,7 +120,7 @@ export const SCREENS = [
   { name: "search-nothing", link: RUN, steps: [press("/"), fill("dialog [type=search]", "xyz")] },
   { name: "tab-scenarios", link: "?tab=scenarios#v1/raft?name=first-leader", steps: [see(".scenario[aria-current]")] },
   { name: "tab-bugs", link: "?tab=bugs#v1/raft?bug=forget-vote", steps: [see('.scenario-list [aria-label^="Remove"]')] },
-  { name: "rules", link: "#v1/paxos?n=3&bug=ignore-promise&at=16", steps: [see(".card")] },
+  { name: "rules", link: "#v1/paxos?n=3&bug=ignore-promise&at=16", simple: true, steps: [see(".card")] },
   { name: "tab-exercises", link: "?tab=exercises#v1/raft", steps: [see(".tab-list .scenario >> nth=0")] },
   { name: "lesson-list", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=0"), see(".lesson-list li")] },
   { name: "papers", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=3"), see(".tour li >> nth=0")] },

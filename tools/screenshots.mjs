@@ -50,7 +50,7 @@ async function filmRule(locale, language) {
     }
   };
 
-  await page.goto(`${server.url}#v1/paxos?n=3&name=opening&proposers=1`);
+  await page.goto(`${server.url}#v1/paxos?name=opening&proposers=1`);
   const clause = page.locator('[data-switch="ignore-votes"]');
   await clause.hover();
   await shoot(DELAYS.first);
