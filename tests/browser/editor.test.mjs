@@ -212,7 +212,7 @@ test("a typed docstring, a link within a line and a fenced snippet become part o
   await type(page, "def always_safe(processes):");
   await page.keyboard.type('\n"""Safe"""\nreturn True  # see ');
   await paste(content, "https://a.example/#v1/paxos");
-  await page.keyboard.insertText("\n");
+  await paste(content, "\n");
   await paste(content, "```python\nx = 1\n```");
   await has(page, "x = 1\n");
   assert.equal(await editorText(page), 'def always_safe(processes):\n    """Safe"""\n    return True  # see https://a.example/#v1/paxos\nx = 1\n');
