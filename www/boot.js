@@ -194,7 +194,11 @@ globalThis.bivalentPage = Object.freeze({
   isRendererBeingBuilt,
   isUpdateWaiting,
   letUpdateIn,
-  reportPanic: globalThis.bivalentGuard.panic,
+  /**
+   * Shows the failure panel. The app also starts if www/guard.js has not arrived.
+   * @param {string} message
+   */
+  reportPanic: (message) => globalThis.bivalentGuard?.panic(message),
   offer,
   tell,
 });
