@@ -6,7 +6,7 @@ import { LESSONS, beat, beats, playPart } from "./lesson.mjs";
 import { chromium, sample } from "./support.mjs";
 
 /** Capitalized words in italics that name no control, or an item of a menu that the text names too. */
-const NOT_ON_SCREEN = ["Prepared", "Committed", "Multi-Paxos", "Slices and units", "Cut", "Vector clock", "More", "Its links", "Resume"];
+const NOT_ON_SCREEN = ["Prepared", "Committed", "Multi-Paxos", "Pastry", "Slices and units", "Cut", "Vector clock", "More", "Its links", "Resume", "Set its clock"];
 
 /** The pictures that a text can mention without naming their tab. */
 const PICTURES = [
@@ -36,6 +36,8 @@ async function missingReferences(page, source) {
   const controls = await visibleNames(page, "button, summary, .top-tab");
   // The name of a button on the picture includes its process.
   controls.push(...(await page.locator(".stage-button").allTextContents()));
+  // The style sheet capitalizes the buttons of requests.
+  controls.push(...(await visibleNames(page, ".action")).map((name) => name.charAt(0).toUpperCase() + name.slice(1)));
   const named = [...text.matchAll(/(?<!\*)\*([A-Z][^*]*)\*(?!\*)/g)].map((match) => match[1]);
   const missing = named.filter((name) => !NOT_ON_SCREEN.includes(name) && !controls.includes(name));
   for (const [phrase, selector] of PICTURES) {
