@@ -97,3 +97,27 @@ for (const viewport of SIZES.slice(0, 2)) {
     await until(() => areInSight(page, 5), "five processes in sight");
   });
 }
+
+const SHORT_PHONE = { viewport: { width: 390, height: 664 }, touch: true, reducedMotion: "reduce" };
+
+test("on a short phone, the workbench shows the whole sentence of a paused step", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "#v1/paxos?at=3", SHORT_PHONE);
+  const hiddenHeight = await page.locator(".happened.is-paused").evaluate((it) => it.scrollHeight - it.clientHeight);
+  assert.ok(hiddenHeight <= 1, `${hiddenHeight} px are cut off`);
+  await until(() => areInSight(page, 5), "five processes in sight");
+});
+
+test("on a short phone, no text of Pastry's route is under 10 pixels", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "?algorithm=pastry", { ...SHORT_PHONE, simple: true });
+  await page.getByRole("tab", { name: "Route" }).tap();
+  const smallest = await page.locator(".fitted-content").evaluate(async (content) => {
+    // The table is scaled in the frame after it has been measured.
+    await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
+    const zoom = content.getBoundingClientRect().width / content.offsetWidth;
+    const texts = [...content.querySelectorAll("*")].filter((it) => it.textContent && it.checkVisibility());
+    return zoom * Math.min(...texts.map((it) => parseFloat(getComputedStyle(it).fontSize)));
+  });
+  assert.ok(smallest >= 9.95 && smallest < 30, `${smallest} px`);
+});
