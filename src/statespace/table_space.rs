@@ -114,7 +114,8 @@ impl Lookup for Recording<'_> {
         self.0
     }
 
-    #[inline]
+    // The search calls this for every message of every state, and LLVM ignores a mere hint.
+    #[inline(always)]
     fn react(&mut self, state: Id, message: Option<Id>) -> Range<u32> {
         self.0.cached_reaction(state, message).unwrap_or_else(|| {
             let column = message.map_or(0, |id| u64::from(id) + 1);
