@@ -524,7 +524,8 @@ test("a lesson is read in Firefox too: guess, see, formula, next", NOT_IN_DRAFT,
   await press(".answer:nth-of-type(2)");
   await until(async () => {
     await press(".go");
-    return has(".reveal");
+    // The feedback appears at once, and the text with the formula only after the run.
+    return has(".reveal + .prose");
   }, "what is revealed");
   const height = () =>
     page.evaluate(() => document.querySelector('.lesson-beat math[display="block"]')?.getBoundingClientRect().height);
