@@ -524,13 +524,19 @@ fn help_examples_work() {
         .filter(|line| !line.contains("0..10000"))
         .collect();
     assert!(examples.len() >= 4, "{help}");
+
+    // Some examples write files.
+    let folder = std::env::temp_dir().join(format!("bivalent-help-{}", std::process::id()));
+    std::fs::create_dir_all(&folder).expect("the folder can be created");
     for example in examples {
         let words: Vec<&str> = example.split(' ').map(|word| word.trim_matches('\'')).collect();
-        let output = bivalent(&words);
+        let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
+        let output = command.args(&words).current_dir(&folder).output().expect("it starts");
         // The `explore` example has an injected bug, so it finds a violation.
         let code = if words[0] == "explore" { 1 } else { 0 };
         assert_eq!(output.status.code(), Some(code), "{example}: {}", err(&output));
     }
+    std::fs::remove_dir_all(folder).expect("the folder can be removed");
 }
 
 #[test]
