@@ -2,6 +2,8 @@
 //!
 //! Such a test takes a small, fixed sample, so that it ends within seconds without optimization.
 //! With `BIVALENT_SAMPLE=all`, which `make test-all` sets, it takes everything.
+//!
+//! A table of regressions or expected results must not be sampled; see `docs/testing.md`.
 
 /// The small sample of a list has one item in this many. It is prime, so that it also varies among
 /// items that repeat with a short period, such as languages.

@@ -2,7 +2,6 @@
 //! The argument `OUT` stands for a temporary folder.
 #![cfg(feature = "cli")]
 
-use bivalent_testing::sample;
 use std::path::Path;
 use std::process::Command;
 
@@ -23,14 +22,24 @@ fn is_search(row: &str) -> bool {
 
 #[test]
 fn sample_files_give_the_expected_exit_code_and_output() {
+    check_rows("samples", |row| !is_search(row));
+}
+
+#[test]
+#[ignore = "more"]
+fn searches_of_sample_files_give_the_expected_exit_code_and_output() {
+    check_rows("searches", is_search);
+}
+
+/// Runs the chosen rows. `name` keeps the output folders of parallel tests apart.
+fn check_rows(name: &str, is_chosen: fn(&str) -> bool) {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/samples");
-    let out = std::env::temp_dir().join(format!("bivalent-samples-{}", std::process::id()));
+    let out = std::env::temp_dir().join(format!("bivalent-{name}-{}", std::process::id()));
     std::fs::create_dir_all(&out).expect("the folder can be created");
 
     let mut failures = Vec::new();
     let rows = include_str!("../samples/expected.tsv").lines().skip(1);
-    let (searches, others): (Vec<_>, Vec<_>) = rows.partition(|row| is_search(row));
-    for row in others.into_iter().chain(sample(searches)) {
+    for row in rows.filter(|row| is_chosen(row)) {
         let [line, code, expected, _] = row.split('\t').collect::<Vec<_>>()[..] else {
             panic!("a row has four columns: {row}")
         };

@@ -10,7 +10,6 @@ use bivalent::wire::fragment::pack;
 use bivalent::wire::what_if::{Alternative, FixCheck, FixResult, WhatIfCommand};
 use bivalent::wire::{Answer, Command, FileContent, VerdictStatus};
 use bivalent::words::Language::{Chinese, English};
-use bivalent_testing::sample;
 use serde_json::Value;
 
 const CACHE: &str = include_str!("cache.py");
@@ -324,6 +323,7 @@ fn a_refutation_whose_run_does_not_fail_is_discarded() {
 }
 
 #[test]
+#[ignore = "more"]
 fn a_fix_that_waits_for_the_clock_fails_only_if_the_wait_is_too_short() {
     let source = r#"processes: assume = 1
 crashes: assume = 0
@@ -341,7 +341,7 @@ def on_wait():
 def never_early(processes):
     return processes[0].elapsed is not None and processes[0].elapsed < 500
 "#;
-    for run in sample(["do=fire.0-1&at=1", "at=1"]) {
+    for run in ["do=fire.0-1&at=1", "at=1"] {
         let link = judged(source, &format!("{run}&fig-if=A/0/wait=100&fig-if=B/0/wait=5000"));
         let [short, long] = results(&link)[..] else { panic!("two results") };
         assert!(short.fails() && long == FixResult::NotProved, "{short:?}, {long:?}");

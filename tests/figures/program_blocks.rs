@@ -7,7 +7,6 @@ use bivalent::wire::figure::Figure;
 use bivalent::wire::fragment::{LinkFragment, pack, unpack};
 use bivalent::wire::{RunView, VerdictStatus};
 use bivalent::words::Language::{self, Chinese, English};
-use bivalent_testing::sample;
 
 const RETRY: &str = include_str!("../programs/retry-twice.py");
 
@@ -47,7 +46,7 @@ fn search_finds_the_run_and_captions_follow_their_steps() {
         "        send(1, \"charge\")\n        set",
         "        send(1, \"hello\")\n        send(1, \"charge\")\n        set",
     ) + "def on_hello(sender):\n    pass\n";
-    for source in sample([&chatty, RETRY]) {
+    for source in [&chatty, RETRY] {
         let found = resolve_with(source, text, English).expect("a valid block").link;
         let run = view(&found, English);
         assert_eq!((run.lanes[0].verdict, &run.warnings[..]), (VerdictStatus::Violated, &[][..]));
@@ -122,13 +121,14 @@ fn errors_name_their_line() {
 }
 
 #[test]
+#[ignore = "more"]
 fn block_with_its_program_can_be_pasted() {
     let block = format!("title: Twice\nrun: counterexample\nprogram:\n{RETRY}");
     assert_eq!(link(&block), link("retry.py\ntitle: Twice\nrun: counterexample"));
     let document =
         format!("# Post\n\n```bivalent\n#v1/paxos\n```\n\n```bivalent\n{block}```\n\nEnd.\n");
     let indented: String = document.lines().map(|line| format!("  {line}\r\n")).collect();
-    for text in sample([&format!("\u{feff}{indented}"), &block, &document]) {
+    for text in [&format!("\u{feff}{indented}"), &block, &document] {
         let mut opened = Document::import_in(text, 0, Chinese).expect("a block");
         let run = opened.run(Chinese).expect("a run").view(Chinese);
         assert_eq!((&*run.algorithm, &*run.processes[1].name), ("Twice", "银行"));

@@ -15,7 +15,7 @@ use bivalent::sim::{
 use bivalent::wire::fragment::{LinkEncoding, pack};
 use bivalent::wire::{Question, RunView};
 use bivalent::words::Language;
-use bivalent_testing::{sample, sample_size};
+use bivalent_testing::sample_size;
 use proptest::collection::{btree_map, vec};
 use proptest::prelude::*;
 
@@ -379,8 +379,9 @@ fn freshly_made_link_has_no_warning() {
 }
 
 #[test]
+#[ignore = "more"]
 fn session_link_reopens_the_same_run_at_the_same_step() {
-    for name in sample(AnyProtocol::ALL).map(|one| one.info().name) {
+    for name in AnyProtocol::ALL.iter().map(|one| one.info().name) {
         for seed in 0..sample_size(1, 10) {
             let mut session =
                 run_with_interventions(&run_link(name, &format!("seed={seed}")), seed, 12);

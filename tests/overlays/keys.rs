@@ -5,7 +5,6 @@ use bivalent::wire::VerdictStatus;
 use bivalent::wire::id_list::{infer_bits, infer_radix, parse_list};
 use bivalent::wire::identifiers::{ADD_NODE, IDENTIFIERS, IdSpaceView, LookupStatus, StoredKey};
 use bivalent::words::Language::English;
-use bivalent_testing::sample;
 
 const RINGS: [&str; 3] = ["chord?base=16", "one-hop?base=16", "pastry?b=4"];
 const KADEMLIA: &str = "kademlia?base=16&k=1";
@@ -43,7 +42,7 @@ fn keys_move_as_in_the_chord_paper() {
 
 #[test]
 fn every_overlay_stores_moves_and_loses_keys_of_32_bits() {
-    for overlay in sample(RINGS.into_iter().chain([KADEMLIA])) {
+    for overlay in RINGS.into_iter().chain([KADEMLIA]) {
         let nodes = "bits=32&ids=0,40000000,80000000,ffffffff&joins=f0000000";
         let mut run = open(&format!("{overlay}&{nodes}&keys=40000000"));
         assert_eq!(holders(&act(&mut run, "ask.1.put.f0000000")), [[1], [3]], "{overlay}");

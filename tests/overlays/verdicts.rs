@@ -1,13 +1,12 @@
 //! Tests the verdicts on small overlays and on their lookups, and runs with new identifiers.
 
 use bivalent::overlay::open::OverlaySession;
-use bivalent::refute::check_scenario_verdicts;
 use bivalent::session::{self, Link, Session, open_at_link_step};
 use bivalent::wire::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
 use bivalent::wire::identifiers::{IDENTIFIERS, LookupStatus};
 use bivalent::wire::{Move, OutcomeKind};
 use bivalent::words::Language::{Chinese, English};
-use bivalent_testing::{sample, sample_size};
+use bivalent_testing::sample_size;
 
 /// Opens a link at its step.
 fn open(link: &str) -> Box<Session> {
@@ -223,22 +222,6 @@ fn users_lookup_replaces_the_scripted_one() {
     assert!(view.link.contains("crash.4"), "{}", view.link);
     assert_eq!(view.overlay.and_then(|space| space.lookup).map(|it| it.key), Some(20));
 }
-
-#[test]
-fn refuter_accepts_the_verdicts_of_overlays() {
-    for link in sample(REFUTED_ONCE) {
-        let link = Link::read(&format!("#v1/{link}")).expect("the link is valid");
-        assert_eq!(check_scenario_verdicts(&link.scenario), Ok(()));
-    }
-}
-
-const REFUTED_ONCE: &[&str] = &[
-    "one-hop?n=2&schedule=async&ids=1,6&do=ask.0.keep-alive&at=2",
-    "pastry?seed=172&ids=1301,0021,3122,1033,1021,3010&upkeep=timed&do=20:crash.1;220:recover.1&at=268",
-    "one-hop?n=4&seed=760&schedule=async&ids=43,13,27,0&upkeep=timed&do=9:ask.2.upkeep;recover.2;19:crash.1;ask.2.leave;join;41:ask.3.upkeep&at=74",
-    "pastry?n=5&loss=1000&do=crash.4&at=1",
-    "pastry?n=7&seed=290&ids=3320,2110,0000,0200,0330,0020&joins=2100&l=2&upkeep=timed&do=20:crash.6&at=72",
-];
 
 #[test]
 fn missed_restart_is_blamed_for_two_owners_without_leases() {

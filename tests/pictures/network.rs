@@ -148,13 +148,14 @@ fn flaws(picture: &StageLayout) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "more"]
 fn no_label_overlaps_or_is_cut_off_in_any_scenario() {
     let mut found = Vec::new();
     for scenario in sample(gallery(Language::English).protocols.iter().flat_map(|it| &it.scenarios))
     {
         let mut run = open(&scenario.link).expect("a valid link");
         let last = scenario.until.min(120);
-        for step in sample([last * 2 / 3, 1, last / 3, last]) {
+        for step in [last * 2 / 3, 1, last / 3, last] {
             run.seek(step);
             for language in [Language::English, Language::Chinese] {
                 let view = IdentityRc::new(run.view(language));

@@ -8,7 +8,6 @@ use bivalent::session::{gallery, open};
 use bivalent::wire::fragment::pack;
 use bivalent::wire::{BandToken, EventView, RunView, TokenChange, TokenForm, ValueBands};
 use bivalent::words::Language::{Chinese, English};
-use bivalent_testing::sample;
 
 /// A program, and a run in which it fails.
 #[derive(Clone, Copy)]
@@ -290,8 +289,9 @@ fn no_value_is_dropped_cut_or_covered() {
 }
 
 #[test]
+#[ignore = "more"]
 fn a_short_run_labels_every_arrow_and_dashes_its_replies() {
-    for name in sample(RACES) {
+    for name in RACES {
         let run = load(&counterexample(name, "", English).link, English);
         let picture = draw(&run, 700.0);
         assert_eq!(word_faults(&picture, name), [""; 0]);

@@ -4,7 +4,6 @@ use bivalent::export::{ResolvedBlock, resolve_block};
 use bivalent::session::open;
 use bivalent::wire::RunView;
 use bivalent::words::Language::{self, Chinese, English};
-use bivalent_testing::sample;
 
 /// The races with a property that fails, in `tests/programs/calls`.
 pub const RACES: [&str; 11] = [
@@ -88,11 +87,12 @@ const VERDICTS: [(&str, &str, Option<u64>); 37] = [
 
 #[cfg(feature = "cli")]
 #[test]
+#[ignore = "more"]
 fn searches_give_the_known_verdicts_without_more_states() {
     use bivalent::wire::fragment::pack;
     use std::process::Command;
 
-    for (name, settings, proof) in sample(VERDICTS) {
+    for (name, settings, proof) in VERDICTS {
         let source = source(name);
         let link = format!("#v1/own?code={}&{settings}", pack(&source));
         let crashes = source.split("crashes: assume = ").nth(1).map_or("0", |rest| &rest[..1]);
@@ -117,8 +117,9 @@ fn searches_give_the_known_verdicts_without_more_states() {
 }
 
 #[test]
+#[ignore = "more"]
 fn no_generated_name_reaches_a_reader() {
-    for (name, language) in sample(RACES).zip([English, Chinese].into_iter().cycle()) {
+    for (name, language) in RACES.into_iter().zip([English, Chinese].into_iter().cycle()) {
         for view in views(&counterexample(name, "", language).link, language) {
             let RunView { happened, script, processes, value_bands, messages, .. } = view;
             let stops: Vec<_> = script.stops.iter().map(|it| (&it.title, &it.caption)).collect();

@@ -11,7 +11,6 @@ use bivalent::wire::{
     TaskSpec,
 };
 use bivalent::words::Language::English;
-use bivalent_testing::sample;
 use serde_json::Value;
 use std::process::Command;
 
@@ -457,10 +456,11 @@ fn table_names_an_assertion_only_if_it_has_failed() {
 }
 
 #[test]
+#[ignore = "more"]
 fn every_search_reports_the_error_of_a_goal_only_at_the_end_of_a_run() {
     let source = include_str!("../samples/15-goal-reads-key.py");
     let misspelled = source.replace("carts[\"ann\"]", "carts[\"Ann\"]");
-    for options in sample([&["--timeouts", "0"][..], &[], &["--random", "5"]]) {
+    for options in [&["--timeouts", "0"][..], &[], &["--random", "5"]] {
         assert_eq!(explore(&link(source, ""), options).0, Some(0), "{options:?}");
         let (code, out, _) = explore(&link(&misspelled, ""), options);
         assert_eq!((code, out.matches("The key Ann is missing").count()), (Some(1), 1), "{out}");

@@ -10,7 +10,7 @@ use bivalent::session::Link;
 use bivalent::sim::{Action, Event, KeyedRng, Process, ProcessId, TimerId};
 use bivalent::wire::fragment::pack;
 use bivalent::wire::property::is_assumption;
-use bivalent_testing::{sample, sample_size};
+use bivalent_testing::sample_size;
 
 const MAX_STATES: usize = 30_000;
 
@@ -211,8 +211,9 @@ fn property_against(run: &RunState<Own>, reads_crashes: bool) -> String {
 }
 
 #[test]
+#[ignore = "more"]
 fn search_reaches_the_states_of_random_runs_of_random_programs() {
-    for (declarations, parameters, verbs) in sample(MODELS) {
+    for (declarations, parameters, verbs) in MODELS {
         let mut count = 0;
         for seed in 0..sample_size(3, 100) {
             let source = format!("{declarations}\n{}", random_program(&mut KeyedRng::new(seed, 0)));

@@ -129,6 +129,22 @@ fn cross_check(recovery: &str) {
 }
 
 #[test]
+#[ignore = "more"]
+fn proofs_hold_in_random_runs_with_each_budget() {
+    let (mut proofs, mut violations) = (0, 0);
+    for (violation, links) in VIOLATIONS.into_iter().zip(LINKS.into_iter().cycle()) {
+        let code = pack(&format!("{PROGRAM}{violation}\n"));
+        for faults in BUDGETS {
+            let (is_proven, is_violated) =
+                compare(&format!("#v1/own?n=2&code={code}{links}"), faults);
+            proofs += u32::from(is_proven);
+            violations += u32::from(is_violated);
+        }
+    }
+    assert!(proofs >= 5 && violations >= 3, "{proofs} proofs, {violations} violations");
+}
+
+#[test]
 #[ignore = "slow"]
 fn proofs_hold_in_random_runs_with_crash_stop() {
     cross_check("stop");

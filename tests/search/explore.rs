@@ -14,7 +14,6 @@ use bivalent::session::{Link, Session, first_link, gallery, open, open_at_start}
 use bivalent::sim::Process;
 use bivalent::wire::{ExplorationStatus, FaultBudget, SearchTarget};
 use bivalent::words::{Language, Phrase};
-use bivalent_testing::sample;
 use std::fmt::Debug;
 
 const REBOOT: FaultCounts = FaultCounts { crashes: 1, ..FaultCounts::NONE };
@@ -51,9 +50,9 @@ fn assert_replays(mut scenario: Scenario, found: CounterexampleTrace) {
 }
 
 #[test]
-fn every_injected_paxos_bug_is_found_and_replays() {
+fn injected_paxos_bugs_are_found_at_their_shortest_lengths_and_replay() {
     // These are the shortest lengths if processes receive their own messages first.
-    for (bug, budget, steps) in sample([
+    for (bug, budget, steps) in [
         ("promise-amnesia", REBOOT, 14),
         ("vote-amnesia", REBOOT, 14),
         ("late-persist", REBOOT, 14),
@@ -63,7 +62,7 @@ fn every_injected_paxos_bug_is_found_and_replays() {
         ("count-twice", FaultCounts { duplicates: 1, ..FaultCounts::NONE }, 12),
         ("count-by-value", FaultCounts { timeouts: 2, ..FaultCounts::NONE }, 26),
         ("ballot-reuse", FaultCounts { timeouts: 1, crashes: 1, duplicates: 1, byzantine: 0 }, 20),
-    ]) {
+    ] {
         let scenario = scenario::<Paxos>(&[("n", "3"), ("learn", "off"), ("bug", bug)]);
         let mut search = search::<Paxos>(&scenario, budget, true);
         let SearchStatus::Violation(to) = search.advance(20_000_000) else {
@@ -286,6 +285,27 @@ impl ReductionCounts {
             *fewer += found.1;
         }
     }
+}
+
+#[test]
+#[ignore = "more"]
+fn reductions_preserve_the_verdicts_of_small_searches() {
+    let mut counts = ReductionCounts::default();
+    for (rule, _) in Attempts.info().parameters[0].kind.options() {
+        let settings = [("n", "3"), ("rule", rule), ("proposers", "2")];
+        counts.compare::<Attempts>(&settings, FaultCounts::NONE);
+    }
+    for bug in ["none", "ignore-votes"] {
+        counts.compare::<Paxos>(&[("n", "3"), ("learn", "off"), ("bug", bug)], FaultCounts::NONE);
+    }
+    counts.compare::<Attempts>(
+        &[("n", "4"), ("rule", "two-phase"), ("proposers", "4")],
+        FaultCounts::NONE,
+    );
+
+    // A reduction that leaves out nothing would agree trivially.
+    let ReductionCounts { unreduced, reduced } = counts;
+    assert!(reduced.iter().all(|count| *count < unreduced), "{reduced:?} of {unreduced}");
 }
 
 #[test]

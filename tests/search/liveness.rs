@@ -9,7 +9,6 @@ use bivalent::wire::{
     SearchTarget, VerdictStatus,
 };
 use bivalent::words::Language;
-use bivalent_testing::sample;
 
 fn open(link: &str) -> Box<Session> {
     let link = Link::read(&format!("#v1/{link}")).expect("the link is valid");
@@ -174,11 +173,11 @@ fn run_outside_the_assumptions_is_not_held_against_its_protocol() {
 
 #[test]
 fn blocking_crashes_are_proved_and_name_their_assumption() {
-    for (link, crashes, kind, assumption) in sample([
+    for (link, crashes, kind, assumption) in [
         ("commit?n=3", 1, FindingKind::Loop, "the coordinator recovers"),
         ("mutex?n=3&crashes=stop", 1, FindingKind::Stuck, "no process fails permanently"),
         ("raft?n=3", 2, FindingKind::Impossible, "at most one process fails permanently"),
-    ]) {
+    ] {
         let found = nontermination(link, crashes).expect(link);
         assert_eq!((found.kind, found.broken_assumption.as_deref()), (kind, Some(assumption)));
         assert_ne!(status_after(link, &found, 1_000), VerdictStatus::Holds, "{link}");
@@ -260,7 +259,7 @@ fn pbft_replica_that_missed_everything_catches_up_at_the_next_request() {
 
 #[test]
 fn run_that_never_terminates_names_its_own_reason() {
-    for (link, reason, cites_flp) in sample([
+    for (link, reason, cites_flp) in [
         ("commit?n=3", "may have logged either outcome", false),
         ("paxos?n=3&proposers=0", "needs a proposal", false),
         ("paxos?n=1", "attempt", false),
@@ -270,7 +269,7 @@ fn run_that_never_terminates_names_its_own_reason() {
             "read-only",
             false,
         ),
-    ]) {
+    ] {
         let found = nontermination(link, 1).expect(link);
         assert!(found.cause.to_lowercase().contains(reason), "{link}: {}", found.cause);
         assert_eq!(found.background.contains("FLP"), cites_flp, "{link}");

@@ -12,7 +12,6 @@ use bivalent::wire::{
     Counterexample, FaultBudget, RandomStrategy, SearchRound, SearchTarget, VerdictStatus,
 };
 use bivalent::words::Language;
-use bivalent_testing::sample;
 
 fn assert_bugs_are_found(is_selected: fn(&str) -> bool) {
     let mut bugs = searchable_bugs();
@@ -216,8 +215,9 @@ fn correct_protocols_have_no_counterexample() {
 }
 
 #[test]
+#[ignore = "more"]
 fn choosing_a_pastry_join_bug_adds_the_nodes_that_refute_it() {
-    for bug in sample(["announce", "timestamps", "probes"]) {
+    for bug in ["announce", "timestamps", "probes"] {
         let mut run = open("#v1/pastry?n=8").expect("it opens");
         run.set("bug", bug).expect("the bug exists");
         assert!(run_portfolio(&run, 200_000).counterexample().is_some(), "{bug}");

@@ -6,7 +6,6 @@ use bivalent_engine::check::VerdictStatus::{self, Holds, Impossible, Pending, Vi
 use bivalent_engine::run::{LoggedEffect, Protocol, Scenario, TimeMachine};
 use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::ChordNode;
-use bivalent_testing::sample;
 use bivalent_wire::identifiers::PeerTable;
 use bivalent_wire::words::Language::English;
 
@@ -135,6 +134,7 @@ fn scenarios_have_their_expected_verdicts() {
 }
 
 #[test]
+#[ignore = "more"]
 fn broken_rings_stay_broken_and_the_corrected_rules_survive() {
     let names = [
         "lost-ring",
@@ -145,7 +145,7 @@ fn broken_rings_stay_broken_and_the_corrected_rules_survive() {
         "replaces",
         "lazy-list",
     ];
-    for name in sample(names) {
+    for name in names {
         let mut scenario = built_in(name);
         assert_ne!(verdict(&maintained(scenario.clone()), "ideal-ring").0, Holds, "{name}");
         scenario.set("bug", "none").expect("the option exists");
