@@ -1,15 +1,17 @@
 # The entry points. The work is done by the scripts in tools/, which also run on their own.
 
 .DEFAULT_GOAL := help
-.PHONY: help play test test-more test-all check browser-test pictures manual dist bench clean
+.PHONY: help play test test-more test-all test-site check browser-test pictures manual dist bench clean
 
 help:
 	@echo "make play    install missing tools, build the page and serve it locally"
 	@echo "make test    run the tests of every crate, and the app's main paths in a browser"
 	@echo "make test-more"
-	@echo "             run what CI adds to that: lints, the release page and most browser tests"
+	@echo "             run what CI adds to that: lints, more regressions, the release page and most browser tests"
 	@echo "make test-all"
 	@echo "             run everything, with all seeds, screens, engines and browsers"
+	@echo "make test-site"
+	@echo "             open the site that make dist has built in a browser"
 	@echo "make check   run only formatting, lints, API docs and packaging"
 	@echo "make browser-test FILE=stage [NAME=PATTERN]"
 	@echo "             run one file of browser tests, or some of its tests, against a development build"
@@ -31,6 +33,9 @@ test-more:
 
 test-all:
 	@bash tools/test.sh all
+
+test-site:
+	@bash tools/test.sh site
 
 check:
 	@bash tools/test.sh lints

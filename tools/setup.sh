@@ -209,8 +209,13 @@ compile_raster() {
         --target wasm32-unknown-unknown --profile page
 }
 
-# find_browsers [all]: sets CHROMIUM and FIREFOX, and lists in `missing` the Debian packages that the tests in Chromium
-# lack, or those in all browsers.
+# True if the layout tests can measure Chinese text. macOS comes with such a font.
+has_chinese_font() {
+    [ "$(uname)" != Linux ] || [ -n "$(fc-list 'Noto Sans CJK SC' 2>/dev/null)" ]
+}
+
+# find_browsers SET: sets CHROMIUM and FIREFOX, and lists in `missing` the Debian packages that a set of tests lacks.
+# `main` needs Chromium, `more` also a Chinese font, and `all` every browser.
 find_browsers() {
     hash -r
     # The headless shell needs a quarter less processor time than the full browser.
@@ -222,24 +227,30 @@ find_browsers() {
     export CHROMIUM FIREFOX
     missing=()
     [ -n "$CHROMIUM" ] || missing+=(chromium-headless-shell)
-    [ -n "$FIREFOX" ] || [ -z "${1:-}" ] || missing+=(firefox-esr)
+    [ "$1" != main ] || return 0
+
+    has_chinese_font || missing+=(fontconfig fonts-noto-cjk)
+    [ "$1" = all ] || return 0
+
+    [ -n "$FIREFOX" ] || missing+=(firefox-esr)
     [ "$(uname)" = Linux ] || return 0
-    # The layout tests measure Chinese text. macOS comes with such a font.
-    [ -n "$(fc-list 'Noto Sans CJK SC' 2>/dev/null)" ] || missing+=(fontconfig fonts-noto-cjk)
-    [ -n "${1:-}" ] || return 0
     command -v WebKitWebDriver >/dev/null || missing+=(webkit2gtk-driver)
     command -v xvfb-run >/dev/null || missing+=(xvfb)
     command -v xauth >/dev/null || missing+=(xauth)
 }
 
-# Fails if browsers are missing and `need_browsers` cannot install them.
+can_install_packages() {
+    [ "$(id -u)" = 0 ] && grep -qs '^ID=debian' /etc/os-release
+}
+
+# check_browsers SET: fails if browsers are missing and `need_browsers` cannot install them.
 check_browsers() {
-    find_browsers "$@"
-    [ ${#missing[@]} -gt 0 ] || return 0
-    [ "$(uname)" = Linux ] ||
-        die "the browser tests need Chrome${1:+ and Firefox}: install what is missing, or name its path in CHROMIUM${1:+ or FIREFOX}"
-    { [ "$(id -u)" = 0 ] && grep -qs '^ID=debian' /etc/os-release; } ||
-        die "the browser tests need these packages (Debian names): ${missing[*]}"
+    find_browsers "$1"
+    if [ ${#missing[@]} -eq 0 ] || can_install_packages; then return; fi
+
+    [ "$(uname)" != Linux ] || die "the browser tests need these packages (Debian names): ${missing[*]}"
+    [ -n "$CHROMIUM" ] || die "the browser tests need Chrome: install it, or name its path in CHROMIUM"
+    die "the browser tests need Firefox: install it, or name its path in FIREFOX"
 }
 
 need_browsers() {

@@ -3,8 +3,9 @@
 #
 #   tools/test.sh main     the crates' tests and the app's main paths, with the builds of `make play`
 #   tools/test.sh lints    formatting, lints, API docs and packaging
-#   tools/test.sh more     the lints, a draft of the release build, and most browser tests
+#   tools/test.sh more     the lints, the longer tables of regressions, a draft of the release build, and most browser tests
 #   tools/test.sh all      everything, with all seeds, screens, engines and browsers
+#   tools/test.sh site     the site that `make dist` has built, before it is published
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
@@ -58,10 +59,11 @@ await() {
     return "$status"
 }
 
-# prepare [all]: installs what every build needs, and starts to install Chromium or all browsers.
+# prepare SET: installs what every build needs, and starts to install the browsers of a set of checks.
 prepare() {
     need_basics
-    check_browsers "$@"
+    # `main` runs its native tests even without a browser.
+    [ "$1" = main ] || check_browsers "$1"
     need_toolchain
     need_npm
     in_background need_browsers "$@"
@@ -92,6 +94,18 @@ draft_build() {
 }
 
 # Native tests
+
+native_tests() { cargo test --locked --no-fail-fast --quiet; }
+
+# Runs the tests marked `#[ignore = "more"]`, and checks all recorded sentences.
+longer_native_tests() {
+    # The harness cannot select by that reason, so the names come from the source.
+    local names
+    names=$(grep -rh -A 2 --include='*.rs' '^ *#\[ignore = "more"\]' src tests | sed -n 's/^ *fn \([a-z0-9_]*\)(.*/\1/p')
+    # Each name is one argument.
+    nice cargo test --locked --no-fail-fast --tests -- --ignored $names
+    BIVALENT_SAMPLE=all nice cargo test --locked --test all protocols::sentences
+}
 
 # LLVM inlines only within a codegen unit, and incremental compilation only costs time in a single build.
 all_tests=(env CARGO_INCREMENTAL=0 CARGO_PROFILE_OPTIMIZED_CODEGEN_UNITS=1
@@ -142,7 +156,7 @@ quick_lints() {
 # Browser tests
 
 node_test() {
-    find_browsers
+    find_browsers main
     node --test --test-reporter=spec --test-reporter-destination=stdout \
         --test-reporter=./tests/browser/slowest.mjs --test-reporter-destination=stdout "$@"
 }
@@ -176,14 +190,19 @@ all_browser_tests() {
 case ${1:-} in
 main)
     plan_stages 6
-    check "Checking Rust and Node, and downloading the packages" prepare
+    check "Checking Rust and Node, and downloading the packages" prepare main
     check "Building the app" play_build
     check "Compiling the tests" cargo test --locked --no-run
+    if ! (check_browsers main) 2>/dev/null; then
+        check "Testing every crate" native_tests
+        check "Looking for a browser" check_browsers main
+    fi
     await_browsers
     in_background main_paths
     testing=$!
-    check "Testing every crate" cargo test --locked --no-fail-fast --quiet
+    check "Testing every crate" native_tests
     check "Testing the app's main paths in a browser" await "$testing" main_paths
+    has_chinese_font || say "Found no Chinese font. None of these tests needs one, but \`make test-more\` needs Noto Sans CJK SC."
     ;;
 lints)
     plan_stages 6
@@ -192,14 +211,15 @@ lints)
     lints
     ;;
 more)
-    plan_stages 10
-    check "Checking Rust and Node, and downloading the packages" prepare
+    plan_stages 11
+    check "Checking Rust and Node, and downloading the packages" prepare more
     quick_lints
     check "Building the app" play_build
     await_browsers
     in_background most_browser_tests
     testing=$!
     lints
+    check "Testing the longer tables of regressions" longer_native_tests
     check "Opening every challenge and lesson" all_openings
     check "Building the release page, and testing it in a browser" await "$testing" most_browser_tests
     ;;
@@ -223,7 +243,14 @@ all)
     # These tests measure time, so they must not share the cores.
     check "Testing frame rates" node_test --test-concurrency=1 tests/browser/alone/*.test.mjs
     ;;
-*) die "name a set of checks: main, lints, more or all" ;;
+site)
+    [ -f "${BIVALENT_DIST:-dist}/index.html" ] || die "there is no site to test: run \`make dist\` first"
+    plan_stages 3
+    check "Downloading the packages" need_npm
+    check "Installing browsers" need_browsers main
+    check "Opening every tile of the site and of bivalent.html" node_test tests/browser/site.test.mjs
+    ;;
+*) die "name a set of checks: main, lints, more, all or site" ;;
 esac
 
 printf '\nAll checks passed in %s s:\n' "$((SECONDS - began))"

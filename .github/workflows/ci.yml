@@ -13,7 +13,7 @@ on:
         type: boolean
         default: false
       untested:
-        description: Whether to build the site without running any check
+        description: Whether to build the site without the checks of pull requests
         type: boolean
         default: false
 permissions:
@@ -37,6 +37,9 @@ jobs:
       - name: Build the site and its packages
         if: github.event_name != 'pull_request'
         run: rm -rf target/package && make dist
+      - name: Open the site in a browser
+        if: github.event_name != 'pull_request'
+        run: make test-site
       - if: github.event_name != 'pull_request'
         uses: actions/upload-artifact@v6
         with:

@@ -1,5 +1,5 @@
-# Deploys main to GitHub Pages after the checks of pull requests have passed. A manual run only builds and
-# deploys, which gives a fork its own site without a commit.
+# Deploys main to GitHub Pages after the checks of pull requests have passed, and a browser has opened the built site.
+# A manual run skips the checks of pull requests, and gives a fork its own site without a commit.
 name: publish
 on:
   push:

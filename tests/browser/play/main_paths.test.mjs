@@ -9,9 +9,7 @@ import { servePlay } from "../../../tools/play-server.mjs";
 import { beat } from "../lesson.mjs";
 import { handle } from "../story.mjs";
 import { chromium, dist, ready, until } from "../support.mjs";
-
-/** The elements that show that a tile has opened, where it has no named actions. */
-const OPENED = { failures: ".stage", flp: ".stage", history: ".lab-room", own: ".cm-editor" };
+import { goHome, openTile, testEachTile } from "../tiles.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true }).first();
 const goTo = (page, link) => page.evaluate((link) => void (location.hash = link), link);
@@ -34,19 +32,6 @@ async function visit(t, root = dist) {
     writeFileSync(join(built, name), content);
   };
   return { page, server, write };
-}
-
-async function goHome(page) {
-  await page.locator(".top .brand").click();
-  await page.locator(".home").waitFor();
-}
-
-async function openTile(page, name) {
-  await goHome(page);
-  await page.locator(`.tiles [data-algorithm="${name}"]`).click();
-  await page.locator(".home").waitFor({ state: "detached" });
-  if (name in OPENED) return page.locator(OPENED[name]).waitFor();
-  await until(async () => (await page.evaluate(() => bivalent.link())).includes(`#v1/${name}`), name);
 }
 
 async function crash(page, id) {
@@ -72,17 +57,7 @@ test("the app works before any other part is built", async (t) => {
     await page.locator('[data-process="2"]:not(.status-crashed, .status-stopped)').waitFor();
   });
 
-  const tiles = readFileSync(join(dist, "index.html"), "utf8").match(/(?<=data-algorithm=")[\w-]+/g);
-  for (const name of tiles) {
-    await t.test(`the tile "${name}" opens${name in OPENED ? "" : ", and its first action has an outcome"}`, async () => {
-      await openTile(page, name);
-      if (name in OPENED) return;
-      // This tile opens on a challenge, which has no buttons.
-      if (name === "paxos") await button(page, "Free play").click();
-      await page.locator(".screen-actions .move").first().click();
-      await page.locator(".sentence:not(.is-watching)").waitFor();
-    });
-  }
+  await testEachTile(t, () => page);
 
   await t.test("a typed program runs", async () => {
     await openTile(page, "own");

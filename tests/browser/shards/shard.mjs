@@ -8,7 +8,7 @@ import { isDraft } from "../support.mjs";
 const folder = new URL("..", import.meta.url);
 
 /** The files that need all engines or another browser, or that load the page many times. */
-const NOT_IN_DRAFT = ["engines", "loading", "offline", "package", "single_file", "sizes", "webkit"].map((name) => `${name}.test.mjs`);
+const NOT_IN_DRAFT = ["engines", "loading", "offline", "package", "single_file", "site", "sizes", "webkit"].map((name) => `${name}.test.mjs`);
 
 /** Registers the tests of every second file, starting with the file at index `first`. */
 export function importShard(first) {
