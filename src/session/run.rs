@@ -8,7 +8,8 @@ use super::view::matrix::count_messages;
 use super::{LoadError, TracePart, describe};
 use crate::outcome::OutcomeCache;
 use crate::route::ChoiceCache;
-use crate::switch::Comparison;
+use crate::switch::{Blame, Comparison};
+use crate::view::requests::RequestCache;
 use crate::view::value_bands::BandCache;
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
 use bivalent_engine::run::{
@@ -50,10 +51,13 @@ pub struct OpenRun {
     pub(crate) choices: ChoiceCache,
     pub(crate) outcomes: OutcomeCache,
     pub(crate) bands: BandCache,
+    pub(crate) requests: RequestCache,
     /// The diagrams or executions of the imported file, if it has several.
     pub(crate) parts: Vec<TracePart>,
     /// The result of the latest switch that restored a rule.
     pub(crate) comparison: Option<Comparison>,
+    /// The latest failure that was replayed with the rules restored.
+    pub(crate) blame: Option<Blame>,
 }
 
 impl OpenRun {
@@ -78,8 +82,10 @@ impl OpenRun {
             choices,
             outcomes,
             bands,
+            requests: RequestCache::default(),
             parts,
             comparison,
+            blame: None,
         }
         .with_whole_trace())
     }
@@ -101,8 +107,10 @@ impl OpenRun {
             choices: ChoiceCache::default(),
             outcomes: OutcomeCache::default(),
             bands: BandCache::default(),
+            requests: RequestCache::default(),
             parts: Vec::new(),
             comparison: None,
+            blame: None,
         })
     }
 

@@ -442,11 +442,7 @@ impl<'a> DiagramLayout<'a> {
 
     /// Returns the number that selects the colour and shape of a value.
     pub(super) fn look(&self, mark: Option<u32>) -> Option<u32> {
-        match self.camera.axis {
-            // A phase figure has already numbered its values by their letters.
-            DiagramAxis::Phase => mark,
-            _ => mark.map(|value| value_look(&self.run.view.values, value)),
-        }
+        mark.map(|value| value_look(&self.run.view.values, value))
     }
 
     /// Returns the plan, unless the axis shows every step.

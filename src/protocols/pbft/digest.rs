@@ -8,9 +8,12 @@ use bivalent_engine::sim::{ProcessId, Signed};
 use sha2::{Digest as _, Sha256};
 use std::fmt;
 
-/// Precedes the number of a request in a text. Views replace both by the request's letter. It is the
+/// Precedes the identifier of a request in a text. Views replace both by the request's letter. It is the
 /// mark of a value twice, because a request and a value of the store can have the same number.
 pub const REQUEST_MARK: &str = "\u{2060}\u{2060}";
+
+/// Tells the identifier of a request from a value of the store.
+const REQUEST_BIT: u32 = 1 << 31;
 
 /// The digest of a request or a state. Displayed as its first four hexadecimal digits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -81,11 +84,6 @@ impl Digest {
         let [a, b, c, d, e, f, g, h, ..] = self.0;
         u64::from_le_bytes([a, b, c, d, e, f, g, h])
     }
-
-    /// Returns a number from 10 to 99 that identifies the request on screen.
-    pub fn display_number(self) -> u32 {
-        10 + u32::from(self.0[0]) * 90 / 256
-    }
 }
 
 impl fmt::Display for Digest {
@@ -97,6 +95,16 @@ impl fmt::Display for Digest {
     }
 }
 
+/// Returns the identifier of a request, which a view replaces by a short number.
 pub(super) fn display_value(digest: Digest) -> Option<Value> {
-    (digest != Digest::NULL).then(|| Value(digest.display_number()))
+    let [a, b, c, d, ..] = digest.0;
+    let identifier = REQUEST_BIT | (u32::from_be_bytes([a, b, c, d]) >> 1);
+    (digest != Digest::NULL).then_some(Value(identifier))
+}
+
+/// Returns the number from 10 to 99 by which links name a request, unless an earlier request has
+/// taken it. `None` if `value` identifies no request.
+pub fn preferred_number(value: u32) -> Option<u32> {
+    let first_byte = value.checked_sub(REQUEST_BIT)? >> 23;
+    Some(10 + first_byte * 90 / 256)
 }

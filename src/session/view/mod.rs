@@ -10,6 +10,7 @@ mod latencies;
 pub(crate) mod matrix;
 mod names;
 mod parameters;
+pub(crate) mod requests;
 pub(crate) mod roles;
 pub(crate) mod rules;
 pub(crate) mod screen;
@@ -68,6 +69,7 @@ impl OpenRun {
         let stage = self.unnamed_network_view(language);
         let script = self.script_view(stage.grid.as_ref(), language);
         let value_bands = self.value_bands(language);
+        let fails_with_rule = self.fails_with_rule();
         let (title, about) = self.title(language);
         let machine = self.tree.current_run();
         let engine = machine.engine();
@@ -120,6 +122,7 @@ impl OpenRun {
             rules: rules::rules_at_current_step(machine).into_iter().map(str::to_owned).collect(),
             rules_note: self.protocol().rules_note(engine, language),
             difference: self.switch_difference(language),
+            fails_with_rule,
             branches: self.branches(language),
             can_undo: self.tree.can_undo(),
             can_redo: self.tree.can_redo(),
@@ -552,6 +555,7 @@ pub(super) fn property_statuses(
     let show = |property: bivalent_engine::run::MonitoredProperty<'_>| PropertyStatus {
         progress: None,
         is_stuck: false,
+        awaits_minority: false,
         is_unproved: false,
         name: property.name.to_owned(),
         title: property.title.say(language).to_owned(),

@@ -4,23 +4,16 @@
 //! Protocols and monitors know only numbers, so the names cannot affect a run. Users' data
 //! enters a text through [`verbatim`], which protects it.
 
+use super::requests::Requests;
 use super::texts::Texts;
 use crate::OpenRun;
-use bivalent_engine::run::{
-    IdSpace, KeyRef, LogReader, LoggedEffect, Protocol, ProtocolText, Scenario,
-};
+use bivalent_engine::run::{IdSpace, KeyRef, ProtocolText, Scenario};
 use bivalent_engine::sim::ProcessId;
-use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::parts::ID_SPACES;
 use bivalent_protocols::pbft::digest::REQUEST_MARK;
 use bivalent_wire::EventView;
 use bivalent_wire::figure::{Figure, replace_numbered};
-use bivalent_wire::words::{Language, VALUE_LETTERS, VALUE_MARK, VERBATIM_MARK, verbatim};
-use std::collections::BTreeSet;
-
-/// The number of requests that get a letter, and the last step at which one does.
-const LETTERED_REQUESTS: usize = 3;
-const LAST_LETTERED_STEP: u32 = 500;
+use bivalent_wire::words::{Language, VALUE_MARK, VERBATIM_MARK, verbatim};
 
 /// The names of a run's processes, keys and values.
 pub(crate) struct Names<'a> {
@@ -30,8 +23,7 @@ pub(crate) struct Names<'a> {
     space: Option<IdSpace>,
     /// The names of values by number.
     values: Vec<String>,
-    /// The log, in which requests get their letters.
-    log: LogReader<'a, AnyProtocol>,
+    requests: Option<Requests>,
 }
 
 /// Returns the names of values by number, with the author's in place of the protocol's.
@@ -41,24 +33,6 @@ fn renamed(mut names: Vec<String>, figure: &Figure) -> Vec<String> {
         names[*value as usize].clone_from(name);
     }
     names
-}
-
-/// Returns the letters of the first requests that appear up to step `last`, with their numbers.
-fn request_letters(
-    log: LogReader<'_, AnyProtocol>,
-    last: u32,
-) -> impl Iterator<Item = (char, usize)> {
-    let effects = (0..=last.min(LAST_LETTERED_STEP)).flat_map(move |step| log.effects(step));
-    let values = effects.filter_map(move |effect| match effect {
-        LoggedEffect::Sent { message, .. } | LoggedEffect::Lost { message, .. } => {
-            log.protocol().proposed_value(message)
-        }
-        _ => None,
-    });
-
-    let mut seen = BTreeSet::new();
-    let distinct = values.map(|value| value.0 as usize).filter(move |value| seen.insert(*value));
-    VALUE_LETTERS.chars().take(LETTERED_REQUESTS).zip(distinct)
 }
 
 impl OpenRun {
@@ -77,7 +51,7 @@ impl OpenRun {
                 self.protocol().placeholder_names(scenario).unwrap_or_default(),
                 &scenario.figure,
             ),
-            log: self.tree.current_run().log(),
+            requests: self.requests(),
         }
     }
 
@@ -109,15 +83,13 @@ impl OpenRun {
         renamed(own, &self.scenario().figure)
     }
 
-    /// Returns the names of values in pictures. A phase figure gives requests letters in their order
-    /// of appearance, and the other pictures follow it.
+    /// Returns the names of values in pictures, where requests have letters too.
     pub(crate) fn drawn_value_names(&self, language: Language) -> Vec<String> {
         let mut names = self.value_names(language);
-        if !names.is_empty() || self.protocol().info().presentation.phases.is_empty() {
+        if !names.is_empty() {
             return names;
         }
-        let machine = self.tree.current_run();
-        for (letter, value) in request_letters(machine.log(), machine.step()) {
+        for (letter, value) in self.requests().unwrap_or_default().letters() {
             names.extend((names.len()..=value).map(|number| number.to_string()));
             names[value] = letter.to_string();
         }
@@ -153,24 +125,33 @@ impl OpenRun {
 impl Names<'_> {
     /// Renames the processes, keys and values in all texts of a finished view.
     pub fn apply(&self, view: &mut impl Texts) {
-        view.for_each_text(&mut |text| self.in_text(text));
+        view.rename(self);
+    }
+
+    /// Returns the number that a protocol's value has in views.
+    pub fn number(&self, value: u32) -> u32 {
+        self.requests.as_ref().map_or(value, |requests| requests.number(value))
     }
 
     /// Returns the name that the pictures give a request.
-    fn of_request(&self, number: usize) -> String {
+    fn of_request(&self, identifier: u32) -> String {
+        let number = self.number(identifier) as usize;
+
         // As in the pictures, an author's names take the place of all letters.
         if !self.values.is_empty() {
             return self.values.get(number).map_or_else(|| number.to_string(), verbatim);
         }
 
-        let mut letters = request_letters(self.log, self.log.last_step());
+        let mut letters = self.requests.iter().flat_map(Requests::letters);
         let letter = letters.find(|(_, other)| *other == number);
         letter.map_or_else(|| number.to_string(), |(letter, _)| letter.to_string())
     }
 
-    fn in_text(&self, text: &mut String) {
+    pub(super) fn in_text(&self, text: &mut String) {
         if !text.is_ascii() {
-            replace_numbered(REQUEST_MARK, text, &|number| Some(self.of_request(number)));
+            replace_numbered(REQUEST_MARK, text, &|identifier| {
+                Some(self.of_request(identifier.try_into().ok()?))
+            });
             replace_numbered(VALUE_MARK, text, &|value| {
                 Some(self.values.get(value).map_or_else(|| value.to_string(), verbatim))
             });

@@ -24,7 +24,7 @@ impl OpenRun {
             let (caption, settled) = if view.processes[index].traitor {
                 (say!(language, "You", "你"), None)
             } else if let Some(sketch) = self.sketch_of(ProcessId(index as u32)) {
-                let value = sketch.value.map(|value| value.0);
+                let value = sketch.value.map(|value| self.names().number(value.0));
                 let name = value.map(|value| view.value_name(value)).unwrap_or_default();
                 let settled = if sketch.is_final { value } else { None };
                 (sketch.caption.say(language).replace(VALUE, &name), settled)

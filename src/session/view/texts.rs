@@ -1,14 +1,15 @@
-//! Lists the texts of a view that can name a process or a key.
+//! Lists the texts of a view that can name a process or a key, and its marks of values.
 //!
 //! Each list names every field of its type, so a new field does not compile until it is classified.
 
+use super::names::Names;
 use bivalent_wire::identifiers::{IdRegion, IdSpaceView, PeerCell, PeerTable, PeerView};
 use bivalent_wire::routing::{JoinView, RoutedHop, RoutingChoice, SpreadView};
 use bivalent_wire::{
     ActionButton, ArrowLabel, BandSegment, BandToken, BarChange, BranchView, ComparedBranch,
     DataFlow, EventLabel, EventMessage, EventView, GridCell, GridGroup, GridQuorum, GridRemark,
     GridRow, GridView, InjectedBug, KeyLine, Lie, LogEntryView, LogRowView, LossView, MessageLabel,
-    MessageTokens, MessageView, Outcome, ParameterView, ProcessView, PropertyStatus, Proposal,
+    MessageTokens, MessageView, Outcome, ParameterView, ProcessView, PropertyStatus, Proposal, QuorumProgress,
     ReadVariable, ReplayableMessage, ReplicaView, ReplicatedLogView, RunDifference, RunView,
     ScreenView, ScriptView, ScriptedFault, StateField, Stop, StopKind, Story, SummaryLineView,
     SummarySectionView, SummaryView, TimeSeriesView, TimerMark, TimerView, UserAction, ValueBands,
@@ -17,68 +18,87 @@ use bivalent_wire::{
 
 /// A value that contains texts about processes.
 pub(crate) trait Texts {
-    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String));
+    fn rename(&mut self, names: &Names<'_>);
 }
 
 impl Texts for String {
-    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
-        visit(self);
+    fn rename(&mut self, names: &Names<'_>) {
+        names.in_text(self);
+    }
+}
+
+/// The mark of a value.
+impl Texts for u32 {
+    fn rename(&mut self, names: &Names<'_>) {
+        *self = names.number(*self);
+    }
+}
+
+impl Texts for QuorumProgress {
+    fn rename(&mut self, names: &Names<'_>) {
+        self.mark.rename(names);
+    }
+}
+
+impl Texts for (u32, QuorumProgress) {
+    fn rename(&mut self, names: &Names<'_>) {
+        self.1.rename(names);
     }
 }
 
 impl<T: Texts> Texts for Option<T> {
-    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
-        self.iter_mut().for_each(|it| it.for_each_text(visit));
+    fn rename(&mut self, names: &Names<'_>) {
+        self.iter_mut().for_each(|it| it.rename(names));
     }
 }
 
 impl<T: Texts> Texts for Vec<T> {
-    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
-        self.iter_mut().for_each(|it| it.for_each_text(visit));
+    fn rename(&mut self, names: &Names<'_>) {
+        self.iter_mut().for_each(|it| it.rename(names));
     }
 }
 
 impl Texts for (String, String) {
-    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
-        visit(&mut self.0);
-        visit(&mut self.1);
+    fn rename(&mut self, names: &Names<'_>) {
+        names.in_text(&mut self.0);
+        names.in_text(&mut self.1);
     }
 }
 
 impl Texts for BarChange {
-    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
+    fn rename(&mut self, names: &Names<'_>) {
         if let Self::Open(_, text) | Self::Return(text) = self {
-            visit(text);
+            names.in_text(text);
         }
     }
 }
 
 impl Texts for ParameterView {
-    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
-        visit(&mut self.help);
-        self.options.iter_mut().for_each(|(_, title)| visit(title));
+    fn rename(&mut self, names: &Names<'_>) {
+        names.in_text(&mut self.help);
+        self.options.iter_mut().for_each(|(_, title)| names.in_text(title));
     }
 }
 
 impl Texts for Stop {
-    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
+    fn rename(&mut self, names: &Names<'_>) {
         let Self { title, caption, kind, step: _, process: _, focus: _, is_milestone: _ } = self;
         // A note is the author's own text.
         if *kind != StopKind::Note {
-            visit(title);
-            visit(caption);
+            names.in_text(title);
+            names.in_text(caption);
         }
     }
 }
 
-/// Implements [`Texts`]. The fields in brackets contain texts about processes, and those after
-/// them are numbers, identifiers, fixed labels or the user's own words.
+/// Implements [`Texts`]. The fields in brackets contain texts about processes or marks of values,
+/// and those after them are numbers, identifiers, fixed labels or the user's own words.
 macro_rules! texts {
     ($($Type:ident [$($text:ident)*] $($other:ident)*;)*) => {$(
         impl Texts for $Type {
-            fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
+            fn rename(&mut self, names: &Names<'_>) {
                 let Self { $($text,)* $($other: _,)* } = self;
-                $($text.for_each_text(visit);)*
+                $($text.rename(names);)*
             }
         }
     )*};
@@ -87,7 +107,7 @@ macro_rules! texts {
 texts! {
     RunView [title about happened warnings lanes processes messages branches ledger grid account curve script overlay
         broken_rules parameters outcome conclusion screen losses value_bands difference]
-        rules rules_note
+        rules rules_note fails_with_rule
         challenge protocol algorithm opens main_properties failed_property actions lesson beside scenario program step steps
         trace outline target now coming timed quiescent digest under_way topology cuts quality links by_hand
         edge_lag clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule
@@ -102,26 +122,26 @@ texts! {
     Outcome [headline reason remedy earlier] kind step assumed link is_unproved setting is_forecast;
     Proposal [label] act step;
     Story [title about stops outcome forecast] bugs captions view second_view poster end;
-    PropertyStatus [why progress] name title verdict verdict_title witness strip history is_stuck is_unproved;
-    ProcessView [name glance caption state stable timers choices seen]
-        id status status_title role x y clock clock_offset clock_drift gathering decided doomed
+    PropertyStatus [why progress] name title verdict verdict_title witness strip history is_stuck awaits_minority is_unproved;
+    ProcessView [name glance caption state stable timers choices seen gathering]
+        id status status_title role x y clock clock_offset clock_drift decided doomed
         fails traitor conduct lag;
-    StateField [value was] name title mark changed;
+    StateField [value was mark] name title changed;
     TimerView [title] id set due is_prominent;
     ReplayableMessage [title text] id from to;
-    MessageView [title text label lie] id from to kind mark sent due held is_delayed sent_step forged parts;
-    Lie [text label] act mark;
+    MessageView [title text label lie mark] id from to kind sent due held is_delayed sent_step forged parts;
+    Lie [text label mark] act;
     MessageLabel [name detail] claim accepts terms is_routine;
-    LossView [title] from to count is_dropped is_at_receiver id mark;
+    LossView [title mark] from to count is_dropped is_at_receiver id;
     BranchView [title] id parent at steps current;
     ComparedBranch [branch parts_with lanes] step time messages decided;
     ReplicatedLogView [holders rows] title stages focus parts number index_title commit_title is_list;
     ReplicaView [name part] process leads room role status byzantine commit_index progress;
     LogRowView [cells] place;
-    LogEntryView [what note] mark term stage votes;
+    LogEntryView [what note mark votes] term stage;
     SummaryView [title parts];
     SummarySectionView [title answer lines];
-    SummaryLineView [text] who mark;
+    SummaryLineView [text mark] who;
     TimeSeriesView [title promised] points bound since series;
     ScriptView [faults stops violation missed_goal] length allow_restarts is_changed is_built_in is_counterexample intervened_at what_ifs;
     ScreenView [buttons next acted] ladder promise challenge pictures is_wide is_endless opening is_opening;
@@ -144,13 +164,13 @@ texts! {
     IdRegion [title] first;
     EventView [text received sends ignored labels]
         step time kind process decided proposed causes lamport clock reading turn cut_off turned;
-    EventLabel [sentence text note meaning bar milestone phase] process mark tone repeats is_minor kind;
+    EventLabel [sentence text note meaning bar milestone phase mark] process tone repeats is_minor kind;
     ArrowLabel [text instance related] is_minor is_value is_timestamp is_reply;
     GridView [rows groups] title corner links key placeholder;
     GridRow [name about] process role status byzantine leads markers;
     GridGroup [title subtitle columns cells quorums footer] id;
-    GridRemark [text] mark tone;
-    GridCell [text short note about] process column step form mark term is_conflict click;
-    GridQuorum [outcome about] column members step mark is_conflict;
-    EventMessage [text label] id from to kind mark sent_step lost is_receiver_down forged;
+    GridRemark [text mark] tone;
+    GridCell [text short note about mark] process column step form term is_conflict click;
+    GridQuorum [outcome about mark] column members step is_conflict;
+    EventMessage [text label mark] id from to kind sent_step lost is_receiver_down forged;
 }

@@ -131,7 +131,8 @@ impl Wording<'_> {
             let other = told.values().copied().find(|sent| *sent != Some(value))?;
             let same = Some(receivers(Some(value))).filter(|group| !group.is_empty())?;
             let (p, some, others) = (step.process, self.names(same), self.names(receivers(other)));
-            let name = |Value(number)| {
+            let name = |Value(value)| {
+                let number = replay.names().number(value);
                 names.get(number as usize).filter(|name| **name != number.to_string()).map(verbatim)
             };
             Some(match name(value).zip(other.and_then(name)) {

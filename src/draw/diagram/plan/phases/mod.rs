@@ -195,7 +195,6 @@ pub fn arrange(
         &mut arrows,
         &phases.iter().map(|phase| phase.kind.as_str()).collect::<Vec<_>>(),
     );
-    wording::number_values(events, &mut nodes, &mut arrows);
     wording::reword(run, &mut nodes, &mut arrows, options);
     let position = headings.first().map_or(0.0, |heading| heading.span.1 * 0.3);
     let faults =

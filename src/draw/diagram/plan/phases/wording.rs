@@ -3,20 +3,18 @@
 
 use crate::diagram::layout::DiagramInput;
 use crate::diagram::plan::{PlanArrow, PlanNode, PlanOptions};
+use crate::scene::labels::badge_text;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::list;
-use bivalent_wire::{EventLabel, EventView, LabelTone, say};
-use std::collections::{BTreeMap, BTreeSet};
-
-const LETTERS: &str = "XYZUVWABCDEFGHJKLMNPQRST";
+use bivalent_wire::{EventLabel, LabelTone, say};
+use std::collections::BTreeSet;
 
 /// The length of a figure from which there is room to say who received which value.
 const ROOMY_LENGTH: f64 = 420.0;
 
-/// Returns the letter of a value that [`number_values`] has numbered.
-fn letter(mark: Option<u32>) -> Option<&'static str> {
-    let number = mark? as usize;
-    LETTERS.get(number.checked_sub(1)?..number)
+/// Returns the letter or the number that a value has on its badges in the other pictures.
+fn letter(run: DiagramInput<'_>, mark: Option<u32>) -> Option<String> {
+    Some(badge_text(&run.view.values, mark?))
 }
 
 pub fn reword(
@@ -48,26 +46,9 @@ fn mark(node: &PlanNode) -> Option<u32> {
     node.label.as_ref()?.mark
 }
 
-/// Numbers the values from 1 in their order of appearance in `events`, so that a value has the same
-/// letter in every figure of a run.
-pub fn number_values(events: &[&EventView], nodes: &mut [PlanNode], arrows: &mut [PlanArrow]) {
-    let mut numbers = BTreeMap::new();
-    let mut number = |mark: u32| {
-        let next = numbers.len() as u32 + 1;
-        *numbers.entry(mark).or_insert(next)
-    };
-    for mark in events.iter().flat_map(|event| &event.labels).filter_map(|label| label.mark) {
-        number(mark);
-    }
-    let labelled = nodes.iter_mut().filter_map(|node| node.label.as_mut()?.mark.as_mut());
-    for mark in labelled.chain(arrows.iter_mut().filter_map(|it| it.mark.as_mut())) {
-        *mark = number(*mark);
-    }
-}
-
 /// Returns the events at which a correct process fails to complete the first phase that others
 /// complete, because it holds another value. Each comes with the letter of that value.
-fn outvoted(run: DiagramInput<'_>, nodes: &[PlanNode]) -> Vec<(usize, &'static str)> {
+fn outvoted(run: DiagramInput<'_>, nodes: &[PlanNode]) -> Vec<(usize, String)> {
     let completing = || nodes.iter().filter(|it| it.completes.is_some());
     let Some(first) = completing().min_by_key(|it| it.completes) else { return Vec::new() };
     let is_stuck = |node: &PlanNode| {
@@ -75,7 +56,7 @@ fn outvoted(run: DiagramInput<'_>, nodes: &[PlanNode]) -> Vec<(usize, &'static s
     };
     let held = |node: &PlanNode| {
         let value = nodes.iter().filter(|it| it.process == node.process).find_map(mark);
-        letter(value).filter(|_| completing().all(|it| mark(it) != value))
+        letter(run, value).filter(|_| completing().all(|it| mark(it) != value))
     };
     let stuck = nodes.iter().enumerate().filter(|(_, node)| is_stuck(node));
     stuck.filter_map(|(index, node)| Some((index, held(node)?))).collect()
@@ -96,8 +77,8 @@ fn shorten_labels(run: DiagramInput<'_>, nodes: &mut [PlanNode], options: PlanOp
         node.completes.take_if(|_| completed.len() > 1);
         let is_in_key = node.completes.is_some() && options.is_figure;
         let Some(label) = node.label.as_mut().filter(|_| !is_in_key) else { continue };
-        let letter = letter(label.mark).filter(|_| node.completes.is_none());
-        let text = std::mem::replace(&mut label.text, letter.unwrap_or_default().to_owned());
+        let letter = letter(run, label.mark).filter(|_| node.completes.is_none());
+        let text = std::mem::replace(&mut label.text, letter.clone().unwrap_or_default());
         let is_noted = noted.insert((text.clone(), label.mark)) || label.mark.is_none();
         let meaning = label
             .meaning
@@ -134,7 +115,7 @@ fn equivocation(
         list(language, ids.into_iter().filter_map(|id| Some(&run.view.process(id)?.name)))
     };
     let (first, second) = (receivers(a), receivers(b));
-    let note = match (letter(a.mark), letter(b.mark)) {
+    let note = match (letter(run, a.mark), letter(run, b.mark)) {
         (Some(x), Some(y)) if !time.is_down() && width >= ROOMY_LENGTH => say!(
             language,
             "equivocates: {x} to {first}, {y} to {second}",
