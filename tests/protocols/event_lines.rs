@@ -6,6 +6,7 @@ use bivalent::run::Protocol;
 use bivalent::session::open;
 use bivalent::wire::{EventKind, EventView};
 use bivalent::words::Language::{self, Chinese, English};
+use std::collections::BTreeSet;
 
 fn event(link: &str, step: u32, language: Language) -> EventView {
     let mut run = open(link).expect("it opens");
@@ -122,6 +123,16 @@ const REASONS: &[(&str, u32, &str)] = &[
         1,
         "0210 shares 0 digits with the key",
     ),
+    ("paxos?proposers=1&do=split.0", 8, "sends prepare to all"),
+    ("paxos?proposers=1&do=split.0", 8, "The messages to p1, p2, p3 and p4 are lost."),
+    ("raft?n=3&do=split.0", 3, "sends RequestVote to all others"),
+    ("pbft?do=split.3", 2, "pre-prepare to p1, p2 and p3"),
+    ("pbft?do=split.3", 2, "The message to p3 is lost."),
+    ("commit?n=7&loss=1000", 0, "Of the messages, 6 are lost."),
+    ("commit?n=3&do=dup.0-1", 1, "is duplicated."),
+    ("one-hop?ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&do=ask.11.join", 6, "new neighbour"),
+    ("pbft?do=crash.0", 39, "p3 keeps p1's pre-prepare"),
+    ("pbft?n=6&clients=2&requests=2", 59, "gives Z the sequence number 3"),
 ];
 
 #[test]
@@ -148,4 +159,22 @@ fn reasons_do_not_depend_on_the_order_of_reading() {
             assert_eq!(run.view_without_outcome(English).happened, event.text, "{name}");
         }
     }
+}
+
+#[test]
+fn each_request_of_pbft_has_its_own_name_in_texts_and_pictures() {
+    let mut run = open("#v1/pbft?n=8&clients=4&requests=8").expect("it opens");
+    run.seek(1500);
+    let view = run.view_without_outcome(English);
+
+    let mut names = BTreeSet::new();
+    for event in run.events(0, run.at(), English).events {
+        for request in event.sends.iter().filter(|message| message.kind == "request") {
+            let name = view.value_name(request.mark.expect("a request has a mark"));
+            assert!(request.text.contains(&format!("{name}: ")), "{name}: {}", request.text);
+            assert!(name.len() <= 3, "{name}");
+            names.insert(name);
+        }
+    }
+    assert_eq!(names.len(), 32, "{names:?}");
 }

@@ -12,6 +12,8 @@ pub struct Explanation {
     pub actions: Vec<String>,
     /// True if `actions` also stand for the messages that were sent.
     pub covers_messages: bool,
+    /// True if the process stores a message that it cannot act on yet.
+    pub keeps_message: bool,
     /// Sentences that say why the process acted as it did, and what it still waits for.
     pub reasons: Vec<String>,
 }

@@ -60,7 +60,7 @@ fn of_message(
             "它能提交自己的那部分，却没有把这一点写入磁盘。"
         ),
         Message::Yes if stage == TransactionState::Working => {
-            let what = phrase!("yes votes", "赞成票");
+            let what = phrase!("yes votes", "张赞成票");
             return Some(tally((after.votes.len(), n), what, after.votes, language));
         }
         Message::Yes => phrase!("Every process has voted yes.", "所有进程都投了赞成票。"),
@@ -70,7 +70,7 @@ fn of_message(
             "它投过赞成票，一直在等这个决定。"
         ),
         Message::Acknowledgement if after.acknowledged.len() + 1 < n => {
-            let (what, senders) = (phrase!("acknowledgements", "确认"), after.acknowledged);
+            let (what, senders) = (phrase!("acknowledgements", "个确认"), after.acknowledged);
             return Some(tally((senders.len(), n - 1), what, senders, language));
         }
         Message::Acknowledgement => {

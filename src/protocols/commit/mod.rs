@@ -381,9 +381,9 @@ impl ProtocolText for TwoPhaseCommit {
                 stage: TransactionState::Decided(Outcome::Commit),
                 ..
             }) => {
-                say!(language, "commits", "提交")
+                say!(language, "commits", "提交事务")
             }
-            CommitOutput::Decided(_) => say!(language, "aborts", "中止"),
+            CommitOutput::Decided(_) => say!(language, "aborts", "中止事务"),
             CommitOutput::Contradicted(Outcome::Commit) => say!(
                 language,
                 "learns that the others commit, but has aborted",

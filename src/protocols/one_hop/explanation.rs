@@ -23,7 +23,19 @@ pub fn of_step(
         return Some(reason);
     }
 
-    let (_, Message::Notify { route, changes, .. }) = steps::arrived(step)? else { return None };
+    let (from, Message::Notify { route, changes, .. }) = steps::arrived(step)? else { return None };
+    let is_sender_new = after.believes(from) && !before.believes(from);
+    if changes.is_empty() && is_sender_new {
+        return Some(say!(
+            language,
+            "The keep-alive itself is the news: it comes from a new neighbour.",
+            "这条保活消息来自一个新邻居，本身就说明对方已经加入。"
+        ));
+    }
+    // A keep-alive can also show that a known neighbour has restarted.
+    if changes.is_empty() && !step.outputs.is_empty() {
+        return None;
+    }
     if changes.is_empty() {
         return Some(say!(
             language,

@@ -68,13 +68,13 @@ fn count_promises(
 ) -> Option<String> {
     if let ProposerState::Preparing { promises, count, .. } = after.proposer {
         let need = after.config.quorums.promises;
-        return Some(tally((count, need), phrase!("promises", "承诺"), promises, language));
+        return Some(tally((count, need), phrase!("promises", "个承诺"), promises, language));
     }
 
     // The step's label says which reported vote is adopted, if there is one.
     let ProposerState::Preparing { highest_vote, .. } = before.proposer else { return None };
     let is_free = highest_vote.or(reported).is_none();
-    is_free.then(|| say!(language, "No promise reports a vote.", "没有承诺报告投票。"))
+    is_free.then(|| say!(language, "No promise reports a vote.", "收到的承诺里都没有投票记录。"))
 }
 
 fn vote(before: &PaxosProcess, ballot: Ballot, language: Language) -> String {
@@ -109,7 +109,7 @@ fn count_votes(
             let ProposerState::Proposing { votes, count, .. } = after.proposer else { return None };
             (count, votes)
         };
-        return Some(tally((count, need), phrase!("votes", "投票"), voters, language));
+        return Some(tally((count, need), phrase!("votes", "票"), voters, language));
     };
 
     let (count, n, who) = (voters.len(), step.processes, list(language, voters.iter()));
@@ -138,10 +138,10 @@ fn retry(before: &PaxosProcess, language: Language) -> Option<String> {
     let quorums = before.config.quorums;
     let (ballot, count, need, what) = match before.proposer {
         ProposerState::Preparing { ballot, count, .. } => {
-            (ballot, count, quorums.promises, phrase!("promises", "承诺"))
+            (ballot, count, quorums.promises, phrase!("promises", "个承诺"))
         }
         ProposerState::Proposing { ballot, votes, .. } => {
-            (ballot, votes.len(), quorums.votes, phrase!("votes", "投票"))
+            (ballot, votes.len(), quorums.votes, phrase!("votes", "票"))
         }
         ProposerState::Idle if before.own_value.is_some() => return None,
         ProposerState::Idle => {
@@ -157,7 +157,7 @@ fn retry(before: &PaxosProcess, language: Language) -> Option<String> {
     Some(say!(
         language,
         "For ballot {ballot}, only {count} of {need} {what} came in time.",
-        "第 {ballot} 轮需要 {need} 个{what}，按时到达的只有 {count} 个。"
+        "第 {ballot} 轮需要 {need} {what}，按时到达的只有 {count} {what}。"
     ))
 }
 

@@ -354,7 +354,10 @@ impl ProtocolText for Pbft {
         language: Language,
     ) -> Explanation {
         let after = after.state_of(step.process);
-        Explanation::because(explanation::of_step(step, before, after, language))
+        Explanation {
+            keeps_message: explanation::keeps_vote(before, after.process),
+            ..Explanation::because(explanation::of_step(step, before, after, language))
+        }
     }
 
     fn kind_of(&self, message: &Message) -> usize {

@@ -215,7 +215,7 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
             Output::Left => say!(language, "has left", "已离开"),
             Output::Timeout(node) => {
                 let node = name(*node);
-                say!(language, "gets no answer from {node}", "没有收到 {node} 的应答")
+                say!(language, "stops waiting for {node}", "不再等待 {node} 的应答")
             }
             Output::Retry(node) => {
                 let node = name(*node);

@@ -160,6 +160,7 @@ impl Transition<'_> {
         Explanation {
             actions: vec![say!(language, "votes for {candidate}", "投票给 {candidate}")],
             covers_messages: true,
+            keeps_message: false,
             reasons: vec![reason],
         }
     }
@@ -182,10 +183,10 @@ impl Transition<'_> {
 
         match (&before.role, &after.role) {
             (Role::Candidate { .. }, Role::Candidate { votes, .. }) => {
-                Some(waiting(*votes, phrase!("votes", "投票")))
+                Some(waiting(*votes, phrase!("votes", "票")))
             }
             (_, Role::PreCandidate { votes }) => {
-                Some(waiting(*votes, phrase!("pre-votes", "预投票")))
+                Some(waiting(*votes, phrase!("pre-votes", "张预选票")))
             }
             (Role::Candidate { votes, .. }, Role::Leader { .. })
             | (Role::PreCandidate { votes }, Role::Candidate { .. }) => {
@@ -370,13 +371,14 @@ impl Transition<'_> {
 
         let first = prev_log.index + 1;
         let moves = match first < next_index[follower.0 as usize] {
-            true => say!(language, "goes back", "向前回退"),
+            true => say!(language, "goes back", "回退"),
             false => say!(language, "tries again", "再试一次"),
         };
         let entries = entry_range(first, prev_log.index + entries.len() as u32, language);
         Some(Explanation {
             actions: vec![moves, say!(language, "sends {entries}", "发送{entries}")],
             covers_messages: true,
+            keeps_message: false,
             reasons: vec![say!(
                 language,
                 "It is looking for the last entry on which their logs agree.",

@@ -1,13 +1,25 @@
 //! Describes the events of a run in text, for the event log.
 
 use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText, describe_action};
-use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR, LossReason, MessageId};
-use bivalent_protocols::{AnyInput, AnyMessage, AnyProcess, AnyProtocol};
+use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR, LossReason, MessageId, ProcessId};
+use bivalent_protocols::{AnyInput, AnyMessage, AnyProcess, AnyProtocol, own};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, VALUE_MARK, VERBATIM_MARK};
 use bivalent_wire::{EventKind, EventMessage, EventView, StatusChange};
+
+/// True if the choice of `p` at `step` only stands for its start. See [`own::LATE_START`].
+fn is_late_start(log: LogReader<'_, AnyProtocol>, step: u32, p: ProcessId) -> bool {
+    let runs_handler = |event: &Event<AnyProcess>| match event {
+        Event::Choose { process, .. } => *process == p,
+        Event::Intervention(action) => matches!(**action, Action::Recover(q, _) if q == p),
+        _ => false,
+    };
+    let script = own::script_of(&log.current_state().state_of(p).process);
+    let mut earlier = (1..step).filter_map(|step| log.step_record(step));
+    script.is_some_and(|it| it.starts_late) && !earlier.any(|it| runs_handler(&it.event))
+}
 
 /// Describes why a message was lost.
 pub fn loss_reason_text(why: LossReason, language: Language) -> String {
@@ -100,8 +112,10 @@ pub fn event_view(
     let explanation = log.explain(step, language);
     view.text = super::sentence::event_line(log, &what, &explanation, &mut view, language);
     view.labels = super::annotations::labels(log, &view, language);
+    // Losses come last, because the reasons refer to the process as "it".
+    let losses = super::sentence::losses(log, &view, language);
     let remarks = view.labels.iter_mut().filter_map(|label| label.sentence.take());
-    for sentence in explanation.reasons.into_iter().chain(remarks) {
+    for sentence in explanation.reasons.into_iter().chain(remarks).chain(losses) {
         view.text += language.gap();
         view.text += &sentence;
     }
@@ -124,6 +138,7 @@ pub(crate) fn decision(
     let mut sentences = vec![line];
     sentences.extend(explanation.reasons);
     sentences.extend(labels.into_iter().filter_map(|label| label.sentence));
+    sentences.extend(super::sentence::losses(log, &view, language));
     Some(sentences.join(language.gap()))
 }
 
@@ -224,6 +239,10 @@ fn describe_trigger(
                 say!(language, "{p}'s timer fires ({title})", "{p} 的定时器触发（{title}）"),
             )
         }
+        Event::Choose { process, .. } if is_late_start(log, view.step, *process) => (
+            EventKind::Choose,
+            say!(language, "{process} runs on_start", "{process} 执行 on_start"),
+        ),
         Event::Choose { process, option } => {
             (EventKind::Choose, log.protocol().describe_choice(*process, *option, language))
         }

@@ -8,6 +8,9 @@ use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{EventKind, EventView, StatusChange, say};
 
+/// The most receivers of lost messages that a line names. Beyond that, it counts the messages.
+const MAX_NAMED_RECEIVERS: usize = 4;
+
 /// One effect of a step.
 enum Clause {
     /// A verb phrase about the step's process.
@@ -38,7 +41,7 @@ pub(super) fn event_line(
         clauses.extend(sends(log, view, language));
     }
 
-    if let Some(decision) = refusal_of_message(log, view, language) {
+    if let Some(decision) = refusal_of_message(log, explanation, view, language) {
         // A rejection is itself the reply.
         clauses.retain(|clause| match clause {
             Clause::Refusal(_) => false,
@@ -82,10 +85,11 @@ pub(super) fn decision_line(
     Some(say!(language, "{p} {deeds}.", "{p} {deeds}。"))
 }
 
-/// Returns a clause that begins with the decision to ignore or reject a message, in a protocol that
-/// explains its steps.
+/// Returns a clause that begins with the decision to ignore, keep or reject a message, in a protocol
+/// that explains its steps.
 fn refusal_of_message(
     log: LogReader<'_, AnyProtocol>,
+    explanation: &Explanation,
     view: &EventView,
     language: Language,
 ) -> Option<String> {
@@ -99,6 +103,13 @@ fn refusal_of_message(
 
     if let Some(why) = &view.ignored {
         let named = message_text(protocol, message, view.received.as_ref()?.forged, language);
+        if explanation.keeps_message {
+            return Some(say!(
+                language,
+                "{p} keeps {from}'s {named} for later",
+                "{p} 暂存 {from} 的“{named}”"
+            ));
+        }
         return Some(match from == p {
             true => say!(
                 language,
@@ -281,7 +292,11 @@ fn sends(log: LogReader<'_, AnyProtocol>, view: &EventView, language: Language) 
     let mut kinds: Vec<(&'static str, Phrase, Vec<ProcessId>)> = Vec::new();
     let mut answers = Vec::new();
     for effect in log.effects(view.step) {
-        if let LoggedEffect::Sent { id, to, message, .. } = effect {
+        // A process does not know that a message is lost as it leaves. A duplicate is the network's doing.
+        if let LoggedEffect::Sent { id, to, message, .. }
+        | LoggedEffect::Lost { id, to, message, origin: None, .. } = effect
+            && id.copy == 0
+        {
             if let Some(request) = log.protocol().answered_request(message)
                 && view.process.is_some()
             {
@@ -322,6 +337,42 @@ fn sends(log: LogReader<'_, AnyProtocol>, view: &EventView, language: Language) 
         Clause::Send { words, has_list: count > 1 && !is_broadcast }
     };
     kinds.into_iter().map(clause).chain(answers).collect()
+}
+
+/// Says which of the messages sent in a step are lost as they leave, if any are.
+pub(super) fn losses(
+    log: LogReader<'_, AnyProtocol>,
+    view: &EventView,
+    language: Language,
+) -> Option<String> {
+    let (mut reached, mut missed) = (Vec::new(), Vec::new());
+    for effect in log.effects(view.step) {
+        match effect {
+            LoggedEffect::Sent { to, .. } => reached.push(*to),
+            LoggedEffect::Lost { to, origin: None, .. } => missed.push(*to),
+            _ => {}
+        }
+    }
+
+    let count = missed.len();
+    missed.compact_sort();
+    missed.dedup();
+    // A receiver identifies the lost messages only if it gets no other.
+    let is_by_receiver =
+        missed.len() <= MAX_NAMED_RECEIVERS && !missed.iter().any(|to| reached.contains(to));
+    let who = list(language, &missed);
+
+    Some(match count {
+        0 => return None,
+        1 if is_by_receiver => {
+            say!(language, "The message to {who} is lost.", "发给 {who} 的消息丢失了。")
+        }
+        _ if is_by_receiver => {
+            say!(language, "The messages to {who} are lost.", "发给 {who} 的消息都丢失了。")
+        }
+        1 => say!(language, "One of the messages is lost.", "有一条消息丢失了。"),
+        _ => say!(language, "Of the messages, {count} are lost.", "有 {count} 条消息丢失了。"),
+    })
 }
 
 /// Returns the clause about the reply to a call. `caller` is `None` if the line has named it.

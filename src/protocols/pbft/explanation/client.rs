@@ -69,7 +69,7 @@ fn count_replies(
             "这个结果来自 {who}，数量已够。"
         ),
         (false, true) => {
-            tally((count, need), phrase!("matching replies", "一致的应答"), senders, language)
+            tally((count, need), phrase!("matching replies", "条一致的应答"), senders, language)
         }
         (false, false) => say!(
             language,

@@ -42,6 +42,14 @@ pub fn of_step(
     }
 }
 
+/// True if a replica has stored a vote for a view that it has not entered yet.
+pub fn keeps_vote(before: &PbftProcess, after: &PbftProcess) -> bool {
+    let (PbftProcess::Replica(old), PbftProcess::Replica(new)) = (before, after) else {
+        return false;
+    };
+    new.state.future_votes.len() > old.state.future_votes.len()
+}
+
 /// A step with the replica's states around it.
 struct Transition<'a> {
     step: &'a Step<'a, PbftProcess>,
@@ -77,8 +85,8 @@ impl Transition<'_> {
         if self.after.future_votes.len() > self.before.future_votes.len() {
             return vec![say!(
                 language,
-                "It keeps the message until that view begins.",
-                "它先保留这条消息，等那个视图开始。"
+                "It has not entered that view yet.",
+                "它还没有进入那个视图。"
             )];
         }
         if self.step.is_ignored {
@@ -147,7 +155,7 @@ impl Transition<'_> {
         let votes = self.after.checkpoint_votes_at(sequence).iter();
         let senders: ProcessSet =
             votes.filter(|vote| vote.digest == *own).map(|vote| vote.signer()).collect();
-        let what = phrase!("matching checkpoints", "一致的检查点");
+        let what = phrase!("matching checkpoints", "个一致的检查点");
         Some(tally((senders.len(), self.config.quorum), what, senders, language))
     }
 }

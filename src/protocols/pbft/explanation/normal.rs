@@ -1,7 +1,7 @@
 //! Explains a replica's steps in the three phases of a request.
 
 use super::Transition;
-use crate::pbft::digest::{Digest, display_value};
+use crate::pbft::digest::Digest;
 use crate::pbft::messages::{Message, Phase, SignedRequest, Vote};
 use crate::pbft::replica::matches_proposal;
 use crate::pbft::state::LogEntry;
@@ -136,15 +136,6 @@ impl Transition<'_> {
     }
 
     fn mismatch(&self, voted: Digest, told: Digest) -> String {
-        // Two requests can happen to look alike on screen.
-        if display_value(voted) == display_value(told) {
-            return say!(
-                self.language,
-                "That is for another request, so it does not count.",
-                "这一票针对的是另一个请求，所以不算数。"
-            );
-        }
-
         let (voted, told) = (request_name(voted), request_name(told));
         say!(
             self.language,
@@ -221,7 +212,7 @@ impl Transition<'_> {
         let senders = supporters(&entry.commits, proposal);
         let (count, need) = (senders.len(), self.config.quorum);
         if entry.committed != Some(proposal.digest) {
-            return vec![tally((count, need), phrase!("commits", "提交消息"), senders, language)];
+            return vec![tally((count, need), phrase!("commits", "条提交消息"), senders, language)];
         }
 
         let who = list(language, senders.iter());

@@ -44,7 +44,7 @@ impl Transition<'_> {
         let changes = self.after.view_changes.iter().filter(|(_, change)| change.view == view);
         let senders: ProcessSet = changes.map(|(p, _)| *p).collect();
         if primary == self.step.process && senders.len() < config.quorum {
-            let what = phrase!("view-changes", "视图切换消息");
+            let what = phrase!("view-changes", "条视图切换消息");
             return tally((senders.len(), config.quorum), what, senders, language);
         }
         say!(
