@@ -44,7 +44,7 @@ impl ImportedHistory {
         let all = group_digits(self.record.len() as u64);
         let shown = self.drawn.len();
         match &self.verdicts[0] {
-            _ if self.drawn.len() == self.record.len() => {
+            _ if !self.is_excerpt() => {
                 say!(language, "All {all} operations of the file.", "文件中的全部 {all} 个操作。")
             }
             _ if shown == 0 => say!(
@@ -59,8 +59,8 @@ impl ImportedHistory {
             ),
             _ => say!(
                 language,
-                "The file has {all} operations, and one order explains them all. These are its first {shown}.",
-                "文件有 {all} 个操作，存在一种顺序能解释全部操作。这里是其中最先的 {shown} 个。"
+                "The file has {all} operations, and all were checked. The first {shown} are drawn.",
+                "文件有 {all} 个操作，全部都已检查。这里只画出最前面的 {shown} 个。"
             ),
         }
     }
@@ -92,6 +92,11 @@ impl ImportedHistory {
         let without_indices =
             |answer| ConsistencyVerdictView { order: Vec::new(), conflict: Vec::new(), ..answer };
         answers.map(without_indices).collect()
+    }
+
+    /// True if some operations of the file are not drawn.
+    pub fn is_excerpt(&self) -> bool {
+        self.drawn.len() < self.record.len()
     }
 
     pub fn is_drawn(&self) -> bool {

@@ -157,3 +157,21 @@ fn damaged_link_is_salvaged() {
         view.about
     );
 }
+
+#[test]
+fn long_history_says_how_many_operations_are_drawn() {
+    let view = |count: u32| {
+        let mut file = String::new();
+        for value in 0..count {
+            for kind in ["invoke", "ok"] {
+                file += &format!("{{:process 0, :type :{kind}, :f :write, :value {value}}}\n");
+            }
+        }
+        HistoryEditor::import(&file).expect("a history").view(Language::English)
+    };
+    assert!(!view(3).is_excerpt);
+
+    let long = view(200);
+    assert_eq!((long.is_excerpt, long.operations.len()), (true, 60));
+    assert!(long.about.ends_with("200 operations, and all were checked. The first 60 are drawn."));
+}

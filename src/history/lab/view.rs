@@ -78,6 +78,7 @@ impl HistoryEditor {
             proposed: self.current.order.clone(),
             clients: imported.map(ImportedHistory::drawn_client_names).unwrap_or_default(),
             is_drawn: imported.is_none_or(ImportedHistory::is_drawn),
+            is_excerpt: imported.is_some_and(ImportedHistory::is_excerpt),
             listed: imported.map(|it| it.evidence_descriptions(language)).unwrap_or_default(),
             lanes: self.verdicts(&record, imported, language),
             weaker: match imported {

@@ -138,9 +138,10 @@ fn sentence(state: &PageState, editor: &Editor) -> Html {
     let headline = verdict.map(|it| capitalized(&it.why)).unwrap_or_default();
 
     // The description of a built-in history could give away an answer.
+    let may_describe = view.scenario.is_some() && !state.is_reading();
     let text = if editor.is_picking() {
         ORDER_HINT.say(language).to_owned()
-    } else if view.scenario.is_some() && !state.is_reading() {
+    } else if may_describe || view.is_excerpt {
         view.about.clone()
     } else {
         let legend = verdict.and_then(|verdict| legend(view, verdict));

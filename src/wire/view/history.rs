@@ -30,6 +30,9 @@ pub struct HistoryView {
     /// True if the history is drawn as a timeline. False for imported files that are too large or
     /// use other data types; only their verdicts are shown.
     pub is_drawn: bool,
+    /// True if `operations` are only a part of an imported file. `about` then gives both counts.
+    #[serde(default)]
+    pub is_excerpt: bool,
     /// The conflicting operations or a valid order, as text, if `is_drawn` is false.
     pub listed: Vec<String>,
     /// The interval in which each value had to be current, if there is one register and all values
