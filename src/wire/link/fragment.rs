@@ -108,7 +108,10 @@ impl LinkFragment {
         let (version, rest) = fragment.split_once('/').ok_or(FragmentError::NotALink)?;
         match version {
             "v1" => Ok(Self::readable(rest)),
-            "v1z" => Ok(Self { form: LinkEncoding::Packed, body: unpack(rest)? }),
+            "v1z" => {
+                let body = unpack(without_final_punctuation(rest))?;
+                Ok(Self { form: LinkEncoding::Packed, body })
+            }
             _ if version.starts_with('v') && version.len() <= 8 => {
                 Err(FragmentError::Version(clip(version)))
             }
@@ -215,6 +218,11 @@ pub fn scenario_name(text: &str) -> Result<String, FragmentError> {
 /// that part.
 pub fn without_last_part(text: &str) -> &str {
     text.rfind([';', '&', '?']).map_or("", |end| &text[..end])
+}
+
+/// Removes the punctuation of the sentence from which a link was copied.
+pub fn without_final_punctuation(text: &str) -> &str {
+    text.trim_end_matches(|c| ".,:;!?'\")]>。，：；！？、”）".contains(c))
 }
 
 /// True if a scenario URL ends before the value of its last field or user action.
