@@ -120,7 +120,11 @@ fn verdicts_of(view: &RunView, language: Language) -> Vec<(String, String)> {
     let is_shown =
         |it: &&PropertyStatus| it.is_noteworthy() || view.main_properties.contains(&it.name);
     let shown = view.lanes.iter().filter(is_shown);
-    let mut all: Vec<_> = shown.map(|it| (it.title.clone(), it.verdict_title.clone())).collect();
+    let verdict = |property: &PropertyStatus| match &property.progress {
+        Some(word) if property.is_shown_as_stuck() => word.clone(),
+        _ => property.verdict_title.clone(),
+    };
+    let mut all: Vec<_> = shown.map(|it| (it.title.clone(), verdict(it))).collect();
 
     if view.lanes.iter().any(|it| it.verdict == VerdictStatus::Violated) {
         all.extend(view.difference_label(language));
