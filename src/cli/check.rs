@@ -1,6 +1,6 @@
 //! `check`: checks the consistency of a history of operations.
 
-use super::input::{self, Options, Source};
+use super::input::{self, Input, Options, Source};
 use super::{CommandResult, OutputFormat, Report, UNKNOWN, VIOLATED, program, text};
 use bivalent_history::{
     ConsistencyModel, DEFAULT_LIMIT, DataModelKind, Evidence, RecordedHistory, read,
@@ -110,8 +110,17 @@ fn read_history(
         return Ok(read(text, model).map_err(|error| error.explain(language))?);
     }
 
-    let opened = input::resolve(source, Options::default(), language)?.into_document(language)?;
-    opened.history().ok_or_else(|| {
+    let input = input::resolve(source, Options::default(), language)?;
+    let is_program = matches!(input, Input::Program(..));
+    input.into_document(language)?.history().ok_or_else(|| {
+        if is_program {
+            let name = file.display();
+            return say!(
+                language,
+                "{name} is a program without a history of reads and writes: to check its properties, use `bivalent explore {name}`",
+                "{name} 是程序，没有读写操作的历史：要检查它的性质，请用 `bivalent explore {name}`"
+            ).into();
+        }
         say!(
             language,
             "this link has no operation history: only runs of a register or a store have one",

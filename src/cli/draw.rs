@@ -22,7 +22,7 @@ pub struct Arguments {
     /// The last step to draw [default: the link's `at`, or else the end of the run, up to step
     /// 1000]
     #[arg(long, value_name = "STEP", value_parser = text::parse_steps)]
-    to: Option<u32>,
+    pub to: Option<u32>,
     /// Colour theme
     #[arg(long, value_name = "THEME", default_value = "light", value_parser = theme_parser())]
     theme: ColourTheme,

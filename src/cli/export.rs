@@ -23,7 +23,8 @@ use std::path::{Path, PathBuf};
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The run, overlay or history: a URL, the part after its #, or a file
+    /// The run, overlay or history: a URL, the part after its #, or a file. Without --to, a
+    /// program stands for the figure that the editor shows
     pub link: String,
     /// File format. gif, animated-svg, player, poster and panels show the figure that the link describes
     /// [default: by the extension of --out]
@@ -36,7 +37,7 @@ pub struct Arguments {
     /// The last step of a run to export; a figure's own range takes precedence [default: the link's
     /// `at`, or else the end of the run, up to step 1000]
     #[arg(long, value_name = "STEP", value_parser = text::parse_steps)]
-    to: Option<u32>,
+    pub to: Option<u32>,
     /// Colour theme of images and HTML pages
     #[arg(long, value_name = "THEME", default_value = "light", value_parser = theme_parser())]
     theme: ColourTheme,

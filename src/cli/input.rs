@@ -1,10 +1,11 @@
 //! Resolves what a command is given: a link, or a file in any format that Bivalent opens.
 
-use super::program::{self, BlockRun};
+use super::address::link_of_address;
+use super::program::{self, BlockRun, ProgramText};
 use super::{editor_link, files};
 use bivalent_history::FileKind;
-use bivalent_playground::Document;
 use bivalent_playground::notation::recognize;
+use bivalent_playground::{Document, Link, LinkError};
 use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{RunView, say};
@@ -20,10 +21,23 @@ pub enum Source {
 impl Source {
     pub fn read(argument: &Path) -> Result<Self, String> {
         if !names_file(argument) {
-            return Ok(Self::Link(argument.to_string_lossy().into_owned()));
+            return Ok(Self::Link(with_version(&argument.to_string_lossy())));
         }
         Ok(Self::File { path: argument.to_owned(), text: files::read_text(argument)? })
     }
+}
+
+/// Completes a link that begins with the name of its protocol, such as `paxos?n=3`.
+fn with_version(argument: &str) -> String {
+    let name = argument.split('?').next().unwrap_or_default();
+    let is_word = name.chars().all(|c| c.is_ascii_alphabetic() || c == '-');
+    let is_unknown = || {
+        matches!(
+            Link::read(&format!("#v1/{name}")),
+            Err(LinkError::Protocol { .. } | LinkError::Fragment(_))
+        )
+    };
+    if !is_word || is_unknown() { argument.to_owned() } else { format!("#v1/{argument}") }
 }
 
 /// True if an argument is a file, or is probably a missing one. A link may end in `.py` too.
@@ -41,6 +55,8 @@ fn names_file(argument: &Path) -> bool {
 #[derive(Clone, Copy)]
 pub struct Options {
     pub run: BlockRun,
+    /// True if a Python file stands for the editor's figure, and not for its ordinary run.
+    pub finds_figure: bool,
     /// True if a program's warnings are printed.
     pub warns: bool,
     /// The index of the diagram or execution, if a file has several.
@@ -49,13 +65,15 @@ pub struct Options {
 
 impl Default for Options {
     fn default() -> Self {
-        Self { run: BlockRun::Figure, warns: true, part: 0 }
+        Self { run: BlockRun::Figure, finds_figure: false, warns: true, part: 0 }
     }
 }
 
 /// A resolved input.
 pub enum Input {
     Link(String),
+    /// The link of a file with a program or a block.
+    Program(String, ProgramText),
     /// An imported file, which also knows its other parts.
     Imported(Document),
 }
@@ -66,17 +84,20 @@ pub fn resolve(
     options: Options,
     language: Language,
 ) -> Result<Input, Box<dyn Error>> {
-    let Options { run, warns, part } = options;
+    let Options { run, finds_figure, warns, part } = options;
     let (path, text) = match source {
         Source::File { path, text } => (path, text),
         Source::Link(link) => {
             let resolved = editor_link::resolve(&link, run, warns, language)?;
-            return Ok(Input::Link(resolved.unwrap_or(link)));
+            return Ok(Input::Link(resolved.unwrap_or_else(|| link_of_address(link))));
         }
     };
 
-    if let Some(checked) = program::check_if_program(&path, &text, run, language)? {
-        return Ok(Input::Link(checked.report(&path.to_string_lossy(), warns, language)?));
+    if let Some(mut checked) = program::check_if_program(&path, &text, run, language)? {
+        if finds_figure {
+            checked.find_figure(language);
+        }
+        return Ok(Input::Program(checked.report(warns, language)?, checked.program));
     }
     if let Some(link) = editor_link::resolve(text.trim(), run, warns, language)? {
         return Ok(Input::Link(link));
@@ -94,7 +115,9 @@ pub fn resolve(
 impl Input {
     pub fn into_document(self, language: Language) -> Result<Document, String> {
         match self {
-            Self::Link(link) => Document::open(&link).map_err(|error| error.explain(language)),
+            Self::Link(link) | Self::Program(link, _) => {
+                Document::open(&link).map_err(|error| error.explain(language))
+            }
             Self::Imported(document) => Ok(document),
         }
     }
@@ -102,7 +125,7 @@ impl Input {
     /// Returns the link, and a notice if it leaves out other parts of the file.
     pub fn into_link(self, language: Language) -> (String, Option<String>) {
         let mut document = match self {
-            Self::Link(link) => return (link, None),
+            Self::Link(link) | Self::Program(link, _) => return (link, None),
             Self::Imported(document) => document,
         };
         let view = document.run(language).ok().map(|run| run.view_without_outcome(language));

@@ -12,11 +12,13 @@
 //! inconclusive, 5 if another process of a distributed search failed, and 130 if the command was
 //! interrupted before it found anything.
 
+mod address;
 mod adversary;
 mod cause;
 mod check;
 #[cfg(feature = "cluster")]
 mod cluster;
+mod diagnostic;
 mod draw;
 mod editor_link;
 mod encoding;
@@ -26,6 +28,7 @@ mod explore;
 mod export;
 mod figures;
 mod files;
+mod fixes;
 mod help;
 mod import;
 mod input;
@@ -75,6 +78,10 @@ A program, a Markdown file or any other file that `import` opens can stand in it
 
 Examples:
   bivalent list
+  bivalent explore race.py
+  bivalent export race.py -o race.gif
+  bivalent markdown post.md --out build
+  bivalent check history.edn
   bivalent run 'v1/paxos?n=5&seed=7'
   bivalent run 'v1/paxos?do=12:crash.0&at=60' --to 40 --json
   bivalent sweep 'v1/paxos?storm=40&loss=50' --seeds 0..10000
@@ -90,7 +97,7 @@ Exit codes:
   1  a sweep, search or check found a violation, or a verdict was refuted
   2  invalid link, file or option; standard error says which, and what is allowed
   3  the output could not be written
-  4  a check or a search within fixed bounds was inconclusive
+  4  a check or a search within fixed bounds was inconclusive, or --require-proof got no proof
   5  another process of a distributed search was unreachable, failed or differed
   130  interrupted before anything was found";
 
@@ -216,12 +223,24 @@ fn execute(mut command: Command, lang: Language) -> CommandResult {
         }
         _ => program::BlockRun::Start,
     };
+    // `--to` counts the steps of a program's ordinary run.
+    let finds_figure = match &command {
+        Command::Draw(it) => it.to.is_none(),
+        Command::Export(it) => it.to.is_none(),
+        _ => false,
+    };
+    let mut program = None;
     if let Some(link) = command.link_mut() {
         let source = input::Source::read(Path::new(link))?;
-        let options = input::Options { run, warns, part: 0 };
-        let (resolved, notice) = input::resolve(source, options, lang)?.into_link(lang);
-        notice.iter().for_each(|notice| print_notice(notice));
-        *link = resolved;
+        let options = input::Options { run, finds_figure, warns, part: 0 };
+        match input::resolve(source, options, lang)? {
+            input::Input::Program(resolved, text) => (*link, program) = (resolved, Some(text)),
+            other => {
+                let (resolved, notice) = other.into_link(lang);
+                notice.iter().for_each(|notice| print_notice(notice));
+                *link = resolved;
+            }
+        }
     }
 
     match command {
@@ -229,7 +248,9 @@ fn execute(mut command: Command, lang: Language) -> CommandResult {
         Command::Run(arguments) => run::replay_run(&arguments, lang),
         Command::Sweep(arguments) => sweep::sweep_seeds(&arguments, lang),
         Command::Refute(arguments) => refute::fuzz_verdicts(&arguments, lang),
-        Command::Explore(arguments) => explore::run_model_checker(&arguments, lang),
+        Command::Explore(arguments) => {
+            explore::run_model_checker(&arguments, program.as_ref(), lang)
+        }
         Command::Merge(arguments) => merge::merge_results(&arguments, lang),
         Command::Adversary(arguments) => adversary::run_adversary(&arguments, lang),
         Command::Check(arguments) => check::check_history(&arguments, lang),

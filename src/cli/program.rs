@@ -1,15 +1,18 @@
 //! `program`: checks the source file of a user-defined protocol and prints a URL that runs it.
 
+use super::diagnostic::{self, BlockText};
+use super::fixes::FixVerdict;
 use super::{BAD_INPUT, CommandResult, OutputFormat, Report, files, markdown, print_notice, text};
 use bivalent_history::FileKind;
 use bivalent_playground::export::{
-    ProgramDiagnostics, block_diagnostics, block_start, resolve_block, without_files,
+    ProgramDiagnostics, ResolvedBlock, block_diagnostics, block_start, resolve_block, without_files,
 };
 use bivalent_playground::notation::fences::Fence;
 use bivalent_playground::{Link, link_of, main_blocks};
-use bivalent_protocols::own::{CODE, compile_errors, compile_warnings, scenario_of};
+use bivalent_protocols::own::{compile_errors, compile_warnings, scenario_of};
 use bivalent_wire::DiagnosticView;
-use bivalent_wire::block::{BlockError, starts_function};
+use bivalent_wire::block::{Block, BlockError, FixComment, is_bare_program, starts_function};
+use bivalent_wire::fragment::pack;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};
 use serde_json::json;
@@ -37,9 +40,20 @@ pub enum BlockRun {
     Figure,
 }
 
+/// A text with a program or a block, and its origin.
+pub struct ProgramText {
+    pub name: String,
+    /// The file, unless the text comes from a link. Such a text may come from anyone, so it cannot
+    /// name other files.
+    path: Option<PathBuf>,
+    source: String,
+    /// The block in the source; `None` if all of the source is Python.
+    block: Option<BlockText>,
+}
+
 /// A program's link, which is empty if it has errors. Lines are those of the file.
-#[derive(Default)]
 pub struct Checked {
+    pub program: ProgramText,
     link: String,
     errors: Vec<DiagnosticView>,
     warnings: Vec<DiagnosticView>,
@@ -47,9 +61,9 @@ pub struct Checked {
 
 /// Checks the source of a user-defined protocol and prints a URL that runs it, or the errors found.
 pub fn check_program(arguments: &Arguments, language: Language) -> CommandResult {
-    let Checked { mut link, errors, warnings } = check_file(&arguments.file, language)?;
+    let Checked { program, mut link, errors, warnings } = check_file(&arguments.file, language)?;
     if !errors.is_empty() {
-        let messages = errors.iter().map(|diagnostic| format_diagnostic(diagnostic, language));
+        let messages = errors.iter().map(|error| program.format(error));
         let (text, notices) = match arguments.format.json {
             true => (text::format_json(&json!({ "mistakes": errors }))?, Vec::new()),
             false => (String::new(), messages.collect()),
@@ -66,7 +80,7 @@ pub fn check_program(arguments: &Arguments, language: Language) -> CommandResult
         true => text::format_json(&json!({ "link": link, "mistakes": [], "warnings": warnings }))?,
         false => format!("{link}\n"),
     };
-    let notices = warnings.iter().map(|it| format_warning(it, language)).collect();
+    let notices = warnings.iter().map(|it| program.format_warning(it, language)).collect();
     Ok(Report { text, notices, ..Report::default() })
 }
 
@@ -86,7 +100,7 @@ fn check_file(path: &Path, language: Language) -> Result<Checked, Box<dyn Error>
         )
         .into());
     }
-    check_source(&source, language)
+    ProgramText::of_file(path, &source, None).check_python(language)
 }
 
 /// Checks a file's program or main block. Returns `None` for a file of another kind.
@@ -96,32 +110,19 @@ pub fn check_if_program(
     run: BlockRun,
     language: Language,
 ) -> Result<Option<Checked>, Box<dyn Error>> {
+    let check_python = || ProgramText::of_file(path, source, None).check_python(language);
+
     // A link compiles too, as a comment. A valid program may quote a block in a docstring.
     let resembles_program = is_python(path) || source.lines().any(starts_function);
     if resembles_program && compile_errors(source, language).is_empty() {
-        return check_source(source, language).map(Some);
+        return check_python().map(Some);
     }
 
-    if let Some(Fence { line, text, .. }) = first_block(source, language) {
-        let read_file = |file: &str| markdown::program_file::read(path, file, language);
-        return Ok(Some(check_block(&read_file, line, &text, run, language)));
+    if let Some(fence) = first_block(source, language) {
+        let program = ProgramText::of_file(path, source, Some((&fence).into()));
+        return Ok(Some(program.check_block(run, language)));
     }
-    is_python(path).then(|| check_source(source, language)).transpose()
-}
-
-fn check_source(source: &str, language: Language) -> Result<Checked, Box<dyn Error>> {
-    let errors = compile_errors(source, language);
-    if errors.is_empty() {
-        let scenario = scenario_of(source).map_err(|error| error.explain(language))?;
-        let warnings = compile_warnings(scenario.settings.text_value(&CODE), language);
-        return Ok(Checked { link: link_of(scenario), errors, warnings });
-    }
-
-    // An invalid program may look like another file format, but those formats contain no `def`.
-    if let Some(kind) = FileKind::of(source).filter(|_| !source.contains("def ")) {
-        return Err(kind.explain(language).into());
-    }
-    Ok(Checked { errors, ..Checked::default() })
+    is_python(path).then(check_python).transpose()
 }
 
 /// Returns the first of a file's main blocks, and prints its line if there are others.
@@ -138,33 +139,6 @@ fn first_block(source: &str, language: Language) -> Option<Fence> {
     blocks.into_iter().next()
 }
 
-fn check_block(
-    read_file: &dyn Fn(&str) -> Result<String, String>,
-    offset: usize,
-    block: &str,
-    run: BlockRun,
-    language: Language,
-) -> Checked {
-    let link = match run {
-        BlockRun::Start => block_start(block, language, read_file),
-        BlockRun::Figure => resolve_block(block, language, read_file).map(|it| it.link),
-    };
-    let ProgramDiagnostics { mut errors, warnings } = block_diagnostics(block, language, read_file);
-    if errors.is_empty() {
-        errors.extend(link.clone().err());
-    }
-
-    let in_file = |all: Vec<BlockError>| {
-        let locate = |BlockError { line, message }| DiagnosticView {
-            line: (offset + line).max(1) as u32,
-            column: 1,
-            text: message,
-        };
-        all.into_iter().map(locate).collect()
-    };
-    Checked { link: link.unwrap_or_default(), errors: in_file(errors), warnings: in_file(warnings) }
-}
-
 fn has_extension(path: &Path, extensions: &[&str]) -> bool {
     path.extension().is_some_and(|own| extensions.iter().any(|it| own.eq_ignore_ascii_case(it)))
 }
@@ -174,7 +148,7 @@ pub fn is_python(path: &Path) -> bool {
 }
 
 /// Returns the link that runs the text of an editor's link, and prints its errors and, if `warns`, its
-/// warnings. Such a text may come from anyone, so it cannot name a file.
+/// warnings.
 pub fn link_of_text(
     text: &str,
     run: BlockRun,
@@ -182,35 +156,148 @@ pub fn link_of_text(
     language: Language,
 ) -> Result<String, Box<dyn Error>> {
     let name = say!(language, "the link's text", "链接中的文本");
-    check_block(&|_| without_files(language), 0, text, run, language).report(&name, warns, language)
+    let block = Some(BlockText { text: text.to_owned(), offset: 0 });
+    let program = ProgramText { name, path: None, source: text.to_owned(), block };
+    program.check_block(run, language).report(warns, language)
 }
 
-impl Checked {
-    /// Prints the errors and, if `warns`, the warnings. Returns the link unless there are errors.
-    pub fn report(
-        self,
-        name: &str,
-        warns: bool,
-        language: Language,
-    ) -> Result<String, Box<dyn Error>> {
-        if warns {
-            self.warnings.iter().for_each(|it| print_notice(&format_warning(it, language)));
-        }
-        self.errors.iter().for_each(|it| print_notice(&format_diagnostic(it, language)));
+impl ProgramText {
+    fn of_file(path: &Path, source: &str, block: Option<BlockText>) -> Self {
+        let name = path.display().to_string();
+        Self { name, path: Some(path.to_owned()), source: source.to_owned(), block }
+    }
 
-        if !self.errors.is_empty() {
-            return Err(say!(language, "{name} does not compile", "{name} 无法编译").into());
+    fn check_python(self, language: Language) -> Result<Checked, Box<dyn Error>> {
+        let source = &self.source;
+        let errors = compile_errors(source, language);
+        if errors.is_empty() {
+            let link = link_of(scenario_of(source).map_err(|error| error.explain(language))?);
+            return Ok(Checked { link, errors, warnings: self.warnings(language), program: self });
         }
-        Ok(self.link)
+
+        // An invalid program may look like another file format, but those formats contain no `def`.
+        if let Some(kind) = FileKind::of(source).filter(|_| !source.contains("def ")) {
+            return Err(kind.explain(language).into());
+        }
+        Ok(Checked { program: self, link: String::new(), errors, warnings: Vec::new() })
+    }
+
+    fn check_block(self, run: BlockRun, language: Language) -> Checked {
+        let ProgramDiagnostics { mut errors, mut warnings } = self.diagnostics(language);
+        let link = match run {
+            BlockRun::Start => {
+                block_start(&self.as_block().text, language, &|file| self.read(file, language))
+            }
+            BlockRun::Figure => self.resolve(language).map(|figure| {
+                warnings = figure.warnings;
+                figure.link
+            }),
+        };
+        if errors.is_empty() {
+            errors.extend(link.clone().err());
+        }
+
+        let [errors, warnings] = [errors, warnings].map(|all| self.locate(all, language));
+        Checked { program: self, link: link.unwrap_or_default(), errors, warnings }
+    }
+
+    /// Returns the warnings of the compiler, and those of the program's runs so far.
+    pub fn warnings(&self, language: Language) -> Vec<DiagnosticView> {
+        match self.block {
+            Some(_) => self.locate(self.diagnostics(language).warnings, language),
+            None => compile_warnings(&pack(&self.source), language),
+        }
+    }
+
+    /// Judges the fixes as the editor does. Prints a warning if that is impossible.
+    pub fn judge_fixes(&self, language: Language) -> Vec<FixVerdict> {
+        let BlockText { text, offset } = self.as_block();
+        let has_fixes = match is_bare_program(&text) {
+            true => text.lines().any(|line| FixComment::of(line).is_some()),
+            false => {
+                Block::parse(&text, language).is_ok_and(|(it, _)| it.figure.what_ifs.is_some())
+            }
+        };
+        if !has_fixes {
+            return Vec::new();
+        }
+
+        match self.resolve(language) {
+            Ok(figure) => FixVerdict::all(&figure.link, &figure.lines, offset, language),
+            Err(error) => {
+                self.warn(&self.locate(vec![error], language), language);
+                Vec::new()
+            }
+        }
+    }
+
+    /// Returns the text as the editor would get it. Python alone is a block too.
+    fn as_block(&self) -> BlockText {
+        self.block.clone().unwrap_or_else(|| BlockText { text: self.source.clone(), offset: 0 })
+    }
+
+    fn resolve(&self, language: Language) -> Result<ResolvedBlock, BlockError> {
+        resolve_block(&self.as_block().text, language, &|file| self.read(file, language))
+    }
+
+    fn diagnostics(&self, language: Language) -> ProgramDiagnostics {
+        block_diagnostics(&self.as_block().text, language, &|file| self.read(file, language))
+    }
+
+    /// Reads a file that the block names.
+    fn read(&self, file: &str, language: Language) -> Result<String, String> {
+        match &self.path {
+            Some(path) => markdown::program_file::read(path, file, language),
+            None => without_files(language),
+        }
+    }
+
+    fn locate(&self, all: Vec<BlockError>, language: Language) -> Vec<DiagnosticView> {
+        self.as_block().locate(all, &self.source, language)
+    }
+
+    fn format(&self, message: &DiagnosticView) -> String {
+        diagnostic::format(&self.name, &self.source, message)
+    }
+
+    pub fn format_warning(&self, warning: &DiagnosticView, language: Language) -> String {
+        say!(language, "Warning: ", "警告：") + &self.format(warning)
+    }
+
+    fn warn(&self, warnings: &[DiagnosticView], language: Language) {
+        warnings.iter().for_each(|it| print_notice(&self.format_warning(it, language)));
     }
 }
 
-fn format_warning(diagnostic: &DiagnosticView, language: Language) -> String {
-    say!(language, "Warning: ", "警告：") + &format_diagnostic(diagnostic, language)
-}
+impl Checked {
+    /// Replaces the ordinary run of a Python file by the figure that the editor shows for it.
+    pub fn find_figure(&mut self, language: Language) {
+        let program = &self.program;
+        let is_python = program.block.is_none() && is_bare_program(&program.source);
+        if !is_python || !self.errors.is_empty() {
+            return;
+        }
+        match program.resolve(language) {
+            Ok(figure) => {
+                self.link = figure.link;
+                self.warnings = program.locate(figure.warnings, language);
+            }
+            // The program is valid even if a comment `# fix:` is not, so its run remains.
+            Err(error) => self.warnings.extend(program.locate(vec![error], language)),
+        }
+    }
 
-fn format_diagnostic(diagnostic: &DiagnosticView, language: Language) -> String {
-    let DiagnosticView { line, column, text } = diagnostic;
-    let text = text::replace_controls(text);
-    say!(language, "line {line}, column {column}: {text}", "第 {line} 行第 {column} 列：{text}")
+    /// Prints the errors and, if `warns`, the warnings. Returns the link unless there are errors.
+    pub fn report(&self, warns: bool, language: Language) -> Result<String, Box<dyn Error>> {
+        if warns {
+            self.program.warn(&self.warnings, language);
+        }
+        self.errors.iter().for_each(|error| print_notice(&self.program.format(error)));
+
+        if !self.errors.is_empty() {
+            let name = &self.program.name;
+            return Err(say!(language, "{name} does not compile", "{name} 无法编译").into());
+        }
+        Ok(self.link.clone())
+    }
 }

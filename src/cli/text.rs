@@ -27,7 +27,7 @@ fn line(indent: usize, row: &[String], widths: &[usize]) -> String {
 }
 
 /// Returns the width of `text` in terminal columns. Chinese characters take two.
-fn width(text: &str) -> usize {
+pub fn width(text: &str) -> usize {
     text.chars().map(|c| if c >= '\u{2e80}' { 2 } else { 1 }).sum()
 }
 

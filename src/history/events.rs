@@ -46,15 +46,16 @@ const EXCERPT: Phrase = phrase!(
 );
 
 impl EventType {
-    /// Parses an event type, with or without its leading colon.
+    /// Parses an event type in any letter case, with or without its leading colon.
     pub fn from_name(name: &str) -> Option<Self> {
-        match name.strip_prefix(':').unwrap_or(name) {
-            "invoke" => Some(Self::Invoke),
-            "ok" => Some(Self::Ok),
-            "fail" => Some(Self::Fail),
-            "info" => Some(Self::Info),
-            _ => None,
-        }
+        let name = name.strip_prefix(':').unwrap_or(name);
+        let all = [
+            ("invoke", Self::Invoke),
+            ("ok", Self::Ok),
+            ("fail", Self::Fail),
+            ("info", Self::Info),
+        ];
+        all.into_iter().find(|(known, _)| name.eq_ignore_ascii_case(known)).map(|(_, kind)| kind)
     }
 
     pub fn parse_at_line(name: &str, line: usize) -> Result<Self, HistoryError> {

@@ -66,7 +66,9 @@ impl FileKind {
             {
                 Self::Porcupine
             }
-            () if has_key("process") && has("invoke") || has_key("client") && has_key("do") => {
+            () if has_key("process") && head.to_ascii_lowercase().contains("invoke")
+                || has_key("client") && has_key("do") =>
+            {
                 Self::History
             }
             () if any(&["TLC2 Version", "@!@!@STARTMSG", "<Initial predicate>"])

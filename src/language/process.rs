@@ -265,6 +265,11 @@ impl Process {
         self.run(&stimulus, choices)
     }
 
+    /// Makes `on_start` wait for [`Stimulus::Chosen`]. It must make no random choice of its own.
+    pub fn postpone_start(&mut self) {
+        self.pending.push((Stimulus::Start, Vec::new()));
+    }
+
     /// Returns the event that `react` would handle, with its random choices.
     pub(crate) fn resolve(&self, stimulus: &Stimulus) -> (Stimulus, Vec<u32>) {
         match (stimulus, self.pending.first()) {

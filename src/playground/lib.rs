@@ -40,4 +40,4 @@ pub use opened::Document;
 pub use session::{
     Session, import, json, open, open_at_link_step, open_at_start, recent_events, restore, salvage,
 };
-pub use what_if::{find_counterexample, judge_fixes};
+pub use what_if::{deadlock_verdict, find_counterexample, judge_fixes, with_late_start};

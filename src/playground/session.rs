@@ -108,9 +108,13 @@ impl Session {
     }
 
     /// Returns the first and last line of the program or trace that the current step ran at `process`.
+    /// At the end of a deadlock, it is the line that waits.
     pub(crate) fn lines_run(&self, process: Option<u32>) -> Option<(u32, u32)> {
         if let Some(trace) = self.trace() {
             return trace.step(self.at()).map(|step| (step.line, step.line));
+        }
+        if let Some(line) = crate::what_if::failure::blocked_line(self) {
+            return Some((line, line));
         }
         let (machine, settings) = (self.machine(), &self.run.scenario().settings);
         let acted = process.map(ProcessId);
@@ -582,7 +586,7 @@ impl Session {
 
 /// Model checking. Every search starts at the current step. An error says why none can start there.
 impl Session {
-    fn driver(&self) -> Driver<'_> {
+    pub(crate) fn driver(&self) -> Driver<'_> {
         Driver::new(&self.run, self.assumed)
     }
 

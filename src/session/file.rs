@@ -138,6 +138,7 @@ pub fn export_run_json(
     let view = session.view(language);
     let events = recent_events(session, MAX_EVENTS, language);
     let RunView { title, about, broken_rules, link, step, now, digest, lanes, .. } = &view;
+    let title = session.scenario().figure.title.as_ref().unwrap_or(title);
     let stored = to_scenario_json(&session.scenario_link());
     let line = |name: &str, value: &dyn Fn() -> String| format!("  \"{name}\": {}", value());
     let fields = [

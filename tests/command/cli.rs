@@ -165,7 +165,7 @@ fn run_text_shows_verdicts_and_every_process() {
 
 #[test]
 fn malformed_link_is_rejected_with_the_expected_syntax() {
-    assert_rejected(&["run", "paxos"], &["#v1/PROTOCOL"]);
+    assert_rejected(&["run", "nothing"], &["#v1/PROTOCOL"]);
     assert_rejected(&["run", ""], &["#v1/PROTOCOL"]);
     assert_rejected(&["explain", "https://example.org/"], &["#v1/PROTOCOL"]);
 }
@@ -713,7 +713,7 @@ fn program_prints_a_searchable_link_or_diagnostics() {
     let wrong = bivalent(&["program", &name]);
     std::fs::remove_file(&file).expect("the file can be removed");
     assert_eq!(wrong.status.code(), Some(2));
-    assert!(err(&wrong).contains("line 7"), "{}", err(&wrong));
+    assert!(err(&wrong).contains(".py:7:"), "{}", err(&wrong));
 }
 
 #[test]
@@ -799,7 +799,7 @@ fn every_command_takes_the_link_that_the_editor_shares() {
     assert_eq!(json(&["explore", &fixed, "--json"], 0)["link"], Value::Null);
 
     let broken = bivalent(&["run", &link("x = 1\ndef (\n", None)]);
-    assert!(err(&broken).contains("line 2"), "{}", err(&broken));
+    assert!(err(&broken).contains("text:2:"), "{}", err(&broken));
     let with_file = bivalent(&["run", &link("program: tests/figures/cache.py\n", None)]);
     assert!(err(&with_file).contains("reads files"), "{}", err(&with_file));
 }

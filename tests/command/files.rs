@@ -10,16 +10,16 @@ const DIAGRAM: &str = "sequenceDiagram\n    Shop->>Bank: charge\n";
 const PROGRAM: &str = "def on_start():\n    send(0, \"ping\")\ndef on_ping(sender):\n    pass\n";
 
 /// A temporary folder in which the command runs.
-struct Folder(PathBuf);
+pub struct Folder(PathBuf);
 
 impl Folder {
-    fn new(test: &str) -> Self {
+    pub fn new(test: &str) -> Self {
         let path = std::env::temp_dir().join(format!("bivalent-{test}-{}", std::process::id()));
         fs::create_dir_all(&path).expect("the folder can be created");
         Self(path)
     }
 
-    fn write(&self, name: &str, text: &str) {
+    pub fn write(&self, name: &str, text: &str) {
         fs::write(self.0.join(name), text).expect("the file can be written");
     }
 
@@ -28,7 +28,7 @@ impl Folder {
     }
 
     /// Runs a command line, checks its exit code, and returns all that it prints.
-    fn run(&self, line: &str, code: i32) -> String {
+    pub fn run(&self, line: &str, code: i32) -> String {
         let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
         command.args(line.split(' ')).current_dir(&self.0).env("COLUMNS", "80");
         let Output { status, stdout, stderr } = command.output().expect("the command starts");
@@ -139,5 +139,44 @@ fn help_fits_the_terminal() {
     for line in ["--help", "export -h"] {
         let help = folder.run(line, 0);
         assert!(help.lines().all(|line| line.chars().count() <= 80), "{help}");
+    }
+}
+
+#[test]
+fn edited_title_is_exported() {
+    let folder = Folder::new("titles");
+    for (format, expected) in [
+        ("text", "My title\n"),
+        ("mermaid", "title My title"),
+        ("plantuml", "title My title"),
+        ("json", "\n  \"title\": \"My title\""),
+        ("html", "<title>My title"),
+    ] {
+        let text = folder.run(&format!("export {RUN}&fig-title=My%20title --format {format}"), 0);
+        assert!(text.contains(expected), "{format}");
+    }
+}
+
+#[test]
+fn link_may_begin_with_its_protocol() {
+    let folder = Folder::new("names");
+    for link in ["commit", "commit?n=3&do=3:crash.0"] {
+        assert_eq!(
+            folder.run(&format!("run {link}"), 0),
+            folder.run(&format!("run #v1/{link}"), 0)
+        );
+    }
+}
+
+#[test]
+fn event_types_are_read_in_any_letter_case() {
+    let folder = Folder::new("letter-case");
+    for event in [
+        "0 :TYPE :write 1\n",
+        "{:process 0, :type :TYPE, :f :write, :value 1}\n",
+        "{\"process\": 0, \"type\": \"TYPE\", \"f\": \"write\", \"value\": 1}\n",
+    ] {
+        folder.write("a.txt", &["INVOKE", "Ok"].map(|kind| event.replace("TYPE", kind)).concat());
+        assert!(folder.run("check a.txt", 0).contains("Operations checked: 1."), "{event}");
     }
 }

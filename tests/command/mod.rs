@@ -1,5 +1,7 @@
 //! Tests of the `bivalent` command.
 
+mod addresses;
 mod cli;
 mod files;
+mod programs;
 mod samples;

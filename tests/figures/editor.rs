@@ -418,3 +418,27 @@ fn empty_text_says_how_to_begin() {
     assert!(check.figure.is_none());
     assert_eq!(check.errors.len(), 1);
 }
+
+#[test]
+fn deadlock_gets_a_question_mark_and_its_line() {
+    let program = include_str!("../programs/verdicts/deadlock.py");
+    let with_header = format!("run: counterexample\nprogram:\n{program}");
+    for (text, line) in [(program, 16), (&with_header, 18)] {
+        let TextCheck { result, headline, line: shown, .. } = check(text);
+        assert_eq!(
+            (result, &*headline, shown),
+            (CheckResult::NotProved, "It can deadlock.", Some(line))
+        );
+    }
+
+    let long_poll =
+        program.replace("            await audit()", "    await wait_until(lambda: charges)");
+    assert_eq!(check(&long_poll).result, CheckResult::Proved);
+}
+
+#[test]
+fn last_step_of_a_deadlock_marks_the_line_that_waits() {
+    let program = include_str!("../programs/verdicts/close-under-lock.py").replace("# fix:", "#");
+    let check = check(&program);
+    assert_eq!(figure(&check).tracks[0].steps.last().and_then(|it| it.lines), Some((15, 15)));
+}

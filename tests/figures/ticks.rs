@@ -136,7 +136,9 @@ fn locks_that_are_taken_in_opposite_orders_can_deadlock() {
         )
     };
     assert_eq!(verdict(&source("0, 1")).status, Holds);
-    assert_deadlocks(&verdict(&source("1, 0")));
+    let fix = verdict(&source("1, 0"));
+    assert_eq!((fix.status, &*fix.headline), (Unknown, "It can deadlock."));
+    assert!(fix.text.contains("the lock on line 16"), "{}", fix.text);
 }
 
 /// Returns the program with the lock, whose only property is a statement at the end of `on_buy`.

@@ -3,7 +3,7 @@
 
 import { localCompletionSource } from "@codemirror/lang-python";
 import { syntaxTree } from "@codemirror/language";
-import { DECLARATIONS, EFFECTS, FUNCTIONS, KEYWORDS, METHODS, SHOWN, VARIABLES } from "./words.js";
+import { ASYNCIO_MEMBERS, DECLARATIONS, EFFECTS, FUNCTIONS, KEYWORDS, METHODS, SHOWN, VARIABLES } from "./words.js";
 
 /** @typedef {import("@codemirror/autocomplete").Completion} Completion */
 
@@ -60,6 +60,7 @@ function definitions(source) {
  * @param {string} source
  */
 function identifiers(context, before, source) {
+  if (/\basyncio\.$|^from +asyncio +import /.test(before)) return options(ASYNCIO_MEMBERS);
   const variables = [...names(source, TOP_LEVEL), ...VARIABLES];
   if (before.endsWith(".")) {
     const isVariable = variables.includes(/(\w*)\.$/.exec(before)?.[1] ?? "");

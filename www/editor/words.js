@@ -39,6 +39,8 @@ export const METHODS = words(`
   most_common pop popitem popleft remove removeprefix removesuffix replace reverse rstrip setdefault sort split startswith
   strip symmetric_difference symmetric_difference_update total union update upper values zfill _asdict _replace`);
 
+export const ASYNCIO_MEMBERS = words("create_task gather Lock TimeoutError");
+
 export const VARIABLES = words("me n everyone others majority proposed decided");
 
 export const KEYWORDS = words(`

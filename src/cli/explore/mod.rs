@@ -7,10 +7,13 @@ mod result_table;
 pub use random::RandomSearchResult;
 
 use super::portfolio::{DEFAULT_TIME_LIMIT_SECONDS, run_portfolio_search};
+use super::program::ProgramText;
 use super::seeds::{SeedRange, Shard, ShardResult, interrupt_flag};
 use super::start::SearchStart;
-use super::{CommandResult, OutputFormat, exhaustive, print_notice, text};
-use bivalent_playground::{EarlyStop, ParallelOptions, Reductions, SearchStrategy, Session};
+use super::{CommandResult, OutputFormat, Report, exhaustive, print_notice, text};
+use bivalent_playground::{
+    EarlyStop, ParallelOptions, Reductions, SearchStrategy, Session, with_late_start,
+};
 use bivalent_wire::say;
 use bivalent_wire::search::schedule::tuning::{MAX_BOUNDED_SEARCH_BYTES, MIN_SIMULATED_ROUNDS};
 use bivalent_wire::search::schedule::{NO_BYZANTINE_PROCESS_WARNING, SearchPortfolio};
@@ -19,6 +22,7 @@ use bivalent_wire::{DiagnosticView, ExplorationStatus, FaultBudget, SearchSummar
 use random::explore_randomly;
 use report::SearchReport;
 use serde_json::json;
+use std::error::Error;
 use std::num::NonZero;
 use std::sync::atomic::Ordering;
 
@@ -41,7 +45,10 @@ pub struct Arguments {
     /// Also prints the result for each property, the bounds, and what was not searched
     #[arg(long)]
     details: bool,
-    /// Maximum number of crashes
+    /// Exits with code 4 if the search ends with neither a counterexample nor a tick
+    #[arg(long, conflicts_with_all = ["random", "other_than"])]
+    require_proof: bool,
+    /// Maximum number of crashes. Once one kind of fault has a maximum, that of the others defaults to 0
     #[arg(long, value_name = "N")]
     crashes: Option<u8>,
     /// Maximum number of timers that fire
@@ -58,7 +65,7 @@ pub struct Arguments {
     #[arg(long, value_name = "VALUE", conflicts_with = "random")]
     other_than: Option<String>,
     /// Continues after the first counterexample until it is known to be a shortest one or memory
-    /// runs out
+    /// runs out. Without bounds, it keeps to the faults with which the automatic search finds one
     #[arg(long, conflicts_with_all = ["random", "other_than"])]
     shortest: bool,
     /// Searches depth first; the counterexample may not be a shortest one
@@ -128,23 +135,38 @@ impl Arguments {
         })
     }
 
+    fn faults(&self) -> FaultBudget {
+        let [crashes, timeouts, duplicates, lies] = self.bounds().map(Option::unwrap_or_default);
+        FaultBudget { crashes, timeouts, duplicates, lies }
+    }
+
+    fn bounds(&self) -> [Option<u8>; 4] {
+        [self.crashes, self.timeouts, self.duplicates, self.lies]
+    }
+
     /// True if an option sets the fault budget or strategy, which disables the automatic search.
     fn is_manual(&self) -> bool {
-        self.crashes.or(self.lies).is_some() || self.has_state_search_option()
+        // With `--shortest`, a strategy applies to the search that follows the automatic one.
+        let fixes_strategy = self.has_state_search_option() && !self.shortest;
+        self.bounds().iter().any(Option::is_some) || fixes_strategy || self.is_shared()
     }
 
     /// True if an option is given that simulated runs ignore.
     fn has_state_search_option(&self) -> bool {
-        #[cfg(feature = "cluster")]
-        let is_shared = self.cluster.is_enabled();
-        #[cfg(not(feature = "cluster"))]
-        let is_shared = false;
         self.timeouts.or(self.duplicates).is_some()
             || self.random.is_some()
             || self.reduce.is_some()
             || self.shortest
             || self.depth_first
-            || is_shared
+            || self.is_shared()
+    }
+
+    /// True if several processes share the search.
+    fn is_shared(&self) -> bool {
+        #[cfg(feature = "cluster")]
+        return self.cluster.is_enabled();
+        #[cfg(not(feature = "cluster"))]
+        false
     }
 
     /// Returns the number of threads that run rounds. Each round has its own memory.
@@ -161,15 +183,63 @@ impl Arguments {
 
 /// Runs the automatic search, or the one given by the options, until a counterexample is found, the
 /// state space is exhausted or memory runs out.
-pub fn run_model_checker(arguments: &Arguments, language: Language) -> CommandResult {
-    let Arguments { crashes, timeouts, duplicates, lies, .. } = *arguments;
-    let [crashes, timeouts, duplicates, lies] =
-        [crashes, timeouts, duplicates, lies].map(Option::unwrap_or_default);
-    let faults = FaultBudget { crashes, timeouts, duplicates, lies };
-    let start = SearchStart::new(&arguments.link, arguments.property.as_deref(), language)?;
+pub fn run_model_checker(
+    arguments: &Arguments,
+    program: Option<&ProgramText>,
+    language: Language,
+) -> CommandResult {
+    let faults = arguments.faults();
+    let mut start = SearchStart::new(&arguments.link, arguments.property.as_deref(), language)?;
     let mut run = start.open()?;
-    let target = arguments.target(&run, language)?;
-    warn(&run, faults, language);
+    let may_crash = !arguments.is_manual() || faults.crashes > 0;
+    if may_crash && let Some(late) = with_late_start(&run) {
+        start.link = late.link();
+        run = start.open()?;
+    }
+
+    let known_warnings = warnings(&run, program, language);
+    known_warnings.iter().for_each(|warning| print_notice(warning));
+    if faults.lies > 0 && !run.can_lie() {
+        print_notice(NO_BYZANTINE_PROCESS_WARNING.say(language));
+    }
+
+    let mut report = match search(&run, &start, arguments, language)? {
+        Searched::Randomly(report) => report,
+        Searched::Systematically(result) => {
+            // The verdict on a fix has its own bounds, and covers every property.
+            let is_narrowed =
+                arguments.is_manual() || start.property.is_some() || arguments.other_than.is_some();
+            let judged = program.filter(|_| !is_narrowed && !result.is_interrupted);
+            result.print(&mut run, judged, arguments, language)?
+        }
+    };
+
+    // Some warnings appear only when the program runs.
+    let all_warnings = warnings(&run, program, language).into_iter();
+    report.notices.extend(all_warnings.filter(|warning| !known_warnings.contains(warning)));
+    Ok(report)
+}
+
+/// The result of a search. That of `--random` has a format of its own, which `merge` reads.
+enum Searched {
+    Systematically(Box<SearchReport>),
+    Randomly(Report),
+}
+
+impl From<SearchReport> for Searched {
+    fn from(report: SearchReport) -> Self {
+        Self::Systematically(Box::new(report))
+    }
+}
+
+/// Runs the search that the options select.
+fn search(
+    run: &Session,
+    start: &SearchStart,
+    arguments: &Arguments,
+    language: Language,
+) -> Result<Searched, Box<dyn Error>> {
+    let (faults, target) = (arguments.faults(), arguments.target(run, language)?);
     if target == SearchTarget::Violation && run.needs_simulation() {
         let has_limits = arguments.crashes.or(arguments.lies).is_some();
         let mut portfolio = SearchPortfolio::simulation_only(has_limits.then_some(faults));
@@ -180,10 +250,10 @@ pub fn run_model_checker(arguments: &Arguments, language: Language) -> CommandRe
                 "这项搜索通过模拟运行来进行，只有 --crashes、--lies 和 --seconds 选项有效。"
             ));
         }
-        if arguments.is_manual() {
+        if arguments.is_manual() || arguments.shortest {
             portfolio = portfolio.with_max_searches(MIN_SIMULATED_ROUNDS);
         }
-        return explore_automatically(&start, portfolio, target, arguments, language);
+        return Ok(explore_automatically(start, portfolio, target, arguments, language)?.into());
     }
     let violated = run.already_violated(language).filter(|_| arguments.other_than.is_none());
     if let Some(description) =
@@ -191,7 +261,7 @@ pub fn run_model_checker(arguments: &Arguments, language: Language) -> CommandRe
     {
         let explored =
             ExplorationStatus { told: Some(description), ..ExplorationStatus::default() };
-        return SearchReport::new(explored, target).print(&mut run, arguments, language);
+        return Ok(SearchReport::new(explored, target).into());
     }
     // More faults cannot change a decision or a chosen value.
     let is_settled = matches!(target, SearchTarget::DecisionOtherThan(value)
@@ -200,30 +270,74 @@ pub fn run_model_checker(arguments: &Arguments, language: Language) -> CommandRe
         let portfolio = SearchPortfolio::new(target, None)
             .with_simulated_rounds()
             .with_early_proof(run.early_proof());
-        return explore_automatically(&start, portfolio, target, arguments, language);
+        let mut report = explore_automatically(start, portfolio, target, arguments, language)?;
+        if arguments.shortest {
+            report = shorten(report, run, start, arguments, language)?;
+        }
+        return Ok(report.into());
     }
     if let Some(count) = arguments.random {
         if let Some(threads) = arguments.workers {
             rayon::ThreadPoolBuilder::new().num_threads(threads.into()).build_global()?;
         }
         let seeds = SeedRange::starting_at(arguments.from, count)?.select_shard(arguments.shard)?;
-        let searched = explore_randomly(&start, faults, seeds, language)?;
+        let searched = explore_randomly(start, faults, seeds, language)?;
         let is_part = searched.seeds() != seeds;
-        return Ok(searched
-            .print(&arguments.format, arguments.details, language)?
-            .interrupted(is_part));
+        let report = searched.print(&arguments.format, arguments.details, language)?;
+        return Ok(Searched::Randomly(report.interrupted(is_part)));
     }
-    explore_exhaustively(&mut run, &start, faults, arguments, language)
+    Ok(explore_exhaustively(run, start, faults, arguments, language)?.into())
+}
+
+/// Replaces the counterexample of the automatic search by a shortest one within the same budget.
+fn shorten(
+    mut found: SearchReport,
+    run: &Session,
+    start: &SearchStart,
+    arguments: &Arguments,
+    language: Language,
+) -> Result<SearchReport, Box<dyn Error>> {
+    let ExplorationStatus { finding: Some(first), table: Some(table), .. } = &found.status else {
+        return Ok(found);
+    };
+    let Some(&FaultBudget { crashes, timeouts, duplicates, lies }) = table.budgets.first() else {
+        return Ok(found);
+    };
+    // The largest count marks a fault that cannot occur.
+    let [crashes, timeouts, duplicates, lies] =
+        [crashes, timeouts, duplicates, lies].map(|count| if count == u8::MAX { 0 } else { count });
+    let faults = FaultBudget { crashes, timeouts, duplicates, lies };
+    let budget = faults.label_in(&run.search_scope(language), language);
+    let budget = say!(language, "Fault budget: {budget}.", "故障上限：{budget}。");
+
+    // This search may run out of memory, and it omits some runs of the random and simulated rounds.
+    let mut shortest = explore_exhaustively(run, start, faults, arguments, language)?;
+    if shortest
+        .status
+        .finding
+        .as_ref()
+        .is_some_and(|it| it.is_conclusive() && it.steps <= first.steps)
+    {
+        shortest.notes = join_sentences(&[&budget, &shortest.notes], language);
+        return Ok(shortest);
+    }
+    let doubt = say!(
+        language,
+        "No shorter run was found, but one may exist.",
+        "没有找到更短的运行，但不能排除它存在。"
+    );
+    found.notes = join_sentences(&[&budget, &found.notes, &doubt], language);
+    Ok(found)
 }
 
 /// Searches all runs within the fault budget.
 fn explore_exhaustively(
-    run: &mut Session,
+    run: &Session,
     start: &SearchStart,
     faults: FaultBudget,
     arguments: &Arguments,
     language: Language,
-) -> CommandResult {
+) -> Result<SearchReport, Box<dyn Error>> {
     let target = arguments.target(run, language)?;
     let strategy = (arguments.depth_first || arguments.reduce.is_some()).then(|| SearchStrategy {
         reductions: arguments.reduce.unwrap_or(Reductions::MERGING),
@@ -253,10 +367,12 @@ fn explore_exhaustively(
         "omits_runs": result.omits_runs,
         "exchanged_bytes": result.exchanged_bytes,
     });
-    let report = SearchReport { keys, ..SearchReport::new(result.status, target) }
-        .print(run, arguments, language)?;
-    let report = report.inconclusive(result.early_stop.is_some());
-    Ok(report.interrupted(result.early_stop == Some(EarlyStop::Interrupted)))
+    Ok(SearchReport {
+        keys,
+        is_inconclusive: result.early_stop.is_some(),
+        is_interrupted: result.early_stop == Some(EarlyStop::Interrupted),
+        ..SearchReport::new(result.status, target)
+    })
 }
 
 /// Writes the options on which the result of a search depends, as flags.
@@ -281,16 +397,17 @@ fn format_options(options: ParallelOptions, property: Option<&str>) -> String {
     flags.join(" ")
 }
 
-/// Prints the warnings about a user-defined protocol, and warns if Byzantine faults were requested
-/// but are not modelled.
-fn warn(run: &Session, faults: FaultBudget, language: Language) {
-    for DiagnosticView { line, text, .. } in run.program_warnings(language) {
+/// Formats the warnings about the run's program, with their places in its file if it has one.
+fn warnings(run: &Session, program: Option<&ProgramText>, language: Language) -> Vec<String> {
+    if let Some(program) = program {
+        let all = program.warnings(language);
+        return all.iter().map(|warning| program.format_warning(warning, language)).collect();
+    }
+    let format = |DiagnosticView { line, text, .. }| {
         let text = text::replace_controls(&text);
-        print_notice(&say!(language, "Warning: line {line}: {text}", "警告：第 {line} 行：{text}"));
-    }
-    if faults.lies > 0 && !run.can_lie() {
-        print_notice(NO_BYZANTINE_PROCESS_WARNING.say(language));
-    }
+        say!(language, "Warning: line {line}: {text}", "警告：第 {line} 行：{text}")
+    };
+    run.program_warnings(language).into_iter().map(format).collect()
 }
 
 /// Tries several search strategies with growing fault budgets, and reports the result.
@@ -300,7 +417,7 @@ fn explore_automatically(
     target: SearchTarget,
     arguments: &Arguments,
     language: Language,
-) -> CommandResult {
+) -> Result<SearchReport, Box<dyn Error>> {
     if arguments.memory.is_some_and(|bytes| bytes < MAX_BOUNDED_SEARCH_BYTES) {
         let megabytes = MAX_BOUNDED_SEARCH_BYTES / 1_000_000;
         print_notice(&say!(
@@ -313,7 +430,7 @@ fn explore_automatically(
     let search =
         run_portfolio_search(start, portfolio, target, arguments.seconds, threads, language)?;
     let stall = search.simulated().and_then(|it| it.stall.as_ref());
-    let mut run = start.open()?;
+    let run = start.open()?;
     let refined = search.counterexample().map(|found| run.refine(found.clone(), language).finding);
     let finding = refined.as_ref();
     let trace = finding.map(|finding| &*finding.way).or(search.stuck_trace()).map(str::to_owned);
@@ -341,8 +458,10 @@ fn explore_automatically(
     };
     let is_interrupted = interrupt_flag().load(Ordering::Relaxed);
     // Scripts that pass these options may read the keys of a search within fixed bounds.
-    let has_all_keys =
-        arguments.other_than.is_some() || arguments.workers.is_some() || arguments.memory.is_some();
+    let has_all_keys = arguments.other_than.is_some()
+        || arguments.workers.is_some()
+        || arguments.memory.is_some()
+        || arguments.shortest;
     let keys = match has_all_keys {
         false => json!({}),
         true => json!({
@@ -357,8 +476,14 @@ fn explore_automatically(
     let is_unchecked = run.needs_simulation() && search.simulated().is_none_or(|it| it.runs == 0);
     let summary = Some(finding.map_or_else(|| search.summary(language), SearchSummary::of_finding));
     let notes = if finding.is_some() { description } else { search.describe_notes(language) };
-    let report = SearchReport { status: explored, target, summary, notes, keys };
-    let report = report.print(&mut run, arguments, language)?;
-    let report = report.inconclusive(start.property.is_some() && (stall.is_some() || is_unchecked));
-    Ok(report.interrupted(is_interrupted))
+    let is_inconclusive = start.property.is_some() && (stall.is_some() || is_unchecked);
+    Ok(SearchReport {
+        status: explored,
+        target,
+        summary,
+        notes,
+        keys,
+        is_inconclusive,
+        is_interrupted,
+    })
 }

@@ -1,14 +1,15 @@
 //! The output and the exit code of `explore`.
 
 use super::{Arguments, result_table};
+use crate::program::ProgramText;
 use crate::text::{format_json, replace_controls};
 use crate::{CommandResult, Report, VIOLATED, cause};
-use bivalent_playground::Session;
+use bivalent_playground::{Session, deadlock_verdict};
 use bivalent_wire::property::{as_noun, describe_difference};
 use bivalent_wire::words::{Language, first_sentence};
 use bivalent_wire::{
-    DiagnosticView, ExplorationStatus, PropertyResult, SearchSummary, SearchTarget, VerdictStatus,
-    ViolationView, say,
+    Conclusion, DiagnosticView, ExplorationStatus, PropertyResult, SearchSummary, SearchTarget,
+    VerdictStatus, ViolationView, say,
 };
 use serde_json::{Value, json};
 use std::error::Error;
@@ -23,11 +24,14 @@ pub struct SearchReport {
     pub notes: String,
     /// Further keys of the JSON form.
     pub keys: Value,
+    pub is_inconclusive: bool,
+    pub is_interrupted: bool,
 }
 
 /// The run that a result refers to.
 struct Evidence {
     fails: bool,
+    summary: SearchSummary,
     /// The description of the violations that preceded the search.
     prior: Option<String>,
     link: Option<String>,
@@ -38,13 +42,23 @@ struct Evidence {
 impl SearchReport {
     pub fn new(status: ExplorationStatus, target: SearchTarget) -> Self {
         let notes = status.told.clone().unwrap_or_default();
-        Self { status, target, summary: None, notes, keys: json!({}) }
+        Self {
+            status,
+            target,
+            summary: None,
+            notes,
+            keys: json!({}),
+            is_inconclusive: false,
+            is_interrupted: false,
+        }
     }
 
-    /// Formats the result of a search that started at the current step of `run`.
+    /// Formats the result of a search that started at the current step of `run`, and the verdicts on
+    /// the fixes of `program`.
     pub fn print(
         &self,
         run: &mut Session,
+        program: Option<&ProgramText>,
         arguments: &Arguments,
         language: Language,
     ) -> CommandResult {
@@ -68,12 +82,33 @@ impl SearchReport {
         let fails = is_refuted || prior.is_some() || has_goal_error;
         let code = if fails { VIOLATED } else { 0 };
 
-        let evidence = Evidence { fails, prior, link, violation, missed_goal: script.missed_goal };
-        let text = match arguments.format.json {
-            true => format_json(&self.json(&evidence))?,
-            false => self.text(run, &evidence, arguments, language),
+        let mut summary = self.summarize(run, language);
+        if summary.conclusion == Conclusion::Unproved
+            && let Some(deadlock) = deadlock_verdict(run, language)
+        {
+            (summary.headline, summary.text) = (deadlock.headline, deadlock.text);
+        }
+        let lacks_proof = arguments.require_proof && summary.conclusion != Conclusion::Verified;
+
+        let evidence =
+            Evidence { fails, summary, prior, link, violation, missed_goal: script.missed_goal };
+        let fixes = program.map(|it| it.judge_fixes(language)).unwrap_or_default();
+        let text = if arguments.format.json {
+            let mut all = self.json(&evidence);
+            if !fixes.is_empty() {
+                all["fixes"] = json!(fixes);
+            }
+            format_json(&all)?
+        } else {
+            let name = program.map_or("", |it| &it.name);
+            let fixes: String = fixes.iter().map(|fix| fix.format(name, language)).collect();
+            self.text(run, &evidence, &fixes, arguments, language)
         };
-        Ok(Report { text, notices: Vec::new(), code })
+
+        let report = Report { text, notices: Vec::new(), code };
+        Ok(report
+            .inconclusive(self.is_inconclusive || lacks_proof)
+            .interrupted(self.is_interrupted))
     }
 
     fn json(&self, evidence: &Evidence) -> Value {
@@ -104,6 +139,7 @@ impl SearchReport {
         &self,
         run: &mut Session,
         evidence: &Evidence,
+        fixes: &str,
         arguments: &Arguments,
         language: Language,
     ) -> String {
@@ -115,7 +151,7 @@ impl SearchReport {
             let (first, rest) = told.split_at(first_sentence(told).len());
             text += &(line(first) + &line(rest.trim()));
         } else if evidence.prior.is_none() || finding.is_some() {
-            text += &result_table::format_summary(&self.summarize(run, language));
+            text += &result_table::format_summary(&evidence.summary);
         }
         // The cause of a finding has named the error already.
         if evidence.fails && finding.is_none() {
@@ -133,6 +169,9 @@ impl SearchReport {
         if !self.notes.is_empty() && (arguments.details || arguments.shortest && finding.is_some())
         {
             text += &format!("\n{}", line(&self.notes));
+        }
+        if !fixes.is_empty() {
+            text.extend(["\n", fixes]);
         }
         if let Some(link) = &evidence.link {
             let found = finding.filter(|found| found.last_step == run.at());

@@ -4,15 +4,13 @@ use super::folder::{Entry, Output};
 use super::{Arguments, Format, program_file};
 use crate::export::gif;
 use bivalent_playground::export::{
-    Film, ResolvedBlock, export_figure, fix_verdicts, locate_figure_error, located_figure_warnings,
-    resolve_block,
+    Film, ResolvedBlock, export_figure, locate_figure_error, located_figure_warnings, resolve_block,
 };
 use bivalent_wire::block::{Block, BlockError, BlockLines};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::snippet::Recording;
-use bivalent_wire::what_if::JudgedFix;
-use bivalent_wire::words::{Language, join_sentences};
-use bivalent_wire::{ColourTheme, ExportFormat, FigureOptions, VerdictStatus, say};
+use bivalent_wire::words::Language;
+use bivalent_wire::{ColourTheme, ExportFormat, FigureOptions, say};
 use sha2::{Digest, Sha256};
 use std::path::Path;
 
@@ -20,7 +18,7 @@ use std::path::Path;
 pub struct Figure {
     pub block: Block,
     pub link: String,
-    lines: BlockLines,
+    pub lines: BlockLines,
     /// The warnings about the block's program.
     program_warnings: Vec<BlockError>,
     format: Format,
@@ -114,21 +112,5 @@ impl Figure {
             located_figure_warnings(&self.block, &self.lines, &self.link, entry.steps, language);
         let remark = entry.remark.clone().map(|message| BlockError { line: 0, message });
         self.program_warnings.iter().cloned().chain(of_figure).chain(remark).collect()
-    }
-
-    /// Returns a line about each fix, with the assumptions of a tick or the reason for a question mark.
-    pub fn verdicts(&self, language: Language) -> Vec<BlockError> {
-        let line = |(question, fix): (String, JudgedFix)| {
-            let (mark, detail) = match fix.status {
-                VerdictStatus::Holds => ('✓', fix.bounds.as_str()),
-                VerdictStatus::Violated => ('✗', ""),
-                _ => ('?', fix.text.as_str()),
-            };
-            let result = join_sentences(&[&fix.headline, detail, &fix.difference], language);
-            let message =
-                say!(language, "{mark} {question}: {result}", "{mark} {question}：{result}");
-            BlockError { line: self.lines.line_of(|key| key == question), message }
-        };
-        fix_verdicts(&self.link, language).into_iter().map(line).collect()
     }
 }

@@ -9,7 +9,9 @@ mod script;
 
 use self::figure::{Figure, Recorded};
 use self::folder::{Entry, Folder, Output};
+use super::diagnostic::{self, BlockText};
 use super::draw::theme_parser;
+use super::fixes::FixVerdict;
 use super::{BAD_INPUT, CommandResult, NOT_WRITTEN, Report, text};
 use bivalent_playground::export::{ProgramDiagnostics, block_diagnostics};
 use bivalent_playground::notation::fences::{Blocks, Fence};
@@ -162,9 +164,10 @@ impl Conversion<'_> {
                     for warning in figure.warnings(&entry, language) {
                         self.warn(&located(warning));
                     }
-                    for verdict in figure.verdicts(language) {
-                        self.report.text += &text::replace_controls(&located(verdict));
-                        self.report.text.push('\n');
+                    for verdict in
+                        FixVerdict::all(&figure.link, &figure.lines, fence.line, language)
+                    {
+                        self.report.text += &verdict.format(&path.to_string_lossy(), language);
                     }
                     new_figures.extend(self.recorded.get(&entry.recording.name).cloned());
                     figures.push((fence, figure, entry));
@@ -180,8 +183,11 @@ impl Conversion<'_> {
                     for warning in warnings {
                         self.warn(&located(warning));
                     }
-                    for error in if errors.is_empty() { vec![error] } else { errors } {
+                    if errors.is_empty() {
                         self.fail(&located(error));
+                    }
+                    for error in BlockText::from(&fence).locate(errors, source, language) {
+                        self.fail(&diagnostic::format(&path.to_string_lossy(), source, &error));
                     }
                 }
             }

@@ -213,12 +213,6 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
         None
     }
 
-    /// True if the process runs a user's program, and has received a call that it has not answered
-    /// or has a task that waits for a lock.
-    fn owes_reply(&self) -> bool {
-        false
-    }
-
     /// Returns the estimated size of the process's state, for the memory budget of a run. Override
     /// it if one step can add much state.
     fn size(&self) -> StateSize {

@@ -19,6 +19,7 @@ mod check;
 mod graph;
 mod handlers;
 mod liveness;
+mod locks;
 mod machine;
 mod tasks;
 
@@ -35,6 +36,7 @@ use tasks::Scheduler;
 
 pub use check::check_awaits;
 pub use handlers::{DUPLICATE, TOO_LATE};
+pub use locks::HeldLock;
 pub use tasks::Routine;
 
 /// The keyword argument of a generated `send` that becomes [`Message::call`]. No program can spell
@@ -242,12 +244,6 @@ impl Process {
             Value::Tuple(entry) => entry[handlers::CALL_IN_ENTRY] != Value::None,
             _ => false,
         })
-    }
-
-    /// True if an invocation waits for a lock.
-    pub fn waits_for_lock(&self) -> bool {
-        let Some(scheduler) = self.program().calls.scheduler else { return false };
-        self.variables()[usize::from(scheduler.queues.lock_waiters)].is_true()
     }
 
     /// Returns the invocations that wait, each at its innermost `await`.

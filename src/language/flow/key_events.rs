@@ -93,6 +93,10 @@ impl FlowGraph {
                 .filter(|_| picks.is_empty())
                 .filter_map(|it| self.discard(it, witnesses)),
         );
+        // A flag only records the failure, so its own history does not lead to the cause.
+        if !trails.is_empty() && trails.iter().all(|it| matches!(it.value, Value::Bool(_))) {
+            all.extend(self.stale_reads());
+        }
         let wanted = if picks.is_empty() { WANTED_EVENTS } else { 0 };
         let mut all = distinct([all, picks, stores].concat());
         for sends in self.rounds_of_messages(&trails, &nodes, last) {
@@ -208,6 +212,47 @@ impl FlowGraph {
         events.filter(|event| steps.insert(event.step)).take(MAX_OF_A_KIND).collect()
     }
 
+    /// Returns the reads and writes of the first lost update: two messages report the same version
+    /// of a variable, and then the receiver of each has it overwritten.
+    fn stale_reads(&self) -> Vec<KeyEvent> {
+        let lost_update = |second: NodeId| {
+            let Role::Store(variable, first) = self.nodes[second].role else { return None };
+            let Role::Store(_, version) = self.nodes[first].role else { return None };
+            if self.program.variables[variable].is_generated {
+                return None;
+            }
+
+            let mut reads = self.messages_with(version, first);
+            let mut events = Vec::new();
+            for write in [first, second] {
+                let Node { step, value, .. } = &self.nodes[write];
+                let writer = self.nodes[self.received.get(step)?.0].process;
+                let (read, _) = reads.remove(reads.iter().position(|(_, to)| *to == writer)?);
+                events.push(self.send(read, writer)?);
+                events.push(self.event(write, FlowEvent::Sets(self.name(variable), value.clone())));
+            }
+            Some(events)
+        };
+        (0..self.nodes.len()).find_map(lost_update).unwrap_or_default()
+    }
+
+    /// Returns the messages before node `end` that were computed from one version of a variable,
+    /// each with its receiver.
+    fn messages_with(&self, version: NodeId, end: NodeId) -> Vec<(NodeId, u32)> {
+        if !self.spend((end - version + self.sent.len()) as u32) {
+            return Vec::new();
+        }
+        let mut derived = BTreeSet::from([version]);
+        for (id, node) in (version..).zip(&self.nodes[version..end]) {
+            let is_copy = matches!(node.source, Source::Copy(from) if derived.contains(&from));
+            if is_copy || node.operands.iter().any(|it| derived.contains(it)) {
+                derived.insert(id);
+            }
+        }
+        let sent = self.sent.iter().filter(|(_, id)| derived.contains(*id));
+        sent.map(|((_, _, to, _), id)| (*id, *to)).collect()
+    }
+
     fn trail<'a>(&'a self, witness: &'a Witness) -> Option<Trail<'a>> {
         let chain: Vec<_> = self.provenance(witness.part.clone()).collect();
         Some(Trail {
@@ -272,6 +317,7 @@ impl FlowGraph {
             Role::Reset(..) | Role::Restored(..) | Role::Read(_) => None,
             Role::Argument(ref name) => Some(self.event(id, FlowEvent::Gets(name.clone(), value))),
             Role::Forge(_) => self.send(id, 0),
+            _ if matches!(value, Value::Bool(_) | Value::None) => None,
             _ => Some(self.event(id, FlowEvent::Creates(value))),
         }
     }

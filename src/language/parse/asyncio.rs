@@ -11,7 +11,7 @@ use crate::library::Builtin;
 
 /// The names that can be imported from `asyncio`. Its `sleep` is not among them, because that takes
 /// seconds.
-const MEMBERS: [&str; 3] = ["Lock", "create_task", "gather"];
+const MEMBERS: [&str; 4] = ["Lock", "TimeoutError", "create_task", "gather"];
 
 /// Rejects a member of `asyncio` that is not supported.
 pub(super) fn check_member(name: &str, at: SourceLocation) -> ParseResult<()> {

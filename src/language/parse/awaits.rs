@@ -174,6 +174,7 @@ impl Parser<'_> {
         while self.is("except") {
             let (start, is_first) = (self.at(), handler.is_none());
             handler = Some(self.clause("except", |parser| {
+                parser.take_asyncio_prefix().map_err(|_| unsupported(start))?;
                 if !is_first || !parser.take("TimeoutError") || parser.is("as") {
                     return Err(unsupported(start));
                 }

@@ -26,8 +26,8 @@ pub const LOCK_ADVICE: Phrase = phrase!(
 );
 
 pub const ASYNCIO_ADVICE: Phrase = phrase!(
-    "Of `asyncio`, there are only `Lock`, `gather` and `create_task`. Wait with `await sleep(100)` or `await wait_until(lambda: condition)`, and limit a call with `timeout=100`.",
-    "`asyncio` 只支持 `Lock`、`gather` 和 `create_task`。等待请写 `await sleep(100)` 或 `await wait_until(lambda: 条件)`，给调用限时请加 `timeout=100`。"
+    "Of `asyncio`, there are only `Lock`, `gather`, `create_task` and `TimeoutError`. Wait with `await sleep(100)` or `await wait_until(lambda: condition)`, and limit a call with `timeout=100`.",
+    "`asyncio` 只支持 `Lock`、`gather`、`create_task` 和 `TimeoutError`。等待请写 `await sleep(100)` 或 `await wait_until(lambda: 条件)`，给调用限时请加 `timeout=100`。"
 );
 
 pub const THREAD_ADVICE: Phrase = phrase!(

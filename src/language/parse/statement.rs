@@ -290,6 +290,7 @@ impl<'a> Parser<'a> {
                 "异常不能重新抛出。要让超时继续向外传递，请把 `except` 改成 `finally`；要报告失败，请返回一个值，例如 `None`。"
             ));
         }
+        self.take_asyncio_prefix()?;
         let name = self.name(
             "an exception, as in `ValueError(\"why\")`,",
             "异常，例如 `ValueError(\"why\")`",

@@ -211,9 +211,16 @@ impl ExhaustiveSearch {
             }
             // A proof must include the runs that were skipped.
             SearchStatus::Exhausted if self.current.has_skipped_runs() => {
-                let search =
-                    self.reduced(driver, false, Reductions::MERGING, MAX_REDUCTION_CALLS)?;
-                self.restart(search, &[]);
+                // The reduction delivers each message any number of times. For a program that
+                // counts or appends, that can take far longer than a small search.
+                let is_small = self.states() < REDUCTION_ATTEMPTS[0].0 as u64;
+                if is_small && driver.program().is_some() {
+                    self.restart(standalone(driver, self.query, false)?, &REDUCTION_ATTEMPTS);
+                } else {
+                    let search =
+                        self.reduced(driver, false, Reductions::MERGING, MAX_REDUCTION_CALLS)?;
+                    self.restart(search, &[]);
+                }
                 Outcome::Running
             }
             SearchStatus::Exhausted => Outcome::Exhausted,

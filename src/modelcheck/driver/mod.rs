@@ -18,12 +18,14 @@
 //! | `liveness` | the check for deadlocks and livelocks after an exhaustive search |
 //! | `simulation` | the rounds that run on the simulator |
 //! | `properties` | the result for each property, and the result table |
+//! | `doubts` | the reasons to withhold the tick from a program that violates nothing |
 //! | `values` | small values in place of those that a search has made up |
 //! | `refinement` | the continuation and the cause of a counterexample |
 //! | `report` | results as text |
 //! | `errors` | why a search cannot start or continue |
 
 mod assumptions;
+mod doubts;
 mod errors;
 mod exhaustive;
 mod liveness;

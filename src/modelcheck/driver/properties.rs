@@ -93,6 +93,10 @@ impl Driver<'_> {
         let dormant = self.dormant_bug_warnings(language).join(language.gap());
         let reads_clocks = self.system_model().reads_clocks;
         let vacuous = self.vacuous_conclusion(evidence);
+        let doubt = match evidence {
+            Evidence::Exhausted(search, _) => self.describe_doubt(search.query().faults, language),
+            _ => None,
+        };
         let conclude = |monitor: &dyn Monitor<AnyProcess>| {
             let conclusion = self
                 .foregone_conclusion(monitor)
@@ -113,6 +117,7 @@ impl Driver<'_> {
                 (Holds, _) if !dormant.is_empty() => (NotProved, Some(DORMANT_BUG)),
                 (Holds, _) if self.is_static_overlay() => (NotChecked, Some(STATIC_OVERLAY)),
                 (Holds | Reached, _) if has_warning => (NotProved, Some(HAS_WARNING)),
+                (Holds, _) if doubt.is_some() => (NotProved, None),
                 (Holds, _) if let Some(conclusion) = vacuous => conclusion,
                 other => other,
             };
@@ -120,6 +125,7 @@ impl Driver<'_> {
                 // The editor has not run the steps of the search, and so may lack their warning.
                 Some(HAS_WARNING) => difference.as_deref(),
                 Some(DORMANT_BUG) => Some(dormant.as_str()),
+                None if result == NotProved => doubt.as_deref(),
                 _ => None,
             };
             let sentences: Vec<_> =

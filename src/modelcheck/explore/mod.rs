@@ -31,7 +31,7 @@ pub use bivalent_statespace::{FaultCounts, SearchStatus, TraceStep};
 #[cfg(feature = "cluster")]
 pub use bivalent_statespace::{VisitedSet, WorkItem};
 pub use episodes::{EpisodeConfig, Guidance};
-pub use models::global_moves::{FairRuns, can_leave_call_unanswered};
+pub use models::global_moves::{FairRuns, find_endless_wait};
 #[cfg(feature = "cluster")]
 pub use parallel::DistributedSearch;
 pub use rules::{checks_liveness, max_faults, system_model};

@@ -295,6 +295,15 @@ fn history_file_stem(view: &HistoryView) -> String {
     }
 }
 
+/// Returns the view of a run, under the title that its author has given it, if any.
+fn titled_view(session: &mut Session, language: Language) -> RunView {
+    let view = session.view(language);
+    match session.link().scenario.figure.title {
+        Some(title) => RunView { title: single_line(&title), ..view },
+        None => view,
+    }
+}
+
 /// The input of the text-based exports: a run's current view and its events.
 struct RunReport {
     view: RunView,
@@ -305,7 +314,7 @@ struct RunReport {
 
 impl RunReport {
     fn of(session: &mut Session, figure: FigureOptions, language: Language) -> Self {
-        let view = session.view(language);
+        let view = titled_view(session, language);
         let events = crate::recent_events(session, MAX_EVENTS, language);
         Self { view, events, timestamps: session.timestamps(figure.clocks), language }
     }

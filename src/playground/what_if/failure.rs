@@ -32,8 +32,21 @@ pub fn open_goals(run: &Session) -> Vec<&'static str> {
 
 /// Returns the liveness properties that are false, if nothing more happens.
 pub fn missed_goals(run: &Session) -> Vec<&'static str> {
-    let has_ended = run.machine().is_over() && run.machine().engine().is_quiescent();
-    if has_ended { open_goals(run) } else { Vec::new() }
+    if has_ended(run) { open_goals(run) } else { Vec::new() }
+}
+
+/// Returns a line at which a task waits for a lock, if nothing more happens.
+pub fn blocked_line(run: &Session) -> Option<u32> {
+    if !has_ended(run) {
+        return None;
+    }
+    let all = run.machine().engine().configuration();
+    let mut running = all.process_ids().map(|p| all.state_of(p)).filter(|it| !it.status.is_down());
+    running.find_map(|it| own::script_of(&it.process)?.inner.lock_wait_line())
+}
+
+fn has_ended(run: &Session) -> bool {
+    run.machine().is_over() && run.machine().engine().is_quiescent()
 }
 
 /// Marks the missed goals of a program as violated, for a picture that ends at the current step.

@@ -237,10 +237,6 @@ macro_rules! define_any_process {
                 match self { $(Self::$Protocol(it) => linked!($module, it).process.is_client(),)* }
             }
 
-            fn owes_reply(&self) -> bool {
-                match self { $(Self::$Protocol(it) => linked!($module, it).process.owes_reply(),)* }
-            }
-
             fn last_handler(&self) -> Option<u32> {
                 match self { $(Self::$Protocol(it) => linked!($module, it).process.last_handler(),)* }
             }

@@ -130,11 +130,12 @@ fn cause_of_goal_error(
 fn endless_waits(run: &Run<'_>, last: u32) -> Vec<KeyEvent> {
     let mut all = Vec::new();
     for p in (0..run.processes).map(ProcessId).filter(|p| !run.down.contains(*p)) {
-        let waiting = state_after(run, last, p).map(Process::waiting).unwrap_or_default();
-        all.extend(waiting.first().map(|it| KeyEvent {
+        let Some(state) = state_after(run, last, p) else { continue };
+        let line = state.lock_wait_line().or_else(|| Some(state.waiting().first()?.line));
+        all.extend(line.map(|line| KeyEvent {
             step: last,
             process: p.0,
-            line: it.line,
+            line,
             event: FlowEvent::StillWaits,
         }));
     }
@@ -158,6 +159,9 @@ fn replay(run: &Run<'_>, program: &Arc<Program>) -> Option<FlowGraph> {
     let mut disks = vec![vec![Disk::default()]; run.processes as usize];
     for step in &run.steps {
         let (number, p) = (step.number, step.process);
+        if number == 0 && run.states.iter().any(|it| it.1 == p && it.2.starts_late) {
+            continue;
+        }
         let (stimulus, sent) = match step.trigger {
             Trigger::Start | Trigger::Restart => (Stimulus::Start, 0),
             Trigger::Message(from, message) => (

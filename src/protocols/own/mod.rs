@@ -27,6 +27,7 @@ mod explanation;
 mod forgery;
 mod invention;
 mod labels;
+mod late_start;
 mod message_syntax;
 pub mod messages;
 mod picture;
@@ -65,6 +66,7 @@ pub use bivalent_language::{
     take_checked_assertions,
 };
 pub use labels::label_of_ignored;
+pub use late_start::LATE_START;
 pub use programs::{exercise_on, in_language, with_equivalent_program};
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -99,7 +101,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         "编写进程的事件处理函数，并检查它的性质。",
     ),
     paper: "",
-    parameters: &[LANGUAGE, CODE],
+    parameters: &[LANGUAGE, CODE, LATE_START],
     inputs: &[],
     kinds: &[],
     is_store: false,
@@ -189,6 +191,17 @@ impl Protocol for Own {
 
     fn default_scenario(&self) -> Scenario {
         programs::default_scenario()
+    }
+}
+
+/// Returns the process of a user's program, if `process` is one.
+pub fn script_of(process: &crate::AnyProcess) -> Option<&ScriptProcess> {
+    match process {
+        // The flag keeps the interpreter out of the small engines.
+        crate::AnyProcess::Own(script) if crate::parts::own::PART.is_linked() => {
+            Some(&script.process)
+        }
+        _ => None,
     }
 }
 

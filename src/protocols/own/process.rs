@@ -2,7 +2,7 @@
 
 use super::messages::{Message, Output, Reason, ScriptInput, Timer};
 use super::program::LoadedProgram;
-use super::{assumptions, forgery, invention, message_syntax};
+use super::{LATE_START, assumptions, forgery, invention, message_syntax};
 use bivalent_engine::check::{
     Ballot, ClockEventKind, Consensus, ConsensusEvent, DecisionProspect, LogicalClock,
     ProgressObstacle, ReadWriteEvent, RegisterEvent, RegisterProtocol, StampedEvent, StoreKey,
@@ -56,6 +56,8 @@ pub struct ScriptProcess {
     /// True if the process has recovered from a crash, and the declared problem depends on that. A
     /// search takes a crash and the recovery as one step, so monitors never see the process down.
     pub has_restarted: bool,
+    /// True if [`LATE_START`] postpones the first `on_start`. It is constant in a run.
+    pub starts_late: bool,
     /// The range of source lines that the last step ran. Not part of the state for comparison or
     /// hashing.
     pub last_lines: Option<(u32, u32)>,
@@ -97,7 +99,10 @@ impl ScriptProcess {
             }
         };
         let values: Vec<language::Value> = program.settings().map(value).collect();
-        language::Process::new(&program, p.0, n, &values).into()
+        let script = Self::from(language::Process::new(&program, p.0, n, &values));
+        let starts_late =
+            settings.is_on(&LATE_START) && script.may_fail() && script.has_lasting_start();
+        Self { starts_late, ..script }
     }
 
     pub fn program(&self) -> &Arc<Program> {
@@ -260,6 +265,7 @@ impl From<language::Process> for ScriptProcess {
             keyed_timers: Vec::new(),
             model,
             has_restarted: false,
+            starts_late: false,
             last_lines: None,
         }
     }
@@ -293,6 +299,10 @@ impl Process for ScriptProcess {
     }
 
     fn start(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        if self.starts_late {
+            self.inner.postpone_start();
+            return fx.choose(1);
+        }
         self.react(cx, Stimulus::Start, fx);
     }
 
@@ -339,17 +349,12 @@ impl Process for ScriptProcess {
         self.last_lines.map(|(first, _)| first)
     }
 
-    fn owes_reply(&self) -> bool {
-        // A task that is left waiting for a lock is as stuck as a caller without a reply.
-        self.inner.owes_reply() || self.inner.waits_for_lock()
-    }
-
     fn interrupted(&mut self, after: &Self) {
         self.inner.keep_call_numbers(&after.inner);
     }
 
     fn rebooted(&self) -> Self {
-        self.inner.after_crash(&[]).into()
+        Self { starts_late: self.starts_late, ..self.inner.after_crash(&[]).into() }
     }
 
     fn empty_storage(&self) -> Disk {

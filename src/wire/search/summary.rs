@@ -25,6 +25,10 @@ const NO_LEADER_CHANGE: Phrase = phrase!(
     "The exhaustive search had too few timeouts for a change of leader.",
     "穷举搜索允许的超时次数太少，不足以更换领导者。"
 );
+const NO_TIMER: Phrase = phrase!(
+    "The program sets a timer, but the exhaustive search let none fire.",
+    "程序设置了定时器，但穷举搜索没有让任何定时器触发。"
+);
 
 /// The outcome of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -192,7 +196,15 @@ fn explain(row: &PropertyRow, language: Language) -> String {
 impl SearchScope {
     /// True if a search within `budget` includes the faults that the protocol exists to tolerate.
     pub fn is_tested_by(&self, budget: FaultBudget) -> bool {
-        self.tolerated.is_within(budget) && (self.tolerated.lies == 0 || budget.lies < UNLIMITED)
+        let has_lies = self.tolerated.lies == 0 || budget.lies < UNLIMITED;
+        self.tolerated.is_within(budget) && has_lies && !self.stops_timers(budget)
+    }
+
+    /// True if a program sets a timer, and a search that has covered `budget` let none fire. Without
+    /// timers, the covered timeouts are unlimited.
+    fn stops_timers(&self, budget: FaultBudget) -> bool {
+        // A timer that is on time counts as a timeout only if it loses a message.
+        self.is_program && budget.timeouts == 0 && self.loss != LossBound::Timeouts
     }
 }
 
@@ -216,6 +228,9 @@ impl Reach<'_> {
         let budget = self.budget(Coverage::Exhaustive)?;
         if budget.timeouts < self.scope.leader_change_timeouts {
             return Some(NO_LEADER_CHANGE);
+        }
+        if self.scope.stops_timers(budget) {
+            return Some(NO_TIMER);
         }
         if self.lacks_tolerated_crash(budget) {
             return Some(NO_CRASH);

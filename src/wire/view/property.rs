@@ -136,6 +136,15 @@ pub fn describe_difference(line: u32, language: Language) -> String {
     )
 }
 
+/// Returns the sentence that names the `line` at which a program can deadlock.
+pub fn describe_deadlock(line: u32, language: Language) -> String {
+    say!(
+        language,
+        "Even without faults, a task can wait forever for the lock on line {line} of the program.",
+        "即使不发生故障，任务也可能在程序第 {line} 行永远等不到锁。"
+    )
+}
+
 /// The maximum number of main properties.
 pub const MAX_MAIN: usize = 3;
 

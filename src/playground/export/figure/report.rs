@@ -1,7 +1,7 @@
 //! Exports a run as a web page: the figure player, followed by the verdicts, the diagram and the
 //! events. Those three also show without JavaScript.
 
-use super::super::{milliseconds, session_svg};
+use super::super::{milliseconds, session_svg, titled_view};
 use super::page::{self, Page};
 use super::style::{SCENE_STYLES, colours};
 use super::{Moment, record};
@@ -38,7 +38,7 @@ struct ReportData {
 
 /// Returns a self-contained web page that plays the run up to its current step.
 pub fn render_report(session: &mut Session, figure: FigureOptions, language: Language) -> String {
-    let mut view = session.view(language);
+    let mut view = titled_view(session, language);
     failure::mark_missed_goals(session, &mut view.lanes, language);
     let picture = session_svg(session, FigureOptions { small: false, ..figure }, language);
     let first = (view.step + 1).saturating_sub(MAX_STEPS);

@@ -55,10 +55,11 @@ pub fn resolve_block(
 
     let mut warnings = resolver.program_warnings();
     warnings.extend(resolver.runtime_error.take());
-    if let Finding::NoFailure(result) = finding {
+    if let Finding::NoFailure(result, check) = finding {
+        let deadlock = if check.deadlock_line > 0 { result.text.as_str() } else { "" };
         let subject = say!(language, "There is no counterexample to show.", "没有可以展示的反例。");
         let message = join_sentences(
-            &[&subject, &result.headline, &result.bounds, &result.unreached],
+            &[&subject, &result.headline, deadlock, &result.bounds, &result.unreached],
             language,
         );
         warnings.push(BlockError { line: 0, message });

@@ -11,7 +11,7 @@ use bivalent_wire::block::{Block, BlockError, BlockLines, FieldLine, Pending, un
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::phrase;
 use bivalent_wire::property::NO_ERRORS;
-use bivalent_wire::what_if::{JudgedFix, WhatIf};
+use bivalent_wire::what_if::{FixCheck, JudgedFix, WhatIf};
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 
 /// The number of steps after its last intervention at which a run ends, unless it ends earlier.
@@ -38,7 +38,7 @@ pub enum Finding {
     /// The block describes its run, or takes the one without interventions.
     NotSearched,
     Failure,
-    NoFailure(JudgedFix),
+    NoFailure(Box<JudgedFix>, FixCheck),
 }
 
 /// A block on its way to a link. Its errors and warnings have the author's lines.
@@ -131,11 +131,11 @@ impl Resolver {
                 self.block.set_run(&link, language).map_err(error)?;
                 Ok(Finding::Failure)
             }
-            SearchEnd::NoFailure(result) if self.is_lenient || self.source.is_bare() => {
+            SearchEnd::NoFailure(result, check) if self.is_lenient || self.source.is_bare() => {
                 self.show_possible_run(result.status == VerdictStatus::Holds);
-                Ok(Finding::NoFailure(result))
+                Ok(Finding::NoFailure(result, check))
             }
-            SearchEnd::NoFailure(_) => Err(error(NO_COUNTEREXAMPLE.say(language).to_owned())),
+            SearchEnd::NoFailure(..) => Err(error(NO_COUNTEREXAMPLE.say(language).to_owned())),
         }
     }
 

@@ -10,8 +10,8 @@ mod replay;
 mod search;
 mod wording;
 
-pub use search::find_counterexample;
 pub(crate) use search::{SearchEnd, search_for_failure};
+pub use search::{deadlock_verdict, find_counterexample, with_late_start};
 pub(super) use wording::{attribute_to_author, describe};
 
 use super::{cannot_play, failure, read};
@@ -192,9 +192,9 @@ pub(crate) fn judge(
 
     // A fix under which nothing happens violates no safety property either. But a call that waits
     // forever in the original too, such as a long poll, is part of the design.
-    if check.result.is_proved() && search::can_deadlock(&*start()?) {
+    if check.result.is_proved() && search::can_leave_call_unanswered(&*start()?) {
         original.seek(0);
-        if !search::can_deadlock(&original) {
+        if !search::can_leave_call_unanswered(&original) {
             check.result = FixResult::Deadlocks;
         }
     }
@@ -228,6 +228,12 @@ pub(crate) fn judge(
         FixCheck { digest: digest(&link.scenario) as u32, revision: FixCheck::REVISION, ..check };
     if fails_again || effort == Effort::Search {
         judged().insert(key(&link.scenario, check));
+    }
+    // The run may need a later start than the original's.
+    let key = WhatIf::LATE_START;
+    if written.field(key) != what_if.change(key).or(fields.field(key)) {
+        what_if.changes.retain(|(changed, _)| changed != key);
+        what_if.changes.push((key.to_owned(), written.field(key).unwrap_or("off").to_owned()));
     }
     what_if.set_judged_run(written.field("do").unwrap_or_default(), run.at(), check);
     Ok(what_if)

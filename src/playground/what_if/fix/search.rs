@@ -1,12 +1,12 @@
 //! Searches for a counterexample, within a limit on work.
 
 use super::{Judgement, OnProgress, describe, failure, handlers};
-use crate::Session;
 use crate::notation::block::has_property;
 use crate::what_if::open;
+use crate::{Session, open_at_start};
 use bivalent_engine::sim::{Action, Event};
-use bivalent_modelcheck::explore::can_leave_call_unanswered;
-use bivalent_protocols::own;
+use bivalent_modelcheck::explore::find_endless_wait;
+use bivalent_protocols::{AnyProcess, own};
 use bivalent_wire::search::schedule::SearchPortfolio;
 use bivalent_wire::search::schedule::tuning::{
     DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, OPERATIONS_PER_FIX_CHECK,
@@ -58,7 +58,11 @@ pub fn search(
 ) -> Result<Judgement, String> {
     let budgets = [failed.faults, DEFAULT_FAULT_BUDGET];
     let portfolio = run_rounds(&start, &budgets, on_progress, language)?;
+    let late = with_late_start(&start);
     if !play_failure(&portfolio, &mut start, language)? {
+        if let Some(late) = late {
+            return search(late, replayed, failed, on_progress, language);
+        }
         let check = conclude(&portfolio, &start, failed, language);
         return Ok(Judgement { run: replayed, check });
     }
@@ -71,10 +75,35 @@ pub fn search(
 }
 
 /// True if a run from the current step can end with a call unanswered, without any fault.
-pub fn can_deadlock(run: &Session) -> bool {
+pub fn can_leave_call_unanswered(run: &Session) -> bool {
     // Without faults, nothing else keeps a handler from returning.
     let can_wait = own::waits_for_conditions(run.link().scenario.settings.text_value(&own::CODE));
-    can_wait && can_leave_call_unanswered(run.machine().state())
+    let owed_reply = |it: &AnyProcess| own::script_of(it)?.inner.owes_reply().then_some(());
+    let timeouts = DEFAULT_FAULT_BUDGET.timeouts;
+    can_wait && find_endless_wait(run.machine().state(), timeouts, owed_reply).is_some()
+}
+
+/// Returns the start from which a search also tries a crash inside the first `on_start`, if that
+/// crash can lose a disk write.
+pub fn with_late_start(start: &Session) -> Option<Box<Session>> {
+    start.driver().unsaved_start_line()?;
+    let mut link = start.link();
+    link.checks.clear();
+    link.scenario.interventions.clear();
+    link.scenario.set(own::LATE_START.name, "on").ok()?;
+
+    // A property need not hold before `on_start` has run.
+    open_at_start(link).ok().filter(|late| failure::violated(late).is_none())
+}
+
+/// Returns the verdict on a program that can deadlock from its current step.
+pub fn deadlock_verdict(start: &Session, language: Language) -> Option<JudgedFix> {
+    Some(describe(find_deadlock(start)?, start, false, language))
+}
+
+fn find_deadlock(start: &Session) -> Option<FixCheck> {
+    let deadlock_line = start.driver().deadlock_line(DEFAULT_FAULT_BUDGET.timeouts)?;
+    Some(FixCheck { result: FixResult::Deadlocks, deadlock_line, ..FixCheck::default() })
 }
 
 /// Searches from the step of a link, within the limits that apply to a fix. Returns the link of a
@@ -85,7 +114,7 @@ pub fn can_deadlock(run: &Session) -> bool {
 pub fn find_counterexample(link: &str, language: Language) -> Result<Option<String>, String> {
     Ok(match search_for_failure(link, &|_| {}, language)? {
         SearchEnd::Failure(link) => Some(link),
-        SearchEnd::NoFailure(_) => None,
+        SearchEnd::NoFailure(..) => None,
     })
 }
 
@@ -93,7 +122,7 @@ pub enum SearchEnd {
     /// The link of a counterexample at its last step.
     Failure(String),
     /// What the search has shown instead.
-    NoFailure(JudgedFix),
+    NoFailure(Box<JudgedFix>, FixCheck),
 }
 
 /// Works like [`find_counterexample`], and tries to prove a run that has none.
@@ -115,16 +144,21 @@ pub fn search_for_failure(
         return Ok(SearchEnd::Failure(run.refine(found.clone(), language).link));
     }
 
+    let late = with_late_start(run);
     // The search does not look for a violation that has already happened.
     if play_failure(&portfolio, run, language)? || failure::violated(run).is_some() {
         return Ok(SearchEnd::Failure(run.link().text()));
     }
+    if let Some(late) = late {
+        return search_for_failure(&late.link().write(), on_progress, language);
+    }
+
     let no_failure = OriginalFailure { property: None, faults: FaultBudget::default() };
     let check = match is_from_start {
         true => conclude(&portfolio, run, no_failure, language),
         false => FixCheck::default(),
     };
-    Ok(SearchEnd::NoFailure(describe(check, run, false, language)))
+    Ok(SearchEnd::NoFailure(Box::new(describe(check, run, false, language)), check))
 }
 
 /// Continues `run` with what the search has found. Returns true if that is a failure.
@@ -255,8 +289,11 @@ fn conclude(
     if !has_property(run) && failed.property.is_none() {
         return FixCheck::default();
     }
-    let unreached_handlers = handlers::unreached(run, portfolio);
-    FixCheck { unreached_handlers, ..result_of(portfolio, failed, language) }
+    let mut check = result_of(portfolio, failed, language);
+    if check.result == FixResult::NotProved {
+        check = find_deadlock(run).unwrap_or(check);
+    }
+    FixCheck { unreached_handlers: handlers::unreached(run, portfolio), ..check }
 }
 
 fn result_of(portfolio: &SearchPortfolio, failed: OriginalFailure, language: Language) -> FixCheck {

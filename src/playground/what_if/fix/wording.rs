@@ -5,7 +5,7 @@ use super::{at_start, handlers};
 use crate::{Session, link_of};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Process, ProcessId, Recovery};
-use bivalent_wire::property::describe_difference;
+use bivalent_wire::property::{describe_deadlock, describe_difference};
 use bivalent_wire::search::schedule::tuning::MAX_REQUESTS_PER_PROCESS;
 use bivalent_wire::what_if::{FixCheck, FixResult, JudgedFix};
 use bivalent_wire::words::{Language, Phrase, group_digits, join_sentences, list, one_of};
@@ -105,10 +105,13 @@ fn describe_evidence(check: FixCheck, run: &Session, language: Language) -> Stri
             "The model checker tried every order of events.",
             "模型检测器尝试了所有事件顺序。"
         ),
+        FixResult::Deadlocks if check.deadlock_line > 0 => {
+            describe_deadlock(check.deadlock_line, language)
+        }
         FixResult::Deadlocks => say!(
             language,
-            "No property is violated, but a run without faults can end with a call unanswered or a lock never granted.",
-            "虽然没有违反性质，但即使不发生故障，也可能有调用永远得不到回复，或者永远拿不到锁。"
+            "No property is violated, but a run without faults can end with a call unanswered.",
+            "虽然没有违反性质，但即使不发生故障，也可能有调用永远得不到回复。"
         ),
         FixResult::SkipsAssertion => say!(
             language,

@@ -86,10 +86,12 @@ impl<'a> Band<'a> {
     fn outline(&mut self, state: &RecordedState, step: u32) {
         let RecordedState { process, status, .. } = *state;
         let is_crown = |word: &Word| word.token.form == TokenForm::Crown;
-        if status == ProcessStatus::Up && self.words.iter().all(is_crown) {
+        let locks = self.locks(state);
+        let lacks_values = self.words.iter().all(|word| is_crown(word) || locks.contains(word));
+        if status == ProcessStatus::Up && lacks_values {
             let mut words = self.write(state, true);
             let first = self.writer.subject.shown[process as usize].first();
-            if let Some(variable) = first.filter(|_| words.is_empty()) {
+            if let Some(variable) = first.filter(|_| words == locks) {
                 let name = self.writer.name(*variable).token.text;
                 let text = say!(self.writer.language, "not {name}", "{name} 为假");
                 words.push(Word::new(TokenForm::Value, text));
@@ -129,7 +131,17 @@ impl<'a> Band<'a> {
             Some(badge) => self.badge(badge, shows_blanks).into_iter().collect(),
             None => self.variables(state, shows_blanks),
         };
-        crown.into_iter().chain(words).collect()
+        crown.into_iter().chain(words).chain(self.locks(state)).collect()
+    }
+
+    fn locks(&self, state: &RecordedState) -> Vec<Word> {
+        if state.status.is_down() {
+            return Vec::new();
+        }
+        let variables = self.writer.subject.locks[state.process as usize].iter();
+        variables
+            .flat_map(|it| self.writer.locks(*it, &state.script.inner.held_locks(*it)))
+            .collect()
     }
 
     fn badge(&mut self, badge: String, shows_blanks: bool) -> Option<Word> {

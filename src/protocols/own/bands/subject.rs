@@ -10,6 +10,8 @@ use std::collections::BTreeSet;
 
 /// The number of variables on one band at most.
 const MAX_VARIABLES: usize = 6;
+/// The number of variables up to which a band of flags is filled.
+const MAX_VARIABLES_WITH_FLAGS: usize = 3;
 
 /// The state that a run's diagram is about. Variables are indexes into [`Program::variables`], and
 /// the index after the last stands for the delivered messages.
@@ -30,6 +32,10 @@ pub struct Subject<'a> {
     pub travelling: BTreeSet<Family>,
     /// The variables on each process's band.
     pub shown: Vec<Vec<usize>>,
+    /// The variables that are shown because they may explain a flag of the property.
+    pub behind_flags: BTreeSet<usize>,
+    /// The variables of each process with a lock for which a task waits at some step.
+    pub locks: Vec<BTreeSet<usize>>,
     pub changing_fields: ChangingFields,
     /// The processes whose states make the property false.
     pub culprits: BTreeSet<u32>,
@@ -57,6 +63,8 @@ impl<'a> Subject<'a> {
             followed: BTreeSet::new(),
             travelling,
             shown: Vec::new(),
+            behind_flags: BTreeSet::new(),
+            locks: (0..any.process_count()).map(|process| contended_locks(run, process)).collect(),
             changing_fields: ChangingFields::default(),
             culprits: BTreeSet::new(),
         };
@@ -86,6 +94,9 @@ impl<'a> Subject<'a> {
             if needs_band { tested_variables(run, program, process) } else { shown }
         });
         subject.shown = shown.collect();
+        if subject.declared.is_empty() {
+            last.iter().for_each(|state| subject.explain_flags(run, state));
+        }
         subject.changing_fields = ChangingFields::new(run, &subject.shown, &subject.families);
         subject.culprits = match (failure, property) {
             (None, _) => BTreeSet::new(),
@@ -164,6 +175,27 @@ impl<'a> Subject<'a> {
         shown
     }
 
+    /// Adds the variables that a process tests and changes, if its band has only flags of the
+    /// property. A flag says that something went wrong, but not why.
+    fn explain_flags(&mut self, run: &Recording, state: &RecordedState) {
+        let values = state.script.inner.variables();
+        let is_flag = |index: &usize| matches!(values.get(*index), Some(Value::Bool(_)));
+        let shown = &mut self.shown[state.process as usize];
+        let mut read = shown.iter().filter(|it| self.variables.contains(it)).peekable();
+        if read.peek().is_none() || !read.all(is_flag) {
+            return;
+        }
+
+        let changed = used_variables(run, state.process, &[]);
+        for variable in tested_variables(run, self.program, state.process) {
+            let has_room = shown.len() < MAX_VARIABLES_WITH_FLAGS;
+            if has_room && changed.contains(&variable) && !shown.contains(&variable) {
+                shown.push(variable);
+                self.behind_flags.insert(variable);
+            }
+        }
+    }
+
     /// Returns the processes that take part in the failure of a built-in property.
     fn culprits_of_problem(&self, failure: Failure, last: &[&RecordedState]) -> BTreeSet<u32> {
         let takes_part = |state: &RecordedState| match state.script.inner.decision() {
@@ -225,4 +257,9 @@ fn tested_variables(run: &Recording, program: &Program, process: u32) -> Vec<usi
 
     let is_mutated = |index: &usize| states().any(|it| it.script.inner.is_mutated(*index));
     program.tested_on(&lines).into_iter().filter(is_mutated).take(MAX_VARIABLES).collect()
+}
+
+fn contended_locks(run: &Recording, process: u32) -> BTreeSet<usize> {
+    let states = run.states.iter().filter(|it| it.process == process);
+    states.flat_map(|it| it.script.inner.contended_variables()).collect()
 }

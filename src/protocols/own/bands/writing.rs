@@ -4,7 +4,7 @@ use super::rows::{Field, fields};
 use super::subject::Subject;
 use crate::own::picture::label_of;
 use crate::own::truncated;
-use bivalent_language::{Family, FamilyPart, Value};
+use bivalent_language::{Family, FamilyPart, HeldLock, Value};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, VALUE_MARK, verbatim};
 use bivalent_wire::{BandToken, TokenForm, say};
@@ -80,17 +80,40 @@ impl Writer<'_> {
     pub fn variable(self, index: usize, value: &Value) -> Vec<Word> {
         let family = self.subject.family_of(index);
         let name = self.name(index);
+        let needs_name = self.subject.behind_flags.contains(&index);
         let mut words = match value {
             Value::Bool(true) => vec![name.in_form(TokenForm::Value)],
             Value::Bool(false) => Vec::new(),
             _ if is_collection(value) => [vec![name], self.cells(value, family)].concat(),
-            _ if is_self_explanatory(value) => vec![self.word(value, family)],
+            _ if is_self_explanatory(value) && !needs_name => vec![self.word(value, family)],
             _ => vec![name, self.word(value, family)],
         };
         for Word { token, .. } in &mut words {
             token.variable = Some(index as u32);
             token.is_secondary = !self.subject.variables.contains(&index);
         }
+        words
+    }
+
+    /// Returns the words for the held locks in a variable; none if all are free.
+    pub fn locks(self, index: usize, held: &[HeldLock]) -> Vec<Word> {
+        if held.is_empty() {
+            return Vec::new();
+        }
+        let describe = |HeldLock { path, waiters }: &HeldLock| {
+            let mut text = match waiters {
+                0 => say!(self.language, "held", "已占用"),
+                _ => say!(self.language, "held, {waiters} waiting", "已占用，{waiters} 个在等待"),
+            };
+            if !path.is_empty() {
+                let keys: Vec<_> = path.iter().map(|key| label_of(key, self.language)).collect();
+                text = format!("{}: {text}", verbatim(truncated(&keys.join("."), MAX_CHARS)));
+            }
+            Word::new(TokenForm::Cell, text)
+        };
+
+        let mut words = [vec![self.name(index)], self.last_cells(held, &describe)].concat();
+        words.iter_mut().for_each(|word| word.token.variable = Some(index as u32));
         words
     }
 

@@ -268,6 +268,13 @@ fn change(
     key: String,
     value: &str,
 ) -> Result<(), BlockError> {
+    // A program's setting may have the name of a keyword.
+    let is_keyword = [AFTER, END].iter().any(|word| key.eq_ignore_ascii_case(word));
+    if is_keyword && matches!(value, "on" | "off") {
+        what_if.changes.push((key, value.to_owned()));
+        return Ok(());
+    }
+
     let step = match key.eq_ignore_ascii_case(END) {
         true => line.check_caption(value, 0).map(|()| Some(END.to_owned()))?,
         false => line.caption_step(&key, value, 0)?.map(|step| step.to_string()),

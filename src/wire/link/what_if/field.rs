@@ -37,6 +37,10 @@ pub struct WhatIf {
 }
 
 impl WhatIf {
+    /// The parameter that lets a crash interrupt the start of a program. A search sets it, so it
+    /// belongs to the run of a fix and not to its settings.
+    pub const LATE_START: &str = "late-start";
+
     /// Parses the value of a `fig-if` field.
     pub fn parse(text: &str) -> Option<Self> {
         let mut parts = text.split('/');
@@ -113,8 +117,9 @@ impl WhatIf {
     /// Returns the names of the settings that it changes, which identify a fix in an address.
     pub fn settings_name(&self) -> Option<String> {
         let keys = self.changes.iter().map(|(key, _)| key.as_str());
-        let settings: Vec<&str> =
-            keys.filter(|key| !["do", "at", "notes", CHECKED].contains(key)).collect();
+        let settings: Vec<&str> = keys
+            .filter(|key| !["do", "at", "notes", Self::LATE_START, CHECKED].contains(key))
+            .collect();
         (!settings.is_empty()).then(|| settings.join("-"))
     }
 
@@ -143,7 +148,9 @@ impl WhatIf {
     /// Removes the result of a search, and the run that it chose.
     pub fn remove_judged_run(&mut self) {
         if self.check().is_some() {
-            self.changes.retain(|(key, _)| !["do", "at", CHECKED].contains(&key.as_str()));
+            self.changes.retain(|(key, _)| {
+                !["do", "at", Self::LATE_START, CHECKED].contains(&key.as_str())
+            });
             self.remove_numbered_captions();
             self.changes.retain(|(key, value)| key != "notes" || !value.is_empty());
         }

@@ -23,8 +23,8 @@ pub enum FixResult {
     /// An exhaustive search covered every run that the program's assumptions allow.
     HoldsInAllRuns,
     HoldsWithinBounds,
-    /// No run violates a property, but one without faults ends with a call unanswered. No such run
-    /// of the original does.
+    /// No run violates a property, but one without faults ends with a task waiting for a lock, or
+    /// with a call unanswered although no such run of the original does.
     Deadlocks,
     /// No run violates a property, but none reaches the assertion that fails in the original.
     SkipsAssertion,
@@ -105,6 +105,8 @@ pub struct FixCheck {
     pub loop_steps: u32,
     /// The handlers that the search never reached, with one bit for each of the program's first 32.
     pub unreached_handlers: u32,
+    /// The line of the program at which a task can wait for a lock forever, or 0.
+    pub deadlock_line: u32,
 }
 
 impl FixCheck {
@@ -112,7 +114,7 @@ impl FixCheck {
 
     /// The revision of the rules that results depend on. Increase it whenever a change to the
     /// interpreter or to the search can change the result for some program.
-    pub const REVISION: u32 = 2;
+    pub const REVISION: u32 = 3;
 
     /// True if this version would get the same result.
     pub fn is_current(self) -> bool {
@@ -134,7 +136,7 @@ impl FixCheck {
     }
 
     /// Returns each number with its name in links.
-    fn counts(&mut self) -> [(&'static str, &mut u32); 9] {
+    fn counts(&mut self) -> [(&'static str, &mut u32); 10] {
         [
             ("losses", &mut self.losses),
             ("crashes", &mut self.crashes),
@@ -144,6 +146,7 @@ impl FixCheck {
             ("random", &mut self.random_searches),
             ("loop", &mut self.loop_steps),
             ("handlers", &mut self.unreached_handlers),
+            ("line", &mut self.deadlock_line),
             ("rev", &mut self.revision),
         ]
     }

@@ -11,7 +11,7 @@
 //! | `exhaustive`, `reduction` | the system as a state space for the exhaustive search |
 //! | `fairness`, `graph`, `cycles` | runs that end or loop without reaching a goal |
 //! | `trap` | states beyond the exhaustive search that no random choice leaves |
-//! | `unanswered` | runs without faults that end with a call unanswered |
+//! | `unanswered` | runs without faults that end while a handler still waits |
 //! | `path`, `run` | single runs, and their moves for the random search |
 //! | `replayer`, `replay` | from a trace to a shorter one, and to the actions of an ordinary run |
 
@@ -33,7 +33,7 @@ mod unanswered;
 mod zone;
 
 pub(in crate::explore) use exhaustive::GlobalSearch;
-pub use unanswered::can_leave_call_unanswered;
+pub use unanswered::find_endless_wait;
 
 use crate::explore::rules::{Rules, UNLIMITED, needs_down_states};
 use crate::explore::{

@@ -1,4 +1,4 @@
-//! Looks for a run of a program that ends while a caller still waits for its reply.
+//! Looks for a run of a program that ends while a handler still waits.
 
 use super::system::System;
 use crate::explore::environment::Environment;
@@ -6,21 +6,23 @@ use crate::explore::requests::ClientRequests;
 use crate::explore::rules::Rules;
 use crate::explore::{FaultCounts, TargetKind};
 use bivalent_engine::run::{Protocol, RunState};
-use bivalent_engine::sim::Process;
 use bivalent_protocols::own;
 use bivalent_wire::property::NO_ERRORS;
-use bivalent_wire::search::schedule::tuning::{
-    DEFAULT_FAULT_BUDGET, MAX_LIVENESS_BYTES, MAX_PROGRAM_OPERATIONS,
-};
+use bivalent_wire::search::schedule::tuning::{MAX_LIVENESS_BYTES, MAX_PROGRAM_OPERATIONS};
 use std::collections::{BTreeSet, VecDeque};
 
 /// The number of states after which the search gives up.
 const MAX_STATES: usize = 50_000;
 
-/// True if a search finds a run without faults that ends with a call unanswered. Messages arrive
-/// and timers fire in any order, but nothing is lost or duplicated, and nothing crashes.
-pub fn can_leave_call_unanswered<P: Protocol>(start: &RunState<P>) -> bool {
-    let mut system = system_without_faults(start);
+/// Searches the runs without faults for one that ends with a process in which `wait_of` finds a
+/// wait. Messages arrive and up to `timeouts` timers fire in any order,
+/// but nothing is lost or duplicated, and nothing crashes.
+pub fn find_endless_wait<P: Protocol, T>(
+    start: &RunState<P>,
+    timeouts: u8,
+    wait_of: impl Fn(&P::Process) -> Option<T>,
+) -> Option<T> {
+    let mut system = system_without_faults(start, timeouts);
     let mut visited = BTreeSet::from([system.start.loop_fingerprint()]);
     let mut queue = VecDeque::from([system.start.clone()]);
     let mut moves = Vec::new();
@@ -31,14 +33,14 @@ pub fn can_leave_call_unanswered<P: Protocol>(start: &RunState<P>) -> bool {
             continue;
         }
         let has_ended = system.obligations(&state).next().is_none();
-        let owes_reply = |local: &u32| system.cache.process_state(*local).process.owes_reply();
-        if has_ended && state.locals.iter().any(owes_reply) {
-            return true;
+        let wait_at = |local: &u32| wait_of(&system.cache.process_state(*local).process);
+        if has_ended && let Some(wait) = state.locals.iter().find_map(wait_at) {
+            return Some(wait);
         }
 
         let is_full = visited.len() >= MAX_STATES || system.cache.bytes() > MAX_LIVENESS_BYTES;
         if is_full || system.cache.environment.is_out_of_operations() {
-            return false;
+            return None;
         }
         system.list_moves(&state, &mut moves);
         for &one in &moves {
@@ -48,15 +50,15 @@ pub fn can_leave_call_unanswered<P: Protocol>(start: &RunState<P>) -> bool {
             }
         }
     }
-    false
+    None
 }
 
 /// Returns the runs with reliable links and no crashes. Its only target is a runtime error.
-fn system_without_faults<P: Protocol>(start: &RunState<P>) -> System<P> {
+fn system_without_faults<P: Protocol>(start: &RunState<P>, timeouts: u8) -> System<P> {
     let no_errors = start.monitors().iter().filter(|monitor| monitor.name() == NO_ERRORS);
     let start = start.with_monitors(no_errors.cloned().collect());
 
-    let budget = FaultCounts { timeouts: DEFAULT_FAULT_BUDGET.timeouts, ..FaultCounts::NONE };
+    let budget = FaultCounts { timeouts, ..FaultCounts::NONE };
     let rules = Rules::new(&start, budget, TargetKind::Nontermination);
     let mut environment = Environment::from_engine(start.engine(), TargetKind::Violation);
     environment.max_operations = own::operation_count() + MAX_PROGRAM_OPERATIONS;

@@ -67,7 +67,10 @@ pub fn with_result(
     let Some(figure) = &check.figure else { return check };
 
     let status = match (finding, open_at_its_step(&figure.tracks[0].link)) {
-        (Some(Finding::NoFailure(result)), Some(run)) => {
+        (Some(Finding::NoFailure(result, check)), _) if check.deadlock_line > 0 => {
+            of_deadlock(result, line_in_text(resolver, check.deadlock_line), language)
+        }
+        (Some(Finding::NoFailure(result, _)), Some(run)) => {
             of_search(result, &run, resolver, language)
         }
         (_, Some(mut run)) => {
@@ -85,6 +88,19 @@ pub fn with_result(
 
 fn open_at_its_step(link: &str) -> Option<Box<Session>> {
     open_at_link_step(Link::read(link).ok()?).ok()
+}
+
+/// Describes a deadlock on a `line` of the text. A program that is packed in a link has no line.
+fn of_deadlock(result: &JudgedFix, line: Option<u32>, language: Language) -> Status {
+    let detail = match line {
+        Some(line) => say!(
+            language,
+            "A task can wait forever for the lock on line {line}.",
+            "任务可能在第 {line} 行永远等不到锁。"
+        ),
+        None => result.text.clone(),
+    };
+    Status { line, ..Status::new(CheckResult::NotProved, result.headline.clone(), detail) }
 }
 
 /// Describes a search that has no run to show.

@@ -1,0 +1,50 @@
+//! The verdicts on the fixes of a program, as `explore` and `markdown` print them.
+
+use bivalent_playground::export::fix_verdicts;
+use bivalent_wire::block::BlockLines;
+use bivalent_wire::what_if::JudgedFix;
+use bivalent_wire::words::{Language, join_sentences};
+use bivalent_wire::{VerdictStatus, say};
+use serde::Serialize;
+
+#[derive(Serialize)]
+pub struct FixVerdict {
+    pub label: String,
+    pub line: usize,
+    pub status: VerdictStatus,
+    /// The result, with the assumptions of a tick or the reason for a question mark.
+    pub told: String,
+}
+
+impl FixVerdict {
+    /// Returns the verdicts in the link of a block that follows the line `offset` of its file.
+    pub fn all(link: &str, lines: &BlockLines, offset: usize, language: Language) -> Vec<Self> {
+        let verdict = |(label, fix): (String, JudgedFix)| {
+            let detail = match fix.status {
+                VerdictStatus::Holds => fix.bounds.as_str(),
+                VerdictStatus::Violated => "",
+                _ => fix.text.as_str(),
+            };
+            let told = join_sentences(&[&fix.headline, detail, &fix.difference], language);
+            Self {
+                line: offset + lines.line_of(|key| key == label),
+                label,
+                status: fix.status,
+                told,
+            }
+        };
+        fix_verdicts(link, language).into_iter().map(verdict).collect()
+    }
+
+    /// Formats the verdict as a line about the file `name`.
+    pub fn format(&self, name: &str, language: Language) -> String {
+        let Self { label, line, status, told } = self;
+        let mark = match status {
+            VerdictStatus::Holds => '✓',
+            VerdictStatus::Violated => '✗',
+            _ => '?',
+        };
+        let verdict = say!(language, "{mark} {label}: {told}", "{mark} {label}：{told}");
+        super::text::replace_controls(&format!("{name}:{line}: {verdict}")) + "\n"
+    }
+}

@@ -1,0 +1,178 @@
+//! Tests that the commands judge, draw and report a program as the editor does.
+#![cfg(feature = "cli")]
+
+use super::files::Folder;
+use bivalent::wire::block::fenced;
+use serde_json::Value;
+
+const BREAKER: &str = include_str!("../programs/verdicts/breaker.py");
+const CANCEL: &str = include_str!("../programs/verdicts/cancel.py");
+const CLOSE: &str = include_str!("../programs/verdicts/close-under-lock.py");
+const DEADLOCK: &str = include_str!("../programs/verdicts/deadlock.py");
+const EPOCH: &str = include_str!("../programs/verdicts/epoch.py");
+const INVOICE: &str = include_str!("../programs/verdicts/send-then-save.py");
+const OVERDRAFT: &str = include_str!("../programs/verdicts/overdraft.py");
+
+const EXPLORE: &str = "explore a.py --workers 1 --seconds 600";
+
+/// Returns a folder that has a program as `a.py`, and as the block of `a.md`.
+fn folder_with(test: &str, program: &str) -> Folder {
+    let folder = Folder::new(&format!("program-{test}"));
+    folder.write("a.py", program);
+    folder.write("a.md", &fenced(program));
+    folder
+}
+
+/// Removes the labels of the fixes, which saves their searches.
+fn without_fixes(program: &str) -> String {
+    program.replace("# fix:", "#")
+}
+
+#[track_caller]
+fn assert_has(printed: &str, expected: &[&str]) {
+    for text in expected {
+        assert!(printed.contains(text), "no `{text}` in {printed}");
+    }
+}
+
+#[test]
+fn deadlock_gets_no_tick_from_any_command() {
+    let folder = folder_with("deadlock", DEADLOCK);
+    for line in ["explore a.py --timeouts 0", "export a.py -o a.svg", "markdown a.md --out b"] {
+        let printed = folder.run(line, 0);
+        assert_has(&printed, &["It can deadlock.", "line 16"]);
+        assert!(!printed.contains('✓'), "{printed}");
+    }
+}
+
+#[test]
+fn crash_interrupts_the_first_start() {
+    let folder = folder_with("start", INVOICE);
+    assert_has(&folder.run("markdown a.md --out b", 0), &["✗ Mark it"]);
+
+    let saves_late = without_fixes(INVOICE).replace("if remember:", "if True:");
+    folder.write("a.py", &saves_late);
+    folder.run(EXPLORE, 1);
+    folder.run("explore a.py --crashes 1", 1);
+    assert_has(&folder.run("export a.py --format text", 0), &["p0 runs on_start", "violated"]);
+
+    folder.write("a.py", &saves_late.replace("inbox.append(\"invoice 7\")", "inbox = [7]"));
+    assert_has(&folder.run("explore a.py --crashes 1", 0), &["✓"]);
+}
+
+#[test]
+fn start_that_cannot_be_interrupted_withholds_the_tick() {
+    let program = without_fixes(INVOICE).replace("if remember:", "if True:")
+        + "def always_sent(processes):\n    return processes[0].is_sent\n";
+    let printed = folder_with("unsaved", &program).run("explore a.py --crashes 1", 0);
+    assert_has(&printed, &["no proof", "line 12", "await sleep(1)"]);
+}
+
+#[test]
+fn python_file_exports_the_figure_of_its_block() {
+    let folder = folder_with("figure", &without_fixes(CLOSE));
+    let poster = folder.run("export a.py --format poster", 0);
+    assert_eq!(poster, folder.run("export a.md --format poster", 0));
+    assert_has(
+        &poster,
+        &[">Closing after a timeout", "Violated", ">lock", "held, 1 waiting", "not done"],
+    );
+
+    let link = folder.run("program a.py", 0);
+    let export = |input: &str| folder.run(&format!("export {input} --format text --to 2"), 0);
+    assert_eq!(export("a.py"), export(link.trim()));
+}
+
+#[test]
+fn figure_shows_the_state_behind_a_flag() {
+    let folder = folder_with("flag", &without_fixes(BREAKER));
+    assert_has(&folder.run("export a.py --format poster", 0), &[">state", "wrongly closed"]);
+}
+
+#[test]
+fn explore_judges_fixes_of_any_name() {
+    let folder = folder_with("fixes", OVERDRAFT);
+    let json = folder.run(&format!("{EXPLORE} --json"), 1);
+    let json: Value = serde_json::from_str(&json).expect("JSON");
+    assert_eq!(json["fixes"][0]["status"], "holds");
+
+    for name in ["after", "end"] {
+        folder.write("a.py", &OVERDRAFT.replace("locked", name));
+        assert_has(&folder.run(EXPLORE, 1), &["a.py:6: ✓ Take a lock"]);
+    }
+}
+
+#[test]
+fn shortest_keeps_the_counterexample_and_names_its_budget() {
+    let folder = folder_with("shortest", &without_fixes(OVERDRAFT));
+    let printed = folder.run(&format!("{EXPLORE} --shortest"), 1);
+    assert_has(
+        &printed,
+        &["Counterexample", "Fault budget: ", "timeouts", "no shorter run exists"],
+    );
+}
+
+#[test]
+fn search_in_which_no_timer_fires_is_no_proof() {
+    let folder = folder_with("timers", OVERDRAFT);
+    for bound in ["--timeouts 0", "--crashes 1"] {
+        assert_has(&folder.run(&format!("explore a.py {bound}"), 0), &["no proof", "sets a timer"]);
+    }
+}
+
+#[test]
+fn require_proof_succeeds_only_with_a_tick() {
+    let correct = OVERDRAFT.replace("if locked:", "if True:");
+    for (program, code) in [(&*correct, 0), (OVERDRAFT, 1), (DEADLOCK, 4), ("", 4)] {
+        folder_with("proof", program).run("explore a.py --timeouts 3 --require-proof", code);
+    }
+}
+
+#[test]
+fn error_names_its_place_and_shows_its_line() {
+    let folder = folder_with("error", "def on_start():\n    x = = 1\n");
+    assert_has(
+        &folder.run("program a.py", 2),
+        &["a.py:2:9: ", "\n 2 |     x = = 1\n   |         ^\n"],
+    );
+    for line in ["explore a.md", "markdown a.md --out b"] {
+        assert_has(&folder.run(line, 2), &["a.md:3:9: ", " 3 |     x = = 1"]);
+    }
+}
+
+#[test]
+fn explore_prints_the_warnings_of_its_runs() {
+    let folder = folder_with("warning", EPOCH);
+    assert_has(&folder.run("explore a.py --crashes 1", 1), &["a.py:7:", "discarded"]);
+    assert_has(&folder.run("explore a.md --crashes 1", 1), &["a.md:8:", "discarded"]);
+}
+
+#[test]
+fn key_steps_of_a_lost_update_have_both_reads() {
+    let printed = folder_with("reads", CANCEL).run("explore a.py --timeouts 0", 1);
+    assert_eq!(printed.matches("DB answers get with 'queued'").count(), 2, "{printed}");
+    assert!(!printed.contains("creates True"), "{printed}");
+}
+
+#[test]
+fn small_program_is_searched_without_a_reduction() {
+    let program =
+        "def on_start():\n    send(everyone, 'a')\ndef on_a(sender):\n    assert sender < n\n";
+    let json = folder_with("small", program).run("explore a.py --timeouts 0 --json", 0);
+    assert_has(&json, &["\"reductions\": []", "\"holds\""]);
+}
+
+#[test]
+fn timeout_error_is_a_member_of_asyncio() {
+    let qualified = CLOSE.replace("TimeoutError", "asyncio.TimeoutError");
+    let imported = format!("from asyncio import TimeoutError\n{CLOSE}");
+    for program in [qualified, imported] {
+        let printed = folder_with("timeout", &program).run("explore a.py --timeouts 1", 1);
+        assert_has(&printed, &["waits forever"]);
+    }
+}
+
+#[test]
+fn check_refers_a_program_to_explore() {
+    assert_has(&folder_with("check", CANCEL).run("check a.py", 2), &["bivalent explore a.py"]);
+}
