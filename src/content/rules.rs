@@ -3,11 +3,16 @@
 use crate::file::{Content, Error, Text, check_names, read};
 use crate::rust::{option, slice};
 use serde::Deserialize;
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::path::Path;
 
 /// The number of rules that fit beside the picture, and still say how an algorithm works.
 const RULE_COUNT: RangeInclusive<usize> = 3..=9;
+
+/// Injected bugs that are no switch, each with the English words of a text that account for it.
+/// Only the tests read them.
+pub type QuotedBugs = BTreeMap<String, String>;
 
 /// An algorithm's rules. They become a `RulesSpec`.
 #[derive(Debug, Default, Deserialize)]
@@ -20,6 +25,20 @@ pub struct Rules {
     pub all: Vec<Rule>,
     #[serde(default, rename = "switch")]
     pub switches: Vec<SettingSwitch>,
+    /// `None` only for an algorithm without rules.
+    pub omits: Option<Omissions>,
+}
+
+/// The last line of the list, which says what the rules assume and leave out.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Omissions {
+    pub text: Text,
+    /// The path of the algorithm's source file in the repository.
+    pub code: String,
+    /// The bugs of the omitted extensions.
+    #[serde(default)]
+    pub bugs: QuotedBugs,
 }
 
 #[derive(Debug, Deserialize)]
@@ -31,6 +50,9 @@ pub struct Rule {
     /// The rule, in which `[clause](name)` marks a clause that a bug or a setting switches off.
     pub text: Text,
     pub source: Option<Text>,
+    /// The bugs that contradict the rule.
+    #[serde(default)]
+    pub bugs: QuotedBugs,
 }
 
 /// A switch that is a setting, and not an injected bug.
@@ -55,6 +77,15 @@ impl Rules {
         let path = folder.join("rules.toml");
         if path.exists() { read(&path) } else { Ok(Self::default()) }
     }
+
+    /// Formats the switches that are settings as a `&[SwitchSpec]`.
+    pub fn switches_to_rust(&self) -> String {
+        slice(self.switches.iter().map(|SettingSwitch { name, title, zero, quorums }| {
+            format!(
+                "SwitchSpec {{ name: {name:?}, title: {title}, zero: {zero:?}, quorums: {quorums:?} }}"
+            )
+        }))
+    }
 }
 
 impl Content for Rules {
@@ -63,6 +94,9 @@ impl Content for Rules {
             return Err(format!("the number of rules must be in {RULE_COUNT:?}"));
         }
         check_names(self.all.iter().map(|rule| &rule.key))?;
+        if self.omits.is_none() {
+            return Err("the table [omits] is missing".to_owned());
+        }
 
         for SettingSwitch { name, zero, quorums, .. } in &self.switches {
             if zero.is_some() == quorums.is_some() {
@@ -73,19 +107,19 @@ impl Content for Rules {
     }
 
     fn to_rust(&self) -> String {
-        let rules = slice(self.all.iter().map(|Rule { key, role, name, text, source }| {
+        let rules = slice(self.all.iter().map(|Rule { key, role, name, text, source, .. }| {
             let source = option(source.as_ref());
             format!(
                 "RuleSpec {{ key: {key:?}, role: {role}, name: {name}, text: {text}, source: {source} }}"
             )
         }));
-        let switches = slice(self.switches.iter().map(|switch| {
-            let SettingSwitch { name, title, zero, quorums } = switch;
-            format!(
-                "SwitchSpec {{ name: {name:?}, title: {title}, zero: {zero:?}, quorums: {quorums:?} }}"
-            )
-        }));
+        let switches = self.switches_to_rust();
+        let omits = option(self.omits.as_ref().map(|omits| &omits.text));
+        let code = self.omits.as_ref().map_or("", |omits| &omits.code);
         let variants = &self.variants;
-        format!("RulesSpec {{ rules: {rules}, switches: {switches}, variants: &{variants:?} }}")
+        format!(
+            "RulesSpec {{ rules: {rules}, switches: {switches}, variants: &{variants:?}, \
+             omits: {omits}, code: {code:?} }}"
+        )
     }
 }

@@ -37,6 +37,9 @@ pub struct Scenario {
     /// The step at which the verdicts are expected.
     #[serde(default)]
     pub until: u32,
+    /// The first step at which a replay with the restored rule may pause.
+    #[serde(default, rename = "compare-from")]
+    pub compare_from: u32,
     /// Replaces [`Scenarios::properties`].
     pub properties: Option<Vec<String>>,
     /// The verdicts of the properties that are not expected to hold.
@@ -244,6 +247,9 @@ impl Scenarios {
         if !scenes.is_empty() && counterpart.is_none() {
             return Err("scenes need a `counterpart`".to_owned());
         }
+        if scenario.compare_from > *until {
+            return Err("`compare-from` is after `until`".to_owned());
+        }
         for Stop { step, focus, .. } in stops {
             if let Some(later) = focus.iter().find(|it| *it > step) {
                 return Err(format!(
@@ -257,6 +263,7 @@ impl Scenarios {
 
     fn scenario_to_rust(&self, scenario: &Scenario) -> String {
         let Scenario { name, title, about, invites, program, counterpart, .. } = scenario;
+        let compare_from = scenario.compare_from;
         let idea = &self.headings[&scenario.heading];
         let program = option(program.as_deref().map(included));
         let run = scenario.run().to_rust();
@@ -274,7 +281,7 @@ impl Scenarios {
             "ScenarioSpec {{ name: {name:?}, title: {title}, about: {about}, idea: {idea}, \
              program: {program}, run: {run}, expect: {expect}, control: {control}, \
              counterpart: {counterpart:?}, scenes: {scenes}, captions: {captions}, \
-             what_ifs: {what_ifs}, invites: {invites} }}"
+             what_ifs: {what_ifs}, invites: {invites}, compare_from: {compare_from} }}"
         )
     }
 }

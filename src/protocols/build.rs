@@ -4,6 +4,7 @@ use bivalent_content::cases::cases_to_rust;
 use bivalent_content::catalog::{Groups, algorithm_to_rust};
 use bivalent_content::challenges::Challenges;
 use bivalent_content::ladder::Ladders;
+use bivalent_content::rules::Rules;
 use bivalent_content::scenarios::Scenarios;
 use bivalent_content::screen::Screen;
 use bivalent_content::{Content, folders_with, generate, read, translate};
@@ -19,6 +20,7 @@ fn main() {
             let folder = root.join(&name);
             let scenarios = read::<Scenarios>(&folder.join("scenarios.toml"))?.to_rust();
             let algorithm = algorithm_to_rust(&folder, &format!("src/protocols/{name}"))?;
+            let switches = Rules::of_folder(&folder)?.switches_to_rust();
             let screen = match folder.join("screen.toml") {
                 path if path.exists() => {
                     let challenges = Challenges::of_folder(&folder)?.to_rust();
@@ -33,6 +35,7 @@ fn main() {
                 "pub(crate) mod {name} {{\nuse super::*;\n\
                  pub static SCENARIOS: &[ScenarioSpec] = {scenarios};\n\
                  pub static SCREEN: Option<ScreenSpec> = {screen};\n\
+                 pub static SWITCHES: &[SwitchSpec] = {switches};\n\
                  pub static CONTENT: AlgorithmContent = {algorithm};\n}}\n"
             );
         }

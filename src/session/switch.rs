@@ -1,9 +1,12 @@
-//! Finds the steps at which a rule matters: where it is used, and where a run without it differs.
+//! Finds where a rule matters: the steps that use it, the step at which a run without it differs,
+//! and the failures that it prevents.
 
 use crate::describe::event_view;
+use crate::failure::Failure;
 use crate::run::OpenRun;
 use crate::view::rules::rules_at_current_step;
-use bivalent_engine::run::{RunError, TimeMachine};
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{Protocol, RunError, RunTree, Scenario, TimeMachine};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::RunDifference;
 use bivalent_wire::rules::Settings;
@@ -11,6 +14,9 @@ use bivalent_wire::words::Language;
 
 /// The number of steps that are searched for a use of a rule, or for a difference.
 const HORIZON: u32 = 1000;
+
+/// The number of steps by which a restored rule may postpone a failure that it does not prevent.
+const FAILURE_DELAY: u32 = 200;
 
 type Run = TimeMachine<AnyProtocol>;
 
@@ -27,6 +33,14 @@ struct FirstDifference {
     /// The event line of the other branch.
     english: String,
     chinese: String,
+}
+
+/// The result of replaying a branch's failure with the rules restored.
+#[derive(Clone, Copy)]
+pub(crate) struct Blame {
+    branch: u32,
+    failure: Failure,
+    fails_with_rule: bool,
 }
 
 impl OpenRun {
@@ -52,7 +66,7 @@ impl OpenRun {
         self.comparison = Some(Comparison {
             branch: self.tree.current_branch().id,
             settings: restored.map(|(name, value)| (name.to_owned(), value)).collect(),
-            difference: first_difference(with, without),
+            difference: first_difference(with, without, compare_from(self.protocol(), &before)),
         });
         Ok(())
     }
@@ -71,6 +85,60 @@ impl OpenRun {
             other: other.unwrap_or_default(),
             settings: comparison.settings.clone(),
         })
+    }
+
+    /// Returns whether the reported failure also happens with the rules restored. Returns `None` if
+    /// no rule is off, or if nothing has failed within the horizon.
+    pub(crate) fn fails_with_rule(&mut self) -> Option<bool> {
+        let violation = self.failure(VerdictStatus::Violated);
+        let failure = violation.or_else(|| self.failure(VerdictStatus::Impossible))?;
+        if failure.step > HORIZON {
+            return None;
+        }
+
+        let branch = self.tree.current_branch().id;
+        if let Some(known) = self.blame.filter(|it| (it.branch, it.failure) == (branch, failure)) {
+            return Some(known.fails_with_rule);
+        }
+
+        let fails_with_rule = self.recurs_with_rule(failure)?;
+        self.blame = Some(Blame { branch, failure, fails_with_rule });
+        Some(fails_with_rule)
+    }
+
+    /// Replays the moves that led to a failure with the rules restored, and returns whether the
+    /// same property fails.
+    fn recurs_with_rule(&self, failure: Failure) -> Option<bool> {
+        let settings = self.restoring_settings();
+        let pairs: Vec<_> = settings.iter().map(|(name, value)| (&**name, &**value)).collect();
+        let ((parameter, value), others) = pairs.split_last()?;
+
+        let mut scenario = Scenario { at: 0, ..self.scenario().clone() };
+        scenario.interventions.retain(|intervention| intervention.step <= failure.step);
+        let mut replay = RunTree::new(*self.protocol(), scenario, Vec::new()).ok()?;
+        replay.set_parameters(others, parameter, value).ok()?;
+        replay.current_run_mut().seek(failure.step + FAILURE_DELAY);
+
+        let property = self.tree.current_run().state().monitors()[failure.property].name();
+        let mut timelines = replay.current_run().verdict_timelines();
+        let (_, timeline) = timelines.find(|(name, _)| *name == property)?;
+        let mut verdicts = timeline.iter().map(|(_, verdict)| verdict);
+        Some(verdicts.any(|it| matches!(it, VerdictStatus::Violated | VerdictStatus::Impossible)))
+    }
+
+    /// Returns the settings that remove the injected bugs, or else switch the clauses on.
+    fn restoring_settings(&self) -> Settings {
+        let scenario = self.scenario();
+        let bugs = scenario.settings.injected_bugs(Language::English);
+        // A bug's scenario may also fix the timing, which must stay for the runs to be comparable.
+        if !bugs.is_empty() {
+            return bugs.into_iter().map(|bug| (bug.parameter, bug.restored)).collect();
+        }
+
+        let off = self.protocol().setting_switches().iter().filter(|it| it.is_off(scenario));
+        off.flat_map(|switch| switch.off_settings(scenario.processes))
+            .filter_map(|(name, _)| Some((name.to_owned(), scenario.settings.default_value(name)?)))
+            .collect()
     }
 
     /// Goes to the next step that uses a rule, or else to the first. Returns false if there is none.
@@ -98,13 +166,24 @@ fn find_use(run: &mut Run, key: &str, first: u32, last: u32) -> Option<u32> {
     None
 }
 
-/// Returns the first step at which two runs have different event lines. If `with` ends earlier than
-/// the other, that is its last step.
-fn first_difference(mut with: Run, mut without: Run) -> Option<FirstDifference> {
+/// Returns the step from which an unchanged built-in scenario asks to be compared, or else 0.
+fn compare_from(protocol: &AnyProtocol, scenario: &Scenario) -> u32 {
+    let name = scenario.name.as_deref();
+    let built_in = protocol.scenarios().into_iter().find(|it| Some(it.name) == name);
+    let unchanged = built_in.filter(|it| it.scenario.parts_from(scenario).is_none());
+    unchanged.map_or(0, |it| it.compare_from)
+}
+
+/// Returns the first step, from `start` on, at which two runs have different event lines. If `with`
+/// ends earlier than the other, that is its last step.
+fn first_difference(mut with: Run, mut without: Run, start: u32) -> Option<FirstDifference> {
     for step in 1..=HORIZON {
         let goes_on = [with.advance(), without.advance()];
         if goes_on == [false, false] {
             return None;
+        }
+        if step < start {
+            continue;
         }
 
         // A message that never reaches a process may differ, but shows nothing of a rule.

@@ -55,7 +55,7 @@ test("a paused step names its rule, a rule leads to its next use, and the choice
   await page.locator('[data-rule="remember"] button').click();
   await page.getByText("Rule 6 is not used in this run.").waitFor();
 
-  await button(page, "5 more bugs").click();
+  await button(page, "4 more bugs").click();
   await page.getByRole("button", { name: /^Inject:/ }).last().waitFor();
   await page.keyboard.press("Escape");
 

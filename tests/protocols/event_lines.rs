@@ -1,5 +1,6 @@
 //! Tests that event lines state changes of role, term, view and ballot, and say why a process acts.
 
+use crate::figures::story::built_in;
 use crate::support::variants::run_link;
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
@@ -94,6 +95,10 @@ fn every_change_of_a_displayed_role_or_term_comes_first() {
     assert!(changes > 30, "{changes}");
 }
 
+const CHORD_LOOKUP: &str = "chord?ids=1,8,14,21,32,38,42,48,51,56&do=ask.1.lookup.54";
+const ONE_HOP_JOIN: &str = "one-hop?ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&do=ask.11.join";
+const TWO_REQUESTS: &str = "mutex?n=3&turns=0&do=ask.0.request;ask.1.request";
+
 /// Runs, steps, and a part of the English line of that step.
 const REASONS: &[(&str, u32, &str)] = &[
     ("paxos?n=3", 3, "It has 1 of the 2 promises it needs, from p0."),
@@ -123,6 +128,11 @@ const REASONS: &[(&str, u32, &str)] = &[
         1,
         "0210 shares 0 digits with the key",
     ),
+    (CHORD_LOOKUP, 1, "Of the usable fingers of N8, N42 is the last before the key."),
+    (ONE_HOP_JOIN, 2, "By its table, N49 is the slice leader for N59."),
+    (TWO_REQUESTS, 4, "number 1 in its queue. Its own request 1.1 waits behind p0's 1.0."),
+    (TWO_REQUESTS, 9, "It still needs a timestamp later than 1.0 from p2."),
+    (TWO_REQUESTS, 13, "It removes p0's request."),
     ("paxos?proposers=1&do=split.0", 8, "sends prepare to all"),
     ("paxos?proposers=1&do=split.0", 8, "The messages to p1, p2, p3 and p4 are lost."),
     ("raft?n=3&do=split.0", 3, "sends RequestVote to all others"),
@@ -143,14 +153,39 @@ fn steps_say_why() {
     }
 }
 
+/// Built-in scenarios with a clause off, steps, and a part of the English line of that step.
+const REASONS_WITHOUT_A_CLAUSE: &[(&str, u32, &str)] = &[
+    ("paxos/stale-replies", 15, "It counts a majority, and proposes X."),
+    ("raft/heartbeat-commits", 17, "The leader has committed up to entry 1."),
+    ("pbft/quorum-off-by-one", 5, "a quorum: the primary's pre-prepare, and its own prepare."),
+    ("commit/impatient", 8, "It voted yes, but does not wait for the decision."),
+    ("lamport/no-jump", 25, "does not add 1 to the larger number"),
+    ("mutex/own-first", 6, "It puts its request 1.1 before p0's 1.0"),
+    ("mutex/no-jump", 16, "does not move past 7"),
+    ("mutex/wrong-request-removed", 15, "removes p0's request, although the release is from p2"),
+    ("chord/blind", 12, "becomes its successor without a probe"),
+    ("pastry/two-owners-at-a-gap", 5, "It finds no next hop, so it keeps the key."),
+    ("one-hop/leader-anywhere", 19, "By its table, N49 leads its slice"),
+];
+
+#[test]
+fn steps_say_why_with_a_clause_off() {
+    for (scenario, step, expected) in REASONS_WITHOUT_A_CLAUSE {
+        let text = event(&built_in(scenario).link().write(), *step, English).text;
+        assert!(text.contains(expected), "{scenario}, step {step}: {text}");
+    }
+}
+
 /// The states behind a reason are replayed from earlier ones that the run keeps.
 #[test]
 fn reasons_do_not_depend_on_the_order_of_reading() {
     const LAST: u32 = 60;
-    for name in ["paxos", "raft", "pbft"] {
-        let mut run = open(&run_link(name, "seed=3&storm=12&loss=50")).expect("it opens");
+    let stormy = ["paxos", "raft", "pbft"]
+        .map(|name| (name, open(&run_link(name, "seed=3&storm=12&loss=50")).expect("it opens")));
+    let switched = REASONS_WITHOUT_A_CLAUSE.iter().map(|(name, ..)| (*name, built_in(name)));
+    for (name, mut run) in stormy.into_iter().chain(switched) {
         run.seek(LAST);
-        let in_order = run.events(0, LAST + 1, English).events;
+        let in_order = run.events(0, run.at() + 1, English).events;
 
         for event in in_order.iter().rev().step_by(3) {
             let alone = run.events(event.step, event.step + 1, English).events.remove(0);

@@ -216,7 +216,9 @@ fn every_bug_has_a_scenario_that_terminates_without_the_bug() {
         let built_in = Pbft.scenarios().into_iter().find(|one| one.name == *bug);
         let built_in = built_in.unwrap_or_else(|| panic!("{bug} has no scenario"));
         let is_violated = built_in.expect.iter().any(|(_, it)| *it == VerdictStatus::Violated);
-        let stuck = machine(&built_in.scenario, built_in.scenario.at);
+        // These scenarios end as soon as the stall is visible, before the correct run has a result.
+        let extra_steps = if ["no-join", "no-null"].contains(bug) { 600 } else { 0 };
+        let stuck = machine(&built_in.scenario, built_in.scenario.at + extra_steps);
         let mut fixed = built_in.scenario.clone();
         fixed.set("bug", "none").expect("every variant can be switched off");
         let fixed = machine(&fixed, built_in.scenario.at + 2000);

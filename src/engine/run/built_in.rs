@@ -19,6 +19,7 @@ pub struct ScenarioSpec {
     pub run: RunSpec,
     pub expect: &'static [(&'static str, VerdictStatus)],
     pub control: Option<RunSpec>,
+    pub compare_from: u32,
     pub counterpart: Option<(&'static str, &'static str)>,
     pub scenes: &'static [(u32, Phrase)],
     pub captions: &'static [Caption],
@@ -78,6 +79,9 @@ pub struct BuiltInScenario {
     /// The control experiment: this scenario without the fault or bug that its title names. All its
     /// properties hold in the end, except progress at a process that stays partitioned.
     pub control: Option<Scenario>,
+    /// The first step at which a replay with the restored rule may pause. Earlier differences do
+    /// not show what the rule is for.
+    pub compare_from: u32,
     /// The equivalent scenario under another protocol: (protocol name, scenario name).
     pub counterpart: Option<(&'static str, &'static str)>,
     /// The steps at which this scenario and its `counterpart` are compared, each with a caption. If
@@ -99,6 +103,7 @@ impl BuiltInScenario {
             scenario: scenario_of(&spec.run),
             expect: spec.expect.to_vec(),
             control: spec.control.as_ref().map(scenario_of),
+            compare_from: spec.compare_from,
             counterpart: spec.counterpart,
             scenes: spec.scenes,
             captions: spec.captions,

@@ -559,6 +559,11 @@ impl ProtocolSettings {
         self.enabled_bugs().map(rule).collect()
     }
 
+    /// Returns the value of the parameter with this name, if URLs write it as a number.
+    pub fn number(&self, name: &str) -> Option<u32> {
+        self.formatted(self.parameter(name)?).parse().ok()
+    }
+
     /// Returns the default of a parameter, as written in URLs.
     pub fn default_value(&self, name: &str) -> Option<String> {
         self.parameter(name).map(|parameter| parameter.format(parameter.default))

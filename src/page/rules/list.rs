@@ -50,7 +50,7 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
     let restored = difference.and_then(|it| rules.restored_switch(it)).zip(difference);
 
     // At a failure, the rule of the last step would distract from the one that is to blame.
-    let blamed = off.filter(|_| view.failed_property.is_some());
+    let blamed = off.filter(|_| view.fails_with_rule == Some(false));
     let marked = match blamed {
         Some(switch) => vec![switch.rule],
         None => {
@@ -78,6 +78,7 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
             </div>
             { items.render() }
             { notes(rules, view, language) }
+            { omissions(rules, language) }
             if has_controls { { other_bugs(page, rules, view) } }
         </section>
     }
@@ -100,7 +101,12 @@ pub fn PlainRules(PlainRulesProps { protocol, off }: &PlainRulesProps) -> Html {
     };
 
     let off = off.as_ref().and_then(|name| rules.switch(name));
-    html! { <div class="tab-list rules" tabindex="0">{ Items::plain(page, rules, off).render() }</div> }
+    html! {
+        <div class="tab-list rules" tabindex="0">
+            { Items::plain(page, rules, off).render() }
+            if !rules.rules.is_empty() { { omissions(rules, page.language) } }
+        </div>
+    }
 }
 
 /// Renders the rules with these keys, and marks those of the current step.
@@ -119,7 +125,7 @@ pub fn some_rules(page: &PageContext, state: &PageState, keys: &[String]) -> Htm
 
 fn off_remark(switch: &Switch, language: Language) -> String {
     let title = &switch.title;
-    say!(language, "Off: {title}.", "已关闭：{title}。")
+    say!(language, "Now: {title}.", "关闭后：{title}。")
 }
 
 struct Items<'a> {
@@ -221,6 +227,11 @@ fn notes(rules: &RuleList, view: &RunView, language: Language) -> Html {
             }
         </>
     }
+}
+
+/// Renders what the rules leave out, and where the whole algorithm is.
+fn omissions(RuleList { omits, code, .. }: &RuleList, language: Language) -> Html {
+    html! { <p class="rules-note">{ say!(language, "{omits} Code: {code}", "{omits}源代码：{code}") }</p> }
 }
 
 /// Renders the link to the bugs that are no switch, or the one of them that the run has.

@@ -25,7 +25,8 @@ pub(super) fn rule_list(spec: &RulesSpec, bugs: &[Bug], language: Language) -> R
     }
 
     let variants = spec.variants.iter().map(|&name| name.to_owned()).collect();
-    RuleList { rules, switches, variants }
+    let omits = spec.omits.map_or("", |omits| omits.say(language)).to_owned();
+    RuleList { rules, switches, variants, omits, code: spec.code.to_owned() }
 }
 
 /// Splits a rule's text at its clauses, which are written as `[clause](name)`.

@@ -15,6 +15,11 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => &shared::content::$module::CONTENT,)* }
             }
 
+            /// Returns the switches that are settings, without linking all of [`Self::content`].
+            pub fn setting_switches(self) -> &'static [shared::content::SwitchSpec] {
+                match self { $(Self::$Protocol => shared::content::$module::SWITCHES,)* }
+            }
+
             /// Returns the protocol's first screen. The editors have none.
             pub fn screen(self) -> Option<&'static shared::screen::ScreenSpec> {
                 match self { $(Self::$Protocol => linked!($module, &shared::content::$module::SCREEN).as_ref(),)* }

@@ -19,7 +19,7 @@ pub fn of_step(step: &Step<'_, CommitProcess>) -> Vec<&'static str> {
         Trigger::Input(_) => return Vec::new(),
         Trigger::Restart => Some("recover"),
         Trigger::Start | Trigger::Timer(_) if is_coordinator && has_decided => Some("decide"),
-        Trigger::Timer(_) if has_timed_out => Some("vote"),
+        Trigger::Timer(_) if has_timed_out => Some("wait"),
         _ => None,
     });
 

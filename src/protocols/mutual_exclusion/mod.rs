@@ -27,11 +27,13 @@
 //! differs from happened-before.
 
 mod causes;
+mod explanation;
 pub mod messages;
 mod outcome;
 mod picture;
 pub mod process;
 mod properties;
+mod rules;
 #[cfg(test)]
 mod tests;
 
@@ -43,9 +45,10 @@ use bivalent_engine::check::{
     mutual_exclusion_violators,
 };
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Goal, GoalText, Guarantee, InputError, InputSpec,
+    BuiltInScenario, EnumOption, Explanation, Goal, GoalText, Guarantee, InputError, InputSpec,
     MessageComplexity, MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo,
-    ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, option_names, quorum_progress,
+    ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, Step, option_names,
+    quorum_progress,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Time};
 use bivalent_wire::ParameterGroup;
@@ -282,6 +285,29 @@ impl ProtocolText for MutualExclusion {
     }
 
     picture_hooks!(labels, message_label, arrow_label, grid);
+
+    fn rules(
+        &self,
+        step: &Step<'_, MutexProcess>,
+        _: &dyn GlobalState<MutexProcess>,
+    ) -> Vec<&'static str> {
+        rules::of_step(step)
+    }
+
+    fn explains_steps(&self) -> bool {
+        true
+    }
+
+    fn explain_step(
+        &self,
+        step: &Step<'_, MutexProcess>,
+        before: &MutexProcess,
+        after: &dyn GlobalState<MutexProcess>,
+        language: Language,
+    ) -> Explanation {
+        let after = after.state_of(step.process).process;
+        Explanation::because(explanation::of_step(step, before, after, language))
+    }
 
     fn kind_of(&self, message: &Message) -> usize {
         match message.body.kind {

@@ -177,7 +177,7 @@ impl MutexProcess {
     }
 
     /// True if the queued request `other` precedes the process's `own`.
-    fn is_before(&self, other: Timestamp, own: Timestamp) -> bool {
+    pub(super) fn is_before(&self, other: Timestamp, own: Timestamp) -> bool {
         match self.config.bug {
             Bug::OwnFirst => other.clock < own.clock,
             _ => other < own,

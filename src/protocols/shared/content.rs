@@ -5,7 +5,7 @@
 use super::challenge::{ChallengeSpec, Ring};
 use super::screen::{ButtonSpec, Moment, Promise, ScreenSpec};
 use bivalent_engine::check::VerdictStatus;
-use bivalent_engine::run::{Caption, RunSpec, ScenarioSpec};
+use bivalent_engine::run::{Caption, RunSpec, Scenario, ScenarioSpec};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ActionKind, FaultBudget, Gesture, TaskRestrictions};
 
@@ -25,6 +25,8 @@ pub struct RulesSpec {
     pub rules: &'static [RuleSpec],
     pub switches: &'static [SwitchSpec],
     pub variants: &'static [&'static str],
+    pub omits: Option<Phrase>,
+    pub code: &'static str,
 }
 
 pub struct RuleSpec {
@@ -41,6 +43,27 @@ pub struct SwitchSpec {
     pub title: Phrase,
     pub zero: Option<&'static str>,
     pub quorums: Option<[&'static str; 2]>,
+}
+
+impl SwitchSpec {
+    /// True if the clause is off in a scenario.
+    pub fn is_off(&self, scenario: &Scenario) -> bool {
+        let number = |name| scenario.settings.number(name);
+        let Some(quorums) = self.quorums else { return self.zero.and_then(number) == Some(0) };
+
+        let n = scenario.processes;
+        let [first, second] = quorums.map(|name| match number(name) {
+            None | Some(0) => n / 2 + 1,
+            Some(size) => size,
+        });
+        first + second <= n
+    }
+
+    /// Returns the parameters and values that switch the clause off among `n` processes.
+    pub fn off_settings(&self, n: u32) -> impl Iterator<Item = (&'static str, u32)> {
+        let quorums = self.quorums.into_iter().flatten().map(move |name| (name, n / 2));
+        quorums.chain(self.zero.map(|name| (name, 0)))
+    }
 }
 
 /// An algorithm's entry in the catalog.

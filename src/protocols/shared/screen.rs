@@ -77,6 +77,7 @@ impl AnyProtocol {
             scenario: self.scripted_scenario(settings, interventions, until),
             expect: Vec::new(),
             control: None,
+            compare_from: 0,
             counterpart: None,
             scenes: &[],
             captions: screen.captions,

@@ -60,7 +60,13 @@ impl Script {
         let built_in = built_in.map(|one| with_cures_of(one.scenario, opened, protocol));
         let original = built_in.as_ref().map_or(&[][..], |one| &one.interventions);
         let added = opened.interventions.iter().rfind(|one| !original.contains(one));
-        let length = added.map_or(length, |last| length.max(last.step).max(opened.at));
+        let is_resized = built_in.as_ref().is_some_and(|one| one.processes != opened.processes);
+        let length = match added {
+            Some(last) => length.max(last.step).max(opened.at),
+            // At another size, an opening's last step would be an arbitrary one.
+            None if is_resized && opened.name.as_deref() == Some(OPENING) => 0,
+            None => length,
+        };
         let later = opened.interventions.iter().filter(|one| one.step > opened.at);
         let actions = original.iter().chain(later).map(|one| one.action.clone()).collect();
         let milestones = Milestones::default();

@@ -3,18 +3,22 @@
 use super::describe;
 use crate::script::is_refused;
 use crate::{OpenRun, built_in_link_at};
-use bivalent_engine::run::{Intervention, LoggedEffect, Protocol, describe_action};
+use bivalent_engine::run::{Intervention, LoggedEffect, Protocol, Scenario, describe_action};
 use bivalent_engine::sim::{Action, ProcessId};
 use bivalent_protocols::shared::challenge::LadderSpec;
 use bivalent_protocols::shared::screen::{ButtonSpec, OPENING};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase, capitalize};
 use bivalent_wire::{
-    ActionButton, ActionKind, FLP_LINK, FLP_NAME, ScreenView, UserAction, has_graph, phrase, say,
+    ActionButton, ActionKind, CLIENTS, FLP_LINK, FLP_NAME, ScreenView, UserAction, has_graph,
+    phrase, say,
 };
 
 /// The number of latest actions that a view lists.
 const MAX_ACTIONS: usize = 40;
+
+/// The least number of servers with which an opening is restarted.
+const MIN_SERVERS: u32 = 2;
 
 const FLP_PROMISE: Phrase =
     phrase!("Delays alone can prevent a decision.", "仅靠延迟就能阻止进程做出决定。");
@@ -69,7 +73,8 @@ impl OpenRun {
         }
     }
 
-    /// Returns the link of the opening run, with this run's bugs and the settings that they need.
+    /// Returns the link of the opening run, with this run's size, its clauses that are off, its
+    /// bugs and the settings that they need.
     fn opening_link(&self) -> Option<String> {
         let mut opening = self.protocol().opening()?;
         for (parameter, bug) in self.scenario().settings.bug_settings() {
@@ -78,7 +83,41 @@ impl OpenRun {
                 opening.scenario.set(name, value).ok()?;
             }
         }
+
+        if self.has_chosen_size() {
+            // The size does not count clients, which a button or a bug may have added.
+            let clients = |scenario: &Scenario| scenario.settings.number(CLIENTS).unwrap_or(0);
+            let servers = self.scenario().processes.saturating_sub(clients(self.scenario()));
+            let n = servers + clients(&opening.scenario);
+            if servers >= MIN_SERVERS {
+                // A size that is out of range leaves the opening's own.
+                _ = opening.scenario.set("n", &n.to_string());
+            }
+        }
+
+        // A bug's scenario may fix the timing, which is then no choice of the user.
+        if !self.scenario().settings.has_bug() {
+            let n = opening.scenario.processes;
+            let switches = self.protocol().setting_switches().iter();
+            let off = switches.filter(|switch| switch.is_off(self.scenario()));
+            for (name, value) in off.flat_map(|switch| switch.off_settings(n)) {
+                opening.scenario.set(name, &value.to_string()).ok()?;
+            }
+        }
         Some(built_in_link_at(&opening, 0))
+    }
+
+    /// True unless the run's size is that of a built-in scenario, of a link without `n`, or of an
+    /// overlay, whose nodes join and leave.
+    fn has_chosen_size(&self) -> bool {
+        if self.id_space().is_some() {
+            return false;
+        }
+        match self.scenario().name.as_deref() {
+            Some(name) => name == OPENING,
+            None if self.performed().is_some() => true,
+            None => self.scenario().processes != self.protocol().default_scenario().processes,
+        }
     }
 
     /// Returns the latest interventions that are neither scripted nor added for the user.

@@ -122,6 +122,10 @@ pub struct RunView {
     /// The comparison with the run from which the `switch` command has made this branch.
     #[serde(default)]
     pub difference: Option<RunDifference>,
+    /// Whether the same moves also make `failed_property` fail with all rules restored. Null if no
+    /// rule is off, nothing has failed, or the failure comes after the first 1,000 steps.
+    #[serde(default)]
+    pub fails_with_rule: Option<bool>,
     /// The branches in the order in which they were made.
     pub branches: Vec<BranchView>,
     /// True if there is a user action to undo.
