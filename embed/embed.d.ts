@@ -1882,6 +1882,8 @@ export interface Lane {
   progress: string | null;
   /** True if the property cannot come to hold without a repair. */
   is_stuck: boolean;
+  /** True if it is stuck only for processes that are cut off from a quorum, which goes on. */
+  awaits_minority: boolean;
   /** True if the verdict `holds` must not get a tick, because of a warning about the program. */
   is_unproved: boolean;
 }

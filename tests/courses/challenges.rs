@@ -623,6 +623,47 @@ fn a_challenge_that_plays_can_be_begun_at_any_moment() {
     }
 }
 
+/// Makes the moves of the solution. Between them, the run plays for some thirds of the way to the
+/// step at which the page halts.
+fn solve_at_pace(entry @ Entry { spec, .. }: Entry, thirds: u32) -> Player {
+    let mut player = Player::at_start(entry);
+    for next in spec.moves {
+        let now = player.view.step;
+        if !spec.plays {
+            assert_eq!(player.challenge().moment, Some(now), "time passes in {}", spec.name);
+        } else if let Some(halt) = player.verdict().map(|verdict| verdict.step) {
+            player.send(Command::Seek { step: now + (halt - now) * thirds / 3 });
+        }
+        player.send(Command::Perform { action: Move::Gesture((*next).into()), rewinds: true });
+    }
+    player
+}
+
+#[test]
+#[ignore = "more"]
+fn a_solution_of_several_moves_wins_at_any_pace() {
+    for entry @ Entry { spec, .. } in all().into_iter().filter(|it| it.spec.moves.len() > 1) {
+        // Where time stands still, all paces give the same run.
+        let paces = if spec.plays { 0..=3 } else { 3..=3 };
+        for thirds in paces {
+            let mut player = solve_at_pace(entry, thirds);
+            assert!(player.finish().is_solved, "{} in {}", spec.name, player.view.link);
+        }
+    }
+}
+
+#[test]
+fn exactly_the_third_crash_stops_paxos_however_many_steps_lie_between() {
+    for steps in (0..=16).step_by(2) {
+        let mut player = Player::at_start(named("paxos-no-majority"));
+        for (crash, wins) in [("crash.1", false), ("crash.3", false), ("crash.2", true)] {
+            player.send(Command::Seek { step: player.view.step + steps });
+            player.send(Command::Perform { action: Move::Gesture(crash.into()), rewinds: true });
+            assert_eq!(player.has_won(), wins, "{steps} steps: {}", player.view.link);
+        }
+    }
+}
+
 #[test]
 fn every_challenge_is_in_a_ladder_and_has_its_own_names_and_valid_conditions() {
     let listed: BTreeSet<&str> = all().iter().map(|entry| entry.spec.name).collect();

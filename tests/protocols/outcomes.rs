@@ -39,7 +39,33 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("commit?n=3&do=3:crash.0&fig-names=Ann,Bo,Cy", Blocked, "Bo and Cy voted yes"),
     ("commit?n=3&do=3:drop.1-1", Survived, "p0 has no yes from p1"),
     ("paxos?proposers=1&do=3:crash.0", Blocked, "No process has a value to propose. Only p0 had"),
-    ("paxos?proposers=1&do=3:split.0", Blocked, "No process in the majority has a value"),
+    ("paxos?proposers=1&do=3:split.0", Blocked, "Blocked: no process in the majority has a value"),
+    (
+        "paxos?n=7&proposers=1&backoff=on&do=3:split.0-1-2",
+        Blocked,
+        "Only p0 has a proposal, and it is cut off from the majority.",
+    ),
+    ("raft?spread=0&do=crash.4", Stalled, "The votes split"),
+    (
+        "commit?n=3&do=crash.1;5:crash.0",
+        Blocked,
+        "p2 voted yes and cannot decide without p0 or p1.",
+    ),
+    ("commit?n=3&do=3:split.2", Partial, "p2 voted yes and cannot decide without p0 or p1."),
+    ("pbft?do=13:drop.2-6;drop.1-6", Survived, "The lost message holds up p3 by 276 ms."),
+    ("pbft?do=15:drop.0-6", Unchanged, "The lost message made no difference."),
+    (
+        "register?n=3&operations=0&do=ask.0.write;6:drop.0-4",
+        Survived,
+        "p2 ends up with a different copy",
+    ),
+    ("primary-backup?n=3&operations=0&do=ask.0.write-a;drop.0-2", Survived, "holds up p2"),
+    // The test read brings p2 the value that was lost.
+    (
+        "register?n=3&operations=0&do=ask.0.write;6:delay.0-4.500;9:drop.0-4",
+        Survived,
+        "A test read",
+    ),
     ("paxos?proposers=1&do=5:crash.4", Survived, "p0, p1, p2 and p3 are still a majority"),
     ("pbft?do=slow.all.2000", Survived, "A slow replica is not faulty. The timeouts grew"),
     ("pbft?do=lag.1.2000;lag.2.2000", Survived, "A slow replica is not faulty. The timeouts grew"),
@@ -113,6 +139,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ),
     ("initially-dead?do=crash.1", Blocked, "without hearing from p1"),
     ("primary-backup?operations=0&do=crash.0", Blocked, "no backup takes over"),
+    ("primary-backup?operations=0&do=split.0", Blocked, "p1 cannot go on without hearing from p0"),
     ("primary-backup?n=3&operations=0&bug=own-copy&do=ask.0.write-a;drop.0-1", Violated, "p1"),
     ("mutex?n=3&do=10:crash.1", Blocked, "must hear from every process, including p1"),
     (
@@ -155,6 +182,7 @@ const ONE_HOP: &str = "one-hop?n=12&ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&
 fn overlays_say_what_an_action_changes_besides_the_result() {
     for (start, actions, part) in [
         (PASTRY, "3:drop.4-2", "The lookup finds 2331, but 0210 wrongly suspected 2001."),
+        (PASTRY, "5:drop.9-1", "wrongly suspected 2331."),
         (PASTRY, "3:move.4.450.550", "The move made no difference."),
         (PASTRY, "3:move.0.450.550", "0010 ends up with a different table"),
         (CHORD, "3:drop.6-2", "If the run goes on, N8 ends up with a wrong table."),
@@ -198,12 +226,58 @@ fn a_forecast_has_its_reason_and_follows_the_authors_own_request() {
 
 #[test]
 fn termination_counts_decisions_and_is_stuck_only_from_the_outcome_on() {
-    let mut run = open("paxos?proposers=1&do=4:split.3-4");
+    let mut run = open("paxos?proposers=1&do=4:split.0-1");
     let step = run.outcome(English).expect("an outcome").step;
     let [before, after] = [step - 1, step].map(|step| termination(&mut run, step));
-    assert_eq!((before.progress.as_deref(), before.is_stuck), (Some("3 of 5 decided"), false));
-    assert_eq!((after.progress.as_deref(), after.is_stuck), (Some("stuck"), true));
+    assert_eq!((before.progress.as_deref(), before.is_stuck), (Some("0 of 5 decided"), false));
+    assert_eq!((after.progress.as_deref(), after.is_shown_as_stuck()), (Some("stuck"), true));
     assert_eq!(after.verdict, VerdictStatus::Pending);
+}
+
+#[test]
+fn a_partition_is_no_failure_if_a_quorum_goes_on() {
+    for (link, progress, is_failure) in [
+        ("raft?do=split.3-4", "waits for p3 and p4", false),
+        ("paxos?proposers=1&do=4:split.3-4", "waits for p3 and p4", false),
+        ("commit?n=3&do=3:split.2", "stuck", true),
+    ] {
+        let outcome = open(link).outcome(English).expect(link);
+        assert_eq!(outcome.kind, Partial, "{link}");
+
+        let mut run = session::open(&outcome.link).expect(link);
+        run.seek(run.outcome(English).expect(link).step);
+        let goal = run.view(English).lanes.into_iter().find(|it| it.is_stuck).expect(link);
+        assert_eq!(goal.progress.as_deref(), Some(progress), "{link}");
+        assert_eq!(goal.is_shown_as_stuck(), is_failure, "{link}");
+    }
+}
+
+#[test]
+fn no_test_lookup_hides_the_loss_of_an_acknowledgement() {
+    let mut run = open(PASTRY);
+    run.seek(4);
+    let acknowledgements = run.view(English).messages;
+    assert_eq!(acknowledgements.len(), 3);
+
+    for message in acknowledgements {
+        let link = format!("{PASTRY};5:drop.{}", message.id);
+        let outcome = open(&link).outcome(English).expect(&link);
+        assert!(outcome.headline.contains("wrongly suspected"), "{outcome:?}");
+        assert_eq!(outcome.assumed, None);
+    }
+}
+
+#[test]
+fn a_forecast_starts_from_the_step_shown_or_names_its_own() {
+    let mut run = open("raft?do=60:crash.1");
+    run.seek(90);
+
+    let forecast = run.view_so_far(English).outcome.expect("a forecast");
+    assert!(forecast.headline.starts_with("If the run goes on with a new"), "{forecast:?}");
+    assert!(forecast.link.contains("91:ask."), "{forecast:?}");
+
+    let in_playback = run.view(English).outcome.expect("a forecast");
+    assert!(in_playback.headline.contains("from step 60"), "{in_playback:?}");
 }
 
 #[test]

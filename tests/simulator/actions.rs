@@ -6,6 +6,7 @@ use bivalent::run::Protocol;
 use bivalent::session::{Session, gallery, open, plain_link};
 use bivalent::wire::{CLEAN_RUN, Move, OutcomeKind, ProcessStatus, RunView};
 use bivalent::words::Language::English;
+use bivalent_playground::catalog;
 use bivalent_testing::sample;
 use bivalent_wire::Outcome;
 
@@ -199,6 +200,84 @@ fn paxos_survives_a_second_crash_after_that_of_its_proposer() {
         assert_eq!(play(&mut session, &second).kind, OutcomeKind::Survived, "{second:?}");
         assert_eq!(play(&mut session, &button("crash")).kind, OutcomeKind::Blocked, "{second:?}");
     }
+}
+
+/// Opens a first screen with other settings.
+fn opening_with(protocol: &str, settings: &[(String, String)]) -> Box<Session> {
+    let mut session = opening(protocol);
+    for (parameter, value) in settings {
+        session.set(parameter, value).expect(parameter);
+    }
+    session
+}
+
+#[test]
+fn buttons_expose_a_rule_that_was_switched_off_before() {
+    for (protocol, bug, buttons) in [
+        ("paxos", "ignore-votes", &["crash-proposer", "propose"][..]),
+        ("pbft", "first-reply", &["byzantine"]),
+    ] {
+        for step in [0, 14, 24] {
+            let mut session = opening_with(protocol, &[("bug".into(), bug.into())]);
+            session.seek(step);
+            let kinds: Vec<_> =
+                buttons.iter().map(|it| play(&mut session, &button(it)).kind).collect();
+            assert_eq!(kinds.last(), Some(&OutcomeKind::Violated), "{}", session.link().write());
+        }
+    }
+}
+
+/// Returns up to `depth` buttons that lead to a violation which the `restoring` settings prevent.
+fn exposing_buttons(
+    session: &mut Session,
+    restoring: &[(String, String)],
+    depth: u32,
+) -> Option<String> {
+    let is_violated = |it: &Outcome| it.kind == OutcomeKind::Violated;
+    for offered in session.view(English).screen.buttons {
+        if session.perform(&button(&offered.name), true, English).is_err() {
+            continue;
+        }
+
+        let outcome = session.outcome(English).expect("an outcome");
+        session.seek(outcome.step);
+        if is_violated(&outcome) {
+            let mut restored = open(&outcome.link).expect("it opens");
+            for (parameter, value) in restoring {
+                restored.set(parameter, value).expect(parameter);
+            }
+            if !restored.outcome(English).is_some_and(|it| is_violated(&it)) {
+                return Some(offered.name);
+            }
+        } else if depth > 1
+            && let Some(rest) = exposing_buttons(session, restoring, depth - 1)
+        {
+            return Some(format!("{}, {rest}", offered.name));
+        }
+        session.undo();
+    }
+    None
+}
+
+/// With `--nocapture`, this prints the buttons for each switch.
+#[test]
+#[ignore = "slow"]
+fn two_buttons_expose_many_switches() {
+    let mut exposed = 0;
+    for algorithm in catalog(&gallery(English), Vec::new(), &[], English).algorithms {
+        let (name, rules) = (&algorithm.name, &algorithm.rules);
+        for switch in &rules.switches {
+            let view = opening(name).view(English);
+            let mut session = opening_with(name, &rules.switching_off(switch, &view));
+            session.seek(view.script.length);
+
+            let restoring = rules.restoring(&session.view(English));
+            let buttons = exposing_buttons(&mut session, &restoring, 2);
+            println!("{name} {}: {buttons:?}", switch.name);
+            exposed += u32::from(buttons.is_some());
+        }
+    }
+    assert!(exposed >= 12, "{exposed}");
 }
 
 #[test]

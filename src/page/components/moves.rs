@@ -77,8 +77,10 @@ pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome
 /// Returns the sentence of an outcome, without its button.
 pub fn outcome_sentence(view: &RunView, outcome: &Outcome) -> SentenceProps {
     let all_hold = view.lanes.iter().all(|property| property.verdict == VerdictStatus::Holds);
+    let is_stuck = view.lanes.iter().any(|property| property.is_shown_as_stuck());
+    let is_waiting = outcome.is_forecast || outcome.kind == OutcomeKind::Partial && !is_stuck;
     let tone = match outcome.kind {
-        _ if outcome.is_forecast => Tone::Open,
+        _ if is_waiting => Tone::Open,
         OutcomeKind::Violated => Tone::Broken,
         OutcomeKind::Blocked | OutcomeKind::Partial => Tone::Stuck,
         OutcomeKind::Stalled | OutcomeKind::TooLate => Tone::Open,
@@ -87,7 +89,7 @@ pub fn outcome_sentence(view: &RunView, outcome: &Outcome) -> SentenceProps {
         OutcomeKind::Safe | OutcomeKind::Unchanged | OutcomeKind::Survived => Tone::Survived,
     };
     let is_about_time =
-        outcome.is_forecast || matches!(outcome.kind, OutcomeKind::Stalled | OutcomeKind::TooLate);
+        is_waiting || matches!(outcome.kind, OutcomeKind::Stalled | OutcomeKind::TooLate);
     SentenceProps {
         tone,
         mark: is_about_time.then(|| icons::verdict(VerdictStatus::Pending)),

@@ -118,7 +118,7 @@ fn close_explanation(session: &SessionHandle) {
 /// Returns the verdict whose icon a property gets.
 fn shown_verdict(property: &PropertyStatus) -> VerdictStatus {
     match property.shown_verdict() {
-        VerdictStatus::Pending if property.is_stuck => VerdictStatus::Impossible,
+        VerdictStatus::Pending if property.is_shown_as_stuck() => VerdictStatus::Impossible,
         verdict => verdict,
     }
 }

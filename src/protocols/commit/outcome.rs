@@ -7,7 +7,7 @@ use bivalent_engine::check::{Value, can_hear_from};
 use bivalent_engine::run::{Decision, GoalText};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::say;
-use bivalent_wire::words::{Clause, Language, list};
+use bivalent_wire::words::{Clause, Language, list, one_of};
 
 const ABORT: Value = Value(0);
 
@@ -44,18 +44,19 @@ pub(super) fn explain_blocking(
     waiting: ProcessSet,
     language: Language,
 ) -> Option<String> {
+    let helpers: ProcessSet =
+        all.ids().filter(|q| can_report_outcome(*q, all.state_of(*q))).collect();
     let is_in_doubt = |p: ProcessId| {
-        let can_tell =
-            |q| can_report_outcome(q, all.state_of(q)) && can_hear_from(all, p, q, false);
         all.state_of(p).process.record.stage == TransactionState::Prepared
-            && !all.ids().any(can_tell)
+            && !helpers.iter().any(|q| can_hear_from(all, p, q, false))
     };
-    let who = list(language, waiting.iter());
+
+    let (who, whom) = (list(language, waiting.iter()), one_of(language, helpers.iter()));
     waiting.iter().all(is_in_doubt).then(|| {
         say!(
             language,
-            "{who} voted yes and cannot decide without {COORDINATOR}.",
-            "{who} 投了赞成票，没有 {COORDINATOR} 就无法决定。"
+            "{who} voted yes and cannot decide without {whom}.",
+            "{who} 投了赞成票，没有 {whom} 就无法决定。"
         )
     })
 }

@@ -8,7 +8,7 @@ use bivalent_engine::check::{
     ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, link_works, senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus};
-use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::words::{Language, Phrase, agreeing, list};
 use bivalent_wire::{phrase, say};
 
 /// The replies that a proposer has received, or can still receive, in its current phase.
@@ -294,30 +294,55 @@ pub(super) fn explain_blocking(
         has_value(state) || state.stable.outcome.is_some()
     };
     let informed: ProcessSet = all.ids().filter(is_informed).collect();
-    let uninformed = waiting.without(informed);
-    let is_heard = |q: ProcessId| {
-        all.state_of(q).status == ProcessStatus::Up
-            && uninformed.iter().any(|p| link_works(all, q, p))
-    };
-    let is_coming = all.messages().any(|(_, envelope)| {
-        uninformed.contains(envelope.to) && informed.contains(envelope.id.from)
-    });
+    let reached = reach_of_values(all, informed);
     let quorum = PaxosProcess::quorum_size(all);
-    let can_propose = informed.len() >= quorum;
-    if uninformed.len() < quorum || can_propose || is_coming || informed.iter().any(is_heard) {
+    // A decision, unlike a proposal, spreads without a quorum.
+    let is_decided = informed.iter().any(|q| all.state_of(q).stable.outcome.is_some());
+    let may_learn = is_decided && reached != informed;
+    if waiting.without(reached).len() < quorum || reached.len() >= quorum || may_learn {
         return None;
     }
+
     let who = list(language, informed.iter());
+    let are_up = informed.iter().all(|q| all.state_of(q).status == ProcessStatus::Up);
+    let are_cut_off = are_up && quorums(all).are_majorities(all.processes());
     Some(match informed.len() {
         0 => say!(
             language,
             "A ballot needs a proposal, and no process has one.",
             "发起表决需要提案，而所有进程都没有。"
         ),
+        count if are_cut_off => {
+            let (has, it_is) =
+                (agreeing(count, "has", "have"), agreeing(count, "it is", "they are"));
+            say!(
+                language,
+                "Only {who} {has} a proposal, and {it_is} cut off from the majority.",
+                "只有 {who} 有提案，却联系不上多数派。"
+            )
+        }
         _ => say!(
             language,
             "Only {who} had a proposal, and no other process has accepted it.",
             "只有 {who} 有提案，而其他进程都还没有接受它。"
         ),
     })
+}
+
+/// Returns the `informed` processes, and the running ones to which a value can travel from them.
+fn reach_of_values(all: &dyn GlobalState<PaxosProcess>, informed: ProcessSet) -> ProcessSet {
+    let up: ProcessSet =
+        all.ids().filter(|p| all.state_of(*p).status == ProcessStatus::Up).collect();
+    let in_flight = all.messages().filter(|(_, envelope)| informed.contains(envelope.id.from));
+    let receivers: ProcessSet = in_flight.map(|(_, envelope)| envelope.to).collect();
+
+    let mut reached = informed.union(receivers.intersection(up));
+    let mut senders: Vec<ProcessId> = reached.intersection(up).iter().collect();
+    while let Some(from) = senders.pop() {
+        for to in up.without(reached).iter().filter(|to| link_works(all, from, *to)) {
+            reached.insert(to);
+            senders.push(to);
+        }
+    }
+    reached
 }

@@ -77,6 +77,15 @@ struct Attempt {
 impl Attempt {
     /// Tries the last gesture among these interventions of a run.
     fn new(run: &OpenRun, interventions: &[Intervention]) -> Option<Self> {
+        Self::with_request_after(run, interventions, 0)
+    }
+
+    /// Like [`Self::new`], but adds no request until the run has reached `postponed_to`.
+    fn with_request_after(
+        run: &OpenRun,
+        interventions: &[Intervention],
+        postponed_to: u32,
+    ) -> Option<Self> {
         let gesture = match interventions {
             // A drag to the edge of the stage both moves a process and slows it.
             [
@@ -100,7 +109,8 @@ impl Attempt {
                 (Request::passive_after(&before, &after), after, Vec::new())
             }
         };
-        let trial = Trial::run(&after, request, budget(after.scenario.processes));
+        let trial =
+            Trial::run(&after, request.postponed(postponed_to), budget(after.scenario.processes));
         Some(Self { actions, before, after, request, trial })
     }
 
@@ -121,7 +131,18 @@ impl Attempt {
 impl Analysis {
     /// Analyzes the last action of a run.
     pub fn of_last_action(run: &OpenRun) -> Option<Self> {
-        let Attempt { actions, before, after, request, trial } = Attempt::last_of(run)?;
+        Some(Self::of_attempt(run, Attempt::last_of(run)?))
+    }
+
+    /// Analyzes the last action with its request after `step`. `None` if none can be made by then.
+    pub fn with_request_after(run: &OpenRun, step: u32) -> Option<Self> {
+        let attempt = Attempt::with_request_after(run, &run.scenario().interventions, step)?;
+        let has_result = attempt.trial.test.is_some() || attempt.trial.is_violated;
+        has_result.then(|| Self::of_attempt(run, attempt))
+    }
+
+    fn of_attempt(run: &OpenRun, attempt: Attempt) -> Self {
+        let Attempt { actions, before, after, request, trial } = attempt;
         let assumed = added_requests(run, &trial);
         let mut analysis =
             Self { assumed, ..Self::judge(actions, &before, after, trial.watched()) };
@@ -153,7 +174,7 @@ impl Analysis {
             analysis.find_remedy();
         }
         analysis.setting = analysis.find_setting();
-        Some(analysis)
+        analysis
     }
 
     /// Returns the requests that the analysis of the last action would assume.
@@ -449,15 +470,39 @@ impl Analysis {
             self.shown.seek(step);
         }
 
+        // The two runs make their requests at different times, so only a suspicion is comparable.
+        if self.trial.request.postponed_to > 0 {
+            let suspicion = self.side_effects.suspicion;
+            self.side_effects = SideEffects { suspicion, ..SideEffects::default() };
+            return;
+        }
+
         // A process that has moved hears the result at another time, which delays no other.
         let delay = match self.trial.answer {
             Some(_) if is_move => self.delay_of_answer(),
             _ => self.delay_of_answer().or(self.delay_of_last()),
         };
         let has_side_effects = !self.side_effects.are_limited_to(affected(&action));
-        if has_same_result && delay.is_none() && !has_side_effects {
+        let seems_unchanged = has_same_result && delay.is_none() && !has_side_effects;
+        if seems_unchanged && !self.does_test_hide_effect(before, affected(&action)) {
             self.kind = OutcomeKind::Unchanged;
         }
+    }
+
+    /// True if the action has a side effect in the run without the trial's request, which may bring
+    /// a process what a lost message did not.
+    fn does_test_hide_effect(&self, before: &Cursor, exempt: ProcessSet) -> bool {
+        if self.trial.test.is_none() {
+            return false;
+        }
+
+        let left_alone =
+            |now: &Cursor| Trial::run(now, Request::default(), budget(now.scenario.processes));
+        let (ours, usual) = (left_alone(&self.start).watched(), left_alone(before));
+        if ours.served_at.is_none() || usual.served_at.is_none() {
+            return ours.waiting() != usual.waiting();
+        }
+        !SideEffects::find(&self.start, &ours, before, &usual).are_limited_to(exempt)
     }
 
     /// Returns a flag that is off, and with which the same interventions lead to no stall or no

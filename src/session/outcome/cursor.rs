@@ -27,6 +27,9 @@ pub(super) struct Effects {
     /// The value that was decided or read.
     pub value: Option<Value>,
     pub proposed: Option<Value>,
+    /// The process that has decided, with its last value. For a replica that has executed a
+    /// client's request, that is the sequence number.
+    pub decided: Option<(ProcessId, Value)>,
     pub ends_lookup: bool,
     /// The sender and the receiver of an overlay's request that has timed out.
     pub timeout: Option<(ProcessId, ProcessId)>,
@@ -131,7 +134,9 @@ impl Cursor {
             }
             ObservedEffect::Output(p, output) => {
                 effects.value = protocol.final_value(output).or(effects.value);
-                effects.proposed = protocol.values(output).1.or(effects.proposed);
+                let (decided, proposed) = protocol.values(output);
+                effects.decided = decided.map(|value| (*p, value)).or(effects.decided);
+                effects.proposed = proposed.or(effects.proposed);
                 match protocol.overlay_event(output) {
                     Some(OverlayEvent::Finished(_)) => effects.ends_lookup = true,
                     Some(OverlayEvent::Timeout(suspect)) => effects.timeout = Some((*p, suspect)),

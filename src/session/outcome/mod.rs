@@ -26,6 +26,7 @@ mod side_effects;
 mod story;
 mod totals;
 mod trial;
+mod variant;
 mod wording;
 
 pub use difference::RunResult;
@@ -64,6 +65,8 @@ struct CacheEntry {
     worded: Option<((Language, bool, bool), Outcome)>,
     /// The same outcome as it was last worded for a step of the open run, with that step.
     so_far: Option<(u32, Outcome)>,
+    /// The outcome with its assumed request put off until a step, with that step and its language.
+    postponed: Option<((u32, Language), Option<Outcome>)>,
 }
 
 /// The predictions of an outcome, for tests to check.
@@ -112,24 +115,78 @@ impl OpenRun {
 
     /// Returns the outcome as it may be told at the current step: as a forecast, until it is a fact.
     pub fn outcome_so_far(&self, language: Language) -> Option<Outcome> {
+        self.postponed_outcome(language).or_else(|| self.original_outcome_so_far(language))
+    }
+
+    /// Like [`Self::outcome_so_far`], but an assumed request stays at its step.
+    fn original_outcome_so_far(&self, language: Language) -> Option<Outcome> {
         let (outcome, analysis) = (self.outcome(language)?, self.analysis()?);
-        // Beyond this step, the run has shown the outcome or lacks the request that it assumes.
-        let step = self.current_step().min(outcome.step);
+        // From this step on, the run has shown the outcome or lacks the request that it assumes.
+        let step = self.current_step().min(outcome.step + 1);
 
         let mut entry = self.outcomes.entry.borrow_mut();
         let so_far = &mut entry.as_mut()?.so_far;
         so_far.take_if(|(known, _)| *known != step);
-        let (_, outcome) = so_far.get_or_insert_with(|| {
-            let wording = Wording::new(self, &analysis, language);
-            if wording.is_fact_at(step) {
-                return (step, outcome);
-            }
-
-            let (headline, reason) = wording.before_outcome(step);
-            let (headline, reason) = (self.with_names(headline), self.with_names(reason));
-            (step, Outcome { headline, reason, is_forecast: true, ..outcome })
-        });
+        let (_, outcome) =
+            so_far.get_or_insert_with(|| (step, self.worded_so_far(outcome, &analysis, language)));
         Some(outcome.clone())
+    }
+
+    /// Returns the outcome of [`Self::postponed_analysis`], as it may be told at the current step.
+    fn postponed_outcome(&self, language: Language) -> Option<Outcome> {
+        let original = self.analysis()?;
+        let key = (self.current_step(), language);
+        let cached = self.outcomes.entry.borrow().as_ref()?.postponed.clone();
+        if let Some((_, outcome)) = cached.filter(|(known, _)| *known == key) {
+            return outcome;
+        }
+
+        let outcome = self.postponed_analysis(&original).map(|analysis| {
+            let mut outcome = Wording::new(self, &analysis, language).outcome(false);
+            self.names().apply(&mut outcome);
+            self.worded_so_far(outcome, &analysis, language)
+        });
+        self.outcomes.entry.borrow_mut().as_mut()?.postponed = Some((key, outcome.clone()));
+        outcome
+    }
+
+    /// Repeats an analysis with its request after the current step, if the run has passed the step
+    /// at which a forecast assumes it.
+    fn postponed_analysis(&self, original: &Analysis) -> Option<Analysis> {
+        let has_passed = !original.assumed.is_empty() && original.step() < self.current_step();
+        let wording = Wording::new(self, original, Language::English);
+        if !has_passed || wording.is_fact_at(original.step()) {
+            return None;
+        }
+        Analysis::with_request_after(self, self.current_step())
+    }
+
+    fn worded_so_far(&self, outcome: Outcome, analysis: &Analysis, language: Language) -> Outcome {
+        let step = self.current_step().min(outcome.step);
+        let wording = Wording::new(self, analysis, language);
+        if wording.is_fact_at(step) {
+            return outcome;
+        }
+
+        let (headline, reason) = wording.before_outcome(step);
+        let (headline, reason) = (self.with_names(headline), self.with_names(reason));
+        Outcome { headline, reason, is_forecast: true, ..outcome }
+    }
+
+    /// Returns the outcome that a view has. The page shows it from its step on, even if it assumes
+    /// a request.
+    pub(crate) fn outcome_of_view(&self, language: Language) -> Option<Outcome> {
+        let outcome = self.outcome(language)?;
+        if outcome.assumed.is_none() || self.current_step() < outcome.step {
+            return Some(outcome);
+        }
+
+        // Playback cannot afford a look ahead at every step, so its forecast names an earlier one.
+        if self.tree.current_run().engine().is_quiescent() {
+            self.outcome_so_far(language)
+        } else {
+            self.original_outcome_so_far(language)
+        }
     }
 
     /// Returns the requests that the outcome assumes and the run lacks.
@@ -178,26 +235,37 @@ impl OpenRun {
     /// Adds the outcome to a view, unless that would slow down the opening of a large run.
     pub(crate) fn add_outcome(&self, view: &mut RunView, language: Language) {
         if self.views_have_outcome() {
-            view.outcome = self.outcome(language);
+            view.outcome = self.outcome_of_view(language);
         }
         match &view.outcome {
             None => view.conclusion = self.conclusion_of_view(view, language),
-            // The page shows an outcome from its step on, even if it assumes a request.
-            Some(outcome) if outcome.step <= view.step && outcome.assumed.is_some() => {
-                view.outcome = self.outcome_so_far(language);
-            }
             Some(outcome) if view.step < outcome.step && self.is_where_author_stopped() => {
                 view.conclusion = self.interim_conclusion(view, language);
             }
             Some(_) => {}
         }
 
-        let reached = view.outcome.as_ref().filter(|outcome| outcome.is_shown_at(view.step));
-        if reached.is_some_and(|outcome| {
-            matches!(outcome.kind, OutcomeKind::Blocked | OutcomeKind::Partial)
-        }) {
+        if view.outcome.as_ref().is_some_and(|outcome| self.shows_obstacle(outcome, language)) {
             self.mark_stuck(view, language);
         }
+    }
+
+    /// True if the reader is told at the current step that processes are blocked.
+    fn shows_obstacle(&self, outcome: &Outcome, language: Language) -> bool {
+        if !matches!(outcome.kind, OutcomeKind::Blocked | OutcomeKind::Partial) {
+            return false;
+        }
+        let step = self.current_step();
+        if outcome.is_shown_at(step) {
+            return true;
+        }
+
+        // A story that ends before the futile retries tells the outcome too, if it is a fact by then.
+        let ends_story = self.is_where_author_stopped() || self.scenario().figure.to == Some(step);
+        if !ends_story || outcome.assumed.is_some() || step < self.last_intervention_step() {
+            return false;
+        }
+        self.outcome_so_far(language).is_some_and(|told| !told.is_forecast)
     }
 
     /// True at the step of the link or the table that was opened.
@@ -242,6 +310,7 @@ impl OpenRun {
                 analysis: analysis.map(Arc::new),
                 worded: None,
                 so_far: None,
+                postponed: None,
             };
             self.outcomes.entry.replace(Some(entry));
         }

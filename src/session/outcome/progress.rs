@@ -1,12 +1,13 @@
 //! The words beside a property's name: `3 of 5 decided`, `waits for p3` or `stuck`.
 
 use super::cursor::is_goal;
+use super::obstacle::Obstacle;
 use crate::OpenRun;
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{ProtocolText, Purpose};
 use bivalent_protocols::{AnyProcess, AnyProtocol, own, parts};
 use bivalent_wire::words::{Language, list};
-use bivalent_wire::{RunView, say};
+use bivalent_wire::{OutcomeKind, RunView, say};
 
 /// The maximum number of waiting processes that are named.
 const MAX_NAMED: u32 = 2;
@@ -49,9 +50,13 @@ impl OpenRun {
         }
     }
 
-    /// Marks the goals that do not hold as stuck.
+    /// Marks the goals that do not hold as stuck. If a quorum goes on, they say whom they wait for.
     pub(super) fn mark_stuck(&self, view: &mut RunView, language: Language) {
         let purpose = self.goal().purpose;
+        let awaits_minority = self.analysis().is_some_and(|analysis| {
+            analysis.kind == OutcomeKind::Partial && analysis.obstacle == Some(Obstacle::CutOff)
+        });
+
         for (property, monitor) in
             view.lanes.iter_mut().zip(self.tree.current_run().state().monitors())
         {
@@ -59,7 +64,12 @@ impl OpenRun {
                 matches!(property.verdict, VerdictStatus::Pending | VerdictStatus::Impossible);
             if is_open && is_goal(monitor.as_ref(), purpose) {
                 property.is_stuck = true;
-                property.progress = Some(say!(language, "stuck", "受阻"));
+                property.awaits_minority = awaits_minority;
+                property.progress = if awaits_minority {
+                    awaited_processes(monitor.as_ref(), language)
+                } else {
+                    Some(say!(language, "stuck", "受阻"))
+                };
             }
         }
     }

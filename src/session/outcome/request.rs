@@ -1,6 +1,7 @@
 //! The request that tests a service after an action.
 
 use super::cursor::{Cursor, Tenure};
+use super::obstacle::connected_groups;
 use super::remedy::network_repairs;
 use crate::OpenRun;
 use crate::join::asked_to_join;
@@ -13,6 +14,7 @@ use bivalent_protocols::parts::ID_SPACES;
 use bivalent_wire::RoleKind;
 use bivalent_wire::identifiers::{LookupStatus, LookupTrace};
 use bivalent_wire::words::Language;
+use std::collections::BTreeSet;
 
 /// The argument of the first request, chosen to differ from those of the workloads.
 const FIRST_ARGUMENT: u32 = 7;
@@ -155,6 +157,8 @@ pub(super) struct Request {
     avoided: ProcessSet,
     /// The step up to which a lookup waits for the network to be empty.
     settles_until: u32,
+    /// The step that the run must reach before the request is made.
+    pub postponed_to: u32,
 }
 
 impl Request {
@@ -221,6 +225,10 @@ impl Request {
         }
     }
 
+    pub fn postponed(self, step: u32) -> Self {
+        Self { postponed_to: step, ..self }
+    }
+
     fn due() -> Self {
         Self { status: RequestStatus::Due, ..Self::default() }
     }
@@ -266,7 +274,16 @@ impl Request {
             }
             Some(last) if node.is_none_or(|p| last.involves(p)) => {
                 let avoided = ProcessSet::default();
-                Self { key: last.trace.key, first_asked: last.trace.origin, avoided, ..due }
+                let LookupTrace { key, origin, status, .. } = last.trace;
+                let repeated = Self { key, first_asked: origin, avoided, ..due };
+                if action.affected_message().is_none() || !repeated.hides_suspicion(after) {
+                    repeated
+                } else if status == LookupStatus::Correct {
+                    // The suspicion is the outcome, and comes without a test.
+                    Self::made(after, last.origin(), key)
+                } else {
+                    Self { key: space.format.after(key, 1), ..repeated }
+                }
             }
             _ => {
                 let node = node.unwrap_or(ProcessId(0));
@@ -275,12 +292,23 @@ impl Request {
         }
     }
 
-    /// True if a lookup should wait for the messages of a join or a repair.
+    /// True if this lookup would prevent a false suspicion. A repeated request has the same tag as
+    /// the first, so its acknowledgement stands in for a lost one.
+    fn hides_suspicion(&self, now: &Cursor) -> bool {
+        let untested = false_suspicions(now.clone());
+        if untested.is_empty() {
+            return false;
+        }
+        self.make(now).is_some_and(|(_, next)| !untested.is_subset(&false_suspicions(next)))
+    }
+
+    /// True if the request is postponed, or should wait for the messages of a join or a repair.
     pub fn is_early(&self, now: &Cursor) -> bool {
         let engine = now.engine();
-        now.step() < self.settles_until
+        let is_settling = now.step() < self.settles_until
             && !engine.configuration().buffer.is_empty()
-            && !engine.is_quiescent()
+            && !engine.is_quiescent();
+        is_settling || now.step() < self.postponed_to
     }
 
     /// Makes the request at a process that accepts it. Returns that process and the run after it.
@@ -289,6 +317,7 @@ impl Request {
             Purpose::Log => ProcessSet::from_iter([now.leader()?.process]),
             Purpose::Lookup => now.running(),
             _ if self.reader.is_some() => now.running().without(now.waiting()),
+            _ if let Some(others) = beyond_isolated_leader(now) => others.without(now.waiting()),
             _ => request_targets(&now.state).intersection(now.running()).without(now.waiting()),
         };
         let n = now.scenario.processes;
@@ -321,6 +350,25 @@ impl Request {
         };
         Some(Action::Input(p, text))
     }
+}
+
+/// Returns the processes that cannot reach a fixed leader, if they are at least half. It may well
+/// answer its own requests, which would hide that they get no answer.
+fn beyond_isolated_leader(now: &Cursor) -> Option<ProcessSet> {
+    let leader = now.leader().filter(|_| now.goal.quorum.is_none())?.process;
+    let with_leader = connected_groups(now).into_iter().find(|group| group.contains(leader))?;
+    let others = now.running().without(with_leader);
+    (others.len() >= with_leader.len()).then_some(others)
+}
+
+/// Returns the requests to running nodes that time out soon, as (sender, receiver).
+fn false_suspicions(mut now: Cursor) -> BTreeSet<(ProcessId, ProcessId)> {
+    let end = now.step() + MAX_SETTLING_STEPS;
+    let mut found = BTreeSet::new();
+    while now.step() < end && now.advance() {
+        found.extend(now.effects.timeout.filter(|(_, suspect)| now.running().contains(*suspect)));
+    }
+    found
 }
 
 /// True if the action is the kind of request that tests this service.

@@ -4,9 +4,10 @@ use super::cursor::Cursor;
 use super::request::id_space;
 use super::trial::Trial;
 use crate::failure::Failure;
-use bivalent_engine::check::VerdictStatus;
-use bivalent_engine::run::{ProtocolText, Purpose};
-use bivalent_engine::sim::{ProcessId, ProcessSet, Time};
+use bivalent_engine::check::{Value, VerdictStatus};
+use bivalent_engine::run::{Goal, ProtocolText, Purpose};
+use bivalent_engine::sim::{Process, ProcessId, ProcessSet, Time};
+use bivalent_protocols::AnyProcess;
 use bivalent_wire::identifiers::{PeerCell, PeerView};
 use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
@@ -25,8 +26,12 @@ pub(super) struct SideEffects {
     pub changed_tables: ProcessSet,
     /// Those of them whose tables are stale only in this run.
     pub stale_tables: ProcessSet,
-    /// The processes that are served later, and by how much.
+    /// The processes that are served, execute a request or store a write later, and by how much.
     pub delays: BTreeMap<ProcessId, Time>,
+    /// The replicas that execute a request only in the other run.
+    pub left_behind: ProcessSet,
+    /// The replicas of a store that end with another copy.
+    pub changed_copies: ProcessSet,
 }
 
 /// The timeout of a request to a node that is running.
@@ -42,11 +47,10 @@ impl SideEffects {
     /// at `before`. Both have served every process.
     pub fn find(start: &Cursor, trial: &Trial, before: &Cursor, baseline: &Trial) -> Self {
         let end = &trial.cursor;
-        let is_overlay = end.goal.purpose == Purpose::Lookup;
         let unmet = unmet_properties(end);
 
         // A timeout can fire long after the answer, but most runs have nothing to compare by then.
-        let is_needed = is_overlay || !unmet.is_empty();
+        let is_needed = awaits_only_requesters(end) || has_final_copies(end) || !unmet.is_empty();
         let baseline = if is_needed { baseline.clone().watched() } else { baseline.clone() };
         let (ours, usual) = (Course::of(start, trial), Course::of(before, &baseline));
 
@@ -55,6 +59,11 @@ impl SideEffects {
             delays: ours.delays_against(&usual),
             ..Self::default()
         };
+        effects.compare_executions(&ours, &usual, end);
+        if has_final_copies(end) && has_final_copies(&baseline.cursor) {
+            effects
+                .compare_copies(&final_copies(start, end), &final_copies(before, &baseline.cursor));
+        }
         effects.compare_tables(end, &baseline.cursor);
 
         let ends_worse = |index: &usize| status(end, *index) != status(&baseline.cursor, *index);
@@ -71,12 +80,44 @@ impl SideEffects {
         self.suspicion.is_none()
             && self.failure.is_none()
             && self.changed_tables.is_empty()
+            && self.left_behind.is_empty()
+            && self.changed_copies.is_empty()
             && self.delays.keys().all(|p| exempt.contains(*p))
     }
 
     /// Returns the step from which the suspicion or the failure is a fact.
     pub fn step(&self) -> Option<u32> {
         self.suspicion.map(|it| it.step).or(self.failure.map(|it| it.step))
+    }
+
+    fn compare_executions(&mut self, ours: &Course, usual: &Course, end: &Cursor) {
+        let running = end.running();
+        for &(p, sequence, usual_time) in &usual.executions {
+            if !running.contains(p) {
+                continue;
+            }
+
+            // A trial that is cut short says nothing about later times.
+            let is_overdue =
+                end.engine().is_quiescent() || end.now().since(usual_time) >= TOLERANCE;
+            match ours.execution_time(p, sequence).map(|time| time.since(usual_time)) {
+                Some(delay) if delay >= TOLERANCE => _ = self.delays.entry(p).or_insert(delay),
+                None if is_overdue => _ = self.left_behind.insert(p),
+                _ => {}
+            }
+        }
+    }
+
+    fn compare_copies(&mut self, ours: &Copies, usual: &Copies) {
+        for (p, (copy, time)) in ours {
+            let Some((usual_copy, usual_time)) = usual.get(p) else { continue };
+            let delay = time.since(*usual_time);
+            if copy != usual_copy {
+                self.changed_copies.insert(*p);
+            } else if delay >= TOLERANCE {
+                self.delays.entry(*p).or_insert(delay);
+            }
+        }
     }
 
     fn compare_tables(&mut self, end: &Cursor, usual_end: &Cursor) {
@@ -98,6 +139,8 @@ impl SideEffects {
 struct Course {
     /// The times at which each process is first and last served.
     services: BTreeMap<ProcessId, (Time, Time)>,
+    /// The requests that replicas execute, in order: (replica, sequence number, time).
+    executions: Vec<(ProcessId, Value, Time)>,
     suspicions: Vec<Suspicion>,
 }
 
@@ -105,16 +148,26 @@ impl Course {
     fn of(start: &Cursor, trial: &Trial) -> Self {
         let mut course = Self::default();
         let is_overlay = start.goal.purpose == Purpose::Lookup;
-        let end = trial.served_at.filter(|_| !is_overlay).unwrap_or(trial.cursor.step());
+        let end = trial
+            .served_at
+            .filter(|_| !awaits_only_requesters(start))
+            .unwrap_or(trial.cursor.step());
 
         let mut now = start.following(&trial.cursor);
         let mut waiting = now.waiting();
         while now.step() < end && now.advance() {
             let (running, still_waiting) = (now.running(), now.waiting());
-            for p in waiting.without(still_waiting).intersection(running).iter() {
-                course.note_service(p, now.now());
+            // Once all are served, the two trials may stop at different requests of a workload.
+            if trial.served_at.is_none_or(|step| now.step() <= step) {
+                for p in waiting.without(still_waiting).intersection(running).iter() {
+                    course.note_service(p, now.now());
+                }
             }
             waiting = still_waiting;
+
+            if let Some((p, sequence)) = now.effects.decided.filter(|_| now.goal.has_clients) {
+                course.executions.push((p, sequence, now.now()));
+            }
 
             if let Some((node, suspect)) = now.effects.timeout
                 && running.contains(suspect)
@@ -134,6 +187,12 @@ impl Course {
         self.services.entry(p).or_insert((time, time)).1 = time;
     }
 
+    /// Returns the time at which a replica gets as far as a sequence number.
+    fn execution_time(&self, p: ProcessId, sequence: Value) -> Option<Time> {
+        let mut all = self.executions.iter();
+        all.find(|(q, reached, _)| *q == p && *reached >= sequence).map(|(_, _, time)| *time)
+    }
+
     fn has_suspicion(&self, other: &Suspicion) -> bool {
         self.suspicions.iter().any(|it| (it.node, it.suspect) == (other.node, other.suspect))
     }
@@ -145,6 +204,36 @@ impl Course {
             Some((*p, delays.into_iter().find(|delay| *delay >= TOLERANCE)?))
         };
         self.services.iter().filter_map(delay).collect()
+    }
+}
+
+/// True if the goal waits only for those who make requests, so that others may finish later.
+fn awaits_only_requesters(now: &Cursor) -> bool {
+    now.goal.purpose == Purpose::Lookup || now.goal.has_clients
+}
+
+/// True at the end of a run of a store, whose operations can complete without some of its replicas.
+fn has_final_copies(now: &Cursor) -> bool {
+    let Goal { purpose, has_clients, needs_everyone, .. } = now.goal;
+    let is_store = purpose == Purpose::Requests && !has_clients && !needs_everyone;
+    is_store && now.engine().is_quiescent()
+}
+
+/// The stable storage of each running replica, with the time of its last change.
+type Copies = BTreeMap<ProcessId, (<AnyProcess as Process>::Stable, Time)>;
+
+fn final_copies(start: &Cursor, end: &Cursor) -> Copies {
+    let (mut now, mut copies) = (start.following(end), Copies::new());
+    loop {
+        for p in end.running().iter() {
+            let copy = &now.engine().configuration().state_of(p).stable;
+            if copies.get(&p).is_none_or(|(known, _)| known != copy) {
+                copies.insert(p, (copy.clone(), now.now()));
+            }
+        }
+        if now.step() >= end.step() || !now.advance() {
+            return copies;
+        }
     }
 }
 

@@ -150,7 +150,7 @@ impl Trial {
 
     /// Returns the step by which all who wait now are served, and the request is answered.
     fn serve(&mut self, steps: u32) -> Option<u32> {
-        let limit = self.cursor.step() + steps;
+        let limit = self.cursor.step().max(self.request.postponed_to) + steps;
         self.unserved = self.cursor.waiting();
         loop {
             self.observe();

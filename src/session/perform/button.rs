@@ -7,6 +7,7 @@ use bivalent_engine::run::{BranchCause, IdSpace, Protocol, RunError, Scenario, S
 use bivalent_engine::sim::Action;
 use bivalent_protocols::shared::screen::{ButtonSpec, Moment};
 use bivalent_wire::identifiers::ADD_NODE;
+use bivalent_wire::property::ONE_CHOSEN;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ActionKind, CLIENTS, VerdictStatus};
 
@@ -44,7 +45,15 @@ impl OpenRun {
 
     /// True if a value is chosen, and no process has decided it.
     pub(super) fn has_just_chosen(&self) -> bool {
-        self.tree.current_run().state().locked_value().is_some() && !self.has_decision()
+        self.has_quorum_voted() && !self.has_decision()
+    }
+
+    /// True if a quorum has voted for one value. With a rule switched off, that locks no value.
+    pub(super) fn has_quorum_voted(&self) -> bool {
+        let state = self.tree.current_run().state();
+        let one_chosen = state.monitors().iter().find(|monitor| monitor.name() == ONE_CHOSEN);
+        let votes = one_chosen.map(|it| it.verdict(state.engine(), Language::English).witness);
+        votes.is_some_and(|steps| !steps.is_empty()) || state.locked_value().is_some()
     }
 
     /// True if some process has decided.

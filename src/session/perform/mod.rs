@@ -47,6 +47,8 @@ pub enum PerformError {
 pub enum Timing {
     /// A run that has decided goes back to where the action matters.
     Rewind,
+    /// Like `Rewind`, but the harm that a gesture does is the same at every step.
+    Challenge,
     /// A gesture applies at the current step, and the user's own run keeps its later interventions.
     Insert,
     /// Like `Insert`, but the run takes no step before the gesture, and gets no request after it.
@@ -88,7 +90,7 @@ impl OpenRun {
                 let button = self.button(name).ok_or(PerformError::Unavailable(NO_BUTTON))?;
                 let mut draft = Draft::at(self, self.after_scripted_requests())?;
                 draft.press(&button)?;
-                draft
+                if timing == Timing::Rewind { draft.exposing_bug()? } else { draft }
             }
             Move::Remedy => self.draft_remedy()?,
             Move::Setting => self.draft_setting()?,
@@ -118,10 +120,15 @@ impl OpenRun {
         let is_immediate = timing == Timing::Exact || actions.iter().any(is_request);
         let step = if is_immediate { self.current_step() } else { self.after_scripted_requests() };
         let mut draft = Draft::at(self, step)?;
+        let rewinds = matches!(timing, Timing::Rewind | Timing::Challenge);
         // A user who is watching the consequences of an action aims at what is on the screen.
-        let is_late = timing == Timing::Rewind && draft.run.has_chosen() && !self.awaits_outcome();
+        let is_late = rewinds && draft.run.has_chosen() && !self.awaits_outcome();
+
         draft.apply(actions)?;
-        if is_late { draft.rewound() } else { Ok(draft) }
+        if is_late {
+            draft = draft.rewound()?;
+        }
+        if timing == Timing::Challenge { draft.independent_of_pace() } else { Ok(draft) }
     }
 
     /// True between the user's last action and its outcome.
@@ -135,7 +142,7 @@ impl OpenRun {
     }
 
     fn draft_remedy(&self) -> Result<Draft, PerformError> {
-        let remedy = self.outcome(Language::English).and_then(|outcome| outcome.remedy);
+        let remedy = self.outcome_of_view(Language::English).and_then(|outcome| outcome.remedy);
         let remedy = remedy.ok_or(PerformError::Unavailable(NO_REMEDY))?;
         let mut draft = Draft::at(self, remedy.step.max(self.current_step()))?;
         draft.apply(&parse_actions(&remedy.act)?)?;

@@ -24,8 +24,7 @@ enum Harm {
 impl OpenRun {
     /// True if the protocol decides once, and its value is chosen.
     pub(super) fn has_chosen(&self) -> bool {
-        let is_locked = self.tree.current_run().state().locked_value().is_some();
-        self.decides_once() && (is_locked || self.has_decision() || self.is_settled())
+        self.decides_once() && (self.has_quorum_voted() || self.has_decision() || self.is_settled())
     }
 
     /// True if a past action is a request, or still affects the processes or the network.
@@ -103,9 +102,42 @@ impl Draft {
         Ok(proposed.filter(|draft| draft.run.harm() >= least).unwrap_or(from_start))
     }
 
+    /// Applies all standing faults from the first messages on, unless they do the same harm where
+    /// they are.
+    pub(super) fn independent_of_pace(self) -> Result<Self, RunError> {
+        if self.applied.iter().any(Action::is_repair) {
+            return Ok(self);
+        }
+
+        let from_start = self.replayed_with(self.run.scenario().clone(), |_| Ok(false))?;
+        Ok(if from_start.run.harm() == self.run.harm() { self } else { from_start })
+    }
+
+    /// Gives the action that was just applied another step or another lie, if a rule is switched off
+    /// and only that violates a property.
+    pub(super) fn exposing_bug(self) -> Result<Self, RunError> {
+        let [action] = &self.applied[..] else { return Ok(self) };
+        let Some(variant) = self.run.violating_variant(action) else { return Ok(self) };
+
+        let mut draft = Self::at(&self.run, variant.step - 1)?;
+        draft.apply(&[variant.action])?;
+        let is_replayed = self.is_replayed || variant.step < self.run.current_step();
+        Ok(Self { performed: self.performed, is_replayed, ..draft })
+    }
+
     /// Starts again with the parameters of `scenario`. The standing faults apply from the first
     /// messages on. Interventions in single messages and a service's later requests are forgotten.
-    pub(super) fn replayed(&self, mut scenario: Scenario) -> Result<Self, RunError> {
+    pub(super) fn replayed(&self, scenario: Scenario) -> Result<Self, RunError> {
+        // Any earlier, a proposer's crash would take the only value with it.
+        self.replayed_with(scenario, |done| self.is_earlier_crash_at_choice(done))
+    }
+
+    /// Like [`Self::replayed`], with a test for the faults that wait until a value is chosen.
+    fn replayed_with(
+        &self,
+        mut scenario: Scenario,
+        awaits_choice: impl Fn(&Intervention) -> Result<bool, RunError>,
+    ) -> Result<Self, RunError> {
         scenario.interventions.clear();
         scenario.notes.clear();
         let mut draft = Self::new(*self.run.protocol(), scenario)?;
@@ -123,8 +155,7 @@ impl Draft {
                 continue;
             }
             draft.run.deliver_local_messages();
-            // Any earlier, a proposer's crash would take the only value with it.
-            if self.is_earlier_crash_at_choice(done)? {
+            if awaits_choice(done)? {
                 draft.run.play_until(OpenRun::has_just_chosen);
             }
             // A process that crashed twice, for example, now crashes once.

@@ -36,6 +36,10 @@ pub fn check(run: &mut OpenRun, story: &Story, goal: Goal) -> Result<(), FalseCl
     if outcome.is_forecast && !text.contains(CONDITION) {
         return fail("it does not say that it is one");
     }
+    let starts_in_past = outcome.is_forecast && outcome.step < view.step;
+    if starts_in_past && !text.contains(&format!("from step {}", outcome.step)) {
+        return fail("it assumes a request in the past, and does not say so");
+    }
     let is_open = story.outcome.is_none() && view.failed_property.is_none();
     if outcome.is_forecast && is_open && Story::has_actions(&view) && story.forecast.is_none() {
         return fail("the story lacks it");

@@ -1,8 +1,9 @@
 //! Checks the claim that an action made no difference, against a replay without that action.
 
 use super::outcomes::{open, waiting_in};
-use bivalent_engine::run::{Intervention, ProtocolText, Purpose, Scenario};
+use bivalent_engine::run::{Intervention, LoggedEffect, ProtocolText, Purpose, Scenario};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus, Time};
+use bivalent_session::OpenRun;
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::Language::English;
 use bivalent_wire::{RunView, VerdictStatus};
@@ -19,6 +20,8 @@ struct Ending {
     view: RunView,
     /// The time at which each process that waited at the start has stopped waiting.
     served: BTreeMap<ProcessId, Time>,
+    /// The time at which each replica first executes each sequence number after the start.
+    executed: BTreeMap<(ProcessId, u32), Time>,
 }
 
 /// Describes a difference that the action in `action_step` makes by step `horizon`. The
@@ -36,6 +39,14 @@ pub fn find_difference(
     for (p, time) in ours.served.iter().filter(|(p, _)| Some(**p) != excused) {
         if usual.served.get(p).is_some_and(|usual| time.since(*usual) >= MIN_DELAY) {
             return Some(format!("{p} is served later"));
+        }
+    }
+
+    for (key @ (p, sequence), time) in &ours.executed {
+        let process = &ours.view.processes[p.0 as usize];
+        let counts = process.status == ProcessStatus::Up && !process.traitor && Some(*p) != excused;
+        if counts && usual.executed.get(key).is_some_and(|usual| time.since(*usual) >= MIN_DELAY) {
+            return Some(format!("{p} executes number {sequence} later"));
         }
     }
 
@@ -116,6 +127,23 @@ impl Ending {
         }
 
         run.seek(end);
-        Some(Self { view: run.view_without_outcome(English), served })
+        let executed = if goal.has_clients { executions(&run, start) } else { BTreeMap::new() };
+        Some(Self { view: run.view_without_outcome(English), served, executed })
     }
+}
+
+fn executions(run: &OpenRun, start: u32) -> BTreeMap<(ProcessId, u32), Time> {
+    let log = run.tree().current_run().log();
+    let mut times = BTreeMap::new();
+    for step in start + 1..=run.current_step() {
+        for effect in log.effects(step) {
+            if let LoggedEffect::Output(p, output) = effect
+                && let (Some(sequence), _) = run.protocol().values(output)
+                && let Some(record) = log.step_record(step)
+            {
+                times.entry((*p, sequence.0)).or_insert(record.time);
+            }
+        }
+    }
+    times
 }

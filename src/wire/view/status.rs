@@ -264,6 +264,9 @@ pub struct PropertyStatus {
     /// True if the property cannot come to hold without a repair.
     #[serde(default)]
     pub is_stuck: bool,
+    /// True if it is stuck only for processes that are cut off from a quorum, which goes on.
+    #[serde(default)]
+    pub awaits_minority: bool,
     /// True if the verdict `holds` must not get a tick, because of a warning about the program.
     #[serde(default)]
     pub is_unproved: bool,
@@ -273,6 +276,11 @@ impl PropertyStatus {
     /// False for the absence of errors in a program, unless it has one.
     pub fn is_noteworthy(&self) -> bool {
         self.name != crate::property::NO_ERRORS || self.verdict == VerdictStatus::Violated
+    }
+
+    /// True if the property is shown as a failure. To go on without a minority is none.
+    pub fn is_shown_as_stuck(&self) -> bool {
+        self.is_stuck && !self.awaits_minority
     }
 
     /// Returns the verdict that selects the property's icon and colour.

@@ -32,7 +32,7 @@ const NO_MOVES_LEFT: Phrase = phrase!(
 
 impl Challenge {
     /// Checks a move of the visitor in a run that is an attempt, and returns its actions. There are
-    /// none if the challenge plays, where a move finds its own step as it does in free play.
+    /// none if the challenge plays, where a move finds its own step.
     fn admit(&self, run: &OpenRun, next: &Move) -> Result<Option<Vec<Action>>, Phrase> {
         let text = match next {
             Move::Gesture(text) => text,
@@ -68,7 +68,7 @@ impl Challenge {
         }
 
         let Some(mut actions) = self.admit(run, next).map_err(PerformError::Unavailable)? else {
-            return run.perform(next, Timing::Rewind);
+            return run.perform(next, Timing::Challenge);
         };
 
         // The home page's loop begins before the start, and accepts a move there too.

@@ -278,7 +278,8 @@ impl Replay<'_> {
                 failure::mark_missed_goals(session, &mut verdicts, language);
             }
             on_step(&verdicts);
-            if whole.outcome.as_ref().is_some_and(|outcome| outcome.is_shown_at(step)) {
+            let shows_outcome = whole.outcome.as_ref().is_some_and(|it| it.is_shown_at(step));
+            if shows_outcome || step == whole.step {
                 mark_stuck(&mut verdicts, &whole.lanes);
             }
             let verdicts = match whole.program {
@@ -317,7 +318,7 @@ impl Replay<'_> {
 /// Gives the goals that are stuck at the figure's last step the icon and the word that the app shows.
 fn mark_stuck(properties: &mut [PropertyStatus], last: &[PropertyStatus]) {
     for property in properties {
-        let stuck = last.iter().find(|it| it.name == property.name && it.is_stuck);
+        let stuck = last.iter().find(|it| it.name == property.name && it.is_shown_as_stuck());
         let is_open =
             matches!(property.verdict, VerdictStatus::Pending | VerdictStatus::Impossible);
         if is_open && let Some(word) = stuck.and_then(|it| it.progress.as_ref()) {

@@ -75,13 +75,19 @@ pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result
 
 /// Returns the outcome worded as a forecast, unless it is a fact at the view's step.
 fn forecast(run: &OpenRun, view: &RunView, language: Language) -> Option<Outcome> {
-    let outcome = view.outcome.clone().filter(|_| Story::has_actions(view))?;
-    let analysis = run.analysis()?;
-    let wording = Wording::new(run, &analysis, language);
+    if view.outcome.is_none() || !Story::has_actions(view) {
+        return None;
+    }
+
+    let original = run.analysis()?;
+    let postponed = run.postponed_analysis(&original);
+    let wording = Wording::new(run, postponed.as_ref().unwrap_or(&original), language);
     if wording.is_fact_at(view.step) {
         return None;
     }
 
+    let mut outcome = wording.outcome(false);
+    run.names().apply(&mut outcome);
     let Sentence { headline, reason } = wording.forecast(&Cursor::at(run, view.step));
     let [headline, reason] =
         [headline.sentence(language), reason].map(|text| run.with_names(join_chinese(&text)));

@@ -89,13 +89,17 @@ impl Wording<'_> {
         let language = self.language;
         let ahead = Self { scope: Scope::Forecast, ..self.at(self.now) };
         let (condition, result) = (self.condition_of_forecast(now), ahead.prediction(now));
-        let forecast =
-            Clause::new(say!(language, "{condition}, {result}", "{condition}，结果是：{result}"));
+        let space = if result.to_string().starts_with(|c: char| c.is_ascii()) { " " } else { "" };
+        let forecast = Clause::new(say!(
+            language,
+            "{condition}, {result}",
+            "{condition}，就会看到{space}{result}"
+        ));
 
         // The reasons tell of later steps as if they were past, so they need a condition too.
         let reason = match ahead.reason_of_prediction(now) {
             reason if reason.is_empty() => reason,
-            reason => say!(language, "In that run: {reason}", "届时：{reason}"),
+            reason => say!(language, "In that run: {reason}", "到那时，{reason}"),
         };
 
         // The fate of the author's own request comes before that of an assumed one.
@@ -112,13 +116,25 @@ impl Wording<'_> {
     fn condition_of_forecast(&self, now: &Cursor) -> String {
         let language = self.language;
         if now.step() < self.run.last_intervention_step() {
-            say!(language, "if the run goes on as recorded", "如果按记录继续运行")
-        } else if self.analysis.assumed.is_empty() || self.awaits_new_leader(now) {
-            say!(language, "if the run goes on", "如果继续运行")
-        } else if self.purpose == Purpose::Lookup {
-            say!(language, "if the run goes on with a new lookup", "如果继续运行并发起新的查找")
+            return say!(language, "if the run goes on as recorded", "如果按记录继续运行");
+        }
+        if self.analysis.assumed.is_empty() || self.awaits_new_leader(now) {
+            return say!(language, "if the run goes on", "如果继续运行");
+        }
+
+        let request = match self.purpose {
+            Purpose::Lookup => say!(language, "with a new lookup", "发起新的查找"),
+            _ => say!(language, "with a new request", "发出新的请求"),
+        };
+        let step = self.analysis.step();
+        if step < self.run.current_step() {
+            say!(
+                language,
+                "if the run goes on from step {step} {request}",
+                "如果从第 {step} 步继续运行并{request}"
+            )
         } else {
-            say!(language, "if the run goes on with a new request", "如果继续运行并发出新的请求")
+            say!(language, "if the run goes on {request}", "如果继续运行并{request}")
         }
     }
 

@@ -46,8 +46,10 @@ impl Wording<'_> {
 
     /// Returns the headline for a run in which the action makes a node suspect a running one.
     pub(super) fn achievement_with_suspicion(&self) -> Option<Clause> {
-        let Suspicion { node, suspect, .. } = self.analysis.side_effects.suspicion?;
-        let suspects = if self.scope == Scope::Forecast { "suspects" } else { "suspected" };
+        let Suspicion { node, suspect, step } = self.analysis.side_effects.suspicion?;
+        let is_ahead =
+            self.scope == Scope::Forecast && step > self.analysis.trial.request.postponed_to;
+        let suspects = if is_ahead { "suspects" } else { "suspected" };
         Some(self.achievement(false).followed_by(&say!(
             self.language,
             ", but {node} wrongly {suspects} {suspect}",
@@ -71,7 +73,13 @@ impl Wording<'_> {
         let is_clear = self.scope != Scope::WholeRun;
         // The times of two different decisions are not comparable.
         let delay = self.delay().filter(|_| is_clear && self.other_value().is_none());
-        self.join([delay, self.unmet_property(), self.changed_tables()])
+        self.join([
+            delay,
+            self.missed_execution(),
+            self.changed_copies(),
+            self.unmet_property(),
+            self.changed_tables(),
+        ])
     }
 
     fn delay(&self) -> Option<String> {
@@ -95,6 +103,33 @@ impl Wording<'_> {
             "The {action} holds up {who} by {up_to}{ms} ms.",
             "这次{action}使 {who} {up_to}晚了 {ms} 毫秒。"
         ))
+    }
+
+    fn missed_execution(&self) -> Option<String> {
+        let behind = self.analysis.side_effects.left_behind;
+        // While the run goes on, a replica may still catch up.
+        if behind.is_empty() || !self.analysis.trial.cursor.engine().is_quiescent() {
+            return None;
+        }
+
+        let (who, does) = (self.names(behind), agreeing(behind.len(), "does", "do"));
+        Some(self.foreseen(say!(
+            self.language,
+            "{who} {does} not execute the last request",
+            "{who} 不会执行最后一个请求"
+        )))
+    }
+
+    fn changed_copies(&self) -> Option<String> {
+        let replicas = self.analysis.side_effects.changed_copies;
+        let (who, ends) = (self.names(replicas), agreeing(replicas.len(), "ends", "end"));
+        (!replicas.is_empty()).then(|| {
+            self.foreseen(say!(
+                self.language,
+                "{who} {ends} up with a different copy as a result",
+                "{who} 的副本因此与原来不同"
+            ))
+        })
     }
 
     fn unmet_property(&self) -> Option<String> {

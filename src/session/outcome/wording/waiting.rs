@@ -2,12 +2,13 @@
 
 use super::{Scope, Sentence, Wording};
 use crate::outcome::obstacle::{Obstacle, connected_groups};
+use crate::outcome::remedy::network_repairs;
 use crate::outcome::request::RequestStatus;
 use bivalent_engine::check::{VerdictStatus, link_works};
-use bivalent_engine::run::{ProtocolText, Purpose, Quorum};
+use bivalent_engine::run::{Epoch, ProtocolText, Purpose, Quorum};
 use bivalent_engine::sim::ProcessSet;
 use bivalent_wire::words::{Clause, agreeing, capitalize};
-use bivalent_wire::{phrase, say};
+use bivalent_wire::{RoleKind, phrase, say};
 
 impl Wording<'_> {
     pub(super) fn blocked(&self) -> Sentence {
@@ -17,7 +18,13 @@ impl Wording<'_> {
                 say!(language, "blocked: no {quorum}", "阻塞：凑不齐{quorum}")
             }
             Some(Obstacle::LostLookup) => say!(language, "{lookup} fails", "{lookup}失败了"),
-            _ if let Some(blockage) = self.blockage() => blockage,
+            _ if let Some(blockage) = self.blockage() => {
+                if self.is_partitioned() {
+                    say!(language, "blocked: {blockage}", "阻塞：{blockage}")
+                } else {
+                    blockage
+                }
+            }
             _ => say!(language, "blocked", "陷入阻塞"),
         };
         Sentence { headline: Clause::new(headline), reason: self.obstacle().unwrap_or_default() }
@@ -28,8 +35,11 @@ impl Wording<'_> {
         if self.analysis.obstacle != Some(Obstacle::OfProtocol) {
             return None;
         }
-        let is_partitioned = connected_groups(self.now).len() > 1;
-        Some(self.text.blockage(is_partitioned)?.say(self.language).to_owned())
+        Some(self.text.blockage(self.is_partitioned())?.say(self.language).to_owned())
+    }
+
+    fn is_partitioned(&self) -> bool {
+        connected_groups(self.now).len() > 1
     }
 
     pub(super) fn partial(&self) -> Sentence {
@@ -116,7 +126,7 @@ impl Wording<'_> {
             false => self.slowness(),
         };
         let cut_off = self.cut_off_among_waiting();
-        let proof = self.impossibility();
+        let proof = self.impossibility().or_else(|| self.split_votes());
         let has_hint = slowness.is_some() || cut_off.is_some() || proof.is_some();
         let is_open = !has_hint && self.broken_assumption().is_none();
         // The headline of a forecast already says that the wait goes on.
@@ -143,6 +153,29 @@ impl Wording<'_> {
         let mut goals = self.now.goal_monitors().filter(|_| self.purpose.decides_once());
         let goal = goals.find(|goal| goal.status(engine) == VerdictStatus::Impossible)?;
         Some(goal.verdict(engine, self.language).why)
+    }
+
+    /// Says that elections fail although messages get through, because every server stands in them.
+    fn split_votes(&self) -> Option<String> {
+        let end = &self.analysis.trial.cursor;
+        let Quorum { servers, size } = end.goal.quorum?;
+        let is_candidate = |p| {
+            let standing = end.standing(p);
+            matches!(standing.epoch, Some(Epoch::Term(_)))
+                && standing.role.is_some_and(|role| role.kind == RoleKind::Candidate)
+        };
+
+        let running = servers.intersection(end.running());
+        let has_quorum =
+            connected_groups(end).iter().any(|it| it.intersection(running).len() >= size);
+        let is_timely = end.engine().is_timed() && network_repairs(end.engine()).is_empty();
+        (has_quorum && is_timely && running.iter().all(is_candidate)).then(|| {
+            say!(
+                self.language,
+                "The votes split: every running server becomes a candidate, and votes for itself.",
+                "选票被瓜分了：运行中的服务器都成了候选人，各自投给自己。"
+            )
+        })
     }
 
     /// Names the slow processes of a run that serves nobody, and says if no quorum avoids them.
