@@ -1874,6 +1874,8 @@ export interface Lane {
   why: string;
   /** The numbers of the steps that are evidence for the verdict. */
   witness: Array<number>;
+  /** The processes that contradict each other in a violation, if the property names them. */
+  conflicting: Array<number> | null;
   /** The verdict's history in the run: (step at which it changed, new verdict). */
   strip: Array<[number, VerdictName]>;
   /** A URL that opens the checked history of operations in the history editor. */

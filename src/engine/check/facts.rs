@@ -120,6 +120,11 @@ pub trait Invariant<P: Process>: Clone + Default + Send + Sync + 'static {
     /// Describes a violation. Returns the text and the steps that show the violation.
     fn describe(violation: &Self::Violation, language: Language) -> (String, Vec<u32>);
 
+    /// See [`Monitor::conflicting_processes`].
+    fn conflicting_processes(_: &Self::Violation) -> ProcessSet {
+        ProcessSet::default()
+    }
+
     /// Returns a digest of the part of a process's state that the invariant depends on.
     fn input_digest(state: LocalState<'_, P>) -> u128 {
         digest_of(&state)
@@ -156,6 +161,10 @@ impl<P: Process, I: Invariant<P>> Monitor<P> for InvariantMonitor<P, I, I::Viola
     fn on_state(&mut self, step: u32, p: ProcessId, slot: LocalState<'_, P>) {
         let violation = self.invariant.check(step, p, slot);
         self.violation = self.violation.take().or(violation);
+    }
+
+    fn conflicting_processes(&self) -> ProcessSet {
+        self.violation.as_ref().map(I::conflicting_processes).unwrap_or_default()
     }
 
     fn input_digest(&self, _: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {

@@ -188,6 +188,12 @@ pub trait Monitor<P: Process>: Send + Sync {
         ProcessSet::default()
     }
 
+    /// Returns the processes that contradict each other in a violation, such as two leaders of one
+    /// term. Empty if the property holds, or if the monitor does not name them.
+    fn conflicting_processes(&self) -> ProcessSet {
+        ProcessSet::default()
+    }
+
     /// True if a timing assumption that safety depends on was violated. The model checker has no
     /// time, and discards such runs. `None` if this monitor does not check timing; otherwise the
     /// result must follow from states alone.

@@ -8,7 +8,7 @@ use super::identifiers::{IdSpace, KeyRef, OverlayEvent};
 use super::parameter::ProtocolSettings;
 use super::protocol::Protocol;
 use super::scenario::Scenario;
-use super::step::{Step, Trigger};
+use super::step::Step;
 use crate::check::Value;
 use crate::sim::{GlobalState, Process, ProcessId, ProcessSet};
 use bivalent_wire::identifiers::IdSpaceView;
@@ -207,10 +207,7 @@ pub trait ProtocolText: Protocol {
             (_, Some(value)) => Some(EventLabel::start(name(value)).with_mark(value.0)),
             _ => None,
         });
-        let is_idle = matches!(step.trigger, Trigger::Start | Trigger::Timer(_))
-            && step.sent.is_empty()
-            && step.outputs.is_empty();
-        named.chain((!is_idle && !step.is_ignored).then(EventLabel::default)).collect()
+        named.chain(step.has_effect().then(EventLabel::default)).collect()
     }
 
     /// Like `labels`, for labels that depend on settings or on the past. `earlier` yields the steps

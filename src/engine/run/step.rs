@@ -47,6 +47,13 @@ impl<'a, P: Process> Step<'a, P> {
         }
     }
 
+    /// False if the event was ignored, or is a start or a timer without a message or an output.
+    pub fn has_effect(&self) -> bool {
+        let is_silent = self.sent.is_empty() && self.outputs.is_empty();
+        let is_idle = is_silent && matches!(self.trigger, Trigger::Start | Trigger::Timer(_));
+        !is_idle && !self.is_ignored
+    }
+
     /// Returns the messages sent, without their receivers.
     pub fn messages(&self) -> impl Iterator<Item = &'a P::Message> {
         self.sent.iter().map(|(_, message)| *message)

@@ -197,6 +197,10 @@ where
         self.0.waiting_processes()
     }
 
+    fn conflicting_processes(&self) -> ProcessSet {
+        self.0.conflicting_processes()
+    }
+
     fn violates_timing(&self) -> Option<bool> {
         self.0.violates_timing()
     }

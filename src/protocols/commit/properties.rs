@@ -50,6 +50,13 @@ impl Monitor<CommitProcess> for Agreement {
         }
     }
 
+    fn conflicting_processes(&self) -> ProcessSet {
+        match (self.committed, self.aborted) {
+            (Some((_, p)), Some((_, q))) => ProcessSet::from_iter([p, q]),
+            _ => ProcessSet::default(),
+        }
+    }
+
     fn is_violated(&self) -> Option<bool> {
         Some(self.committed.is_some() && self.aborted.is_some())
     }

@@ -8,7 +8,7 @@ use bivalent_engine::run::{
     Cause, IdSpace, InputSpec, News, ProcessSummary, ProtocolInfo, ProtocolSettings, Role,
     ScenarioSpec, Step, Trace,
 };
-use bivalent_engine::sim::{SystemModel, Time};
+use bivalent_engine::sim::{ProcessId, SystemModel, Time};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::one_hop::node::{Config, KeepAlive, Message, OneHopNode, Output, Timer};
@@ -125,6 +125,15 @@ impl Overlay for OneHopNode {
         language: Language,
     ) -> Vec<String> {
         Vec::from_iter(explanation::of_step(step, before, after, cx, language))
+    }
+
+    fn milestone(
+        from: ProcessId,
+        to: ProcessId,
+        message: &Message,
+        language: Language,
+    ) -> Option<String> {
+        explanation::milestone(from, to, message, language)
     }
 
     fn kind_of(message: &Message) -> usize {

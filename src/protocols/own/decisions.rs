@@ -289,6 +289,13 @@ impl Monitor<ScriptProcess> for Decisions {
         Some(digest_of(&(events, observe(state))))
     }
 
+    fn conflicting_processes(&self) -> ProcessSet {
+        match self.violation {
+            Some((_, Violation::Disagreement([(p, _), (q, _)]))) => ProcessSet::from_iter([p, q]),
+            _ => ProcessSet::default(),
+        }
+    }
+
     fn is_violated(&self) -> Option<bool> {
         (self.name() != TERMINATION).then(|| self.violation.is_some())
     }

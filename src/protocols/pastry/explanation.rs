@@ -3,6 +3,7 @@
 
 use crate::peers::{Output, PeerProcess, Timer, name, steps};
 use bivalent_engine::run::{Step, Trigger};
+use bivalent_engine::sim::ProcessId;
 use bivalent_overlay::Node;
 use bivalent_overlay::pastry::node::{Cx, Message, PastryNode, Purpose, Stage};
 use bivalent_overlay::peer::Peer;
@@ -49,6 +50,24 @@ pub fn of_step(
         }
     }
     reasons
+}
+
+/// Returns a title for a message that begins a repair.
+pub fn milestone(
+    from: ProcessId,
+    to: ProcessId,
+    message: &Message,
+    language: Language,
+) -> Option<String> {
+    Some(match message {
+        Message::EntryRequest(_) => {
+            say!(language, "{from} asks {to} for a new table entry", "{from} 向 {to} 询问替补表项")
+        }
+        Message::LeafSetRequest(_) => {
+            say!(language, "{from} asks {to} for a new leaf", "{from} 向 {to} 询问替补的叶节点")
+        }
+        _ => return None,
+    })
 }
 
 fn kept_key(is_covered: bool, language: Language) -> String {

@@ -10,7 +10,7 @@ use bivalent_engine::run::{
     Cause, IdSpace, InputSpec, ProcessSummary, ProtocolInfo, ProtocolSettings, Scenario,
     ScenarioSpec, SettingError, Step, Trace,
 };
-use bivalent_engine::sim::{CrashModel, SystemModel, Time, TimerRole};
+use bivalent_engine::sim::{CrashModel, ProcessId, SystemModel, Time, TimerRole};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::pastry::node::{Cx, JoinTimer, Message, PastryNode, Task};
@@ -198,6 +198,15 @@ impl Overlay for PastryNode {
         language: Language,
     ) -> Vec<String> {
         explanation::of_step(step, before, after, cx, language)
+    }
+
+    fn milestone(
+        from: ProcessId,
+        to: ProcessId,
+        message: &Message,
+        language: Language,
+    ) -> Option<String> {
+        explanation::milestone(from, to, message, language)
     }
 
     fn kind_of(message: &Message) -> usize {

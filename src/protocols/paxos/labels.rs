@@ -51,9 +51,11 @@ pub fn of_step<'a>(
     let begun = begun.map(|ballot| {
         let label = EventLabel::start(say!(language, "ballot {ballot}", "第 {ballot} 轮"));
         match step.trigger {
-            Trigger::Timer(Timer::Retry) => {
-                label.with_milestone(say!(language, "{p} times out", "{p} 超时"))
-            }
+            Trigger::Timer(Timer::Retry) => label.with_milestone(say!(
+                language,
+                "{p} times out and starts ballot {ballot}",
+                "{p} 超时，发起第 {ballot} 轮"
+            )),
             _ => label,
         }
     });

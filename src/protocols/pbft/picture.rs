@@ -168,11 +168,16 @@ fn label(step: &Step<'_, PbftProcess>, output: &Output, language: Language) -> O
             EventLabel::new(say!(language, "catches up", "已追上"))
         }
         Output::StartedViewChange(view) => {
-            let text = match step.trigger {
-                Trigger::Timer(_) => say!(language, "timeout", "超时"),
-                _ => say!(language, "view {view}?", "视图 {view}？"),
+            let label = match step.trigger {
+                Trigger::Timer(_) => EventLabel::start(say!(language, "timeout", "超时"))
+                    .with_milestone(say!(
+                        language,
+                        "{p} times out and asks for view {view}",
+                        "{p} 超时，要求切换到视图 {view}"
+                    )),
+                _ => EventLabel::start(say!(language, "view {view}?", "视图 {view}？")),
             };
-            EventLabel::start(text)
+            label
                 .with_meaning(say!(language, "asks to replace the primary", "要求更换主节点"))
                 .after(view_change(view, language), "")
         }

@@ -354,6 +354,16 @@ pub trait Overlay: Peer {
         Vec::new()
     }
 
+    /// Returns a title for sending a message, if that is worth a stop in free play.
+    fn milestone(
+        _from: ProcessId,
+        _to: ProcessId,
+        _: &Self::Message,
+        _: Language,
+    ) -> Option<String> {
+        None
+    }
+
     /// Returns the new node if the message is a hop of a join that is routed like a lookup.
     fn joiner(_: &Self::Message) -> Option<Node> {
         None

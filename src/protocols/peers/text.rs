@@ -13,7 +13,7 @@ use bivalent_overlay::peer::LookupTrace;
 use bivalent_wire::identifiers::{IdSpaceView, PeerView};
 use bivalent_wire::routing::{JoinView, RoutingChoice, SpreadView};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{MessageLabel, phrase, say};
+use bivalent_wire::{EventLabel, MessageLabel, RoleKind, phrase, say};
 
 const STATUS: Phrase = phrase!("status", "状态");
 
@@ -36,6 +36,26 @@ fn describe_lookup(trace: &LookupTrace, language: Language) -> String {
             "fails to find key {key}, after the path {path}",
             "未能查到键 {key}，已走过的路径为 {path}"
         ),
+    }
+}
+
+impl<P: Overlay> OverlayProtocol<P> {
+    /// Returns the title of a step in which a node takes over, times out, joins or repairs.
+    fn milestone(&self, step: &Step<'_, PeerProcess<P>>, language: Language) -> Option<String> {
+        let p = step.process;
+        let change = step.change.filter(|change| change.before.role != change.after.role);
+        let role = change.and_then(|change| change.after.role);
+        if let Some(role) = role.filter(|role| role.kind == RoleKind::Leader) {
+            return Some(format!("{p} {}", role.entered.say(language)));
+        }
+
+        for output in &step.outputs {
+            if matches!(output, Output::Timeout(_) | Output::Retry(_) | Output::Joined) {
+                return Some(format!("{p} {}", self.describe_output(p, output, language)?));
+            }
+        }
+        let mut sent = steps::sent(step).into_iter();
+        sent.find_map(|(to, message)| P::milestone(p, name(to), message, language))
     }
 }
 
@@ -88,6 +108,13 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
         all: &dyn GlobalState<PeerProcess<P>>,
     ) -> Vec<&'static str> {
         P::rules(step, all.state_of(step.process).process)
+    }
+
+    fn labels(&self, step: &Step<'_, PeerProcess<P>>, language: Language) -> Vec<EventLabel> {
+        if !step.has_effect() {
+            return Vec::new();
+        }
+        vec![EventLabel { milestone: self.milestone(step, language), ..EventLabel::default() }]
     }
 
     fn explains_steps(&self) -> bool {

@@ -119,10 +119,24 @@ fn election(step: &Step<'_, Server>, language: Language) -> Option<EventLabel> {
         }
         _ => None,
     })?;
+
+    let p = step.process;
+    let role = step.change.and_then(|change| change.before.role);
+    let was_candidate = role.is_some_and(|role| role.kind == RoleKind::Candidate);
+    let refuses =
+        step.messages().any(|it| matches!(it, Message::RequestVoteReply { granted: false, .. }));
     Some(match step.trigger {
-        Trigger::Timer(Timer::Election) => {
-            label.with_milestone(describe_timeout(step.process, language))
-        }
+        Trigger::Timer(Timer::Election) if was_candidate => label.with_milestone(say!(
+            language,
+            "{p} is not elected, and tries again",
+            "{p} 未能当选，再次竞选"
+        )),
+        Trigger::Timer(Timer::Election) => label.with_milestone(describe_timeout(p, language)),
+        Trigger::Message(candidate, _) if refuses => label.with_milestone(say!(
+            language,
+            "{p} refuses to vote for {candidate}",
+            "{p} 拒绝投票给 {candidate}"
+        )),
         Trigger::Timer(_) => label.repeating(),
         _ => label,
     })

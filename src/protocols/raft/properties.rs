@@ -9,7 +9,7 @@ use crate::shared::broadcast::AtomicBroadcast;
 use crate::shared::service::{Client, Request, StateMachine};
 use bivalent_engine::check::Invariant;
 use bivalent_engine::run::MAX_PROCESSES;
-use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::property::LEADER_COMPLETENESS;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -108,6 +108,10 @@ impl Invariant<Server> for ElectionSafety {
         }
         let first = *self.0.entry(term).or_insert((p, step));
         (first.0 != p).then_some((term, first, (p, step)))
+    }
+
+    fn conflicting_processes((_, (p, _), (q, _)): &Self::Violation) -> ProcessSet {
+        ProcessSet::from_iter([*p, *q])
     }
 
     fn describe(

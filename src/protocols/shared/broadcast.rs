@@ -178,6 +178,10 @@ where
         self.applied.divergence().map(|it| (it.position, it.earlier.by[0], it.later.by[0]))
     }
 
+    fn conflicting_processes((_, (p, _), (q, _)): &Self::Violation) -> ProcessSet {
+        ProcessSet::from_iter([*p, *q])
+    }
+
     fn describe(
         (index, (p, then), (q, step)): &Self::Violation,
         language: Language,

@@ -45,8 +45,10 @@ impl Milestones {
             Some(Stop { caption: caption.unwrap_or_default(), ..stop })
         });
         let announced = |step: u32| {
-            let reactions = log.reactions(step);
-            let mut labels = reactions.flat_map(|it| machine.protocol().labels(&it, language));
+            let mut labels = log.reactions(step).flat_map(|reaction| {
+                let earlier = (0..step).rev().flat_map(|number| log.reactions(number));
+                log.protocol().labels_in_run(&reaction, earlier, log.current_state(), language)
+            });
             Some(stops::event(step, labels.find_map(|label| label.milestone)?))
         };
         let first = self.searched.max(last.saturating_sub(MAX_SEARCHED_STEPS)) + 1;

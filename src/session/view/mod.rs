@@ -563,6 +563,8 @@ pub(super) fn property_statuses(
         verdict_title: property.verdict.status.title_on(property.name).say(language).to_owned(),
         why: property.verdict.why,
         witness: property.verdict.witness,
+        conflicting: (!property.conflicting.is_empty())
+            .then(|| property.conflicting.iter().map(|p| p.0).collect()),
         strip: property.timeline.to_vec(),
         history: lab::link_of(property.history),
     };

@@ -254,6 +254,9 @@ pub struct PropertyStatus {
     pub why: String,
     /// The numbers of the steps that are evidence for the verdict.
     pub witness: Vec<u32>,
+    /// The processes that contradict each other in a violation, if the property names them.
+    #[serde(default)]
+    pub conflicting: Option<Vec<u32>>,
     /// The verdict's history in the run: (step at which it changed, new verdict).
     pub strip: Vec<(u32, VerdictStatus)>,
     /// A URL that opens the checked history of operations in the history editor.

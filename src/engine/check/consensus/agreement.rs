@@ -134,6 +134,13 @@ impl<P: Consensus> Monitor<P> for Agreement {
         decision_digest(outputs, state)
     }
 
+    fn conflicting_processes(&self) -> ProcessSet {
+        match (self.first, self.other) {
+            (Some(first), Some(other)) => ProcessSet::from_iter([first.process, other.process]),
+            _ => ProcessSet::default(),
+        }
+    }
+
     fn is_violated(&self) -> Option<bool> {
         Some(self.other.is_some())
     }

@@ -62,6 +62,8 @@ pub struct MonitoredProperty<'a> {
     pub title: Phrase,
     /// The verdict at the current step.
     pub verdict: PropertyVerdict,
+    /// The processes that contradict each other in a violation, if the monitor names them.
+    pub conflicting: ProcessSet,
     /// The changes of the verdict: (first step, status).
     pub timeline: &'a [(u32, VerdictStatus)],
     /// The history of client operations that the property is checked on, if any.
@@ -267,6 +269,7 @@ impl<P: Protocol> TimeMachine<P> {
                 name: monitor.name(),
                 title: monitor.title(),
                 verdict,
+                conflicting: monitor.conflicting_processes(),
                 timeline,
                 history: monitor.history(),
             });

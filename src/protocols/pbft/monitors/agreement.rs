@@ -3,7 +3,7 @@
 use super::{Replication, ReplicationEvent, replication_digest, with_faulty_replicas};
 use crate::shared::common_order::{CommonOrder, Divergence};
 use bivalent_engine::check::{Monitor, PropertyVerdict};
-use bivalent_engine::sim::{GlobalState, LocalState, ProcessId};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_wire::property::AGREEMENT;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -40,6 +40,13 @@ impl<P: Replication> Monitor<P> for CommitAgreement {
 
     fn input_digest(&self, outputs: &[P::Output], _: LocalState<'_, P>) -> Option<u128> {
         replication_digest::<P>(outputs)
+    }
+
+    fn conflicting_processes(&self) -> ProcessSet {
+        match self.0.divergence() {
+            Some(it) => it.earlier.processes().chain(it.later.processes()).collect(),
+            None => ProcessSet::default(),
+        }
     }
 
     fn is_violated(&self) -> Option<bool> {
