@@ -45,7 +45,7 @@ pub fn App() -> Html {
         focus::watch_activations();
     });
     use_effect(focus::recover_after_render);
-    crate::script::use_stop_event(state.playback.playing, state.run_view());
+    crate::script::use_stop_event(state.playback.is_playing(), state.run_view());
     use_effect_with((state.language, state.theme), |(language, theme)| {
         apply_preferences(*language, *theme)
     });
@@ -120,7 +120,7 @@ pub fn App() -> Html {
                 </main>
             }
             if let Some(view) = state.run_view().filter(|_| !is_simple) {
-                <Narrator view={view.clone()} playing={state.playback.playing} speed={state.playback.speed} />
+                <Narrator view={view.clone()} playing={state.playback.is_playing()} speed={state.playback.speed} />
             }
             if state.layout.dialog.is_none() { { render_error_toast(&state) } }
             if let Some(failure) = state.failure.clone() {

@@ -3,6 +3,7 @@
 use super::icons;
 use super::sentence::{SentenceProps, Tone};
 use crate::session::SessionHandle;
+use crate::state::outcome::{has_button, has_survived};
 use crate::texts;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ActionButton, Move, Outcome, OutcomeKind, RunView, phrase};
@@ -66,7 +67,7 @@ pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome
             let replay = move |session: &SessionHandle| session.replay(start, end);
             session_button(session, CLASS, REPLAY.say(language).into(), replay)
         }
-        OutcomeKind::Blocked | OutcomeKind::Partial | OutcomeKind::Stalled if view.can_undo => {
+        _ if has_button(view, outcome) => {
             let undo = |session: &SessionHandle| session.execute_command(Command::Undo);
             session_button(session, CLASS, texts::UNDO_LABEL.say(language).into(), undo)
         }
@@ -76,17 +77,14 @@ pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome
 
 /// Returns the sentence of an outcome, without its button.
 pub fn outcome_sentence(view: &RunView, outcome: &Outcome) -> SentenceProps {
-    let all_hold = view.lanes.iter().all(|property| property.verdict == VerdictStatus::Holds);
     let is_stuck = view.lanes.iter().any(|property| property.is_shown_as_stuck());
     let is_waiting = outcome.is_forecast || outcome.kind == OutcomeKind::Partial && !is_stuck;
     let tone = match outcome.kind {
         _ if is_waiting => Tone::Open,
         OutcomeKind::Violated => Tone::Broken,
         OutcomeKind::Blocked | OutcomeKind::Partial => Tone::Stuck,
-        OutcomeKind::Stalled | OutcomeKind::TooLate => Tone::Open,
-        OutcomeKind::Safe if !all_hold => Tone::Open,
-        _ if outcome.is_unproved => Tone::Open,
-        OutcomeKind::Safe | OutcomeKind::Unchanged | OutcomeKind::Survived => Tone::Survived,
+        _ if has_survived(view, outcome) => Tone::Survived,
+        _ => Tone::Open,
     };
     let is_about_time =
         is_waiting || matches!(outcome.kind, OutcomeKind::Stalled | OutcomeKind::TooLate);

@@ -73,6 +73,9 @@ pub struct SentenceProps {
     /// True if the text is a second, smaller line.
     #[prop_or_default]
     pub is_stacked: bool,
+    /// True if playback will replace the sentence, so that it must not resize the picture.
+    #[prop_or_default]
+    pub is_passing: bool,
     /// The buttons.
     #[prop_or_default]
     pub children: Html,
@@ -99,7 +102,7 @@ pub fn Sentence(props: &SentenceProps) -> Html {
         },
     };
     html! {
-        <div class={classes!("sentence", props.tone.class(), props.is_stacked.then_some("is-stacked"))}>
+        <div class={classes!("sentence", props.tone.class(), props.is_stacked.then_some("is-stacked"), props.is_passing.then_some("is-passing"))}>
             <span class="sentence-mark" aria-hidden="true">{ mark.unwrap_or_default() }</span>
             <>{ props.chip.clone() }</>
             <p tabindex="0" aria-atomic="true">

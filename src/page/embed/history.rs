@@ -3,6 +3,7 @@
 use super::{EmbedContext, EmbedParts, YOUR_TURN, caption};
 use crate::components::sentence::Sentence;
 use crate::figure::verdict_chip;
+use crate::figure::what_ifs::what_if_comparison;
 use crate::history::{DRAG_HINT, HistoryEditor};
 use crate::state::IdentityRc;
 use bivalent_wire::{HistoryView, VerdictStatus};
@@ -29,7 +30,7 @@ pub fn history_parts(embed: &EmbedContext<'_>, view: &IdentityRc<HistoryView>) -
         picture: html! {
             <HistoryEditor view={view.clone()} waits={state.course.has_unanswered_question()} />
         },
-        caption: sentence.unwrap_or_default(),
+        caption: what_if_comparison(embed.state).or(sentence).unwrap_or_default(),
         properties: shown()
             .map(|verdict| verdict_chip((verdict.status, verdict.title.clone())))
             .collect(),

@@ -13,7 +13,7 @@ use crate::components::sentence::Sentence;
 use crate::context::PageContext;
 use crate::course::question::render_question_panel;
 use crate::figure::playback::use_figure_playback;
-use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
+use crate::figure::what_ifs::what_if_buttons;
 use crate::overlay::embedded::{self, EmbeddedRing};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
@@ -149,21 +149,21 @@ pub fn Embed() -> Html {
     }
     let is_authors = state.figure.what_if.is_none() && version == *first_version.borrow();
     let played = is_authors.then(|| figure.clone());
-    let playback = use_figure_playback(&session, &state, played);
-    script::use_stop_event(playback.is_running, state.run_view());
+    use_figure_playback(&session, &state, played);
+    script::use_stop_event(!state.playback.is_paused(), state.run_view());
     let shows_network = use_state_eq(|| false);
 
     let in_view = use_in_view(&place);
     let waits = use_mut_ref(|| options.autoplay);
     let is_there = state.run_view().is_some();
     use_effect_with((in_view, is_there), {
-        let (session, playback) = (session.clone(), playback.clone());
+        let session = session.clone();
         move |(in_view, is_there)| {
             if *in_view && *is_there && waits.take() {
                 session.play();
-            } else if !*in_view && playback.is_running {
+            } else if !*in_view && !session.state().playback.is_paused() {
                 *waits.borrow_mut() = true;
-                playback.stop();
+                session.pause();
             }
         }
     });
@@ -189,7 +189,7 @@ pub fn Embed() -> Html {
         EmbedContext { session: &session, state: &state, figure: &figure, options, is_authors };
     let parts = state.document.as_ref().map(|document| {
         let parts = match document {
-            Document::Run(view) => run::run_parts(&embed, view, &playback, &shows_network),
+            Document::Run(view) => run::run_parts(&embed, view, &shows_network),
             Document::Overlay(overlay) => overlay_parts(&context, &embed, overlay),
             Document::History(view) => history::history_parts(&embed, view),
         };
@@ -281,7 +281,7 @@ impl EmbedParts {
             properties: self.properties,
             pictures: card::picture(self.picture, options.readonly),
             warnings: self.warnings,
-            sentence: what_if_comparison(state).unwrap_or(self.caption),
+            sentence: self.caption,
             track: self.controls,
             ..Card::default()
         };

@@ -2,16 +2,20 @@
 
 use super::attack::explain_failure;
 use super::{EmbedContext, EmbedControls, EmbedParts, YOUR_TURN};
-use crate::components::sentence::{Sentence, Tone};
+use crate::components::sentence::Sentence;
 use crate::components::{IconButton, Tabs, icons, session_button};
 use crate::figure::picture::render_picture;
-use crate::figure::playback::{FigurePlayback, end};
+use crate::figure::playback::end;
+use crate::figure::what_ifs::what_if_comparison;
 use crate::run::gestures::gesture_hints;
+use crate::run::narration::wording;
 use crate::run::track::last_step;
 use crate::screen::card::{self, VIEWS};
+use crate::screen::sentence::run_button;
 use crate::screen::track::{play_button, run_track, speed_button, undo_button};
 use crate::session::SessionHandle;
 use crate::state::IdentityRc;
+use crate::state::narration::{Buttons, Line, Place, narrate};
 use crate::texts;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
@@ -34,7 +38,6 @@ const TRACE_HINT: Phrase =
 pub fn run_parts(
     embed: &EmbedContext<'_>,
     view: &IdentityRc<RunView>,
-    playback: &FigurePlayback,
     shows_network: &UseStateHandle<bool>,
 ) -> EmbedParts {
     let EmbedContext { state, figure, options, .. } = *embed;
@@ -64,18 +67,35 @@ pub fn run_parts(
         picture: render_picture(state, view, shown),
         hints: html! { if !options.readonly && shown == ViewKind::Network { { gesture_hints(shown, view, language) } } },
         properties: card::properties(state, view, figure),
-        caption: invitation(embed, view)
-            .or_else(|| broken_assumption(embed, view))
-            .unwrap_or_else(|| card::sentence(embed.session, view, &captions, !options.readonly)),
+        caption: sentence(embed, view, &captions).unwrap_or_default(),
         warnings: view.warnings.clone(),
         controls: match options.controls {
             EmbedControls::None => Html::default(),
-            _ => controls(embed, view, playback, &captions),
+            _ => controls(embed, view, &captions),
         },
     }
 }
 
-/// Renders the interventions that "Try it yourself" offers, while the run stands at their step.
+fn sentence(embed: &EmbedContext<'_>, view: &RunView, captions: &[StepNote]) -> Option<Html> {
+    let EmbedContext { session, state, options, .. } = *embed;
+    let is_at_offers = state.figure.invitation.as_ref().is_some_and(|it| it.step == view.step);
+    let place = Place {
+        captions,
+        section: None,
+        buttons: if options.readonly { Buttons::None } else { Buttons::OfRun },
+        is_invited: is_at_offers && (embed.is_authors || view.trace.is_some()),
+        broken_fix: options.attacked.and_then(|check| explain_failure(view, check)),
+    };
+    match narrate(state, view, place) {
+        (Line::Comparison, _) => what_if_comparison(state),
+        (Line::Invitation, _) => invitation(embed, view),
+        (line, button) => Some(html! {
+            <Sentence children={run_button(session, view, button)} ..wording(state, view, &line) />
+        }),
+    }
+}
+
+/// Renders the interventions that "Try it yourself" offers.
 fn invitation(embed: &EmbedContext<'_>, view: &RunView) -> Option<Html> {
     let invitation = embed.state.figure.invitation.as_ref()?;
     let language = embed.state.language;
@@ -92,30 +112,15 @@ fn invitation(embed: &EmbedContext<'_>, view: &RunView) -> Option<Html> {
         let label = html! { <>{ &offer.label }<small>{ &offer.difference }</small></> };
         session_button(embed.session, "button what-if offer", label, accept)
     };
-    (view.step == invitation.step && (embed.is_authors || view.trace.is_some())).then(|| {
-        html! {
-            <Sentence headline={YOUR_TURN.say(language)} text={hint.say(language)}>
-                { for invitation.offers.iter().map(button) }
-            </Sentence>
-        }
+    Some(html! {
+        <Sentence headline={YOUR_TURN.say(language)} text={hint.say(language)}>
+            { for invitation.offers.iter().map(button) }
+        </Sentence>
     })
 }
 
-fn broken_assumption(embed: &EmbedContext<'_>, view: &RunView) -> Option<Html> {
-    let (headline, text) = explain_failure(view, embed.options.attacked?)?;
-    let language = embed.state.language;
-    Some(
-        html! { <Sentence tone={Tone::Broken} headline={headline.say(language)} text={text.say(language)} /> },
-    )
-}
-
 /// Renders the track, with the buttons that the attribute `controls` asks for.
-fn controls(
-    embed: &EmbedContext<'_>,
-    view: &RunView,
-    playback: &FigurePlayback,
-    captions: &[StepNote],
-) -> Html {
+fn controls(embed: &EmbedContext<'_>, view: &RunView, captions: &[StepNote]) -> Html {
     let (session, language) = (embed.session, embed.state.language);
     let steps = range(embed, view);
     let (first, last) = (*steps.start(), *steps.end());
@@ -130,7 +135,7 @@ fn controls(
     };
     html! {
         <>
-            { play_button(playback, language) }
+            { play_button(session, language) }
             if is_full { { button(icons::skip_to_start(), texts::FIRST_STEP_LABEL, Command::Seek { step: first }, is_first) } }
             { button(icons::step_back(), texts::STEP_BACK_LABEL, Command::Back { steps: 1 }, is_first) }
             { button(icons::step_forward(), texts::STEP_FORWARD_LABEL, Command::Step { steps: 1 }, is_over) }

@@ -63,13 +63,8 @@ pub fn what_if_buttons(session: &SessionHandle, state: &PageState) -> Option<Htm
 /// The comparison of the open what-if with its original, or the search's result for a fix, once it
 /// has played to its end unchanged.
 pub fn what_if_comparison(state: &PageState) -> Option<Html> {
-    let alternative = state.figure.alternative()?;
-    let has_ended = match state.document.as_ref()? {
-        Document::Run(view) => view.step == alternative.end && !view.script.is_changed,
-        Document::History(view) => !view.can_undo,
-        Document::Overlay(_) => false,
-    };
-    has_ended.then(|| match &alternative.fix {
+    let alternative = state.ended_what_if()?;
+    Some(match &alternative.fix {
         Some(fix) => fix_result(fix, state.language),
         None => comparison(&alternative.endings, state.language),
     })

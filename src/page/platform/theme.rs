@@ -1,8 +1,9 @@
 //! The colour theme.
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
     /// Follows the system setting.
+    #[default]
     System,
     Light,
     Dark,

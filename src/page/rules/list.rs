@@ -33,7 +33,7 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let used = state.run_view().map(|view| view.rules.clone()).unwrap_or_default();
-    let [used] = use_throttle(used, state.playback.playing, THROTTLE_MS);
+    let [used] = use_throttle(used, state.playback.is_playing(), THROTTLE_MS);
     // Playback never scrolls the list, which would move it under the visitor's pointer.
     let paused_at = state.run_view().filter(|_| state.playback.is_paused()).map(|view| view.step);
     use_effect_with(paused_at, |step| {

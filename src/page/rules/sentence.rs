@@ -5,11 +5,8 @@ use crate::components::session_button;
 use crate::gallery::scenarios::open_scenario;
 use crate::session::SessionHandle;
 use crate::state::PageState;
-use bivalent_wire::rules::Switch;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{
-    ChallengeView, RunDifference, RunView, ScenarioView, VerdictStatus, phrase, say,
-};
+use bivalent_wire::{ChallengeView, RunDifference, RunView, phrase, say};
 use yew::prelude::*;
 
 pub const REPLAY_WITH_RULE: Phrase = ChallengeView::REPLAY_WITH_RULE;
@@ -53,69 +50,25 @@ pub(super) fn without_it(difference: &RunDifference, language: Language) -> Stri
     }
 }
 
-fn prepared_run<'a>(state: &'a PageState, switch: &Switch) -> Option<&'a ScenarioView> {
-    let scenarios = state.gallery.as_ref()?.scenarios(&state.run_view()?.protocol);
-    scenarios.into_iter().find(|scenario| scenario.name == switch.scenario)
-}
-
-/// Returns the sentence that asks the visitor to break the algorithm, while a clause is off and
-/// nothing has been tried.
-pub fn invitation(
-    session: &SessionHandle,
-    state: &PageState,
-    view: &RunView,
-) -> Option<SentenceProps> {
-    let switch = state.off_switch().filter(|_| state.card_has_rules())?;
-    let is_scenario = view.scenario.is_some() && !view.screen.is_opening;
-    let has_moves = view.script.is_changed && !view.screen.acted.is_empty();
-    let is_inspecting = state.playback.is_paused() && view.step > 0 && !view.quiescent;
-    if is_scenario || has_moves || is_inspecting || view.failed_property.is_some() {
-        return None;
-    }
-
-    let (language, number, algorithm) = (state.language, switch.rule + 1, &view.algorithm);
-    Some(SentenceProps {
+/// Returns the sentence that asks the visitor to break the algorithm without a clause of a rule.
+pub fn invitation(number: usize, algorithm: &str, language: Language) -> SentenceProps {
+    SentenceProps {
         headline: say!(language, "Part of rule {number} is off.", "规则 {number} 的一部分已关闭。")
             .into(),
         text: say!(language, "Can you break {algorithm} now?", "现在你能让 {algorithm} 出错吗？")
             .into(),
-        children: show_me_button(session, state)?,
         ..SentenceProps::default()
-    })
+    }
 }
 
 /// Renders the button that plays the prepared run of the clause that is off, unless it is open.
 pub fn show_me_button(session: &SessionHandle, state: &PageState) -> Option<Html> {
-    let prepared = prepared_run(state, state.off_switch()?)?;
-    if state.run_view()?.scenario.as_ref() == Some(&prepared.name) {
-        return None;
-    }
-
-    let link = prepared.link.clone();
+    let link = state.run_to_show()?.link.clone();
     let show = move |session: &SessionHandle| {
         session.return_to_picture();
         open_scenario(session, &link);
     };
     Some(session_button(session, "button", SHOW_ME.say(state.language).into(), show))
-}
-
-/// Renders the button that restores the algorithm, if the run has failed without a rule.
-pub fn replay_button(session: &SessionHandle, state: &PageState, view: &RunView) -> Option<Html> {
-    let is_violated = view.lanes.iter().any(|it| it.verdict == VerdictStatus::Violated);
-
-    // A prepared run that only stalls has no step at which it fails.
-    let prepared = state.off_switch().and_then(|switch| prepared_run(state, switch));
-    let prepared = prepared.filter(|scenario| view.scenario.as_ref() == Some(&scenario.name));
-    let stalls = prepared.is_some_and(|scenario| {
-        scenario.expect.iter().all(|expected| expected.verdict != VerdictStatus::Violated)
-    });
-
-    let has_failed = is_violated || stalls;
-    if !has_failed || state.restoring_settings().is_empty() {
-        return None;
-    }
-    let label = REPLAY_WITH_RULE.say(state.language).into();
-    Some(session_button(session, "button primary", label, SessionHandle::replay_with_rule))
 }
 
 /// Renders the number of the rule that a paused step has used, as a button that opens the list.

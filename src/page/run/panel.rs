@@ -39,7 +39,7 @@ impl PanelRenderer<'_> {
         let state = self.state;
         let view = self.view.clone();
         let log = self.log.clone();
-        let playing = state.playback.playing;
+        let playing = state.playback.is_playing();
         let hovered_step = state.selection.hovered_step;
         let highlight = state.selection.highlight.clone();
         match panel {

@@ -28,8 +28,9 @@ pub struct PropertyListProps {
 }
 
 /// Returns the properties that a card names: those that the figure's author chose, or else the main
-/// ones. Another that has failed comes first, unless a main one has failed too.
-pub fn main_property_names(view: &RunView, figure: &Figure) -> Vec<String> {
+/// ones. Another that has failed comes first, unless a main one has failed too. In passing it is
+/// left out, because it may vanish again.
+pub fn main_property_names(view: &RunView, figure: &Figure, is_passing: bool) -> Vec<String> {
     if figure.properties.is_some() {
         let chosen = view.lanes.iter().filter(|property| figure.shows(&property.name));
         return chosen.map(|property| property.name.clone()).collect();
@@ -44,7 +45,7 @@ pub fn main_property_names(view: &RunView, figure: &Figure) -> Vec<String> {
         |verdict| view.lanes.iter().any(|it| it.verdict == verdict && main.contains(&it.name));
     let broken = |it: &&PropertyStatus| it.verdict == VerdictStatus::Impossible;
     let failed = failed_property(view).or_else(|| view.lanes.iter().find(broken));
-    let other = failed.filter(|it| !is_told(it.verdict)).map(|property| &property.name);
+    let other = failed.filter(|it| !is_passing && !is_told(it.verdict)).map(|it| &it.name);
     other.into_iter().chain(&main).cloned().collect()
 }
 

@@ -1,11 +1,13 @@
 //! The status line below the panes, and the notes and warnings of the current step.
 
-use super::narration::{narrate, shown_outcome, stop_captions};
+use super::narration::wording;
 use super::properties::PropertySummary;
-use crate::components::sentence::{Sentence, SentenceProps};
-use crate::components::{icons, outcome_button, outcome_sentence};
+use crate::components::sentence::Sentence;
+use crate::components::{icons, outcome_button};
 use crate::context::use_page_context;
 use crate::manual::{ManualPage, manual_links};
+use crate::state::narration::{Line, Place, narrate};
+use crate::state::remark::stop_captions;
 use crate::state::{IdentityRc, PropertyHighlight};
 use crate::texts;
 use bivalent_wire::property::is_assumption;
@@ -28,19 +30,19 @@ pub struct StatusLineProps {
 pub fn StatusLine(props: &StatusLineProps) -> Html {
     let page = use_page_context();
     let (language, view, state) = (page.language, &props.view, page.session.state());
-    let text = if props.playing {
-        let captions = state.script().map(|_| stop_captions(view)).unwrap_or_default();
-        narrate(&state, view, &captions, None).text
-    } else {
-        view.happened.clone().into()
+    let captions = &state.script().map(|_| stop_captions(view)).unwrap_or_default();
+    let (line, _) = narrate(&state, view, Place { captions, ..Place::default() });
+    let sentence = wording(&state, view, &line);
+    let text = match line {
+        _ if !props.playing => view.happened.clone().into(),
+        Line::Headline(_) => sentence.headline.clone(),
+        _ => sentence.text.clone(),
     };
-    let outcome = shown_outcome(&state, view).filter(|_| props.shows_outcome).map(|outcome| {
-        let children = outcome_button(&page.session, view, outcome);
-        SentenceProps { children, ..outcome_sentence(view, outcome) }
-    });
     html! {
         <>
-            if let Some(outcome) = outcome { <Sentence ..outcome /> }
+            if let (Line::Outcome(outcome), true) = (line, props.shows_outcome) {
+                <Sentence children={outcome_button(&page.session, view, outcome)} ..sentence />
+            }
             <div class="status-line">
                 <p class={classes!("happened", (!props.playing).then_some("is-paused"))} title={text.clone()}>
                     <span class="quiet">{ texts::format_virtual_time(language, view.now) }</span>{ " " }

@@ -1,31 +1,25 @@
 //! The card: gestures and properties, the pictures, the sentence and the track.
 
 use super::challenge::{HistoryDiagram, legend};
-use crate::components::sentence::{Sentence, SentenceProps};
-use crate::components::{Tabs, outcome_button, session_button};
+use crate::components::Tabs;
 use crate::context::use_page_context;
-use crate::figure::what_ifs::what_if_comparison;
 use crate::platform::browser;
 use crate::platform::viewport::{use_is_narrow_layout, use_is_roomy, use_is_upright_tablet};
 use crate::rules::{RULES, Rules};
 use crate::run::gestures::gesture_hints;
 use crate::run::menu::floating::floating_menu;
-use crate::run::narration::{comments_on_game, narrate, shown_outcome};
 use crate::run::panel::PanelRenderer;
 use crate::run::properties::{MainProperties, main_property_names};
-use crate::search::SearchResult;
-use crate::session::SessionHandle;
-use crate::state::outcome::paced_outcome_step;
+use crate::state::outcome::is_result_ahead;
 use crate::state::{IdentityRc, LayoutAction, PageState, tab_title};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::intervention::{CrashRetention, parse_crash_semantics};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{ChallengeView, Gesture, RunView, StepNote, phrase};
+use bivalent_wire::{ChallengeView, Gesture, RunView, phrase};
 use yew::prelude::*;
 
 pub const VIEWS: Phrase = phrase!("Views", "视图");
-const SKIP: Phrase = phrase!("Skip to the result", "直接看结果");
 const CRASH_DESTROYS: Phrase = phrase!(
     "A crash destroys the sender's messages in flight.",
     "发送方一崩溃，还在路上的消息也会丢失。"
@@ -80,55 +74,12 @@ pub fn picture(content: Html, is_inert: bool) -> Html {
 
 /// Renders the properties that the figure's author chose, or else the main ones.
 pub fn properties(state: &PageState, view: &IdentityRc<RunView>, figure: &Figure) -> Html {
+    let is_passing = state.playback.is_passing() && is_result_ahead(view);
     html! {
         <MainProperties view={view.clone()} highlight={state.selection.highlight.clone()}
-            names={main_property_names(view, figure)} merges_ring={figure.properties.is_none()}
+            names={main_property_names(view, figure, is_passing)} merges_ring={figure.properties.is_none()}
             is_inconclusive={state.figure.alternative().is_some_and(|it| it.is_inconclusive)} />
     }
-}
-
-/// Renders the search's result, or else `sentence`. Embeds have no search, and do not link its code.
-pub fn search_or(state: &PageState, sentence: Html) -> Html {
-    html! { if state.has_search_result() { <SearchResult state={state.clone()} /> } else { { sentence } } }
-}
-
-/// Renders the sentence of a run. With `can_act`, it has the button of an outcome, or that skips to it.
-pub fn sentence(
-    session: &SessionHandle,
-    view: &RunView,
-    captions: &[StepNote],
-    can_act: bool,
-) -> Html {
-    let state = &*session.state();
-    what_if_comparison(state).unwrap_or_else(|| {
-        html! { <Sentence ..narration(session, view, captions, can_act) /> }
-    })
-}
-
-/// Returns the parts of that sentence.
-pub fn narration(
-    session: &SessionHandle,
-    view: &RunView,
-    captions: &[StepNote],
-    can_act: bool,
-) -> SentenceProps {
-    let state = &*session.state();
-    let outcome = shown_outcome(state, view).filter(|_| can_act && !comments_on_game(state, view));
-    let children = match outcome {
-        Some(outcome) => outcome_button(session, view, outcome),
-        None if can_act && plays_consequences(state, view) => {
-            let label = SKIP.say(state.language).into();
-            session_button(session, "button skip", label, SessionHandle::skip_to_outcome)
-        }
-        None => Html::default(),
-    };
-    SentenceProps { children, ..narrate(state, view, captions, None) }
-}
-
-/// True while free play is on its way from an action to the outcome.
-pub fn plays_consequences(state: &PageState, view: &RunView) -> bool {
-    let is_ahead = paced_outcome_step(state).is_some_and(|step| step > view.step);
-    (state.playback.playing && is_ahead) || state.playback.remark.is_some()
 }
 
 /// Returns a warning if the challenge allows crashes, and they destroy messages that have been sent.
@@ -235,7 +186,7 @@ pub fn RunCard(props: &RunCardProps) -> Html {
             false => shown.iter().map(|kind| picture(panel(*kind), false)).collect(),
         },
         warnings: view.warnings.clone(),
-        sentence: search_or(state, props.sentence.clone()),
+        sentence: props.sentence.clone(),
         track: props.track.clone(),
     };
     html! { <>{ card.render_beside(column) }{ floating_menu(&page.session, state) }</> }

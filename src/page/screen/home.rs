@@ -1,8 +1,9 @@
 //! The home page: four challenges that lead to Paxos, above the tiles of the main algorithms.
 
-use super::card::{Card, picture, properties, sentence};
+use super::card::{Card, picture, properties};
 use super::challenge::{ChallengeBar, introduction, step_buttons};
 use super::play::title;
+use super::sentence::sentence;
 use super::track::play_button;
 use crate::components::icons::STAR;
 use crate::context::use_page_context;
@@ -15,6 +16,7 @@ use crate::run::stage::render_network_view;
 use crate::session::SessionHandle;
 use crate::session::lesson::resume_lesson;
 use crate::shell::run_layout::LayoutProps;
+use crate::state::narration::{Buttons, Place};
 use crate::state::{ChallengeState, Dialog, LayoutAction};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::words::Language;
@@ -33,20 +35,22 @@ pub fn HomePage(LayoutProps { state }: &LayoutProps) -> Html {
             progress.iter().fold(tiles_html(), |html, tile| tile.add_to(&html).unwrap_or(html));
         Html::from_html_unchecked(html.into())
     });
-    let playback = use_figure_playback(&page.session, state, introduction(state));
+    use_figure_playback(&page.session, state, introduction(state));
     let Some(view) = state.run_view() else { return html! { <main class="home" /> } };
 
     let challenge = state.open_challenge();
     let lead = challenge.map_or("", |challenge| &challenge.lead);
     let card = Card {
         class: classes!("puzzle"),
-        tools: play_button(&playback, language),
+        tools: play_button(&page.session, language),
         properties: properties(state, view, &Figure::default()),
         pictures: picture(render_network_view(state, view), false),
         sentence: match challenge {
             Some(_) => html! { <ChallengeBar state={state.clone()} /> },
             // A script has changed a setting.
-            None => sentence(&page.session, view, &[], true),
+            None => {
+                sentence(&page.session, view, Place { buttons: Buttons::OfRun, ..Place::default() })
+            }
         },
         ..Card::default()
     };

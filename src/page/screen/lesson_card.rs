@@ -1,20 +1,21 @@
 //! The card of a lesson's section or an exercise: its picture, with the other views as tabs.
 
-use super::card::{Card, VIEWS, picture, search_or};
+use super::card::{Card, VIEWS, picture};
 use super::history::HistoryCard;
-use super::track::{Track, play_toggle, undo_button};
+use super::sentence::sentence;
+use super::track::{Track, play_button, undo_button};
 use crate::components::sentence::Sentence;
 use crate::components::{IconButton, MoreViews, Tabs, icons};
-use crate::context::PageContext;
+use crate::context::{PageContext, use_page_context};
 use crate::course::proof_figure::{figure_caption, render_figure};
 use crate::figure::story::use_story;
 use crate::run::graph::GraphSearch;
 use crate::run::menu::floating::floating_menu;
-use crate::run::narration::{is_section_end, lettered, narrate};
 use crate::run::panel::PanelRenderer;
 use crate::run::properties::{MainProperties, main_property_names};
 use crate::shell::document::document;
 use crate::shell::run_layout::LayoutProps;
+use crate::state::narration::{Place, is_section_end, lettered};
 use crate::state::panes::{PaneTabs, lesson_tabs};
 use crate::state::{Document, IdentityRc, LayoutAction, OpenLesson, PageState, tab_title};
 use crate::texts;
@@ -100,7 +101,6 @@ pub fn lesson_card(page: &PageContext, state: &PageState, is_narrow: bool) -> Ht
             card.track = track(page, state, view);
         }
     }
-    card.sentence = search_or(state, card.sentence);
     html! {
         <>
             { card.render() }
@@ -143,7 +143,7 @@ fn tab_row(
 
 /// Returns the properties that the section is about, those that have failed, and some main ones.
 fn property_names(view: &RunView, section: &LessonSection) -> Vec<String> {
-    let usual = main_property_names(view, &Figure::default());
+    let usual = main_property_names(view, &Figure::default(), false);
     let is_needed = |property: &&PropertyStatus| {
         let has_failed =
             matches!(property.verdict, VerdictStatus::Violated | VerdictStatus::Impossible);
@@ -167,7 +167,9 @@ fn property_names(view: &RunView, section: &LessonSection) -> Vec<String> {
 fn SectionSentence(LayoutProps { state }: &LayoutProps) -> Html {
     let ended = state.run_view().filter(|view| is_section_end(state, view));
     let story = use_story(ended.map(|view| view.link.clone()), ended.map(|view| view.step));
-    html! { if let Some(view) = state.run_view() { <Sentence ..narrate(state, view, &[], story.as_deref()) /> } }
+    let place = Place { section: story.as_deref(), ..Place::default() };
+    let page = use_page_context();
+    state.run_view().map(|view| sentence(&page.session, view, place)).unwrap_or_default()
 }
 
 fn track(page: &PageContext, state: &PageState, view: &RunView) -> Html {
@@ -175,10 +177,10 @@ fn track(page: &PageContext, state: &PageState, view: &RunView) -> Html {
     let stops = state.course.stops(view.target);
     let end = stops.iter().copied().fold(view.steps, u32::max);
     let can_step = state.course.open_lesson.as_ref().is_none_or(OpenLesson::is_readers_turn);
-    let [playing, seeking, stepping] = [(); 3].map(|()| page.session.clone());
+    let [seeking, stepping] = [(); 2].map(|()| page.session.clone());
     html! {
         <>
-            { play_toggle(state.playback.playing, language, Callback::from(move |()| playing.toggle_playback())) }
+            { play_button(&page.session, language) }
             if can_step {
                 <IconButton icon={icons::step_forward()} label={texts::STEP_FORWARD_LABEL.say(language)} key_hint="→"
                     disabled={view.quiescent} onclick={move |()| stepping.execute_command(Command::Step { steps: 1 })} />

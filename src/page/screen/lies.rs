@@ -1,6 +1,6 @@
 //! The sentence and the button for the lies that the user has chosen.
 
-use crate::components::sentence::{Sentence, SentenceProps};
+use crate::components::sentence::SentenceProps;
 use crate::components::{icons, session_button};
 use crate::session::SessionHandle;
 use crate::state::{PageState, other_claim};
@@ -46,14 +46,12 @@ pub(super) fn send_button(session: &SessionHandle, language: Language) -> Html {
     session_button(session, "button primary", SEND.say(language).into(), SessionHandle::send_lies)
 }
 
-/// Renders the sentence of free play while lies wait to be sent.
-pub(super) fn sentence(session: &SessionHandle, state: &PageState, view: &RunView) -> Html {
-    let props = SentenceProps {
+/// Returns the sentence of free play while lies wait to be sent.
+pub(super) fn sentence(state: &PageState, view: &RunView) -> SentenceProps {
+    SentenceProps {
         mark: Some(icons::pause()),
         headline: summary(state, view).unwrap_or_default().into(),
         text: NOT_SENT.say(state.language).into(),
-        children: send_button(session, state.language),
         ..SentenceProps::default()
-    };
-    html! { <Sentence ..props /> }
+    }
 }

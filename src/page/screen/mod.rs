@@ -14,6 +14,7 @@ mod lies;
 mod overlay;
 mod play;
 mod presenting;
+pub mod sentence;
 mod story;
 pub mod track;
 

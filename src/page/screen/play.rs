@@ -1,35 +1,33 @@
 //! An algorithm's first screen, with a challenge or in free play. It also shows scenarios and bugs.
 
-use super::card::{RunCard, narration, plays_consequences};
-use super::challenge::{ChallengeBar, Steps, invitation_button};
+use super::card::RunCard;
+use super::challenge::{ChallengeBar, Steps};
 use super::heading;
-use super::lies;
 use super::overlay;
+use super::sentence::sentence;
 use super::track::{play_button, run_track, speed_button, step_buttons, undo_button};
-use crate::components::sentence::{Sentence, Tone};
 use crate::components::{ACTIONS, IconButton, icons, labelled, named_buttons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::figure::playback::use_figure_playback;
-use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
+use crate::figure::what_ifs::what_if_buttons;
 use crate::gallery::bugs::injected_bug;
 use crate::platform::browser;
 use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
-use crate::rules;
 use crate::run::graph::{GraphSearch, game_actions};
-use crate::run::narration::stop_captions;
 use crate::run::partition::PartitionButton;
 use crate::run::track::{first_step, last_step};
 use crate::search::find_counterexample;
-use crate::session::SessionHandle;
 use crate::shell::actions::RunActions;
 use crate::shell::run_layout::LayoutProps;
 use crate::shell::system_size::size_control;
 use crate::state::PageState;
+use crate::state::narration::{Buttons, Place};
+use crate::state::remark::stop_captions;
 use crate::texts;
 use bivalent_wire::figure::{CaptionPause, Figure};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{RunView, StepNote, phrase, say};
+use bivalent_wire::{RunView, phrase, say};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -92,7 +90,7 @@ pub(super) struct PlayCardProps {
 pub(super) fn PlayCard(PlayCardProps { state, pictures }: &PlayCardProps) -> Html {
     let page = &use_page_context();
     let (session, language) = (&page.session, page.language);
-    let playback = use_figure_playback(session, state, figure_of(state));
+    use_figure_playback(session, state, figure_of(state));
     let Some(view) = state.run_view() else { return Html::default() };
     let is_game = view.opens.0 == ViewKind::Game;
 
@@ -109,8 +107,8 @@ pub(super) fn PlayCard(PlayCardProps { state, pictures }: &PlayCardProps) -> Htm
     let size = size_control(session, view, language).filter(|_| is_free);
     let track = html! {
         <>
-            if !state.is_stepped() { { play_button(&playback, language) } }
-            if is_free { { step_buttons(&playback, session, view, language) } }
+            if !state.is_stepped() { { play_button(session, language) } }
+            if is_free { { step_buttons(session, view, language) } }
             { run_track(session, view, first_step(view)..=last_step(view), &captions) }
             if is_free { { speed_button(session, state.playback.speed, language) } }
             { undo_button(session, view, language) }
@@ -120,10 +118,10 @@ pub(super) fn PlayCard(PlayCardProps { state, pictures }: &PlayCardProps) -> Htm
     // A lesson leads the reader from move to move.
     let is_guided = state.is_guided();
     let track = if is_guided { Html::default() } else { track };
+    let place = Place { captions: &captions, buttons: Buttons::All, ..Place::default() };
     let sentence = match challenge {
-        Some(_) => html! { <ChallengeBar state={state.clone()} /> },
-        None if state.has_chosen_lies() => lies::sentence(session, state, view),
-        None => free_play_sentence(session, state, view, &captions),
+        Some(_) if state.search.is_none() => html! { <ChallengeBar state={state.clone()} /> },
+        _ => sentence(session, view, place),
     };
     html! {
         <>
@@ -131,37 +129,6 @@ pub(super) fn PlayCard(PlayCardProps { state, pictures }: &PlayCardProps) -> Htm
             if state.is_stepped() && !is_guided { <GraphSearch view={view.clone()} game={state.game.clone()} /> }
         </>
     }
-}
-
-/// Renders the sentence of free play, with what it has to say about the rules.
-fn free_play_sentence(
-    session: &SessionHandle,
-    state: &PageState,
-    view: &RunView,
-    captions: &[StepNote],
-) -> Html {
-    if let Some(comparison) = what_if_comparison(state) {
-        return comparison;
-    }
-    if let Some(invitation) = rules::invitation(session, state, view) {
-        return html! { <Sentence ..invitation /> };
-    }
-
-    let mut sentence = narration(session, view, captions, true);
-    if plays_consequences(state, view) {
-        return html! { <Sentence ..sentence /> };
-    }
-    if let Some(replay) = rules::replay_button(session, state, view) {
-        sentence.children = replay;
-    } else if state.invites_to_challenge() {
-        sentence.children = invitation_button(session, state.language);
-    } else if sentence.children == Html::default() {
-        sentence.children = rules::show_me_button(session, state).unwrap_or_default();
-    }
-    if sentence.tone == Tone::Watching && sentence.headline.is_empty() {
-        sentence.chip = rules::rule_chip(session, state, view);
-    }
-    html! { <Sentence ..sentence /> }
 }
 
 /// Renders the challenge, else the bug or the clause that is off, else the scenario's title, else the promise.

@@ -1,7 +1,8 @@
 //! Presentation mode: a title, the card and a question's answers, legible from the last row.
 
-use super::card::{RunCard, sentence};
+use super::card::RunCard;
 use super::lesson_card::{document_card, lesson_card, marked_answer};
+use super::sentence::sentence;
 use super::{heading, lesson_challenge, play};
 use crate::components::{IconButton, icons};
 use crate::context::{PageContext, use_page_context};
@@ -11,10 +12,11 @@ use crate::course::lesson::{
 use crate::course::question::render_question_panel;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::graph::GraphSearch;
-use crate::run::narration::stop_captions;
 use crate::session::layout::set_presentation_mode;
 use crate::shell::run_layout::LayoutProps;
+use crate::state::narration::{Buttons, Place};
 use crate::state::panes::is_picture;
+use crate::state::remark::stop_captions;
 use crate::state::{Document, OpenLesson, PageState};
 use crate::texts;
 use bivalent_wire::presentation::ViewKind;
@@ -110,12 +112,15 @@ fn document_slide(page: &PageContext, state: &PageState, is_narrow: bool) -> Sli
         Some(view) => play::title(page, state, view),
         None => heading(state.document.as_ref().map_or("", Document::title), "", language),
     };
+    let told = state.script().and(state.run_view());
+    let captions = &told.map(|view| stop_captions(view)).unwrap_or_default();
+    let place = Place { captions, buttons: Buttons::OfRun, ..Place::default() };
     let body = html! {
         <>
             if has_question { <div class="screen-prose">{ render_question_panel(state) }</div> }
             if let Some(view) = state.run_view() {
                 <RunCard state={state.clone()} view={view.clone()} pictures={current_pictures(state, view, is_narrow)}
-                    sentence={sentence(&page.session, view, &state.script().map(|_| stop_captions(view)).unwrap_or_default(), true)} />
+                    sentence={sentence(&page.session, view, place)} />
                 if view.opens.0 == ViewKind::Game { <GraphSearch view={view.clone()} game={state.game.clone()} /> }
             } else {
                 { document_card(page, state) }

@@ -2,7 +2,6 @@
 
 use crate::components::{IconButton, format_tenths, icons, speed_select};
 use crate::context::use_page_context;
-use crate::figure::playback::FigurePlayback;
 use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::session::SessionHandle;
@@ -202,24 +201,16 @@ pub fn play_toggle(is_running: bool, language: Language, onclick: Callback<()>) 
     html! { <IconButton class="card-play" {icon} label={label.say(language)} {onclick} /> }
 }
 
-pub fn play_button(playback: &FigurePlayback, language: Language) -> Html {
-    let toggled = playback.clone();
-    play_toggle(playback.is_running, language, Callback::from(move |()| toggled.toggle()))
+pub fn play_button(session: &SessionHandle, language: Language) -> Html {
+    let (is_paused, session) = (session.state().playback.is_paused(), session.clone());
+    play_toggle(!is_paused, language, Callback::from(move |()| session.toggle_playback()))
 }
 
 /// Renders the buttons that pause the run, and take it one step back or forward.
-pub fn step_buttons(
-    playback: &FigurePlayback,
-    session: &SessionHandle,
-    view: &RunView,
-    language: Language,
-) -> Html {
+pub fn step_buttons(session: &SessionHandle, view: &RunView, language: Language) -> Html {
     let on_click = |command: Command| {
-        let (playback, session) = (playback.clone(), session.clone());
-        move |()| {
-            playback.stop();
-            session.execute_command(command.clone());
-        }
+        let session = session.clone();
+        move |()| session.execute_command(command.clone())
     };
     html! {
         <>

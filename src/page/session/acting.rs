@@ -2,6 +2,7 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
+use crate::state::playback::{Destination, Mode, Sequel};
 use crate::state::{PageAction, SelectionAction, direct_action};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::intervention::{Action, ProcessId, format_actions};
@@ -28,9 +29,11 @@ fn count_actions(link: &str) -> usize {
 
 impl SessionHandle {
     /// True in a workbench that the user has paused, where an action adds only its own interventions.
-    pub(super) fn is_paused_workbench(&self) -> bool {
+    fn is_paused_workbench(&self) -> bool {
+        self.notice_closed_menu();
         let state = self.state();
-        !state.is_simple() && !state.playback.playing && !self.is_interrupted()
+        let is_choosing = matches!(state.playback.mode(), Mode::Choosing(_));
+        !state.is_simple() && state.playback.is_paused() && !is_choosing
     }
 
     /// True if an action repeats a crash or a drop that the view does not show yet.
@@ -49,22 +52,17 @@ impl SessionHandle {
 
     fn perform_move(&self, action: Move, stays_paused: bool) {
         self.leave_story();
-        let was_playing = self.state().playback.playing;
-        // A step that playback requested now would follow the action, and could pass its outcome.
-        self.pause_for_action();
-
-        let command = if stays_paused {
-            Command::Edit { action }
+        let (command, then) = if stays_paused {
+            (Command::Edit { action }, Sequel::Resume)
         } else {
-            Command::Perform { action, rewinds: self.state().rewinds_actions() }
+            let rewinds = self.state().rewinds_actions();
+            (Command::Perform { action, rewinds }, Sequel::PlayToOutcome)
         };
+
         let session = self.clone();
-        self.send_request_quietly(command, move |answer| {
+        let request = self.send_and_wait(command, then, move |answer| {
             if let Answer::Error { message } = answer {
-                session.dispatch(PageAction::ShowToast(message.clone()));
-                return if was_playing {
-                    session.play()
-                };
+                return session.dispatch(PageAction::ShowToast(message.clone()));
             }
             session.dispatch(PageAction::Search(None));
             session.dispatch(SelectionAction::SetHighlight(None));
@@ -73,10 +71,9 @@ impl SessionHandle {
                 session.dispatch(SelectionAction::ForgetLies);
             }
             session.count_move(answer);
-            if !stays_paused {
-                session.player.borrow_mut().expect_outcome();
-            }
         });
+        // A refusal is no error that should pause the run.
+        self.client.borrow_mut().mark_from_script(request);
     }
 
     /// Applies user actions, given in text form, at the current step.
@@ -145,6 +142,12 @@ impl SessionHandle {
         let session = self.clone();
         self.send_request_then(self.edit_command(act), move |answer| {
             let Answer::View(view) = answer else { return };
+            // A lesson's section ends at the same step, whatever the reader does on the way.
+            let state = session.state();
+            if let Some(stop) = state.playback.stop().filter(|_| state.is_reading()) {
+                session.aim(view, Destination::Step(stop));
+            }
+
             // A task that takes several actions stays paused until the last of them.
             let is_last_move = view.timed
                 && solution.is_some_and(|it| count_actions(&view.link) >= count_actions(&it));

@@ -4,6 +4,7 @@ use super::SessionHandle;
 use crate::platform::browser;
 use crate::state::address::Address;
 use crate::state::outcome::{challenge_in, verdict};
+use crate::state::playback::Sequel;
 use crate::state::{ChallengeAction, ChallengeStage, CourseAction, Screen};
 use bivalent_wire::{
     Answer, ChallengeView, Command, HOME_LADDER, Ladder, Move, RunView, has_graph,
@@ -123,9 +124,8 @@ impl SessionHandle {
     /// Ends the moment at which the open challenge waits, and plays on to the verdict.
     pub fn let_time_pass(&self) {
         let session = self.clone();
-        self.send_request_then(Command::Step { steps: 1 }, move |answer| {
+        self.send_and_wait(Command::Step { steps: 1 }, Sequel::PlayToOutcome, move |answer| {
             session.count_move(answer);
-            session.player.borrow_mut().expect_outcome();
         });
     }
 
@@ -150,7 +150,7 @@ impl SessionHandle {
 
     /// Starts the open challenge again, and plays its solution.
     pub fn show_solution(&self) {
-        self.leave_run(false);
+        self.leave_run();
         self.dispatch(ChallengeAction::Enter(ChallengeStage::Demonstration));
         let session = self.clone();
         self.send_request_then(Command::Solve, move |answer| {
@@ -164,7 +164,7 @@ impl SessionHandle {
         if screen != Screen::Lesson {
             self.leave_lesson();
         }
-        self.leave_run(false);
+        self.leave_run();
         self.dispatch(CourseAction::SetWorksheet(None));
 
         let link = if let Entry::Link(link) = &entry { Some(link.clone()) } else { None };

@@ -36,7 +36,7 @@ pub fn forward(session: &SessionHandle) {
     let reading = state.course.open_lesson.as_ref();
     let has_revealed = reading.is_some_and(|reading| reveal(session, reading));
     match (next, reading) {
-        (Some(stop), _) if state.playback.playing => session.seek(stop),
+        (Some(stop), _) if state.playback.is_playing() => session.seek(stop),
         (Some(stop), _) => session.play_to(stop),
         (None, Some(_)) if has_revealed => {}
         (None, Some(reading)) => turn(session, reading, 1),

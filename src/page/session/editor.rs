@@ -72,7 +72,7 @@ impl SessionHandle {
     pub(super) fn show_editor(&self, opened: OpenedText) {
         browser::close_open_dialog();
         self.dispatch(LayoutAction::Uncover);
-        self.leave_run(false);
+        self.leave_run();
         self.dispatch(CourseAction::SetWorksheet(None));
         self.dispatch(EditorAction::Open(opened));
         self.enter(Screen::Editor);
@@ -217,7 +217,7 @@ impl SessionHandle {
     /// Returns to the editor as the user left it.
     pub fn return_to_editor(&self) {
         self.push_address(&Address::default());
-        self.leave_run(false);
+        self.leave_run();
         self.enter(Screen::Editor);
         self.write_editor_address();
     }

@@ -36,8 +36,8 @@ use crate::platform::browser;
 use crate::platform::client::{AnswerCallback, EngineClient, PendingRequest};
 use crate::state::event_log::{EventConsumer, EventFetcher};
 use crate::state::{
-    EngineFailure, IdentityRc, LayoutAction, PageAction, PageState, Screen, Selection,
-    SelectionAction,
+    EngineFailure, IdentityRc, LayoutAction, PageAction, PageState, PlaybackAction, Screen,
+    Selection, SelectionAction,
 };
 use crate::{script, texts};
 use bivalent_wire::intervention::Action;
@@ -250,7 +250,7 @@ impl SessionHandle {
             self.dispatch(PageAction::Recover);
         }
         let waits =
-            state.playback.playing && self.player.borrow().is_awaiting_response(response.id);
+            state.playback.is_advancing() && self.player.borrow().is_awaiting_response(response.id);
         if !waits {
             self.handle_deferred();
         }
@@ -273,7 +273,8 @@ impl SessionHandle {
 
     fn handle(&self, Response { id, answer, news }: Response, request: PendingRequest) {
         let is_of_playback = self.player.borrow_mut().complete_request(id);
-        let has_opened = request.opens && !matches!(answer, Answer::Error { .. });
+        let is_error = matches!(answer, Answer::Error { .. });
+        let has_opened = request.opens && !is_error;
         match &answer {
             _ if request.opens => self.count_opening(has_opened),
             Answer::View(view) if !request.edits => self.follow_program(view),
@@ -330,6 +331,7 @@ impl SessionHandle {
             | Answer::Checked(_)
             | Answer::Nothing => {}
         }
+        self.end_wait(id, is_error);
         self.settle_strikes(id, has_opened);
         self.continue_seek(id);
         self.fetch();
@@ -363,7 +365,7 @@ impl SessionHandle {
         if news.as_ref().is_some_and(|news| news.changed.is_some()) {
             self.fetcher.borrow_mut().reset();
         }
-        let is_playing = self.state().playback.playing;
+        let is_playing = self.state().playback.is_advancing();
         self.player.borrow_mut().show(&view, is_playing);
         self.schedule_url_update(view.link.clone());
         self.dispatch(PageAction::View(view.clone(), news));
@@ -392,8 +394,11 @@ impl SessionHandle {
     fn fetch(&self) {
         let state = self.state();
         let Some(view) = state.run_view() else { return };
-        let next =
-            self.fetcher.borrow_mut().next_range(&state.log, view.steps, !state.playback.playing);
+        let next = self.fetcher.borrow_mut().next_range(
+            &state.log,
+            view.steps,
+            !state.playback.is_playing(),
+        );
         if let Some((from, to)) = next {
             self.send_request(Command::Events { from, to });
         }
@@ -446,16 +451,8 @@ impl SessionHandle {
         {
             self.pause();
         }
-
-        // Playback must not stop at a step that was chosen for another branch.
-        let changes_branch = match command {
-            Command::Undo | Command::Redo | Command::Branch { .. } => true,
-            Command::Set { .. } | Command::Switch { .. } | Command::Edit { .. } => true,
-            Command::Intervene { .. } => self.is_paused_workbench(),
-            _ => false,
-        };
-        if changes_branch {
-            self.player.borrow_mut().prepare_for_open(false);
+        if command.opens() {
+            self.dispatch(PlaybackAction::Leave);
         }
         if command.opens() || matches!(command, Command::Set { .. } | Command::Switch { .. }) {
             self.dispatch(PageAction::ResetSelection);

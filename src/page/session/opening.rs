@@ -5,9 +5,11 @@ use super::screen::has_written_story;
 use super::{SessionHandle, api, lesson};
 use crate::platform::browser;
 use crate::state::address::{Address, EXERCISE, LESSON, Subject, bare_name};
+use crate::state::playback::Sequel;
 use crate::state::worksheet::OpenWorksheet;
 use crate::state::{
-    CourseAction, FigureAction, LayoutAction, OpenQuestion, PageAction, QuestionStart, Screen,
+    CourseAction, FigureAction, LayoutAction, OpenQuestion, PageAction, PlaybackAction,
+    QuestionStart, Screen,
 };
 use bivalent_wire::block::{is_bare_program, starts_function};
 use bivalent_wire::fragment::{self, LinkEncoding, LinkFragment};
@@ -114,7 +116,7 @@ impl SessionHandle {
     /// Restores a run's saved branch tree, or opens the scenario URL `link` if the tree can no
     /// longer be read.
     fn restore(&self, saved: String, screen: Screen, link: String) {
-        self.leave_run(false);
+        self.leave_run();
         let (session, enter) = (self.clone(), self.enter_when_opened(screen));
         self.send_request_then(Command::Restore { kept: saved }, move |answer| match answer {
             Answer::Error { .. } => session.open_on(screen, &link, false),
@@ -163,7 +165,7 @@ impl SessionHandle {
                 Answer::Error { message } => return on_error(message),
                 _ => return,
             };
-            session.leave_run(false);
+            session.leave_run();
             browser::close_open_dialog();
             session.dispatch(LayoutAction::Close);
             let screen = session.state().screen.for_next_run();
@@ -252,7 +254,7 @@ impl SessionHandle {
     fn restart_worker(&self) {
         self.restarts.set(self.restarts.get() + 1);
         self.is_taking_over.set(self.state().run_view().is_some_and(|view| view.program.is_some()));
-        self.leave_run(false);
+        self.leave_run();
         // The run comes back without its challenge.
         if self.state().screen == Screen::Home {
             self.enter(Screen::Play);
@@ -303,7 +305,7 @@ impl SessionHandle {
     }
 
     fn open_single_on(&self, screen: Screen, link: &str, autoplay: bool) {
-        self.leave_run(autoplay && !browser::prefers_reduced_motion());
+        self.leave_run();
         match Question::of_link(link) {
             Ok(question) => {
                 let asked = question.map(|question| OpenQuestion::new(link, question));
@@ -322,7 +324,9 @@ impl SessionHandle {
         } else {
             Command::Mend { link: link.clone() }
         };
-        self.send_request_then(open, move |answer| {
+        let plays = autoplay && !browser::prefers_reduced_motion();
+        let then = if plays { Sequel::Autoplay } else { Sequel::Resume };
+        self.send_and_wait(open, then, move |answer| {
             enter(answer);
             match answer {
                 Answer::View(view) => {
@@ -346,12 +350,9 @@ impl SessionHandle {
         });
     }
 
-    /// Stops playback and clears the state of the current run. With `autoplay`, the next run plays
-    /// as soon as it is loaded.
-    pub(super) fn leave_run(&self, autoplay: bool) {
-        self.pause();
-        self.player.borrow_mut().prepare_for_open(autoplay);
-        self.cancel_run_until();
+    /// Stops playback and clears the state of the current run.
+    pub(super) fn leave_run(&self) {
+        self.dispatch(PlaybackAction::Leave);
         self.dispatch(FigureAction::Leave);
         self.dispatch(CourseAction::SetSuspended(None));
         self.dispatch(CourseAction::SetQuestion(None));

@@ -3,6 +3,7 @@
 use super::SessionHandle;
 use crate::platform::browser;
 use crate::state::address::Address;
+use crate::state::playback::Sequel;
 use crate::state::{FigureAction, IdentityRc, LayoutAction, Screen, Selection, direct_action};
 use bivalent_wire::what_if::{Alternatives, Offer, WhatIfCommand};
 use bivalent_wire::{Answer, Command};
@@ -47,7 +48,6 @@ impl SessionHandle {
             // On a phone, the buttons are in a sheet that covers the picture.
             self.dispatch(LayoutAction::Close);
         }
-        self.player.borrow_mut().prepare_for_open(false);
         let (session, open) = (self.clone(), Command::Mend { link });
         self.prepare(&open);
         self.send_request_then(open, move |_| session.dispatch(FigureAction::WhatIf(what_if)));
@@ -95,11 +95,7 @@ impl SessionHandle {
     /// Applies an offered intervention, and plays on to its outcome.
     pub fn accept_offer(&self, offer: &Offer) {
         self.execute_command(Command::WhatIf(WhatIfCommand::Rewind { step: offer.step }));
-        let (session, intervene) = (self.clone(), Command::Intervene { act: offer.act.clone() });
-        self.send_request_then(intervene, move |answer| {
-            if matches!(answer, Answer::View(_)) {
-                session.player.borrow_mut().expect_outcome();
-            }
-        });
+        let intervene = Command::Intervene { act: offer.act.clone() };
+        self.send_and_wait(intervene, Sequel::PlayToOutcome, |_| {});
     }
 }

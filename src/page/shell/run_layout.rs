@@ -39,7 +39,8 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
     // The drawings update on every frame. Text is throttled to a readable rate.
     let state = &props.state;
     let latest = (state.run_view().cloned(), state.log.clone());
-    let calm: [_; THROTTLED_REGIONS] = use_throttle(latest, state.playback.playing, THROTTLE_MS);
+    let calm: [_; THROTTLED_REGIONS] =
+        use_throttle(latest, state.playback.is_playing(), THROTTLE_MS);
     let Some(view) = state.run_view() else {
         return html! {
             <div class="places waiting"><p role="status">{ texts::LOADING_RUN_TEXT.say(state.language) }</p></div>
@@ -78,14 +79,14 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
                 first={first.map(|tabs| renderer.pane(Pane::First, tabs, !is_narrow)).unwrap_or_default()}
                 second={second.map(|tabs| renderer.pane(Pane::Second, tabs, false))}
                 status={html! { <>
-                    if is_side_hidden && state.has_search_result() { <SearchResult state={state.clone()} /> }
-                    <StatusLine view={status.clone()} highlight={state.selection.highlight.clone()} playing={state.playback.playing}
-                        shows_outcome={is_side_hidden && !state.has_search_result()} />
+                    if is_side_hidden && state.search.is_some() { <SearchResult state={state.clone()} /> }
+                    <StatusLine view={status.clone()} highlight={state.selection.highlight.clone()} playing={state.playback.is_playing()}
+                        shows_outcome={is_side_hidden} />
                 </> }}
                 usual={if has_two_pictures { 50 } else { 57 }} alone={layout.maximized} />
             { notices(status, state.language) }
             { floating_menu(&page.session, state) }
-            <Timeline view={time.clone()} shows_script={state.script().is_some()} playing={state.playback.playing} speed={state.playback.speed}
+            <Timeline view={time.clone()} shows_script={state.script().is_some()} playing={state.playback.is_playing()} speed={state.playback.speed}
                 searching={state.playback.running_until.as_ref().map(|(_, from)| *from)} />
         </>
     }

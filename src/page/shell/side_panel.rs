@@ -31,7 +31,8 @@ pub fn SidePanel(props: &LayoutProps) -> Html {
     let is_narrow = use_is_narrow_layout();
     let mut state = props.state.clone();
     // Text is throttled to a readable rate during playback.
-    let [throttled] = use_throttle(state.run_view().cloned(), state.playback.playing, THROTTLE_MS);
+    let [throttled] =
+        use_throttle(state.run_view().cloned(), state.playback.is_playing(), THROTTLE_MS);
     if let (Some(Document::Run(view)), Some(throttled)) = (&mut state.document, throttled) {
         *view = throttled;
     }

@@ -186,7 +186,7 @@ impl PageState {
     pub fn is_time_stopped(&self) -> bool {
         let Some(challenge) = self.open_challenge() else { return false };
         let has_begun = self.challenge.stage != ChallengeStage::Introduction;
-        has_begun && !self.playback.playing && challenge.moment == Some(self.current_step())
+        has_begun && !self.playback.is_playing() && challenge.moment == Some(self.current_step())
     }
 
     /// True if only the visitor's moves take the open challenge's run forward.

@@ -84,6 +84,15 @@ impl FigureState {
 }
 
 impl PageState {
+    /// Returns the open what-if, once it has played to its end unchanged.
+    pub fn ended_what_if(&self) -> Option<&Alternative> {
+        self.figure.alternative().filter(|it| match &self.document {
+            Some(Document::Run(view)) => view.step == it.end && !view.script.is_changed,
+            Some(Document::History(view)) => !view.can_undo,
+            Some(Document::Overlay(_)) | None => false,
+        })
+    }
+
     /// Returns the figure in the link of the open document.
     pub fn open_figure(&self) -> Figure {
         self.scenario_url().map(|link| Figure::of_link(link)).unwrap_or_default()

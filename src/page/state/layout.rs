@@ -70,7 +70,7 @@ const PANELS_KEY: &str = "bivalent.panels";
 const SIDE_BY_SIDE: &str = "diagram";
 
 /// The visible dialog, tabs and panes.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct LayoutState {
     pub dialog: Option<Dialog>,
     /// True if the side panel covers the panes as a bottom sheet. Only the narrow layout uses it.
@@ -128,17 +128,8 @@ impl LayoutAction {
 impl LayoutState {
     /// Creates the layout from the stored list of views.
     fn with_stored_views(names: &str) -> Self {
-        Self {
-            dialog: None,
-            is_side_expanded: false,
-            chosen: Vec::new(),
-            is_side_by_side: names.split(' ').any(|name| name == SIDE_BY_SIDE),
-            maximized: None,
-            is_presenting: false,
-            is_blacked_out: false,
-            is_drawing_partition: false,
-            rules: RulesLayout::default(),
-        }
+        let is_side_by_side = names.split(' ').any(|name| name == SIDE_BY_SIDE);
+        Self { is_side_by_side, ..Self::default() }
     }
 
     /// Creates the initial layout, as it was on the last visit.

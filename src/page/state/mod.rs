@@ -13,12 +13,13 @@ mod focus;
 mod game;
 mod layout;
 mod lies;
+pub mod narration;
 mod navigation;
 pub mod outcome;
 pub mod overlay;
 pub mod pacing;
 pub mod panes;
-mod playback;
+pub mod playback;
 pub mod progress;
 mod question;
 pub mod reading;
@@ -82,7 +83,7 @@ pub enum EngineFailure {
 }
 
 /// The state from which all components render.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Default, PartialEq)]
 pub struct PageState {
     pub language: Language,
     pub theme: Theme,
@@ -209,27 +210,11 @@ impl PageState {
             language,
             theme,
             screen: if browser::is_embedded() { Screen::Embed } else { Screen::default() },
-            document: None,
             layout: LayoutState::load(),
-            selection: SelectionState::default(),
-            playback: PlaybackState::default(),
-            course: CourseState::default(),
             challenge: ChallengeState::load(),
-            game: GameState::default(),
-            figure: FigureState::default(),
-            editor: EditorState::default(),
-            navigation: NavigationState::default(),
-            gallery: None,
-            log: IdentityRc::new(EventCache::default()),
             shortcuts: browser::load_local(SHORTCUTS_STORAGE_KEY)
                 .is_none_or(|saved| saved != "off"),
-            refusals: BTreeMap::new(),
-            matrix: None,
-            search: None,
-            toast: None,
-            toast_help: None,
-            next_toast: 0,
-            failure: None,
+            ..Self::default()
         }
     }
 
@@ -288,7 +273,7 @@ impl PageState {
     /// is then out of date.
     fn dismiss_stale_toast(&mut self, link: &str) {
         let is_other = self.scenario_url().is_some_and(|before| before != link);
-        if is_other && !self.playback.playing {
+        if is_other && !self.playback.is_advancing() {
             self.toast = None;
         }
     }
@@ -392,7 +377,7 @@ impl Reducible for PageState {
                 }
             }
             PageAction::Playback(action) => {
-                state.selection.is_menu_open &= !matches!(action, PlaybackAction::Play(true));
+                state.selection.is_menu_open &= !matches!(action, PlaybackAction::Play);
                 state.playback.apply(action, self.run_view().map_or(0, |view| view.step));
             }
             PageAction::Course(action) => state.apply_course_action(action),
@@ -454,8 +439,12 @@ impl Reducible for PageState {
                 state.toast = state.toast.filter(|(shown, _)| *shown != number);
             }
             PageAction::Fail(failure) => {
+                // A worker that is only busy may still answer.
+                let is_busy = failure == EngineFailure::Unresponsive;
+                state
+                    .playback
+                    .apply(if is_busy { PlaybackAction::Halt } else { PlaybackAction::Pause }, 0);
                 state.failure = Some(failure);
-                state.playback.playing = false;
             }
             PageAction::Recover => {
                 state.failure = None;

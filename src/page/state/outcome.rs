@@ -2,12 +2,39 @@
 
 use super::PageState;
 use bivalent_wire::{
-    Answer, ChallengeVerdict, ChallengeView, Outcome, PropertyStatus, RunView, Story, VerdictStatus,
+    Answer, ChallengeVerdict, ChallengeView, Outcome, OutcomeKind, PropertyStatus, RunView, Story,
+    VerdictStatus,
 };
 
 /// Returns the outcome of the last action, once the run has reached it.
 pub fn reached_outcome(view: &RunView) -> Option<&Outcome> {
     view.outcome.as_ref().filter(|outcome| outcome.step <= view.step)
+}
+
+/// True if the run has yet to reach its outcome or its violation.
+pub fn is_result_ahead(view: &RunView) -> bool {
+    let violation = view.script.violation.as_ref().map(|violation| violation.step);
+    violation.max(halting_step(view)) > Some(view.step)
+}
+
+/// True if an outcome has earned a tick.
+pub fn has_survived(view: &RunView, outcome: &Outcome) -> bool {
+    match outcome.kind {
+        _ if outcome.is_forecast || outcome.is_unproved => false,
+        OutcomeKind::Safe => view.lanes.iter().all(|it| it.verdict == VerdictStatus::Holds),
+        kind => matches!(kind, OutcomeKind::Unchanged | OutcomeKind::Survived),
+    }
+}
+
+/// True if an outcome suggests a move, or is a failure that can be replayed or undone.
+pub fn has_button(view: &RunView, outcome: &Outcome) -> bool {
+    let has_move =
+        outcome.setting.is_some() || outcome.remedy.is_some() || outcome.earlier.is_some();
+    match outcome.kind {
+        _ if has_move => true,
+        OutcomeKind::Blocked | OutcomeKind::Partial | OutcomeKind::Stalled => view.can_undo,
+        kind => kind == OutcomeKind::Violated,
+    }
 }
 
 /// Returns the verdict of the run's challenge, which may lie ahead.
@@ -48,6 +75,34 @@ pub fn paced_outcome_step(state: &PageState) -> Option<u32> {
 /// Returns the property that the engine reports as failed.
 pub fn failed_property(view: &RunView) -> Option<&PropertyStatus> {
     view.lanes.iter().find(|property| Some(&property.name) == view.failed_property.as_ref())
+}
+
+/// Returns the violated property at which the run has stopped, until the visitor acts.
+pub fn standing_violation(state: &PageState) -> Option<&PropertyStatus> {
+    let view = state.run_view()?;
+    let property = failed_property(view).filter(|it| it.verdict == VerdictStatus::Violated)?;
+    let is_here = if state.open_challenge().is_some() {
+        // Until the verdict, the visitor still needs the messages.
+        verdict(view).is_some_and(|verdict| verdict.step == view.step)
+    } else {
+        let ends_script = view.step == view.script.length && !view.script.is_changed;
+        ends_script || property.strip.contains(&(view.step, VerdictStatus::Violated))
+    };
+
+    let is_acting = state.selection.is_menu_open || state.has_chosen_lies();
+    (is_here && !is_acting && !state.playback.is_passing()).then_some(property)
+}
+
+/// Returns the processes that conflict in the violation that is shown, if its property names them.
+pub fn conflicting_processes(state: &PageState) -> Option<&Vec<u32>> {
+    let view = state.run_view().filter(|_| state.open_challenge().is_none())?;
+    let highlight = state.selection.highlight.as_ref();
+    let highlighted =
+        highlight.and_then(|lit| view.lanes.iter().find(|it| it.name == lit.property));
+
+    let is_chosen = highlight.is_some_and(|highlight| highlight.is_expanded);
+    let property = if is_chosen { highlighted } else { standing_violation(state).or(highlighted) };
+    property?.conflicting.as_ref()
 }
 
 /// Returns the liveness property that the user's own faults make impossible at the current step.

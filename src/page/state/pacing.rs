@@ -74,7 +74,7 @@ pub enum PacingDecision {
 
 /// The playback position and pacing of a run.
 #[derive(Clone, Debug, Default)]
-pub struct Playback {
+pub struct Pacer {
     pub playhead: Playhead,
     /// True if the next step is played on the clock.
     on_clock: bool,
@@ -82,29 +82,34 @@ pub struct Playback {
     shown: u32,
     /// The id of the unanswered request for more steps. There is at most one.
     pub pending_request: Option<u32>,
-    destination: Option<Destination>,
+    deadline: Option<Deadline>,
     last_tick: Option<f64>,
 }
 
 /// A step that playback must reach in time. It plays faster if necessary, but never slower.
 #[derive(Clone, Copy, Debug)]
-pub struct Destination {
+pub struct Deadline {
     pub step: u32,
     /// The time that is left at normal speed, in milliseconds.
     pub within_ms: f64,
 }
 
-impl Playback {
-    pub fn start(&mut self, destination: Option<Destination>) {
-        (self.destination, self.last_tick) = (destination, None);
+impl Pacer {
+    pub fn start(&mut self, deadline: Option<Deadline>) {
+        (self.deadline, self.last_tick) = (deadline, None);
+    }
+
+    /// Replaces the time that is left until the deadline, if there is one.
+    pub fn allow(&mut self, within_ms: f64) {
+        self.deadline = self.deadline.map(|deadline| Deadline { within_ms, ..deadline });
     }
 
     /// Deducts the elapsed time, and returns the factor by which playback must hurry from `step` on.
     fn speedup(&mut self, step: u32, elapsed: f64) -> f64 {
-        let Some(destination) = &mut self.destination else { return 1.0 };
-        destination.within_ms = (destination.within_ms - elapsed).max(OVERDUE_MS);
-        let needed = f64::from(destination.step.saturating_sub(step)) * EVENT_MS;
-        (needed / destination.within_ms).max(1.0)
+        let Some(deadline) = &mut self.deadline else { return 1.0 };
+        deadline.within_ms = (deadline.within_ms - elapsed).max(OVERDUE_MS);
+        let needed = f64::from(deadline.step.saturating_sub(step)) * EVENT_MS;
+        (needed / deadline.within_ms).max(1.0)
     }
 
     /// Returns the state that the network view needs to animate messages.
@@ -263,48 +268,45 @@ mod tests {
 
     #[test]
     fn step_is_requested_once_when_due() {
-        let mut playback = Playback::default();
-        let frames = |playback: &mut Playback, from: u32| {
+        let mut pacer = Pacer::default();
+        let frames = |pacer: &mut Pacer, from: u32| {
             (0..).map(|nth| f64::from(from + nth * 100)).find(|now| {
-                playback.tick(*now, &view(0), NORMAL_SPEED_INDEX, false) != PacingDecision::Wait
+                pacer.tick(*now, &view(0), NORMAL_SPEED_INDEX, false) != PacingDecision::Wait
             })
         };
-        assert_eq!(frames(&mut playback, 0), Some(500.0));
-        playback.pending_request = Some(1);
-        assert_eq!(playback.tick(600.0, &view(0), NORMAL_SPEED_INDEX, false), PacingDecision::Wait);
-        assert_eq!(playback.playhead.step, 1.0, "the picture waits for the answer");
+        assert_eq!(frames(&mut pacer, 0), Some(500.0));
+        pacer.pending_request = Some(1);
+        assert_eq!(pacer.tick(600.0, &view(0), NORMAL_SPEED_INDEX, false), PacingDecision::Wait);
+        assert_eq!(pacer.playhead.step, 1.0, "the picture waits for the answer");
     }
 
     #[test]
     fn distant_target_plays_faster() {
-        let mut playback = Playback::default();
-        playback.start(Some(Destination { step: 400, within_ms: PLAY_TO_MS }));
-        playback.tick(0.0, &view(0), NORMAL_SPEED_INDEX, false);
-        assert_eq!(
-            playback.tick(50.0, &view(0), NORMAL_SPEED_INDEX, false),
-            PacingDecision::Steps(1)
-        );
-        playback.start(None);
-        playback.show(&view(1), true);
-        playback.tick(100.0, &view(1), NORMAL_SPEED_INDEX, false);
-        assert_eq!(playback.tick(150.0, &view(1), NORMAL_SPEED_INDEX, false), PacingDecision::Wait);
+        let mut pacer = Pacer::default();
+        pacer.start(Some(Deadline { step: 400, within_ms: PLAY_TO_MS }));
+        pacer.tick(0.0, &view(0), NORMAL_SPEED_INDEX, false);
+        assert_eq!(pacer.tick(50.0, &view(0), NORMAL_SPEED_INDEX, false), PacingDecision::Steps(1));
+        pacer.start(None);
+        pacer.show(&view(1), true);
+        pacer.tick(100.0, &view(1), NORMAL_SPEED_INDEX, false);
+        assert_eq!(pacer.tick(150.0, &view(1), NORMAL_SPEED_INDEX, false), PacingDecision::Wait);
     }
 
     #[test]
     fn reduced_motion_limits_the_fastest_speed() {
-        let mut playback = Playback::default();
+        let mut pacer = Pacer::default();
         let fastest = PLAYBACK_SPEEDS.len() - 1;
-        playback.tick(0.0, &view(0), fastest, true);
-        assert_eq!(playback.tick(100.0, &view(0), fastest, true), PacingDecision::Wait);
+        pacer.tick(0.0, &view(0), fastest, true);
+        assert_eq!(pacer.tick(100.0, &view(0), fastest, true), PacingDecision::Wait);
     }
 
     #[test]
     fn playhead_follows_the_displayed_step() {
         let playhead = Playhead { step: 7.4, time: 0.0 };
-        let mut playback = Playback { playhead, ..Playback::default() };
-        playback.show(&view(7), false);
-        assert_eq!(playback.playhead.step, 7.4);
-        playback.show(&view(3), false);
-        assert_eq!(playback.playhead.step, 3.0);
+        let mut pacer = Pacer { playhead, ..Pacer::default() };
+        pacer.show(&view(7), false);
+        assert_eq!(pacer.playhead.step, 7.4);
+        pacer.show(&view(3), false);
+        assert_eq!(pacer.playhead.step, 3.0);
     }
 }

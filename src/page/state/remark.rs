@@ -1,6 +1,7 @@
 //! The remarks that tell a run while it plays: captions, the user's actions and milestones.
 
-use bivalent_wire::{ActionKind, RunView, StepNote, Stop};
+use bivalent_wire::words::Language;
+use bivalent_wire::{ActionKind, RunView, StepNote, Stop, say};
 
 /// The least time for which a remark stays while the consequences of an action play, in
 /// milliseconds.
@@ -21,6 +22,14 @@ pub enum RemarkKind {
     Action(ActionKind),
     /// A milestone, with a title that can be read in passing: `p0 becomes leader`.
     Milestone(String),
+}
+
+impl Remark {
+    /// Shortens a milestone to its title, for a reader whose eyes are on the picture.
+    pub fn in_passing(self, language: Language) -> Self {
+        let RemarkKind::Milestone(title) = &self.kind else { return self };
+        Self { text: say!(language, "{title}.", "{title}。"), ..self }
+    }
 }
 
 /// Returns the captions of the run's stops.

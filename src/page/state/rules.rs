@@ -3,6 +3,7 @@
 use super::{PageState, Screen};
 use crate::platform::browser;
 use bivalent_wire::rules::{RuleList, Settings, Switch};
+use bivalent_wire::{ScenarioView, VerdictStatus};
 
 /// The storage key of the visitor's choice to show the rules beside the picture.
 const STORAGE_KEY: &str = "bivalent.rules";
@@ -53,6 +54,29 @@ impl PageState {
     /// Returns the switch whose clause is off in the open run.
     pub fn off_switch(&self) -> Option<&Switch> {
         self.rules()?.off_switch(self.run_view()?)
+    }
+
+    /// Returns the prepared run of the clause that is off, and whether it is the open run.
+    fn prepared_run(&self) -> Option<(&ScenarioView, bool)> {
+        let (view, name) = (self.run_view()?, &self.off_switch()?.scenario);
+        let mut all = self.gallery.as_ref()?.scenarios(&view.protocol).into_iter();
+        Some((all.find(|it| it.name == *name)?, view.scenario.as_ref() == Some(name)))
+    }
+
+    /// Returns the run that *Show me* opens.
+    pub fn run_to_show(&self) -> Option<&ScenarioView> {
+        self.prepared_run().and_then(|(run, is_open)| (!is_open).then_some(run))
+    }
+
+    /// True if the run has failed, and lacks a rule that can be restored.
+    pub fn fails_without_rule(&self) -> bool {
+        let Some(view) = self.run_view() else { return false };
+        let is_violated = view.lanes.iter().any(|it| it.verdict == VerdictStatus::Violated);
+        // A prepared run that only stalls has no step at which it fails.
+        let stalls = self.prepared_run().is_some_and(|(run, is_open)| {
+            is_open && run.expect.iter().all(|it| it.verdict != VerdictStatus::Violated)
+        });
+        (is_violated || stalls) && !self.restoring_settings().is_empty()
     }
 
     /// Returns the settings that repair what a challenge's win has exploited, or else remove the

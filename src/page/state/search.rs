@@ -72,11 +72,6 @@ impl SearchState {
 }
 
 impl PageState {
-    /// True while a search or its result takes the place of the sentence.
-    pub fn has_search_result(&self) -> bool {
-        self.search.is_some()
-    }
-
     /// Returns the counterexample that the current branch replays, if any.
     pub fn current_counterexample(&self) -> Option<&Counterexample> {
         match &self.search.as_ref()?.status {

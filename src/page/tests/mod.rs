@@ -1,5 +1,7 @@
 //! Tests that span several modules.
 
 mod layers;
+mod modes;
+mod narration;
 mod outcomes;
 mod playback;

@@ -1,8 +1,10 @@
 //! Tests the pace and the time from an action to its outcome against the real worker.
 
 use super::playback::{FRAME_MS, ask, open};
-use crate::state::pacing::{Destination, NORMAL_SPEED_INDEX, OUTCOME_MS, PacingDecision, Playback};
+use crate::state::pacing::{Deadline, NORMAL_SPEED_INDEX, OUTCOME_MS, Pacer, PacingDecision};
+use crate::state::remark::{latest_remark, stop_captions};
 use bivalent_playground::worker::Worker;
+use bivalent_wire::words::Language::English;
 use bivalent_wire::{Answer, Command, Move, OutcomeKind, RunView};
 use std::collections::BTreeMap;
 
@@ -24,6 +26,8 @@ struct Consequences {
     flights: Vec<u32>,
     /// The same without routine messages, such as heartbeats.
     notable_flights: Vec<u32>,
+    /// Each remark, with the time for which it is the latest.
+    remarks: Vec<(String, u32)>,
 }
 
 fn view_after(worker: &mut Worker, command: Command) -> RunView {
@@ -42,22 +46,23 @@ fn play_to_outcome(link: &str, act: &str, deadline_ms: Option<f64>) -> Consequen
     let outcome = view.outcome.clone().expect("every action has an outcome");
     let step = outcome.step;
 
-    let mut playback = Playback::default();
-    playback.show(&view, false);
-    playback.start(deadline_ms.map(|within_ms| Destination { step, within_ms }));
+    let mut pacer = Pacer::default();
+    pacer.show(&view, false);
+    pacer.start(deadline_ms.map(|within_ms| Deadline { step, within_ms }));
 
     let mut milliseconds = 0;
     let mut departures = BTreeMap::new();
     let mut flights = Vec::new();
     let mut notable_flights = Vec::new();
+    let mut remarks: Vec<(String, u32)> = Vec::new();
     while view.step < step {
-        match playback.tick(f64::from(milliseconds), &view, NORMAL_SPEED_INDEX, false) {
+        match pacer.tick(f64::from(milliseconds), &view, NORMAL_SPEED_INDEX, false) {
             PacingDecision::Wait => {}
             PacingDecision::Stop => panic!("{link} ends before the outcome of {act}"),
             PacingDecision::Steps(steps) => {
                 let before = view.step;
                 view = view_after(worker, Command::Step { steps: steps.min(step - before) });
-                playback.show(&view, true);
+                pacer.show(&view, true);
 
                 let arrived =
                     departures.extract_if(.., |id: &String, _| view.message(id).is_none());
@@ -75,10 +80,17 @@ fn play_to_outcome(link: &str, act: &str, deadline_ms: Option<f64>) -> Consequen
             }
         }
         milliseconds += FRAME_MS;
+
+        let remark = latest_remark(&view, &stop_captions(&view), true);
+        let text = remark.map(|it| it.in_passing(English).text).unwrap_or_default();
+        match remarks.last_mut() {
+            Some((last, time)) if *last == text => *time += FRAME_MS,
+            _ => remarks.push((text, FRAME_MS)),
+        }
     }
     flights.sort_unstable();
     notable_flights.sort_unstable();
-    Consequences { kind: outcome.kind, milliseconds, flights, notable_flights }
+    Consequences { kind: outcome.kind, milliseconds, flights, notable_flights, remarks }
 }
 
 #[test]
@@ -127,5 +139,18 @@ fn blocked_run_gets_its_verdict_without_long_retries() {
         let Consequences { kind, milliseconds, .. } = play_to_outcome(link, act, None);
         assert_eq!(kind, OutcomeKind::Blocked, "{link} with {act}");
         assert!(milliseconds <= 15_000, "{link} with {act}: {milliseconds} ms");
+    }
+}
+
+#[test]
+fn no_remark_stands_for_more_than_ten_seconds() {
+    let pastry = "#v1/pastry?n=12&ids=0010,0210,1020,1300,2001,2130,2210,2302,2320,2331,3110,3300\
+        &do=ask.1.lookup.2332&at=1";
+    let one_hop = "#v1/one-hop?ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&do=ask.11.join&at=42";
+    let paxos = "#v1/paxos?proposers=1&backoff=on&at=1";
+    for (link, act) in [(paxos, "lag.0.800"), (one_hop, "crash.3"), (pastry, "crash.7")] {
+        let Consequences { remarks, .. } = play_to_outcome(link, act, None);
+        assert!(remarks.len() > 1, "{link}: {remarks:?}");
+        assert!(remarks.iter().all(|(_, time)| *time <= 10_000), "{link}: {remarks:?}");
     }
 }

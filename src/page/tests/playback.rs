@@ -1,6 +1,6 @@
 //! Tests playback timing against the real worker, with a frame every 16 ms.
 
-use crate::state::pacing::{NORMAL_SPEED_INDEX, PLAYBACK_SPEEDS, PacingDecision, Playback};
+use crate::state::pacing::{NORMAL_SPEED_INDEX, PLAYBACK_SPEEDS, Pacer, PacingDecision};
 use bivalent_draw::{PreviousFrame, Size, StageLayout, StageViewport};
 use bivalent_playground as session;
 use bivalent_playground::worker::Worker;
@@ -53,19 +53,19 @@ fn play(link: &str, speed: usize) -> PlayedRun {
 fn watch(
     link: &str,
     speed: usize,
-    on_frame: &mut dyn FnMut(&IdentityRc<RunView>, &Playback),
+    on_frame: &mut dyn FnMut(&IdentityRc<RunView>, &Pacer),
 ) -> PlayedRun {
     let mut worker = Worker::default();
-    let mut playback = Playback::default();
+    let mut pacer = Pacer::default();
     let mut last = IdentityRc::new(open(&mut worker, link));
     let end = last.step + MAX_STEPS;
     let mut steps = Vec::new();
     let mut shown = 0;
-    playback.show(&last, false);
-    playback.start(None);
+    pacer.show(&last, false);
+    pacer.start(None);
     for now in (0..).step_by(FRAME_MS as usize) {
-        let wish = playback.tick(f64::from(now), &last, speed, false);
-        on_frame(&last, &playback);
+        let wish = pacer.tick(f64::from(now), &last, speed, false);
+        on_frame(&last, &pacer);
         match wish {
             _ if last.step >= end => break,
             PacingDecision::Wait => assert!(now - shown < 5000, "{link} hangs at {}", last.step),
@@ -75,10 +75,10 @@ fn watch(
                 let Answer::Ran { view, met } = ask(&mut worker, command) else {
                     panic!("{link}: no run");
                 };
-                let on_clock = playback.animation_state(true).on_clock;
+                let on_clock = pacer.animation_state(true).on_clock;
                 steps.extend(last.coming.clone().map(|coming| (coming, now - shown, on_clock)));
                 (last, shown) = (IdentityRc::new(*view), now);
-                playback.show(&last, true);
+                pacer.show(&last, true);
                 if met {
                     return PlayedRun { steps, violated: true, last };
                 }
@@ -94,11 +94,11 @@ fn still_fraction(link: &str) -> f64 {
     let mut drawn = PreviousFrame::default();
     let mut places = BTreeMap::new();
     let (mut still, mut all) = (0, 0);
-    watch(link, NORMAL_SPEED_INDEX, &mut |view, playback| {
-        let playhead = playback.playhead;
+    watch(link, NORMAL_SPEED_INDEX, &mut |view, pacer| {
+        let playhead = pacer.playhead;
         let picture = drawn.layout.clone().filter(|it| it.view == *view).unwrap_or_else(|| {
             let frame = StageViewport::new(Size::new(600.0, 560.0), &view.processes);
-            let motion = Some(playback.animation_state(true));
+            let motion = Some(pacer.animation_state(true));
             Rc::new(StageLayout::new(view, frame, Language::English, &[], None, motion, &drawn))
         });
         let positions = picture.message_positions(playhead);

@@ -148,7 +148,13 @@ fn proposal<'a>(
     let quorum = quorums.noun(step.processes).say(language);
     let sentence =
         say!(language, "It counts a {quorum}, and {choice}.", "它凑齐了{quorum}，{choice}。");
-    EventLabel { sentence: Some(sentence), ..EventLabel::default().with_note(note) }
+
+    // After timeouts, it is news that a ballot gets through.
+    let p = step.process;
+    let has_retried = past.iter().any(|it| matches!(it.trigger, Trigger::Timer(Timer::Retry)));
+    let milestone = has_retried
+        .then(|| say!(language, "{p} {note} in ballot {ballot}", "{p} 在第 {ballot} 轮{note}"));
+    EventLabel { sentence: Some(sentence), milestone, ..EventLabel::default().with_note(note) }
 }
 
 /// Labels an acceptor's refusal to vote. Such refusals keep duelling proposers from deciding.

@@ -4,6 +4,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 /// A reference-counted pointer to a large value. Equality compares the address, not the contents.
+#[derive(Default)]
 pub struct IdentityRc<T>(Rc<T>);
 
 impl<T> IdentityRc<T> {

@@ -47,7 +47,7 @@ pub fn lesson_text(state: &PageState, reading: &OpenLesson, tools: Html) -> Html
                 <SectionText key={format!("{}/{}", lesson.id, reading.beat)} lesson={lesson.clone()} reading={reading.clone()}
                     is_at_end={document.is_some_and(|document| is_at_end(document, section))}
                     step={state.run_view().filter(|_| reading.is_playing_out()).map(|view| view.step)}
-                    is_playing={state.playback.playing} link={judged_link(state, reading)}
+                    is_playing={state.playback.is_playing()} link={judged_link(state, reading)}
                     has_replay={state.section_challenge().is_some_and(|it| it.repair.is_some())} {tools} />
             } else {
                 <p role="status">{ LOADING.say(state.language) }</p>

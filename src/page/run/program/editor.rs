@@ -165,7 +165,7 @@ impl ProgramEditor {
         // An earlier edit may still be about to replace the running program.
         let is_settled = last.as_ref() == Some(&source)
             || self.session.is_idle()
-            || self.session.state().has_search_result();
+            || self.session.state().search.is_some();
         if is_running && is_settled && !is_forced {
             edits.is_pending = false;
             return self.diagnostics.set(None);

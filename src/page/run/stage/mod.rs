@@ -4,6 +4,7 @@
 //! `draw::network` defines its appearance. This module re-renders the parts that changed, animates
 //! them during playback, and turns pointer and keyboard input into actions on the run.
 
+mod arrivals;
 mod challenge;
 mod hooks;
 mod keys;
@@ -12,6 +13,7 @@ mod offer;
 mod parts;
 mod pointer;
 
+use self::arrivals::Arrivals;
 use self::challenge::challenge_marks;
 use self::hooks::{
     use_aimed_message, use_focus_retention, use_message_animation, use_network_layout,
@@ -29,6 +31,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::touch::{use_second_finger, use_touch_drag};
 use crate::platform::viewport::use_element_size;
+use crate::state::outcome::{conflicting_processes, standing_violation};
 use crate::state::{
     ActionRejectionReasons, Dialog, IdentityRc, LayoutAction, PageState, PropertyHighlight,
     Selection,
@@ -81,7 +84,8 @@ pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Htm
         <NetworkView view={view.clone()} armed={state.layout.is_drawing_partition} log={state.log.clone()}
             selected={state.selection.selected.clone()} menu={state.selection.is_menu_in_network()} refusals={state.refusals.clone()}
             max_zoom={state.is_simple().then(|| max_zoom(state))} {invites} hinted={state.hinted_item()} struck={state.selection.struck.clone()} lies={state.lie_choices()}
-            playing={state.playback.playing} hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
+            is_at_violation={standing_violation(state).is_some()} conflicting={conflicting_processes(state).cloned()}
+            playing={state.playback.is_playing()} hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
     }
 }
 
@@ -111,6 +115,10 @@ pub struct NetworkViewProps {
     pub hovered_step: Option<u32>,
     /// The property whose supporting events are highlighted.
     pub highlight: Option<PropertyHighlight>,
+    /// True if the run has stopped at a violation, so that the messages in flight fade.
+    pub is_at_violation: bool,
+    /// The processes that get a ring in place of those of the highlighted events.
+    pub conflicting: Option<Vec<u32>>,
     /// The id of the current error toast. A new one resets a drag that the engine rejected.
     pub toast_id: Option<u32>,
 }
@@ -204,6 +212,8 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         aimed.is_some().then_some("aiming"),
         if armed { "armed" } else { "is-interactive" },
         pull.dragged_process().is_some().then_some("dragging"),
+        props.is_at_violation.then_some("at-violation"),
+        props.conflicting.is_some().then_some("has-conflict"),
         picture.glides().then_some("glides")
     );
     html! {
@@ -226,6 +236,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                         <Drawing element={links.lines} />
                         <Drawing element={tracks(&picture)} />
                         <Drawing element={links.labels} />
+                        <Arrivals picture={picture.clone()} log={props.log.clone()} />
                         { for around.iter().flatten().map(render_svg_element) }
                         { renderer.drag_preview() }
                         <g>
@@ -317,6 +328,9 @@ impl StageRenderer<'_> {
 
     /// Returns the processes involved in the events that prove the highlighted property's verdict.
     fn witness_processes(&self) -> BTreeSet<u32> {
+        if let Some(conflicting) = &self.props.conflicting {
+            return conflicting.iter().copied().collect();
+        }
         let steps = self.props.highlight.iter().flat_map(|lit| &lit.witness);
         steps.filter_map(|step| self.props.log.get(step)?.process).collect()
     }

@@ -2,12 +2,13 @@
 //! *Hint*.
 
 use super::bar::{HINT, PRIMARY, SECONDARY, TRY_AGAIN};
-use super::sentence::{WAITING, plain, with_hint, without_star};
+use super::sentence::{WAITING, with_hint, without_star};
 use crate::components::sentence::{Sentence, SentenceProps, Tone};
 use crate::components::session_button;
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::rules::rule_chip;
+use crate::run::narration::plain;
 use crate::session::SessionHandle;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::{ChallengeAction, PageState};

@@ -5,9 +5,11 @@ use crate::components::icons;
 use crate::components::sentence::{SentenceProps, Tone};
 use crate::platform::browser;
 use crate::rules::difference_sentence;
-use crate::run::narration::{narrate, stop_captions};
+use crate::run::narration::{plain, wording};
 use crate::screen::card::crash_note;
 use crate::screen::lies;
+use crate::state::narration::{Place, narrate};
+use crate::state::remark::stop_captions;
 use crate::state::{ChallengeStage, PageState, Screen};
 use crate::texts;
 use bivalent_wire::words::Phrase;
@@ -78,10 +80,6 @@ pub(super) fn with_hint(
     SentenceProps {
         hint: say!(state.language, "Hint: {hint}", "提示：{hint}").into(), ..sentence
     }
-}
-
-pub(super) fn plain(text: &str) -> SentenceProps {
-    SentenceProps { text: text.to_owned().into(), ..SentenceProps::default() }
 }
 
 /// Returns the sentence while time stands still. Until the first move, its headline is the lead.
@@ -155,7 +153,7 @@ fn before_verdict(state: &PageState, view: &RunView, challenge: &ChallengeView) 
         let made = view.screen.acted.iter().filter(|action| action.step <= view.step);
         let made: Vec<&str> = made.map(|action| action.text.as_str()).collect();
         return match made[..] {
-            _ if !state.playback.playing && view.step > 0 => plain(&view.happened),
+            _ if !state.playback.is_playing() && view.step > 0 => plain(&view.happened),
             [] => plain(RUNNING.say(language)),
             _ => plain(&made.join(language.gap())),
         };
@@ -168,7 +166,9 @@ fn before_verdict(state: &PageState, view: &RunView, challenge: &ChallengeView) 
     }
 
     // A result that the visitor has not caused must not look like a win.
-    let mut sentence = narrate(state, view, &stop_captions(view), None);
+    let captions = &stop_captions(view);
+    let (line, _) = narrate(state, view, Place { captions, ..Place::default() });
+    let mut sentence = wording(state, view, &line);
     if sentence.tone != Tone::Watching {
         (sentence.tone, sentence.mark) = (Tone::Watching, None);
     }

@@ -13,6 +13,7 @@ use self::picture::StoryPicture;
 use self::start::use_original_story;
 use super::card::{self, Card};
 use super::play::action_row;
+use super::sentence::sentence;
 use super::track::{Track, play_toggle, run_track};
 use crate::components::sentence::Sentence;
 use crate::context::use_page_context;
@@ -22,6 +23,7 @@ use crate::figure::verdict_chip;
 use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
 use crate::shell::header::use_tab_title;
 use crate::shell::run_layout::LayoutProps;
+use crate::state::narration::{Buttons, Place};
 use crate::state::{Document, PageState};
 use bivalent_draw::capitalized;
 use bivalent_wire::figure::Figure;
@@ -49,7 +51,7 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     figure.to = Some(if story.is_some() { end } else { 0 });
     let fork = alternative.map(|it| it.what_if.fork);
     let played = Figure { from: fork.or(figure.from), ..figure.clone() };
-    let playback = use_figure_playback(session, state, Some(Rc::new(played)));
+    use_figure_playback(session, state, Some(Rc::new(played)));
 
     let is_run = state.run_view().is_some();
     let challenge = StoryChallenge::addressed(page);
@@ -63,15 +65,15 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     let last = state.document.as_ref().map_or(0, last_frame);
     let frames = use_frames(state.scenario_url().cloned(), last);
     let (frame, set_frames) = (frames.current, frames.setter());
-    let is_running = playback.is_running || frames.is_playing;
+    let is_running = !state.playback.is_paused() || frames.is_playing;
     let has_played = use_mut_ref(|| false);
     if is_run && story.is_none() {
         return html! { <main class="screen" aria-busy="true" /> };
     }
     let (playing, start) = (session.clone(), fork.or(figure.from).unwrap_or(0));
-    let play = move |()| match has_played.replace(true) || playback.is_running {
+    let play = move |()| match has_played.replace(true) || is_running {
         _ if !is_run => frames.set(frames.toggled(start)),
-        true => playback.toggle(),
+        true => playing.toggle_playback(),
         false => playing.play_from(Some(start)),
     };
     let play = play_toggle(is_running, language, Callback::from(play));
@@ -108,9 +110,9 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
         let told = story.as_ref().and_then(|story| with_outcome_of(story, view));
         let told = told.as_ref().unwrap_or(view);
         // The button of a challenge takes the place of the outcome's.
-        let has_button = can_act && challenge.is_none();
-        card.sentence =
-            card::search_or(state, card::sentence(session, told, &captions, has_button));
+        let buttons = if can_act && challenge.is_none() { Buttons::OfRun } else { Buttons::None };
+        let place = Place { captions: &captions, buttons, ..Place::default() };
+        card.sentence = sentence(session, told, place);
         card.track = html! { <>{ play }{ run_track(session, view, steps, &captions) }</> };
     } else {
         let stops: Vec<u32> = captions.iter().map(|caption| caption.step.min(last)).collect();

@@ -2,14 +2,15 @@
 
 mod remarks;
 
-use self::remarks::RemarkTimer;
 use super::SessionHandle;
 use crate::platform::browser;
 use crate::platform::client::PendingRequest;
 use crate::state::outcome::{halting_step, paced_outcome_step, reached_outcome};
-use crate::state::pacing::{Destination, OUTCOME_MS, PLAY_TO_MS, PacingDecision, Playback};
+use crate::state::pacing::{Deadline, OUTCOME_MS, PLAY_TO_MS, Pacer, PacingDecision};
+use crate::state::playback::{Chooser, Destination, Mode, Position, Sequel};
 use crate::state::{
     PageAction, PageState, PlaybackAction, PropertyHighlight, Selection, SelectionAction,
+    current_branch_id,
 };
 use crate::texts;
 use bivalent_draw::{Playhead, StageMotion};
@@ -29,20 +30,6 @@ const MENUS: &str = ".menu, .arrow-menu";
 
 /// A callback that receives the playback position on every frame.
 pub type PlayheadListener = Rc<dyn Fn(Playhead)>;
-
-#[derive(Clone, Copy, PartialEq)]
-enum AfterLookup {
-    Pause,
-    Continue,
-}
-
-/// The reason for a pause that only serves to choose an action.
-#[derive(Clone, Copy, PartialEq)]
-enum Interruption {
-    /// The pointer has pressed a process, or is dragging.
-    Gesture,
-    Menu,
-}
 
 fn has_running_lookup(view: &RunView) -> bool {
     let lookup = view.overlay.as_ref().and_then(|space| space.lookup.as_ref());
@@ -73,22 +60,12 @@ fn awaits_other_violation(state: &PageState, view: &RunView) -> bool {
     intact.any(|property| task.condition.contains(&format!("{} is violated", property.name)))
 }
 
-/// The state of playback and seeking.
+/// The clock, timers and requests that carry out the [`PlaybackState`](crate::state::PlaybackState).
 #[derive(Default)]
 pub(super) struct Player {
-    playback: Playback,
-    /// True if the run being opened should play as soon as it is loaded.
-    autoplay: bool,
-    /// True if the next view is that of an action, and plays on to its outcome.
-    expects_outcome: bool,
-    /// The reason for the last pause, unless the user asked for it.
-    interruption: Option<Interruption>,
-    /// The step at which playback should pause.
-    stop_at: Option<u32>,
+    pacer: Pacer,
     /// The last step of the figure that is shown. Its own playback pauses or repeats there.
     figure_end: Option<u32>,
-    /// The action of playback when the lookup that it follows has ended.
-    after_lookup: Option<AfterLookup>,
     /// The id of the unanswered seek request, and the latest step that the user has asked for
     /// since.
     seeking: Option<(u32, Option<u32>)>,
@@ -98,48 +75,41 @@ pub(super) struct Player {
     /// True while the user aims at a message or holds a process.
     is_clock_held: bool,
     playhead_listener: Option<PlayheadListener>,
-    remark_timer: RemarkTimer,
+    /// The id of the latest timer. Timers cannot be cancelled, so each checks that it still counts.
+    last_timer: u32,
+    /// The timer that runs while the remark is being read.
+    remark_timer: Option<u32>,
 }
 
 impl Player {
-    /// Resets the autoplay and stop settings for a run that is about to be opened.
-    pub fn prepare_for_open(&mut self, autoplay: bool) {
-        (self.autoplay, self.stop_at, self.after_lookup) = (autoplay, None, None);
-    }
-
-    pub fn expect_outcome(&mut self) {
-        self.prepare_for_open(false);
-        self.expects_outcome = true;
-    }
-
-    /// True on the way to a given step or to a lookup's answer, where nothing else pauses playback.
-    fn has_destination(&self) -> bool {
-        self.stop_at.is_some() || self.after_lookup.is_some()
+    fn new_timer(&mut self) -> u32 {
+        self.last_timer = self.last_timer.wrapping_add(1);
+        self.last_timer
     }
 
     /// Moves the playback position to the step that is now shown.
     pub fn show(&mut self, view: &RunView, is_playing: bool) {
-        self.playback.show(view, is_playing);
+        self.pacer.show(view, is_playing);
     }
 
     /// Forgets all unanswered requests, because the worker has terminated.
     pub fn clear_pending_requests(&mut self) {
-        (self.playback.pending_request, self.seeking, self.deferred) = (None, None, None);
+        (self.pacer.pending_request, self.seeking, self.deferred) = (None, None, None);
     }
 
     /// Returns true if playback is waiting for the response to request `id`.
     pub fn is_awaiting_response(&self, id: u32) -> bool {
-        self.playback.pending_request == Some(id)
+        self.pacer.pending_request == Some(id)
     }
 
     /// Marks request `id` as answered. Returns true if playback was waiting for it.
     pub fn complete_request(&mut self, id: u32) -> bool {
-        self.playback.pending_request.take_if(|request_id| *request_id == id).is_some()
+        self.pacer.pending_request.take_if(|request_id| *request_id == id).is_some()
     }
 
     fn notify_playhead(&self) {
         if let Some(listener) = &self.playhead_listener {
-            listener(self.playback.playhead);
+            listener(self.pacer.playhead);
         }
     }
 }
@@ -147,8 +117,8 @@ impl Player {
 impl SessionHandle {
     /// Returns the animation state, or `None` if the user prefers reduced motion.
     pub fn animation_state(&self) -> Option<StageMotion> {
-        let playing = self.state().playback.playing;
-        let motion = || self.player.borrow().playback.animation_state(playing);
+        let playing = self.state().playback.is_playing();
+        let motion = || self.player.borrow().pacer.animation_state(playing);
         (!browser::prefers_reduced_motion()).then(motion)
     }
 
@@ -188,6 +158,10 @@ impl SessionHandle {
         if state.is_stepped() {
             return;
         }
+        // The view is about to be replaced, so it does not say how to play.
+        if matches!(state.playback.mode(), Mode::Awaiting(_)) {
+            return self.dispatch(PlaybackAction::Play);
+        }
         if state.has_chosen_lies() {
             return self.send_lies();
         }
@@ -202,48 +176,90 @@ impl SessionHandle {
         let state = self.state();
         let Some(view) = state.run_view().cloned() else { return };
         let is_empty = view.quiescent && view.step == 0;
-        if is_empty || state.playback.playing {
+        if is_empty || state.playback.is_playing() {
             return;
         }
-        self.dispatch(PlaybackAction::Play(true));
-        {
-            let player = &mut *self.player.borrow_mut();
-            let start = step.unwrap_or(view.step);
-            let seeks_outcome = if state.is_simple() {
-                // An author's figure has its own end.
-                player.figure_end.is_none() && (view.script.is_changed || !browser::is_embedded())
-            } else {
-                // Until then, the workbench pauses at each stop.
-                has_passed_actions(&view, start)
-            };
-            let has_outcomes = state.is_free_play() || state.open_challenge().is_some();
-            let is_open_ended = has_outcomes && seeks_outcome;
-            let ahead = halting_step(&view).filter(|end| is_open_ended && *end > start);
-            player.stop_at = player.stop_at.or(ahead);
-            let within_ms =
-                if std::mem::take(&mut player.expects_outcome) { OUTCOME_MS } else { PLAY_TO_MS };
-            let deadline = player.stop_at.filter(|step| Some(*step) != paced_outcome_step(&state));
-            player.playback.start(deadline.map(|step| Destination { step, within_ms }));
+        self.dispatch(PlaybackAction::Play);
+
+        let stop = state.playback.stop().or(self.outcome_ahead(&view, step.unwrap_or(view.step)));
+        if let Some(stop) = stop {
+            self.aim(&view, Destination::Step(stop));
         }
+        let hurried = stop.filter(|step| Some(*step) != paced_outcome_step(&state));
+        let deadline = hurried.map(|step| Deadline { step, within_ms: PLAY_TO_MS });
+        self.player.borrow_mut().pacer.start(deadline);
+
         if let Some(step) = step {
             self.dispatch(SelectionAction::SetHighlight(None));
             let request_id = self.send_request(Command::Seek { step });
-            self.player.borrow_mut().playback.pending_request = Some(request_id);
+            self.player.borrow_mut().pacer.pending_request = Some(request_id);
         }
         self.update_remark();
         self.next_tick();
+    }
+
+    /// Returns the step of the outcome at which playback from `start` should pause.
+    fn outcome_ahead(&self, view: &RunView, start: u32) -> Option<u32> {
+        let state = self.state();
+        let seeks_outcome = if state.is_simple() {
+            // An author's figure has its own end.
+            let has_end = self.player.borrow().figure_end.is_some();
+            !has_end && (view.script.is_changed || !browser::is_embedded())
+        } else {
+            // Until then, the workbench pauses at each stop.
+            has_passed_actions(view, start)
+        };
+        let has_outcomes = state.is_free_play() || state.open_challenge().is_some();
+        halting_step(view).filter(|end| has_outcomes && seeks_outcome && *end > start)
+    }
+
+    /// Sets the destination for the branch of `view`.
+    pub(super) fn aim(&self, view: &RunView, destination: Destination) {
+        self.dispatch(PlaybackAction::Aim { branch: current_branch_id(view), destination });
+    }
+
+    /// Sends a command, and takes no steps until it is answered. Unless the user pauses meanwhile,
+    /// `then` follows. `listener` is called before the page's state changes.
+    pub(super) fn send_and_wait(
+        &self,
+        command: Command,
+        then: Sequel,
+        listener: impl FnOnce(&Answer) + 'static,
+    ) -> u32 {
+        let request = self.send(command, Some(Box::new(listener)));
+        self.dispatch(PlaybackAction::Await { request, then });
+        request
+    }
+
+    /// Continues after response `id`, if playback has waited for it.
+    pub(super) fn end_wait(&self, id: u32, is_error: bool) {
+        let state = self.state();
+        let wait = match state.playback.mode() {
+            Mode::Awaiting(wait) if wait.request == id => wait,
+            _ => return,
+        };
+        self.dispatch(PlaybackAction::Answer(id));
+
+        let Some(view) = state.run_view() else { return };
+        match if is_error { wait.on_error } else { wait.on_answer } {
+            Sequel::Autoplay if view.step == 0 => self.play(),
+            Sequel::Autoplay | Sequel::Resume if wait.is_playing => self.play(),
+            Sequel::Autoplay | Sequel::Resume | Sequel::Pause => {}
+            Sequel::PlayTo(end) => {
+                self.aim(view, Destination::Step(end));
+                self.play_from(None);
+            }
+            Sequel::PlayToOutcome => self.play_to_outcome(view),
+        }
     }
 
     /// Goes to the outcome of the last action at once.
     pub fn skip_to_outcome(&self) {
         let state = self.state();
         let Some((step, view)) = paced_outcome_step(&state).zip(state.run_view()) else { return };
-        self.pause_for_action();
 
         // A run that never ends may have passed its outcome while a remark was being read.
-        let step = step.max(view.step);
-        let session = self.clone();
-        self.send_request_then(Command::Seek { step }, move |_| session.release_sentence());
+        self.send_and_wait(Command::Seek { step: step.max(view.step) }, Sequel::Pause, |_| {});
     }
 
     /// Plays a run that has just started again on the simple screen, once the worker has answered.
@@ -260,11 +276,12 @@ impl SessionHandle {
     /// finished or the user prefers reduced motion.
     pub fn play_to(&self, step: u32) {
         let state = self.state();
-        let is_over = state.run_view().is_none_or(|view| view.quiescent || view.step >= step);
+        let Some(view) = state.run_view() else { return self.seek(step) };
+        let is_over = view.quiescent || view.step >= step;
         if is_over || state.is_stepped() || browser::prefers_reduced_motion() {
             return self.seek(step);
         }
-        self.player.borrow_mut().stop_at = Some(step);
+        self.aim(view, Destination::Step(step));
         self.play();
     }
 
@@ -273,12 +290,8 @@ impl SessionHandle {
     pub fn replay(&self, start: u32, end: u32) {
         self.pause();
         self.dispatch(SelectionAction::SetHighlight(None));
-        self.send_request(Command::Seek { step: start });
-        let session = self.clone();
-        self.send_request_then(Command::Look, move |_| {
-            session.player.borrow_mut().stop_at = Some(end);
-            session.play_from(None);
-        });
+        self.send_and_wait(Command::Seek { step: start }, Sequel::PlayTo(end), |_| {});
+        self.dispatch(PlaybackAction::Play);
     }
 
     /// Plays until the lookup that was just requested ends. A run that the user had paused then
@@ -288,15 +301,12 @@ impl SessionHandle {
         if state.is_free_play() {
             return;
         }
-        let is_paused = !state.playback.playing && state.run_view().is_some_and(|it| !it.quiescent);
-        let then = if is_paused { AfterLookup::Pause } else { AfterLookup::Continue };
-        let session = self.clone();
-        self.send_request_then(Command::Look, move |answer| {
-            if matches!(answer, Answer::View(view) if has_running_lookup(view)) {
-                browser::next_frame(move |_| {
-                    session.player.borrow_mut().after_lookup = Some(then);
-                    session.play_from(None);
-                });
+        let pauses =
+            !state.playback.is_playing() && state.run_view().is_some_and(|it| !it.quiescent);
+        self.when_answered(move |session| {
+            if let Some(view) = session.state().run_view().filter(|it| has_running_lookup(it)) {
+                session.aim(view, Destination::Lookup { pauses });
+                session.play_from(None);
             }
         });
     }
@@ -305,70 +315,69 @@ impl SessionHandle {
     /// and not on the way to a destination.
     fn next_pause(&self) -> Option<u32> {
         let state = self.state();
-        let is_free = !state.is_simple() && !self.player.borrow().has_destination();
+        let is_free = !state.is_simple() && !state.playback.has_destination();
         let script = state.script().filter(|script| is_free && script.length > 0)?;
         script.next_pause(state.run_view()?.step)
     }
 
     /// Pauses until the user moves the run.
     pub fn pause(&self) {
-        self.halt();
-        self.end_hold();
-        self.release_sentence();
+        self.stop(PlaybackAction::Pause);
     }
 
-    /// Pauses until the worker has answered an action. The sentence of a playing run stays.
-    pub(super) fn pause_for_action(&self) {
-        if self.state().playback.playing {
-            self.dispatch(PlaybackAction::AwaitAction(true));
-        }
-        self.halt();
-        self.end_hold();
-    }
-
-    fn end_hold(&self) {
-        if self.state().playback.is_holding {
-            self.dispatch(PlaybackAction::Hold(false));
-        }
-    }
-
-    /// Stops the run. Unlike [`Self::pause`], this lets a remark or a caption have its time.
-    pub fn halt(&self) {
-        self.player.borrow_mut().after_lookup = None;
-        self.player.borrow_mut().interruption = None;
-        if self.state().playback.playing {
-            self.dispatch(PlaybackAction::Play(false));
+    /// Applies an event that stops the run, and fetches the events that playback has put off.
+    fn stop(&self, action: PlaybackAction) {
+        let was_playing = self.state().playback.is_playing();
+        self.dispatch(action);
+        if was_playing {
             self.fetch();
         }
     }
 
+    /// Pauses for a while, then plays from step `from` or from the current step.
+    pub fn hold(&self, milliseconds: u32, from: Option<u32>) {
+        let (timer, repeats) = (self.player.borrow_mut().new_timer(), from.is_some());
+        self.stop(PlaybackAction::Hold { timer, repeats });
+
+        let session = self.clone();
+        browser::set_timeout(milliseconds as i32, move || {
+            let state = session.state();
+            if state.playback.mode() != (Mode::Holding { timer, repeats }) {
+                return;
+            }
+            session.dispatch(PlaybackAction::EndHold);
+            // A reader who opened a menu or chose a lie is about to intervene.
+            let intervenes = state.selection.is_menu_open || state.has_chosen_lies();
+            if !intervenes && state.layout.dialog.is_none() {
+                session.play_from(from);
+            }
+        });
+    }
+
     /// Pauses while a menu is open. Its action then counts as taken during playback.
     pub fn pause_for_menu(&self) {
-        self.interrupt(Interruption::Menu);
+        self.interrupt(Chooser::Menu);
     }
 
     /// Pauses until a press becomes a click or [`Self::end_gesture`] is called. An action before
     /// that counts as taken during playback.
     pub fn pause_for_gesture(&self) {
-        self.interrupt(Interruption::Gesture);
+        self.interrupt(Chooser::Gesture);
     }
 
     pub fn end_gesture(&self) {
-        self.player.borrow_mut().interruption.take_if(|it| *it == Interruption::Gesture);
+        self.dispatch(PlaybackAction::EndChoice(Chooser::Gesture));
     }
 
-    fn interrupt(&self, interruption: Interruption) {
-        let was_playing = self.state().playback.playing || self.is_interrupted();
-        self.pause();
-        self.player.borrow_mut().interruption = was_playing.then_some(interruption);
+    fn interrupt(&self, chooser: Chooser) {
+        self.notice_closed_menu();
+        self.stop(PlaybackAction::Choose(chooser));
     }
 
-    /// True if playback is paused only because the user is choosing an action.
-    pub(super) fn is_interrupted(&self) -> bool {
-        match self.player.borrow().interruption {
-            Some(Interruption::Gesture) => true,
-            Some(Interruption::Menu) => browser::has_element(MENUS),
-            None => false,
+    /// Ends the pause for a menu that is gone. Menus close in many ways, and do not report it.
+    pub(super) fn notice_closed_menu(&self) {
+        if !browser::has_element(MENUS) {
+            self.dispatch(PlaybackAction::EndChoice(Chooser::Menu));
         }
     }
 
@@ -404,66 +413,53 @@ impl SessionHandle {
 
     fn tick(&self, now: f64) {
         let state = self.state();
-        let (true, Some(view)) = (state.playback.playing, state.run_view()) else { return };
+        let (true, Some(view)) = (state.playback.is_advancing(), state.run_view()) else { return };
         if self.player.borrow().is_clock_held {
             return self.next_tick();
         }
         let action = {
-            let playback = &mut self.player.borrow_mut().playback;
-            playback.tick(now, view, state.playback.speed, browser::prefers_reduced_motion())
+            let pacer = &mut self.player.borrow_mut().pacer;
+            pacer.tick(now, view, state.playback.speed, browser::prefers_reduced_motion())
         };
         match action {
             PacingDecision::Wait => {}
             PacingDecision::Steps(steps) => {
                 // A slow frame takes several steps, which must not pass the end of the playback.
-                let end = self.next_pause().or(self.player.borrow().stop_at);
+                let end = self.next_pause().or(state.playback.stop());
                 let end = end.or(self.player.borrow().figure_end.filter(|end| *end >= view.step));
                 let steps = end.map_or(steps, |end| steps.min(end.saturating_sub(view.step)));
                 let request_id =
                     self.send_request(Command::Until { until: StopCondition::Violation, steps });
-                self.player.borrow_mut().playback.pending_request = Some(request_id);
+                self.player.borrow_mut().pacer.pending_request = Some(request_id);
             }
-            PacingDecision::Stop => return self.halt(),
+            PacingDecision::Stop => return self.stop(PlaybackAction::Halt),
         }
         self.player.borrow().notify_playhead();
         self.next_tick();
     }
 
-    /// Pauses playback at the end of the run or at the target step, or starts autoplay, once a new
-    /// view is shown.
+    /// Tells playback about a new view, at which it may end.
     pub(super) fn after_view_shown(&self, view: &RunView) {
-        if self.player.borrow().expects_outcome {
-            return self.play_to_outcome(view);
-        }
-        let step = view.step;
-        let is_playing = self.state().playback.playing;
-        let is_opening = self.client.borrow().is_opening_document();
-        let (stop, autoplay) = {
-            let mut player = self.player.borrow_mut();
-            let stop = player.stop_at.take_if(|stop| step >= *stop);
-            // A late view of the previous run must not trigger autoplay.
-            let autoplay = !is_opening && std::mem::take(&mut player.autoplay);
-            (stop, autoplay)
-        };
-        let plays_on = self.state().is_simple() && keeps_running(view);
-        let stop = stop.filter(|_| !plays_on || self.state().is_at_difference());
-        let answered = self.player.borrow_mut().after_lookup.take_if(|_| !has_running_lookup(view));
-        if view.quiescent || stop.is_some() || answered == Some(AfterLookup::Pause) {
-            self.halt();
-        }
+        let state = self.state();
+        let stop = state.playback.stop().filter(|_| state.playback.is_advancing());
+        self.dispatch(PlaybackAction::Show(Position {
+            branch: current_branch_id(view),
+            step: view.step,
+            is_over: view.quiescent,
+            has_lookup: has_running_lookup(view),
+            plays_on: state.is_simple() && keeps_running(view) && !state.is_at_difference(),
+        }));
         self.update_remark();
-        // A user who has paused may move past the target.
-        if let Some(stop) = stop.filter(|stop| is_playing && step > *stop) {
+
+        // Steps that were requested before the stop was chosen may have passed it.
+        let has_halted = self.state().playback.is_paused();
+        if let Some(stop) = stop.filter(|stop| has_halted && view.step > *stop) {
             self.seek(stop);
-        }
-        if autoplay && step == 0 {
-            self.play();
         }
     }
 
     /// Plays from an action to its outcome. An action that only changed a setting has none.
     fn play_to_outcome(&self, view: &RunView) {
-        self.pause();
         let end = halting_step(view).unwrap_or(view.script.length);
         if end > view.step {
             self.play_to(end);
@@ -473,7 +469,7 @@ impl SessionHandle {
         {
             self.play_from(None);
         }
-        self.player.borrow_mut().expects_outcome = false;
+        self.player.borrow_mut().pacer.allow(OUTCOME_MS);
     }
 
     /// Runs the simulation in batches until the condition `until` holds, the run ends or the user
@@ -518,11 +514,11 @@ impl SessionHandle {
         news: Option<LogUpdate>,
         is_violated: bool,
     ) {
-        let is_playing = self.state().playback.playing;
+        let is_playing = self.state().playback.is_advancing();
         let is_at_pause = self.next_pause() == Some(view.step);
         self.show_view(view, news);
         if is_at_pause {
-            self.pause();
+            self.stop(PlaybackAction::Halt);
         }
         let state = self.state();
         let Some(view) = state.run_view().filter(|_| is_playing && is_violated) else { return };
@@ -533,8 +529,10 @@ impl SessionHandle {
         else {
             return;
         };
-        if !self.player.borrow().has_destination() && !awaits_other_violation(&state, view) {
-            self.halt();
+        let ends_later = self.player.borrow().figure_end > Some(view.step);
+        if !ends_later && !state.playback.has_destination() && !awaits_other_violation(&state, view)
+        {
+            self.stop(PlaybackAction::Halt);
         }
         // The sentence of a card, or of an outcome, already gives the reason.
         let is_expanded = !state.is_simple() && view.outcome.is_none();

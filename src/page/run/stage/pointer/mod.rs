@@ -158,7 +158,9 @@ impl PointerController {
                     DragSource::Background
                 }
                 // Pausing moves the messages, so the `click` that follows would miss.
-                Some(StageTarget::Thing(thing)) if controller.session.state().playback.playing => {
+                Some(StageTarget::Thing(thing))
+                    if controller.session.state().playback.is_playing() =>
+                {
                     let (source, pointer) = (DragSource::Background, event.pointer_id());
                     let drag = DragState { source, pointer, start, phase: DragPhase::Released };
                     controller.drag.replace(Some(drag));
