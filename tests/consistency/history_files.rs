@@ -350,7 +350,7 @@ mod command {
     fn program_with_old_mac_line_ends_is_read_line_by_line() {
         let (code, text) = run("program", b"# distance\rdef on_start():\r    log(missing)\r");
         assert_eq!(code, Some(2));
-        assert!(text.starts_with("line 3") && text.contains("`missing`"), "{text}");
+        assert!(text.starts_with("-:3:9:") && text.contains("`missing`"), "{text}");
         assert_eq!(
             run("program", b"# distance\rdef on_start():\r    log(max(me, -me))\r").0,
             Some(0)

@@ -30,7 +30,7 @@ impl Wording<'_> {
             (_, Some(Obstacle::LostLookup)) => self.sentence().headline,
             (OutcomeKind::Blocked, Some(Obstacle::TooFew(_) | Obstacle::Fragmented)) => {
                 let quorum = self.quorum_word();
-                Clause::new(say!(language, "no {quorum} is left", "再也凑不齐{quorum}"))
+                Clause::new(say!(language, "no {quorum} is left", "凑不齐{quorum}"))
             }
             (OutcomeKind::Blocked, Some(Obstacle::NoClient)) => Clause::new(say!(
                 language,
