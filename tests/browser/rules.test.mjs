@@ -28,6 +28,7 @@ for (const [viewport, link, name, number] of SIZES) {
 
     await clause(page, name).press("Space");
     await says(page, `Part of rule ${number} is off.`);
+    await page.locator(".stage").waitFor();
     await until(() => page.url().includes(`bug=${name}`), "the address to keep the clause off");
     await accessible(page);
 

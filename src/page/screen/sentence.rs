@@ -15,6 +15,7 @@ use bivalent_wire::{RunView, phrase};
 use yew::prelude::*;
 
 const SKIP: Phrase = phrase!("Skip to the result", "直接看结果");
+const ALSO_FAILS: Phrase = phrase!("It also fails with the rule.", "即使恢复规则，也同样会出错。");
 
 /// Renders the sentence of a card in the app. Embeds must not call this, or they link the search.
 pub(super) fn sentence(session: &SessionHandle, view: &RunView, place: Place<'_>) -> Html {
@@ -26,6 +27,12 @@ pub(super) fn sentence(session: &SessionHandle, view: &RunView, place: Place<'_>
         Line::Lies => lies::sentence(state, view),
         _ => wording(state, view, &line),
     };
+
+    let is_verdict = matches!(line, Line::Outcome(_) | Line::Conclusion(_));
+    if is_verdict && view.fails_with_rule == Some(true) && state.off_switch().is_some() {
+        let parts = [sentence.text.as_str(), ALSO_FAILS.say(state.language)];
+        sentence.text = parts.join(state.language.gap()).into();
+    }
 
     let is_plain = sentence.tone == Tone::Watching && sentence.headline.is_empty();
     if is_plain && button != Some(Button::Skip) {

@@ -3,7 +3,7 @@
 use super::SessionHandle;
 use crate::platform::browser;
 use crate::state::playback::{Destination, Mode, Sequel};
-use crate::state::{PageAction, SelectionAction, direct_action};
+use crate::state::{LayoutAction, PageAction, SelectionAction, direct_action};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::intervention::{Action, ProcessId, format_actions};
 use bivalent_wire::{Answer, Command, Move};
@@ -52,6 +52,8 @@ impl SessionHandle {
 
     fn perform_move(&self, action: Move, stays_paused: bool) {
         self.leave_story();
+        // On a phone, the rules would cover the consequences.
+        self.dispatch(LayoutAction::RulesTab(false));
         let (command, then) = if stays_paused {
             (Command::Edit { action }, Sequel::Resume)
         } else {

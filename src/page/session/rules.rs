@@ -52,6 +52,7 @@ impl SessionHandle {
         let state = self.state();
         let Some((rules, view)) = state.rules().zip(state.run_view()) else { return };
         let settings = rules.switching_off(switch, view);
+        self.dispatch(LayoutAction::RulesTab(false));
         self.execute_command(Command::Switch { settings, is_on: false });
         self.play_restarted_run();
     }

@@ -171,7 +171,8 @@ fn untried_rule(state: &PageState, view: &RunView) -> Option<usize> {
     let has_moves = view.script.is_changed && !view.screen.acted.is_empty();
     let is_tried = is_scenario || has_moves || state.search.is_some();
     let is_inspecting = state.playback.is_paused() && view.step > 0 && !view.quiescent;
-    if is_tried || is_inspecting || view.failed_property.is_some() || !state.card_has_rules() {
+    let has_news = (is_inspecting || view.failed_property.is_some()) && !state.hides_violation();
+    if is_tried || has_news || !state.card_has_rules() {
         return None;
     }
     state.run_to_show().and(state.off_switch()).map(|switch| switch.rule)

@@ -68,9 +68,21 @@ impl PageState {
         self.prepared_run().and_then(|(run, is_open)| (!is_open).then_some(run))
     }
 
+    /// True if a clause that is off violates a property before any step, as in Pastry's routing.
+    /// Only its prepared run shows the harm.
+    pub fn hides_violation(&self) -> bool {
+        let violation = self.run_view().and_then(|view| view.script.violation.as_ref());
+        let is_opening = self.run_view().is_some_and(|view| view.screen.is_opening);
+        is_opening && violation.is_some_and(|it| it.step == 0) && self.run_to_show().is_some()
+    }
+
     /// True if the run has failed, and lacks a rule that can be restored.
     pub fn fails_without_rule(&self) -> bool {
         let Some(view) = self.run_view() else { return false };
+        if self.hides_violation() {
+            return false;
+        }
+
         let is_violated = view.lanes.iter().any(|it| it.verdict == VerdictStatus::Violated);
         // A prepared run that only stalls has no step at which it fails.
         let stalls = self.prepared_run().is_some_and(|(run, is_open)| {

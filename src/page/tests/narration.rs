@@ -127,6 +127,8 @@ fn the_first_line_and_button_that_apply_are_chosen() {
     page.gallery = Some(IdentityRc::new(gallery));
 
     let clause_off = &format!("{OPENING}&bug=ignore-votes");
+    let wrong_from_start = "#v1/pastry?name=opening&l=2&bug=no-rare-case&do=ask.1.lookup.2332\
+        &n=12&ids=0010,0210,1020,1300,2001,2130,2210,2302,2320,2331,3110,3300";
     let block = Gesture("crash.2;crash.3;crash.4");
     let embed = On(Screen::Embed, Buttons::OfRun);
     let table: &[(&str, &[Given], &str, &str)] = &[
@@ -141,6 +143,7 @@ fn the_first_line_and_button_that_apply_are_chosen() {
         (OPENING, &[At(1), block, AtOutcome, embed, FixBroken], "BrokenFix", ""),
         (OPENING, &[At(1), block, AtOutcome, embed, FixBroken, Invited], "Invitation", ""),
         (clause_off, &[], "ClauseOff", "ShowMe"),
+        (wrong_from_start, &[At(2)], "ClauseOff", "ShowMe"),
         (clause_off, &[At(9)], "Text", "ShowMe"),
         (TWO_VALUES, &[Found, BeforeViolation(0)], "Search", ""),
         (TWO_VALUES, &[Found, BeforeViolation(3), Playing], "Remark", ""),
