@@ -53,7 +53,9 @@ impl SessionHandle {
     fn perform_move(&self, action: Move, stays_paused: bool) {
         self.leave_story();
         // On a phone, the rules would cover the consequences.
-        self.dispatch(LayoutAction::RulesTab(false));
+        if self.state().layout.rules.is_tab_open {
+            self.dispatch(LayoutAction::RulesTab(false));
+        }
         let (command, then) = if stays_paused {
             (Command::Edit { action }, Sequel::Resume)
         } else {
