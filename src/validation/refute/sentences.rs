@@ -96,7 +96,9 @@ pub fn gap(text: &str) -> Option<String> {
 
 /// Quotes the words of a sentence that do not agree in number, if there are any.
 fn agreement_error(text: &str) -> Option<String> {
-    let words: Vec<&str> = text.split([' ', ';', ',', '.', '(', ')']).collect();
+    // The point in a timestamp such as `2.1` ends no word.
+    let text = text.trim_end_matches('.').replace(". ", "; ");
+    let words: Vec<&str> = text.split([' ', ';', ',', '(', ')']).collect();
     words.windows(3).find_map(|at| has_agreement_error(at).then(|| format!("`{}`", at.join(" "))))
 }
 
