@@ -414,7 +414,9 @@ impl SessionHandle {
     fn tick(&self, now: f64) {
         let state = self.state();
         let (true, Some(view)) = (state.playback.is_advancing(), state.run_view()) else { return };
-        if self.player.borrow().is_clock_held {
+        // Steps that are counted from the view before a seek could pass a stop.
+        let is_seeking = self.player.borrow().seeking.is_some();
+        if is_seeking || self.player.borrow().is_clock_held {
             return self.next_tick();
         }
         let action = {
