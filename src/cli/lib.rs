@@ -79,7 +79,7 @@ A program, a Markdown file or any other file that `import` opens can stand in it
 Examples:
   bivalent list
   bivalent explore race.py
-  bivalent export race.py -o race.gif
+  bivalent export race.py -o race.svg
   bivalent markdown post.md --out build
   bivalent check history.edn
   bivalent run 'v1/paxos?n=5&seed=7'

@@ -2,7 +2,7 @@
 
 use super::stepless::report_overlay_or_history;
 use super::{CommandResult, OutputFormat, Report, text};
-use bivalent_playground::{Document, Link, LinkError, MAX_STEPS, open_at_start};
+use bivalent_playground::{Document, Link, LinkError, MAX_STEPS, blocked_line, open_at_start};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::words::Language;
 use bivalent_wire::{OfferedSetting, Outcome, Proposal, say};
@@ -44,7 +44,14 @@ pub fn replay_run(arguments: &Arguments, language: Language) -> CommandResult {
     let mut session = open_at_start(link)?;
     session.seek(to);
     let view = session.view_so_far(language);
-    let notices: Vec<String> = step_notice(&view, to, asked, language).into_iter().collect();
+    let mut notices = Vec::from_iter(step_notice(&view, to, asked, language));
+    notices.extend(blocked_line(&session).map(|line| {
+        say!(
+            language,
+            "A task still waits for the lock on line {line} of the program.",
+            "仍有任务在程序第 {line} 行等待锁。"
+        )
+    }));
     report_run(&view, notices, &arguments.format, language)
 }
 

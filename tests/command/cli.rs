@@ -525,9 +525,16 @@ fn help_examples_work() {
         .collect();
     assert!(examples.len() >= 4, "{help}");
 
-    // Some examples write files.
+    // Some examples read or write files.
     let folder = std::env::temp_dir().join(format!("bivalent-help-{}", std::process::id()));
     std::fs::create_dir_all(&folder).expect("the folder can be created");
+    for (name, text) in [
+        ("race.py", include_str!("../programs/verdicts/overdraft.py")),
+        ("post.md", "```bivalent\n#v1/commit?n=3&at=2\n```\n"),
+        ("history.edn", "0 :invoke :write 1\n0 :ok :write 1\n"),
+    ] {
+        std::fs::write(folder.join(name), text).expect("the file can be written");
+    }
     for example in examples {
         let words: Vec<&str> = example.split(' ').map(|word| word.trim_matches('\'')).collect();
         let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));

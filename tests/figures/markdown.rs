@@ -266,7 +266,7 @@ fn changed_program_makes_its_figure_again() {
     site.write("sub/code/a.py", PROGRAM.replace("first", "second"));
     assert!(site.run("sub/a.md --out out", 0).contains("1 made"));
     site.write("sub/code/a.py", PROGRAM.replace("log", "lug"));
-    assert!(site.run("sub/a.md --out out", 2).contains("a.md:2: code/a.py:3: "));
+    assert!(site.run("sub/a.md --out out", 2).contains("a.md:2:1: code/a.py:3: "));
     site.write("sub/a.md", fenced("#v1/commit?n=3\nat: 8\ndo: 2:recover.1"));
     let message = site.run("sub/a.md --out out --home /", 0);
     assert!(message.contains("a.md:4: ") && message.contains("not possible"), "{message}");
@@ -544,7 +544,7 @@ fn command_prints_each_verdict_and_every_error_with_its_line() {
     site.write("errors.md", source);
     let printed = site.run("errors.md --out out", 2);
     for (number, _) in (1..).zip(source.lines()).filter(|(_, line)| line.contains("_unknown")) {
-        assert!(printed.contains(&format!("error: errors.md:{number}: ")), "{printed}");
+        assert!(printed.contains(&format!("error: errors.md:{number}:")), "{printed}");
     }
 }
 

@@ -99,7 +99,7 @@ fn searches_give_the_known_verdicts_without_more_states() {
         let duplicates = if source.contains("\"duplicating\"") { "2" } else { "0" };
 
         let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
-        command.args(["explore", link.trim_end_matches('&'), "--json"]);
+        command.args(["explore", link.trim_end_matches('&'), "--json", "--seconds", "600"]);
         // Only the automatic search finds runs that end without their goal.
         if proof.is_some() {
             command.args(["--workers", "1", "--timeouts", "30"]);

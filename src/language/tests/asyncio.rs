@@ -131,7 +131,7 @@ fn each_error_says_what_to_write_instead() {
         ("await asyncio.wait_for(note(1), 5)", "`timeout=100`"),
         ("await asyncio.gather(asyncio.sleep(1))", "milliseconds"),
         ("from asyncio import sleep", "milliseconds"),
-        ("from asyncio import *", "only `Lock`, `gather` and `create_task`"),
+        ("from asyncio import *", "only `Lock`, `gather`, `create_task` and"),
         ("import threading", "`await sleep(1)` at its start"),
         ("seen = asyncio.Event()", "`await wait_until("),
         ("await lock.acquire()", "`async with lock:`"),

@@ -68,6 +68,7 @@ pub fn mark_missed_goals(run: &Session, properties: &mut [PropertyStatus], langu
     let monitors = run.machine().state().monitors();
     for property in properties.iter_mut().filter(|it| missed.contains(&it.name.as_str())) {
         property.verdict = VerdictStatus::Violated;
+        property.is_stuck = false;
         property.verdict_title = VerdictStatus::Violated.title().say(language).to_owned();
 
         // The reason of a goal that cannot be evaluated names the error.

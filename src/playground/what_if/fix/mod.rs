@@ -11,7 +11,9 @@ mod search;
 mod wording;
 
 pub(crate) use search::{SearchEnd, search_for_failure};
-pub use search::{deadlock_verdict, find_counterexample, with_late_start};
+pub use search::{
+    deadlock_verdict, find_counterexample, needs_small_proof, try_small_proof, with_late_start,
+};
 pub(super) use wording::{attribute_to_author, describe};
 
 use super::{cannot_play, failure, read};

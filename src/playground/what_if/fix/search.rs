@@ -209,8 +209,10 @@ fn run_rounds(
 
     let portfolio = SearchPortfolio::new(SearchTarget::Violation, None).with_simulated_rounds();
     let mut portfolio = run_until(portfolio, 1)?;
-    if can_prove(&portfolio) && portfolio.scope().is_program {
-        try_small_proof(&mut portfolio, start, language)?;
+    if needs_small_proof(&portfolio) {
+        if let Some(proof) = try_small_proof(start, language) {
+            portfolio.record_result(0, proof);
+        }
         report(&portfolio);
     }
 
@@ -228,26 +230,23 @@ fn run_rounds(
     run_until(portfolio, SEARCHES_PER_FIX_CHECK)
 }
 
+/// True if [`try_small_proof`] should follow the first round of a search.
+pub fn needs_small_proof(portfolio: &SearchPortfolio) -> bool {
+    portfolio.scope().is_program
+        && can_prove(portfolio)
+        && !portfolio.is_verified(DEFAULT_FAULT_BUDGET)
+}
+
 /// Searches a few states with the full budget. That proves most correct programs, and the schedule
 /// then skips its random rounds, which cost far more.
-fn try_small_proof(
-    portfolio: &mut SearchPortfolio,
-    start: &Session,
-    language: Language,
-) -> Result<(), String> {
-    if portfolio.is_verified(DEFAULT_FAULT_BUDGET) {
-        return Ok(());
-    }
+pub fn try_small_proof(start: &Session, language: Language) -> Option<RoundResult> {
     let (_, most) = EXHAUSTIVE_SEARCH_LIMITS[0];
     let round = SearchRound::Exhaustive { faults: DEFAULT_FAULT_BUDGET, most };
-    let result = run_round(start, round, language)?;
+    let result = run_round(start, round, language).ok()?;
 
     // Failures are left to the schedule. It tries fewer faults first, and published captions
     // describe the run that it finds.
-    if result.excluded.is_some() && result.stuck.is_none() {
-        portfolio.record_result(0, result);
-    }
-    Ok(())
+    (result.excluded.is_some() && result.stuck.is_none()).then_some(result)
 }
 
 fn run_round(
