@@ -208,7 +208,12 @@ impl<'a> Parser<'a> {
             ("sys", "maxsize", _) => Expression::constant(at, Value::Int(i64::MAX)),
             ("math", "log", _) => return Err(self.unknown_name("log2", at)),
             ("asyncio", "TimeoutError", _) => {
-                return Err(diagnostic!(at, "{why}", "{why}", why = super::hints::EXCEPTION_ADVICE));
+                return Err(diagnostic!(
+                    at,
+                    "{why}",
+                    "{why}",
+                    why = super::hints::EXCEPTION_ADVICE
+                ));
             }
             ("asyncio", "Lock", _) if !self.is("(") => {
                 let factory = Callable::Builtin(Builtin::Lock);

@@ -9,11 +9,11 @@ use bivalent_wire::{
     ActionButton, ArrowLabel, BandSegment, BandToken, BarChange, BranchView, ComparedBranch,
     DataFlow, EventLabel, EventMessage, EventView, GridCell, GridGroup, GridQuorum, GridRemark,
     GridRow, GridView, InjectedBug, KeyLine, Lie, LogEntryView, LogRowView, LossView, MessageLabel,
-    MessageTokens, MessageView, Outcome, ParameterView, ProcessView, PropertyStatus, Proposal, QuorumProgress,
-    ReadVariable, ReplayableMessage, ReplicaView, ReplicatedLogView, RunDifference, RunView,
-    ScreenView, ScriptView, ScriptedFault, StateField, Stop, StopKind, Story, SummaryLineView,
-    SummarySectionView, SummaryView, TimeSeriesView, TimerMark, TimerView, UserAction, ValueBands,
-    ViolationView,
+    MessageTokens, MessageView, Outcome, ParameterView, ProcessView, PropertyStatus, Proposal,
+    QuorumProgress, ReadVariable, ReplayableMessage, ReplicaView, ReplicatedLogView, RunDifference,
+    RunView, ScreenView, ScriptView, ScriptedFault, StateField, Stop, StopKind, Story,
+    SummaryLineView, SummarySectionView, SummaryView, TimeSeriesView, TimerMark, TimerView,
+    UserAction, ValueBands, ViolationView,
 };
 
 /// A value that contains texts about processes.
