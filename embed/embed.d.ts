@@ -1803,6 +1803,8 @@ export interface LabView {
    * use other data types; only their verdicts are shown.
    */
   is_drawn: boolean;
+  /** True if `operations` are only a part of an imported file. `about` then gives both counts. */
+  is_excerpt: boolean;
   /** The conflicting operations or a valid order, as text, if `is_drawn` is false. */
   listed: Array<string>;
   /**
@@ -3566,6 +3568,11 @@ export interface View {
   rules_note: string | null;
   /** The comparison with the run from which the `switch` command has made this branch. */
   difference: RunDifference | null;
+  /**
+   * Whether the same moves also make `failed_property` fail with all rules restored. Null if no
+   * rule is off, nothing has failed, or the failure comes after the first 1,000 steps.
+   */
+  fails_with_rule: boolean | null;
   /** The branches in the order in which they were made. */
   branches: Array<BranchView>;
   /** True if there is a user action to undo. */
