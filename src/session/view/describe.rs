@@ -16,7 +16,7 @@ fn is_late_start(log: LogReader<'_, AnyProtocol>, step: u32, p: ProcessId) -> bo
         Event::Intervention(action) => matches!(**action, Action::Recover(q, _) if q == p),
         _ => false,
     };
-    let script = own::script_of(&log.current_state().state_of(p).process);
+    let script = own::script_of(log.current_state().state_of(p).process);
     let mut earlier = (1..step).filter_map(|step| log.step_record(step));
     script.is_some_and(|it| it.starts_late) && !earlier.any(|it| runs_handler(&it.event))
 }
