@@ -3,10 +3,12 @@
 mod cell;
 mod key;
 mod log;
+mod route;
 mod routing_table;
 mod rows;
 
 pub use log::{draw_certificates, draw_log_grid, unfolded_log_width};
+pub use route::draw_route;
 pub use routing_table::{draw_routing_table, routing_node};
 
 use crate::scene::element::{
@@ -14,6 +16,7 @@ use crate::scene::element::{
     tooltip_element,
 };
 use crate::scene::geometry::{Point, Rect, Size};
+use crate::scene::labels::value_name;
 use crate::scene::path::{arrowhead, line_path};
 use crate::scene::text::{MIN_FONT_SIZE, bold_width, text_width};
 use crate::scene::wrap::wrap_text;
@@ -292,10 +295,11 @@ impl<'a> GridPainter<'a> {
             if placed.folded > 0 {
                 above.push(self.fold_mark(placed));
             }
+            let spoken_subtitle = subtitle.as_ref().map(|it| self.spoken(it)).unwrap_or_default();
             for column in 0..column_count(placed.group) {
                 let name = columns.get(column).map_or("", String::as_str);
                 let at = Point::new(self.area(placed, column as u32, 0).centre().x, self.top - 9.0);
-                let parts = [title.as_str(), subtitle.as_ref().map_or("", |it| &it.text), name];
+                let parts = [title.as_str(), spoken_subtitle.as_str(), name];
                 let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
                 let cell = with_role(group_element(""), "columnheader", &parts.join(", "))
                     .with_children(std::mem::take(&mut above))
@@ -304,6 +308,14 @@ impl<'a> GridPainter<'a> {
             }
         }
         header
+    }
+
+    /// Returns a remark as a screen reader says it, with the value of its badge.
+    fn spoken(&self, GridRemark { text, mark, .. }: &GridRemark) -> String {
+        match mark {
+            Some(value) => format!("{text} {}", value_name(self.options.values, *value)),
+            None => text.clone(),
+        }
     }
 
     fn fold_mark(&self, placed: &Placed<'_>) -> SvgElement {

@@ -153,6 +153,8 @@ impl LinkPainter<'_> {
             .with_attribute("aria-haspopup", "dialog")
             .with_attribute("tabindex", if entry { 0 } else { -1 })
             .with_attribute("aria-label", self.aria_label(there, back));
+        // A challenge has no menus, so its links take no action.
+        let is_in_challenge = picture.viewport.is_simple && self.view.challenge.is_some();
         let name = format!("{}-{}", there.from, there.to);
         let link = group_element("link-of")
             .with_key(&name)
@@ -162,7 +164,7 @@ impl LinkPainter<'_> {
             .with_attribute("data-link", name)
             .with_children(whole)
             .with_children(ways.filter(|_| !plain && !parted))
-            .with_children([reach]);
+            .with_children((!is_in_challenge).then_some(reach));
         Some(link)
     }
 
