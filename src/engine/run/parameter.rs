@@ -232,7 +232,7 @@ impl Parameter {
     /// deliberate bug.
     pub const fn new_bug_choice(options: &'static [(&'static str, Phrase)]) -> Self {
         let help = phrase!("The bug to inject into the algorithm.", "向算法注入哪个缺陷。");
-        Self::new_variant("bug", phrase!("injected bug", "缺陷"), help, options)
+        Self::new_variant("bug", phrase!("bug", "缺陷"), help, options)
     }
 
     /// Creates a parameter whose value is a text, empty by default.

@@ -129,7 +129,7 @@ impl ChallengeSpec {
         let of_pages = if parts::own::PART.is_linked() { PAGE_CHALLENGES } else { &[] };
         let screens = AnyProtocol::linked().filter_map(AnyProtocol::screen);
         let of_screens = screens.flat_map(|screen| screen.challenges);
-        of_screens.chain(of_pages).find(|spec| spec.name == name)
+        of_screens.chain(of_pages).find(|spec| spec.name == name || spec.replaces.contains(&name))
     }
 
     /// Returns the link of the start, with its program.
@@ -185,7 +185,10 @@ impl LadderSpec {
 
     /// Returns the ladder of a challenge, listed or not, and its position there. The home page's
     /// ladder, which comes first and repeats some challenges, is the last resort.
+    ///
+    /// The name of a deleted challenge leads to its replacement.
     pub fn locate(name: &str) -> Option<(&'static Self, u32)> {
+        let name = ChallengeSpec::named(name).map_or(name, |spec| spec.name);
         LADDERS.iter().rev().find_map(|ladder| {
             let index = ladder.names().position(|known| known == name)?;
             Some((ladder, index as u32))
@@ -217,7 +220,7 @@ impl LadderSpec {
         Some(Ladder {
             name: self.name.to_owned(),
             steps: all.iter().map(|spec| spec.step(language)).collect(),
-            follows_opening: has_opening && !all.first()?.plays,
+            follows_opening: has_opening,
             title: self.page.as_ref().map(|page| page.title.say(language).to_owned()),
             next: self.next.map(str::to_owned),
         })
