@@ -142,13 +142,19 @@ impl Pill {
             let name = message_kind_label(language, name, message.forged);
             parts.push(Part::Text(capitalized(&name), "kind"));
         }
-        if form == PillForm::Detailed && count == 1 && label.claim.is_none() {
+        // A lesson's text calls entries by their commands. Elsewhere, their terms matter more.
+        let commands = label.detail.as_ref().filter(|_| !terms.is_empty());
+        let is_guided = view.challenge.as_ref().is_some_and(|challenge| challenge.is_guided);
+        let has_detail = label.claim.is_none() && commands.is_none();
+        if form == PillForm::Detailed && count == 1 && has_detail {
             parts.extend(
                 detail(view, message).map(|detail| Part::Text(detail.to_owned(), "content")),
             );
         }
         let most = if is_token { 2 } else { 3 };
-        if terms.len() > most {
+        if let Some(commands) = commands.filter(|_| is_guided) {
+            parts.push(Part::Text(commands.clone(), "content"));
+        } else if terms.len() > most {
             parts.push(Part::Term(terms[0]));
             parts.push(Part::Text(format!("+{}", terms.len() - 1), "content"));
         } else {

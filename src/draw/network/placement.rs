@@ -113,7 +113,10 @@ impl StageLayout {
     }
 
     fn has_room_for_details(&self) -> bool {
-        self.labelled_count() <= MAX_DETAILED_MESSAGES && self.viewport.has_side_space
+        // A visitor who delivers messages by hand chooses by their ballots or terms.
+        let is_needed = self.view.challenge.as_ref().is_some_and(|it| it.is_stepped());
+        self.labelled_count() <= MAX_DETAILED_MESSAGES
+            && (self.viewport.has_side_space || is_needed)
     }
 
     /// Returns the form of a marker that moves on the clock. It keeps its `previous` one.
@@ -218,7 +221,26 @@ impl StageLayout {
                 larger.iter().find_map(find).unwrap_or((bundle.form, (bundle.spot, own)));
             (bundle.form, bundle.spot, areas[nth]) = (form, spot, area);
         }
+        self.name_all_or_none(&mut bundles);
         Ok(bundles)
+    }
+
+    /// Removes the names of a ring's messages if another of their kind has no room for its own. In
+    /// a challenge, the only named message would look like the answer.
+    fn name_all_or_none(&self, bundles: &mut [Bundle]) {
+        let awaits_move = self.view.challenge.as_ref().is_some_and(|it| it.awaits_counted_move());
+        if !awaits_move || self.view.overlay.is_none() {
+            return;
+        }
+
+        let kind = |bundle: &Bundle| &self.view.messages[bundle.members[0]].kind;
+        let is_small = |bundle: &&Bundle| matches!(bundle.form, PillForm::Token | PillForm::Count);
+        let nameless: Vec<_> = bundles.iter().filter(is_small).map(kind).collect();
+        for bundle in bundles {
+            if bundle.form == PillForm::Named && nameless.contains(&kind(bundle)) {
+                bundle.form = PillForm::Token;
+            }
+        }
     }
 
     fn group(&self, link: &[usize], grouping: Grouping) -> Vec<Vec<usize>> {

@@ -361,7 +361,7 @@ impl StageLayout {
     }
 }
 
-/// Returns the role and the caption, or else the quorum. The shortest label has only the caption.
+/// Returns two of the role, the caption and the quorum. The shortest label has only the caption.
 fn caption_lines(
     process: &ProcessView,
     caption: &str,
@@ -377,16 +377,17 @@ fn caption_lines(
         return lines;
     }
 
-    if caption.is_empty() || detail < Detail::Terse {
+    let shows_quorum = detail <= Detail::Brief && process.decided.is_none();
+    let quorum = process.gathering.as_ref().filter(|_| shows_quorum);
+    if caption.is_empty() || detail < Detail::Terse && quorum.is_none() {
         let class = if process.is_leader() { "changed" } else { "quiet" };
         lines.extend(process.role.iter().map(|role| Line::plain(capitalized(&role.title), class)));
     }
 
     if !caption.is_empty() {
         lines.push(Line::plain(caption.to_owned(), ""));
-    } else if detail <= Detail::Brief {
-        lines.extend(process.gathering.as_ref().map(quorum_line));
     }
+    lines.extend(quorum.map(quorum_line));
     lines
 }
 

@@ -1,13 +1,12 @@
-//! The lists of an algorithm's lessons and of all lessons, with the user's progress in each.
+//! The list of an algorithm's lessons, with the user's progress in each.
 
 use super::data::catalog_notice;
-use super::fault_tolerance;
 use super::scenarios::list_button;
-use super::switcher::{ALL_EXERCISES, ALL_LESSONS, dialog_link};
+use super::switcher::{ALL_LESSONS, dialog_link};
 use crate::context::{PageContext, use_page_context};
 use crate::session::lesson::{LessonProgress, resume_lesson};
 use crate::state::Dialog;
-use bivalent_wire::catalog::{Algorithm, PAPERS_TITLE};
+use bivalent_wire::catalog::Algorithm;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{LessonEntry, phrase, say};
 use yew::prelude::*;
@@ -44,22 +43,6 @@ pub fn AlgorithmLessons(props: &AlgorithmLessonsProps) -> Html {
     }
 }
 
-/// All lessons in their recommended order.
-#[component]
-pub fn LessonIndex() -> Html {
-    let page = &use_page_context();
-    let Some(catalog) = &page.catalog else { return catalog_notice(page) };
-    html! {
-        <div class="lesson-index">
-            <p class="quiet">{ ABOUT.say(page.language) }</p>
-            <ol class="plain lesson-list">{ for catalog.lessons.iter().map(|lesson| entry(page, lesson, None)) }</ol>
-            { fault_tolerance::open_table_button(page) }
-            <p class="list-note">{ dialog_link(page, ALL_EXERCISES, Dialog::Exercises) }</p>
-            <p class="list-note">{ dialog_link(page, PAPERS_TITLE, Dialog::Papers) }</p>
-        </div>
-    }
-}
-
 fn entry(page: &PageContext, lesson: &LessonEntry, subject: Option<&Algorithm>) -> Html {
     let (session, id, subject) = (page.session.clone(), lesson.id.clone(), subject.cloned());
     let onclick = Callback::from(move |_| resume_lesson(&session, &id, subject.as_ref()));
@@ -70,16 +53,7 @@ fn entry(page: &PageContext, lesson: &LessonEntry, subject: Option<&Algorithm>) 
 /// Describes the first chapter, which is all that most readers need, and then the others.
 fn length(lesson: &LessonEntry, language: Language) -> String {
     let progress = LessonProgress::load(&lesson.id);
-    let parts = |sections: &[Vec<String>]| {
-        let is_done = |names: &&Vec<String>| progress.is_done(names.iter().map(String::as_str));
-        let (total, done) = (sections.len(), sections.iter().filter(is_done).count());
-        match progress.has_begun() {
-            true => {
-                say!(language, "{done} of {total} parts done", "{total} 小节已完成 {done} 小节")
-            }
-            false => say!(language, "{total} parts", "{total} 小节"),
-        }
-    };
+    let parts = |sections| count_parts(sections, &progress, language);
 
     let (core, later) = lesson.names.split_at(lesson.core as usize);
     let (core, minutes) = (parts(core), lesson.minutes);
@@ -89,4 +63,18 @@ fn length(lesson: &LessonEntry, language: Language) -> String {
     }
     let later = parts(later);
     say!(language, "{length}. In depth: {later}", "{length}。深入：{later}")
+}
+
+/// Counts the sections with these names and, in a lesson that is begun, those that are done.
+pub(super) fn count_parts(
+    sections: &[Vec<String>],
+    progress: &LessonProgress,
+    language: Language,
+) -> String {
+    let is_done = |names: &&Vec<String>| progress.is_done(names.iter().map(String::as_str));
+    let (total, done) = (sections.len(), sections.iter().filter(is_done).count());
+    match progress.has_begun() {
+        true => say!(language, "{done} of {total} parts done", "{total} 小节已完成 {done} 小节"),
+        false => say!(language, "{total} parts", "{total} 小节"),
+    }
 }

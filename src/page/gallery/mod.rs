@@ -3,6 +3,7 @@
 
 pub mod bugs;
 pub mod counterexample;
+pub mod course;
 pub mod data;
 pub mod fault_tolerance;
 mod filter;

@@ -3,6 +3,7 @@
 use super::challenge::{HistoryDiagram, legend};
 use crate::components::Tabs;
 use crate::context::use_page_context;
+use crate::figure::shared::ShownPictures;
 use crate::platform::browser;
 use crate::platform::viewport::{use_is_narrow_layout, use_is_roomy, use_is_upright_tablet};
 use crate::rules::{RULES, Rules};
@@ -75,9 +76,14 @@ pub fn picture(content: Html, is_inert: bool) -> Html {
 /// Renders the properties that the figure's author chose, or else the main ones.
 pub fn properties(state: &PageState, view: &IdentityRc<RunView>, figure: &Figure) -> Html {
     let is_passing = state.playback.is_passing() && is_result_ahead(view);
+    let names = match state.core_properties() {
+        Some([]) => return Html::default(),
+        Some(names) => names.to_vec(),
+        None => main_property_names(view, figure, is_passing),
+    };
     html! {
         <MainProperties view={view.clone()} highlight={state.selection.highlight.clone()}
-            names={main_property_names(view, figure, is_passing)} merges_ring={figure.properties.is_none()}
+            {names} merges_ring={figure.properties.is_none()}
             is_inconclusive={state.figure.alternative().is_some_and(|it| it.is_inconclusive)} />
     }
 }
@@ -129,7 +135,9 @@ pub fn RunCard(props: &RunCardProps) -> Html {
 
     // A history needs the whole width, and explains the picture above it.
     let history = state.open_challenge().and_then(|challenge| challenge.history.as_deref());
-    let is_stacked = is_upright || history.is_some();
+    // Beside a lesson's text, so do bits that are to be clicked.
+    let has_bits = state.section_challenge().is_some_and(|it| it.gestures.contains(&Gesture::Bit));
+    let is_stacked = is_upright || history.is_some() || has_bits;
 
     let has_picture_tabs = is_narrow && !is_upright && pictures.len() > 1;
     let open = if has_picture_tabs && *tab < pictures.len() { *tab } else { 0 };
@@ -189,5 +197,5 @@ pub fn RunCard(props: &RunCardProps) -> Html {
         sentence: props.sentence.clone(),
         track: props.track.clone(),
     };
-    html! { <>{ card.render_beside(column) }{ floating_menu(&page.session, state) }</> }
+    html! { <>{ card.render_beside(column) }{ floating_menu(&page.session, state) }<ShownPictures pictures={pictures.clone()} /></> }
 }

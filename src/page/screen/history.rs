@@ -53,9 +53,12 @@ pub(super) fn challenge_card(
         let word = verdict_word(verdict.status).say(language);
         verdict_chip((verdict.status, say!(language, "{model}: {word}", "{model}：{word}")))
     };
+    let is_shown = |verdict: &&ConsistencyVerdictView| {
+        state.core_properties().is_none_or(|names| names.contains(&verdict.name))
+    };
     let card = Card {
         tools: challenge::legend(open, false, state.language),
-        properties: view.lanes.iter().map(chip).collect(),
+        properties: view.lanes.iter().filter(is_shown).map(chip).collect(),
         pictures: picture(challenge_board(state, view, open), false),
         sentence: html! { <ChallengeBar state={state.clone()} /> },
         ..Card::default()

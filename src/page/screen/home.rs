@@ -14,7 +14,7 @@ use crate::glossary;
 use crate::platform::browser;
 use crate::run::stage::render_network_view;
 use crate::session::SessionHandle;
-use crate::session::lesson::resume_lesson;
+use crate::session::course::{Course, continue_course};
 use crate::shell::run_layout::LayoutProps;
 use crate::state::narration::{Buttons, Place};
 use crate::state::{ChallengeState, Dialog, LayoutAction};
@@ -30,9 +30,12 @@ pub fn HomePage(LayoutProps { state }: &LayoutProps) -> Html {
     let language = page.language;
     let ladders = page.catalog.iter().flat_map(|catalog| &catalog.ladders);
     let progress = ladders.filter_map(|it| TileProgress::of(it, &state.challenge, language));
-    let tiles = use_memo(progress.collect::<Vec<_>>(), |progress| {
+    let course = page.catalog.as_ref().and_then(|it| Course::load(it).continue_label(language));
+    let tiles = use_memo((progress.collect::<Vec<_>>(), course), |(progress, course)| {
         let html =
             progress.iter().fold(tiles_html(), |html, tile| tile.add_to(&html).unwrap_or(html));
+        let html =
+            course.as_ref().and_then(|label| with_course_label(&html, label)).unwrap_or(html);
         Html::from_html_unchecked(html.into())
     });
     use_figure_playback(&page.session, state, introduction(state));
@@ -77,6 +80,18 @@ fn tiles_html() -> String {
     start.split_once("<!-- /tiles -->").map_or("", |(tiles, _)| tiles).to_owned()
 }
 
+/// Returns `tiles` with another label on the link to the course.
+fn with_course_label(tiles: &str, label: &str) -> Option<String> {
+    let link = tiles.find("data-course")?;
+    let start = link + tiles[link..].find('>')? + 1;
+    let end = link + tiles[link..].find("</a>")?;
+    Some([&tiles[..start], &escape(label), &tiles[end..]].concat())
+}
+
+fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;")
+}
+
 /// The additions to the tile of an algorithm that the visitor has begun, as HTML.
 #[derive(PartialEq)]
 struct TileProgress {
@@ -103,7 +118,7 @@ impl TileProgress {
         let label = ladder_progress(ladder, progress, language);
 
         let next = progress.unsolved(ladder, 0).map(|index| {
-            let title = ladder.steps[index].title.replace('&', "&amp;").replace('<', "&lt;");
+            let title = escape(&ladder.steps[index].title);
             say!(language, "Next: {title}", "下一个：{title}")
         });
         Some(Self {
@@ -128,12 +143,13 @@ impl TileProgress {
     }
 }
 
-/// Follows a click on an algorithm's tile, or on one of the lessons above the tiles.
+/// Follows a click on an algorithm's tile, or on the link to the course.
 fn open_tile(session: &SessionHandle, event: &MouseEvent) {
     let target = event.target_dyn_into::<Element>();
-    if let Some(lesson) = target.as_ref().and_then(|link| link.get_attribute("data-lesson")) {
+    let course = target.as_ref().and_then(|target| target.closest("[data-course]").ok()?);
+    if course.is_some() {
         if intercept_click(event) {
-            resume_lesson(session, &lesson, None);
+            continue_course(session);
         }
         return;
     }

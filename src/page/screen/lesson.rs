@@ -73,8 +73,9 @@ pub fn LessonScreen(LayoutProps { state }: &LayoutProps) -> Html {
         },
     };
 
-    // A hand-drawn diagram is small, so on a phone it can leave room for a question's answers.
+    // A hand-drawn diagram is small and a core's text is short, so a phone has room for the answers.
     let has_small_picture = state.run_view().is_some_and(|view| view.by_hand);
+    let has_room = has_small_picture || reading.is_some_and(OpenLesson::is_in_core);
     let is_asking = reading.is_some_and(OpenLesson::awaits_prediction);
 
     let class = classes!(
@@ -83,7 +84,8 @@ pub fn LessonScreen(LayoutProps { state }: &LayoutProps) -> Html {
         "lesson-screen",
         reading.is_none().then_some("exercise-screen"),
         is_turn.then_some("hands-on"),
-        (is_asking && has_small_picture).then_some("answers-first")
+        reading.is_some_and(|reading| !reading.progress.is_loaded).then_some("is-loading"),
+        (is_asking && has_room).then_some("answers-first")
     );
     html! {
         <main {class}>

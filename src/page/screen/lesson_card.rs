@@ -8,6 +8,7 @@ use crate::components::sentence::Sentence;
 use crate::components::{IconButton, MoreViews, Tabs, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::course::proof_figure::{figure_caption, render_figure};
+use crate::figure::shared::ShownPictures;
 use crate::figure::story::use_story;
 use crate::run::graph::GraphSearch;
 use crate::run::menu::floating::floating_menu;
@@ -88,11 +89,16 @@ pub fn lesson_card(page: &PageContext, state: &PageState, is_narrow: bool) -> Ht
         let has_both =
             reading.is_none() && !is_narrow && view.screen.pictures.first() == Some(&active);
         let pictures = if has_both { &view.screen.pictures[..] } else { &[active] };
-        card.pictures = pictures.iter().map(|kind| picture(renderer.panel(*kind), false)).collect();
+        let panels = pictures.iter().map(|kind| picture(renderer.panel(*kind), false));
+        card.pictures = html! { <>{ for panels }<ShownPictures pictures={pictures.to_vec()} /></> };
 
+        let names = match state.core_properties() {
+            Some(names) => names.to_vec(),
+            None => property_names(view, section),
+        };
         card.properties = html! {
             <MainProperties view={view.clone()} highlight={state.selection.highlight.clone()}
-                names={property_names(view, section)} is_inconclusive=false />
+                {names} is_inconclusive=false />
         };
         card.warnings.clone_from(&view.warnings);
         card.sentence =

@@ -12,6 +12,7 @@ use yew::prelude::*;
 pub fn screen(page: &PageContext, state: &PageState, reading: &OpenLesson, is_phone: bool) -> Html {
     let log = log_for_phone(page, state).filter(|_| is_phone);
     let has_log = log.is_some();
+    let has_moved = state.section_challenge().is_some_and(|challenge| challenge.spent > 0);
     let task = html! {
         <>
             <div class="lesson-log">{ log }</div>
@@ -25,7 +26,8 @@ pub fn screen(page: &PageContext, state: &PageState, reading: &OpenLesson, is_ph
         "lesson-screen",
         "with-challenge",
         state.is_guided().then_some("guided-part"),
-        has_log.then_some("with-log")
+        has_log.then_some("with-log"),
+        has_moved.then_some("has-moved")
     );
     html! {
         <main {class}>
@@ -37,7 +39,7 @@ pub fn screen(page: &PageContext, state: &PageState, reading: &OpenLesson, is_ph
 
 /// Renders the card of the section's challenge. With `omits_log`, the log is shown elsewhere.
 pub fn card(state: &PageState, omits_log: bool) -> Html {
-    match (&state.document, state.open_challenge()) {
+    match (&state.document, state.section_challenge()) {
         (Some(Document::History(view)), Some(open)) => challenge_card(state, view, open),
         (Some(Document::Run(view)), Some(_)) => {
             let mut pictures = view.screen.pictures.clone();
@@ -49,14 +51,18 @@ pub fn card(state: &PageState, omits_log: bool) -> Html {
     }
 }
 
-/// Renders the log that a guided challenge changes, once the reader has made a move. A phone has no
-/// room for it in the card, where the clicks need the network, so it takes the place of the text.
+/// Renders the log that a guided challenge changes. A phone has no room for it in the card, where
+/// the clicks need the network, so it takes the place of the text after the first move.
 fn log_for_phone(page: &PageContext, state: &PageState) -> Option<Html> {
     let (view, challenge) = (state.run_view()?, state.section_challenge()?);
     let has_entries = view.ledger.as_ref().is_some_and(|log| !log.rows.is_empty());
     let is_subject = has_entries && view.screen.pictures.contains(&ViewKind::Log);
 
-    (challenge.is_guided && challenge.spent > 0 && is_subject).then(|| {
+    // A choice between candidates depends on their logs.
+    let candidates = view.processes.iter().filter(|process| !process.timers.is_empty()).count();
+    let is_needed = challenge.spent > 0 || candidates > 1;
+
+    (challenge.is_guided && is_needed && is_subject).then(|| {
         PanelRenderer { page, state, latest: view, view, log: &state.log, is_narrow: true }
             .panel(ViewKind::Log)
     })

@@ -39,18 +39,16 @@ pub(super) fn sentence(session: &SessionHandle, view: &RunView, place: Place<'_>
         sentence.chip = rule_chip(session, state, view);
     }
     // An outcome stays while an endless run plays on, so it gets the room that it needs.
-    let stays = matches!(line, Line::Outcome(_)) || state.has_lesson_layout();
+    let stays = matches!(line, Line::Outcome(_)) || state.is_exercise();
     let is_passing = state.playback.is_passing() && !stays;
 
     let children = match button {
         Some(Button::SendLies) => lies::send_button(session, state.language),
         Some(Button::FirstChallenge) => invitation_button(session, state.language),
         Some(Button::ShowMe) => show_me_button(session, state).unwrap_or_default(),
-        Some(Button::ReplayWithRule) => {
-            let label = REPLAY_WITH_RULE.say(state.language).into();
-            session_button(session, "button primary", label, SessionHandle::replay_with_rule)
+        Some(Button::Skip | Button::ReplayWithRule | Button::Outcome(_)) | None => {
+            run_button(session, view, button)
         }
-        Some(Button::Skip | Button::Outcome(_)) | None => run_button(session, view, button),
     };
     let sentence = SentenceProps { is_passing, children, ..sentence };
     html! { <Sentence ..sentence /> }
@@ -63,6 +61,10 @@ pub fn run_button(session: &SessionHandle, view: &RunView, button: Option<Button
         Some(Button::Skip) => {
             let label = SKIP.say(session.state().language).into();
             session_button(session, "button skip", label, SessionHandle::skip_to_outcome)
+        }
+        Some(Button::ReplayWithRule) => {
+            let label = REPLAY_WITH_RULE.say(session.state().language).into();
+            session_button(session, "button primary", label, SessionHandle::replay_with_rule)
         }
         _ => Html::default(),
     }

@@ -255,6 +255,9 @@ fn open_section_run(session: &SessionHandle, lesson: &Lesson, beat: usize) {
     if let Some(run) = lesson.beats[..=beat].iter().rev().find_map(|beat| beat.run.as_ref()) {
         session.open_scenario_url(run, false);
     }
+    session.when_answered(|session| {
+        session.dispatch(CourseAction::Progress(|progress| progress.is_loaded = true));
+    });
     if let Some(process) = section.look {
         session.when_answered(move |session| {
             session.dispatch(SelectionAction::Inspect(Selection::Process(process)))

@@ -9,6 +9,7 @@ mod api;
 pub mod catalog;
 mod challenge;
 pub mod clicker;
+pub mod course;
 mod editor;
 pub mod import;
 pub mod layout;

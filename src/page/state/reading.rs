@@ -23,6 +23,8 @@ pub struct OpenLesson {
 /// The reader's progress within the current section.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct SectionProgress {
+    /// True once the section's run has replaced the one that was open before.
+    pub is_loaded: bool,
     /// True once the reader has started the run.
     pub has_started: bool,
     /// True once the run has reached the end of the section.
@@ -53,6 +55,13 @@ impl OpenLesson {
     /// True if a challenge supplies the current section's run and task.
     pub fn has_challenge(&self) -> bool {
         self.section().is_some_and(|section| section.challenge.is_some())
+    }
+
+    /// True if the current section is in a first chapter that others follow.
+    pub fn is_in_core(&self) -> bool {
+        let Some(lesson) = &self.lesson else { return false };
+        let core = lesson.chapter_of(0);
+        core.contains(&self.beat) && core.end < lesson.beats.len()
     }
 
     /// Returns the index of the option chosen for the current lesson section's question.
@@ -100,6 +109,13 @@ impl PageState {
     pub fn section_challenge(&self) -> Option<&ChallengeView> {
         let wanted = self.course.open_lesson.as_ref()?.section()?.challenge.as_ref()?;
         self.open_challenge().filter(|open| open.name == wanted.name)
+    }
+
+    /// Returns the properties that the open part of a core is about. It shows no others, because
+    /// the reader may not know them yet.
+    pub fn core_properties(&self) -> Option<&[String]> {
+        let reading = self.course.open_lesson.as_ref().filter(|reading| reading.is_in_core())?;
+        Some(&reading.section()?.properties)
     }
 
     /// Returns the algorithm under whose name the lesson is open: the one from which the visitor

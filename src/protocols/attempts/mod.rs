@@ -43,6 +43,7 @@
 //! All state is persistent, and messages are resent only on request, so every failure here is due
 //! to the algorithm's idea. The solution is [`paxos`](super::paxos).
 
+mod explanation;
 pub mod messages;
 mod outcome;
 mod picture;
@@ -57,9 +58,9 @@ use crate::shared::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Pr
 use crate::shared::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Goal, Guarantee, InputError, InputSpec, Parameter,
-    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario,
-    StateEntry, option_names,
+    self, BuiltInScenario, EnumOption, Explanation, Goal, Guarantee, InputError, InputSpec,
+    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
+    Scenario, StateEntry, Step, Trigger, option_names,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::MessageLabel;
@@ -339,6 +340,22 @@ impl ProtocolText for Attempts {
     }
 
     picture_hooks!(labels, arrow_label);
+
+    fn explains_steps(&self) -> bool {
+        true
+    }
+
+    fn explain_step(
+        &self,
+        step: &Step<'_, NaiveProcess>,
+        before: &NaiveProcess,
+        after: &dyn GlobalState<NaiveProcess>,
+        language: Language,
+    ) -> Explanation {
+        let Trigger::Message(_, message) = step.trigger else { return Explanation::default() };
+        let after = after.state_of(step.process).process;
+        Explanation::because(explanation::of_delivery(message, before, after, language))
+    }
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {

@@ -43,7 +43,9 @@ pub(super) fn claim(message: &Message, language: Language) -> Option<String> {
 }
 
 pub(super) fn sketch(process: &PbftProcess, outputs: &[&Output]) -> Option<Sketch> {
-    let PbftProcess::Client(client) = process else { return first_execution(outputs) };
+    let PbftProcess::Client(client) = process else {
+        return first_execution(outputs).or_else(|| preparation(process));
+    };
     let Some(pending) = &client.state.pending else {
         return outputs.iter().rev().find_map(|output| acceptance(output));
     };
@@ -57,6 +59,14 @@ pub(super) fn sketch(process: &PbftProcess, outputs: &[&Output]) -> Option<Sketc
         _ => (phrase!("waiting", "等待结果"), None),
     };
     Some(Sketch { caption, value, is_final: false })
+}
+
+/// Says that a replica is prepared, in its current view, for the next request to execute.
+fn preparation(process: &PbftProcess) -> Option<Sketch> {
+    let state = &process.as_replica()?.state;
+    let prepared = state.log.get(&(state.last_executed + 1))?.prepared.as_ref()?;
+    let caption = phrase!("prepared", "已准备");
+    (prepared.view == state.view).then_some(Sketch { caption, value: None, is_final: false })
 }
 
 fn acceptance(output: &Output) -> Option<Sketch> {

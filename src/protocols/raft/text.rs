@@ -202,6 +202,13 @@ fn what_could_be_lost(all: &dyn GlobalState<Server>, language: Language) -> logs
     (title, answer, ranges.into_iter().map(line).collect())
 }
 
+/// Names entries as the cells of the log do, if all of them are commands.
+fn name_commands(entries: &[Entry], language: Language) -> Option<String> {
+    let commands = entries.iter().map(|entry| Some(entry.command()?.to_string()));
+    let commands = commands.collect::<Option<Vec<_>>>()?.join(phrase!(", ", "、").say(language));
+    Some(say!(language, "cmd {commands}", "命令 {commands}"))
+}
+
 impl ProtocolText for Raft {
     fn process_summary(
         &self,
@@ -274,7 +281,8 @@ impl ProtocolText for Raft {
         match message {
             Message::AppendEntries { entries, .. } if entries.is_empty() => plain.routine(),
             Message::AppendEntries { entries, .. } => {
-                MessageLabel { terms: entries.iter().map(|entry| entry.term).collect(), ..plain }
+                let terms = entries.iter().map(|entry| entry.term).collect();
+                MessageLabel { terms, detail: name_commands(entries, language), ..plain }
             }
             Message::AppendEntriesReply { result, .. } => {
                 let label = match result {

@@ -1,9 +1,10 @@
-//! The way from a lesson's section to the others and, after a chapter, to the algorithm.
+//! The way from a lesson's section to the others and, after its core, to the next lesson.
 
-use crate::components::{IconButton, icons, session_button};
+use crate::components::{IconButton, icons};
 use crate::context::PageContext;
 use crate::platform::browser;
 use crate::session::SessionHandle;
+use crate::session::course::{Core, course_lessons};
 use crate::session::layout::set_presentation_mode;
 use crate::session::lesson::{LessonProgress, go_to_section};
 use crate::state::{Dialog, IdentityRc, LayoutAction, OpenLesson};
@@ -17,9 +18,12 @@ const BACK: Phrase = phrase!("Back", "上一节");
 const NEXT: Phrase = phrase!("Next", "下一节");
 const SKIP: Phrase = phrase!("Skip", "跳过");
 const GO_DEEPER: Phrase = phrase!("Go deeper", "继续深入");
-const PLAY: Phrase = phrase!("Play", "去体验");
+const NEXT_LESSON: Phrase = phrase!("Next lesson", "下一课");
 const CHALLENGES: Phrase = phrase!("Challenges", "去挑战");
 const PARTS: Phrase = phrase!("Parts of the lesson", "课程进度");
+
+/// The label and the effect of the last button.
+type WayOn = (Phrase, Callback<MouseEvent>);
 
 /// Returns the position of the section with index `beat` in its chapter, as in "3 of 9".
 pub fn section_count(lesson: &Lesson, beat: usize, language: Language) -> String {
@@ -53,7 +57,10 @@ pub(super) fn footer(
 
     let is_last = beat + 1 == lesson.beats.len();
     let ends_core = beat + 1 == lesson.chapter_of(0).end && !is_last;
-    let (label, onward) = way_on(page, lesson, reading, &turn, ends_core);
+    let in_course = if ends_core { after_core(page, lesson) } else { None };
+    let deeper = in_course.is_some().then(|| turn.reform(move |_: MouseEvent| beat + 1));
+    let (label, onward) = in_course.unwrap_or_else(|| way_on(page, lesson, reading, &turn));
+
     let session = page.session.clone();
     let present = move |()| set_presentation_mode(&session, true);
     html! {
@@ -67,7 +74,9 @@ pub(super) fn footer(
                 <span aria-hidden="true">{ section_count(lesson, beat, language) }</span>{ icons::chevron_down() }
                 <select aria-label={PARTS.say(language)} {onchange}>{ contents(lesson, beat, &is_done) }</select>
             </span>
-            if ends_core { { session_button(&page.session, "button lesson-play", PLAY.say(language).into(), go_to_subject) } }
+            if let Some(onclick) = deeper {
+                <button type="button" class="button lesson-deeper" {onclick}>{ GO_DEEPER.say(language) }</button>
+            }
             <button type="button" class={classes!("button", "lesson-next", is_next.then_some("primary"))} onclick={onward}>
                 { label.say(language) }
                 // The longer labels need the arrow's room.
@@ -77,14 +86,13 @@ pub(super) fn footer(
     }
 }
 
-/// Returns the label and the effect of the last button.
+/// Returns the way to the next section or, from the last, to the challenges.
 fn way_on(
     page: &PageContext,
     lesson: &Lesson,
     reading: &OpenLesson,
     turn: &Callback<usize>,
-    ends_core: bool,
-) -> (Phrase, Callback<MouseEvent>) {
+) -> WayOn {
     let (session, beat) = (page.session.clone(), reading.beat);
 
     // A run that is still playing skips to its end first, so that its result is not missed.
@@ -92,11 +100,7 @@ fn way_on(
         return (NEXT, Callback::from(move |_| session.seek(until)));
     }
     if beat + 1 < lesson.beats.len() {
-        let label = match reading.awaits_prediction() {
-            _ if ends_core => GO_DEEPER,
-            true => SKIP,
-            false => NEXT,
-        };
+        let label = if reading.awaits_prediction() { SKIP } else { NEXT };
         return (label, turn.reform(move |_| beat + 1));
     }
 
@@ -110,17 +114,29 @@ fn way_on(
             };
             (CHALLENGES, Callback::from(start))
         }
-        None => {
-            let open = move |_| session.dispatch(LayoutAction::OpenDialog(Dialog::Lessons));
-            (texts::LESSONS_LABEL, Callback::from(open))
-        }
+        None => list_of_lessons(session),
     }
 }
 
-fn go_to_subject(session: &SessionHandle) {
-    if let Some(subject) = session.state().lesson_subject() {
-        session.go_to_algorithm(&subject.name);
-    }
+fn list_of_lessons(session: SessionHandle) -> WayOn {
+    let open = move |_| session.dispatch(LayoutAction::OpenDialog(Dialog::Lessons));
+    (texts::LESSONS_LABEL, Callback::from(open))
+}
+
+/// Returns the way on from the core of a lesson, if the lesson belongs to the course.
+fn after_core(page: &PageContext, lesson: &Lesson) -> Option<WayOn> {
+    let course = course_lessons(page.catalog.as_ref()?);
+    let position = course.iter().position(|entry| entry.id == lesson.id)?;
+
+    let session = page.session.clone();
+    let Some(next) = course.get(position + 1).cloned() else {
+        return Some(list_of_lessons(session));
+    };
+    let open = move |_| {
+        Core::load(&next).open(&session);
+        browser::focus_when_rendered(".lesson-text h1");
+    };
+    Some((NEXT_LESSON, Callback::from(open)))
 }
 
 /// Renders an option for each section, below the title of its chapter if there are several.

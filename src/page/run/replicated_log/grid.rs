@@ -21,6 +21,10 @@ use yew::prelude::*;
 const OWN_WIDTH: f64 = 372.0;
 const LOG_WIDTH: f64 = 470.0;
 
+/// A width at which a log's cells have two lines, so that they say "term 3" instead of "3".
+const TALL_CELLS_WIDTH: f64 = 390.0;
+const MAX_TALL_ROWS_ON_PHONE: usize = 3;
+
 /// The scale below which even a lesson folds a grid, because it would be illegible.
 const MIN_ZOOM: f64 = 0.5;
 
@@ -94,10 +98,17 @@ impl GridContent {
             Self::Certificates(..) => (LOG_WIDTH, 0.0),
         };
         let width = usual.min(room.width).max(room.width / max_zoom(state));
-        match state.course.open_lesson {
-            Some(_) => width.max(unfolded.min(room.width / MIN_ZOOM)),
-            None => width,
+        if state.course.open_lesson.is_none() {
+            return width;
         }
+
+        let wanted = match self {
+            Self::Log(_) if !browser::is_narrow_layout() => unfolded.max(TALL_CELLS_WIDTH),
+            // With tall cells, a phone would cut off the last rows.
+            Self::Log(log) if log.holders.len() > MAX_TALL_ROWS_ON_PHONE => width,
+            _ => unfolded,
+        };
+        width.max(wanted.min(room.width / MIN_ZOOM))
     }
 }
 

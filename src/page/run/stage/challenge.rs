@@ -3,6 +3,7 @@
 
 use crate::components::render_svg_element;
 use crate::context::PageContext;
+use crate::platform::browser;
 use crate::state::{PageState, Selection};
 use bivalent_draw::{StageLayout, SvgElement, draw_win};
 use bivalent_wire::intervention::{Action, TimerId};
@@ -95,6 +96,14 @@ impl Button {
             count => say!(language, "Read {count} {title}s", "读取 {count} 条“{title}”"),
         };
         let label = say!(language, "{name}: {text}", "{name}：{text}");
+
+        // On a phone, several long buttons would cover the labels of the processes.
+        let text = match batch.len() {
+            count @ 2.. if browser::is_narrow_layout() => {
+                say!(language, "Read {count}", "读取 {count} 条")
+            }
+            _ => text,
+        };
         Some(Self { process: process.id, text, label, act: act.to_owned() })
     }
 

@@ -11,7 +11,7 @@ use crate::rules::rule_chip;
 use crate::run::narration::plain;
 use crate::session::SessionHandle;
 use crate::shell::run_layout::LayoutProps;
-use crate::state::{ChallengeAction, PageState};
+use crate::state::{ChallengeAction, OpenLesson, PageState};
 use crate::texts;
 use bivalent_wire::{ChallengeView, Command, RunView};
 use yew::prelude::*;
@@ -33,7 +33,8 @@ pub(super) fn GuidedBar(LayoutProps { state }: &LayoutProps) -> Html {
 
     let (view, challenge) = (state.run_view(), state.open_challenge());
     let Some((view, challenge)) = view.zip(challenge) else { return html! { <div /> } };
-    let reason = SentenceProps { chip: rule_chip(session, state, view), ..plain(&view.happened) };
+    let chip = rule_chip(session, state, view).filter(|_| lists_rule(state, view));
+    let reason = SentenceProps { chip, ..plain(&view.happened) };
 
     let (above, sentence) = match state.reached_verdict() {
         Some(verdict) => {
@@ -66,6 +67,12 @@ pub(super) fn GuidedBar(LayoutProps { state }: &LayoutProps) -> Html {
             <Sentence ..sentence />
         </div>
     }
+}
+
+/// True if the lesson's section lists the rule that the last step followed.
+fn lists_rule(state: &PageState, view: &RunView) -> bool {
+    let section = state.course.open_lesson.as_ref().and_then(OpenLesson::section);
+    section.zip(view.rules.first()).is_some_and(|(section, rule)| section.rules.contains(rule))
 }
 
 fn buttons(
