@@ -20,8 +20,8 @@ mod scene;
 pub use diagram::*;
 pub use graph::*;
 pub use grid::{
-    GridOptions, GridPicture, draw_certificates, draw_grid, draw_log_grid, draw_routing_table,
-    routing_node, unfolded_grid_width, unfolded_log_width,
+    GridOptions, GridPicture, draw_certificates, draw_grid, draw_log_grid, draw_route,
+    draw_routing_table, routing_node, unfolded_grid_width, unfolded_log_width,
 };
 pub use network::*;
 pub use ring::*;

@@ -35,6 +35,7 @@ fn main() {
                 "pub(crate) mod {name} {{\nuse super::*;\n\
                  pub static SCENARIOS: &[ScenarioSpec] = {scenarios};\n\
                  pub static SCREEN: Option<ScreenSpec> = {screen};\n\
+                 pub static RULES: &[RuleSpec] = CONTENT.rules.rules;\n\
                  pub static SWITCHES: &[SwitchSpec] = {switches};\n\
                  pub static CONTENT: AlgorithmContent = {algorithm};\n}}\n"
             );

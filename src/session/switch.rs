@@ -127,7 +127,7 @@ impl OpenRun {
     }
 
     /// Returns the settings that remove the injected bugs, or else switch the clauses on.
-    fn restoring_settings(&self) -> Settings {
+    pub(crate) fn restoring_settings(&self) -> Settings {
         let scenario = self.scenario();
         let bugs = scenario.settings.injected_bugs(Language::English);
         // A bug's scenario may also fix the timing, which must stay for the runs to be comparable.

@@ -100,7 +100,7 @@ pub use view::replicated_log::{
 };
 pub use view::role::{MessageLabel, RoleKind, RoleView};
 pub use view::run::{
-    InjectedBug, LinkQualityView, NetworkLinkView, NextStep, RunDifference, RunView,
+    InjectedBug, LinkQualityView, NetworkLinkView, NextStep, OffRule, RunDifference, RunView,
     title_with_bugs,
 };
 pub use view::screen::{ActionButton, ActionKind, Move, ScreenView, UserAction};

@@ -5,6 +5,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { TWO_VALUES } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, inBrowser, until } from "./support.mjs";
 import { frames, inFirefox, load, scrollTo, shown, weblog } from "./weblog.mjs";
 
@@ -318,18 +319,23 @@ test("a browser that keeps nothing shows runs all the same", async (t) => {
   await scrollTo(page, 0);
 });
 
-test("an embed names the rule that is broken, and restores it unless it can only be watched", async (t) => {
-  const run = (more) => `<bivalent-run src="#v1/paxos?n=3&amp;bug=vote-amnesia" ${more}></bivalent-run>`;
+test("an embed strikes the clause that is off, and replays with it unless it can only be watched", async (t) => {
+  const run = (more) => `<bivalent-run src="${TWO_VALUES}&fig-title=Two" ${more}></bivalent-run>`;
   const { home, open } = await weblog(t, { body: run("") + run("readonly") });
-  const page = await open("", { viewport: { width: 700, height: 2000 } });
+  const page = await open("", { viewport: { width: 700, height: 2000 }, reducedMotion: "reduce" });
   await load(page, home);
-  const [free, watched] = [0, 1].map((nth) => frame(page, nth).inside.locator(".broken-rule"));
-  for (const rule of [free, watched]) {
-    await rule.filter({ hasText: "Injected bug: accepted values are not persisted" }).waitFor();
+  const [free, watched] = [0, 1].map((nth) => frame(page, nth).inside);
+  for (const embed of [free, watched]) {
+    await embed.locator(".off-rule del", { hasText: "If they report votes" }).waitFor();
+    assert.equal(await embed.locator(".broken-rule").count(), 0);
+    assert.equal(await embed.locator(".embed-title").textContent(), "Two");
   }
-  assert.equal(await watched.getByRole("button").count(), 0);
-  await free.getByRole("button", { name: "Restore" }).click();
-  await free.waitFor({ state: "detached" });
+  assert.equal(await watched.locator(".sentence button").count(), 0);
+
+  await free.getByRole("button", { name: "Replay with the rule" }).click();
+  await free.locator(".sentence", { hasText: "makes the difference" }).waitFor();
+  assert.equal(await free.locator(".off-rule").count(), 0);
+  assert.equal(await free.locator(".embed-title").textContent(), "Paxos");
 });
 
 test("a thumb on the timeline leaves the run where it is, and readers do not see what a script did wrong", async (t) => {

@@ -135,6 +135,21 @@ test("a tap on a process crashes it at that step, but a swipe or a readonly figu
   assert.match(await link(page), /do=3:crash\.1\b/);
 });
 
+test("a drag loads the engine without acting, and both pictures stay in their places", async (t) => {
+  const { open } = await article(t, "#v1/paxos?n=3&at=4&fig-view=network,grid");
+  const page = await open("article.html", { reducedMotion: "reduce", viewport: { width: 716, height: 800 } });
+  const { x, y, width, height } = await player(page).locator('[data-part="p1"] .body').boundingBox();
+  await page.mouse.move(x + width / 2, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x - 60, y, { steps: 5 });
+  await page.mouse.up();
+
+  const [network, grid] = await Promise.all([".stage", ".ledger"].map((part) => engine(page).locator(part).boundingBox()));
+  assert.ok(network.x < grid.x && network.y === grid.y);
+  assert.doesNotMatch(await link(page), /do=/);
+  assert.equal((await view(page)).step, 4);
+});
+
 test("a click on an arrow of a what-if drops that message in the what-if's run", async (t) => {
   const { open } = await article(t, "#v1/commit?n=3&at=8&fig-view=diagram&fig-if=Crash/2/do=crash.2/at=6");
   const page = await open("article.html", { reducedMotion: "reduce", viewport: { width: 760, height: 800 } });

@@ -8,7 +8,7 @@ import { append, editorText, paste, says, type } from "./editor.mjs";
 import { useTool } from "./frame.mjs";
 import { chooseTab } from "./navigation.mjs";
 import { closeShare, download, editFigure, openShare, sharedText } from "./sharing.mjs";
-import { fragment, opened, outcomeReached, runView, stepIs } from "./story.mjs";
+import { TWO_VALUES, fragment, handle, opened, outcomeReached, runView, stepIs } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 import { weblog } from "./weblog.mjs";
 
@@ -216,12 +216,56 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
   await sender.locator(".screen:not(.story) .sentence.is-stuck").waitFor();
   const address = await sharedText(sender);
 
-  assert.equal(new URL(address).hash, link);
+  const { hash } = new URL(address);
+  assert.equal(hash.replace("&fig-view=stage,diagram", ""), link);
   assert.equal(new URL(address).search, "");
-  const reader = await open(link, { ...options, simple: true });
+  const reader = await open(hash, { ...options, simple: true });
   await reader.locator(".story h1", { hasText: /the coordinator crashes, and .* blocked/ }).waitFor();
   const { y, height } = await reader.locator(".sentence.is-stuck").boundingBox();
   assert.ok(y + height <= options.viewport.height);
+  await reader.locator(".stage").waitFor();
+  await reader.getByRole("tab", { name: "Diagram" }).click();
+  await reader.locator(".story-picture > svg").waitFor();
+});
+
+test("an opening is shared with its headline and pictures, and opens on the card with the diagram too", async (t) => {
+  const { open } = await chromium(t);
+  const options = { reducedMotion: "reduce", simple: true };
+  const sender = await opened(open, "#v1/pbft?name=opening&at=29", options);
+  const { link, screen } = await runView(sender);
+  assert.equal(new URL(await sharedText(sender)).hash, link);
+  assert.match(await sharedText(sender, "Embed", "Files"), /fig-view=stage,phases/);
+  await sender.locator(".share-terms", { hasText: "Readers can watch the run." }).waitFor();
+  await until(async () => (await sender.getByLabel("Title").inputValue()) === screen.promise, "the headline");
+
+  const reader = await open(new URL(await sharedText(sender, "Link", "Sequence diagram")).hash, options);
+  await reader.locator(".story h1", { hasText: screen.promise }).waitFor();
+  await reader.locator(".card-picture:only-child .story-picture > svg").waitFor();
+});
+
+test("a story shows its struck clause, and Share sends the failure during the replay with the rule", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open(TWO_VALUES, { reducedMotion: "reduce", simple: true });
+  await page.locator(".story .off-rule del", { hasText: "If they report votes" }).waitFor();
+  await page.getByRole("button", { name: "Replay with the rule" }).click();
+  await page.locator(".sentence", { hasText: "makes the difference" }).waitFor();
+
+  assert.match(await sharedText(page), /bug=ignore-votes.*&at=16&.*fig-view=stage,grid/);
+  await page.locator(".share-notice", { hasText: "fails without the rule" }).waitFor();
+  assert.equal((await runView(page)).off_rule, null);
+});
+
+test("a move in an iframe of the app adds nothing to the post's history", async (t) => {
+  const { open, home, folder } = await weblog(t);
+  const iframe = `<iframe src="${home.url}#v1/paxos?n=3&do=crash.2&at=3&fig-view=stage" width="700" height="760"></iframe>`;
+  writeFileSync(join(folder, "framed.html"), `<link rel="icon" href="icon.svg">${iframe}`);
+  const page = await open("framed.html", { reducedMotion: "reduce" });
+  const app = page.frameLocator("iframe");
+  const entries = await page.evaluate(() => history.length);
+  await handle(app, 1).click();
+  await app.locator(".screen:not(.story)").waitFor();
+  await openShare(app);
+  assert.equal(await page.evaluate(() => history.length), entries);
 });
 
 test("a story ends at its link's step, and plays on to its forecast", async (t) => {

@@ -26,20 +26,18 @@ async function publish(t, { app, head = "" } = {}) {
   writeFileSync(join(folder, "other", "embed.html"), "<!doctype html><html><title>Not found</title>");
 
   const asked = [];
-  const server = { host: "localhost", mounts: { "bivalent/": app ?? join(folder, "other") }, heard: (path) => asked.push(path) };
+  const server = { host: "localhost", mounts: { "bivalent/": app ?? join(folder, "other"), "elsewhere/": dist }, heard: (path) => asked.push(path) };
   const { open } = await chromium(t, { root, server });
   const page = await open("post.html", { viewport: { width: 390, height: 664 }, touch: true, reducedMotion: "reduce" });
   const player = page.frameLocator(".plays .player");
   await player.getByRole("button", { name: "Play" }).waitFor();
-  return { page, player, ofApp: () => asked.filter((path) => path.startsWith("/bivalent/")) };
+  return { page, player, root, ofApp: () => asked.filter((path) => path.startsWith("/bivalent/")) };
 }
 
 const tryButton = (player) => player.getByRole("button", { name: "Try it yourself" });
 
 test("a figure plays without Bivalent, and offers nothing that needs it", async (t) => {
   const { page, player, ofApp } = await publish(t);
-  assert.deepEqual(ofApp(), []);
-
   await player.getByRole("button", { name: "What if p0 crashes?" }).tap();
   await player.locator(".endings.shown").waitFor();
   await assert.rejects(page.evaluate(() => document.querySelector("bivalent-run").start()), /no copy of Bivalent/);
@@ -48,12 +46,13 @@ test("a figure plays without Bivalent, and offers nothing that needs it", async 
 });
 
 for (const [site, head] of [["a site", ""], ["a site that forbids requests", STRICT]]) {
-  test(`on ${site}, a figure finds the copy at /bivalent/ when the reader first uses it`, async (t) => {
+  test(`on ${site}, a figure finds the copy at /bivalent/ before the first click`, async (t) => {
     const { page, player, ofApp } = await publish(t, { app: dist, head });
-    assert.equal(await tryButton(player).count(), 0);
-    assert.deepEqual(ofApp(), []);
+    await tryButton(player).waitFor();
+    // Where a request is forbidden, the empty player answers from a frame.
+    if (head) assert.deepEqual(ofApp().filter((path) => !path.includes("/player")), []);
+    else assert.deepEqual(ofApp(), ["/bivalent/embed.html"]);
 
-    await player.getByRole("button", { name: "What if p0 crashes?" }).tap();
     await tryButton(player).tap();
     await page.frameLocator(".there .engine").getByText("Your turn.").waitFor();
     // The browser reports the refused request.
@@ -61,14 +60,25 @@ for (const [site, head] of [["a site", ""], ["a site that forbids requests", STR
   });
 }
 
-test("the reader's first tap on a process finds the copy, and crashes the process", async (t) => {
+test("the reader's first tap on a process crashes it", async (t) => {
   const { page, player } = await publish(t, { app: dist });
   await player.locator('[data-part="p1"] .body').tap({ force: true });
   await page.frameLocator(".there .engine").locator('[data-process="1"]:is(.status-crashed, .status-stopped)').waitFor();
 });
 
 test("a hosted script that loads after the standalone one provides the engine", async (t) => {
-  const { page, player } = await publish(t, { app: dist });
-  await page.addScriptTag({ url: "/bivalent/embed.js" });
+  const { page, player } = await publish(t);
+  await page.addScriptTag({ url: "/elsewhere/embed.js" });
   await tryButton(player).waitFor();
+});
+
+test("a player that a generator has wrapped in its theme leaves the poster", async (t) => {
+  const { page, root } = await publish(t);
+  const file = join(root, await page.locator("bivalent-run").getAttribute("player"));
+  writeFileSync(file, `<!doctype html><html><body><main hidden>${readFileSync(file, "utf8")}</main>`);
+  await page.reload();
+  await page.locator("bivalent-run .still").waitFor();
+  assert.ok(await page.locator("bivalent-run img").isVisible());
+  // The browser reports the player's error, and its misplaced policy.
+  page.faults.length = 0;
 });

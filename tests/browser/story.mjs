@@ -7,6 +7,11 @@ export const phone = { width: 390, height: 844 };
 /** A run in which much happens, before its first step. */
 export const PAXOS = "#v1/paxos?name=two-proposers";
 
+/** Paxos without a clause of rule 2, at the step at which it has chosen two values. */
+export const TWO_VALUES =
+  "#v1/paxos?n=3&schedule=async&bug=ignore-votes&learn=off&do=next.0-1;next.0-4;next.0-3;next.2-1;next.0-5;next.0-7;next.0-8;" +
+  "next.2-2;next.1-2;next.1-4;next.1-3;next.2-3;next.1-6;next.1-7;next.1-8;next.2-4&at=16";
+
 /** The step that the page shows. */
 export const step = (page) =>
   page.locator(".where").innerText().then((text) => Number(/\d+/.exec(text)[0]));

@@ -244,12 +244,53 @@ fn a_story_tells_nothing_that_comes_after_its_end() {
 
 #[test]
 fn an_injected_bug_is_named_in_the_title_or_beside_the_authors() {
-    let link = "commit?n=3&bug=impatient&do=5:drop.0-4;crash.0";
+    let link = "paxos?n=3&bug=wrong-pick&do=5:crash.0";
     let derived = story(link, None);
     let titled = story(&format!("{link}&fig-title=Mine"), None);
     let bug = titled.bugs[0].title.trim_start_matches("Injected bug: ");
     assert!(derived.title.contains(&format!("an injected bug ({bug})")), "{}", derived.title);
     assert!(derived.bugs.is_empty());
+}
+
+#[test]
+fn a_clause_that_is_off_is_struck_out_in_place_of_its_bug() {
+    for (settings, language, clause) in [
+        ("bug=stale-replies", English, "for this ballot"),
+        ("bug=stale-replies&fig-title=Mine", Chinese, "对本轮"),
+        ("q1=1&q2=1", Chinese, "超过"),
+    ] {
+        let link = format!("#v1/paxos?n=3&{settings}&do=crash.2&at=4");
+        assert_eq!(story_in(language, &link, Some(4)).bugs, []);
+
+        let film = Film::record(&link, language).expect("it plays");
+        let svg = film.frame(0, ColourTheme::Light).svg;
+        assert!(svg.contains(&format!("\"line-through\">{clause}</tspan>")), "{link}");
+        assert!(film.description.contains(&format!("“{clause}”")), "{}", film.description);
+        let player = String::from_utf8_lossy(film.player_file().content.bytes()).into_owned();
+        assert!(player.contains(&format!("[\"{clause}\",true]")), "{link}");
+    }
+
+    let title = story("paxos?n=3&bug=stale-replies&do=crash.2", Some(4)).title;
+    assert!(title.starts_with("Paxos without part of rule 2: p2 crashes"), "{title}");
+}
+
+#[test]
+fn an_opening_has_the_headline_and_the_pictures_of_its_screen() {
+    for link in ["pbft?name=opening&at=29", "pbft?n=8&name=opening&at=29"] {
+        let (told, screen) = (story(link, Some(29)), run(open(&format!("#v1/{link}")).1).screen);
+        assert_eq!(told.title, screen.promise);
+        assert!(told.views().iter().eq(screen.pictures), "{link}");
+    }
+
+    let pastry = run(open("#v1/pastry?n=8").1).screen.opening;
+    let poster = Film::record(&pastry, English).expect("it plays").bare_poster(ColourTheme::Light);
+    assert!(poster.contains(">Key ") && poster.contains(" → "), "the hops are listed");
+}
+
+#[test]
+fn a_flipped_bit_is_shown_among_the_bits() {
+    let told = story("memory?n=3&jitter=0&protection=ecc&do=ask.0.flip.11", Some(1));
+    assert_eq!((told.view, told.second_view), (ViewKind::Network, Some(ViewKind::Grid)));
 }
 
 #[test]

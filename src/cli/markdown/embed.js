@@ -8,7 +8,7 @@
 //
 // With the attribute `player`, a small recorded page plays the figure first. The frame with the engine
 // replaces it when the reader intervenes or a script calls. A standalone copy of this script has no engine
-// beside it: it looks for one at the reader's first interaction, and offers interventions only if it finds it.
+// beside it: it looks for one when the first player is ready, and offers interventions only if it finds it.
 //
 // The script also adds such an element to each rendered Markdown block of the language `bivalent`. One hidden
 // frame records the players of all blocks, and is then removed. The page's own nodes may belong to a framework,
@@ -68,7 +68,7 @@
   /** The greatest height of a bar that a page fixes to the top of the screen, and the precision with which it is measured. */
   const [HIGHEST_BAR, BAR_PRECISION] = [128, 4];
 
-  /** The least height to which the engine of a tall figure is limited. */
+  /** The least height to which the engine of a tall figure is limited, for each of its pictures. */
   const LOWEST_SCREEN = 480;
 
   /** The number of recordings that are kept for blocks that a page renders again. */
@@ -181,7 +181,9 @@
     if (home.origin !== location.origin) return playerAnswers(home);
     try {
       const response = await fetch(new URL("embed.html", home));
-      return response.ok && /<html data-embed[ >]/.test(await response.text());
+      // If a generator has wrapped the page in its theme, the first tag is the theme's.
+      const [root = ""] = /<html\b[^>]*>/.exec(await response.text()) ?? [];
+      return response.ok && root.includes(" data-embed");
     } catch {
       return playerAnswers(home);
     }
@@ -648,6 +650,7 @@
     }
 
     #sendSettings() {
+      if (this.#hasPlayerAnswered && !this.readonly) this.#findEngine();
       const readonly = this.readonly || !this.#hasEngine || typeof WebAssembly === "undefined";
       this.#tellPlayer("settings", { ...this.#settings, readonly, takesGestures: !readonly });
       // A frame that has not started reads the settings from its address.
@@ -747,7 +750,7 @@
         if (!player || player !== this.#player || this.#hasPlayerAnswered) return;
         const instead = this.#hasEngine ? "The engine is used instead." : "The still picture is shown instead.";
         console.warn(
-          `bivalent-run: the player "${player.src}" did not load. Check that the file is there, and that its host allows frames: ` +
+          `bivalent-run: the player "${player.src}" did not load. Check that the file is there, unchanged by a theme, and that its host allows frames: ` +
             `X-Frame-Options must be SAMEORIGIN and not DENY, and frame-ancestors in Content-Security-Policy must allow 'self'. ${instead}`,
         );
         this.#isPlayerBroken = true;
@@ -802,8 +805,6 @@
 
     #playerHappened(name, detail) {
       this.#hasPlayerAnswered = true;
-      // Older players do not send "used".
-      if ((name === "used" || name === "watch") && !this.readonly) this.#findEngine();
       if (name === "empty") this.#tellPlayer("show", this.#recording?.player);
       else if (name === "ready") {
         this.#sendSettings();
@@ -843,7 +844,7 @@
     }
 
     /**
-     * Loads the engine for a click on a process or a message, if there is one.
+     * Loads the engine, if there is one, for a click on a process or a message, or for a drag.
      * @param {{ item: string, step: number, link: string | null, attack: unknown, view: string }} click
      */
     async #touch({ item, step, link, attack, view }) {
@@ -859,13 +860,14 @@
 
     /**
      * Replaces the player by the engine, because the reader wants to intervene.
-     * @param {unknown} view the name of the player's picture
+     * @param {unknown} view the names of the player's pictures, separated by a comma
      */
     #handOver(view) {
       this.#played.isTrying = true;
       this.#played.view = String(view ?? "");
       // The engine of a tall figure is as high as the screen, and sticks to it.
-      const screen = Math.max(innerHeight - this.#barHeight, LOWEST_SCREEN);
+      const pictures = this.#played.view.split(",").length;
+      const screen = Math.max(innerHeight - this.#barHeight, pictures * LOWEST_SCREEN);
       if (this.#place.getBoundingClientRect().height > screen) this.#played.screen = screen;
       this.start();
     }

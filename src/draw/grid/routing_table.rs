@@ -51,25 +51,9 @@ pub fn draw_routing_table(run: &RunView, width: f64, language: Language) -> Opti
         space.join.as_ref().map_or(&space.nodes.get(node as usize)?.tables, |join| &join.tables);
     let used = tables.iter().find(|table| table.rows.iter().any(|row| is_used(row)));
     let table = used.or(tables.first())?;
-    let (name, title) = (run.name(node), capitalized(&table.title));
-    let mut painter = TablePainter { run, parts: Vec::new(), bottom: 0.0 };
-    for line in wrap_text(&say!(language, "{name}: {title}", "{name}：{title}"), FONT_SIZE, width)
-    {
-        painter.bottom += ROW_HEIGHT;
-        let at = Point::new(width / 2.0, painter.bottom - 6.0);
-        painter.parts.push(text_element("group-title", at, line));
-    }
-    let rows = shown_rows(table);
-    let [beside, below] = [corrected_beside(&rows, language), corrected_below(&rows, language)];
-    // A column that continues below the table is hard to match with its rows.
-    let is_below_narrower = blocks(&below, width).len() < blocks(&beside, width).len();
-    let rows = if is_below_narrower { below } else { beside };
-    for columns in blocks(&rows, width) {
-        painter.block(&rows, &columns, width);
-    }
-    let size = Size::new(width, painter.bottom);
-    let element = group_element("node-table").with_attribute("font-size", FONT_SIZE);
-    Some(GridPicture { element: element.with_children(painter.parts), size, table_size: size })
+    let mut painter = TablePainter::new(run, width);
+    painter.table_of(node, table, language);
+    Some(painter.finish())
 }
 
 fn is_used(row: &[PeerCell]) -> bool {
@@ -154,14 +138,56 @@ fn blocks(rows: &[Vec<PeerCell>], width: f64) -> Vec<Vec<Column>> {
     blocks
 }
 
-struct TablePainter<'a> {
+/// Draws titles and tables, one below the other.
+pub(super) struct TablePainter<'a> {
     run: &'a RunView,
     parts: Vec<SvgElement>,
+    width: f64,
     bottom: f64,
 }
 
-impl TablePainter<'_> {
-    fn block(&mut self, rows: &[Vec<PeerCell>], columns: &[Column], width: f64) {
+impl<'a> TablePainter<'a> {
+    pub fn new(run: &'a RunView, width: f64) -> Self {
+        Self { run, parts: Vec::new(), width, bottom: 0.0 }
+    }
+
+    pub fn title(&mut self, title: &str) {
+        if !self.parts.is_empty() {
+            self.bottom += ROW_HEIGHT / 2.0;
+        }
+        for line in wrap_text(title, FONT_SIZE, self.width) {
+            self.bottom += ROW_HEIGHT;
+            let at = Point::new(self.width / 2.0, self.bottom - 6.0);
+            self.parts.push(text_element("group-title", at, line));
+        }
+    }
+
+    pub fn table_of(&mut self, node: u32, table: &PeerTable, language: Language) {
+        let (name, title) = (self.run.name(node), capitalized(&table.title));
+        self.title(&say!(language, "{name}: {title}", "{name}：{title}"));
+
+        let rows = shown_rows(table);
+        let [beside, below] = [corrected_beside(&rows, language), corrected_below(&rows, language)];
+        // A column that continues below the table is hard to match with its rows.
+        let is_below_narrower =
+            blocks(&below, self.width).len() < blocks(&beside, self.width).len();
+        self.rows(if is_below_narrower { &below } else { &beside });
+    }
+
+    pub fn rows(&mut self, rows: &[Vec<PeerCell>]) {
+        for columns in blocks(rows, self.width) {
+            self.block(rows, &columns);
+        }
+    }
+
+    pub fn finish(self) -> GridPicture {
+        let size = Size::new(self.width, self.bottom);
+        let element = group_element("node-table").with_attribute("font-size", FONT_SIZE);
+        GridPicture { element: element.with_children(self.parts), size, table_size: size }
+    }
+
+    fn block(&mut self, rows: &[Vec<PeerCell>], columns: &[Column]) {
+        let width = self.width;
         let count = columns.len() as f64;
         let spare = ((width - total_width(columns)) / count).min(MAX_SPARE_WIDTH);
         let left = (width - total_width(columns) - spare * count) / 2.0;

@@ -27,9 +27,9 @@ pub fn history_parts(embed: &EmbedContext<'_>, view: &IdentityRc<HistoryView>) -
         (false, false) => None,
     };
     EmbedParts {
-        picture: html! {
+        pictures: vec![html! {
             <HistoryEditor view={view.clone()} waits={state.course.has_unanswered_question()} />
-        },
+        }],
         caption: what_if_comparison(embed.state).or(sentence).unwrap_or_default(),
         properties: shown()
             .map(|verdict| verdict_chip((verdict.status, verdict.title.clone())))

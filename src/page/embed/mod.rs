@@ -7,32 +7,34 @@
 mod attack;
 mod history;
 mod run;
+mod title;
 
-use crate::components::icons;
+use self::title::Title;
 use crate::components::sentence::Sentence;
+use crate::components::{icons, session_button};
 use crate::context::PageContext;
 use crate::course::question::render_question_panel;
+use crate::figure::faults::fault_lines;
 use crate::figure::playback::use_figure_playback;
 use crate::figure::what_ifs::what_if_buttons;
 use crate::overlay::embedded::{self, EmbeddedRing};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::{use_element_size, use_in_view};
+use crate::rules::REPLAY_WITH_RULE;
 use crate::screen::card::{self, Card};
 use crate::session::SessionHandle;
 use crate::shell::engine_error::EngineFailureAlert;
-use crate::shell::injected_bugs::InjectedBugList;
 use crate::shell::keyboard;
 use crate::shell::preferences::{apply_preferences, preferred_language};
 use crate::state::overlay::OverlayState;
 use crate::state::{Document, PageAction, PageState, Version};
 use crate::{script, texts};
 use bivalent_draw::Size;
-use bivalent_wire::figure::Figure;
-use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::figure::{Figure, FigureViews};
 use bivalent_wire::what_if::FixCheck;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{InjectedBug, phrase, say};
+use bivalent_wire::{Command, Story, VerdictStatus, phrase};
 use yew::prelude::*;
 
 const OPEN_FULL_VERSION: Phrase = phrase!("Open full version", "打开完整版");
@@ -77,8 +79,8 @@ struct EmbedOptions {
     theme: Theme,
     /// True if the reader has pressed "Try it yourself" in the player.
     is_invited: bool,
-    /// The picture that this player showed.
-    played_view: Option<ViewKind>,
+    /// The pictures that this player showed.
+    played_views: Option<FigureViews>,
     /// The result for the fix that the reader attacks.
     attacked: Option<FixCheck>,
 }
@@ -94,8 +96,7 @@ impl EmbedOptions {
             theme: Theme::from_name(&browser::query_parameter("theme").unwrap_or_default()),
             is_invited: invited.is_some(),
             attacked: browser::query_parameter("attack").and_then(|it| FixCheck::parse(&it)),
-            played_view: ViewKind::in_figures()
-                .find(|view| invited.as_deref() == Some(view.name())),
+            played_views: invited.as_deref().and_then(FigureViews::parse),
         }
     }
 }
@@ -132,7 +133,7 @@ pub fn Embed() -> Html {
     });
 
     let place = use_node_ref();
-    let Size { height, .. } = use_element_size(&place);
+    let Size { width, height } = use_element_size(&place);
     // Until there is content, the host page keeps its estimated height.
     let is_open = state.has_open_document();
     let settled = is_open || state.toast.is_some() || state.failure.is_some();
@@ -151,7 +152,9 @@ pub fn Embed() -> Html {
     let played = is_authors.then(|| figure.clone());
     use_figure_playback(&session, &state, played);
     script::use_stop_event(!state.playback.is_paused(), state.run_view());
-    let shows_network = use_state_eq(|| false);
+    let tab = use_state_eq(|| 0);
+    // The pictures stay when the reader's move makes the run another than the opening.
+    let screen_views = *use_memo(is_open, |_| Story::screen_views(state.run_view()?));
 
     let in_view = use_in_view(&place);
     let waits = use_mut_ref(|| options.autoplay);
@@ -185,11 +188,18 @@ pub fn Embed() -> Html {
         catalog: None,
         is_catalog_unavailable: false,
     };
-    let embed =
-        EmbedContext { session: &session, state: &state, figure: &figure, options, is_authors };
+    let embed = EmbedContext {
+        session: &session,
+        state: &state,
+        figure: &figure,
+        options,
+        is_authors,
+        screen_views,
+        width,
+    };
     let parts = state.document.as_ref().map(|document| {
         let parts = match document {
-            Document::Run(view) => run::run_parts(&embed, view, &shows_network),
+            Document::Run(view) => run::run_parts(&embed, view, &tab),
             Document::Overlay(overlay) => overlay_parts(&context, &embed, overlay),
             Document::History(view) => history::history_parts(&embed, view),
         };
@@ -227,16 +237,22 @@ struct EmbedContext<'a> {
     options: EmbedOptions,
     /// True until the reader intervenes, and after returning to the author's run.
     is_authors: bool,
+    /// The pictures of the run's screen, if its link means those.
+    screen_views: Option<FigureViews>,
+    /// The width of the frame, in pixels.
+    width: f64,
 }
 
 /// The rendered parts of an embedded run, overlay network or history of operations.
 #[derive(Default)]
 struct EmbedParts {
-    bugs: Vec<InjectedBug>,
+    /// The rule that is off, and the injected bugs.
+    faults: Html,
     tabs: Html,
     hints: Html,
     properties: Html,
-    picture: Html,
+    pictures: Vec<Html>,
+    is_side_by_side: bool,
     caption: Html,
     warnings: Vec<String>,
     controls: Html,
@@ -250,12 +266,6 @@ impl EmbedParts {
         // A question or task has its own way to start again.
         let first = first.filter(|_| !embed.is_authors && state.course.open_question.is_none());
         let question = state.figure.alternative().map(|it| &it.what_if.question);
-        let title =
-            question.or(embed.figure.title.as_ref()).map_or(document.title(), String::as_str);
-        let title = match options.attacked {
-            Some(_) => say!(language, "With the fix: {title}", "修复之后：{title}"),
-            None => title.to_owned(),
-        };
         let start = state.figure.invitation.as_ref().map(|invitation| invitation.step);
         let has_what_ifs = start.is_none()
             && !options.is_invited
@@ -276,10 +286,16 @@ impl EmbedParts {
         // The reader has seen the story already.
         let query =
             if embed.figure.tells_a_story() || question.is_some() { "?tab=play" } else { "" };
+        let layout = if self.is_side_by_side { "is-beside" } else { "is-upright" };
         let card = Card {
+            class: classes!((self.pictures.len() > 1).then_some(layout)),
             tools: self.hints,
             properties: self.properties,
-            pictures: card::picture(self.picture, options.readonly),
+            pictures: self
+                .pictures
+                .into_iter()
+                .map(|it| card::picture(it, options.readonly))
+                .collect(),
             warnings: self.warnings,
             sentence: self.caption,
             track: self.controls,
@@ -289,16 +305,14 @@ impl EmbedParts {
         html! {
             <>
                 <div class="embed-head">
-                    <p class="embed-title">{ title }</p>
+                    <Title state={state.clone()} written={embed.figure.title.clone()} is_authors={embed.is_authors} is_fix={options.attacked.is_some()} />
                     { to_fixes.or(back) }
                     { self.tabs }
                     <a class="tool in-full" href={browser::page_url() + query + document.scenario_url()} target="_blank"
                         rel="noopener" title={full} aria-label={full}>{ icons::maximize() }</a>
                 </div>
                 // The injected bugs may give away the answer.
-                if !state.course.has_unanswered_question() && !self.bugs.is_empty() {
-                    <InjectedBugList rules={self.bugs} restorable={!options.readonly} />
-                }
+                if !state.course.has_unanswered_question() { { self.faults } }
                 { card.render() }
                 if has_what_ifs { { what_if_buttons(embed.session, state) } }
             </>
@@ -319,12 +333,26 @@ fn overlay_parts(
     let view = &overlay.view;
     let authors = embed.figure.captions.last().filter(|_| embed.is_authors);
     let text = authors.map_or_else(|| embedded::status_text(language, view), |it| it.text.clone());
+
+    let fails = view.lanes.iter().any(|property| property.status == VerdictStatus::Violated);
+    let bug = view.broken_rules.first().filter(|_| fails && !embed.options.readonly);
+    let replay = bug.map(|bug| {
+        let restore =
+            Command::Set { parameter: bug.parameter.clone(), value: bug.restored.clone() };
+        let replay = move |session: &SessionHandle| session.execute_command(restore.clone());
+        session_button(
+            embed.session,
+            "button primary",
+            REPLAY_WITH_RULE.say(language).into(),
+            replay,
+        )
+    });
     EmbedParts {
-        bugs: view.broken_rules.clone(),
-        picture: html! {
+        faults: fault_lines(None, &view.broken_rules, language),
+        pictures: vec![html! {
             <EmbeddedRing theme={embed.state.theme} overlay={overlay.clone()} readonly={embed.options.readonly} />
-        },
-        caption: caption(&text),
+        }],
+        caption: html! { <div aria-live="polite"><Sentence {text} children={replay.unwrap_or_default()} /></div> },
         warnings: view.warnings.clone(),
         properties: embedded::verdict_line(language, view, embed.figure),
         controls: embedded::render_embed_controls(page, overlay, embed.options.readonly),

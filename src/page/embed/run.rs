@@ -3,21 +3,22 @@
 use super::attack::explain_failure;
 use super::{EmbedContext, EmbedControls, EmbedParts, YOUR_TURN};
 use crate::components::sentence::Sentence;
-use crate::components::{IconButton, Tabs, icons, session_button};
-use crate::figure::picture::render_picture;
+use crate::components::{IconButton, icons, session_button};
+use crate::figure::faults::fault_lines;
+use crate::figure::picture::{picture_tabs, render_picture};
 use crate::figure::playback::end;
 use crate::figure::what_ifs::what_if_comparison;
-use crate::run::gestures::gesture_hints;
+use crate::run::gestures::figure_hints;
 use crate::run::narration::wording;
 use crate::run::track::last_step;
-use crate::screen::card::{self, VIEWS};
+use crate::screen::card;
 use crate::screen::sentence::run_button;
 use crate::screen::track::{play_button, run_track, speed_button, undo_button};
 use crate::session::SessionHandle;
 use crate::state::IdentityRc;
-use crate::state::narration::{Buttons, Line, Place, narrate};
+use crate::state::narration::{Button, Buttons, Line, Place, narrate};
 use crate::texts;
-use bivalent_wire::figure::Figure;
+use bivalent_wire::figure::{Figure, FigureViews};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::what_if::Offer;
 use bivalent_wire::words::Phrase;
@@ -30,42 +31,72 @@ const GESTURE_HINT: Phrase = phrase!(
     "In the network view, crash a process or drop a message.",
     "在网络视图中，让一个进程崩溃，或者丢弃一条消息。"
 );
+const SEND_HINT: Phrase = phrase!(
+    "Drag from one line to another to send a message.",
+    "从一条线拖到另一条线，即可发送消息。"
+);
 const TRACE_HINT: Phrase =
     phrase!("Drag an arrowhead to delay its message.", "拖动箭头的尖端，可以延迟这条消息。");
 
-/// `shows_network` is true if the reader left the figure's view for the network, which has the
-/// actions.
+/// The greatest width at which a figure has its layout for phones, as in `embed.js`.
+const NARROW_WIDTH: f64 = 529.0;
+
+/// Returns the pictures that the player showed, or else the author's, or else the usual ones.
+fn own_views(embed: &EmbedContext<'_>, view: &RunView) -> FigureViews {
+    let played = embed.options.played_views;
+    // An older player names only the first of two pictures.
+    let named = played.filter(|it| it.second.is_some()).or(embed.figure.views()).or(played);
+    let chosen = named.or(embed.screen_views).into_iter().flat_map(FigureViews::iter);
+
+    let mut usable = chosen.filter(|it| *it == ViewKind::History || it.is_available(view));
+    let first = usable.next().unwrap_or_else(|| ViewKind::default_for(view));
+    FigureViews { first, second: usable.next() }
+}
+
+/// Returns the tabs, and the pictures that are shown.
+fn arrange(
+    embed: &EmbedContext<'_>,
+    view: &RunView,
+    own: FigureViews,
+    tab: &UseStateHandle<usize>,
+) -> (Html, Vec<ViewKind>) {
+    let (options, language) = (embed.options, embed.state.language);
+    let all: Vec<ViewKind> = own.iter().collect();
+    // Without a player before it, a frame on a phone has the height of one picture.
+    let has_room = options.is_invited || embed.width > NARROW_WIDTH;
+    let mut tabbed = if has_room { vec![own.first] } else { all.clone() };
+    // Only the network has all the actions.
+    if !options.readonly && !own.contains(ViewKind::Network) {
+        tabbed.push(ViewKind::Network);
+    }
+
+    let (tabs, chosen) = picture_tabs(&tabbed, tab, view, language);
+    (tabs, if has_room && chosen == [own.first] { all } else { chosen })
+}
+
+/// `tab` is the index of the tab that the reader has chosen.
 pub fn run_parts(
     embed: &EmbedContext<'_>,
     view: &IdentityRc<RunView>,
-    shows_network: &UseStateHandle<bool>,
+    tab: &UseStateHandle<usize>,
 ) -> EmbedParts {
     let EmbedContext { state, figure, options, .. } = *embed;
     let language = state.language;
-    let is_usable = |it: &ViewKind| *it == ViewKind::History || it.is_available(view);
-    let chosen = figure.view.or(options.played_view).filter(is_usable);
-    let own = chosen.unwrap_or_else(|| ViewKind::default_for(view));
-    let has_tabs = !options.readonly && own != ViewKind::Network;
-    let is_network = has_tabs && **shows_network;
-    let words = [own, ViewKind::Network].map(|it| AttrValue::from(it.title().say(language)));
-    let set_network = shows_network.setter();
-    let onopen = Callback::from(move |index: usize| set_network.set(index == 1));
+    let own = own_views(embed, view);
+    let (tabs, shown) = arrange(embed, view, own, tab);
+
     // The captions may give away the answer.
     let is_asking = state.course.has_unanswered_question();
     let mut captions = Figure::captions_of(view);
     captions.retain(|caption| {
         caption.step >= figure.from.unwrap_or(0) && (!is_asking || caption.step <= view.step)
     });
-    let shown = if is_network { ViewKind::Network } else { own };
     EmbedParts {
-        bugs: view.broken_rules.clone(),
-        tabs: html! {
-            if has_tabs {
-                <Tabs label={VIEWS.say(language)} words={words.to_vec()} open={usize::from(is_network)} {onopen} />
-            }
-        },
-        picture: render_picture(state, view, shown),
-        hints: html! { if !options.readonly && shown == ViewKind::Network { { gesture_hints(shown, view, language) } } },
+        faults: fault_lines(view.off_rule.as_ref(), &view.other_bugs(), language),
+        tabs,
+        pictures: shown.iter().map(|picture| render_picture(state, view, *picture)).collect(),
+        is_side_by_side: own.are_side_by_side(view) && embed.width > NARROW_WIDTH,
+        hints: html! { if !options.readonly { { figure_hints(&shown, view, language) } } },
         properties: card::properties(state, view, figure),
         caption: sentence(embed, view, &captions).unwrap_or_default(),
         warnings: view.warnings.clone(),
@@ -89,9 +120,12 @@ fn sentence(embed: &EmbedContext<'_>, view: &RunView, captions: &[StepNote]) -> 
     match narrate(state, view, place) {
         (Line::Comparison, _) => what_if_comparison(state),
         (Line::Invitation, _) => invitation(embed, view),
-        (line, button) => Some(html! {
-            <Sentence children={run_button(session, view, button)} ..wording(state, view, &line) />
-        }),
+        (line, button) => {
+            // An outcome stays while an endless run plays on, so it gets the room that it needs.
+            let is_passing = state.playback.is_passing() && !matches!(line, Line::Outcome(_));
+            let children = run_button(session, view, button);
+            Some(html! { <Sentence {is_passing} {children} ..wording(state, view, &line) /> })
+        }
     }
 }
 
@@ -101,6 +135,8 @@ fn invitation(embed: &EmbedContext<'_>, view: &RunView) -> Option<Html> {
     let language = embed.state.language;
     let hint = if view.trace.is_some() {
         TRACE_HINT
+    } else if view.screen.pictures == [ViewKind::Diagram] {
+        SEND_HINT
     } else if invitation.offers.is_empty() {
         GESTURE_HINT
     } else {
@@ -112,9 +148,13 @@ fn invitation(embed: &EmbedContext<'_>, view: &RunView) -> Option<Html> {
         let label = html! { <>{ &offer.label }<small>{ &offer.difference }</small></> };
         session_button(embed.session, "button what-if offer", label, accept)
     };
+
+    // The invitation has gone back from the failure that the reader has just seen.
+    let fails = view.script.violation.is_some() && !embed.state.restoring_settings().is_empty();
     Some(html! {
         <Sentence headline={YOUR_TURN.say(language)} text={hint.say(language)}>
             { for invitation.offers.iter().map(button) }
+            { run_button(embed.session, view, fails.then_some(Button::ReplayWithRule)) }
         </Sentence>
     })
 }

@@ -1,6 +1,6 @@
 //! The views of a run that an embed can show.
 
-use crate::components::render_svg_element;
+use crate::components::{Tabs, render_svg_element};
 use crate::context::use_page_context;
 use crate::platform::files;
 use crate::platform::theme::Theme;
@@ -8,14 +8,17 @@ use crate::platform::viewport::use_resolved_theme;
 use crate::run::curve::TimeSeriesChart;
 use crate::run::diagram::DiagramWithoutStops;
 use crate::run::graph::{GraphSearch, render_graph};
+use crate::run::node_tables::node_tables;
 use crate::run::quorums::render_quorums;
 use crate::run::replicated_log::{Grid, GridContent};
+use crate::run::route::route_panel;
 use crate::run::stage::render_network_view;
-use crate::state::{IdentityRc, PageState};
-use bivalent_draw::{DiagramPicture, shapes_element};
+use crate::state::{IdentityRc, PageState, tab_title};
+use bivalent_draw::{DiagramPicture, routing_node, shapes_element};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::{Answer, Command, FigureOptions, ProgramView, RunView};
+use bivalent_wire::words::Language;
+use bivalent_wire::{Answer, Command, FigureOptions, ProgramView, RunView, say};
 use yew::prelude::*;
 
 /// The least width at which a whole diagram is laid out, in pixels.
@@ -48,6 +51,10 @@ pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: View
                 fork={state.figure.alternative().map(|it| it.what_if.fork)}
                 hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} />
         },
+        ViewKind::Route => html! { <RoutePicture view={view.clone()} /> },
+        ViewKind::Inspector if let Some(space) = &view.overlay => {
+            node_tables(view, space, routing_node(view), state.language)
+        }
         ViewKind::Quorums => render_quorums(view),
         ViewKind::History => html! { <HistoryPicture {theme} link={history_link(view)} /> },
         ViewKind::Program => view.program.as_ref().map(listing).unwrap_or_default(),
@@ -58,6 +65,35 @@ pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: View
             </>
         },
     }
+}
+
+/// Returns the tabs that choose one of `views`, and a list of only the chosen one.
+pub fn picture_tabs(
+    views: &[ViewKind],
+    tab: &UseStateHandle<usize>,
+    run: &RunView,
+    language: Language,
+) -> (Html, Vec<ViewKind>) {
+    if views.len() < 2 {
+        return (Html::default(), views.to_vec());
+    }
+
+    let words: Vec<AttrValue> =
+        views.iter().map(|view| tab_title(*view, run, language).into()).collect();
+    let (open, set_tab) = ((**tab).min(views.len() - 1), tab.setter());
+    let tabs = html! { <Tabs label={say!(language, "Views", "视图")} {words} {open} onopen={move |index| set_tab.set(index)} /> };
+    (tabs, vec![views[open]])
+}
+
+#[derive(PartialEq, Properties)]
+struct RoutePictureProps {
+    view: IdentityRc<RunView>,
+}
+
+#[component]
+fn RoutePicture(RoutePictureProps { view }: &RoutePictureProps) -> Html {
+    let page = use_page_context();
+    view.overlay.as_ref().map(|space| route_panel(view, space, &page, true)).unwrap_or_default()
 }
 
 /// Renders a whole diagram as it is at `step`, and its messages for screen readers.

@@ -1,10 +1,11 @@
-//! The story that the reader of a shared run gets.
+//! The story and the pictures that the reader of a shared run gets.
 
 use super::story::use_story;
 use crate::context::use_page_context;
-use crate::state::IdentityRc;
 use crate::state::outcome::{ends_counterexample, opens_as_story};
+use crate::state::{FigureAction, IdentityRc, PageState};
 use bivalent_wire::figure::Figure;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{RunView, Story};
 use yew::prelude::*;
 
@@ -19,17 +20,32 @@ pub struct SharedLink {
 ///
 /// `SessionHandle::open_share_dialog` has gone to the step at which the link should end.
 #[hook]
-pub fn use_shared_link(link: String) -> SharedLink {
-    let state = use_page_context().session.state();
+pub fn use_shared_link(state: &PageState, link: String) -> SharedLink {
     let figure = Figure::of_link(&link);
     let run = state.run_view();
 
     let is_told = run.is_some_and(|run| ends_counterexample(run) || opens_as_story(run));
     let is_story = state.course.open_question.is_none() && (figure.tells_a_story() || is_told);
 
-    let told_link = (is_story && run.is_some()).then(|| link.clone());
+    let has_title = run.is_some_and(|run| is_story || Story::is_plain_opening(run));
+    let told_link = has_title.then(|| link.clone());
     let story = use_story(told_link, run.and_then(|run| last_step(run, &figure)));
     SharedLink { is_story, story }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct ShownPicturesProps {
+    pub pictures: Vec<ViewKind>,
+}
+
+/// Tells *Share* which pictures a card has. It renders nothing.
+#[component]
+pub fn ShownPictures(ShownPicturesProps { pictures }: &ShownPicturesProps) -> Html {
+    let session = use_page_context().session;
+    use_effect_with(pictures.clone(), move |pictures| {
+        session.dispatch(FigureAction::Show(pictures.clone()))
+    });
+    Html::default()
 }
 
 /// Returns the last step of the story, or `None` if the link names none and so plays on.

@@ -324,8 +324,16 @@ pub fn replace_url(address: &str, entry: HistoryEntry) {
     }
 }
 
-/// Adds an entry to the browser's history.
+/// True in an iframe, which shares the browser's history with the page around it.
+fn is_framed() -> bool {
+    window().is_some_and(|window| window.parent().ok().flatten().is_some_and(|it| it != window))
+}
+
+/// Adds an entry to the browser's history. In an iframe, it replaces the current one.
 pub fn push_url(address: &str, entry: HistoryEntry) {
+    if is_framed() {
+        return replace_url(address, entry);
+    }
     if let Some(history) = window().and_then(|window| window.history().ok()) {
         // Browsers rate-limit these changes. A later call catches up.
         let _ = history.push_state_with_url(&entry.into(), "", Some(address));
@@ -346,8 +354,11 @@ pub fn go_back() {
     go_back_by(1);
 }
 
-/// Goes back in the browser's history. Does nothing if it has fewer earlier entries.
+/// Goes back in the browser's history. Does nothing if it has fewer earlier entries, or in an iframe.
 pub fn go_back_by(entries: i32) {
+    if is_framed() {
+        return;
+    }
     if let Some(history) = window().and_then(|window| window.history().ok()) {
         let _ = history.go_with_delta(-entries);
     }

@@ -61,6 +61,23 @@ pub fn gesture_hints(picture: ViewKind, view: &RunView, language: Language) -> H
     }
 }
 
+/// Renders the hints of an embed's pictures, where a diagram may have no network beside it.
+pub fn figure_hints(pictures: &[ViewKind], view: &RunView, language: Language) -> Html {
+    if pictures.contains(&ViewKind::Network) {
+        return gesture_hints(ViewKind::Network, view, language);
+    }
+    if !pictures.contains(&ViewKind::Diagram) {
+        return Html::default();
+    }
+
+    let own = match view.trace {
+        Some(_) => DELAY_ARROW,
+        None if view.screen.pictures == [ViewKind::Diagram] => SEND,
+        None => DROP_ARROW,
+    };
+    render_hints(vec![(Html::default(), own)], None, own, language)
+}
+
 /// Renders hints. Where they do not fit, a `summary` replaces them, or else a few `brief` words.
 fn render_hints(
     hints: Vec<(Html, Phrase)>,

@@ -71,7 +71,7 @@ impl SessionHandle {
     }
 
     /// Goes to `step`, calls `done`, and does what a click on `item` does there. That is a process as
-    /// in `p0`, or a message as in `0-3`.
+    /// in `p0`, or a message as in `0-3`. After a drag it is empty, and nothing is done.
     pub(super) fn touch(&self, item: String, step: u32, done: impl FnOnce(&Answer) + 'static) {
         let state = self.state();
         // The reader must see a question before changing its run.

@@ -26,7 +26,7 @@ pub struct ShareTarget {
     pub finding: Option<Counterexample>,
     /// True for a large overlay network.
     pub is_overlay: bool,
-    /// The views that are open in the workbench.
+    /// The views that are on the screen.
     pub open_views: Option<OpenViews>,
     /// True if the shared item has a history of client operations.
     pub has_history: bool,
@@ -35,7 +35,7 @@ pub struct ShareTarget {
 #[derive(Clone, Copy, PartialEq)]
 pub struct OpenViews {
     pub views: FigureViews,
-    /// True if the user has opened one of them. Otherwise the run's link opens them anyway.
+    /// False if a link that is no story opens them anyway.
     pub are_chosen: bool,
 }
 
@@ -84,19 +84,18 @@ impl ShareTarget {
     }
 }
 
-/// Returns the views of the workbench's panes that a figure can show.
+/// Returns the views of the card or of the workbench's panes that a figure can show.
 fn open_views(state: &PageState, run: &RunView) -> Option<OpenViews> {
     if state.is_simple() {
-        return None;
+        return card_views(state, run);
     }
     let panes = match (state.panes(run, browser::is_narrow_layout()), state.layout.maximized) {
         ((first, _), Some(Pane::First)) => [first, None],
         ((_, second), Some(Pane::Second)) => [second, None],
         ((first, second), None) => [first, second],
     };
-    let active = panes.into_iter().flatten().map(|pane| pane.active);
-    let mut shown = active.filter(|view| view.is_available(run));
-    let views = FigureViews { first: shown.next()?, second: shown.next() };
+    let active: Vec<_> = panes.into_iter().flatten().map(|pane| pane.active).collect();
+    let views = FigureViews::among(&active, run)?;
 
     let opens_by_itself = |view| [run.opens.0, run.opens.1].contains(&view);
     let is_chosen = |view| state.layout.chosen.contains(&view) && !opens_by_itself(view);
@@ -105,4 +104,13 @@ fn open_views(state: &PageState, run: &RunView) -> Option<OpenViews> {
     // The views that a link's author chose stay until the user opens another.
     let has_authors_views = Figure::of_link(&run.link).view.is_some();
     (are_chosen || !has_authors_views).then_some(OpenViews { views, are_chosen })
+}
+
+fn card_views(state: &PageState, run: &RunView) -> Option<OpenViews> {
+    let views = FigureViews::among(&state.figure.pictures, run)?;
+    let usual =
+        Figure::of_link(&run.link).views().or(FigureViews::among(&run.screen.pictures, run));
+    // The card of one's own overlay opens its tables by itself.
+    let is_own_network = run.overlay.is_some() && run.scenario.is_none();
+    Some(OpenViews { views, are_chosen: Some(views) != usual && !is_own_network })
 }

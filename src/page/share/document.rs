@@ -1,12 +1,12 @@
 //! Shares the open run, overlay network or history, or the challenge, lesson or exercise around it.
 
 use super::SharePanel;
-use super::content::ShareTarget;
+use super::content::{OpenViews, ShareTarget};
 use super::data::DataTab;
 use super::embed::Task;
 use super::figure::{SharedFigure, Shot, use_recorded};
 use super::link::{OfferedLink, link_choice};
-use super::poster::title_field;
+use super::poster::{picture_choice, title_field};
 use super::presentation::{Presentation, use_is_settled};
 use super::preview::{address_at, use_preview_page};
 use crate::components::{icons, session_button};
@@ -16,7 +16,9 @@ use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::session::SessionHandle;
 use crate::state::PageState;
+use crate::state::outcome::opens_as_story;
 use bivalent_wire::figure::Figure;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ChallengeView, phrase};
 use yew::prelude::*;
@@ -36,6 +38,10 @@ const ABOUT_CHALLENGE: Phrase =
 const ABOUT_LESSON: Phrase =
     phrase!("It opens this part of the lesson.", "对方会打开课程的这一节。");
 const ABOUT_EXERCISE: Phrase = phrase!("It opens this exercise.", "对方会打开这道练习。");
+const ABOUT_FAILURE: Phrase = phrase!(
+    "You are sharing the run that fails without the rule, and not its replay.",
+    "分享的是缺少这条规则时出错的那次运行，而不是恢复规则后的重放。"
+);
 const ONLY_CHALLENGE: Phrase =
     phrase!("Send only the challenge, without my moves", "只发送挑战，不带我的操作");
 const ONLY_LESSON: Phrase = phrase!("Send the lesson, without my moves", "发送课程，不带我的操作");
@@ -124,7 +130,17 @@ pub fn DocumentShare(
     DocumentShareProps { theme, target, question_form }: &DocumentShareProps,
 ) -> Html {
     let page = &use_page_context();
-    let (state, language) = (page.session.state(), page.language);
+    let (open, language) = (page.session.state(), page.language);
+    let data = html! { <DataTab theme={*theme} target={target.clone()} /> };
+
+    // A replay with the rule makes no point without the failure, whose reader can replay it too.
+    let failing = open.before_replay();
+    let failing_target = failing.as_ref().and_then(ShareTarget::from_page_state);
+    let state = failing.as_ref().unwrap_or(&open);
+    let target = failing_target.as_ref().unwrap_or(target);
+    let notice = failing.is_some().then_some(ABOUT_FAILURE);
+
+    let wants_diagram = use_state_eq(|| false);
     let omits_moves = use_state_eq(|| false);
     let typed_title = use_state_eq(|| None::<AttrValue>);
 
@@ -132,28 +148,34 @@ pub fn DocumentShare(
         Some(finding) => finding.shared_link(&target.link),
         None => target.link.to_string(),
     };
-    let shared = use_shared_link(fragment.clone());
-    let usual_title = usual_title(&state, target, &fragment, &shared);
+    let shared = use_shared_link(state, fragment.clone());
+    let usual_title = usual_title(state, target, &fragment, &shared);
     let preview = use_preview_page(Some(&fragment), Figure::of_link(&fragment).title, language);
 
-    let assignment = Assignment::of(&state);
+    let assignment = Assignment::of(state);
     let choice = match &assignment {
         Some(it) if it.has_moves => link_choice(it.choice.say(language), &omits_moves),
         _ => Html::default(),
     };
     let assignment = assignment.filter(|it| !it.has_moves || *omits_moves);
 
-    // An assignment has its own title. A link names views only if it would open others.
+    // An assignment has its own title.
     let own_title = typed_title.as_deref().and_then(Presentation::title_of);
     let own_title = own_title.filter(|_| assignment.is_none());
     let is_settled = use_is_settled(own_title.clone());
-    let chosen_views = target.open_views.filter(|open| open.are_chosen).map(|open| open.views);
-    let of_link = Presentation { title: own_title.clone(), views: chosen_views };
-    let of_figure =
-        Presentation { views: target.open_views.map(|open| open.views), ..of_link.clone() };
+
+    let diagram = OpenViews { views: ViewKind::Diagram.into(), are_chosen: true };
+    let has_alternative =
+        assignment.is_none() && target.open_views.is_some_and(|it| it.views != diagram.views);
+    let pictures = html! { if has_alternative { { picture_choice(&wants_diagram, language) } } };
+    let views = if has_alternative && *wants_diagram { Some(diagram) } else { target.open_views };
+
+    let of_figure = Presentation { title: own_title.clone(), views: views.map(|it| it.views) };
     let title = own_title.map_or_else(|| usual_title.clone(), AttrValue::from);
+    let are_chosen = views.is_some_and(|it| it.are_chosen);
+    let of_link = link_presentation(state, &of_figure, &title, shared.is_story, are_chosen);
     let of_run = run_link(
-        &state,
+        state,
         title,
         &of_link.apply(&fragment),
         shared.is_story || of_link.title.is_some(),
@@ -165,7 +187,7 @@ pub fn DocumentShare(
         Shot { link: target.link.clone(), frame: Some((view, assignment.start)) }
     });
     // A thumbnail has no title, so it stays while the author types one.
-    let untitled = Presentation { title: None, views: chosen_views }.apply(&fragment);
+    let untitled = Presentation { title: None, ..of_figure.clone() }.apply(&fragment);
     let link_shot = opening.unwrap_or(Shot { link: untitled.into(), frame: None });
     let thumbnail = use_recorded(Some(link_shot.clone()));
 
@@ -194,11 +216,14 @@ pub fn DocumentShare(
     let mut link = assignment.map_or(of_run, |assignment| assignment.link);
     link.address = address_at(preview, link.address.to_string()).into();
 
-    let data = html! { <DataTab theme={*theme} target={target.clone()} /> };
     let edit = html! { <>{ EDIT.say(language) }{ icons::step_forward() }</> };
+    let edited = if state.is_simple() { of_figure } else { of_link };
+    let failing_link = failing_target.as_ref().map(|target| target.link.clone());
     let open_editor = move |session: &SessionHandle| {
-        let presentation = of_link.clone();
-        session.edit_figure_with(move |link| presentation.apply(link));
+        let (presentation, failing_link) = (edited.clone(), failing_link.clone());
+        session.edit_figure_with(move |link| {
+            presentation.apply(failing_link.as_deref().unwrap_or(link))
+        });
     };
     let annotation = html! {
         <>
@@ -210,8 +235,30 @@ pub fn DocumentShare(
         </>
     };
     html! {
-        <SharePanel {link} {thumbnail} {choice} embeds_choice=true {figure} {title_field} {task} {data} annotation={Some(annotation)} />
+        <SharePanel {link} {thumbnail} {choice} embeds_choice=true {figure} {title_field} {pictures} {notice} {task} {data} annotation={Some(annotation)} />
     }
+}
+
+/// Returns the parts of a figure that its link must name. `title` is the one that the figure shows.
+fn link_presentation(
+    state: &PageState,
+    of_figure: &Presentation,
+    title: &str,
+    is_story: bool,
+    are_views_chosen: bool,
+) -> Presentation {
+    // The link of an exercise's run has no question, and so may open as a story too.
+    let is_told = is_story || state.run_view().is_some_and(|run| opens_as_story(run));
+    if is_told || of_figure.title.is_some() {
+        return of_figure.clone();
+    }
+    if !are_views_chosen {
+        return Presentation::default();
+    }
+
+    // Other views than the screen's would open the workbench. With a title, they open on the card.
+    let title = Presentation::title_of(title).filter(|_| state.is_simple());
+    Presentation { title, ..of_figure.clone() }
 }
 
 /// Returns the open challenge, unless its address is that of a lesson's part.

@@ -4,7 +4,9 @@ use super::download::{chip, download_button};
 use super::figure::SharedFigure;
 use super::link::{OfferedLink, is_app_local, local_notice};
 use super::page_frame::page_iframe;
-use super::standalone::{folder_field, remembered_folder, standalone_code, use_standalone_archive};
+use super::standalone::{
+    folder_field, lends_engine, remembered_folder, standalone_code, use_standalone_archive,
+};
 use crate::components::{use_copy_field, with_code};
 use crate::context::use_page_context;
 use crate::manual::ManualPage;
@@ -36,6 +38,34 @@ impl Place {
         }
     }
 
+    /// Returns what readers can do, and what must be hosted for that.
+    fn terms(self) -> (Phrase, Phrase) {
+        let breakable =
+            phrase!("Readers can watch and break the run.", "读者可以观看，也可以动手制造故障。");
+        let hosting = match self {
+            Self::Files if !lends_engine() => {
+                let hosting = phrase!(
+                    "You host four small files. To let them break it too, also host the app at `/bivalent/`.",
+                    "只需托管四个小文件。如果还要让读者动手制造故障，请再把应用托管到 `/bivalent/`。"
+                );
+                return (phrase!("Readers can watch the run.", "读者可以观看。"), hosting);
+            }
+            Self::Files => phrase!(
+                "You host four small files. Breaking it uses this copy of the app.",
+                "只需托管四个小文件；读者动手时才会用到当前这份应用。"
+            ),
+            Self::Frame | Self::Markdown if browser::is_single_file() => phrase!(
+                "Only this HTML file must be hosted, at this address.",
+                "只需把这个 HTML 文件托管在当前地址。"
+            ),
+            Self::Frame | Self::Markdown => phrase!(
+                "This copy of the app must be hosted, at this address.",
+                "这份应用必须托管在当前地址。"
+            ),
+        };
+        (breakable, hosting)
+    }
+
     fn instructions(self) -> Phrase {
         match self {
             Self::Frame => phrase!(
@@ -47,8 +77,8 @@ impl Place {
                 "把这段代码粘贴到文章里。每个页面只需要一行脚本。"
             ),
             Self::Files => phrase!(
-                "Unpack the download among your site's static files, such as `static/` in Hugo or `docs/` in MkDocs, and paste these lines into the post. Hugo also needs `markup.goldmark.renderer.unsafe = true`.",
-                "把下载的文件解压到网站的静态文件目录，例如 Hugo 的 `static/` 或 MkDocs 的 `docs/`，再把这几行粘贴到文章里。Hugo 还需要设置 `markup.goldmark.renderer.unsafe = true`。"
+                "Unpack the download among your site's static files, and paste these lines into the post. Hexo: use `source/`, and set `skip_render: [figures/**, bivalent/**]`. Hugo: use `static/`, and set `markup.goldmark.renderer.unsafe = true`.",
+                "把下载的文件解压到网站的静态文件目录，再把这几行粘贴到文章里。Hexo：放入 `source/`，并设置 `skip_render: [figures/**, bivalent/**]`。Hugo：放入 `static/`，并设置 `markup.goldmark.renderer.unsafe = true`。"
             ),
         }
     }
@@ -142,6 +172,7 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
 
     let poster = if task.is_some() && !is_files { link_poster } else { figure_poster };
     let places = Place::ALL.into_iter().filter(is_offered);
+    let (ability, hosting) = place.terms();
     let guide = ManualPage::Embedding;
     html! {
         <>
@@ -151,7 +182,8 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
                     { for places.map(|it| chip(it.title().say(language), &chosen, it)) }
                 </div>
                 if let Some(task) = task.filter(|_| is_files) { <p class="warning">{ task.warning().say(language) }</p> }
-                <p>
+                <p class="share-terms"><b>{ ability.say(language) }</b>{ language.gap() }{ with_code(hosting.say(language)) }</p>
+                <p class="share-steps">
                     { with_code(place.instructions().say(language)) }{ language.gap() }
                     if !browser::is_single_file() {
                         <a href={guide.path(language)} target="_blank">{ guide.title().say(language) }</a>

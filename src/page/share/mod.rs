@@ -68,6 +68,12 @@ pub struct SharePanelProps {
     /// The field that edits the title of the link and of the figure.
     #[prop_or_default]
     pub title_field: Option<Html>,
+    /// The choice of the pictures.
+    #[prop_or_default]
+    pub pictures: Html,
+    /// The notice that the link and the figure have another run than the open one.
+    #[prop_or_default]
+    pub notice: Option<Phrase>,
     /// What the link asks its reader to do, which the figure cannot.
     #[prop_or_default]
     pub task: Option<Task>,
@@ -135,6 +141,12 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
         <div class="share">
             <Tabs label={WAYS.say(language)} {words} open={*open} onopen={move |index| set_open.set(index)} />
             <>{ content }</>
+            if TABS[*open].0 != Tab::Data {
+                <div class="share-pictures">
+                    { props.pictures.clone() }
+                    if let Some(notice) = props.notice { <p class="share-notice">{ notice.say(language) }</p> }
+                </div>
+            }
         </div>
     }
 }

@@ -1,5 +1,6 @@
 //! The picture that the reader gets, and the title below it.
 
+use super::download::chip;
 use super::figure::Recorded;
 use crate::platform::files;
 use bivalent_wire::figure::MAX_TITLE_CHARS;
@@ -10,6 +11,9 @@ use yew::prelude::*;
 
 const DRAWING: Phrase = phrase!("Drawing the figure", "正在绘制插图");
 const TITLE: Phrase = phrase!("Title", "标题");
+const PICTURES: Phrase = phrase!("What the reader sees", "对方看到的画面");
+const AS_ON_SCREEN: Phrase = phrase!("As on screen", "当前画面");
+const DIAGRAM: Phrase = phrase!("Sequence diagram", "时序图");
 
 /// Renders a poster. `caption` is its title, or the [`title_field`].
 pub fn poster(recorded: &Recorded, caption: Html, language: Language) -> Html {
@@ -24,6 +28,16 @@ pub fn poster(recorded: &Recorded, caption: Html, language: Language) -> Html {
             </div>
             <figcaption>{ caption }</figcaption>
         </figure>
+    }
+}
+
+/// Renders the choice between the screen's pictures and the sequence diagram.
+pub fn picture_choice(wants_diagram: &UseStateHandle<bool>, language: Language) -> Html {
+    html! {
+        <div class="chips" role="group" aria-label={PICTURES.say(language)}>
+            { chip(AS_ON_SCREEN.say(language), wants_diagram, false) }
+            { chip(DIAGRAM.say(language), wants_diagram, true) }
+        </div>
     }
 }
 

@@ -2,12 +2,11 @@
 
 use super::archive::zip;
 use super::download::ExportResult;
+use super::link::is_app_local;
 use crate::components::with_code;
 use crate::platform::browser;
 use bivalent_wire::figure::FigureFiles;
-use bivalent_wire::snippet::{
-    FIGURES, Recording, SCRIPT_FILE, Snippet, is_local_address, standalone_script,
-};
+use bivalent_wire::snippet::{FIGURES, Recording, SCRIPT_FILE, Snippet, standalone_script};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ExportedFile, FileContent, phrase};
 use web_sys::HtmlInputElement;
@@ -59,12 +58,17 @@ fn folder_address(typed: &str) -> String {
     }
 }
 
+/// True if a figure's readers can reach this copy of the app, and it has an embed.
+pub fn lends_engine() -> bool {
+    !is_app_local() && !browser::is_single_file()
+}
+
 /// Returns the lines to paste into a page, for the unpacked archive at the address `folder`.
 /// `snippet` gives the link, the title, the attributes and the app's address.
 pub fn standalone_code(snippet: &Snippet<'_>, files: &FigureFiles, folder: &str) -> String {
     let mut attributes = snippet.attributes.to_vec();
-    // Readers can change the run if they can reach this copy of the app, and it has an embed.
-    if !is_local_address(snippet.home) && !browser::is_single_file() {
+    attributes.push(("data-markdown", String::new()));
+    if lends_engine() {
         attributes.push(("home", snippet.home.to_owned()));
     }
 

@@ -7,7 +7,6 @@ pub mod engine_error;
 pub mod header;
 pub mod help;
 mod identifiers;
-pub mod injected_bugs;
 pub mod keyboard;
 mod model;
 mod open_file;

@@ -1,8 +1,9 @@
 //! The reader's place in a figure: the story page, the open what-if, and one that is being recorded.
 
-use super::{Document, IdentityRc, PageState, current_branch_id};
+use super::{Document, IdentityRc, PageState, SearchState, current_branch_id};
 use crate::platform::browser;
 use bivalent_wire::figure::{DEFAULT_STEPS, Figure};
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::what_if::{Alternative, Alternatives, Invitation, WhatIf};
 use bivalent_wire::{Command, RunView};
 
@@ -17,6 +18,10 @@ pub struct FigureState {
     /// The offers to a reader who has pressed "Try it yourself".
     pub invitation: Option<IdentityRc<Invitation>>,
     pub recording: Option<Recording>,
+    /// The pictures of the latest card, including one that a phone has behind a tab.
+    pub pictures: Vec<ViewKind>,
+    /// The failing run that was last replayed with its rule, and the search that found it.
+    failure: Option<(IdentityRc<RunView>, Option<SearchState>)>,
 }
 
 /// The original of a what-if that is being recorded.
@@ -57,6 +62,7 @@ pub enum FigureAction {
     WhatIf(Option<(IdentityRc<Alternatives>, usize)>),
     Invite(IdentityRc<Invitation>),
     Record(Option<Recording>),
+    Show(Vec<ViewKind>),
     /// Forgets what belongs to the previous document.
     Leave,
 }
@@ -67,6 +73,7 @@ impl FigureState {
             FigureAction::WhatIf(what_if) => self.what_if = what_if,
             FigureAction::Invite(invitation) => self.invitation = Some(invitation),
             FigureAction::Record(recording) => self.recording = recording,
+            FigureAction::Show(pictures) => self.pictures = pictures,
             FigureAction::Leave => {
                 (self.what_if, self.invitation, self.recording) = (None, None, None);
             }
@@ -84,6 +91,26 @@ impl FigureState {
 }
 
 impl PageState {
+    /// Remembers the open run if it has failed, and `next` begins its replay with the rule.
+    pub(super) fn remember_failure(&mut self, next: &RunView) {
+        let Some(view) = self.run_view() else { return };
+        let begins_replay = next.difference.is_some() && view.difference.is_none();
+        // Undoing a move also leads to the replay, but from a run that has all its rules.
+        if !begins_replay || self.restoring_settings().is_empty() {
+            return;
+        }
+
+        let has_failed = self.fails_without_rule() || self.current_counterexample().is_some();
+        self.figure.failure = has_failed.then(|| (view.clone(), self.search.clone()));
+    }
+
+    /// Returns the state with the failing run, if the open one is its replay with the rule.
+    pub fn before_replay(&self) -> Option<Self> {
+        self.run_view()?.difference.as_ref()?;
+        let (view, search) = self.figure.failure.clone()?;
+        Some(Self { document: Some(Document::Run(view)), search, ..self.clone() })
+    }
+
     /// Returns the open what-if, once it has played to its end unchanged.
     pub fn ended_what_if(&self) -> Option<&Alternative> {
         self.figure.alternative().filter(|it| match &self.document {

@@ -382,6 +382,7 @@ impl Reducible for PageState {
             }
             PageAction::Course(action) => state.apply_course_action(action),
             PageAction::View(view, news) => {
+                state.remember_failure(&view);
                 state.dismiss_stale_toast(&view.link);
                 if self.run_view().is_some_and(|before| before.protocol != view.protocol) {
                     state.layout.chosen.clear();

@@ -141,6 +141,8 @@ fn button<'a>(
     let is_ahead = paced_outcome_step(state).is_some_and(|step| step > view.step);
     let can_skip = (state.playback.is_playing() && is_ahead) || state.playback.remark.is_some();
     let has_all = buttons == Buttons::All;
+    let is_shared = matches!(state.screen, Screen::Story | Screen::Embed) && !state.is_reading();
+    let may_restore = has_all || is_shared;
     // A button that opens another run would discard a counterexample.
     let may_leave = has_all && state.search.is_none();
 
@@ -151,7 +153,7 @@ fn button<'a>(
         Line::ClauseOff(_) => Some(Button::ShowMe),
         _ if can_skip => Some(Button::Skip),
         Line::Headline(_) => None,
-        _ if has_all && state.fails_without_rule() => Some(Button::ReplayWithRule),
+        _ if may_restore && state.fails_without_rule() => Some(Button::ReplayWithRule),
         _ if may_leave && state.invites_to_challenge() => Some(Button::FirstChallenge),
         Line::Outcome(outcome) if has_button(view, outcome) => Some(Button::Outcome(outcome)),
         _ if may_leave && state.run_to_show().is_some() => Some(Button::ShowMe),

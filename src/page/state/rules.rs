@@ -88,7 +88,14 @@ impl PageState {
         let stalls = self.prepared_run().is_some_and(|(run, is_open)| {
             is_open && run.expect.iter().all(|it| it.verdict != VerdictStatus::Violated)
         });
-        (is_violated || stalls) && !self.restoring_settings().is_empty()
+        // An embed has no list of prepared runs, and a built-in scenario lacks a rule only to fail.
+        let is_prepared = view.script.is_built_in && !view.screen.is_opening;
+        let ends_embedded =
+            self.screen == Screen::Embed && is_prepared && view.step >= view.script.length;
+        let is_blamed = view.fails_with_rule == Some(false);
+
+        (is_violated || is_blamed || stalls || ends_embedded)
+            && !self.restoring_settings().is_empty()
     }
 
     /// Returns the settings that repair what a challenge's win has exploited, or else remove the
@@ -99,9 +106,10 @@ impl PageState {
             return challenge.repair_settings.clone();
         }
 
-        // A bug's scenario may also fix the timing. Without that, the runs would not be comparable.
-        let rules = self.rules().filter(|_| view.broken_rules.is_empty());
-        rules.unwrap_or(&RuleList::default()).restoring(view)
+        match &view.off_rule {
+            Some(rule) => rule.restoring.clone(),
+            None => RuleList::default().restoring(view),
+        }
     }
 
     /// True if the simple screen's card has a place for the rules. FLP's game is not about them.

@@ -6,7 +6,7 @@
  * @typedef {[string, string[], string, number[]]} SvgNode
  * @typedef {{ parts: [number, string, number | null][], moves: [string, number[]][] }} Delta
  * @typedef {[item: string, first: number, last: number, corners: [number, number][]]} Target
- * @typedef {{ size: [number, number], class: string, namesHeight: number, nodes: SvgNode[], deltas: Delta[], targets: Target[] }} Layout
+ * @typedef {{ size: [number, number], class: string, views: string[], namesHeight: number, nodes: SvgNode[], deltas: Delta[], targets: Target[] }} Layout
  */
 
 /**

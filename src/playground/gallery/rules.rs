@@ -11,7 +11,7 @@ pub(super) fn rule_list(spec: &RulesSpec, bugs: &[Bug], language: Language) -> R
         key: rule.key.to_owned(),
         role: rule.role.say(language).to_owned(),
         name: rule.name.say(language).to_owned(),
-        text: parts(rule.text.say(language)),
+        text: RulePart::split(rule.text.say(language)),
         source: rule.source.map(|source| source.say(language).to_owned()),
     };
     let rules: Vec<Rule> = spec.rules.iter().map(rule).collect();
@@ -27,22 +27,6 @@ pub(super) fn rule_list(spec: &RulesSpec, bugs: &[Bug], language: Language) -> R
     let variants = spec.variants.iter().map(|&name| name.to_owned()).collect();
     let omits = spec.omits.map_or("", |omits| omits.say(language)).to_owned();
     RuleList { rules, switches, variants, omits, code: spec.code.to_owned() }
-}
-
-/// Splits a rule's text at its clauses, which are written as `[clause](name)`.
-fn parts(mut text: &str) -> Vec<RulePart> {
-    let plain = |text: &str| RulePart { text: text.to_owned(), switch: None };
-    let mut parts = Vec::new();
-    while let Some((before, rest)) = text.split_once('[')
-        && let Some((clause, rest)) = rest.split_once("](")
-        && let Some((name, rest)) = rest.split_once(')')
-    {
-        parts.push(plain(before));
-        parts.push(RulePart { text: clause.to_owned(), switch: Some(name.to_owned()) });
-        text = rest;
-    }
-    parts.push(plain(text));
-    parts
 }
 
 fn setting_switch(spec: &RulesSpec, name: &str, rule: usize, language: Language) -> Option<Switch> {

@@ -15,6 +15,11 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => &shared::content::$module::CONTENT,)* }
             }
 
+            /// Returns the rules that the page lists, without linking all of [`Self::content`].
+            pub fn listed_rules(self) -> &'static [shared::content::RuleSpec] {
+                match self { $(Self::$Protocol => linked!($module, shared::content::$module::RULES),)* }
+            }
+
             /// Returns the switches that are settings, without linking all of [`Self::content`].
             pub fn setting_switches(self) -> &'static [shared::content::SwitchSpec] {
                 match self { $(Self::$Protocol => shared::content::$module::SWITCHES,)* }

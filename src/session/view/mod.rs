@@ -121,6 +121,7 @@ impl OpenRun {
             happened: happened.map_or_else(String::new, |event| event.text),
             rules: rules::rules_at_current_step(machine).into_iter().map(str::to_owned).collect(),
             rules_note: self.protocol().rules_note(engine, language),
+            off_rule: self.off_rule(language),
             difference: self.switch_difference(language),
             fails_with_rule,
             branches: self.branches(language),

@@ -107,7 +107,7 @@ macro_rules! texts {
 texts! {
     RunView [title about happened warnings lanes processes messages branches ledger grid account curve script overlay
         broken_rules parameters outcome conclusion screen losses value_bands difference]
-        rules rules_note fails_with_rule
+        rules rules_note off_rule fails_with_rule
         challenge protocol algorithm opens main_properties failed_property actions lesson beside scenario program step steps
         trace outline target now coming timed quiescent digest under_way topology cuts quality links by_hand
         edge_lag clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule

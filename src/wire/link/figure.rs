@@ -40,6 +40,8 @@ pub const MAX_ENTRIES: usize = 100;
 pub const MAX_NAMED_VALUE: u32 = 999;
 /// The number of properties that a figure names unless its author chooses them.
 const DEFAULT_VERDICTS: usize = 3;
+/// With more processes than this, a network needs the whole width of an article.
+const MAX_PROCESSES_BESIDE: usize = 7;
 const MAX_PAUSE_SECONDS: u32 = 60;
 pub const MAX_STEP: u32 = 200_000;
 /// The length of a figure whose link names no end and whose run has none.
@@ -112,7 +114,7 @@ impl ViewKind {
             Self::Grid => run.grid.is_some(),
             Self::Phases => !run.phases.is_empty(),
             Self::Quorums => run.tolerated.is_some(),
-            Self::Inspector => run.overlay.is_some(),
+            Self::Inspector | Self::Route => run.overlay.is_some(),
             _ => false,
         }
     }
@@ -148,6 +150,24 @@ impl From<ViewKind> for FigureViews {
 }
 
 impl FigureViews {
+    /// Returns the first two of `pictures` that a figure of the run can show.
+    pub fn among(pictures: &[ViewKind], run: &RunView) -> Option<Self> {
+        let mut shown = pictures.iter().copied().filter(|view| view.is_available(run));
+        Some(Self { first: shown.next()?, second: shown.next() })
+    }
+
+    /// True for a network and a table that share the width of an article. Other pairs are stacked.
+    pub fn are_side_by_side(self, run: &RunView) -> bool {
+        use ViewKind::{Grid, Inspector, Log, Network, Route};
+        let has_table = self.iter().any(|view| matches!(view, Log | Grid | Inspector | Route));
+        let has_room = run.overlay.is_some() || run.processes.len() <= MAX_PROCESSES_BESIDE;
+        self.contains(Network) && has_table && has_room
+    }
+
+    pub fn contains(self, view: ViewKind) -> bool {
+        self.first == view || self.second == Some(view)
+    }
+
     pub fn iter(self) -> impl Iterator<Item = ViewKind> {
         [self.first].into_iter().chain(self.second)
     }
@@ -160,7 +180,8 @@ impl FigureViews {
         }
     }
 
-    fn parse(text: &str) -> Option<Self> {
+    /// Parses the value of `fig-view`.
+    pub fn parse(text: &str) -> Option<Self> {
         let named = |name: &str| {
             let mut known = VIEWS.iter().chain(&VIEW_ALIASES);
             known.find(|(_, known)| known.eq_ignore_ascii_case(name.trim())).map(|(view, _)| *view)

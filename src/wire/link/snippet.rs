@@ -169,7 +169,8 @@ pub fn is_local_address(url: &str) -> bool {
 }
 
 fn script_tag(folder: &str) -> String {
-    format!("<script src=\"{}{SCRIPT_FILE}\" async></script>", escape(folder))
+    // After a navigation with Pjax, Hexo's themes run only the scripts that have `data-pjax`.
+    format!("<script src=\"{}{SCRIPT_FILE}\" async data-pjax></script>", escape(folder))
 }
 
 fn address(text: &str) -> String {

@@ -44,6 +44,24 @@ pub struct RulePart {
     pub switch: Option<String>,
 }
 
+impl RulePart {
+    /// Splits a rule's text at its clauses, which are written as `[clause](name)`.
+    pub fn split(mut text: &str) -> Vec<Self> {
+        let plain = |text: &str| Self { text: text.to_owned(), switch: None };
+        let mut parts = Vec::new();
+        while let Some((before, rest)) = text.split_once('[')
+            && let Some((clause, rest)) = rest.split_once("](")
+            && let Some((name, rest)) = rest.split_once(')')
+        {
+            parts.push(plain(before));
+            parts.push(Self { text: clause.to_owned(), switch: Some(name.to_owned()) });
+            text = rest;
+        }
+        parts.push(plain(text));
+        parts
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Switch {
     pub name: String,

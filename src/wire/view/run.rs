@@ -119,6 +119,9 @@ pub struct RunView {
     /// The numbers that the rules have in this run, such as the size of a quorum.
     #[serde(default)]
     pub rules_note: Option<String>,
+    /// The rule of which a clause is switched off.
+    #[serde(default)]
+    pub off_rule: Option<OffRule>,
     /// The comparison with the run from which the `switch` command has made this branch.
     #[serde(default)]
     pub difference: Option<RunDifference>,
@@ -226,6 +229,12 @@ impl RunView {
         Some((doubt, say!(language, "line {line}", "第 {line} 行")))
     }
 
+    /// Returns the injected bugs that `off_rule` does not show.
+    pub fn other_bugs(&self) -> Vec<InjectedBug> {
+        let shown = self.off_rule.as_ref().and_then(|rule| rule.bug.as_ref());
+        self.broken_rules.iter().filter(|bug| Some(&bug.parameter) != shown).cloned().collect()
+    }
+
     pub fn process(&self, id: u32) -> Option<&ProcessView> {
         self.processes.iter().find(|process| process.id == id)
     }
@@ -285,6 +294,36 @@ pub struct InjectedBug {
     pub parameter: String,
     /// The value of that parameter that restores the correct algorithm.
     pub restored: String,
+}
+
+/// A rule of the algorithm, of which a clause is switched off.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct OffRule {
+    /// The rule's number in its list, from 1.
+    pub number: u32,
+    /// The words before the text: `Rule 2, Propose:`.
+    pub heading: String,
+    /// The parts of the text, each with whether it is switched off.
+    pub text: Vec<(String, bool)>,
+    /// The parameter of the injected bug that switches the clause off; null if a setting does.
+    pub bug: Option<String>,
+    /// The settings with which the `switch` command restores the rule.
+    pub restoring: Vec<(String, String)>,
+}
+
+impl OffRule {
+    /// Says what is switched off, for readers who cannot see that it is struck out.
+    pub fn summary(&self, language: Language) -> String {
+        let off = self.text.iter().filter(|(_, is_off)| *is_off);
+        let clauses: Vec<_> = off.map(|(text, _)| text.trim_end_matches(['.', '。'])).collect();
+        let (number, clauses) = (self.number, clauses.join(" … "));
+        say!(
+            language,
+            "Switched off in rule {number}: “{clauses}”",
+            "规则 {number} 中已关闭：“{clauses}”"
+        )
+    }
 }
 
 /// The first step at which a run differs from the same run without a rule.

@@ -1,6 +1,8 @@
 //! The story of a run: what a shared link or a figure shows of it.
 
 use crate::figure::{Figure, FigureViews};
+use crate::fragment::LinkFragment;
+use crate::intervention::Action;
 use crate::presentation::ViewKind;
 use crate::{InjectedBug, Outcome, RunView, StepNote, Stop};
 use serde::{Deserialize, Serialize};
@@ -14,7 +16,7 @@ pub struct Story {
     pub title: String,
     /// The details that the title leaves out.
     pub about: Option<String>,
-    /// The injected bugs that the title does not name.
+    /// The injected bugs that neither the title nor the rule that is off names.
     pub bugs: Vec<InjectedBug>,
     /// The derived stops, in order, even if the author has written captions.
     pub stops: Vec<Stop>,
@@ -43,6 +45,23 @@ impl Story {
         has_acted && !is_drawn && run.opens.0 != ViewKind::Game
     }
 
+    /// True for an algorithm's opening without further moves. Its settings may differ.
+    pub fn is_plain_opening(run: &RunView) -> bool {
+        // The list of moves leaves out the order of events that a search has chosen.
+        let is_reordered = || run.outcome.is_some() && has_action(run, Action::is_scheduling);
+        run.screen.is_opening && run.screen.acted.is_empty() && !is_reordered()
+    }
+
+    /// Returns the pictures of the run's screen, if its link means those without naming any. No
+    /// other picture shows a flipped bit.
+    pub fn screen_views(run: &RunView) -> Option<FigureViews> {
+        let flips_bit =
+            |action: &Action| matches!(action, Action::Input(_, text) if text.starts_with("flip"));
+        let applies =
+            Self::is_plain_opening(run) || (run.grid.is_some() && has_action(run, flips_bit));
+        FigureViews::among(&run.screen.pictures, run).filter(|_| applies)
+    }
+
     pub fn views(&self) -> FigureViews {
         FigureViews { first: self.view, second: self.second_view }
     }
@@ -60,4 +79,14 @@ impl Story {
             ..figure
         }
     }
+}
+
+/// True if the run's link has an intervention that passes the test.
+fn has_action(run: &RunView, test: fn(&Action) -> bool) -> bool {
+    let Ok(link) = LinkFragment::read(&run.link) else { return false };
+    let mut interventions = link.field("do").unwrap_or_default().split(';');
+    interventions.any(|text| {
+        let without_step = text.split_once(':').map_or(text, |(_, action)| action);
+        without_step.parse().is_ok_and(|action| test(&action))
+    })
 }

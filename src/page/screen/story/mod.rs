@@ -17,10 +17,14 @@ use super::sentence::sentence;
 use super::track::{Track, play_toggle, run_track};
 use crate::components::sentence::Sentence;
 use crate::context::use_page_context;
+use crate::figure::faults::fault_lines;
+use crate::figure::picture::picture_tabs;
 use crate::figure::playback::use_figure_playback;
+use crate::figure::shared::ShownPictures;
 use crate::figure::story::use_story;
 use crate::figure::verdict_chip;
 use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
+use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::shell::header::use_tab_title;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::narration::{Buttons, Place};
@@ -66,6 +70,15 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     let frames = use_frames(state.scenario_url().cloned(), last);
     let (frame, set_frames) = (frames.current, frames.setter());
     let is_running = !state.playback.is_paused() || frames.is_playing;
+    let views = pictures(state, &figure);
+    // A phone has room for one picture. The sentence would cut the second.
+    let (is_narrow, is_upright) = (use_is_narrow_layout(), use_is_upright_tablet());
+    let tab = use_state_eq(|| 0);
+    let (tabs, shown) = match state.run_view().filter(|_| is_narrow && !is_upright) {
+        Some(run) => picture_tabs(&views, &tab, run, language),
+        None => (Html::default(), views.clone()),
+    };
+
     let has_played = use_mut_ref(|| false);
     if is_run && story.is_none() {
         return html! { <main class="screen" aria-busy="true" /> };
@@ -93,14 +106,10 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
         let lists_messages = matches!(view, ViewKind::Diagram | ViewKind::Phases);
         card::picture(content, !can_act && !lists_messages)
     };
-    let has_route = state.run_view().is_some_and(|run| run.overlay.is_some())
-        && state.open_figure().view.is_none();
-    let second =
-        if has_route { Some(ViewKind::Route) } else { figure.second_view.filter(|_| is_run) };
-    let views = [figure.view.unwrap_or_default()].into_iter().chain(second);
+    let rule = state.run_view().and_then(|view| view.off_rule.as_ref());
     let mut card = Card {
-        tools: bugs.iter().map(|bug| html! { <p class="broken-rule">{ &bug.title }</p> }).collect(),
-        pictures: views.map(picture).collect(),
+        tools: tabs,
+        pictures: shown.into_iter().map(picture).collect(),
         warnings: warnings.to_vec(),
         ..Card::default()
     };
@@ -133,7 +142,9 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
             if let Some(story) = story.as_ref().filter(|_| alternative.is_none()) {
                 { forecast(session, story, language) }
             }
+            { fault_lines(rule, bugs, language) }
             { card.render() }
+            <ShownPictures pictures={views} />
             <ol class="hidden">{ for captions.iter().map(|caption| html! { <li>{ &caption.text }</li> }) }</ol>
             if let Some(view) = state.run_view().filter(|_| can_act) {
                 { action_row(page, state, view) }
@@ -142,6 +153,18 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
             }
         </main>
     }
+}
+
+/// Returns the figure's pictures. An overlay's route stands beside its ring, unless the link names views.
+fn pictures(state: &PageState, figure: &Figure) -> Vec<ViewKind> {
+    let second = match state.run_view() {
+        Some(run) if run.overlay.is_some() && state.open_figure().view.is_none() => {
+            Some(ViewKind::Route)
+        }
+        Some(_) => figure.second_view,
+        None => None,
+    };
+    [figure.view.unwrap_or_default()].into_iter().chain(second).collect()
 }
 
 /// Returns the captions for a diagram's margin, where a derived stop has room only for its title.

@@ -1,13 +1,10 @@
 //! One picture of a story.
 
-use crate::context::use_page_context;
 use crate::figure::picture::{MIN_WIDTH, render_diagram, render_picture};
 use crate::overlay::embedded::EmbeddedRing;
 use crate::platform::viewport::use_element_size;
-use crate::run::node_tables::node_tables;
-use crate::run::route::route_panel;
 use crate::state::{Document, IdentityRc, PageState};
-use bivalent_draw::{PictureOptions, draw_history, draw_run, is_tampered_with, routing_node};
+use bivalent_draw::{PictureOptions, draw_history, draw_run, is_tampered_with};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{DiagramAxis, RunView, StepNote};
@@ -34,10 +31,7 @@ pub fn StoryPicture(
     StoryPictureProps { state, figure, frame, view, bands }: &StoryPictureProps,
 ) -> Html {
     let whole = state.figure.whole.as_ref().or(state.run_view());
-    let page = use_page_context();
-    let is_route = *view == ViewKind::Route && whole.is_some_and(|run| run.overlay.is_some());
-    let view =
-        whole.map(|run| if is_route || view.is_available(run) { *view } else { ViewKind::Diagram });
+    let view = whole.map(|run| if view.is_available(run) { *view } else { ViewKind::Diagram });
     let axis = match view {
         Some(ViewKind::Diagram) => Some(DiagramAxis::Causal),
         Some(ViewKind::Phases) => Some(DiagramAxis::Phase),
@@ -66,14 +60,6 @@ pub fn StoryPicture(
     let picture = match &state.document {
         Some(Document::Run(run)) => match &*diagram {
             Some(diagram) => render_diagram(diagram, run.step),
-            None if is_route && let Some(space) = &run.overlay => {
-                route_panel(run, space, &page, true)
-            }
-            None if view == Some(ViewKind::Inspector)
-                && let Some(space) = &run.overlay =>
-            {
-                node_tables(run, space, routing_node(run), state.language)
-            }
             None => render_picture(
                 state,
                 Option::as_ref(&poster).unwrap_or(run),

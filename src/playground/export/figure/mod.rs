@@ -26,7 +26,7 @@ use bivalent_wire::figure::{CaptionPause, FigureFiles, FigureViews, LOOP_PAUSE_M
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::what_if::Alternative;
 use bivalent_wire::words::{Language, LocalizedError};
-use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FileContent, VerdictStatus};
+use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FileContent, OffRule, VerdictStatus};
 use serde::Serialize;
 use still::StillKind;
 
@@ -55,7 +55,8 @@ pub struct Film {
     is_untitled: bool,
     /// The sentence below the title.
     about: Option<String>,
-    /// The titles of the injected bugs.
+    off_rule: Option<OffRule>,
+    /// The titles of the injected bugs that `off_rule` does not show.
     bugs: Vec<String>,
     /// The step of the first frame.
     first: u32,
@@ -107,6 +108,8 @@ struct Layout {
     size: (u32, u32),
     /// The CSS class of the drawing.
     class: &'static str,
+    /// The names of the pictures in their order, which the engine keeps when it takes over.
+    views: Vec<&'static str>,
     /// The height of the strip of names at the top, which the player keeps in view; 0 if there is none.
     #[serde(rename = "namesHeight")]
     names_height: u32,
@@ -298,6 +301,14 @@ impl Film {
             content: FileContent::Text(text),
             remark: None,
         }
+    }
+
+    /// Returns the rule that is off, as parts that are struck out or not. It is empty without one.
+    fn rule_parts(&self) -> Vec<(&str, bool)> {
+        let Some(rule) = &self.off_rule else { return Vec::new() };
+        let mut parts = vec![(rule.heading.as_str(), false), (self.language.gap(), false)];
+        parts.extend(rule.text.iter().map(|(text, is_off)| (text.as_str(), *is_off)));
+        parts
     }
 
     /// True if the poster has a caption. That of an untitled trace would only repeat its last arrow.

@@ -8,9 +8,16 @@ function startPlayer(figure) {
   const tell = (event, detail) => {
     if (parent !== window) parent.postMessage({ bivalent: 1, event, detail }, "*");
   };
-  const started = createPlayer(/** @type {HTMLElement} */ (document.querySelector("main")), figure, tell);
+  // A generator's theme would hide the player. If it stays silent, the element keeps the poster.
+  const [main, ...others] = document.querySelectorAll("main");
+  if (main.parentElement !== document.body || others.length > 0) {
+    throw new Error("this player was wrapped in a theme: the site must copy its folder unchanged (in Hexo, set skip_render)");
+  }
+
+  const started = createPlayer(main, figure, tell);
   const { calls, slider } = started;
 
+  // An older embed.js looks for the engine only after this event.
   for (const type of ["click", "keydown"]) addEventListener(type, () => tell("used"));
 
   // A slide deck around the figure keeps its keys. The slider keeps the arrows.

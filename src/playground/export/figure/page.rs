@@ -60,8 +60,6 @@ struct PlayerData<'a> {
     /// Each verdict with its title and icon.
     verdicts: [(VerdictStatus, &'static str, &'static str); 5],
     is_run: bool,
-    /// The name of the picture that "Try it yourself" keeps.
-    view: &'static str,
     /// The original, and then its what-ifs.
     tracks: Vec<Track<'a>>,
 }
@@ -71,6 +69,8 @@ struct PlayerData<'a> {
 #[serde(rename_all = "camelCase")]
 struct Track<'a> {
     title: &'a str,
+    /// The parts of the rule that is off, each with whether it is struck out.
+    rule: Vec<(&'a str, bool)>,
     bugs: String,
     description: &'a str,
     messages: &'a [String],
@@ -191,7 +191,6 @@ fn player_data(film: &Film) -> PlayerData<'_> {
         verdicts: [Holds, Pending, Violated, Impossible, Unknown]
             .map(|status| (status, status.title().say(language), still::icon(status).1)),
         is_run: film.is_run,
-        view: film.views.first.name(),
         tracks: [track(film, None)].into_iter().chain(what_ifs).collect(),
     }
 }
@@ -201,6 +200,7 @@ fn track<'a>(film: &'a Film, alternative: Option<&'a Alternative>) -> Track<'a> 
     let frame = |step: u32| (step.saturating_sub(film.first) as usize).min(film.frame_count() - 1);
     Track {
         title: &film.title,
+        rule: film.rule_parts(),
         bugs: film.bugs.join(" · "),
         description: &film.summary,
         messages: &film.messages,
@@ -285,7 +285,9 @@ impl TextRoom {
         let caption_lines =
             captions.chain(events).chain([comparison.sum()]).fold(2 + extra_line, u32::max);
         let tabs = if film.code.is_empty() { 0 } else { Self::TABS_HEIGHT };
-        head + tabs + 16 * self.lines(&film.bugs.join(" · "), 0.0) + 21 * caption_lines + 16
+        let rule: String = film.rule_parts().into_iter().map(|(text, _)| text).collect();
+        let faults = 18 * self.lines(&rule, 0.0) + 16 * self.lines(&film.bugs.join(" · "), 0.0);
+        head + tabs + faults + 21 * caption_lines + 16
     }
 
     /// Returns the height of the what-ifs' buttons.

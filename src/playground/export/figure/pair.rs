@@ -10,21 +10,15 @@ use bivalent_wire::presentation::ViewKind;
 const NETWORK_WIDTH: u32 = 290;
 const RING_WIDTH: u32 = 410;
 
-/// With more processes than this, a network needs the whole width.
-const MAX_PROCESSES_BESIDE: usize = 7;
-
 /// Returns the width of one of `views` in an article's column. A network and a table share it.
 pub fn wide_width(view: ViewKind, views: FigureViews, run: &RunView) -> u32 {
     let [whole, _] = WIDTHS;
-    let is_table = |view| matches!(view, ViewKind::Log | ViewKind::Grid | ViewKind::Inspector);
-    let has_network = views.iter().any(|view| view == ViewKind::Network);
-    let network = match run.overlay {
-        _ if !has_network || !views.iter().any(is_table) => return whole,
-        Some(_) => RING_WIDTH,
-        None if run.processes.len() > MAX_PROCESSES_BESIDE => return whole,
-        None => NETWORK_WIDTH,
-    };
-    if is_table(view) { whole - network } else { network }
+    if !views.are_side_by_side(run) {
+        return whole;
+    }
+
+    let network = if run.overlay.is_some() { RING_WIDTH } else { NETWORK_WIDTH };
+    if view == ViewKind::Network { network } else { whole - network }
 }
 
 /// Puts two pictures side by side if they fit into `width`, and otherwise one below the other.
@@ -77,6 +71,7 @@ impl Layout {
             *child += offset;
         }
         self.nodes.append(&mut other.nodes);
+        self.views.append(&mut other.views);
         self.targets.append(&mut other.targets);
         let rename = |name: String| name + "'";
         for (delta, added) in self.deltas.iter_mut().zip(other.deltas) {

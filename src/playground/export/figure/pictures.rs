@@ -6,7 +6,7 @@ use crate::{Session, recent_events};
 use bivalent_draw::{
     ClickTarget, DiagramPicture, EventCache, GraphOptions, GridOptions, GridPicture,
     PictureOptions, Point, QuorumPicture, Shape, ShapeTone, Size, SvgElement, draw_graph,
-    draw_grid, draw_history, draw_log_grid, draw_quorums, draw_routing_table, draw_run,
+    draw_grid, draw_history, draw_log_grid, draw_quorums, draw_route, draw_routing_table, draw_run,
     round_to_tenths, shapes_element,
 };
 use bivalent_history::lab::HistoryEditor;
@@ -70,6 +70,7 @@ fn height(view: ViewKind, is_paired: bool, run: &RunView) -> u32 {
         | ViewKind::Log
         | ViewKind::Grid
         | ViewKind::Inspector
+        | ViewKind::Route
         | ViewKind::Quorums => 0,
         ViewKind::Game => 480,
         ViewKind::Program => CODE_LINES * CODE_LINE_HEIGHT + 8,
@@ -198,13 +199,14 @@ pub fn draw_step(
         let size = canvas.size();
         match view {
             ViewKind::Diagram | ViewKind::Phases => {}
-            ViewKind::Log | ViewKind::Grid | ViewKind::Inspector => {
+            ViewKind::Log | ViewKind::Grid | ViewKind::Inspector | ViewKind::Route => {
                 let margin = if size.width < 500.0 { 14.0 } else { 24.0 };
                 let width = size.width - 2.0 * margin;
                 let options = GridOptions { width, values: &network.values, focus: &[], language };
                 let grid = match view {
                     ViewKind::Log => network.ledger.as_ref().map(|it| draw_log_grid(it, options)),
                     ViewKind::Inspector => draw_routing_table(network, width, language),
+                    ViewKind::Route => draw_route(network, width, language),
                     _ => network.grid.as_ref().map(|grid| draw_grid(grid, options)),
                 };
                 let mut picture = group(None).translated_to(Point::new(margin, 4.0));
@@ -329,6 +331,7 @@ impl Canvas {
         Layout {
             size: self.size,
             class,
+            views: vec![view.name()],
             names_height: self.names_height,
             nodes: self.recorder.into_nodes(),
             deltas: self.deltas,

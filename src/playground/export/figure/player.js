@@ -6,13 +6,13 @@
  * @typedef {{ time: number, duration: number, text: string, isLeftOut: boolean, verdicts: Verdict[] }} Moment
  * @typedef {{ status: string, headline: string, text: string, bounds: string, tick: [string, string] | null, unreached: string, difference: string, has_failure: boolean, start: string }} Fix
  * @typedef {{
- *   title: string, bugs: string, description: string, messages: string[], isUntitled: boolean,
+ *   title: string, rule: [string, boolean][], bugs: string, description: string, messages: string[], isUntitled: boolean,
  *   first: number, poster: number, fork: number | null,
  *   endings: { text: string, verdict: Verdict | null }[], fix: Fix | null, attack: [string, string] | null, link: string | null,
  *   code: CodeLine[], loopPause: number | null,
  *   captions: [number, string, number | null][], moments: Moment[], layouts: Layout[],
  * }} Track
- * @typedef {{ labels: string[], verdicts: [string, string, string][], isRun: boolean, view: string, tracks: Track[] }} RecordedFigure
+ * @typedef {{ labels: string[], verdicts: [string, string, string][], isRun: boolean, tracks: Track[] }} RecordedFigure
  */
 
 /**
@@ -80,6 +80,7 @@ function createPlayer(main, figure, tell) {
   const reveal = (cell, shown) => [...cell.children].forEach((child) => child.classList.toggle("shown", child === shown));
 
   const [heading, bugs] = main.querySelectorAll("header > *");
+  const rule = html("p", { class: "off-rule" });
   const picture = html("div", { class: "picture", role: "img" });
   const viewport = createViewport(main, picture);
   const touch = createTouch(picture, () => ({ targets: currentLayout().targets, step: first + shownFrame }), onTouch);
@@ -115,7 +116,7 @@ function createPlayer(main, figure, tell) {
   }
   const verdicts = html("div", { class: "verdicts" }, [...verdictLines.values()]);
   const controls = [playButton, timeline, tryButton];
-  main.append(verdicts, picture, loading, messages, caption, ...(hasFixes ? [...controls, whatIfs] : [whatIfs, ...controls]));
+  main.append(verdicts, rule, picture, loading, messages, caption, ...(hasFixes ? [...controls, whatIfs] : [whatIfs, ...controls]));
   if (track.code.length > 0) {
     main.classList.add("has-code");
     verdicts.before(html("div", { class: "tabs" }, tabs));
@@ -151,6 +152,7 @@ function createPlayer(main, figure, tell) {
     heading.textContent = track.fix ? WITH_FIX.replace("{fix}", () => track.title) : track.title;
     tryButton.textContent = TRY;
     loading.textContent = "";
+    rule.replaceChildren(...track.rule.map(([text, isOff]) => (isOff ? html("del", {}, [text]) : text)));
     bugs.textContent = track.bugs;
     picture.setAttribute("aria-label", track.description);
     messages.replaceChildren(...track.messages.map((text) => html("li", {}, [text])));
@@ -217,11 +219,11 @@ function createPlayer(main, figure, tell) {
   }
 
   /**
-   * Reports a click on a process or a message. If there is an engine, the answer is a call of `hold`.
+   * Reports a click on a process or a message, or a drag. If there is an engine, the answer is a call of `hold`.
    * @param {Gesture} gesture
    */
   function onTouch(gesture) {
-    if (figure.isRun) tell("touch", { ...gesture, link: track.link, attack: track.attack, view: figure.view });
+    if (figure.isRun) tell("touch", { ...gesture, link: track.link, attack: track.attack, view: currentLayout().views.join() });
   }
 
   function layOut() {
@@ -333,7 +335,7 @@ function createPlayer(main, figure, tell) {
     seek(shownFrame);
     loading.textContent = "";
     if (track.attack) tell("attack", track.attack);
-    tell("try", figure.view);
+    tell("try", currentLayout().views.join());
   });
   choices.forEach((button, index) =>
     button.addEventListener("click", () => {

@@ -17,8 +17,8 @@ use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::what_if::Alternative;
 use bivalent_wire::words::{Language, clip, concat_spaced};
 use bivalent_wire::{
-    HistoryView, InjectedBug, NextStep, PropertyStatus, RunView, StepNote, Story, VerdictStatus,
-    say,
+    HistoryView, InjectedBug, NextStep, OffRule, PropertyStatus, RunView, StepNote, Story,
+    VerdictStatus, say,
 };
 use sha2::{Digest, Sha256};
 
@@ -33,6 +33,7 @@ struct Recording {
     /// The identifier of the protocol or overlay network.
     subject: String,
     title: String,
+    off_rule: Option<OffRule>,
     bugs: Vec<InjectedBug>,
     views: FigureViews,
     first: u32,
@@ -145,6 +146,7 @@ fn film(recording: Recording, figure: &Figure, language: Language) -> Film {
         looping: figure.looping,
         poster: figure.poster.map_or(last, |step| index(step).unwrap_or(0).min(last)),
         language,
+        off_rule: recording.off_rule,
         bugs: bugs.into_iter().map(|bug| bug.title).collect(),
         first,
         is_run: true,
@@ -184,7 +186,8 @@ fn describe(film: &Film, views: FigureViews) -> String {
         false => say!(language, "{view}: {title}", "{view}：{title}"),
     };
     let caption = film.has_poster_caption().then(|| film.caption_at(film.poster).1.to_owned());
-    let parts = [heading].into_iter().chain(film.bugs.clone()).chain(caption);
+    let rule = film.off_rule.as_ref().map(|rule| rule.summary(language));
+    let parts = [heading].into_iter().chain(rule).chain(film.bugs.clone()).chain(caption);
     let sentence = |text: String| match text.ends_with(['.', '?', '!', '。', '？', '！']) {
         true => text,
         false => say!(language, "{text}.", "{text}。"),
@@ -301,12 +304,13 @@ impl Replay<'_> {
         }
         let diagram = pictures.iter().find(|picture| !picture.messages.is_empty());
         Recording {
+            bugs: whole.other_bugs(),
             messages: diagram.map(|picture| picture.messages.clone()).unwrap_or_default(),
             default_trace_title: whole.trace.is_some().then_some(whole.algorithm),
             captions,
             subject: whole.protocol,
             title: whole.title,
-            bugs: whole.broken_rules,
+            off_rule: whole.off_rule,
             views,
             first,
             moments,
@@ -435,6 +439,7 @@ fn record_history(
             Some(_) => whole.title.clone(),
             None => say!(language, "A history of operations", "一段操作历史"),
         },
+        off_rule: None,
         bugs: Vec::new(),
         views: ViewKind::History.into(),
         first,
@@ -486,6 +491,7 @@ fn record_overlay(
     Ok(Recording {
         subject: whole.name,
         title: whole.title,
+        off_rule: None,
         bugs: whole.broken_rules,
         views: ViewKind::Route.into(),
         first,

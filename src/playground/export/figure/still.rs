@@ -33,11 +33,16 @@ const MAX_COLUMNS: usize = 4;
 /// A line of the heading: its text, font size, colour and further attributes.
 type HeadingLine = (String, f64, &'static str, &'static str);
 
+/// A line of a rule: its parts, each with whether it is struck out.
+type RuleLine = Vec<(String, bool)>;
+
 /// The places of a figure's texts. They are the same in all frames.
 struct Frame {
     width: f64,
     padding: f64,
     heading: Vec<HeadingLine>,
+    /// The lines of the rule that is off, below the heading.
+    rule: Vec<RuleLine>,
     /// The top of the verdicts; `None` if they stand beside the title.
     verdicts_top: Option<f64>,
     picture_top: f64,
@@ -61,7 +66,8 @@ impl Frame {
                     .map(|line| (line, size, colour, more)),
             );
         }
-        let below = 14.0 + LINE * heading.len() as f64;
+        let rule = wrap_rule(&film.rule_parts(), room);
+        let below = 14.0 + LINE * (heading.len() + rule.len()) as f64;
         let beside = room - text_width(&film.title, TITLE_FONT_SIZE * BOLD_WIDTH);
         let fits_beside = film.moments.iter().all(|it| verdicts_width(&it.verdicts) <= beside);
         let is_beside = fits_beside && !film.is_untitled;
@@ -72,6 +78,7 @@ impl Frame {
             width,
             padding,
             heading,
+            rule,
             verdicts_top: (!is_beside).then_some(below),
             picture_top: below + verdicts + 4.0,
             caption_lines: 0,
@@ -98,6 +105,29 @@ impl Frame {
         let caption = if self.has_caption(kind) { LINE * self.caption_lines as f64 } else { 0.0 };
         self.picture_top + f64::from(layout.size.1) + caption + 16.0 + bar
     }
+}
+
+/// Wraps a rule as one text, and finds its struck parts again in each line.
+fn wrap_rule(parts: &[(&str, bool)], width: f64) -> Vec<RuleLine> {
+    let text: String = parts.iter().map(|(text, _)| *text).collect();
+    let mut letters =
+        parts.iter().flat_map(|&(text, is_off)| text.chars().map(move |it| (it, is_off)));
+
+    let mut lines = Vec::new();
+    for wrapped in wrap_text(&text, SMALL_FONT_SIZE, width) {
+        let mut line = RuleLine::new();
+        for letter in wrapped.chars() {
+            // Wrapping drops the spaces at which it breaks, and makes the others plain.
+            let original = letters.find(|(it, _)| it.is_whitespace() == letter.is_whitespace());
+            let is_off = original.is_some_and(|(_, is_off)| is_off);
+            match line.last_mut().filter(|(_, was_off)| *was_off == is_off) {
+                Some((text, _)) => text.push(letter),
+                None => line.push((letter.to_string(), is_off)),
+            }
+        }
+        lines.push(line);
+    }
+    lines
 }
 
 fn verdicts_width(verdicts: &[(VerdictStatus, String)]) -> f64 {
@@ -205,7 +235,7 @@ pub fn render_panels(film: &Film, layout: &Layout, theme: ColourTheme) -> String
     let whole = Frame { padding, ..Frame::new(film, layout.size.0 * columns as u32) };
     let mut still = Still::new(film, 0, theme);
     still.heading(&whole);
-    let mut bottom = 22.0 + LINE * whole.heading.len() as f64;
+    let mut bottom = 22.0 + LINE * (whole.heading.len() + whole.rule.len()) as f64;
     let mut top = bottom;
     for (nth, index) in stops.into_iter().enumerate() {
         let left = (nth % columns) as f64 * width;
@@ -299,6 +329,24 @@ impl<'a> Still<'a> {
                 text,
             );
         }
+        for (row, line) in (frame.heading.len()..).zip(&frame.rule) {
+            self.rule_line(Point::new(frame.padding, 29.0 + LINE * row as f64), line);
+        }
+    }
+
+    fn rule_line(&mut self, Point { x, y }: Point, line: &RuleLine) {
+        let [quiet, violated] = ["quiet", "violated"].map(|name| self.cascade.colour(name));
+        let part = |(text, is_off): &(String, bool)| match is_off {
+            true => format!(
+                "<tspan fill=\"{violated}\" text-decoration=\"line-through\">{}</tspan>",
+                escape(text)
+            ),
+            false => escape(text),
+        };
+        let parts: String = line.iter().map(part).collect();
+        self.svg += &format!(
+            "<text x=\"{x}\" y=\"{y}\" font-size=\"{SMALL_FONT_SIZE}\" fill=\"{quiet}\">{parts}</text>\n"
+        );
     }
 
     /// Draws the caption, and returns the y coordinate of its bottom.

@@ -2,22 +2,26 @@
 // Finds the process or message that the reader points at, in a network or a diagram, and marks it.
 
 /**
- * A process as in `p0` or a message as in `0-3`, and the step at which the reader acts on it.
+ * A process as in `p0` or a message as in `0-3`, and the step at which the reader acts on it. A drag has no item.
  * @typedef {{ item: string, step: number }} Gesture
  */
 
 /**
  * @param {HTMLElement} picture
  * @param {() => { targets: Target[], step: number }} shown returns the diagram's targets and the current step
- * @param {(gesture: Gesture) => void} onClick
+ * @param {(gesture: Gesture) => void} onGesture
  */
 // oxlint-disable-next-line no-unused-vars
-function createTouch(picture, shown, onClick) {
+function createTouch(picture, shown, onGesture) {
   /** The distance by which a pointer may miss, in pixels. */
   const REACH = 14;
+  /** The distance from which a press of a mouse or a pen is a drag, in pixels. */
+  const DRAG = 6;
   const outline = svgElement("polyline", { class: "aimed" });
   /** @type {Gesture | undefined} Messages move on between a press and its click. */
   let pressed;
+  /** @type {PointerEvent | undefined} The press that may still become a drag. */
+  let press;
   let isHeld = false;
 
   /** The parts of the second of two pictures have a prime after their names. */
@@ -72,13 +76,28 @@ function createTouch(picture, shown, onClick) {
     outlineInDiagram(gesture?.item);
   }
 
+  /**
+   * Asks for the engine once a press has become a drag, which only the engine can follow.
+   * @param {PointerEvent} event
+   */
+  function noticeDrag({ buttons, clientX, clientY }) {
+    if (buttons !== 1) press = undefined;
+    if (!press || Math.hypot(clientX - press.clientX, clientY - press.clientY) < DRAG) return;
+    press = pressed = undefined;
+    onGesture({ item: "", step: shown().step });
+  }
+
   picture.addEventListener("pointermove", (event) => {
+    noticeDrag(event);
     if (event.pointerType === "mouse" && picture.classList.contains("is-interactive")) hover(gestureAt(event));
   });
   picture.addEventListener("pointerleave", () => hover());
-  picture.addEventListener("pointerdown", (event) => (pressed = gestureAt(event)));
-  // A finger that scrolls causes no click.
-  picture.addEventListener("click", () => pressed && onClick(pressed));
+  picture.addEventListener("pointerdown", (event) => {
+    pressed = gestureAt(event);
+    // A finger that moves scrolls the article, and causes no click.
+    press = event.pointerType !== "touch" && event.target instanceof SVGElement ? event : undefined;
+  });
+  picture.addEventListener("click", () => pressed && onGesture(pressed));
 
   return {
     /**

@@ -111,10 +111,10 @@ fn scripted_story(run: &OpenRun, view: &RunView, language: Language) -> Story {
         stops.insert(0, stop);
     }
 
-    let views = picture::usual_views(view);
+    let views = Story::screen_views(view).unwrap_or_else(|| picture::usual_views(view));
     Story {
-        title: view.title.clone(),
-        bugs: view.broken_rules.clone(),
+        title: title::headline(view).unwrap_or(&view.title).clone(),
+        bugs: view.other_bugs(),
         stops,
         view: views.first,
         second_view: views.second,
@@ -140,7 +140,7 @@ fn defer_to_author(story: &mut Story, scenario: &Scenario, view: &RunView) {
         }
     }
     if let Some(title) = &figure.title {
-        (story.title, story.about, story.bugs) = (title.clone(), None, view.broken_rules.clone());
+        (story.title, story.about, story.bugs) = (title.clone(), None, view.other_bugs());
     }
     if let Some(views) = figure.views() {
         (story.view, story.second_view) = (views.first, views.second);
@@ -219,7 +219,7 @@ impl<'a> Narrator<'a> {
     }
 
     fn story(&self) -> Story {
-        let views = self.views();
+        let views = Story::screen_views(self.view).unwrap_or_else(|| self.views());
         let wording = self.wording.as_ref().filter(|wording| wording.has_result());
         let mut story = Story {
             title: join_chinese(&self.title()),

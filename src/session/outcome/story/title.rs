@@ -10,7 +10,7 @@ use crate::outcome::wording::{Sentence, Wording, takeover};
 use crate::view::roles::role;
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Clause, Language, agreeing, list, verbatim};
-use bivalent_wire::{ActionKind, OutcomeKind, RoleKind, say};
+use bivalent_wire::{ActionKind, CLIENTS, OutcomeKind, RoleKind, RunView, Story, say};
 
 /// The maximum number of clauses about actions. With more, the title has only the result.
 const MAX_CLAUSES: usize = 4;
@@ -99,8 +99,20 @@ impl<'a> Group<'a> {
     }
 }
 
+/// Returns the headline of the run's screen, if it is an opening that has all its rules.
+pub(super) fn headline(run: &RunView) -> Option<&String> {
+    let has_all_rules = run.off_rule.is_none() && run.broken_rules.is_empty();
+    let applies = has_all_rules && Story::is_plain_opening(run);
+    Some(&run.screen.promise).filter(|promise| applies && !promise.is_empty())
+}
+
 impl Narrator<'_> {
     pub(super) fn title(&self) -> String {
+        let has_news = self.changed_setting().is_some() || self.view.failed_property.is_some();
+        if let Some(headline) = headline(self.view).filter(|_| !has_news) {
+            return headline.clone();
+        }
+
         let (language, subject) = (self.language, self.subject());
         let result = self.overlay_result().or_else(|| self.result());
         if let Some((assumption, result)) = self.broken_assumption().zip(result.as_ref()) {
@@ -179,6 +191,18 @@ impl Narrator<'_> {
         let (language, scenario) = (self.language, self.run.scenario());
         let own = bivalent_protocols::own::heading(scenario, language).map(|(title, _)| title);
         let algorithm = verbatim(own.as_ref().unwrap_or(&self.view.algorithm));
+        // The rule itself stands below the title.
+        if let Some(rule) = &self.view.off_rule
+            && self.view.other_bugs().is_empty()
+        {
+            let number = rule.number;
+            return say!(
+                language,
+                "{algorithm} without part of rule {number}",
+                "{algorithm}（关闭规则 {number} 的一部分）"
+            );
+        }
+
         let bugs: Vec<&str> =
             scenario.settings.enabled_bugs().map(|(_, bug)| bug.say(language)).collect();
         if bugs.is_empty() {
@@ -334,6 +358,12 @@ impl Narrator<'_> {
         })
     }
 
+    /// True if the picture or the rule above it shows the value of a parameter.
+    fn shows_setting(&self, name: &str) -> bool {
+        let mut switched = self.view.off_rule.iter().flat_map(|rule| &rule.restoring);
+        ["n", CLIENTS].contains(&name) || switched.any(|(parameter, _)| parameter == name)
+    }
+
     /// Names a parameter in which the run differs from the first screen that it began as.
     pub(super) fn changed_setting(&self) -> Option<Clause> {
         let opening = self
@@ -343,13 +373,10 @@ impl Narrator<'_> {
         let (before, after) = (opening.changed(), self.run.scenario().changed());
         let all = after.iter().chain(&before);
         let changed = all.filter(|setting| before.contains(setting) != after.contains(setting));
-        let (name, _) = changed.min_by_key(|(name, _)| *name == "seed")?;
+        let hidden = changed.filter(|(name, _)| !self.shows_setting(name));
+        let (name, _) = hidden.min_by_key(|(name, _)| *name == "seed")?;
         let parameter = self.view.parameters.iter().find(|parameter| parameter.name == *name)?;
         let option = parameter.options.iter().find(|(value, _)| *value == parameter.value);
-        // A button may add the processes that its action needs, which the picture shows.
-        if *name == "n" && !self.actions.is_empty() {
-            return None;
-        }
         let (title, value) =
             (&parameter.title, option.map_or(&parameter.value, |(_, title)| title));
         Some(Clause::new(say!(

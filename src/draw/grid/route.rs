@@ -1,0 +1,83 @@
+//! The hops of a small overlay's lookup, and the nodes that know of a membership event.
+
+use super::GridPicture;
+use super::routing_table::{TablePainter, draw_routing_table};
+use bivalent_wire::identifiers::{IdSpaceView, PeerCell};
+use bivalent_wire::routing::{RoutedHop, SpreadView, Transit};
+use bivalent_wire::words::Language;
+use bivalent_wire::{RunView, say};
+
+/// The number of latest hops that are listed.
+const MAX_HOPS: usize = 8;
+
+/// Draws the view *Route* for a figure's files. Without a lookup or an event, that is a routing table.
+pub fn draw_route(run: &RunView, width: f64, language: Language) -> Option<GridPicture> {
+    let space = run.overlay.as_ref()?;
+    let is_about_table = space.join.is_some() || space.eviction().is_some();
+    let lookup = space.lookup.as_ref().filter(|_| !is_about_table && !space.route.is_empty());
+    let spread = space.spread.as_ref().zip(space.hierarchy());
+    if lookup.is_none() && spread.is_none() {
+        return draw_routing_table(run, width, language);
+    }
+
+    let mut painter = TablePainter::new(run, width);
+    if let Some(lookup) = lookup {
+        let key = space.format.write(lookup.key);
+        painter.title(&say!(language, "Key {key}", "键 {key}"));
+        let hops = (1..).zip(&space.route).skip(space.route.len().saturating_sub(MAX_HOPS));
+        let rows: Vec<_> = hops.map(|(number, hop)| hop_row(run, number, hop, language)).collect();
+        painter.rows(&rows);
+    }
+
+    // One table has room, preferably that of the hop at which the route had to change.
+    let lost = space.route.iter().find(|hop| hop.transit == Transit::Lost);
+    let explained = lost.or(space.route.last()).filter(|hop| !hop.choice.table.rows.is_empty());
+    if let Some((spread, hierarchy)) = spread {
+        let (event, count) = (&spread.title, spread.informed.len());
+        painter.title(&say!(
+            language,
+            "“{event}”: known to {count}",
+            "“{event}”：{count} 个节点已得知"
+        ));
+        painter.rows(&unit_rows(run, space, spread, hierarchy, language));
+    } else if let Some(hop) = explained {
+        painter.table_of(hop.from, &hop.choice.table, language);
+    }
+    Some(painter.finish())
+}
+
+fn hop_row(run: &RunView, number: u32, hop: &RoutedHop, language: Language) -> Vec<PeerCell> {
+    let text = format!("{} → {}", run.name(hop.from), run.name(hop.to));
+    let ends = PeerCell { text, node: Some(hop.to), ..PeerCell::default() };
+    let remark = match hop.transit {
+        Transit::Lost => say!(language, "not delivered", "未送达"),
+        Transit::InFlight | Transit::Delivered => hop.choice.rule.clone(),
+    };
+    vec![PeerCell::heading(number.to_string()), ends, PeerCell::heading(remark)]
+}
+
+/// Returns a row for each unit, in which the nodes that know of the event are marked.
+fn unit_rows(
+    run: &RunView,
+    space: &IdSpaceView,
+    spread: &SpreadView,
+    (slices, units): (u32, u32),
+    language: Language,
+) -> Vec<Vec<PeerCell>> {
+    let unit_of = |p: &u32| {
+        let id = u64::from(space.nodes[*p as usize].id);
+        ((id * u64::from(slices * units)) >> space.format.bits) as u32
+    };
+    let cell = |&p: &u32| PeerCell {
+        text: run.name(p),
+        node: Some(p),
+        is_used: spread.of(p).is_some(),
+        ..PeerCell::default()
+    };
+    let row = |nodes: &[u32]| {
+        let (slice, unit) = (unit_of(&nodes[0]) / units + 1, unit_of(&nodes[0]) % units + 1);
+        let heading = say!(language, "Slice {slice} unit {unit}", "切片 {slice} 单元 {unit}");
+        [PeerCell::heading(heading)].into_iter().chain(nodes.iter().map(cell)).collect()
+    };
+    space.order().chunk_by(|one, next| unit_of(one) == unit_of(next)).map(row).collect()
+}
