@@ -119,7 +119,7 @@ export const SCREENS = [
   { name: "search-closest", link: RUN, steps: [press("/"), fill("dialog [type=search]", "raft tutorial"), see(".results section >> nth=0")] },
   { name: "search-nothing", link: RUN, steps: [press("/"), fill("dialog [type=search]", "xyz")] },
   { name: "tab-scenarios", link: "?tab=scenarios#v1/raft?name=first-leader", steps: [see(".scenario[aria-current]")] },
-  { name: "tab-bugs", link: "?tab=bugs#v1/raft?bug=forget-vote", steps: [see('.scenario-list [aria-label^="Remove"]')] },
+  { name: "tab-bugs", link: "?tab=bugs#v1/raft?bug=forget-vote", steps: [see('.scenario-list li > .text-link >> nth=0')] },
   { name: "rules", link: "#v1/paxos?n=3&bug=ignore-promise&at=16", simple: true, steps: [see(".card")] },
   { name: "tab-exercises", link: "?tab=exercises#v1/raft", steps: [see(".tab-list .scenario >> nth=0")] },
   { name: "lesson-list", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=0"), see(".lesson-list li")] },

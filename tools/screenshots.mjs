@@ -51,6 +51,7 @@ async function filmRule(locale, language) {
   };
 
   await page.goto(`${server.url}#v1/paxos?name=opening&proposers=1`);
+  await page.locator(".rules-button").click();
   const clause = page.locator('[data-switch="ignore-votes"]');
   await clause.hover();
   await shoot(DELAYS.first);

@@ -34,6 +34,9 @@ pub const LESSONS_LABEL: Phrase = phrase!("Lessons", "课程");
 pub const ALGORITHMS_LABEL: Phrase = phrase!("Algorithms", "算法");
 pub const EDITOR_LABEL: Phrase = phrase!("Editor", "编辑器");
 pub const MANUAL_LABEL: Phrase = phrase!("Manual", "手册");
+pub const CHALLENGES_LABEL: Phrase = phrase!("Challenges", "挑战");
+pub const FREE_PLAY_LABEL: Phrase = phrase!("Free play", "自由探索");
+pub const START_OVER_LABEL: Phrase = phrase!("Start over", "从头再来");
 pub const PRESENT_LABEL: Phrase = phrase!("Present", "演示");
 pub const WORKBENCH_LABEL: Phrase = phrase!("Workbench", "工作台");
 pub const OPEN_FILE_LABEL: Phrase = phrase!("Open a file", "打开文件");
@@ -50,7 +53,7 @@ pub const LIGHT_THEME_LABEL: Phrase = phrase!("Theme: light", "主题：浅色")
 pub const DARK_THEME_LABEL: Phrase = phrase!("Theme: dark", "主题：深色");
 pub const LOADING_RUN_TEXT: Phrase = phrase!("Opening the run", "正在打开");
 
-pub const NETWORK_VIEW_TITLE: Phrase = phrase!("Stage", "网络视图");
+pub const NETWORK_VIEW_TITLE: Phrase = phrase!("Network", "网络视图");
 pub const DIAGRAM_TITLE: Phrase = phrase!("Space-time diagram", "时空图");
 pub const PROPERTIES_TITLE: Phrase = phrase!("Properties", "性质");
 pub const INSPECTOR_TITLE: Phrase = ViewKind::Inspector.title();
@@ -90,7 +93,7 @@ pub const AXIS_BY_TIME_LABEL: Phrase = phrase!("by time", "按时间");
 pub const DIAGRAM_AXIS_LABEL: Phrase = phrase!("Axis", "横轴");
 
 pub const NO_SELECTION_HINT: Phrase =
-    phrase!("Choose a process or a message on the stage.", "在图中选择一个进程或一条消息。");
+    phrase!("Choose a process or a message in the network.", "在图中选择一个进程或一条消息。");
 pub const MESSAGES_IN_FLIGHT_TITLE: Phrase = phrase!("Messages in flight", "在途消息");
 pub const NO_MESSAGES_IN_FLIGHT_TEXT: Phrase = phrase!("No messages in flight.", "没有在途消息。");
 pub const VOLATILE_STATE_TITLE: Phrase = phrase!("Memory", "内存");

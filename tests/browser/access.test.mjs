@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SCREENS, reach } from "../../tools/screens.mjs";
 import { accessible } from "./axe.mjs";
-import { phone } from "./story.mjs";
+import { opened, phone } from "./story.mjs";
 import { chromium, sample } from "./support.mjs";
 import { largeEnough } from "./targets.mjs";
 
@@ -30,5 +30,29 @@ for (const [nth, screen] of sample([...SCREENS.entries()], 5)) {
     assert.ok(wide <= page.viewportSize().width, `the page is ${wide} px wide`);
     // What was done to it beforehand may be what went wrong.
     if (screen.before) page.faults.length = 0;
+  });
+}
+
+// A laptop at 200%, a monitor at 400%, and a phone on its side.
+for (const [width, height] of [[720, 450], [320, 256], [844, 340]]) {
+  test(`at ${width} × ${height}, no control is covered and no sentence is squeezed`, async (t) => {
+    const { open } = await chromium(t);
+    const page = await opened(open, "#v1/raft?name=opening&at=14", { simple: true, reducedMotion: "reduce", viewport: { width, height } });
+    await page.locator(".rule-chip").waitFor();
+    for (const control of await page.locator(":is(.top, .screen-head, .card-head, .sentence) :is(a, button):visible").all()) {
+      await control.click({ trial: true });
+    }
+    assert.ok((await page.locator(".sentence > p").boundingBox()).width >= 150);
+    const scrollsSideways = (all) => all.some((it) => it.scrollWidth > it.clientWidth + 1);
+    assert.equal(await page.locator("html, main").evaluateAll(scrollsSideways), false);
+
+    await page.locator(".brand").click();
+    await page.locator(".puzzle .process").first().waitFor();
+    assert.equal(await page.locator("html, main").evaluateAll(scrollsSideways), false);
+    assert.equal(await page.locator(".puzzle [data-link] [role=button]").count(), 0, "a puzzle's links take no action");
+    // The smallest window has one column, and scrolls.
+    if (width === 320) return;
+    const puzzle = await page.locator(".puzzle").boundingBox();
+    assert.ok(puzzle.y + puzzle.height <= height, "the puzzle and its instruction are in sight");
   });
 }

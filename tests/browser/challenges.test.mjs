@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { chooseTab } from "./navigation.mjs";
 import { closeShare, openShare, sharedText } from "./sharing.mjs";
 import { handle, opened } from "./story.mjs";
 import { chromium, ready, until } from "./support.mjs";
@@ -28,7 +29,7 @@ test("the home page's four challenges lead to Paxos, and its tile then shows a s
   const { open } = await chromium(t);
   const page = await open("", { simple: true });
   await ready(page);
-  await button(page, "Let me try").click();
+  await button(page, "Try it yourself").click();
   await page.emulateMedia({ reducedMotion: "reduce" });
   await waiting(page);
   await handle(page, 0).click();
@@ -61,7 +62,8 @@ test("the home page's four challenges lead to Paxos, and its tile then shows a s
   await page.reload();
   const tile = page.locator('.tiles [data-algorithm="paxos"]');
   await tile.getByRole("img", { name: "1 of 4 solved" }).waitFor();
-  await tile.filter({ hasText: "Next: Get Y chosen instead" }).click();
+  await tile.click();
+  await chooseTab(page, "Challenges");
   await title(page, "X needs one more vote.");
 });
 
@@ -108,12 +110,12 @@ test("the place in the former ladder carries over", async (t) => {
   await hasStars(page, 2);
 });
 
-test("a tile shows the algorithm at work, until its ladder has a star", async (t) => {
+test("a tile shows the algorithm at work, and Challenges opens the first unsolved one", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "", STILL);
   await page.locator('.tiles [data-algorithm="raft"]').click();
   await title(page, "Five servers keep one log.");
-  await button(page, "Let me try").click();
+  await button(page, "First challenge").click();
   await waiting(page);
 
   // A drag that stays within the line is no move.
@@ -126,6 +128,8 @@ test("a tile shows the algorithm at work, until its ladder has a star", async (t
 
   await page.locator(".top .brand").click();
   await page.locator('.tiles [data-algorithm="raft"]').click();
+  await title(page, "Five servers keep one log.");
+  await chooseTab(page, "Challenges");
   await title(page, "Only p0 has command 7.");
 });
 
@@ -209,8 +213,7 @@ test("free play has no verdict, and Back returns to the challenge", async (t) =>
   const { open } = await chromium(t);
   const page = await opened(open, "?exercise=commit-abort", STILL);
   await waiting(page);
-  await button(page, "Free play").click();
-  await page.locator(".free-play[aria-current]").waitFor();
+  await chooseTab(page, "Free play");
   await button(page, "Crash the coordinator").click();
   await page.locator(".sentence.is-stuck").waitFor();
   assert.doesNotMatch(page.url(), /exercise=/);
@@ -230,7 +233,7 @@ test("the keyboard sends a message in a diagram", async (t) => {
 
 test("on a phone, one button lists the challenges", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, "?algorithm=paxos", { ...STILL, touch: true, viewport: { width: 390, height: 664 } });
+  const page = await opened(open, "?exercise=paxos-no-majority", { ...STILL, touch: true, viewport: { width: 390, height: 664 } });
   await button(page, "1 of 4").tap();
   await accessible(page);
   await button(page, "4 Get Y chosen as well as X.").tap();

@@ -91,7 +91,7 @@ test("the stage is saved at the current step, with its styles and without what o
   const { open } = await chromium(t);
   for (const link of [RUN, "#v1/paxos?n=50&proposers=6&at=30"]) {
     const page = await open(`?tab=play${link}`);
-    await openShare(page, "Data", "Stage (SVG)");
+    await openShare(page, "Data", "Network (SVG)");
     const svg = await download(page);
     assert.match(svg.name, /^paxos-step30-stage\.svg$/);
     const text = svg.bytes.toString();
@@ -99,7 +99,7 @@ test("the stage is saved at the current step, with its styles and without what o
     assert.match(text, /fill="#/);
     assert.match(text, />p0</);
     assert.doesNotMatch(text, /class=|data-message|tabindex/);
-    await openShare(page, "Data", "Stage (PNG)");
+    await openShare(page, "Data", "Network (PNG)");
     await page.locator('.share-preview img[src^="data:image/png"]').waitFor();
     const png = await download(page);
     const width = Number(/ width="([\d.]+)"/.exec(text)[1]);

@@ -108,7 +108,7 @@ test("a click on the card before the app has loaded is recorded and acknowledged
   const hasBegun = (page) => page.evaluate(() => globalThis.bivalent?.link().then(() => true, () => false));
   for (const [held, act] of [
     ["**/*.wasm", (page) => page.locator(".puzzle .stage-room").tap()],
-    ["**/*.wasm", (page) => page.getByRole("button", { name: "Let me try" }).press("Enter")],
+    ["**/*.wasm", (page) => page.getByRole("button", { name: "Try it yourself" }).press("Enter")],
     // The program has replaced the first paint with a copy.
     ["**/engine-*.wasm", (page) => until(() => hasBegun(page)).then(() => page.locator(".puzzle .stage-room").click())],
   ]) {

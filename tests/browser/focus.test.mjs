@@ -89,16 +89,17 @@ test("a few keys lead from the home page to an injected bug, and no action loses
   await page.locator(".top .skip").press("Enter");
   await hasFocus(page, ".tiles a");
   await page.locator('[data-algorithm="raft"]').press("Enter");
+  await hasFocus(page, ".screen-head h1");
   await headerTab(page, "Workbench").press("Enter");
   await page.getByRole("button", { name: "Skip to the actions" }).press("Enter");
   await hasFocus(page, ".actions button");
-  await headerTab(page, "Scenarios").press("Enter");
+  await page.locator(".scenarios-button").press("Enter");
   await hasFocus(page, ".scenario-list input");
   await page.keyboard.type("forget-vote");
-  await page.getByRole("button", { name: /^Inject/ }).first().press("Enter");
+  await page.getByRole("button", { name: /^(Add bug|Switch clause off):/ }).first().press("Enter");
   await page.locator(".actions .broken-rule").waitFor();
   await page.locator(".scenario-list").waitFor({ state: "detached" });
-  await hasFocus(page, ".top-tab");
+  await hasFocus(page, ".scenarios-button");
 
   const lesson = await open("?lesson=clocks", still);
   await lesson.locator(".answer").first().press("Enter");

@@ -89,7 +89,7 @@ test("the name of the page leads home, where two clicks violate agreement", asyn
   const page = await opened(open, "#v1/pbft?at=3");
   await page.getByRole("link", { name: "Bivalent" }).click();
   await page.getByRole("heading", { name: "Make them disagree." }).waitFor();
-  await page.getByRole("button", { name: "Let me try" }).click();
+  await page.getByRole("button", { name: "Try it yourself" }).click();
   await page.getByText("Time stands still").waitFor();
   await page.locator('[data-message="0-2"] .body-of').click();
   await page.locator(".sentence.is-solved").waitFor();

@@ -161,7 +161,7 @@ test("the focus is never lost when a sheet closes", async (t) => {
   await until(isBack, "the focus to be back");
 });
 
-test("the space bar plays the run that was chosen in the Scenarios tab", async (t) => {
+test("the space bar plays the run that was chosen under Scenarios", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, PAXOS, { reducedMotion: "reduce" });
   await openScenario(page, "The shortest run");

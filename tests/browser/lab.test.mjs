@@ -22,7 +22,7 @@ test("free play opens a history that fills the card, and its workbench has the w
   const page = await open("");
   await page.locator("#skeleton").waitFor({ state: "detached" });
   await page.locator('[data-algorithm="history"]').click();
-  await page.getByRole("button", { name: "Free play" }).click();
+  await chooseTab(page, "Free play");
   await says(page, "no,yes");
   const sentence = page.locator('.card-sentence[aria-live="polite"]');
   await sentence.getByText("Client 1 read 0 after 1 had been written.").waitFor();

@@ -17,9 +17,9 @@ export async function openList(page, name) {
   await page.locator(".switcher-more").getByRole("button", { name }).click();
 }
 
-/** Opens the first scenario of the header's list that matches `text`. */
+/** Opens the first scenario of the algorithm's list that matches `text`. */
 export async function openScenario(page, text) {
-  await chooseTab(page, "Scenarios");
+  await page.locator(".scenarios-button").click();
   await page.getByRole("searchbox", { name: "Filter the scenarios" }).fill(text);
   await page.locator(".scenario-list .scenario", { hasText: text }).first().click();
 }

@@ -40,12 +40,12 @@ test("the workbench keeps its address if it is chosen while a run opens", async 
   await at(page, /\?tab=play#v1\/paxos\?n=4$/);
 });
 
-test("an address opens a list of the header, and its entries lead to a bug, a scenario and an exercise", async (t) => {
+test("an address opens a list, and its entries lead to a bug, a scenario and an exercise", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?tab=bugs#v1/raft", { reducedMotion: "reduce" });
   await page.getByRole("searchbox", { name: "Filter the scenarios" }).fill("forget-vote");
   await accessible(page);
-  await page.getByRole("button", { name: /^Inject:/ }).first().click();
+  await page.getByRole("button", { name: /^(Add bug|Switch clause off):/ }).first().click();
   await at(page, /\/#v1\/raft.*bug=forget-vote/);
   const bug = page.locator("h1", { hasText: "Raft with a bug" });
   await bug.waitFor();
@@ -55,11 +55,13 @@ test("an address opens a list of the header, and its entries lead to a bug, a sc
   await back(page);
   await bug.waitFor();
 
-  await chooseTab(page, "Exercises");
+  await chooseTab(page, "Challenges");
+  await page.locator(".steps").waitFor();
+  await chooseTab(page, "Challenges");
   await page.getByText(/^0 of \d+ done$/).waitFor();
   await page.locator(".tab-list .scenario").first().click();
   await page.locator(".question .answer").first().click();
-  await chooseTab(page, "Exercises");
+  await chooseTab(page, "Challenges");
   await page.getByText(/^1 of \d+ done$/).waitFor();
 });
 

@@ -41,7 +41,7 @@ for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, 
       assert.ok(y >= 0 && y + height <= viewport.height, `${words} is in sight`);
       await prompt.click();
     };
-    await press("Let me try");
+    await press("Try it yourself");
     await page.getByText("Time stands still").waitFor();
     await page.locator('[data-message="0-2"] .body-of')[touch ? "tap" : "click"]();
     await page.locator(".sentence.is-solved").waitFor();
@@ -257,7 +257,7 @@ test("a scenario that violates a property stops there and shows the proof", asyn
   await page.locator(`.event.witness[data-step="${proof}"]`).waitFor();
 });
 
-test("the Scenarios tab shows one algorithm, and the search finds scenarios of all", async (t) => {
+test("Scenarios lists one algorithm, and the search finds scenarios of all", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "?tab=scenarios#v1/pbft?name=one-request", { reducedMotion: "reduce" });
   await page.locator('.scenario[aria-current="true"]', { hasText: "One request" }).waitFor();

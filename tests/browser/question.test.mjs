@@ -119,6 +119,6 @@ test("an exercise has only the buttons that its rules allow, and a click opens a
 
   await chooseTab(page, "Workbench");
   await page.locator(".side .question").waitFor();
-  await chooseTab(page, "Play");
+  await chooseTab(page, "Challenges");
   await page.locator('.exercise-screen [aria-label="Exercise 3"][aria-current]').waitFor();
 });

@@ -27,7 +27,7 @@ test("a screen reader hears the visible sentence, and no events", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "", { simple: true });
   const region = await page.locator('.card-sentence[aria-live="polite"]').elementHandle();
-  await button(page, "Let me try").click();
+  await button(page, "Try it yourself").click();
   await until(async () => (await region.textContent()).includes("Time stands still"), "the same region to change");
   assert.equal(await page.locator(".narration").count(), 0);
 });
@@ -145,7 +145,7 @@ for (const [size, options] of [
     const { open } = await chromium(t);
     for (const name of ["raft", "pbft", "commit", "lamport", "pastry"]) {
       const page = await open(`?algorithm=${name}`, { ...STILL, ...options });
-      await page.locator(".steps").getByRole("button").first().waitFor();
+      await page.locator(".rules-button").waitFor();
       const controls = await page.locator("#app :is(a, button:enabled, input, select):not(.card-pictures *):visible").count();
       assert.ok(controls <= MAX_CONTROLS, `${name} has ${controls} controls`);
       await page.locator(".screen-actions .move").first().click();

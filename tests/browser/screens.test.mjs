@@ -3,9 +3,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { headerTab } from "./navigation.mjs";
-import { runView } from "./story.mjs";
+import { useTool } from "./frame.mjs";
+import { chooseTab, headerTab } from "./navigation.mjs";
+import { handle, opened, runView } from "./story.mjs";
 import { chromium, isDraft } from "./support.mjs";
+import { openTile, tileNames } from "./tiles.mjs";
 
 const story = (title) => `#v1/commit?n=3&bug=impatient&do=5:drop.0-4&at=8&fig-title=${title}`;
 const entering = (address) => (page, url) => page.goto(url + address);
@@ -21,7 +23,7 @@ async function switcher(page) {
 const SCREENS = {
   home: { enter: (page) => page.locator("a.brand").click(), mark: "#app > .home" },
   challenge: {
-    enter: async (page) => (await switcher(page)).getByRole("link", { name: /^Paxos/ }).click(),
+    enter: async (page) => (await switcher(page)).getByRole("link", { name: /^Failure models/ }).click(),
     mark: 'main.screen > .screen-head .steps [aria-current="step"]',
   },
   story: { enter: entering(story("Split")), mark: 'main.story h1:has-text("Split")' },
@@ -76,15 +78,16 @@ test("an algorithm has the same tabs on every screen, and nothing remembers the 
   const { open, url } = await chromium(t);
   const page = await open("#v1/paxos?n=3&at=6", { simple: true, reducedMotion: "reduce" });
   const hasTabs = async () => {
-    const names = await page.locator(".top-tabs .top-tab").allInnerTexts();
-    assert.deepEqual(names, ["Play", "Lesson", "Scenarios", "Rules", "Exercises", "Workbench"]);
+    const names = await page.locator(".top-tabs .top-tab").allTextContents();
+    assert.deepEqual(names, ["Lesson", "Challenges", "Free play", "Workbench"]);
+    assert.equal(await page.locator(".top-tabs .top-tab[aria-current]").count(), 1);
     assert.equal(await page.locator(".top-place").innerText(), "Paxos");
   };
-  await isCurrent(page, "Play");
+  await isCurrent(page, "Free play");
   await page.locator('[data-process="1"] .body-of').click();
   await page.locator('[data-process="1"].status-crashed').waitFor();
   const { link } = await runView(page);
-  for (const name of ["Workbench", "Play", "Workbench"]) {
+  for (const name of ["Workbench", "Free play", "Workbench"]) {
     await headerTab(page, name).press("Enter");
     await isCurrent(page, name);
     await hasTabs();
@@ -94,22 +97,77 @@ test("an algorithm has the same tabs on every screen, and nothing remembers the 
   await headerTab(page, "Lesson").click();
   await page.locator(".lesson-beat").waitFor();
   await hasTabs();
-  await headerTab(page, "Rules").click();
+  await useTool(page, "Rules");
+  await page.locator("dialog .rule").first().waitFor();
   await accessible(page);
-  await headerTab(page, "Exercises").click();
-  await page.locator(".tab-list .scenario").first().click();
-  await isCurrent(page, "Exercises");
+  await page.keyboard.press("Escape");
+
+  await headerTab(page, "Challenges").click();
+  await isCurrent(page, "Challenges");
+  await headerTab(page, "Challenges").click();
+  await page.locator(".challenge-list + .tab-list .scenario").first().click();
+  await page.locator(".question").waitFor();
+  await isCurrent(page, "Challenges");
   await hasTabs();
 
   await headerTab(page, "Workbench").click();
   await page.locator("a.brand").click();
   await page.locator(".tiles").getByRole("link", { name: /^Paxos/ }).click();
-  await page.locator('.steps [aria-current="step"]').waitFor();
-  await isCurrent(page, "Play");
+  await isCurrent(page, "Free play");
 
   await page.goto(`${url}#v1/paxos?n=3&do=crash.0&at=9`);
   await page.locator("main.story").waitFor();
   await hasTabs();
-  await headerTab(page, "Play").click();
-  await page.locator('.steps [aria-current="step"]').waitFor();
+  await headerTab(page, "Free play").click();
+  await page.locator("main:not(.story) .status-crashed").first().waitFor();
+});
+
+for (const [device, width, current] of [["a tablet", 820, ".top-tabs [aria-current]"], ["a phone", 390, ".top-more"]]) {
+  test(`on ${device}, the header names the tab, and a visit to another loses neither the challenge nor the run`, async (t) => {
+    const { open } = await chromium(t);
+    const page = await opened(open, "?exercise=paxos-two-values", { simple: true, reducedMotion: "reduce", viewport: { width, height: 1000 } });
+    const visit = async (name) => {
+      await chooseTab(page, name);
+      await page.locator(current, { hasText: name }).waitFor();
+      return (await runView(page)).link;
+    };
+    const crash = async (id, sentence) => {
+      await handle(page, id).click();
+      await sentence.waitFor();
+      return (await runView(page)).link;
+    };
+
+    const attempt = await crash(1, page.getByText("Make another move"));
+    await visit("Free play");
+    const run = await crash(4, page.locator(".sentence.is-survived"));
+    assert.equal(await visit("Challenges"), attempt);
+    await visit("Workbench");
+    assert.equal(await visit("Free play"), run);
+    await visit("Lesson");
+    await page.locator(".lesson-screen .stage").waitFor();
+    assert.equal(await visit("Challenges"), attempt);
+    await page.getByText("Make another move").waitFor();
+  });
+}
+
+test("no tile shows a new visitor more than 32 controls, and each keeps the focus", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "", { simple: true, reducedMotion: "reduce", panels: "" });
+  const controls = page.locator("#app :is(a[href], button, input, select, summary, [role=switch], .track-stop):visible");
+  for (const name of tileNames()) {
+    await openTile(page, name);
+    await page.locator("main :focus").waitFor({ state: "attached" });
+    const count = await controls.count();
+    t.diagnostic(`${name}: ${count}`);
+    assert.ok(count <= 32, `${name} has ${count} controls`);
+  }
+});
+
+test("the card of Lamport clocks switches to vector clocks, and its link keeps them", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?algorithm=lamport", { simple: true, reducedMotion: "reduce" });
+  await page.getByRole("button", { name: "Vector clocks" }).click();
+  await page.waitForURL(/event-clocks=vector/);
+  await page.reload();
+  await page.locator(".card .diagram.with-clocks").waitFor();
 });

@@ -62,7 +62,7 @@ for (const [name, browser] of Object.entries({ Chromium: chromium, Firefox: fire
     await ready(page);
 
     await t.test("a challenge can be won", async () => {
-      await press(page, ".puzzle button", "Let me try");
+      await press(page, ".puzzle button", "Try it yourself");
       await shown(page, ".sentence", "Time stands still");
       // In a release, a script's command needs a program of its own.
       assert.ok(await page.evaluate(async () => Boolean((await bivalent.view()).challenge)));

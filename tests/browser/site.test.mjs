@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { chromium, dist, ready } from "./support.mjs";
 import { testEachTile } from "./tiles.mjs";
 
-const OPTIONS = { simple: true, rules: true, reducedMotion: "reduce" };
+const OPTIONS = { simple: true, reducedMotion: "reduce" };
 
 test("the site works below a path, as on GitHub Pages", async (t) => {
   const { open } = await chromium(t, { base: "/bivalent/", fresh: true });

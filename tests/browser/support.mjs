@@ -48,15 +48,6 @@ const graphics = ["--use-angle=swiftshader", "--enable-unsafe-swiftshader"];
 
 const running = new Map();
 
-/** Acts as a visitor who has closed the rules, so that the pictures have the whole card at every size. */
-function closeRules() {
-  try {
-    localStorage["bivalent.rules"] ??= "closed";
-  } catch {
-    // A sandboxed frame has no storage.
-  }
-}
-
 /** Returns the browser or server of this name, which all tests of a process share. */
 function shared(name, start) {
   if (!running.has(name)) running.set(name, start());
@@ -119,7 +110,7 @@ export async function ready(page) {
  * be emptied by a test that provokes faults on purpose.  With `card` the browser draws with a graphics card; `letters` is how high its letters
  * are, in pixels. `server` goes to `serve`; `running` is a server to use and close instead.
  *
- * Runs open in the workbench, unless `simple` is set. The rules beside the card start closed, unless `rules` is set.
+ * Runs open in the workbench, unless `simple` is set.
  *
  * The page saves data, so that it fetches nothing while idle, unless `prefetch` is set or service workers are allowed.
  *
@@ -176,7 +167,6 @@ export async function chromium(t, { base = "/", root = dist, friends = [], card 
         // A frame may be kept from keeping anything.
       }
     }, options.panels ?? "diagram inspector tabs");
-    if (!options.rules) await page.addInitScript(closeRules);
     if (!(options.prefetch ?? options.serviceWorkers === "allow")) await page.addInitScript(saveData);
     await page.addInitScript(() => {
       addEventListener("securitypolicyviolation", ({ violatedDirective, blockedURI }) =>

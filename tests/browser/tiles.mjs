@@ -7,6 +7,9 @@ import { dist, until } from "./support.mjs";
 /** The elements that show that a tile has opened, where it has no named actions. */
 const OPENED = { failures: ".stage", flp: ".stage", history: ".lab-room", own: ".cm-editor" };
 
+/** @returns {string[]} */
+export const tileNames = () => readFileSync(join(dist, "index.html"), "utf8").match(/(?<=data-algorithm=")[\w-]+/g);
+
 export async function goHome(page) {
   await page.locator(".top .brand").click();
   await page.locator(".home").waitFor();
@@ -22,14 +25,11 @@ export async function openTile(page, name) {
 
 /** Adds a subtest for each tile, which opens it in the tab that `getPage` returns and takes its first action. */
 export async function testEachTile(t, getPage) {
-  const tiles = readFileSync(join(dist, "index.html"), "utf8").match(/(?<=data-algorithm=")[\w-]+/g);
-  for (const name of tiles) {
+  for (const name of tileNames()) {
     await t.test(`the tile "${name}" opens${name in OPENED ? "" : ", and its first action has an outcome"}`, async () => {
       const page = await getPage();
       await openTile(page, name);
       if (name in OPENED) return;
-      // This tile opens on a challenge, which has no buttons.
-      if (name === "paxos") await page.getByRole("button", { name: "Free play", exact: true }).first().click();
       await page.locator(".screen-actions .move").first().click();
       await page.locator(".sentence:not(.is-watching)").waitFor();
     });

@@ -64,6 +64,7 @@ pub fn AlgorithmExercises(props: &AlgorithmExercisesProps) -> Html {
         state.gallery.as_ref().and_then(|all| all.all().find(|it| props.protocol == it.name));
     html! {
         <div class="tab-list">
+            <h2>{ texts::EXERCISES_LABEL.say(language) }</h2>
             <p class="quiet list-note">{ summary }</p>
             <ul class="plain lesson-list">{ for exercises.map(|it| html! { <li>{ open_button(page, it) }</li> }) }</ul>
             { for protocol.map(|protocol| exercise_button(page, protocol)) }

@@ -1,14 +1,16 @@
 //! The injected bugs of the open document, and the buttons that inject and remove them.
 
 use crate::context::PageContext;
-use crate::state::{Document, LayoutAction, PageState};
+use crate::state::{Document, PageState};
 use bivalent_wire::catalog::Bug;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, InjectedBug, phrase, say};
 use yew::prelude::*;
 
-const INJECT: Phrase = phrase!("Inject", "注入");
-const REMOVE: Phrase = phrase!("Remove", "移除");
+const SWITCH_OFF: Phrase = phrase!("Switch clause off", "关闭条件");
+const SWITCH_ON: Phrase = phrase!("Switch clause on", "恢复条件");
+const ADD: Phrase = phrase!("Add bug", "加入缺陷");
+const REMOVE: Phrase = phrase!("Remove bug", "移除缺陷");
 
 /// Returns each bug of a document: the parameter, its value, and the value that removes the bug.
 pub fn injected_bugs(document: &Document) -> Vec<[String; 3]> {
@@ -34,24 +36,22 @@ pub fn injected_bug<'a>(page: &'a PageContext, state: &PageState) -> Option<&'a 
 }
 
 /// Renders the button that injects a bug into the user's run, or removes it if it is among `injected`.
-pub fn toggle_button(
-    page: &PageContext,
-    protocol: &AttrValue,
-    bug: &Bug,
-    injected: &[[String; 3]],
-) -> Html {
+pub fn toggle_button(page: &PageContext, bug: &Bug, injected: &[[String; 3]]) -> Html {
     let is_this =
         |[parameter, value, _]: &&[String; 3]| (parameter, value) == (&bug.parameter, &bug.value);
+    let state = page.session.state();
+    let is_clause = state.rules().is_some_and(|rules| rules.switch(&bug.value).is_some());
+    let (add, remove) = if is_clause { (SWITCH_OFF, SWITCH_ON) } else { (ADD, REMOVE) };
     let (label, value) = match injected.iter().find(is_this) {
-        Some([_, _, restored]) => (REMOVE, restored),
-        None => (INJECT, &bug.value),
+        Some([_, _, restored]) => (remove, restored),
+        None => (add, &bug.value),
     };
 
-    let (session, protocol) = (page.session.clone(), protocol.clone());
+    let session = page.session.clone();
     let setting = Command::Set { parameter: bug.parameter.clone(), value: value.clone() };
     let onclick = move |_| {
-        session.dispatch(LayoutAction::Close);
-        session.set_in_own_run(&protocol, setting.clone());
+        session.return_to_picture();
+        session.execute_command(setting.clone());
     };
 
     let (label, title) = (label.say(page.language), &bug.title);

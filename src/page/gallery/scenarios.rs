@@ -1,15 +1,16 @@
-//! The header's list of an algorithm's scenarios by topic, with a filter. A bug's row can also
+//! The list of an algorithm's scenarios by topic, with a filter. A bug's row can also
 //! inject it into the user's run.
 
-use super::bugs::toggle_button;
+use super::bugs::{injected_bugs, toggle_button};
 use super::data::catalog_notice;
 use super::filter::Query;
 use super::switcher::search_field;
-use crate::components::icons;
+use crate::components::{Popover, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::SessionHandle;
-use crate::state::LayoutAction;
+use crate::session::layout::show_menu;
+use crate::state::{Document, LayoutAction, Menu, PageState};
 use crate::texts;
 use bivalent_wire::catalog::{Bug, normalize};
 use bivalent_wire::property::ASSUMPTIONS;
@@ -19,8 +20,9 @@ use bivalent_wire::{
 };
 use yew::prelude::*;
 
+const SCENARIOS: Phrase = phrase!("Scenarios", "场景");
 const WRITE: Phrase = phrase!("Program this algorithm", "编程实现这个算法");
-const BUGS: Phrase = phrase!("Injected bugs", "注入的缺陷");
+const BUGS: Phrase = phrase!("Bugs", "缺陷");
 const FILTER: Phrase = phrase!("Filter the scenarios", "筛选场景");
 const NO_MATCH: Phrase = phrase!(
     "No scenario of this algorithm matches. To search all algorithms, click its name.",
@@ -30,12 +32,35 @@ const NO_MATCH: Phrase = phrase!(
 /// Groups start expanded as long as the list has no more scenarios than this.
 const EXPANDED_SCENARIOS: usize = 10;
 
+/// Renders the button that lists the scenarios of the open document's algorithm, if it has any.
+pub fn scenarios_button(page: &PageContext, state: &PageState) -> Option<Html> {
+    let document = state.document.as_ref()?;
+    let protocol = document.protocol_name().to_owned();
+    // Until the catalog arrives, the list says that it is loading.
+    if state.gallery.as_ref().is_some_and(|gallery| gallery.scenarios(&protocol).is_empty()) {
+        return None;
+    }
+
+    let is_open = state.layout.lists_scenarios();
+    let only_bugs = state.layout.menu() == Some(Menu::Bugs);
+    let session = page.session.clone();
+    let ontoggle = move |opens| show_menu(&session, Menu::Scenarios, opens);
+    Some(html! {
+        <Popover class="button scenarios-button" icon={icons::chevron_down()} label={SCENARIOS.say(page.language)} {is_open} {ontoggle}>
+            if is_open {
+                <ScenarioList {protocol} current={document.scenario_name().unwrap_or_default().to_owned()}
+                    injected={injected_bugs(document)} is_large={matches!(document, Document::Overlay(_))} {only_bugs} />
+            }
+        </Popover>
+    })
+}
+
 #[derive(PartialEq, Properties)]
 pub struct ScenarioListProps {
     pub protocol: AttrValue,
     /// The name of the open scenario.
     pub current: AttrValue,
-    /// The bugs of the open document, as [`injected_bugs`](super::bugs::injected_bugs) returns them.
+    /// The bugs of the open document, as [`injected_bugs`] returns them.
     pub injected: Vec<[String; 3]>,
     /// True if a large overlay network is open. It has other bugs than the overlay's small runs.
     pub is_large: bool,
@@ -159,7 +184,7 @@ fn entry(page: &PageContext, props: &ScenarioListProps, row: &Row<'_>) -> Html {
         }
         None => html! { <span class="bug-title">{ row.title }</span> },
     };
-    let toggle = row.bug.map(|bug| toggle_button(page, &props.protocol, bug, &props.injected));
+    let toggle = row.bug.map(|bug| toggle_button(page, bug, &props.injected));
     html! { <li>{ title }{ toggle }</li> }
 }
 

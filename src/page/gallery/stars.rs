@@ -1,4 +1,4 @@
-//! The visitor's stars in the switcher.
+//! The visitor's stars in the switcher, the header and the steps of a ladder.
 
 use crate::components::icons;
 use crate::state::ChallengeState;
@@ -17,11 +17,21 @@ pub fn ladder_progress(ladder: &Ladder, progress: &ChallengeState, language: Lan
 }
 
 /// Renders a star for each challenge of a ladder. Those of the solved ones are filled.
-pub(super) fn ladder_stars(ladder: &Ladder, progress: &ChallengeState) -> Html {
+pub fn ladder_stars(ladder: &Ladder, progress: &ChallengeState) -> Html {
     let star = |step: &LadderStep| {
         html! { <i class={classes!(progress.is_solved(step).then_some("is-solved"))}>{ icons::star() }</i> }
     };
     html! { <span class="ladder-stars">{ for ladder.steps.iter().map(star) }</span> }
+}
+
+/// Renders the number of a challenge, or its star.
+pub fn step_mark(ladder: &Ladder, index: usize, progress: &ChallengeState) -> Html {
+    let is_solved = progress.is_solved(&ladder.steps[index]);
+    html! {
+        <i class={classes!("step-mark", is_solved.then_some("is-solved"))}>
+            if is_solved { { icons::star() }<span class="hidden">{ index + 1 }</span> } else { { index + 1 } }
+        </i>
+    }
 }
 
 /// Renders how many of all challenges are solved.

@@ -6,8 +6,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 /// The regions whose controls are watched. Dialogs, menus and drawings move the focus themselves.
-const REGIONS: &str =
-    ".actions, .side, .status-line, .timeline, .hero-actions, .card-foot, .lesson-screen";
+const REGIONS: &str = ".top-tabs, .actions, .side, .status-line, .timeline, .hero-actions, \
+    .card-foot, .rules, .lesson-screen";
 
 thread_local! {
     /// The control that the last key activated, and its ancestors.
@@ -49,5 +49,14 @@ pub fn recover_after_render() {
                 browser::focus_on(&ancestor);
             }
         });
+    });
+}
+
+/// Focuses the title of the next screen, if the focus has gone with the previous one.
+pub fn continue_at_title() {
+    browser::next_frame(|_| {
+        if browser::is_focus_lost() {
+            browser::focus_when_rendered("main h1");
+        }
     });
 }

@@ -174,10 +174,10 @@ pub fn use_is_upright_tablet() -> bool {
     use_media("(min-width: 33em) and (max-width: 56.1875em) and (min-height: 56em)")
 }
 
-/// Returns true while the card has room for two pictures and the rules.
+/// Returns true while the header has room for its tabs. `www/style/header.css` has the same width.
 #[hook]
-pub fn use_is_roomy() -> bool {
-    use_media("(min-width: 87.5em)")
+pub fn use_has_room_for_tabs() -> bool {
+    use_media("(min-width: 44em)")
 }
 
 /// Resolves a theme to light or dark, following the system setting for `Theme::System`.

@@ -1,12 +1,12 @@
 //! The list of rules. It marks those of the current step, and has a switch on some clauses.
 
 use super::RULES;
+use super::marks::use_marked_rules;
 use super::sentence::without_it;
 use crate::components::{IconButton, icons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::data::catalog_notice;
 use crate::platform::browser;
-use crate::platform::throttle::{THROTTLE_MS, use_throttle};
 use crate::session::SessionHandle;
 use crate::state::{Dialog, LayoutAction, Menu, PageState};
 use crate::texts;
@@ -17,12 +17,14 @@ use yew::prelude::*;
 
 const INVITATION: Phrase =
     phrase!("Switch a clause off to see why it matters", "关闭一个条件，看看为什么需要它");
+const TO_FREE_PLAY: Phrase =
+    phrase!("Switch a clause off in Free play", "到“自由探索”中关闭一个条件");
 const RESTORE: Phrase = phrase!("Restore", "恢复");
 
 #[derive(PartialEq, Properties)]
 pub struct RulesProps {
     pub state: PageState,
-    /// True for the card's column, which has a button that closes it.
+    /// True on the card, where a button closes the list.
     #[prop_or_default]
     pub is_closable: bool,
 }
@@ -32,8 +34,7 @@ pub struct RulesProps {
 pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
-    let used = state.run_view().map(|view| view.rules.clone()).unwrap_or_default();
-    let [used] = use_throttle(used, state.playback.is_playing(), THROTTLE_MS);
+    let used = use_marked_rules(state, page.session.opened_count());
     // Playback never scrolls the list, which would move it under the visitor's pointer.
     let paused_at = state.run_view().filter(|_| state.playback.is_paused()).map(|view| view.step);
     use_effect_with(paused_at, |step| {
@@ -70,7 +71,11 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
         <section class={classes!("rules", blamed.is_some().then_some("has-failed"))} aria-label={RULES.say(language)}>
             <div class="rules-head">
                 <h2>{ RULES.say(language) }</h2>
-                if has_controls { <p>{ INVITATION.say(language) }</p> }
+                if has_controls {
+                    <p>{ INVITATION.say(language) }</p>
+                } else {
+                    { free_play_link(page, view) }
+                }
                 if *is_closable {
                     <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(language)}
                         onclick={move |()| session.show_rules(false)} />
@@ -79,9 +84,32 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
             { items.render() }
             { notes(rules, view, language) }
             { omissions(rules, language) }
-            if has_controls { { other_bugs(page, rules, view) } }
+            if has_controls && !state.layout.is_presenting() { { other_bugs(page, rules, view) } }
         </section>
     }
+}
+
+/// Renders the link from a challenge's rules to the same rules with switches.
+fn free_play_link(page: &PageContext, view: &RunView) -> Html {
+    let algorithm = view.protocol.clone();
+    let follow = move |session: &SessionHandle| {
+        session.go_to_free_play(&algorithm);
+        // On a phone, every screen begins with its picture.
+        session.when_answered(|session| session.show_rules(true));
+    };
+    session_button(&page.session, "text-link", TO_FREE_PLAY.say(page.language).into(), follow)
+}
+
+/// Renders the clause that is off with its switch, for a card that has no room for the list.
+pub fn struck_clause(page: &PageContext, state: &PageState) -> Option<Html> {
+    let (rules, off) = (state.rules()?, state.off_switch()?);
+    let rule = &rules.rules[off.rule];
+    let clause = rule.text.iter().find(|part| part.switch.as_ref() == Some(&off.name))?;
+
+    let items = Items { has_controls: true, ..Items::plain(page, rules, Some(off)) };
+    let (number, name) = (off.rule + 1, &rule.name);
+    let title = say!(page.language, "Rule {number}, {name}: ", "规则 {number}（{name}）：");
+    Some(html! { <p class="struck-clause"><b>{ title }</b>{ items.part(clause) }</p> })
 }
 
 #[derive(PartialEq, Properties)]
@@ -102,7 +130,7 @@ pub fn PlainRules(PlainRulesProps { protocol, off }: &PlainRulesProps) -> Html {
 
     let off = off.as_ref().and_then(|name| rules.switch(name));
     html! {
-        <div class="tab-list rules" tabindex="0">
+        <div class="rules" tabindex="0">
             { Items::plain(page, rules, off).render() }
             if !rules.rules.is_empty() { { omissions(rules, page.language) } }
         </div>

@@ -1,9 +1,10 @@
 //! The rules of an algorithm beside its picture, and the sentences about their switches.
 
 mod list;
+mod marks;
 mod sentence;
 
-pub use self::list::{PlainRules, Rules, some_rules};
+pub use self::list::{PlainRules, Rules, some_rules, struck_clause};
 pub use self::sentence::{
     REPLAY_WITH_RULE, difference_sentence, invitation, rule_chip, show_me_button,
 };

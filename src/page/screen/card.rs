@@ -5,14 +5,14 @@ use crate::components::Tabs;
 use crate::context::use_page_context;
 use crate::figure::shared::ShownPictures;
 use crate::platform::browser;
-use crate::platform::viewport::{use_is_narrow_layout, use_is_roomy, use_is_upright_tablet};
-use crate::rules::{RULES, Rules};
+use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
+use crate::rules::{Rules, struck_clause};
 use crate::run::gestures::gesture_hints;
 use crate::run::menu::floating::floating_menu;
 use crate::run::panel::PanelRenderer;
 use crate::run::properties::{MainProperties, main_property_names};
 use crate::state::outcome::is_result_ahead;
-use crate::state::{IdentityRc, LayoutAction, PageState, tab_title};
+use crate::state::{IdentityRc, PageState, tab_title};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::intervention::{CrashRetention, parse_crash_semantics};
 use bivalent_wire::presentation::ViewKind;
@@ -112,9 +112,9 @@ pub struct RunCardProps {
     pub view: IdentityRc<RunView>,
     pub pictures: Vec<ViewKind>,
     pub sentence: Html,
-    /// The control for the number of processes.
+    /// The controls of free play above the picture, such as the number of processes.
     #[prop_or_default]
-    pub size: Option<Html>,
+    pub settings: Html,
     #[prop_or_default]
     pub track: Html,
 }
@@ -127,7 +127,6 @@ pub fn RunCard(props: &RunCardProps) -> Html {
     let language = page.language;
     let is_narrow = use_is_narrow_layout();
     let is_upright = use_is_upright_tablet();
-    let is_roomy = use_is_roomy();
     let tab = use_state_eq(|| 0);
     let set_tab = tab.setter();
     let first = first_tab(state, view);
@@ -142,22 +141,17 @@ pub fn RunCard(props: &RunCardProps) -> Html {
     let has_picture_tabs = is_narrow && !is_upright && pictures.len() > 1;
     let open = if has_picture_tabs && *tab < pictures.len() { *tab } else { 0 };
     let shown = if has_picture_tabs { &pictures[open..=open] } else { &pictures[..] };
-    let tabbed = if has_picture_tabs { &pictures[..] } else { &pictures[..pictures.len().min(1)] };
-    let mut words: Vec<AttrValue> =
-        tabbed.iter().map(|picture| tab_title(*picture, view, language).into()).collect();
+    let words: Vec<AttrValue> =
+        pictures.iter().map(|picture| tab_title(*picture, view, language).into()).collect();
+    let onopen = move |index| tab.set(index);
 
-    let has_rules_tab = is_narrow && state.card_has_rules();
-    let shows_rules_tab = has_rules_tab && state.layout.rules.is_tab_open;
-    let rules_tab = words.len();
-    words.extend(has_rules_tab.then(|| RULES.say(language).into()));
-    let session = page.session.clone();
-    let onopen = move |index| {
-        session.dispatch(LayoutAction::RulesTab(index == rules_tab));
-        tab.set(if index == rules_tab { open } else { index });
-    };
-
-    let has_column = !is_narrow && state.card_has_rules() && state.rules_column().is_open(is_roomy);
-    let column = has_column.then(|| html! { <Rules state={state.clone()} is_closable=true /> });
+    let shows_rules = state.card_shows_rules(is_narrow);
+    let rules = || html! { <Rules state={state.clone()} is_closable=true /> };
+    let is_covered = shows_rules && is_narrow;
+    let column = (shows_rules && !is_narrow).then(rules);
+    // A switch uncovers the picture of a narrow card, and its clause must stay in sight.
+    let has_switches = state.card_has_rules() && state.open_challenge().is_none();
+    let shows_clause = has_switches && is_narrow && !is_covered;
 
     let renderer = PanelRenderer { page, state, latest: view, view, log: &state.log, is_narrow };
     let panel = |kind: ViewKind| match history {
@@ -167,20 +161,19 @@ pub fn RunCard(props: &RunCardProps) -> Html {
         _ => renderer.panel(kind),
     };
     let note = state.open_challenge().and_then(|challenge| crash_note(challenge, view));
+    // Beside the phases, the network needs half of the width to name its many messages.
+    let has_phases = pictures.contains(&ViewKind::Phases);
     let card = Card {
         class: classes!(
-            view.screen.is_wide.then_some("is-wide"),
+            view.screen.is_wide.then_some(if has_phases { "is-even" } else { "is-wide" }),
+            is_covered.then_some("is-covered"),
             is_stacked.then_some("is-upright")
         ),
         tools: html! {
             <>
-                if words.len() > 1 {
-                    <Tabs label={VIEWS.say(language)} {words} open={if shows_rules_tab { rules_tab } else { open }} {onopen} />
-                }
-                { for props.size.clone() }
-                if shows_rules_tab {
-                    // The gestures belong to the picture.
-                } else if let Some(challenge) = state.open_challenge() {
+                if has_picture_tabs { <Tabs label={VIEWS.say(language)} {words} {open} {onopen} /> }
+                <>{ props.settings.clone() }</>
+                if let Some(challenge) = state.open_challenge() {
                     { legend(challenge, view.overlay.is_some(), language) }
                 } else {
                     { for shown.first().map(|first| gesture_hints(*first, view, language)) }
@@ -189,8 +182,8 @@ pub fn RunCard(props: &RunCardProps) -> Html {
             </>
         },
         properties: properties(state, view, &Figure::default()),
-        pictures: match shows_rules_tab {
-            true => picture(html! { <Rules state={state.clone()} /> }, false),
+        pictures: match is_covered {
+            true => picture(rules(), false),
             false => shown.iter().map(|kind| picture(panel(*kind), false)).collect(),
         },
         warnings: view.warnings.clone(),

@@ -1,8 +1,9 @@
 //! The card of a history of operations, in a challenge or with the buttons that edit it.
 
 use super::card::{Card, picture};
-use super::challenge::{self, ChallengeBar, Steps};
+use super::challenge::{self, ChallengeBar};
 use super::heading;
+use super::title_tools::TitleTools;
 use crate::components::sentence::Sentence;
 use crate::components::{ACTIONS, IconButton, icons, labelled};
 use crate::context::use_page_context;
@@ -35,7 +36,7 @@ pub(super) fn screen(state: &PageState, view: &IdentityRc<HistoryView>) -> Html 
     };
     html! {
         <main class="screen">
-            <div class="screen-head">{ title }<Steps state={state.clone()} /></div>
+            <div class="screen-head">{ title }<TitleTools state={state.clone()} /></div>
             { card }
         </main>
     }

@@ -11,13 +11,14 @@ use crate::figure::playback::use_figure_playback;
 use crate::gallery::stars::ladder_progress;
 use crate::gallery::switcher::intercept_click;
 use crate::glossary;
-use crate::platform::browser;
+use crate::platform::{browser, focus};
 use crate::run::stage::render_network_view;
 use crate::session::SessionHandle;
 use crate::session::course::{Course, continue_course};
 use crate::shell::run_layout::LayoutProps;
 use crate::state::narration::{Buttons, Place};
 use crate::state::{ChallengeState, Dialog, LayoutAction};
+use bivalent_wire::catalog::Catalog;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Ladder, say};
@@ -28,8 +29,10 @@ use yew::prelude::*;
 pub fn HomePage(LayoutProps { state }: &LayoutProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
-    let ladders = page.catalog.iter().flat_map(|catalog| &catalog.ladders);
-    let progress = ladders.filter_map(|it| TileProgress::of(it, &state.challenge, language));
+    let progress = page.catalog.iter().flat_map(|catalog| {
+        let ladders = catalog.ladders.iter();
+        ladders.filter_map(|it| TileProgress::of(catalog, it, &state.challenge, language))
+    });
     let course = page.catalog.as_ref().and_then(|it| Course::load(it).continue_label(language));
     let tiles = use_memo((progress.collect::<Vec<_>>(), course), |(progress, course)| {
         let html =
@@ -38,6 +41,7 @@ pub fn HomePage(LayoutProps { state }: &LayoutProps) -> Html {
             course.as_ref().and_then(|label| with_course_label(&html, label)).unwrap_or(html);
         Html::from_html_unchecked(html.into())
     });
+    use_effect_with((), |()| focus::continue_at_title);
     use_figure_playback(&page.session, state, introduction(state));
     let Some(view) = state.run_view() else { return html! { <main class="home" /> } };
 
@@ -62,7 +66,7 @@ pub fn HomePage(LayoutProps { state }: &LayoutProps) -> Html {
         <main class="home">
             <div class="screen with-prose hero">
                 <div class="screen-prose">
-                    { step_buttons(page, state, Html::default()) }
+                    { step_buttons(page, state) }
                     { title(page, state, view) }
                     <p class="lead">{ glossary::text(page, lead) }</p>
                 </div>
@@ -97,12 +101,17 @@ fn escape(text: &str) -> String {
 struct TileProgress {
     algorithm: String,
     stars: String,
-    /// The next challenge, which replaces the tile's description.
+    /// The challenge that the tile opens, which replaces its description.
     next: Option<String>,
 }
 
 impl TileProgress {
-    fn of(ladder: &Ladder, progress: &ChallengeState, language: Language) -> Option<Self> {
+    fn of(
+        catalog: &Catalog,
+        ladder: &Ladder,
+        progress: &ChallengeState,
+        language: Language,
+    ) -> Option<Self> {
         let solved: Vec<bool> = ladder.steps.iter().map(|it| progress.is_solved(it)).collect();
         let (count, total) = (solved.iter().filter(|it| **it).count(), solved.len());
         if count == 0 {
@@ -117,7 +126,8 @@ impl TileProgress {
         let class = if count == total { "tile-stars is-complete" } else { "tile-stars" };
         let label = ladder_progress(ladder, progress, language);
 
-        let next = progress.unsolved(ladder, 0).map(|index| {
+        let opened = progress.ladder_of_tile(catalog, &ladder.name);
+        let next = opened.and_then(|ladder| progress.unsolved(ladder, 0)).map(|index| {
             let title = escape(&ladder.steps[index].title);
             say!(language, "Next: {title}", "下一个：{title}")
         });

@@ -16,6 +16,7 @@ mod play;
 mod presenting;
 pub mod sentence;
 mod story;
+mod title_tools;
 pub mod track;
 
 use crate::state::{Document, PageState, Screen};

@@ -1,10 +1,11 @@
 //! An algorithm's first screen, with a challenge or in free play. It also shows scenarios and bugs.
 
 use super::card::RunCard;
-use super::challenge::{ChallengeBar, Steps};
+use super::challenge::ChallengeBar;
 use super::heading;
 use super::overlay;
 use super::sentence::sentence;
+use super::title_tools::TitleTools;
 use super::track::{play_button, run_track, speed_button, step_buttons, undo_button};
 use crate::components::{ACTIONS, IconButton, icons, labelled, named_buttons, session_button};
 use crate::context::{PageContext, use_page_context};
@@ -27,11 +28,11 @@ use crate::texts;
 use bivalent_wire::figure::{CaptionPause, Figure};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{RunView, phrase, say};
+use bivalent_wire::{InputView, RunView, ShownClocks, phrase, say};
 use std::rc::Rc;
 use yew::prelude::*;
 
-const START_OVER: Phrase = phrase!("Start over", "从头再来");
+const VECTOR_CLOCKS: Phrase = phrase!("Vector clocks", "向量时钟");
 
 /// Returns how an unchanged run plays, with time to read: an opening in a loop, and a scenario once.
 fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
@@ -65,7 +66,7 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
 
     html! {
         <main class="screen">
-            <div class="screen-head">{ title(page, state, view) }<Steps state={state.clone()} /></div>
+            <div class="screen-head">{ title(page, state, view) }<TitleTools state={state.clone()} /></div>
             <PlayCard state={state.clone()} pictures={overlay::pictures(view, *shows_tables, is_phone)} />
             if state.is_stepped() {
                 // The card has the search of the game.
@@ -104,7 +105,7 @@ pub(super) fn PlayCard(PlayCardProps { state, pictures }: &PlayCardProps) -> Htm
         None => restarting.navigate_to(&opening, !is_game),
     };
     let is_free = challenge.is_none() && !is_game;
-    let size = size_control(session, view, language).filter(|_| is_free);
+    let settings = html! { if is_free { { size_control(session, view, language) }{ clock_switch(page, view) } } };
     let track = html! {
         <>
             if !state.is_stepped() { { play_button(session, language) } }
@@ -112,7 +113,7 @@ pub(super) fn PlayCard(PlayCardProps { state, pictures }: &PlayCardProps) -> Htm
             { run_track(session, view, first_step(view)..=last_step(view), &captions) }
             if is_free { { speed_button(session, state.playback.speed, language) } }
             { undo_button(session, view, language) }
-            <IconButton icon={icons::skip_to_start()} label={START_OVER.say(language)} worded=true onclick={start_over} />
+            <IconButton icon={icons::skip_to_start()} label={texts::START_OVER_LABEL.say(language)} worded=true onclick={start_over} />
         </>
     };
     // A lesson leads the reader from move to move.
@@ -125,10 +126,26 @@ pub(super) fn PlayCard(PlayCardProps { state, pictures }: &PlayCardProps) -> Htm
     };
     html! {
         <>
-            <RunCard state={state.clone()} view={view.clone()} pictures={pictures.clone()} {sentence} {size} {track} />
+            <RunCard state={state.clone()} view={view.clone()} pictures={pictures.clone()} {sentence} {settings} {track} />
             if state.is_stepped() && !is_guided { <GraphSearch view={view.clone()} game={state.game.clone()} /> }
         </>
     }
+}
+
+/// Renders the switch to vector clocks, on the card whose subject is logical time.
+fn clock_switch(page: &PageContext, view: &RunView) -> Option<Html> {
+    let has_diagram = view.screen.pictures.contains(&ViewKind::Diagram);
+    if !has_diagram || !view.inputs.iter().any(InputView::is_send) {
+        return None;
+    }
+
+    let (session, clocks) = (page.session.clone(), view.clocks);
+    let onclick = move |_| session.show_clocks(ShownClocks { vector: !clocks.vector, ..clocks });
+    Some(html! {
+        <button type="button" class="button clock-switch" aria-pressed={clocks.vector.to_string()} {onclick}>
+            { VECTOR_CLOCKS.say(page.language) }
+        </button>
+    })
 }
 
 /// Renders the challenge, else the bug or the clause that is off, else the scenario's title, else the promise.

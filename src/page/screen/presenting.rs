@@ -114,7 +114,9 @@ fn document_slide(page: &PageContext, state: &PageState, is_narrow: bool) -> Sli
     };
     let told = state.script().and(state.run_view());
     let captions = &told.map(|view| stop_captions(view)).unwrap_or_default();
-    let place = Place { captions, buttons: Buttons::OfRun, ..Place::default() };
+    // A switch needs *Show me* and the replay.
+    let buttons = if state.card_shows_rules(is_narrow) { Buttons::All } else { Buttons::OfRun };
+    let place = Place { captions, buttons, ..Place::default() };
     let body = html! {
         <>
             if has_question { <div class="screen-prose">{ render_question_panel(state) }</div> }

@@ -99,7 +99,7 @@ impl SessionHandle {
         let state = self.state();
         // While a question is open, the URL stays that of the question, so a reload restarts it.
         if state.course.open_question.is_some() {
-            return;
+            return self.remember_visit(&self.address.shown.borrow());
         }
         // The worker is about to hold another document, which must not be saved under this link.
         if self.client.borrow().is_opening_document() {
@@ -112,6 +112,7 @@ impl SessionHandle {
             Screen::Lesson => {}
             Screen::Play | Screen::Workbench => {
                 let address = self.address_of_run(link);
+                self.remember_visit(&address);
                 if address != *self.address.shown.borrow() {
                     self.replace_address(&address);
                 }

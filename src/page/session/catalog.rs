@@ -5,7 +5,7 @@ use crate::platform::browser;
 use crate::state::address::{Address, LESSON, LessonAddress};
 use crate::state::{IdentityRc, LayoutAction, OpenedText, PageAction, Screen};
 use crate::texts;
-use bivalent_wire::catalog::Catalog;
+use bivalent_wire::catalog::{Algorithm, Catalog};
 use bivalent_wire::words::{Language, Phrase, clip};
 use bivalent_wire::{Answer, Command, Gallery, Ladder, has_graph, phrase, say, unpack};
 use serde::de::DeserializeOwned;
@@ -39,8 +39,8 @@ pub fn fetch_data<T: DeserializeOwned>(
     browser::fetch(&format!("lessons/{name}.{variant}.bin?{version}"), then);
 }
 
-/// A function that opens an algorithm, given the link of its free play and its challenges.
-type OpenAlgorithm = Box<dyn FnOnce(&SessionHandle, &str, Option<&Ladder>)>;
+/// A function that opens an algorithm, given its entry in the catalog.
+type OpenAlgorithm = Box<dyn FnOnce(&SessionHandle, &Catalog, &Algorithm)>;
 
 pub(super) type CatalogCallback = Box<dyn FnOnce(&SessionHandle, Option<&Catalog>)>;
 
@@ -86,16 +86,19 @@ impl SessionHandle {
     pub fn go_to_algorithm(&self, name: &str) {
         match name {
             OWN_PROTOCOL => self.go_to_editor(self.latest_text()),
-            DIAGRAM => self.find_algorithm(name, |session, link, _| session.open_text(link)),
-            _ => {
-                self.find_algorithm(name, |session, link, ladder| session.go_to_page(link, ladder))
-            }
+            DIAGRAM => self.find_algorithm(name, |session, _, it| session.open_text(&it.link)),
+            _ => self.find_algorithm(name, |session, catalog, algorithm| {
+                let ladder = session.state().challenge.ladder_of_tile(catalog, &algorithm.name);
+                session.go_to_page(&algorithm.link, ladder);
+            }),
         }
     }
 
     /// Like [`Self::go_to_algorithm`], without a challenge.
-    pub fn go_to_free_play(&self, name: &str) {
-        self.find_algorithm(name, |session, link, _| session.go_to_page(link, None));
+    pub(super) fn go_to_opening(&self, name: &str) {
+        self.find_algorithm(name, |session, _, algorithm| {
+            session.go_to_page(&algorithm.link, None)
+        });
     }
 
     /// Opens the challenge with this name at its start, in a new history entry.
@@ -113,15 +116,16 @@ impl SessionHandle {
         }));
     }
 
-    fn go_to_page(&self, link: &str, ladder: Option<&Ladder>) {
+    /// Opens the ladder, or else plays the link, in a new history entry.
+    pub(super) fn go_to_page(&self, link: &str, ladder: Option<&Ladder>) {
         browser::close_open_dialog();
         self.dispatch(LayoutAction::Close);
         match ladder {
-            Some(ladder) if !self.state().challenge.begins_with_opening(ladder) => {
+            Some(ladder) => {
                 self.push_address(&Address::default());
                 self.open_ladder(ladder);
             }
-            _ => {
+            None => {
                 let opened_before = self.opened_count();
                 self.navigate_on(Screen::Play, link, false);
                 self.play_opening(opened_before);
@@ -135,18 +139,17 @@ impl SessionHandle {
             return self.show_editor(self.latest_text());
         }
         if name == DIAGRAM {
-            return self.find_algorithm(name, |session, link, _| {
+            return self.find_algorithm(name, |session, _, Algorithm { link, .. }| {
                 session.show_editor(OpenedText { text: link.to_owned(), ..OpenedText::default() });
             });
         }
-        self.find_algorithm(name, move |session, link, ladder| {
+        self.find_algorithm(name, move |session, catalog, Algorithm { name, link, .. }| {
             if let Some((toast, _)) = session.state().toast {
                 session.dispatch(PageAction::DismissToast(toast));
             }
             // The workbench and an embed have no challenges.
-            if let Some(ladder) = ladder
+            if let Some(ladder) = session.state().challenge.ladder_of_tile(catalog, name)
                 && !matches!(screen, Screen::Workbench | Screen::Embed)
-                && !session.state().challenge.begins_with_opening(ladder)
             {
                 return session.open_ladder(ladder);
             }
@@ -155,19 +158,6 @@ impl SessionHandle {
             session.replace_address(&Address::of_link(screen, link));
             session.open_on(screen, link, false);
             session.play_opening(opened_before);
-        });
-    }
-
-    /// Applies a setting to the open run or, if that belongs to a lesson or a question, to the
-    /// algorithm's opening run.
-    pub fn set_in_own_run(&self, algorithm: &str, setting: Command) {
-        if !self.state().is_reading() {
-            self.leave_story();
-            return self.execute_command(setting);
-        }
-        self.find_algorithm(algorithm, |session, link, _| {
-            session.navigate_to(link, false);
-            session.execute_command(setting);
         });
     }
 
@@ -185,10 +175,10 @@ impl SessionHandle {
         });
     }
 
-    fn find_algorithm(
+    pub(super) fn find_algorithm(
         &self,
         name: &str,
-        open: impl FnOnce(&Self, &str, Option<&Ladder>) + 'static,
+        open: impl FnOnce(&Self, &Catalog, &Algorithm) + 'static,
     ) {
         self.with_catalog(Self::algorithm_opener(name.to_owned(), Box::new(open)));
     }
@@ -211,7 +201,7 @@ impl SessionHandle {
                 let again = Self::algorithm_opener(name, open);
                 return session.fetch_catalog(EXAMPLES_FILE, language, again);
             }
-            open(session, &algorithm.link, catalog.ladder(&algorithm.name));
+            open(session, catalog, algorithm);
         })
     }
 

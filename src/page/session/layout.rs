@@ -2,7 +2,17 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::{LayoutAction, PageState, SelectionAction};
+use crate::state::{Dialog, LayoutAction, Menu, PageState, SelectionAction};
+
+/// Opens or closes a menu.
+pub fn show_menu(session: &SessionHandle, menu: Menu, is_open: bool) {
+    if is_open {
+        session.dispatch(LayoutAction::OpenDialog(Dialog::Menu(menu)));
+    } else if session.state().layout.menu().is_some() {
+        // A menu also closes when a dialog takes the focus from it. That dialog stays.
+        session.dispatch(LayoutAction::Close);
+    }
+}
 
 /// Closes the topmost dialog, menu, panel or maximized view. Returns false if none is open.
 pub fn close_topmost_view(session: &SessionHandle) -> bool {

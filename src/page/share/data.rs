@@ -67,18 +67,18 @@ const KINDS: [ExportKind; 10] = [
     ExportKind {
         format: ExportFormat::Svg,
         source: Source::Stage,
-        title: phrase!("Stage (SVG)", "网络视图（SVG）"),
+        title: phrase!("Network (SVG)", "网络视图（SVG）"),
         about: phrase!(
-            "The stage at the current step, sharp at every size.",
+            "The network at the current step, sharp at every size.",
             "网络视图现在的样子，任意放大都清晰。"
         ),
     },
     ExportKind {
         format: ExportFormat::Png,
         source: Source::Stage,
-        title: phrase!("Stage (PNG)", "网络视图（PNG）"),
+        title: phrase!("Network (PNG)", "网络视图（PNG）"),
         about: phrase!(
-            "The stage at the current step, in pixels, for slides.",
+            "The network at the current step, in pixels, for slides.",
             "网络视图现在样子的位图，适合放进幻灯片。"
         ),
     },

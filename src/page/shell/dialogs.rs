@@ -15,6 +15,7 @@ use crate::gallery::fault_tolerance::{self, FailureTable};
 use crate::gallery::papers::PaperList;
 use crate::gallery::switcher::{SWITCHER_TITLE, Switcher};
 use crate::manual::{ManualPage, manual_links};
+use crate::rules::{PlainRules, RULES};
 use crate::run::branches::Branches;
 use crate::run::note::NoteForm;
 use crate::run::side_by_side::{self, ProtocolComparison};
@@ -88,13 +89,18 @@ fn title_and_content(
     let theme = state.theme;
     let run = state.run_view().cloned();
     Some(match dialog {
-        // The header shows its menus.
+        // A menu opens at its button.
         Dialog::Menu(_) => return None,
         Dialog::Gallery => {
             (SWITCHER_TITLE, html! { <Switcher protocol={Place::of(state).algorithm} /> })
         }
         Dialog::Lessons => (texts::LESSONS_LABEL, html! { <LessonIndex /> }),
         Dialog::Exercises => (texts::EXERCISES_LABEL, html! { <ExerciseIndex /> }),
+        Dialog::Rules => {
+            // In a lesson, the clause that is off may be the answer.
+            let off = state.off_switch().filter(|_| state.is_exercise()).map(|it| it.name.clone());
+            (RULES, html! { <PlainRules protocol={Place::of(state).protocol} {off} /> })
+        }
         Dialog::Papers => (PAPERS_TITLE, html! { <PaperList /> }),
         Dialog::FaultTolerance => {
             (fault_tolerance::FAULT_TABLE_TITLE, html! { <FailureTable {theme} /> })

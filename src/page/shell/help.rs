@@ -20,7 +20,7 @@ const EVERYWHERE: Phrase = phrase!("Everywhere", "全局");
 const ON_FOCUS: Phrase = phrase!("On the focused element", "在有焦点的元素上");
 const IN_THE_DIAGRAM: Phrase = phrase!("In the diagram", "在时空图中");
 const IN_AN_OVERLAY: Phrase = phrase!("In an overlay's ring and plane", "在覆盖网络的环与平面中");
-const ON_THE_STAGE: Phrase = phrase!("On the stage", "在网络视图中");
+const IN_THE_NETWORK: Phrase = phrase!("In the network", "在网络视图中");
 const SWITCH: Phrase = phrase!("Single-key shortcuts", "单键快捷键");
 const SWITCH_ABOUT: Phrase = phrase!(
     "Turn them off if you use voice input or press keys by accident. Ctrl shortcuts, Tab, Enter and Esc always work.",
@@ -62,7 +62,7 @@ const FOCUS_KEYS: [(Phrase, Phrase); 5] = [
         phrase!("open the menu of the process or message", "打开进程或消息的菜单"),
     ),
     (
-        phrase!("Arrows on the stage", "网络视图中的方向键"),
+        phrase!("Arrows in the network", "网络视图中的方向键"),
         phrase!("move the process, go to the next message", "移动进程，转到下一条消息"),
     ),
     (
@@ -224,7 +224,7 @@ pub fn HelpContent(props: &HelpContentProps) -> Html {
             <div class="key-columns">
                 { keys(language, EVERYWHERE, &keyboard::GLOBAL_SHORTCUTS) }
                 { keys(language, ON_FOCUS, &FOCUS_KEYS) }
-                { keys(language, ON_THE_STAGE, NETWORK_VIEW_SHORTCUTS) }
+                { keys(language, IN_THE_NETWORK, NETWORK_VIEW_SHORTCUTS) }
                 { keys(language, IN_THE_DIAGRAM, &DIAGRAM_KEYS) }
                 { keys(language, IN_AN_OVERLAY, &OVERLAY_KEYS) }
             </div>

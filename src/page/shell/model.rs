@@ -1,9 +1,8 @@
-//! The summary of the system model at the bottom of the side panel.
+//! The summary of the system model in the side panel.
 
 use crate::context::PageContext;
 use crate::run::route::large_overlay_link;
-use crate::state::{Dialog, Document, LayoutAction};
-use crate::texts;
+use crate::state::Document;
 use bivalent_draw::{id_space_of, sentence_case};
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::words::{Language, Phrase, group_digits};
@@ -16,13 +15,13 @@ const NODES: Phrase = phrase!("Nodes", "节点数");
 const IDENTIFIERS: Phrase = phrase!("Identifiers", "标识符");
 const FAILURES: Phrase = phrase!("Failures", "故障模型");
 const TIMING: Phrase = phrase!("Timing", "时序模型");
-const BUG: Phrase = phrase!("Injected bug", "注入的缺陷");
+const BUG: Phrase = phrase!("Bug", "缺陷");
 const NO_BUG: Phrase = phrase!("none", "无");
 
 /// The maximum length of a list of identifiers, in characters.
 const MAX_LIST_LENGTH: usize = 40;
 
-/// Renders the main settings of a run or an overlay network, with a button that opens all of them.
+/// Renders the main settings of a run or an overlay network.
 pub fn model_summary(page: &PageContext, document: &Document) -> Html {
     let language = page.language;
     let space = match document {
@@ -47,15 +46,12 @@ pub fn model_summary(page: &PageContext, document: &Document) -> Html {
         ],
         Document::History(_) => return Html::default(),
     };
-    let session = page.session.clone();
-    let onclick = move |_: MouseEvent| session.dispatch(LayoutAction::OpenDialog(Dialog::Setup));
     let fact = |(name, value): (Phrase, String)| {
         html! { <><dt>{ name.say(language) }</dt><dd>{ sentence_case(&value) }</dd></> }
     };
     html! {
         <section class="model">
             <h2>{ MODEL.say(language) }</h2>
-            <button type="button" class="text-link" {onclick}>{ texts::SETTINGS_LABEL.say(language) }</button>
             <dl class="facts">{ for facts.into_iter().map(fact) }</dl>
             if let Some(space) = space { { large_overlay_link(page, &space.large_link) } }
         </section>

@@ -9,13 +9,15 @@ use crate::components::{IconButton, icons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::course::question::render_question_panel;
 use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
+use crate::gallery::scenarios::scenarios_button;
 use crate::glossary;
 use crate::platform::throttle::{THROTTLE_MS, use_throttle};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::rules::Rules;
 use crate::run::graph::GameCommentary;
 use crate::search::RunSummary;
-use crate::state::{Document, LayoutAction, PageState};
+use crate::state::{Dialog, Document, LayoutAction, PageState};
+use crate::texts;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{has_graph, phrase};
 use yew::prelude::*;
@@ -48,7 +50,13 @@ pub fn SidePanel(props: &LayoutProps) -> Html {
     let body = if has_question { question(state) } else { summary(page, state) };
     html! {
         <div class={classes!("side", is_expanded.then_some("open"), has_question.then_some("docked"))}>
-            if is_narrow && !has_question { { opener(page, state) } }
+            if !has_question {
+                <div class="side-tools title-tools">
+                    if is_narrow { { opener(page, state) } }
+                    <>{ scenarios_button(page, state) }</>
+                    <>{ settings_button(page, state) }</>
+                </div>
+            }
             <div class="side-sheet">
                 if is_narrow { <IconButton class="side-toggle" icon={icons::chevron_down()} {label} onclick={toggle} /> }
                 <div class={classes!("side-body", has_question.then_some("reading"))}
@@ -69,6 +77,15 @@ fn opener(page: &PageContext, state: &PageState) -> Html {
     })
 }
 
+fn settings_button(page: &PageContext, state: &PageState) -> Option<Html> {
+    let has_settings = matches!(state.document, Some(Document::Run(_) | Document::Overlay(_)));
+    let session = page.session.clone();
+    let onclick = move |()| session.dispatch(LayoutAction::OpenDialog(Dialog::Setup));
+    let label = texts::SETTINGS_LABEL.say(page.language);
+    has_settings
+        .then(|| html! { <IconButton icon={icons::setup()} {label} worded=true {onclick} /> })
+}
+
 /// Renders the open question, below the key steps of a counterexample to the user's solution.
 fn question(state: &PageState) -> Html {
     let refuted = state.run_view().filter(|_| state.current_counterexample().is_some());
@@ -77,7 +94,7 @@ fn question(state: &PageState) -> Html {
     html! { <><div class="side-finding">{ key_steps }</div>{ render_question_panel(state) }</> }
 }
 
-/// Renders the title and the description or result of the document, its what-ifs, its rules and its model.
+/// Renders the title and the description or result of the document, its what-ifs, its model and its rules.
 fn summary(page: &PageContext, state: &PageState) -> Html {
     let titled = |title: &str, about: &str| {
         html! { <><h2 class="headline">{ title }</h2><p class="about">{ glossary::text(page, about) }</p></> }
@@ -100,8 +117,8 @@ fn summary(page: &PageContext, state: &PageState) -> Html {
             { what_if_comparison(state) }
             if let Some(view) = game.cloned() { <GameCommentary {view} game={state.game.clone()} /> }
             { state.run_view().and_then(|view| comparison_link(page, view)) }
-            <div class="side-rules">if has_rules { <Rules state={state.clone()} /> }</div>
             { state.document.as_ref().map(|document| model_summary(page, document)) }
+            <div class="side-rules">if has_rules { <Rules state={state.clone()} /> }</div>
         </>
     }
 }

@@ -24,7 +24,7 @@ const LISTS: [(&str, Menu); 4] = [
     ("lesson", Menu::Lessons),
     ("scenarios", Menu::Scenarios),
     ("bugs", Menu::Bugs),
-    ("exercises", Menu::Exercises),
+    ("exercises", Menu::Challenges),
 ];
 
 /// The values of `tab` to which the header of a static page links.

@@ -102,9 +102,17 @@ impl ChallengeState {
         (distinct.iter().filter(|index| self.is_solved(all[**index])).count(), distinct.len())
     }
 
-    /// True if a ladder's tile shows the algorithm at work before it sets a challenge.
+    /// True if the visitor should see a ladder's algorithm at work before its first challenge.
     pub fn begins_with_opening(&self, ladder: &Ladder) -> bool {
         ladder.follows_opening && !ladder.steps.iter().any(|step| self.is_solved(step))
+    }
+
+    /// Returns the ladder that an algorithm's tile opens, or `None` if it opens free play.
+    pub fn ladder_of_tile<'a>(&self, catalog: &'a Catalog, name: &str) -> Option<&'a Ladder> {
+        let algorithm = catalog.algorithm(name)?;
+        let ladder = catalog.ladder(&algorithm.name)?;
+        let has_rules = !algorithm.rules.rules.is_empty();
+        (!has_rules && !self.begins_with_opening(ladder)).then_some(ladder)
     }
 
     pub fn shows_hint(&self) -> bool {
@@ -134,12 +142,12 @@ impl PageState {
     pub fn open_challenge(&self) -> Option<&ChallengeView> {
         let is_shown = self.screen == Screen::Lesson
             || self.is_simple_at_desk() && !self.layout.is_presenting();
-        let challenge = match self.document.as_ref()? {
-            Document::Run(view) => &view.challenge,
-            Document::History(view) => &view.challenge,
-            Document::Overlay(_) => return None,
-        };
-        challenge.as_ref().filter(|_| is_shown)
+        self.document.as_ref()?.challenge().filter(|_| is_shown)
+    }
+
+    /// True if the open document belongs to a challenge, whether or not the screen shows that.
+    pub fn has_challenge(&self) -> bool {
+        self.document.as_ref().and_then(Document::challenge).is_some()
     }
 
     /// Returns the open challenge if its ladder lists it. Only such a one has an address and a star.
@@ -234,7 +242,7 @@ impl PageState {
             && view.screen.acted.is_empty()
             && view.broken_rules.is_empty()
             && view.challenge.is_none();
-        let ladder = view.screen.ladder.as_ref();
+        let ladder = view.screen.ladder.as_ref().filter(|_| !self.layout.is_presenting());
         is_untouched && ladder.is_some_and(|ladder| self.challenge.begins_with_opening(ladder))
     }
 

@@ -1,7 +1,7 @@
 //! The open document: a run, an overlay network or a history of operations.
 
 use super::overlay::OverlayState;
-use bivalent_wire::{HistoryView, IdentityRc, Ladder, RunView};
+use bivalent_wire::{ChallengeView, HistoryView, IdentityRc, Ladder, RunView};
 
 /// The name that identifies an operation history in scenario URLs.
 const HISTORY: &str = "history";
@@ -49,6 +49,14 @@ impl Document {
             bivalent_wire::FLP_NAME
         } else {
             self.protocol_name()
+        }
+    }
+
+    pub fn challenge(&self) -> Option<&ChallengeView> {
+        match self {
+            Self::Run(view) => view.challenge.as_ref(),
+            Self::History(view) => view.challenge.as_ref(),
+            Self::Overlay(_) => None,
         }
     }
 

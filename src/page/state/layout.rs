@@ -4,13 +4,15 @@ use super::RulesLayout;
 use crate::platform::browser;
 use bivalent_wire::presentation::ViewKind;
 
-/// A modal dialog, or a menu of the header. One is open at a time.
+/// A modal dialog, or a menu. One is open at a time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
     Menu(Menu),
     Gallery,
     Lessons,
     Exercises,
+    /// The algorithm's rules, in a lesson or an exercise.
+    Rules,
     /// The history of the field.
     Papers,
     /// The table of which protocol tolerates which failure model.
@@ -34,16 +36,15 @@ pub enum Dialog {
     Note,
 }
 
-/// A menu of the header: one of the algorithm's lists, or the other tools.
+/// One of the algorithm's lists, or the header's other tools.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Menu {
     Lessons,
     Scenarios,
     /// The list of scenarios, with only those that show a bug.
     Bugs,
-    /// The rules, where the screen has no other place for them.
-    Rules,
-    Exercises,
+    /// The challenges, and then the exercises.
+    Challenges,
     More,
 }
 
@@ -148,12 +149,17 @@ impl LayoutState {
         self.is_presenting
     }
 
-    /// Returns the header's open menu, if any.
+    /// Returns the open menu, if any.
     pub fn menu(&self) -> Option<Menu> {
         match self.dialog {
             Some(Dialog::Menu(menu)) => Some(menu),
             _ => None,
         }
+    }
+
+    /// True if the list of scenarios is open.
+    pub fn lists_scenarios(&self) -> bool {
+        matches!(self.menu(), Some(Menu::Scenarios | Menu::Bugs))
     }
 
     pub(super) fn apply(&mut self, action: LayoutAction) {
@@ -178,7 +184,7 @@ impl LayoutState {
             LayoutAction::Present => (self.maximized, self.is_presenting) = (None, true),
             LayoutAction::Blackout(is_black) => self.is_blacked_out = is_black,
             LayoutAction::DrawPartition(is_on) => self.is_drawing_partition = is_on,
-            LayoutAction::RulesColumn(is_open) => self.rules.is_column_open = Some(is_open),
+            LayoutAction::RulesColumn(is_open) => self.rules.is_column_open = is_open,
             LayoutAction::RulesTab(is_open) => self.rules.is_tab_open = is_open,
         }
     }

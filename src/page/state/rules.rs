@@ -11,8 +11,8 @@ const STORAGE_KEY: &str = "bivalent.rules";
 /// The visitor's choices about the rules on the card.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RulesLayout {
-    /// Whether the column is open. Without a choice, that depends on the room.
-    pub is_column_open: Option<bool>,
+    /// True if the rules stand beside the pictures in the wide layout.
+    pub is_column_open: bool,
     /// True if the rules take the picture's place in the narrow layout.
     pub is_tab_open: bool,
 }
@@ -20,27 +20,12 @@ pub struct RulesLayout {
 impl RulesLayout {
     /// Reads the choice of the last visit.
     pub(super) fn load() -> Self {
-        let is_column_open = browser::load_local(STORAGE_KEY).map(|saved| saved == "open");
+        let is_column_open = browser::load_local(STORAGE_KEY).is_some_and(|saved| saved == "open");
         Self { is_column_open, is_tab_open: false }
     }
 
     pub fn save_column(is_open: bool) {
         browser::save_local(STORAGE_KEY, if is_open { "open" } else { "closed" });
-    }
-}
-
-/// The state of the column of rules beside the card's pictures.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RulesColumn {
-    Open,
-    /// The visitor is in free play, and has never opened or closed it.
-    OpenIfRoomy,
-    Closed,
-}
-
-impl RulesColumn {
-    pub fn is_open(self, is_roomy: bool) -> bool {
-        self == Self::Open || (self == Self::OpenIfRoomy && is_roomy)
     }
 }
 
@@ -115,21 +100,23 @@ impl PageState {
     /// True if the simple screen's card has a place for the rules. FLP's game is not about them.
     pub fn card_has_rules(&self) -> bool {
         let has_challenge = self.open_challenge().is_some();
+        let is_presenting = self.layout.is_presenting();
         let has_place = match self.screen {
-            Screen::Play if self.is_reading() => false,
-            Screen::Play => self.is_simple() && (has_challenge || self.is_free_play()),
-            Screen::Lesson => has_challenge,
+            Screen::Play if self.is_reading() || !self.is_simple_at_desk() => false,
+            // A presentation hides the challenge, whose rules must not get switches.
+            Screen::Play if is_presenting && self.has_challenge() => false,
+            Screen::Play => has_challenge || self.is_free_play(),
+            Screen::Lesson => has_challenge && !is_presenting,
             _ => false,
         };
-        has_place && !self.layout.is_presenting() && self.rules().is_some()
+        has_place && self.rules().is_some()
     }
 
-    pub fn rules_column(&self) -> RulesColumn {
-        match self.layout.rules.is_column_open {
-            Some(true) => RulesColumn::Open,
-            None if self.open_challenge().is_none() => RulesColumn::OpenIfRoomy,
-            _ => RulesColumn::Closed,
-        }
+    /// True if the card shows the rules: beside its pictures or, if `is_narrow`, in their place.
+    pub fn card_shows_rules(&self, is_narrow: bool) -> bool {
+        let RulesLayout { is_column_open, is_tab_open } = self.layout.rules;
+        let is_open = if is_narrow { is_tab_open } else { is_column_open };
+        is_open && self.card_has_rules()
     }
 
     /// True at the step at which a restored rule makes its difference, or at the start if it makes none.

@@ -132,7 +132,7 @@ impl PageState {
         !self.tool_restrictions().forbids(verb)
     }
 
-    /// True if the card is that of a lesson or an exercise. A lesson's challenge has *Play*'s instead.
+    /// True if the card is that of a lesson or an exercise. A lesson's challenge has the usual card.
     pub fn has_lesson_layout(&self) -> bool {
         let is_lesson = self.course.open_lesson.is_some() && self.open_challenge().is_none();
         is_lesson || self.is_exercise()

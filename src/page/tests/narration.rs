@@ -132,9 +132,9 @@ fn the_first_line_and_button_that_apply_are_chosen() {
     let block = Gesture("crash.2;crash.3;crash.4");
     let embed = On(Screen::Embed, Buttons::OfRun);
     let table: &[(&str, &[Given], &str, &str)] = &[
-        (OPENING, &[At(9)], "Text", ""),
-        (OPENING, &[At(9), Playing], "Remark", ""),
-        (OPENING, &[At(9), Playing, AwaitingAction], "Remark", ""),
+        (OPENING, &[At(9)], "Text", "FirstChallenge"),
+        (OPENING, &[At(9), Playing], "Remark", "FirstChallenge"),
+        (OPENING, &[At(9), Playing, AwaitingAction], "Remark", "FirstChallenge"),
         (OPENING, &[At(1), block, Playing], "Remark", "Skip"),
         (OPENING, &[At(1), block, ReadingRemark, AtOutcome], "Remark", "Skip"),
         (OPENING, &[At(1), block, AtOutcome], "Outcome", "Outcome"),

@@ -52,7 +52,7 @@ test("the app works before any other part is built", async (t) => {
   await t.test("three crashes block Paxos, and Undo takes one back", async () => {
     await openTile(page, "paxos");
     for (const id of [4, 3, 2]) await crash(page, id);
-    await page.locator(".sentence.is-solved", { hasText: /majority/ }).waitFor();
+    await page.locator(".sentence.is-stuck", { hasText: /majority/ }).waitFor();
     await button(page, "Undo").click();
     await page.locator('[data-process="2"]:not(.status-crashed, .status-stopped)').waitFor();
   });

@@ -26,7 +26,7 @@ use bivalent_wire::{Question, say};
 use yew::prelude::*;
 
 const TASK: Phrase = phrase!("Task", "任务");
-const AGAIN: Phrase = phrase!("Start again", "重新开始");
+const AGAIN: Phrase = phrase!("Start over", "从头再来");
 const CLOSE: Phrase = phrase!("Close the question", "关闭问题");
 
 /// Renders the open question, if any.

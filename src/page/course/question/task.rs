@@ -12,7 +12,7 @@ const HINT: Phrase = phrase!("Hint", "提示");
 const UNDO: Phrase = phrase!("Undo", "撤销");
 const GOAL: Phrase = phrase!("Goal", "目标");
 const PROGRAM_GOAL: Phrase = phrase!("In a normal run", "在普通的运行中");
-const RULES: Phrase = phrase!("Rules", "规则");
+const CONDITIONS: Phrase = phrase!("Conditions", "限制条件");
 const EDIT: Phrase = phrase!(
     "Edit the program, then click “Find a counterexample”.",
     "修改程序，然后点击“寻找反例”。"
@@ -44,7 +44,7 @@ pub fn TaskSection(props: &TaskSectionProps) -> Html {
                 { render_success_status(language, true) }
             } else {
                 { checks(if is_program { PROGRAM_GOAL } else { GOAL }, &goals, language) }
-                { checks(RULES, &rules, language) }
+                { checks(CONDITIONS, &rules, language) }
                 if let Some(refused) = refused {
                     <p class="warning" role="status">
                         { refused }{ " " }

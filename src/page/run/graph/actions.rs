@@ -4,6 +4,7 @@ use super::GraphSearch;
 use crate::components::{action_button, action_row, icons};
 use crate::context::PageContext;
 use crate::state::{GameAction, IdentityRc, PageState};
+use crate::texts;
 use bivalent_wire::{RunView, Valency, say};
 use yew::prelude::*;
 
@@ -59,7 +60,7 @@ pub fn game_buttons(page: &PageContext, state: &PageState, bugs: Html) -> Html {
             </button>
             { action_button(icons::theme(), visibility, hide) }
             if !state.is_simple() {
-                { action_button(icons::skip_to_start(), say!(language, "Restart", "重新开始"), restart) }
+                { action_button(icons::skip_to_start(), texts::START_OVER_LABEL.say(language).to_owned(), restart) }
             }
             { bugs }
             <button type="button" class="button action primary" disabled={!can_help && !plays} onclick={play}>

@@ -28,7 +28,7 @@ use bivalent_wire::words::Phrase;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-const NETWORK: Phrase = phrase!("The network", "网络");
+const NETWORK: Phrase = phrase!("Network settings", "网络设置");
 const MORE: Phrase = phrase!("More", "更多");
 
 /// The minimum distance between the menu and the edges, in pixels.

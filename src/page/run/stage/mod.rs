@@ -53,7 +53,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use yew::prelude::*;
 
-const NETWORK: Phrase = phrase!("Link settings", "链路设置");
+const NETWORK: Phrase = phrase!("Network settings", "网络设置");
 const CLICK_TO_CRASH: Phrase = phrase!("Click to crash", "点击使其崩溃");
 const TAP_TO_CRASH: Phrase = phrase!("Tap to crash", "轻触使其崩溃");
 const DRAW_HINT: Phrase = phrase!(

@@ -12,10 +12,10 @@ use crate::shell::run_layout::LayoutProps;
 use crate::state::{ChallengeAction, ChallengeStage, PageState, Screen};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ChallengeView, Gesture, Ladder, phrase, say};
+use bivalent_wire::{ChallengeView, Gesture, HOME_LADDER, Ladder, phrase, say};
 use yew::prelude::*;
 
-const LET_ME_TRY: Phrase = phrase!("Let me try", "我来试试");
+const FIRST_CHALLENGE: Phrase = phrase!("First challenge", "第一个挑战");
 pub(super) const HINT: Phrase = phrase!("Hint", "提示");
 const SHOW_ME: Phrase = phrase!("Show me", "演示给我看");
 pub(super) const TRY_AGAIN: Phrase = phrase!("Try again", "再试一次");
@@ -55,7 +55,9 @@ pub fn ChallengeBar(LayoutProps { state }: &LayoutProps) -> Html {
 
 /// Renders the button of an opening run that starts the first challenge.
 pub fn invitation_button(session: &SessionHandle, language: Language) -> Html {
-    session_button(session, PRIMARY, LET_ME_TRY.say(language).into(), |it| it.go_to_challenge(0))
+    session_button(session, PRIMARY, FIRST_CHALLENGE.say(language).into(), |it| {
+        it.go_to_challenge(0)
+    })
 }
 
 /// Returns the name of the challenge that the visitor's own run has solved by now.
@@ -88,7 +90,7 @@ impl Bar<'_> {
         } else if state.is_time_stopped() {
             self.help()
         } else if state.challenge.stage == ChallengeStage::Introduction {
-            self.restart_button(PRIMARY, LET_ME_TRY)
+            self.restart_button(PRIMARY, TRY_IT)
         } else {
             Html::default()
         }
@@ -152,7 +154,14 @@ impl Bar<'_> {
             let algorithm = catalog.algorithm(name)?;
             let (name, title) = (algorithm.name.clone(), &algorithm.title);
             let label = say!(language, "Next: {title}", "下一个：{title}");
-            let open = move |session: &SessionHandle| session.go_to_algorithm(&name);
+
+            // The home page's last challenge has already shown Paxos at work.
+            let is_new = self.ladder.name != HOME_LADDER
+                && self.state.challenge.begins_with_opening(catalog.ladder(&name)?);
+            let open = move |session: &SessionHandle| match is_new {
+                true => session.go_to_algorithm(&name),
+                false => session.go_to_first_unsolved(&name),
+            };
             let class = if is_main && !leads_to_lesson { PRIMARY } else { WAY_ON };
             Some(self.next_button(class, &label, open))
         });

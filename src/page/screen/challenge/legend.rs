@@ -171,17 +171,17 @@ pub(super) fn instruction(
     Some(match gesture {
         Gesture::Crash if can_restart => say!(
             language,
-            "{click} a circle to crash it, and again to restart it.",
-            "{click}圆圈，它就会崩溃；再来一次则会重启。"
+            "{click} a process to crash it, and again to restart it.",
+            "{click}进程，它就会崩溃；再来一次则会重启。"
         ),
         Gesture::Crash => {
-            say!(language, "{click} a circle to crash it.", "{click}圆圈，它就会崩溃。")
+            say!(language, "{click} a process to crash it.", "{click}进程，它就会崩溃。")
         }
         Gesture::Drop => {
             say!(language, "{click} a message to drop it.", "{click}消息，它就会丢失。")
         }
         Gesture::Drag => {
-            say!(language, "Drag a circle to slow it.", "把圆圈拖远，它就会变慢。")
+            say!(language, "Drag a process to slow it.", "把进程拖远，它就会变慢。")
         }
         Gesture::Deliver => {
             say!(language, "{click} a message to deliver it.", "{click}消息，它才会送达。")
@@ -207,7 +207,7 @@ pub(super) fn instruction(
         Gesture::Bit => say!(language, "{click} a bit to flip it.", "{click}比特，它就会翻转。"),
         Gesture::Click => {
             let verb = verb(challenge);
-            say!(language, "{click} a circle to {verb} it.", "{click}圆圈即可{verb}。")
+            say!(language, "{click} a process to {verb} it.", "{click}进程即可{verb}。")
         }
         Gesture::Timeout => return None,
     })

@@ -10,7 +10,7 @@ mod steps;
 pub use bar::{ChallengeBar, invitation_button};
 pub use history::HistoryDiagram;
 pub use legend::legend;
-pub use steps::{Steps, step_buttons};
+pub use steps::{rungs, step_buttons, steps};
 
 use crate::state::{ChallengeStage, PageState};
 use bivalent_wire::figure::Figure;

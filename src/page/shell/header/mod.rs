@@ -10,12 +10,15 @@ pub use self::place::{Place, heading};
 use self::place::Tab;
 use crate::components::{HomeLink, Popover, icons, labelled, session_button};
 use crate::context::{PageContext, use_page_context};
+use crate::gallery::stars::ladder_stars;
 use crate::platform::browser;
 use crate::platform::theme::Theme;
-use crate::platform::viewport::{use_is_narrow_layout, use_is_roomy};
+use crate::platform::viewport::{use_has_room_for_tabs, use_is_narrow_layout};
+use crate::rules::RULES;
 use crate::search::find_counterexample;
 use crate::session::SessionHandle;
-use crate::state::{Dialog, Document, LayoutAction, Menu, PageState, RulesColumn, Screen};
+use crate::session::layout::show_menu;
+use crate::state::{Dialog, Document, LayoutAction, Menu, PageState, Screen};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -33,15 +36,18 @@ pub struct HeaderProps {
     theme: Theme,
     menu: Option<Menu>,
     /// The content of the open list.
-    list: Html,
+    list: Option<Html>,
+    /// The stars of the algorithm's challenges, and the name of the first unsolved one.
+    stars: Option<Html>,
+    next_challenge: Option<String>,
     is_home: bool,
     /// False on the home page, until the visitor has a win to share.
     can_share: bool,
     is_workbench: bool,
     has_settings: bool,
     can_search: bool,
-    /// The state of the rules on the card, if the tab *Rules* toggles them instead of opening a list.
-    rules: Option<RulesColumn>,
+    /// True if the menu offers the rules, because the screen has no button for them.
+    has_rules: bool,
 }
 
 impl HeaderProps {
@@ -51,8 +57,15 @@ impl HeaderProps {
         let is_won = state.reached_verdict().is_some_and(|verdict| verdict.is_solved);
         let has_parameters =
             matches!(state.document, Some(Document::Run(_) | Document::Overlay(_)));
+        let has_rules = state.run_view().is_some()
+            && place.listed(state).is_some_and(|it| !it.rules.rules.is_empty());
+
+        let ladder = place.ladder(state);
+        let next = ladder.and_then(|it| it.steps.get(state.challenge.unsolved(it, 0).unwrap_or(0)));
         Self {
-            list: menu.map(|menu| tabs::list(menu, &place, state)).unwrap_or_default(),
+            list: tabs::list(&place, state),
+            stars: ladder.map(|ladder| ladder_stars(ladder, &state.challenge)),
+            next_challenge: next.map(|step| step.name.clone()),
             place,
             theme: state.theme,
             menu,
@@ -61,26 +74,12 @@ impl HeaderProps {
             is_workbench,
             has_settings: is_workbench && has_parameters,
             can_search: state.screen == Screen::Play && !is_workbench && state.is_free_play(),
-            rules: rules_on_card(state),
+            has_rules: has_rules && !state.is_free_play(),
         }
     }
-}
 
-fn rules_on_card(state: &PageState) -> Option<RulesColumn> {
-    if state.is_story() && state.fits_simple_screen() {
-        // The tab leads to the same step in free play.
-        return state.rules().map(|_| RulesColumn::Closed);
-    }
-    state.card_has_rules().then(|| state.rules_column())
-}
-
-/// Renders the tab *Rules* where the card has them.
-fn rules_toggle(page: &PageContext, is_open: bool) -> Html {
-    let session = page.session.clone();
-    html! {
-        <button type="button" class="top-tab" aria-pressed={is_open.to_string()} onclick={move |_| session.show_rules(!is_open)}>
-            { Tab::Rules.label().say(page.language) }
-        </button>
+    fn stars_of(&self, tab: Tab) -> Option<Html> {
+        self.stars.clone().filter(|_| tab == Tab::Challenges)
     }
 }
 
@@ -88,7 +87,7 @@ fn rules_toggle(page: &PageContext, is_open: bool) -> Html {
 pub fn Header(props: &HeaderProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
-    let is_roomy = use_is_roomy();
+    let has_room = use_has_room_for_tabs();
     let HeaderProps { place, can_share, .. } = props;
 
     let title = html! { <><span>{ &place.title }</span>{ icons::chevron_down() }</> };
@@ -99,76 +98,68 @@ pub fn Header(props: &HeaderProps) -> Html {
             <>{ skip_button(page, props) }</>
             <HomeLink />
             { session_button(&page.session, "top-place", title, open_switcher) }
-            if !is_narrow {
+            if has_room {
                 <nav class="top-tabs" aria-label={SECTIONS.say(page.language)}>
-                    { for place.tabs.iter().map(|tab| tab_in_row(page, props, *tab, is_roomy)) }
+                    { for place.tabs.iter().map(|tab| tab_in_row(page, props, *tab)) }
                 </nav>
             }
             <div class="top-tools">
                 { tools::language_button(page) }
-                { more_menu(page, props, is_narrow) }
+                { more_menu(page, props, is_narrow, !has_room) }
                 if *can_share { { tools::share_button(page) } }
             </div>
         </header>
     }
 }
 
-/// Returns the list that a click on a tab opens. *Lesson* leads to the lesson, unless that is open.
+/// Returns the list that a click on a tab opens. Any tab but the current one leads to its place.
 fn list_of(tab: Tab, props: &HeaderProps) -> Option<Menu> {
-    let leads_on =
-        tab == Tab::Lesson && props.place.current != Some(tab) && props.menu != tab.list();
-    if leads_on { None } else { tab.list() }
+    tab.list().filter(|list| props.place.current == Some(tab) || props.menu == Some(*list))
 }
 
 fn toggle(page: &PageContext, menu: Menu) -> Callback<bool> {
     let session = page.session.clone();
-    Callback::from(move |opens: bool| {
-        if opens {
-            session.dispatch(LayoutAction::OpenDialog(Dialog::Menu(menu)));
-        } else if session.state().layout.menu().is_some() {
-            // A menu also closes when a dialog takes the focus from it. That dialog stays.
-            session.dispatch(LayoutAction::Close);
-        }
-    })
+    Callback::from(move |opens| show_menu(&session, menu, opens))
 }
 
-fn tab_in_row(page: &PageContext, props: &HeaderProps, tab: Tab, is_roomy: bool) -> Html {
+fn tab_in_row(page: &PageContext, props: &HeaderProps, tab: Tab) -> Html {
     let label = tab.label().say(page.language);
-    if let Some(column) = props.rules.filter(|_| tab == Tab::Rules) {
-        return html! { <div key={label}>{ rules_toggle(page, column.is_open(is_roomy)) }</div> };
-    }
     let Some(menu) = list_of(tab, props) else {
-        return html! { <div key={label}>{ tabs::link(page, &props.place, tab) }</div> };
+        return html! { <div key={label}>{ tabs::link(page, props, tab) }</div> };
     };
-    let is_open =
-        props.menu == Some(menu) || (menu, props.menu) == (Menu::Scenarios, Some(Menu::Bugs));
+    let icon = html! { <>{ icons::chevron_down() }{ props.stars_of(tab) }</> };
     html! {
         <div key={label}>
-            <Popover class="top-tab" icon={Html::default()} {label} is_current={props.place.current == Some(tab)}
-                {is_open} ontoggle={toggle(page, menu)}>
-                { props.list.clone() }
+            <Popover class="top-tab" {icon} {label} is_current={props.place.current == Some(tab)}
+                is_open={props.menu == Some(menu)} ontoggle={toggle(page, menu)}>
+                { props.list.clone().unwrap_or_default() }
             </Popover>
         </div>
     }
 }
 
-/// Renders the menu of the remaining tools. On a phone it also has the tabs, and shows their lists.
-fn more_menu(page: &PageContext, props: &HeaderProps, is_narrow: bool) -> Html {
+/// Renders the menu of the remaining tools. With `has_tabs`, as on a phone, it also has the tabs
+/// and their lists, and its button names the current one.
+fn more_menu(page: &PageContext, props: &HeaderProps, is_narrow: bool, has_tabs: bool) -> Html {
     let language = page.language;
-    let shows_list = is_narrow && props.menu.is_some_and(|menu| menu != Menu::More);
+    let list = props.list.clone().filter(|_| has_tabs);
+    let is_open = list.is_some() || props.menu == Some(Menu::More);
+    let is_in_algorithm = !props.place.algorithm.is_empty();
+    let (class, label) = match props.place.current {
+        Some(tab) if has_tabs && is_in_algorithm => ("top-tool top-more names-tab", tab.label()),
+        _ => ("top-tool top-more", MORE),
+    };
+
     let tab_row = |tab: &Tab| {
-        if *tab == Tab::Rules && props.rules.is_some() {
-            return rules_toggle(page, false);
-        }
-        let Some(menu) = list_of(*tab, props) else { return tabs::link(page, &props.place, *tab) };
+        let Some(menu) = list_of(*tab, props) else { return tabs::link(page, props, *tab) };
         let onclick = toggle(page, menu).reform(|_| {
-            browser::focus_when_rendered(".top .tab-list :is(summary, button)");
+            browser::focus_when_rendered(".top .tab-list button");
             true
         });
         let current = (props.place.current == Some(*tab)).then_some("page");
         html! {
             <button type="button" class="top-tab" aria-current={current} {onclick}>
-                { tab.label().say(language) }{ icons::step_forward() }
+                { tab.label().say(language) }{ props.stars_of(*tab) }{ icons::step_forward() }
             </button>
         }
     };
@@ -177,17 +168,19 @@ fn more_menu(page: &PageContext, props: &HeaderProps, is_narrow: bool) -> Html {
     let search = labelled(icons::explore(), texts::FIND_COUNTEREXAMPLE_LABEL.say(language));
 
     html! {
-        <Popover class="top-tool top-more" icon={icons::more()} label={MORE.say(language)}
-            is_open={shows_list || props.menu == Some(Menu::More)} ontoggle={toggle(page, Menu::More)}>
-            if shows_list {
-                { props.list.clone() }
+        <Popover {class} icon={icons::more()} label={label.say(language)} {is_open} ontoggle={toggle(page, Menu::More)}>
+            if let Some(list) = list {
+                { list }
             } else {
                 <div class="top-menu">
-                    if is_narrow {
+                    if has_tabs {
                         <nav aria-label={SECTIONS.say(language)}>{ for tabs.map(tab_row) }</nav>
                     }
                     if is_narrow && props.can_search {
                         { session_button(&page.session, "tool", search, find_counterexample) }
+                    }
+                    if props.has_rules {
+                        { tools::dialog_row(page, icons::columns(), RULES, Dialog::Rules) }
                     }
                     if props.has_settings {
                         { tools::dialog_row(page, icons::setup(), texts::SETTINGS_LABEL, Dialog::Setup) }

@@ -1,13 +1,12 @@
 //! The user's place: its name, and the tabs that lead on from it.
 
 use crate::platform::browser;
-use crate::rules::RULES;
 use crate::session::catalog::OWN_PROTOCOL;
 use crate::state::{Document, Menu, PageState, Screen};
 use crate::texts;
 use bivalent_wire::catalog::Algorithm;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{phrase, say};
+use bivalent_wire::{Ladder, phrase, say};
 
 const COUNTEREXAMPLE: Phrase = phrase!("Counterexample", "反例");
 const HISTORIES: Phrase = phrase!("Linearizability", "线性一致性");
@@ -15,11 +14,9 @@ const HISTORIES: Phrase = phrase!("Linearizability", "线性一致性");
 /// A tab of the header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
-    Play,
     Lesson,
-    Scenarios,
-    Rules,
-    Exercises,
+    Challenges,
+    FreePlay,
     Workbench,
     Cases,
     Lessons,
@@ -28,18 +25,16 @@ pub enum Tab {
 }
 
 impl Tab {
-    const OF_ALGORITHM: [Self; 6] =
-        [Self::Play, Self::Lesson, Self::Scenarios, Self::Rules, Self::Exercises, Self::Workbench];
+    const OF_ALGORITHM: [Self; 4] =
+        [Self::Lesson, Self::Challenges, Self::FreePlay, Self::Workbench];
     const OF_SITE: [Self; 4] = [Self::Cases, Self::Lessons, Self::Editor, Self::Manual];
     const OF_SINGLE_FILE: [Self; 2] = [Self::Lessons, Self::Editor];
 
     pub fn label(self) -> Phrase {
         match self {
-            Self::Play => phrase!("Play", "体验"),
             Self::Lesson => phrase!("Lesson", "课程"),
-            Self::Scenarios => phrase!("Scenarios", "场景"),
-            Self::Rules => RULES,
-            Self::Exercises => texts::EXERCISES_LABEL,
+            Self::Challenges => texts::CHALLENGES_LABEL,
+            Self::FreePlay => texts::FREE_PLAY_LABEL,
             Self::Workbench => texts::WORKBENCH_LABEL,
             Self::Cases => texts::CASES_LABEL,
             Self::Lessons => texts::LESSONS_LABEL,
@@ -48,13 +43,11 @@ impl Tab {
         }
     }
 
-    /// Returns the list that can open below the tab.
+    /// Returns the list that the tab opens once it is the current one.
     pub fn list(self) -> Option<Menu> {
         match self {
             Self::Lesson => Some(Menu::Lessons),
-            Self::Scenarios => Some(Menu::Scenarios),
-            Self::Rules => Some(Menu::Rules),
-            Self::Exercises => Some(Menu::Exercises),
+            Self::Challenges => Some(Menu::Challenges),
             _ => None,
         }
     }
@@ -65,7 +58,7 @@ pub struct Place {
     pub title: String,
     /// The algorithm's name in the catalog. Empty outside an algorithm.
     pub algorithm: String,
-    /// The name of the protocol whose scenarios, rules and exercises are listed. FLP has those of the
+    /// The name of the protocol whose rules and exercises are listed. FLP has those of the
     /// protocol against which the user plays.
     pub protocol: String,
     pub tabs: Vec<Tab>,
@@ -110,47 +103,62 @@ impl Place {
         place
     }
 
-    fn has_content(&self, tab: Tab, state: &PageState) -> bool {
-        if tab == Tab::Play {
-            // A program or a diagram has nothing to play but its own run.
-            let is_written =
-                state.run_view().is_some_and(|it| it.program.is_some() || it.trace.is_some());
-            let has_challenge = state.run_view().is_some_and(|it| it.challenge.is_some());
-            return !is_written || has_challenge || state.screen == Screen::Lesson;
-        }
-        // Until the catalog arrives, a list says that it is loading.
-        let Some((catalog, gallery)) =
-            state.navigation.catalog.as_ref().zip(state.gallery.as_ref())
-        else {
-            return true;
-        };
+    /// Returns the catalog's entry with the rules and exercises of this place.
+    pub fn listed<'a>(&self, state: &'a PageState) -> Option<&'a Algorithm> {
+        state.navigation.catalog.as_ref()?.algorithm(&self.protocol)
+    }
 
-        let listed = catalog.algorithm(&self.protocol);
+    /// Returns the algorithm's challenges. Until the catalog arrives, the document knows them.
+    pub fn ladder<'a>(&self, state: &'a PageState) -> Option<&'a Ladder> {
+        match &state.navigation.catalog {
+            Some(catalog) => catalog.ladder(&self.algorithm),
+            None => state.ladder().filter(|ladder| ladder.name == self.algorithm),
+        }
+    }
+
+    pub fn has_exercises(&self, state: &PageState) -> bool {
+        self.listed(state).is_some_and(|algorithm| !algorithm.exercises.is_empty())
+    }
+
+    fn has_content(&self, tab: Tab, state: &PageState) -> bool {
         match tab {
             Tab::Lesson => {
+                // Most algorithms have a lesson, so the tab does not wait for the catalog.
+                let Some(catalog) = &state.navigation.catalog else { return true };
                 let has_own =
                     catalog.algorithm(&self.algorithm).is_some_and(|it| !it.lessons.is_empty());
                 has_own || state.course.suspended_lesson.is_some()
             }
-            Tab::Scenarios => !gallery.scenarios(&self.protocol).is_empty(),
-            Tab::Rules => {
-                listed.is_some_and(|it| !it.rules.rules.is_empty())
-                    && state.overlay_network().is_none()
+            Tab::Challenges => {
+                let has_question = state.course.open_question.is_some();
+                has_question || self.ladder(state).is_some() || self.has_exercises(state)
             }
-            Tab::Exercises => listed.is_some_and(|it| !it.exercises.is_empty()),
+            Tab::FreePlay => self.has_free_play(state),
             _ => true,
         }
+    }
+
+    fn has_free_play(&self, state: &PageState) -> bool {
+        if let Some(ladder) = self.ladder(state) {
+            // A ladder with a page of its own has no algorithm to play freely.
+            return ladder.title.is_none();
+        }
+        // A program or a diagram has nothing to play but its own run.
+        let is_written =
+            state.run_view().is_some_and(|it| it.program.is_some() || it.trace.is_some());
+        !is_written && self.algorithm != OWN_PROTOCOL
     }
 }
 
 fn current_tab(state: &PageState) -> Option<Tab> {
+    let has_goal = state.open_challenge().is_some() || state.course.open_question.is_some();
     match state.screen {
-        Screen::Home | Screen::Story | Screen::Embed => None,
+        Screen::Home | Screen::Embed => None,
         Screen::Editor => Some(Tab::Editor),
         Screen::Lesson => Some(Tab::Lesson),
-        Screen::Play if state.course.open_question.is_some() => Some(Tab::Exercises),
-        Screen::Play if state.fits_simple_screen() => Some(Tab::Play),
-        Screen::Play | Screen::Workbench => Some(Tab::Workbench),
+        Screen::Play if has_goal => Some(Tab::Challenges),
+        Screen::Play | Screen::Story if state.fits_simple_screen() => Some(Tab::FreePlay),
+        Screen::Play | Screen::Story | Screen::Workbench => Some(Tab::Workbench),
     }
 }
 

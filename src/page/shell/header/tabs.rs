@@ -1,45 +1,65 @@
 //! The header's tabs: the links to screens, and the lists that open below a tab.
 
+use super::HeaderProps;
 use super::place::{Place, Tab};
-use crate::context::PageContext;
+use crate::context::{PageContext, use_page_context};
 use crate::course::exercises::AlgorithmExercises;
-use crate::gallery::bugs::injected_bugs;
 use crate::gallery::lessons::AlgorithmLessons;
-use crate::gallery::scenarios::ScenarioList;
+use crate::gallery::stars::step_mark;
 use crate::gallery::switcher::{CASES_ADDRESS, intercept_click};
 use crate::manual::ManualPage;
-use crate::rules::PlainRules;
 use crate::session::SessionHandle;
 use crate::session::catalog::OWN_PROTOCOL;
-use crate::state::{Dialog, Document, LayoutAction, Menu, OpenLesson, PageState, Screen};
+use crate::state::{ChallengeState, Dialog, LayoutAction, Menu, PageState, Screen};
+use crate::texts;
+use bivalent_wire::{Ladder, LadderStep};
 use yew::prelude::*;
 
-/// Renders the content of a list.
-pub fn list(menu: Menu, place: &Place, state: &PageState) -> Html {
-    let protocol = place.protocol.clone();
-    // The run of a lesson or a question is not the user's, and its settings may be the answer.
-    let document = state.document.as_ref().filter(|_| !state.is_reading());
-    match menu {
-        Menu::Lessons => html! { <AlgorithmLessons protocol={place.algorithm.clone()} /> },
-        Menu::Scenarios | Menu::Bugs => {
-            let current = document.and_then(Document::scenario_name).unwrap_or_default();
-            let injected = document.map(injected_bugs).unwrap_or_default();
-            let is_large = matches!(document, Some(Document::Overlay(_)));
-            html! {
-                <ScenarioList {protocol} current={current.to_owned()} {injected} {is_large} only_bugs={menu == Menu::Bugs} />
-            }
+/// Renders the open list, if it belongs to a tab.
+pub fn list(place: &Place, state: &PageState) -> Option<Html> {
+    match state.layout.menu()? {
+        Menu::Lessons => Some(html! { <AlgorithmLessons protocol={place.algorithm.clone()} /> }),
+        Menu::Challenges => {
+            let ladder = place.ladder(state);
+            let current = state.open_challenge().map(|challenge| challenge.name.clone());
+            Some(html! {
+                <>
+                    if let Some(ladder) = ladder.cloned() { <ChallengeList {ladder} {current} progress={state.challenge.clone()} /> }
+                    if place.has_exercises(state) || ladder.is_none() { <AlgorithmExercises protocol={place.protocol.clone()} /> }
+                </>
+            })
         }
-        Menu::Rules => {
-            let off = state.off_switch().filter(|_| state.is_exercise());
-            html! { <PlainRules {protocol} off={off.map(|switch| switch.name.clone())} /> }
-        }
-        Menu::Exercises => html! { <AlgorithmExercises {protocol} /> },
-        Menu::More => Html::default(),
+        Menu::Scenarios | Menu::Bugs | Menu::More => None,
     }
 }
 
+#[derive(PartialEq, Properties)]
+struct ChallengeListProps {
+    ladder: Ladder,
+    /// The name of the open challenge.
+    current: Option<String>,
+    progress: ChallengeState,
+}
+
+#[component]
+fn ChallengeList(ChallengeListProps { ladder, current, progress }: &ChallengeListProps) -> Html {
+    let page = &use_page_context();
+    let row = |(index, step): (usize, &LadderStep)| {
+        let (session, name) = (page.session.clone(), step.name.clone());
+        let current = (current.as_ref() == Some(&name)).then_some("step");
+        html! {
+            <button type="button" aria-current={current} onclick={move |_| session.go_to_named_challenge(&name)}>
+                { step_mark(ladder, index, progress) }{ &step.title }
+                if progress.is_solved(step) { <span class="hidden">{ texts::SOLVED.say(page.language) }</span> }
+            </button>
+        }
+    };
+    html! { <div class="tab-list challenge-list">{ for ladder.steps.iter().enumerate().map(row) }</div> }
+}
+
 /// Renders a tab as a link. Without a modifier key, it leads on within this page if it can.
-pub fn link(page: &PageContext, place: &Place, tab: Tab) -> Html {
+pub fn link(page: &PageContext, props: &HeaderProps, tab: Tab) -> Html {
+    let place = &props.place;
     let (language, algorithm) = (page.language, place.algorithm.clone());
     let href = match tab {
         Tab::Cases => CASES_ADDRESS.say(language).to_owned(),
@@ -48,7 +68,11 @@ pub fn link(page: &PageContext, place: &Place, tab: Tab) -> Html {
         Tab::Editor => format!("?algorithm={OWN_PROTOCOL}"),
         Tab::Lesson => format!("?lesson={algorithm}"),
         Tab::Workbench => format!("?algorithm={algorithm}&tab=play"),
-        _ => format!("?algorithm={algorithm}"),
+        Tab::Challenges => match &props.next_challenge {
+            Some(name) => format!("?exercise={name}"),
+            None => format!("?algorithm={algorithm}&tab=exercises"),
+        },
+        Tab::FreePlay => format!("?algorithm={algorithm}"),
     };
 
     let session = page.session.clone();
@@ -59,28 +83,24 @@ pub fn link(page: &PageContext, place: &Place, tab: Tab) -> Html {
         }
     };
     let current = (place.current == Some(tab)).then_some("page");
-    html! { <a class="top-tab" {href} aria-current={current} {onclick}>{ tab.label().say(language) }</a> }
+    html! { <a class="top-tab" {href} aria-current={current} {onclick}>{ tab.label().say(language) }{ props.stars_of(tab) }</a> }
 }
 
 fn follow(session: &SessionHandle, tab: Tab, algorithm: &str) {
     let state = session.state();
-    let reading = state.course.open_lesson.as_ref().or(state.course.suspended_lesson.as_ref());
     session.dispatch(LayoutAction::Close);
+    // The tab of a story makes its run the reader's own.
+    if Place::of(&state).current == Some(tab) && !state.is_story() {
+        return;
+    }
+
     match tab {
-        Tab::Lessons => session.dispatch(LayoutAction::OpenDialog(Dialog::Lessons)),
-        Tab::Editor if state.screen != Screen::Editor => session.go_to_algorithm(OWN_PROTOCOL),
         Tab::Lesson => session.go_to_lesson_of(algorithm),
-        Tab::Workbench if state.is_simple_at_desk() => session.move_run_to(Screen::Workbench),
-        // A lesson's challenge may have no screen of its own.
-        Tab::Play if reading.is_some_and(OpenLesson::has_challenge) => {
-            session.go_to_algorithm(algorithm)
-        }
-        Tab::Play if state.screen == Screen::Workbench && state.fits_simple_screen() => {
-            session.move_run_to(Screen::Play);
-        }
-        // The user may be in the middle of an attempt.
-        Tab::Play if state.open_challenge().is_some() => {}
-        Tab::Play => session.go_to_algorithm(algorithm),
-        _ => {}
+        Tab::Challenges => session.go_to_challenges(algorithm),
+        Tab::FreePlay => session.go_to_free_play(algorithm),
+        Tab::Workbench => session.move_run_to(Screen::Workbench),
+        Tab::Lessons => session.dispatch(LayoutAction::OpenDialog(Dialog::Lessons)),
+        Tab::Editor => session.go_to_algorithm(OWN_PROTOCOL),
+        Tab::Cases | Tab::Manual => {}
     }
 }

@@ -1,0 +1,57 @@
+//! The controls beside the title: a challenge's steps or the scenarios, and the rules.
+
+use super::challenge::{rungs, steps};
+use crate::components::{IconButton, icons};
+use crate::context::{PageContext, use_page_context};
+use crate::gallery::scenarios::scenarios_button;
+use crate::platform::viewport::use_is_narrow_layout;
+use crate::rules::RULES;
+use crate::session::layout::set_presentation_mode;
+use crate::shell::run_layout::LayoutProps;
+use crate::state::PageState;
+use crate::texts;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+use yew::prelude::*;
+
+const RULES_WITH_SWITCHES: Phrase = phrase!("Rules: switch one off", "规则：关掉一条试试");
+
+#[component]
+pub fn TitleTools(LayoutProps { state }: &LayoutProps) -> Html {
+    let page = &use_page_context();
+    let is_narrow = use_is_narrow_layout();
+    // The rungs fill a row of their own.
+    if let Some(rungs) = rungs(page, state) {
+        return rungs;
+    }
+
+    let is_free = state.open_challenge().is_none();
+    // An address may ask for the list during a challenge.
+    let has_scenarios = is_free || state.layout.lists_scenarios();
+    let session = page.session.clone();
+    html! {
+        <div class="title-tools">
+            if !is_free { { steps(page, state, is_narrow) } }
+            if is_free && !is_narrow {
+                <IconButton icon={icons::maximize()} label={texts::PRESENT_LABEL.say(page.language)} key_hint="F" worded=true
+                    onclick={move |()| set_presentation_mode(&session, true)} />
+            }
+            if has_scenarios { { scenarios_button(page, state) } }
+            if state.card_has_rules() { { rules_button(page, state, is_narrow) } }
+        </div>
+    }
+}
+
+fn rules_button(page: &PageContext, state: &PageState, is_narrow: bool) -> Html {
+    let has_switches = state.open_challenge().is_none();
+    let invites = has_switches && !is_narrow && state.off_switch().is_none();
+    let label = if invites { RULES_WITH_SWITCHES } else { RULES };
+
+    let (session, is_open) = (page.session.clone(), state.card_shows_rules(is_narrow));
+    html! {
+        <button type="button" class={classes!("button", "rules-button", has_switches.then_some("has-switches"))}
+            aria-pressed={is_open.to_string()} onclick={move |_| session.show_rules(!is_open)}>
+            { label.say(page.language) }
+        </button>
+    }
+}
