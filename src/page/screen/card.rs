@@ -190,5 +190,12 @@ pub fn RunCard(props: &RunCardProps) -> Html {
         sentence: props.sentence.clone(),
         track: props.track.clone(),
     };
-    html! { <>{ card.render_beside(column) }{ floating_menu(&page.session, state) }<ShownPictures pictures={pictures.clone()} /></> }
+    html! {
+        <>
+            if shows_clause { { struck_clause(page, state) } }
+            { card.render_beside(column) }
+            { floating_menu(&page.session, state) }
+            <ShownPictures pictures={pictures.clone()} />
+        </>
+    }
 }
