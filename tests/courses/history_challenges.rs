@@ -5,6 +5,7 @@ use bivalent::wire::{
     VerdictStatus,
 };
 use bivalent::worker::Worker;
+use bivalent_protocols::shared::challenge::LadderSpec;
 
 const LADDER: &str = "history";
 
@@ -98,7 +99,17 @@ impl Player {
 }
 
 fn indexes() -> std::ops::Range<u32> {
-    0..Player::open(0, None).view.ladder.expect("a ladder").steps.len() as u32
+    0..LadderSpec::named(LADDER).expect("a ladder").names().count() as u32
+}
+
+#[test]
+fn an_unlisted_challenge_opens_but_is_no_step_of_the_ladder() {
+    let (_, index) = LadderSpec::locate("history-one-copy").expect("it is in a ladder");
+    let player = Player::open(index, None);
+    assert_eq!(player.challenge().name, "history-one-copy");
+
+    let steps = player.view.ladder.expect("a ladder").steps;
+    assert!(steps.iter().all(|step| step.name != "history-one-copy"));
 }
 
 #[test]

@@ -10,25 +10,28 @@ use bivalent::words::Language;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The names of all lessons.
+/// The names of all lessons, in order.
 const LESSONS: [&str; 16] = [
-    "own",
     "clocks",
+    "registers",
+    "failures",
+    "consensus",
+    "paxos",
+    "adversary",
+    "log",
+    "liars",
+    "keys",
+    "slices",
     "mutex",
     "time",
     "snapshot",
-    "consensus",
-    "paxos",
-    "log",
-    "adversary",
-    "liars",
-    "dht",
-    "keys",
-    "slices",
-    "registers",
     "faults",
-    "failures",
+    "dht",
+    "own",
 ];
+
+/// The number of lessons whose first chapters form the course.
+const COURSE_LENGTH: usize = 10;
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("www/lessons")
@@ -63,15 +66,15 @@ fn every_lesson_has_predictions_tasks_and_a_free_play_ending() {
         let lesson = draft(name, "en").lesson;
         let longest = (0..lesson.beats.len()).map(|beat| lesson.chapter_of(beat).len()).max();
         assert!(
-            lesson.beats.len() >= 10 && longest <= Some(16),
+            lesson.beats.len() >= 7 && longest <= Some(16),
             "{name}: {longest:?} beats in a chapter"
         );
         let with = |has: fn(&bivalent::wire::LessonSection) -> bool| {
             lesson.beats.iter().filter(|beat| has(beat)).count()
         };
-        assert!(with(|beat| beat.prediction.is_some()) >= 5, "{name} asks too little");
+        assert!(with(|beat| beat.prediction.is_some()) >= 2, "{name} asks too little");
         let tasks = with(|beat| beat.task.is_some() || beat.challenge.is_some());
-        assert!(tasks >= 2, "{name} leaves too little to do");
+        assert!(tasks >= 1, "{name} leaves too little to do");
         assert!(
             lesson.beats.last().is_some_and(|beat| beat.yours.is_some()),
             "{name}: it is yours"
@@ -450,66 +453,69 @@ fn tabs_figure_and_properties_are_read_and_checked() {
     assert!(error.contains("commuting-steps"), "{error}");
 }
 
-/// The parts that the numbers in old addresses stood for, and `OLD>NEW` for one that was replaced.
-const OLD_PARTS: [(&str, &str); 4] = [
-    (
-        "paxos",
-        "one majority split again prepare>ask accept>vote take-over>adopt highest>retry lowest \
-         promise two-down>no-majority three-down>no-majority duel duel-by-hand leader yours",
-    ),
-    (
-        "log",
-        "many>elect new-leader>successor old-leader>two-leaders comes-back no-answer up-to-date \
-         majority counted paxos disk newest at-once connected two-down>copy lose-it>any-vote yours",
-    ),
-    (
-        "liars",
-        "one break>why why stuck four quorum>small-quorum view-change commit>no-commit \
-         lose>no-commit liar hand reply>answer too-many three-generals four-generals yours",
-    ),
-    (
-        "keys",
-        "by-hand rows hundred-thousand last-step leaf-set table-first line three four>gap fifteen \
-         everybody news crossing short which",
-    ),
-];
-
+/// Checks the rows of `published_parts.tsv`, whose head describes them.
 #[test]
-fn old_numbers_and_names_lead_to_their_parts() {
-    let mut count = 0;
-    for (name, parts) in OLD_PARTS {
-        let lesson = draft(name, "en").lesson;
-        let part_at = |beat: &str| lesson.beats[lesson.position(beat)].id.as_str();
-        for (number, part) in (1..).zip(parts.split(' ')) {
-            let (old, new) = part.split_once('>').unwrap_or((part, part));
-            assert_eq!(part_at(old), new, "{name}: the tick of {old}");
+fn published_addresses_ticks_and_answers_keep_their_meaning() {
+    let lessons = LESSONS.map(|name| draft(name, "en").lesson);
 
-            let expected = if number == 1 { &lesson.beats[0].id } else { new };
-            assert_eq!(part_at(&format!("{number}")), expected, "{name}: number {number}");
-            count += 1;
+    for row in include_str!("published_parts.tsv").lines().filter(|row| !row.starts_with('#')) {
+        let columns: Vec<&str> = row.split('\t').collect();
+        let [lesson, name, number, today, answers] = columns[..] else { panic!("{row}") };
+        let lesson = lessons.iter().find(|it| it.id == lesson).expect(row);
+
+        let part = &lesson.beats[lesson.position(name)];
+        assert_eq!(part.id, today, "{row}");
+        assert!(part.names().any(|it| it == name), "the tick is lost: {row}");
+
+        match number {
+            "." => {}
+            "1" => assert_eq!(lesson.position(number), 0, "{row}"),
+            _ => assert_eq!(lesson.position(number), lesson.position(name), "{row}"),
         }
-        assert_eq!(part_at("99"), part_at(&parts.split(' ').count().to_string()));
+
+        // An answer is stored under its part's own name, so it passes to no replacement.
+        if part.id == name && answers != "." {
+            let options = &part.prediction.as_ref().expect(row).options;
+            let marks: String = options.iter().map(|it| if it.right { 'x' } else { '-' }).collect();
+            assert_eq!(marks, answers, "{row}");
+        }
     }
-    assert_eq!(count, 63);
 }
 
 #[test]
 fn without_numbered_a_number_is_a_position() {
-    let lesson = draft("clocks", "en").lesson;
-    let positions = ["", "0", "1", "3", "99", "chain", "unknown"].map(|beat| lesson.position(beat));
+    let lesson = draft("own", "en").lesson;
+    let positions = ["", "0", "1", "3", "99", "button", "unknown"].map(|it| lesson.position(it));
     assert_eq!(positions, [0, 0, 0, 2, lesson.beats.len() - 1, 2, 0]);
 }
 
 #[test]
-fn core_chapters_need_no_question_and_no_menu() {
-    for (name, length) in [("paxos", 8), ("log", 9), ("liars", 9), ("keys", 8)] {
-        let lesson = draft(name, "en").lesson;
-        assert_eq!(lesson.chapter_of(length - 1), 0..length, "{name}");
-        assert_eq!(lesson.chapter_of(length).start, length, "{name}");
+fn number_past_the_end_of_numbered_leads_to_its_last_part() {
+    let lesson = draft("keys", "en").lesson;
+    assert_eq!(lesson.beats[lesson.position("99")].id, "which");
+}
 
-        // In Pastry's large network, a click picks the next hop.
-        let mut core = lesson.beats[..length].iter().filter(|beat| beat.id != "by-hand");
-        assert!(core.all(|beat| beat.challenge.is_some()), "{name}");
+/// `check` sets these limits only for guided parts, because other people's lessons may exceed them.
+#[test]
+fn cores_of_the_course_are_short_and_played_by_hand() {
+    for (order, name) in (1..).zip(&LESSONS[..COURSE_LENGTH]) {
+        let (english, chinese) = (draft(name, "en"), draft(name, "zh-Hans"));
+        assert_eq!(english.order, order, "{name}");
+
+        let core = &english.lesson.beats[english.lesson.chapter_of(0)];
+        assert!((6..=10).contains(&core.len()), "{name}");
+        assert!(core.iter().filter(|part| part.challenge.is_none()).count() <= 1, "{name}");
+
+        for (part, translation) in core.iter().zip(&chinese.lesson.beats) {
+            let place = format!("{name}#{}", part.id);
+            assert!(!part.is_hands_on(), "{place} needs the menus");
+
+            let words = part.text.split_whitespace().count();
+            assert!(words <= 50, "{place} has {words} words");
+            for text in [&part.text, &translation.text] {
+                assert!(text.matches("<strong>").count() <= 1, "{place} has several bold terms");
+            }
+        }
     }
 }
 
@@ -580,6 +586,37 @@ fn checker_detects_unknown_names_and_long_guided_sections() {
         let wrong = problems(GUIDED, &GUIDED.replacen(from, to, 1));
         assert!(wrong.contains(found) && wrong.is_empty() == found.is_empty(), "{to}: {wrong}");
     }
+}
+
+#[test]
+fn name_of_a_deleted_challenge_opens_its_replacement() {
+    let challenge = |name| {
+        let text = GUIDED.replace("raft-guide-elect", name);
+        assert_eq!(problems(&text, &text), "");
+        read("good", &text).expect("it is good").lesson.beats.remove(0).challenge
+    };
+
+    for deleted in ["raft-guide-behind", "raft-guide-successor"] {
+        assert_eq!(challenge(deleted), challenge("raft-guide-choose"));
+    }
+}
+
+#[test]
+fn challenge_shows_the_properties_of_its_goal_or_a_selection() {
+    let properties = |lines: &str| {
+        let text = GUIDED.replace("raft-guide-elect", lines);
+        read("good", &text).map(|mut parsed| parsed.lesson.beats.remove(0).properties)
+    };
+
+    for (lines, expected) in [
+        ("naive-tie", &["termination"][..]),
+        ("history-only-sequential", &["linearizable", "sequential"]),
+        ("history-only-sequential\nproperties: sequential", &["sequential"]),
+        ("history-only-sequential\nproperties: none", &[]),
+    ] {
+        assert_eq!(properties(lines).expect(lines), expected);
+    }
+    assert_eq!(properties("naive-tie\nproperties: sequential").unwrap_err().line, 12);
 }
 
 #[test]

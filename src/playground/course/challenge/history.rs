@@ -18,10 +18,18 @@ use bivalent_wire::{
 /// The entries of `gallery/history/challenges.toml`.
 const CHALLENGES: &[ChallengeSpec] = include!(concat!(env!("OUT_DIR"), "/history_challenges.rs"));
 
-/// Returns the challenges in the order of their ladder.
+fn named(name: &str) -> Option<&'static ChallengeSpec> {
+    CHALLENGES.iter().find(|spec| spec.name == name)
+}
+
+/// Returns the listed challenges in the order of their ladder.
 pub(crate) fn specs() -> Option<Vec<&'static ChallengeSpec>> {
-    let find = |name: &&str| CHALLENGES.iter().find(|spec| spec.name == *name);
-    LadderSpec::named(lab::NAME)?.challenges.iter().map(find).collect()
+    LadderSpec::named(lab::NAME)?.challenges.iter().copied().map(named).collect()
+}
+
+/// Returns the challenge at a position of the ladder, listed or not.
+pub(crate) fn spec_at(index: u32) -> Option<&'static ChallengeSpec> {
+    named(LadderSpec::named(lab::NAME)?.names().nth(index as usize)?)
 }
 
 /// A challenge by which a history is judged.
@@ -42,7 +50,7 @@ impl HistoryChallenge {
 
     /// Finds a challenge by its position in the ladder.
     pub fn find(index: u32) -> Option<Self> {
-        let spec = *specs()?.get(index as usize)?;
+        let spec = spec_at(index)?;
         let start = HistoryEditor::of_fragment(&LinkFragment::read(spec.start).ok()?).ok()?;
         Some(Self { index, spec, start_view: start.view(Language::English), start })
     }

@@ -13,7 +13,9 @@ mod ring;
 mod scene;
 mod verdict;
 
-pub(crate) use history::{HistoryChallenge, specs as history_challenges};
+pub(crate) use history::{
+    HistoryChallenge, spec_at as history_challenge_at, specs as history_challenges,
+};
 
 use crate::{Link, OpenError, Session, open_at_link_step, salvage};
 use attempt::Attempt;

@@ -1,13 +1,11 @@
 //! Validates a parsed lesson against its runs and across its languages.
 
 use super::markdown::plain_text;
-use super::read::ParsedLesson;
-use crate::challenge::history_challenges;
+use super::read::{ParsedLesson, spec_of};
 use crate::{Condition, ConditionFacts, Link, open};
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{OverlayKind, OverlaySession};
 use bivalent_protocols::AnyProtocol;
-use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
@@ -48,6 +46,7 @@ struct SectionStructure<'a> {
     replaces: &'a [String],
     challenge: Option<&'a SectionChallenge>,
     rules: &'a [String],
+    properties: &'a [String],
     run: Option<&'a str>,
     until: Option<u32>,
     does: Option<&'a str>,
@@ -71,6 +70,7 @@ fn structure(beat: &LessonSection) -> SectionStructure<'_> {
         replaces: &beat.replaces,
         challenge: beat.challenge.as_ref(),
         rules: &beat.rules,
+        properties: &beat.properties,
         run: beat.run.as_deref(),
         until: beat.until,
         does: beat.does.as_deref(),
@@ -129,15 +129,6 @@ fn check_names(lesson: &Lesson) -> Vec<String> {
         }
     }
     problems
-}
-
-fn spec_of(
-    SectionChallenge { ladder, index, .. }: &SectionChallenge,
-) -> Option<&'static ChallengeSpec> {
-    match ladder.as_str() {
-        lab::NAME => history_challenges()?.get(*index as usize).copied(),
-        _ => LadderSpec::named(ladder)?.challenge(*index),
-    }
 }
 
 /// Checks the rules and the limits of a section with a challenge. The challenge has its own tests.

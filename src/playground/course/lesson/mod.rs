@@ -58,7 +58,8 @@
 //!   conditions (their grammar is in [`wire`](bivalent_wire)'s `condition`), a hint, and a solution
 //!   with which the build verifies that it is solvable.
 //! * `challenge` names a challenge that supplies the run, the task and the verdict instead, and
-//!   `rules` the rules that appear after its first move. `chapter` starts a chapter.
+//!   `rules` the rules that appear after its first move. `properties` selects the properties to
+//!   show among those of its goal. `chapter` starts a chapter.
 //! * `replaces`, and `numbered` in the front matter, keep old addresses and progress working after
 //!   sections are deleted or moved.
 //! * The rest is Markdown without HTML. A link points to a step (`@12`), a challenge

@@ -3,7 +3,9 @@
 use super::error::LessonError;
 use super::markdown::{inline_html, markdown_to_html};
 use crate::Condition;
-use bivalent_protocols::shared::challenge::LadderSpec;
+use crate::challenge::history_challenge_at;
+use bivalent_history::lab;
+use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};
 use bivalent_wire::{
     AnswerOption, Lesson, LessonSection, LessonTask, Prediction, SectionChallenge, TaskGoal,
 };
@@ -17,7 +19,8 @@ const MAX_COLUMNS: usize = 100;
 const MAX_FOCUS_STEP: u32 = 10_000;
 
 /// The keys that a section with a challenge may have. The challenge supplies the rest.
-const KEYS_BESIDE_CHALLENGE: [&str; 4] = ["challenge", "rules", "chapter", "replaces"];
+const KEYS_BESIDE_CHALLENGE: [&str; 5] =
+    ["challenge", "rules", "properties", "chapter", "replaces"];
 
 /// A parsed lesson, with the data that only the build needs.
 #[derive(Clone, Debug, PartialEq)]
@@ -90,7 +93,41 @@ fn names(text: &str) -> Vec<String> {
 fn challenge(line: usize, name: &str) -> Result<SectionChallenge, LessonError> {
     let (ladder, index) = LadderSpec::locate(name)
         .ok_or_else(|| LessonError::at(line, format!("there is no challenge `{name}`")))?;
+
+    // The file may use the name of a deleted challenge, but the page knows only the current one.
+    let name = ladder.names().nth(index as usize).unwrap_or(name);
     Ok(SectionChallenge { name: name.to_owned(), ladder: ladder.name.to_owned(), index })
+}
+
+pub(super) fn spec_of(
+    SectionChallenge { ladder, index, .. }: &SectionChallenge,
+) -> Option<&'static ChallengeSpec> {
+    match ladder.as_str() {
+        lab::NAME => history_challenge_at(*index),
+        _ => LadderSpec::named(ladder)?.challenge(*index),
+    }
+}
+
+/// Returns the properties that a challenge's goal is about.
+fn goal_properties(challenge: &SectionChallenge) -> Option<Vec<String>> {
+    let goal: Condition = spec_of(challenge)?.condition.parse().ok()?;
+
+    // An outcome says whether the processes get stuck, but names no property.
+    let termination = goal.tests_outcome().then_some("termination");
+    Some(goal.properties().chain(termination).map(str::to_owned).collect())
+}
+
+/// Parses the value of `properties`, which selects some of the `known` ones.
+fn select_properties(
+    line: usize,
+    text: &str,
+    known: &[String],
+) -> Result<Vec<String>, LessonError> {
+    let selected = if text == "none" { Vec::new() } else { names(text) };
+    match selected.iter().find(|name| !known.contains(name)) {
+        Some(name) => Err(LessonError::at(line, format!("no condition here names `{name}`"))),
+        None => Ok(selected),
+    }
 }
 
 /// Parses the name of a view or a figure.
@@ -165,6 +202,7 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
     let mut beat =
         LessonSection { id: id.to_owned(), title: title.to_owned(), ..LessonSection::default() };
     let mut shows = None;
+    let mut selection = None;
     let fields: Fields<'_> = lines[1..].iter().map_while(|line| field(*line)).collect();
     for &(line, name, value) in &fields {
         match name {
@@ -172,6 +210,7 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
             "replaces" => beat.replaces = names(value),
             "challenge" => beat.challenge = Some(challenge(line, value)?),
             "rules" => beat.rules = names(value),
+            "properties" => selection = Some((line, value)),
             "run" => beat.run = Some(value.to_owned()),
             "until" => beat.until = Some(number(line, value)?),
             "does" => beat.does = Some(value.to_owned()),
@@ -186,7 +225,7 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
             "focus" => beat.focus.steps = steps(line, value)?,
             _ => {
                 let what = "expected run, until, does, look, shows, view, tabs, figure, focus, \
-                            challenge, rules, chapter or replaces";
+                            challenge, rules, properties, chapter or replaces";
                 return Err(LessonError::at(line, what));
             }
         }
@@ -215,6 +254,10 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
     let conditions = shows.iter().chain(goals).filter_map(|text| text.parse::<Condition>().ok());
     for condition in conditions {
         beat.properties.extend(condition.properties().map(str::to_owned));
+    }
+    beat.properties.extend(beat.challenge.as_ref().and_then(goal_properties).unwrap_or_default());
+    if let Some((line, text)) = selection {
+        beat.properties = select_properties(line, text, &beat.properties)?;
     }
     Ok((beat, shows))
 }
