@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import { smallEngineFor, unpacked } from "../../www/engines.js";
 import { accessible } from "./axe.mjs";
+import { nextPart } from "./lesson.mjs";
 import { openList } from "./navigation.mjs";
 import { chromium, engineTable, ready, until } from "./support.mjs";
 
@@ -154,7 +155,7 @@ test("a first visitor goes to Raft, Chord, an exercise and through the PBFT less
   for (const [index, part] of parts.entries()) {
     await title.filter({ hasText: part }).waitFor();
     await page.locator(".card-picture :is(.stage, .diagram-room, .ledger, .quorums)").first().waitFor();
-    if (index + 1 < parts.length) await page.locator(".lesson-next").click();
+    if (index + 1 < parts.length) await nextPart(page);
   }
   assert.equal(loads, 1);
 });

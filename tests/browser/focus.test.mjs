@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { showView } from "./frame.mjs";
 import { headerTab } from "./navigation.mjs";
-import { goToPart } from "./lesson.mjs";
+import { goToPart, playPart } from "./lesson.mjs";
 import { chromium, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce", panels: "" };
@@ -36,11 +36,10 @@ test("n and f change only the picture, and Run it opens the violation that it pr
 
 test("a lesson part opens its view, and the reader's own tab lasts until the next part", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=liars&beat=four", still);
+  const page = await open("?lesson=liars&beat=why", still);
   await openTab(page, "Quorums");
   await page.getByRole("tab", { name: "Network" }).click();
-  await page.locator(".answer").first().click();
-  await page.locator(".reveal").waitFor();
+  await playPart(page);
   await openTab(page, "Network");
   await page.locator(".lesson-next.primary").click();
   await openTab(page, "Phases");
@@ -101,7 +100,7 @@ test("a few keys lead from the home page to an injected bug, and no action loses
   await page.locator(".scenario-list").waitFor({ state: "detached" });
   await hasFocus(page, ".scenarios-button");
 
-  const lesson = await open("?lesson=clocks", still);
+  const lesson = await open("?lesson=clocks&beat=total", still);
   await lesson.locator(".answer").first().press("Enter");
   await lesson.locator(".reveal").waitFor();
   await hasFocus(lesson, ".lesson :not(:disabled)");

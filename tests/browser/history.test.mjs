@@ -18,12 +18,12 @@ test("the way back leads from a lesson to the run that was open, with all that w
   await crashed(page, 1);
   const before = await link(page);
   await openList(page, "Lessons");
-  await page.locator(".lesson-list .scenario", { hasText: /^Lamport clocks/ }).click();
+  await page.locator(".course-path button", { hasText: "Logical clocks" }).click();
   await beat(page).waitFor();
   // The previous run stays until the engine for the lesson has loaded.
   await isDown(page).waitFor({ state: "detached" });
   await page.locator(".lesson-next").click();
-  await until(() => page.url().endsWith("beat=message"), "the next part's address");
+  await until(() => page.url().endsWith("beat=before"), "the next part's address");
 
   await back(page);
   await isDown(page).waitFor();
@@ -32,7 +32,7 @@ test("the way back leads from a lesson to the run that was open, with all that w
 
   await page.goForward();
   await beat(page).waitFor();
-  assert.match(page.url(), /lesson=clocks&beat=message$/, "the lesson where it was left");
+  assert.match(page.url(), /lesson=clocks&beat=before$/, "the lesson where it was left");
 });
 
 test("the way back leads from a lesson to the first page, and closes a menu before it leads anywhere", async (t) => {
@@ -47,7 +47,7 @@ test("the way back leads from a lesson to the first page, and closes a menu befo
 
   const puzzle = await link(page);
   await chooseTab(page, "Lessons");
-  await page.locator(".lesson-list .scenario", { hasText: /^Lamport clocks/ }).tap();
+  await page.locator(".course-path button", { hasText: "Logical clocks" }).tap();
   await beat(page).waitFor();
   await back(page);
   await beat(page).waitFor({ state: "detached" });
@@ -73,7 +73,7 @@ test("a lesson that arrives after the user has gone back changes nothing", async
       return bytes;
     };
   });
-  await page.locator(".lesson-list .scenario", { hasText: /^Lamport clocks/ }).click();
+  await page.locator(".course-path button", { hasText: "Logical clocks" }).click();
   await until(() => page.evaluate(() => "release" in globalThis), "the lesson's file");
   await back(page);
   await until(() => !page.url().includes("lesson="), "the run's address");

@@ -30,16 +30,8 @@ export async function goToPart(page, lesson, name, language = "en") {
   await beat(page, parts[index].title);
 }
 
-/** Wins the part's challenge with its own solution. The page must prefer reduced motion. */
-export async function showSolution(page) {
-  // A challenge whose run plays offers its hint only after a miss.
-  const challenge = await page.evaluate(async () => (await globalThis.bivalent.view())?.challenge);
-  if (challenge?.waits === false) await page.locator('[data-process="1"] .body-of').click();
-
-  await page.getByRole("button", { name: /^(Hint|提示)$/ }).click();
-  await page.getByRole("button", { name: /^(Show me|演示给我看)$/ }).click();
-  await page.locator(".sentence.is-solved").waitFor();
-}
+/** Presses the button that leads to the following part of the same lesson. */
+export const nextPart = (page) => page.locator(".lesson-deeper, .lesson-next").first().click();
 
 /** Waits until the part with this title is shown with its run. */
 export async function beat(page, title) {

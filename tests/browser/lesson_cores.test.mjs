@@ -1,42 +1,36 @@
-// The first chapters of Paxos, Raft, PBFT and Pastry, in which the reader runs the algorithm by hand.
+// The course: the first chapters of ten lessons, in which the reader acts on the picture.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { beat, beats, idle, part, showSolution } from "./lesson.mjs";
-import { chromium, sample, until } from "./support.mjs";
+import { beat, beats, goToPart, part, playPart } from "./lesson.mjs";
+import { FINGER, MOUSE, challengeOf, makeMove, settle, win } from "./moves.mjs";
+import { NOT_IN_DRAFT, chromium, ready, sample } from "./support.mjs";
 
 const DESK = { viewport: { width: 1440, height: 900 } };
 const PHONE = { viewport: { width: 390, height: 664 }, touch: true };
 
-const CORES = [["log", 9], ["liars", 9], ["paxos", 8], ["keys", 8]];
-const WAYS = [
-  ["by touch", PHONE, (target) => target.tap()],
-  ["with a mouse", DESK, (target) => target.click()],
-  ["by keyboard", DESK, (target) => target.press("Enter")],
-];
+const COURSE = ["clocks", "registers", "failures", "consensus", "paxos", "adversary", "log", "liars", "keys", "slices"];
+
+/** Losing moves, by challenge. */
+const MISTAKES = {
+  "lamport-concurrent": "ask.2.send.3",
+  "history-new-then-old": "set.1.1.r1.4-12",
+  "failures-amnesia": "crash.0;recover.0",
+  "naive-guide-invent": "next.2-2",
+  "flp-guide-other": "next.0-6",
+  "raft-guide-choose": "fire.1-4",
+  "pastry-find-owner": "crash.11",
+  "one-hop-second-try": "crash.9",
+};
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
-const challengeOf = (page) => page.evaluate(async () => (await bivalent.view()).challenge);
 const ticks = (page) => page.locator(".lesson-turn option", { hasText: "✓" }).count();
 
-/** Returns the button or the message that makes the next move of a guided challenge. */
-async function nextTarget(page) {
-  const view = await page.evaluate(() => bivalent.view());
-  const { click, next_move: { gesture } } = view.challenge;
-  const [verb, id] = gesture.split(".");
-  if (verb === "next" && !click) return page.locator(`[data-message="${id}"] .body-of`);
-
-  const process = click ? click.acts.indexOf(gesture) : Number.parseInt(id);
-  return page.locator(`.stage-button[aria-label*="${view.processes[process].name}"]`);
-}
-
-async function runByHand(page, press) {
-  for (let moves = 1; !(await challengeOf(page)).verdict; moves += 1) {
-    await press(await nextTarget(page));
-    await until(async () => (await challengeOf(page)).spent === moves, `move ${moves}`);
-    await idle(page);
-  }
+/** Returns the parts of a lesson's first chapter. */
+function core(lesson, language = "en") {
+  const parts = beats(lesson, language);
+  return parts.slice(0, parts.findIndex(({ source }, index) => index > 0 && /^chapter: /m.test(source)));
 }
 
 /** Returns the classes of the boxes that would have to be scrolled. */
@@ -45,43 +39,91 @@ const overflowing = (page) =>
     all.filter((it) => it.scrollHeight > it.clientHeight + 1).map((it) => it.className || it.parentElement.className),
   );
 
-const all = CORES.flatMap((core) => WAYS.map((way) => [...core, ...way]));
-for (const [lesson, length, how, device, press] of sample(all, all.length)) {
-  test(`the core of "${lesson}" is finished ${how}, from the home page`, async (t) => {
+async function finishPart(page, input, { name, challenge }) {
+  await settle(page);
+  assert.deepEqual(await overflowing(page), [], `${name} as it begins`);
+  if (!challenge) return playPart(page);
+
+  if (challenge in MISTAKES) {
+    await makeMove(page, input, MISTAKES[challenge]);
+    await page.locator(".sentence.is-missed").waitFor();
+    await input.press(button(page, /^(Try again|再试一次)$/));
+    await page.locator(".sentence.is-missed").waitFor({ state: "detached" });
+  }
+
+  await win(page, input);
+  const { is_guided, repair } = await challengeOf(page);
+  if (is_guided) assert.deepEqual(await overflowing(page), [], `${name} at its end`);
+  if (repair) await input.press(button(page, repair));
+}
+
+const WAYS = [
+  ["by touch in Chinese", { ...PHONE, language: "zh-CN" }, FINGER, "zh-Hans"],
+  ["with a mouse in English", DESK, MOUSE, "en"],
+];
+
+for (const [how, device, input, language] of sample(WAYS, WAYS.length)) {
+  test(`the ten cores are finished ${how}`, async (t) => {
     const { open } = await chromium(t);
-    const page = await open("", { ...device, simple: true, reducedMotion: "reduce" });
-    await page.locator("#skeleton").waitFor({ state: "detached" });
-    await press(page.locator(`[data-lesson="${lesson}"]`));
+    const page = await open("?tab=lessons", { ...device, reducedMotion: "reduce" });
+    await input.press(button(page, /^(Start|开始学习)$/));
 
-    for (const [index, { name, title, challenge }] of beats(lesson).slice(0, length).entries()) {
-      await beat(page, title);
-      assert.ok(page.url().endsWith(`?lesson=${lesson}&beat=${name}`), page.url());
-      assert.equal(await page.locator(".lesson-count > span").innerText(), `${index + 1} of ${length}`);
-      assert.equal(await ticks(page), index);
-
-      if (!challenge) {
-        for (const node of [846, 823, 824]) await press(page.locator(`.hand .entry[data-node="${node}"]`).first());
-      } else if ((await challengeOf(page)).is_guided) {
-        assert.deepEqual(await overflowing(page), [], `${name} as it begins`);
-        await runByHand(page, press);
-        assert.deepEqual(await overflowing(page), [], `${name} at its end`);
-      } else {
-        // The tests of the challenges make these moves.
-        await showSolution(page);
-        if ((await challengeOf(page)).repair) await press(page.locator(".sentence-buttons .way-on"));
+    for (const lesson of COURSE) {
+      for (const [index, current] of core(lesson, language).entries()) {
+        await beat(page, current.title);
+        assert.ok(page.url().endsWith(`?lesson=${lesson}&beat=${current.name}`), page.url());
+        assert.equal(await ticks(page), index);
+        await finishPart(page, input, current);
+        await input.press(page.locator(".lesson-next.primary"));
       }
-
-      await page.locator(".lesson-next.primary").waitFor();
-      if (index === 0) await accessible(page);
-      if (index + 1 < length) await press(page.locator(".lesson-next"));
     }
-
-    await button(page, "Play").and(page.locator(".lesson-play")).waitFor();
-    await press(button(page, "Go deeper"));
-    await beat(page, beats(lesson)[length].title);
-    assert.match(await page.locator(".lesson-count > span").innerText(), /^1 of/);
+    await page.locator(".course-path > .is-finished").nth(COURSE.length - 1).waitFor();
   });
 }
+
+test("every guided part is won by keyboard, and fits a phone in English", NOT_IN_DRAFT, async (t) => {
+  const { open } = await chromium(t);
+  const keyboard = { ...MOUSE, press: (target) => target.press("Enter") };
+  for (const lesson of COURSE) {
+    const page = await open(`?lesson=${lesson}`, { ...PHONE, reducedMotion: "reduce" });
+    for (const guided of core(lesson).filter(({ challenge }) => challenge?.includes("-guide-"))) {
+      await goToPart(page, lesson, guided.name);
+      await finishPart(page, keyboard, guided);
+    }
+    await page.release();
+  }
+});
+
+test("the home page continues the course, whose parts show only their own properties", async (t) => {
+  const { open } = await chromium(t);
+  const before = (page) => page.addInitScript(() => (localStorage["bivalent.lesson.consensus"] ??= "log;decide,log,machine;"));
+  const page = await open("", { reducedMotion: "reduce", before });
+  await ready(page);
+  await page.getByRole("link", { name: "Continue: Consensus, 4 of 7" }).click();
+  await beat(page, part("consensus", "valid").title);
+  assert.deepEqual(await page.locator(".card .lane-title").allTextContents(), ["validity"]);
+  await win(page, MOUSE);
+  await page.locator(".guided-reason", { hasText: "X and Y differ, so it falls back on 0." }).waitFor();
+  await accessible(page);
+
+  await goToPart(page, "consensus", "tie");
+  await button(page, "Go deeper").click();
+  await beat(page, part("consensus", "uniform").title);
+});
+
+test("a phone's pictures show what the text names", async (t) => {
+  const { open } = await chromium(t);
+  for (const [address, selector, hasText] of [
+    ["log&beat=behind", ".lesson-log", "cmd 7"],
+    ["log&beat=catch-up", ".token .said", "cmd 9"],
+    ["paxos&beat=rival", ".token .said", "6"],
+    ["liars&beat=confirm", ".glance", "prepared"],
+  ]) {
+    const page = await open(`?lesson=${address}`, { ...PHONE, reducedMotion: "reduce" });
+    await page.locator(selector, { hasText }).first().waitFor();
+    await page.release();
+  }
+});
 
 test("rules follow the first click, Undo takes back a batch, and a reload keeps the part and its tick", async (t) => {
   const { open } = await chromium(t);
@@ -98,7 +140,7 @@ test("rules follow the first click, Undo takes back a batch, and a reload keeps 
   await batches.nth(3).waitFor();
   assert.equal((await challengeOf(page)).spent, 0);
 
-  await runByHand(page, (target) => target.click());
+  await win(page, MOUSE);
   await page.locator(".lesson-next.primary:focus").waitFor();
   await page.reload();
   await beat(page, title);

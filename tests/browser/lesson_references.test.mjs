@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LESSONS, beat, beats, playPart } from "./lesson.mjs";
+import { LESSONS, beat, beats, nextPart, playPart } from "./lesson.mjs";
 import { chromium, sample } from "./support.mjs";
 
 /** Capitalized words in italics that name no control, or an item of a menu that the text names too. */
@@ -61,7 +61,7 @@ for (const lesson of sample(LESSONS, 8)) {
     const page = await open(`?lesson=${lesson}`, { reducedMotion: "reduce", viewport: { width: 1280, height: 720 } });
     const problems = [];
     for (const [index, { title, source }] of beats(lesson).entries()) {
-      if (index > 0) await page.locator(".lesson-next").click();
+      if (index > 0) await nextPart(page);
       await beat(page, title);
       const answers = source.match(/^- \[[ x]\]/gm) ?? [];
       if ((await visibleNames(page, ".answer")).length < answers.length) problems.push(`${index + 1}: an answer`);

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { beat, beats, idle, openTab, playPart, showSolution } from "./lesson.mjs";
+import { beat, beats, idle, nextPart, openTab, playPart } from "./lesson.mjs";
+import { MOUSE, win } from "./moves.mjs";
 import { act, handle } from "./story.mjs";
 import { chromium, sample, until } from "./support.mjs";
 
@@ -43,9 +44,9 @@ for (const [lesson, tasks, device] of sample([["failures", {}, PHONE], ["adversa
     const page = await open(`?lesson=${lesson}`, { ...device, reducedMotion: "reduce" });
     const parts = beats(lesson);
     for (const [index, { name, title, challenge, source }] of parts.entries()) {
-      if (index > 0) await page.locator(".lesson-next").click();
+      if (index > 0) await nextPart(page);
       await beat(page, title);
-      await (challenge ? showSolution(page) : playPart(page));
+      await (challenge ? win(page, MOUSE) : playPart(page));
       if (!source.includes("### do")) continue;
       assert.equal(await isSolved(page), false, title);
       await tasks[name](page);

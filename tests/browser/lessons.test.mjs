@@ -3,29 +3,29 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { point } from "./diagram.mjs";
 import { beat, beats, goToPart, idle, openTab, part, playPart, step, stepIs, switchScreen } from "./lesson.mjs";
 import { chooseTab, headerTab, openList } from "./navigation.mjs";
 import { NOT_IN_DRAFT, chromium, firefox, patience, until } from "./support.mjs";
 
 const completed = (page) => page.locator(".lesson-turn option", { hasText: "✓" });
+const lastStep = (lesson, name) => Number(/^until: (\d+)/m.exec(part(lesson, name).source)[1]);
 const met = (page) => page.locator(".met", { hasText: "Done!" });
 
 test("a prediction is asked before the run reveals, and the engine says when a task is met", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=paxos&beat=one", { reducedMotion: "reduce" });
-  await beat(page, "Leave it to one");
+  const page = await open("?lesson=paxos&beat=majority", { reducedMotion: "reduce" });
+  await beat(page, "Majority quorums");
   assert.equal(await page.locator(".reveal").count(), 0, "nothing is revealed yet");
-  await page.getByRole("button", { name: "No.", exact: true }).click();
-  await page.locator(".reveal", { hasText: "it is gone" }).waitFor();
-  await until(async () => (await step(page)) === 6, "the run to show what the text says");
+  await page.locator(".answer").first().click();
+  await page.locator(".reveal").waitFor();
+  await stepIs(page, lastStep("paxos", "majority"));
   assert.equal(await completed(page).count(), 1);
   await page.getByRole("button", { name: "Next", exact: true }).click();
-  await beat(page, "Majority quorums");
-  assert.match(page.url(), /lesson=paxos&beat=majority$/, "each beat has its own address");
+  await beat(page, part("paxos", "again").title);
+  assert.match(page.url(), /lesson=paxos&beat=again$/, "each beat has its own address");
 
-  await page.goto(page.url().replace("paxos&beat=majority", "consensus&beat=break-validity"));
-  await beat(page, "Violate validity");
+  await page.goto(page.url().replace("paxos&beat=again", "dht&beat=stranded"));
+  await beat(page, "A stranded node");
   const goals = page.locator(".goal.verdict-holds");
   await page.keyboard.press("ArrowRight");
   assert.ok((await goals.count()) < 2, "the task is not met before it is begun");
@@ -41,18 +41,18 @@ test("an answer is judged at once, is still there on the way back, and is not in
   await beat(page, part("liars", "why").title);
   const header = page.locator("header.top");
   await header.locator(".top-place", { hasText: "PBFT" }).waitFor();
-  await goToPart(page, "liars", "four");
-  await page.getByRole("button", { name: "One at most." }).click();
+  await goToPart(page, "liars", "view-change");
+  await page.getByRole("button", { name: "says what it has prepared" }).click();
   await page.locator(".reveal.right").waitFor();
-  assert.match(await page.evaluate(() => localStorage["bivalent.lesson.liars"]), /four=1$/, "the answer's place in the file");
+  assert.match(await page.evaluate(() => localStorage["bivalent.lesson.liars"]), /view-change=2$/, "the answer's place in the file");
 
   // The text about a step waits for the run.
-  const later = page.locator('.lesson-beat [data-to="89"]');
+  const later = page.locator('.lesson-beat [data-to="65"]');
   assert.equal(await later.count(), 0);
   await page.locator(".lesson-next").click();
   await later.waitFor();
   await page.locator(".lesson-next").click();
-  await beat(page, part("liars", "view-change").title);
+  await beat(page, part("liars", "liar").title);
   assert.equal(await page.locator(".reveal").count(), 0);
   await page.getByRole("button", { name: "Back", exact: true }).click();
   await page.locator(".reveal").waitFor();
@@ -63,25 +63,25 @@ test("an answer is judged at once, is still there on the way back, and is not in
 test("progress is kept, and the lesson goes on in the other language", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=clocks&beat=3", { reducedMotion: "reduce" });
-  await beat(page, "Along a chain");
+  await beat(page, part("clocks", "before").title);
   await page.getByRole("button", { name: "中文" }).click();
-  await beat(page, "沿着链条");
+  await beat(page, part("clocks", "before", "zh-Hans").title);
   await page.reload();
-  await beat(page, "沿着链条");
+  await beat(page, part("clocks", "before", "zh-Hans").title);
   await switchScreen(page);
   await page.locator(".lesson").waitFor({ state: "detached" });
   await until(() => !page.url().includes("lesson="), "the address is the run's again");
   await chooseTab(page, "课程");
-  await beat(page, "沿着链条");
+  await beat(page, part("clocks", "before", "zh-Hans").title);
 });
 
 test("a text moves the run that it speaks of", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=paxos&beat=split", { reducedMotion: "reduce" });
-  await beat(page, "A split vote");
+  const page = await open("?lesson=paxos&beat=again", { reducedMotion: "reduce" });
+  await beat(page, part("paxos", "again").title);
   await playPart(page);
-  await page.getByRole("button", { name: "step 9", exact: true }).click();
-  await until(async () => (await step(page)) === 9, "step 9");
+  await page.getByRole("button", { name: "step 7", exact: true }).click();
+  await until(async () => (await step(page)) === 7, "step 7");
 });
 
 test("a lesson that there is not is told, and the page works without it", async (t) => {
@@ -99,7 +99,7 @@ test("a lesson can be read by everybody, at every size, in both themes and langu
     ["dark", "zh-CN", { width: 390, height: 844 }, true],
   ]) {
     const options = { theme, language, viewport, touch, reducedMotion: "reduce" };
-    const page = await open("?lesson=consensus&beat=2", options);
+    const page = await open("?lesson=consensus&beat=uniform", options);
     await page.locator(".answer").first().click();
     await page.locator(".reveal").waitFor();
     await accessible(page);
@@ -126,7 +126,7 @@ const places = (page) =>
   });
 
 for (const [viewport, touch, lesson, language] of [
-  [{ width: 1440, height: 900 }, false, "consensus", "en"],
+  [{ width: 1440, height: 900 }, false, "snapshot", "en"],
   [{ width: 1440, height: 900 }, false, "time", "zh-Hans"],
   [{ width: 390, height: 844 }, true, "faults", "zh-Hans"],
 ]) {
@@ -162,7 +162,7 @@ for (const [viewport, touch, lesson, language] of [
 test("what is revealed comes into view, also on a phone", async (t) => {
   const { open } = await chromium(t);
   const options = { viewport: { width: 390, height: 844 }, touch: true, reducedMotion: "reduce" };
-  const page = await open("?lesson=clocks&beat=1", options);
+  const page = await open("?lesson=clocks&beat=converse", options);
   await page.locator(".answer").last().click();
   await page.locator(".reveal").waitFor();
   const hidden = () =>
@@ -176,27 +176,36 @@ test("what is revealed comes into view, also on a phone", async (t) => {
   assert.ok(height > 150, "the diagram that the lesson speaks of is there too");
 });
 
-test("on a phone, the clocks lesson shows its answers, and a drag sends a message", async (t) => {
+test("a phone shows the question above the picture, which keeps its size while the run plays", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=clocks", { viewport: { width: 390, height: 664 }, touch: true, reducedMotion: "reduce" });
-  const parts = beats("clocks", "en");
-  const bottom = (selector) => page.locator(selector).last().evaluate((it) => it.getBoundingClientRect().bottom);
+  const page = await open("?lesson=log&beat=comes-back", { viewport: { width: 390, height: 664 }, touch: true });
+  await page.locator(".log-grid-room:not(.scrolls) .log-grid").waitFor();
+  const [question, card] = await Promise.all([".prediction > .prose", ".card"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(question.y + question.height <= card.y);
 
-  for (const { name, title } of parts.filter(({ source }) => source.includes("### predict"))) {
-    await goToPart(page, "clocks", name);
-    await until(async () => (await bottom(".answer")) <= (await bottom(".lesson-beat")), `the answers of "${title}"`);
+  const heights = await page.locator(".card-picture").evaluateHandle((picture) => {
+    const seen = new Set();
+    new ResizeObserver(() => seen.add(picture.clientHeight)).observe(picture);
+    return seen;
+  });
+  const start = await step(page);
+  await page.locator(".answer").first().tap();
+  await until(async () => (await step(page)) > start + 2, "a few steps");
+  assert.equal(await heights.evaluate((seen) => seen.size), 1);
+});
+
+test("a part's card is empty until its own run has opened", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lesson=consensus", { reducedMotion: "reduce" });
+  await page.locator(".stage").waitFor();
+  // The worker receives no further command.
+  await page.evaluate(() => void (Worker.prototype.postMessage = () => {}));
+  for (const name of ["valid", "uniform"]) {
+    const index = beats("consensus").findIndex((it) => it.name === name);
+    await page.locator(".lesson-turn select").selectOption(String(index));
+    await page.getByRole("heading", { name: part("consensus", name).title }).waitFor();
+    await page.locator(".card-picture").waitFor({ state: "hidden" });
   }
-
-  await goToPart(page, "clocks", "your-chain");
-  await page.locator(".task").waitFor();
-  await idle(page);
-  await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
-  const [from, to] = [await point(page, 0, 0), await point(page, 0, 1)];
-  await page.mouse.move(150, from.y);
-  await page.mouse.down();
-  await page.mouse.move(160, to.y, { steps: 4 });
-  await page.mouse.up();
-  await until(() => page.evaluate(async () => (await bivalent.link()).includes("ask.0.send.1")), "the message");
 });
 
 test("what is done by hand meets a task, and something else does not", async (t) => {
@@ -220,19 +229,21 @@ test("what is done by hand meets a task, and something else does not", async (t)
 
 test("the length of a lesson is seen, and what was finished is still finished another day", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=clocks&beat=1", { reducedMotion: "reduce" });
-  await beat(page, "Two events");
-  await page.locator(".lesson-turn", { hasText: "1 of 13" }).waitFor();
+  const page = await open("?lesson=clocks&beat=total", { reducedMotion: "reduce" });
+  await page.locator(".lesson-turn", { hasText: "7 of 7" }).waitFor();
   await page.locator(".answer").first().click();
   const done = completed(page);
-  await until(async () => (await done.count()) === 1, "the first step is ticked off");
+  await until(async () => (await done.count()) === 1, "the part is ticked off");
   await page.reload();
-  await beat(page, "Two events");
+  await beat(page, part("clocks", "total").title);
   assert.equal(await done.count(), 1);
+
   await openList(page, "Lessons");
-  const entry = page.locator(".lesson-list li", { hasText: "Lamport clocks" });
-  await entry.locator(".scenario-expect", { hasText: "1 of 13 parts done, 12 minutes" }).waitFor();
-  await page.locator(".lesson-list .scenario-expect", { hasText: /^14 parts, 14 minutes$/ }).waitFor();
+  await page.locator(".course-path [aria-current]", { hasText: /Logical clocks.*1 of 7 done/ }).waitFor();
+  await page.locator(".lesson-list .scenario-about", { hasText: /^14 parts$/ }).waitFor();
+  await accessible(page);
+  await page.getByRole("button", { name: "Continue: Logical clocks, 1 of 7" }).click();
+  await beat(page, part("clocks", "events").title);
 });
 
 const digits = (page) => page.locator(".hand-digits b");
@@ -354,9 +365,9 @@ test("Lesson starts on the visitor's subject, whose name stays in the header", a
   const subject = (hasText) => page.locator(".top-place", { hasText }).waitFor();
   await chooseTab(page, "Lesson");
   await beat(page, part("adversary", "blocked").title);
-  await goToPart(page, "adversary", "open");
+  await goToPart(page, "adversary", "both");
   await page.reload();
-  await beat(page, part("adversary", "open").title);
+  await beat(page, part("adversary", "both").title);
   await subject("Two-phase commit");
 
   // That visit has not moved the place at which the lesson's own subject resumes.
@@ -396,9 +407,8 @@ test("tab=lesson opens the algorithm's lesson, but keeps a particular run", asyn
 test("each figure of the FLP proof shows its conclusion only with the answer", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=adversary", { reducedMotion: "reduce", viewport: { width: 1280, height: 720 } });
-  for (const [index, conclusion] of [[5, "cannot tell"], [7, "The same configuration"], [8, "Already decided"]]) {
-    await page.locator(".lesson-turn select").selectOption(String(index));
-    await beat(page, beats("adversary")[index].title);
+  for (const [name, conclusion] of [["start", "cannot tell"], ["order", "The same configuration"], ["choice", "Already decided"]]) {
+    await goToPart(page, "adversary", name);
     assert.ok(!(await page.locator(".proof-figure").textContent()).includes(conclusion));
     await playPart(page);
     await page.locator(".proof-figure", { hasText: conclusion }).waitFor();
@@ -410,27 +420,27 @@ test("each figure of the FLP proof shows its conclusion only with the answer", a
 
 test("a presented lesson keeps its question, and a clicker moves by stops and parts", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=paxos&beat=split", { reducedMotion: "reduce", viewport: { width: 1280, height: 720 } });
-  await beat(page, "A split vote");
+  const page = await open("?lesson=paxos&beat=again", { reducedMotion: "reduce", viewport: { width: 1280, height: 720 } });
+  await beat(page, part("paxos", "again").title);
   // The lecturer has rehearsed.
   await playPart(page);
   await page.reload();
   await page.getByRole("button", { name: "Present" }).click();
   const asks = (name) => page.locator(".lecture").getByRole("heading", { name }).waitFor();
-  await asks("Will they agree?");
-  assert.equal(await page.locator(".answer:enabled").count(), 2);
+  await asks("What happens now?");
+  assert.equal(await page.locator(".answer:enabled").count(), 3);
   await accessible(page);
-  for (const [key, stop] of [["PageDown", 9], ["PageUp", 0], ["PageDown", 9], ["PageDown", 24]]) {
+  for (const [key, stop] of [["PageDown", 7], ["PageUp", 0], ["PageDown", 7], ["PageDown", 15]]) {
     await page.keyboard.press(key);
     await stepIs(page, stop);
     assert.equal(await page.locator(".answer-mark.verdict-holds").count(), stop === 0 ? 0 : 1);
   }
   await page.keyboard.press("PageDown");
-  await asks("What happens now?");
+  await asks(part("paxos", "lowest").title);
   await page.keyboard.press("PageUp");
-  await asks("Will they agree?");
+  await asks("What happens now?");
   await page.keyboard.press("Escape");
-  await beat(page, "A split vote");
+  await beat(page, part("paxos", "again").title);
 
   // In a guided part, the clicker makes the moves.
   await goToPart(page, "paxos", "vote");
@@ -444,7 +454,7 @@ test("a presented lesson keeps its question, and a clicker moves by stops and pa
 test("a lesson's link opens a challenge, and Back returns to the lesson", async (t) => {
   const { open } = await chromium(t);
   const parts = beats("registers", "en");
-  const page = await open(`?lesson=registers&beat=${parts.length}`, { reducedMotion: "reduce" });
+  const page = await open("?lesson=registers&beat=yours", { reducedMotion: "reduce" });
   await page.getByRole("link", { name: "read an old value from a replicated log" }).click();
   await page.getByRole("heading", { name: "Read the old value anyway." }).waitFor();
   await page.goBack();
@@ -453,14 +463,13 @@ test("a lesson's link opens a challenge, and Back returns to the lesson", async 
 
 test("after the last step the challenges and the other lessons are offered", async (t) => {
   const { open } = await chromium(t);
-  const last = beats("clocks", "en").length;
-  const page = await open(`?lesson=clocks&beat=${last}`, { reducedMotion: "reduce" });
+  const page = await open("?lesson=clocks&beat=yours", { reducedMotion: "reduce" });
   await beat(page, beats("clocks", "en").at(-1).title);
   await page.locator(".lesson-next", { hasText: "Challenges" }).click();
   await page.getByRole("heading", { name: "Give p2's first event the timestamp 5." }).waitFor();
   await page.goBack();
   await page.getByRole("button", { name: "All lessons" }).click();
-  await page.locator(".lesson-list .scenario", { hasText: /Consensus.*Agreement, validity, termination/s }).click();
+  await page.locator(".course-path button", { hasText: "Consensus" }).click();
   await beat(page, beats("consensus", "en")[0].title);
 });
 
@@ -531,5 +540,5 @@ test("a lesson is read in Firefox too: guess, see, formula, next", NOT_IN_DRAFT,
     page.evaluate(() => document.querySelector('.lesson-beat math[display="block"]')?.getBoundingClientRect().height);
   assert.ok((await height()) > 10, "a formula is drawn");
   await press(".lesson-next");
-  await until(() => page.url().endsWith("beat=split"), "the next beat's address");
+  await until(() => page.url().endsWith("beat=again"), "the next beat's address");
 });

@@ -31,7 +31,7 @@ const SCREENS = {
   lesson: {
     async enter(page) {
       await (await switcher(page)).locator(".switcher-more").getByRole("button", { name: /lessons/i }).click();
-      await page.locator(".lesson-index .scenario").first().click();
+      await page.locator(".course-path button").first().click();
     },
     mark: ".lesson-beat [data-process], .lesson-screen:has(.lesson-beat) .card-picture",
   },

@@ -86,7 +86,7 @@ for (const [name, browser] of Object.entries({ Chromium: chromium, Firefox: fire
 
     await t.test("a lesson and the editor open", async () => {
       await press(page, ".top .brand");
-      await press(page, '[data-lesson="paxos"]');
+      await press(page, "[data-course]");
       await shown(page, ".lesson-beat");
       await press(page, ".top .brand");
       await press(page, '.tiles [data-algorithm="own"]');

@@ -19,9 +19,9 @@ for (const viewport of sample(SIZES, 3)) {
     for (const [lesson, picture, language = "zh-CN"] of [
       ["adversary&beat=4", ".graph-panel"],
       ["adversary&beat=16", ".graph-panel", "en"],
-      ["clocks&beat=4", ".diagram-room"],
+      ["clocks&beat=yours", ".diagram-room"],
       ["dht&beat=kademlia", ".stage-room"],
-      ["registers&beat=4", ".lab-room"],
+      ["registers&beat=timeout", ".lab-room"],
       ["keys&beat=6", "canvas.over"],
     ]) {
       const options = { viewport, touch: true, reducedMotion: "reduce", language };

@@ -70,10 +70,10 @@ test("the app works before any other part is built", async (t) => {
   await t.test("the search box opens a lesson, whose question can be answered", async () => {
     await goHome(page);
     await page.keyboard.press("/");
-    await page.locator(".switcher input").fill("Leave it to one");
-    await page.locator(".results .scenario", { hasText: "Leave it to one" }).first().click();
-    await beat(page, "Leave it to one");
-    await button(page, "No.").click();
+    await page.locator(".switcher input").fill("Majority quorums");
+    await page.locator(".results .scenario", { hasText: "Majority quorums" }).first().click();
+    await beat(page, "Majority quorums");
+    await page.locator(".answer").first().click();
     await page.locator(".reveal").waitFor();
   });
 
