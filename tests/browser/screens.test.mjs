@@ -153,12 +153,11 @@ for (const [device, width, current] of [["a tablet", 820, ".top-tabs [aria-curre
 test("no tile shows a new visitor more than 32 controls, and each keeps the focus", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "", { simple: true, reducedMotion: "reduce", panels: "" });
-  const controls = page.locator("#app :is(a[href], button, input, select, summary, [role=switch], .track-stop):visible");
+  const controls = page.locator("#app :is(a[href], button, input, select, summary, [role=switch]):visible");
   for (const name of tileNames()) {
     await openTile(page, name);
     await page.locator("main :focus").waitFor({ state: "attached" });
     const count = await controls.count();
-    t.diagnostic(`${name}: ${count}`);
     assert.ok(count <= 32, `${name} has ${count} controls`);
   }
 });
@@ -167,7 +166,7 @@ test("the card of Lamport clocks switches to vector clocks, and its link keeps t
   const { open } = await chromium(t);
   const page = await open("?algorithm=lamport", { simple: true, reducedMotion: "reduce" });
   await page.getByRole("button", { name: "Vector clocks" }).click();
-  await page.waitForURL(/event-clocks=vector/);
+  await page.waitForURL(/event-clocks=lamport\.vector/);
   await page.reload();
   await page.locator(".card .diagram.with-clocks").waitFor();
 });

@@ -139,10 +139,13 @@ fn clock_switch(page: &PageContext, view: &RunView) -> Option<Html> {
         return None;
     }
 
-    let (session, clocks) = (page.session.clone(), view.clocks);
-    let onclick = move |_| session.show_clocks(ShownClocks { vector: !clocks.vector, ..clocks });
+    // The Lamport timestamps stay beside the vectors, because the sentences quote them.
+    let is_on = view.clocks.vector;
+    let toggled = ShownClocks { lamport: !is_on, vector: !is_on, ..view.clocks };
+    let session = page.session.clone();
+    let onclick = move |_| session.show_clocks(toggled);
     Some(html! {
-        <button type="button" class="button clock-switch" aria-pressed={clocks.vector.to_string()} {onclick}>
+        <button type="button" class="button clock-switch" aria-pressed={is_on.to_string()} {onclick}>
             { VECTOR_CLOCKS.say(page.language) }
         </button>
     })
