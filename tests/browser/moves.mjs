@@ -96,8 +96,7 @@ async function gesture(page, { press, drag }, move) {
   if (!challenge.gestures.includes("slide")) return press(operation(id));
 
   // The one slide of the course makes a read overlap the first operation.
-  const [from, first] = [await centreOf(operation(id)), await centreOf(operation(0))];
-  return drag(page, from, { x: first.x, y: from.y });
+  return drag(page, await centreOf(operation(id)), await centreOf(operation(0)));
 }
 
 /**

@@ -9,7 +9,7 @@ use crate::scene::geometry::{Point, Rect};
 use crate::scene::path::arrowhead;
 use crate::scene::ring_parts::towards;
 use crate::scene::text::bold_width;
-use bivalent_wire::{ProcessStatus, RoleKind};
+use bivalent_wire::{Gesture, ProcessStatus, RoleKind};
 
 const FONT_SIZE: f64 = 12.5;
 const HALF_HEIGHT: f64 = 12.0;
@@ -85,14 +85,19 @@ pub fn draw_callout(picture: &StageLayout, at: Point, clearance: f64, text: &str
 }
 
 impl StageLayout {
-    /// Draws callouts like [`draw_callout`], given as (point, text), but so that none covers another.
+    /// Draws callouts like [`draw_callout`], given as (point, text), but so that none covers another,
+    /// or a message that can be delivered.
     pub fn draw_callouts(&self, callouts: &[(Point, &str)], clearance: f64) -> Vec<SvgElement> {
+        let can_deliver =
+            self.view.challenge.as_ref().is_some_and(|it| it.accepts(Gesture::Deliver));
+        let messages = if can_deliver { self.message_areas() } else { Vec::new() };
+
         let mut placed: Vec<Rect> = Vec::new();
         for (at, text) in callouts {
             let covered = |area: &Rect| {
                 let count =
                     |others: &[Rect]| others.iter().filter(|it| it.intersects(area)).count();
-                (count(&placed), count(&self.process_areas))
+                (count(&placed), count(&messages), count(&self.process_areas))
             };
             let best = areas_around(self, *at, clearance, text).into_iter().min_by_key(covered);
             placed.push(best.unwrap_or_default());

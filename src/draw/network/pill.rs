@@ -142,9 +142,8 @@ impl Pill {
             let name = message_kind_label(language, name, message.forged);
             parts.push(Part::Text(capitalized(&name), "kind"));
         }
-        // A lesson's text calls entries by their commands. Elsewhere, their terms matter more.
+        // A challenge's text calls entries by their commands. Elsewhere, their terms matter more.
         let commands = label.detail.as_ref().filter(|_| !terms.is_empty());
-        let is_guided = view.challenge.as_ref().is_some_and(|challenge| challenge.is_guided);
         let has_detail = label.claim.is_none() && commands.is_none();
         if form == PillForm::Detailed && count == 1 && has_detail {
             parts.extend(
@@ -152,7 +151,7 @@ impl Pill {
             );
         }
         let most = if is_token { 2 } else { 3 };
-        if let Some(commands) = commands.filter(|_| is_guided) {
+        if let Some(commands) = commands.filter(|_| view.challenge.is_some()) {
             parts.push(Part::Text(commands.clone(), "content"));
         } else if terms.len() > most {
             parts.push(Part::Term(terms[0]));

@@ -228,7 +228,8 @@ impl StageLayout {
     /// Removes the names of a ring's messages if another of their kind has no room for its own. In
     /// a challenge, the only named message would look like the answer.
     fn name_all_or_none(&self, bundles: &mut [Bundle]) {
-        let awaits_move = self.view.challenge.as_ref().is_some_and(|it| it.awaits_counted_move());
+        let puzzle = self.view.challenge.as_ref().filter(|it| !it.is_guided);
+        let awaits_move = puzzle.is_some_and(|it| it.awaits_counted_move());
         if !awaits_move || self.view.overlay.is_none() {
             return;
         }

@@ -106,6 +106,8 @@ impl GridContent {
             Self::Log(_) if !browser::is_narrow_layout() => unfolded.max(TALL_CELLS_WIDTH),
             // With tall cells, a phone would cut off the last rows.
             Self::Log(log) if log.holders.len() > MAX_TALL_ROWS_ON_PHONE => width,
+            // One group cannot fold, and a phone would cut off its last columns.
+            Self::Own(grid, _) if grid.groups.len() == 1 && browser::is_narrow_layout() => width,
             _ => unfolded,
         };
         width.max(wanted.min(room.width / MIN_ZOOM))

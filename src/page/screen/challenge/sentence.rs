@@ -58,7 +58,9 @@ pub(super) fn sentence(state: &PageState, challenge: &ChallengeView) -> Sentence
         SentenceProps { headline: headline.into(), ..plain(&view.happened) }.judged(false, language)
     } else if let Some(view) = run {
         if !state.is_time_stopped() {
-            return before_verdict(state, view, challenge);
+            // A lesson's card reserves no room for long sentences.
+            let is_passing = state.screen == Screen::Lesson && state.playback.is_passing();
+            return SentenceProps { is_passing, ..before_verdict(state, view, challenge) };
         }
         waiting(state, view, challenge)
     } else {
