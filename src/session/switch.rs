@@ -26,6 +26,16 @@ pub(crate) struct Comparison {
     /// The settings of the other branch that differ.
     settings: Settings,
     difference: Option<FirstDifference>,
+    replay: Option<Replay>,
+}
+
+/// The replay of a prepared run, in which the user has only restored a rule.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Replay {
+    /// The step at which the rule matters.
+    pub difference: u32,
+    /// The property that was violated without the rule, and the step at which that was shown.
+    pub violation: Option<(&'static str, u32)>,
 }
 
 struct FirstDifference {
@@ -54,6 +64,10 @@ impl OpenRun {
         let Some(((parameter, value), others)) = pairs.split_last() else { return Ok(()) };
 
         let before = self.scenario().clone();
+        let is_scripted = !self.has_own_action();
+        let monitors = self.tree.current_run().state().monitors();
+        let violation = self.failure(VerdictStatus::Violated);
+        let violation = violation.map(|it| (monitors[it.property].name(), self.current_step()));
         self.tree.set_parameters(others, parameter, value)?;
         if !is_on {
             return Ok(());
@@ -63,18 +77,28 @@ impl OpenRun {
         let with = TimeMachine::new(*self.protocol(), self.scenario())?;
         let changed = before.settings.non_default_values();
         let restored = changed.filter(|(name, _)| pairs.iter().any(|(set, _)| set == name));
+        let difference = first_difference(with, without, compare_from(self.protocol(), &before));
+        let replay = difference.as_ref().map(|it| Replay { difference: it.step, violation });
         self.comparison = Some(Comparison {
             branch: self.tree.current_branch().id,
             settings: restored.map(|(name, value)| (name.to_owned(), value)).collect(),
-            difference: first_difference(with, without, compare_from(self.protocol(), &before)),
+            difference,
+            replay: replay.filter(|_| is_scripted),
         });
         Ok(())
     }
 
+    fn current_comparison(&self) -> Option<&Comparison> {
+        self.comparison.as_ref().filter(|it| it.branch == self.tree.current_branch().id)
+    }
+
+    pub(crate) fn current_replay(&self) -> Option<Replay> {
+        self.current_comparison()?.replay
+    }
+
     /// Returns the result of [`Self::switch`], if it has made the current branch.
     pub fn switch_difference(&self, language: Language) -> Option<RunDifference> {
-        let branch = self.tree.current_branch().id;
-        let comparison = self.comparison.as_ref().filter(|it| it.branch == branch)?;
+        let comparison = self.current_comparison()?;
         let first = comparison.difference.as_ref();
         let other = first.map(|first| match language {
             Language::English => first.english.clone(),

@@ -215,6 +215,11 @@ fn show_and_replay(algorithm: &str, switch: &Switch, written: &Scenario) -> u32 
     assert_eq!(list.off_switch(&restored), None, "{about}");
     assert_eq!(list.restored_switch(difference), Some(switch), "{about}");
 
+    let ending = restored.outcome.as_ref().expect(&about);
+    assert!(Some(ending.step) >= difference.step, "{about} ends before its difference");
+    assert!(ending.assumed.is_none(), "{about} ends with a forecast");
+    assert_eq!(ending.headline.starts_with("With the rule,"), stall.is_none(), "{about}");
+
     let step = until + AFTERMATH;
     let end = send(&mut worker, Command::Seek { step });
     assert!(!is_violated(&end) && end.failed_property.is_none(), "{about} fails with the rule");

@@ -81,7 +81,11 @@ impl OpenRun {
 
     /// Analyzes how the run goes on after its last intervention.
     pub(super) fn continuation(&self) -> Analysis {
-        let step = self.last_intervention_step();
+        self.continuation_after(self.last_intervention_step())
+    }
+
+    /// Analyzes how the run goes on after a step that no intervention follows.
+    pub(super) fn continuation_after(&self, step: u32) -> Analysis {
         let (before, after) = (Cursor::at(self, step.saturating_sub(1)), Cursor::at(self, step));
         let request = Request::passive_after(&before, &after);
         Analysis::of_continuation(after, request)

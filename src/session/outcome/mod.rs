@@ -22,6 +22,7 @@ mod overwrite;
 mod progress;
 mod remedy;
 mod request;
+mod restored;
 mod side_effects;
 mod story;
 mod totals;
@@ -34,6 +35,7 @@ pub use remedy::{network_repairs, process_repairs};
 pub use request::request_targets;
 pub use story::{figure_end, story};
 
+use crate::switch::Replay;
 use crate::{Link, OpenRun, open_at_start};
 use analysis::Analysis;
 use bivalent_engine::run::{Goal, Intervention, ProtocolText, Scenario};
@@ -60,6 +62,7 @@ pub(crate) struct OutcomeCache {
 struct CacheEntry {
     scenario: Scenario,
     has_acted: bool,
+    replay: Option<Replay>,
     analysis: Option<Arc<Analysis>>,
     /// The outcome, with its language and whether it was worded as rewound and as a test.
     worded: Option<((Language, bool, bool), Outcome)>,
@@ -107,6 +110,9 @@ impl OpenRun {
         }
         let (_, outcome) = worded.get_or_insert_with(|| {
             let mut outcome = wording.outcome(is_rewound);
+            if let Some(replay) = self.current_replay() {
+                replay.word(&mut outcome, &analysis, language);
+            }
             self.names().apply(&mut outcome);
             (key, outcome)
         });
@@ -291,22 +297,27 @@ impl OpenRun {
 
     fn has_cached_outcome(&self) -> bool {
         self.outcomes.entry.borrow().as_ref().is_some_and(|entry| {
-            entry.scenario == *self.scenario() && entry.has_acted == self.has_acted()
+            let origin = (self.has_acted(), self.current_replay());
+            entry.scenario == *self.scenario() && (entry.has_acted, entry.replay) == origin
         })
     }
 
     fn analysis(&self) -> Option<Arc<Analysis>> {
         if !self.has_cached_outcome() {
             let has_acted = self.has_acted();
-            let analysis = match self.has_own_action() {
-                true => Analysis::of_last_action(self),
-                false => (has_acted || self.is_opening_with_other_settings())
-                    .then(|| self.continuation()),
+            let replay = self.current_replay();
+            let analysis = if let Some(replay) = replay {
+                Some(replay.analyze(self))
+            } else if self.has_own_action() {
+                Analysis::of_last_action(self)
+            } else {
+                (has_acted || self.is_opening_with_other_settings()).then(|| self.continuation())
             };
             let scenario = self.scenario().clone();
             let entry = CacheEntry {
                 scenario,
                 has_acted,
+                replay,
                 analysis: analysis.map(Arc::new),
                 worded: None,
                 so_far: None,
@@ -324,7 +335,7 @@ impl OpenRun {
     }
 
     /// True if the run has properties, and an intervention that is the user's.
-    fn has_own_action(&self) -> bool {
+    pub(crate) fn has_own_action(&self) -> bool {
         let has_properties = !self.tree.current_run().state().monitors().is_empty();
         let scripted =
             if self.has_acted() { &[][..] } else { self.script.built_in_interventions() };
