@@ -61,7 +61,9 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
     };
     let remark = match (off, restored) {
         (Some(switch), _) => Some((switch.rule, off_remark(switch, language))),
-        (_, Some((switch, difference))) => Some((switch.rule, without_it(difference, language))),
+        (_, Some((switch, difference))) => {
+            Some((switch.rule, without_it(view, difference, language)))
+        }
         _ => None,
     };
 

@@ -5,7 +5,7 @@ use crate::components::session_button;
 use crate::gallery::scenarios::open_scenario;
 use crate::session::SessionHandle;
 use crate::state::PageState;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, first_sentence, join_sentences};
 use bivalent_wire::{ChallengeView, RunDifference, RunView, phrase, say};
 use yew::prelude::*;
 
@@ -20,6 +20,11 @@ pub fn difference_sentence(state: &PageState, view: &RunView) -> Option<Sentence
     let difference = view.difference.as_ref().filter(|_| state.is_at_difference())?;
     let switch = state.rules().and_then(|rules| rules.restored_switch(difference));
 
+    // The first sentence names the process that the others are about.
+    let event = first_sentence(&view.happened);
+    let reasons = sentences_not_in(&view.happened.trim_start()[event.len()..], &difference.other);
+    let happened = join_sentences(&[&[event], &reasons[..]].concat(), language);
+
     let (headline, text) = match (difference.step, switch.map(|switch| switch.rule + 1)) {
         (None, _) => (
             say!(language, "The rule is back.", "规则已恢复。"),
@@ -31,23 +36,39 @@ pub fn difference_sentence(state: &PageState, view: &RunView) -> Option<Sentence
                 "Rule {number} makes the difference here.",
                 "规则 {number} 在这里起了作用。"
             ),
-            view.happened.clone(),
+            happened,
         ),
         // No rule in the list has room for the other run's line.
         (Some(_), None) => (
             say!(language, "The rule makes the difference here.", "规则在这里起了作用。"),
-            [view.happened.clone(), without_it(difference, language)].join(language.gap()),
+            [happened, without_it(view, difference, language)].join(language.gap()),
         ),
     };
     Some(SentenceProps { headline: headline.into(), text: text.into(), ..SentenceProps::default() })
 }
 
 /// Says what happens at the differing step of the run without the rule.
-pub(super) fn without_it(difference: &RunDifference, language: Language) -> String {
-    match difference.other.as_str() {
-        "" => say!(language, "Without it, nothing more happens.", "没有这条规则时，运行到此结束。"),
-        line => say!(language, "Without it: {line}", "没有这条规则时：{line}"),
+pub(super) fn without_it(view: &RunView, difference: &RunDifference, language: Language) -> String {
+    if difference.other.is_empty() {
+        return say!(
+            language,
+            "Without it, nothing more happens.",
+            "没有这条规则时，运行到此结束。"
+        );
     }
+
+    let line = match &sentences_not_in(&difference.other, &view.happened)[..] {
+        // The line differs only by what it lacks.
+        [] => difference.other.clone(),
+        own => join_sentences(own, language),
+    };
+    say!(language, "Without it: {line}", "没有这条规则时：{line}")
+}
+
+/// Returns the sentences of a step's line that its line in the other run does not have.
+fn sentences_not_in<'a>(line: &'a str, other: &str) -> Vec<&'a str> {
+    let sentences = line.split_inclusive(". ").flat_map(|part| part.split_inclusive('。'));
+    sentences.map(str::trim).filter(|sentence| !other.contains(sentence)).collect()
 }
 
 /// Returns the sentence that asks the visitor to break the algorithm without a clause of a rule.
