@@ -262,7 +262,8 @@ impl SessionHandle {
         let is_error = matches!(response.answer, Answer::Error { .. });
         let request = self.client.borrow_mut().complete_request(response.id, is_error);
         let Some(request) = request else { return };
-        if waits {
+        // An ending is handled together with the start of its replay, so that it is never painted.
+        if waits || state.playback.rewinds_after(response.id) {
             self.player.borrow_mut().deferred = Some((response, request));
         } else {
             self.handle(response, request);

@@ -159,6 +159,12 @@ impl PlaybackState {
         matches!(self.mode, Mode::Awaiting(Wait { on_answer: Sequel::PlayTo(_), .. }))
     }
 
+    /// True if a replay will rewind the view with which `request` is answered.
+    pub fn rewinds_after(&self, request: u32) -> bool {
+        let is_earlier = matches!(self.mode, Mode::Awaiting(wait) if request < wait.request);
+        self.is_rewinding() && is_earlier
+    }
+
     pub fn has_destination(&self) -> bool {
         self.destination.is_some()
     }

@@ -128,6 +128,7 @@ fn show_finding(
         true => Command::Act { act: finding.way.clone() },
         false => Command::Fork { link },
     };
+    let is_played = session.state().is_simple();
     let showing = session.clone();
     session.send_request_then(command, move |answer| {
         if showing.state().search.as_ref().is_none_or(|open| open.request != search.request) {
@@ -135,7 +136,6 @@ fn show_finding(
         }
         showing.dispatch(PageAction::ResetSelection);
         let Answer::View(view) = answer else { return };
-        let is_played = showing.state().is_simple();
         let status = SearchStatus::Shown {
             branch: current_branch_id(view),
             finding: IdentityRc::new(finding),
@@ -143,10 +143,12 @@ fn show_finding(
         showing.dispatch(PageAction::Search(Some(SearchState { status, ..search })));
         if !is_played {
             show_pictures(&showing, view);
-        } else if start < end && !browser::prefers_reduced_motion() {
-            showing.replay(start, end);
         }
     });
+
+    if is_played && start < end && !browser::prefers_reduced_motion() {
+        session.replay(start, end);
+    }
 }
 
 /// Opens the workbench's views that show a whole counterexample.
