@@ -86,6 +86,19 @@ test("on a phone, an embed shows all of a long sentence", async (t) => {
   assert.equal(await sentence.evaluate((text) => text.scrollHeight - text.clientHeight), 0);
 });
 
+test("on a phone, an embed's picture keeps its size while the run plays through a violation", async (t) => {
+  const { open } = await chromium(t);
+  const address = `embed.html?embed=1${TWO_VALUES}&fig-from=12&fig-pause=0&fig-loop=1`;
+  const page = await open(address, { simple: true, viewport: { width: 360, height: 664 }, touch: true });
+  await page.locator(".stage").waitFor();
+  await page.evaluate(() => bivalent.seek(12).then(() => bivalent.play()));
+  const heightAt = async (sentence) => {
+    const measure = (selector) => document.querySelector(selector) && document.querySelector(".card-picture").clientHeight;
+    return (await page.waitForFunction(measure, sentence)).jsonValue();
+  };
+  assert.equal(await heightAt(".is-passing.is-watching"), await heightAt(".is-passing.is-broken"));
+});
+
 test("an embed keeps its height while its run goes on, also where lines are short", async (t) => {
   const { open } = await article(t);
   const page = await open("", { viewport: { width: 390, height: 844 }, touch: true });

@@ -76,7 +76,10 @@ fn unit_rows(
     };
     let row = |nodes: &[u32]| {
         let (slice, unit) = (unit_of(&nodes[0]) / units + 1, unit_of(&nodes[0]) % units + 1);
-        let heading = say!(language, "Slice {slice} unit {unit}", "切片 {slice} 单元 {unit}");
+        let heading = match units {
+            1 => say!(language, "Slice {slice}", "切片 {slice}"),
+            _ => say!(language, "Slice {slice} unit {unit}", "切片 {slice} 单元 {unit}"),
+        };
         [PeerCell::heading(heading)].into_iter().chain(nodes.iter().map(cell)).collect()
     };
     space.order().chunk_by(|one, next| unit_of(one) == unit_of(next)).map(row).collect()

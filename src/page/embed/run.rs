@@ -121,8 +121,9 @@ fn sentence(embed: &EmbedContext<'_>, view: &RunView, captions: &[StepNote]) -> 
         (Line::Comparison, _) => what_if_comparison(state),
         (Line::Invitation, _) => invitation(embed, view),
         (line, button) => {
-            // An outcome stays while an endless run plays on, so it gets the room that it needs.
-            let is_passing = state.playback.is_passing() && !matches!(line, Line::Outcome(_));
+            // The outcome of a reader's move stays while an endless run plays on, so it gets its room.
+            let stays = matches!(line, Line::Outcome(_)) && !embed.is_authors;
+            let is_passing = state.playback.is_passing() && !stays;
             let children = run_button(session, view, button);
             Some(html! { <Sentence {is_passing} {children} ..wording(state, view, &line) /> })
         }

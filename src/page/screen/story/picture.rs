@@ -3,9 +3,10 @@
 use crate::figure::picture::{MIN_WIDTH, render_diagram, render_picture};
 use crate::overlay::embedded::EmbeddedRing;
 use crate::platform::viewport::use_element_size;
+use crate::run::diagram::DiagramWithoutStops;
 use crate::state::{Document, IdentityRc, PageState};
 use bivalent_draw::{PictureOptions, draw_history, draw_run, is_tampered_with};
-use bivalent_wire::figure::Figure;
+use bivalent_wire::figure::{Figure, FigureViews};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{DiagramAxis, RunView, StepNote};
 use yew::prelude::*;
@@ -32,7 +33,12 @@ pub fn StoryPicture(
 ) -> Html {
     let whole = state.figure.whole.as_ref().or(state.run_view());
     let view = whole.map(|run| if view.is_available(run) { *view } else { ViewKind::Diagram });
+    // A whole diagram would have to turn to fit beside the network, unlike the one that its sender saw.
+    let named = state.open_figure().views().filter(|views| views.second.is_some());
+    let of_screen = whole.and_then(|run| FigureViews::among(&run.screen.pictures, run));
+    let is_senders_card = named.is_some() && named == of_screen && state.fits_simple_screen();
     let axis = match view {
+        _ if is_senders_card => None,
         Some(ViewKind::Diagram) => Some(DiagramAxis::Causal),
         Some(ViewKind::Phases) => Some(DiagramAxis::Phase),
         _ => None,
@@ -60,6 +66,11 @@ pub fn StoryPicture(
     let picture = match &state.document {
         Some(Document::Run(run)) => match &*diagram {
             Some(diagram) => render_diagram(diagram, run.step),
+            None if matches!(view, Some(ViewKind::Diagram | ViewKind::Phases)) => html! {
+                <DiagramWithoutStops theme={state.theme} view={run.clone()} log={state.log.clone()} {fork}
+                    has_phases={view == Some(ViewKind::Phases)} hovered_step={state.selection.hovered_step}
+                    highlight={state.selection.highlight.clone()} />
+            },
             None => render_picture(
                 state,
                 Option::as_ref(&poster).unwrap_or(run),
