@@ -398,7 +398,9 @@ impl Narrator<'_> {
         // After an earlier fault, "the leader" may be another process than at the start.
         let (p, title) = self.only_leader_before(group.first.step)?;
         let (first, _) = self.only_leader_before(self.groups().first()?.first.step)?;
-        (p == first && group.processes.contains(p)).then_some(title)
+        let is_hit = p == first && group.processes.contains(p);
+        // A program may show its leader without a word for the role.
+        (is_hit && !title.is_empty()).then_some(title)
     }
 
     fn only_leader_before(&self, step: u32) -> Option<(ProcessId, String)> {
