@@ -33,6 +33,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 const VECTOR_CLOCKS: Phrase = phrase!("Vector clocks", "向量时钟");
+const IDEAL_CLOCKS: Phrase = phrase!(
+    "These are the correct timestamps. Hide the vector clocks to see those with the bug.",
+    "这里显示的是正确的时间戳。关闭“向量时钟”，才能看到有缺陷的时间戳。"
+);
 
 /// Returns how an unchanged run plays, with time to read: an opening in a loop, and a scenario once.
 fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
@@ -145,9 +149,12 @@ fn clock_switch(page: &PageContext, view: &RunView) -> Option<Html> {
     let session = page.session.clone();
     let onclick = move |_| session.show_clocks(toggled);
     Some(html! {
-        <button type="button" class="button clock-switch" aria-pressed={is_on.to_string()} {onclick}>
-            { VECTOR_CLOCKS.say(page.language) }
-        </button>
+        <>
+            <button type="button" class="button clock-switch" aria-pressed={is_on.to_string()} {onclick}>
+                { VECTOR_CLOCKS.say(page.language) }
+            </button>
+            if is_on && !view.broken_rules.is_empty() { <p class="allowed-note">{ IDEAL_CLOCKS.say(page.language) }</p> }
+        </>
     })
 }
 
