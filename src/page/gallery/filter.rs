@@ -367,7 +367,7 @@ mod tests {
             (["replicated log", "复制日志"], "Algorithm log"),
             (["atomic broadcast", "原子广播"], "Challenge log-local-read"),
             (["self-stabilization", "自稳定"], "Algorithm self-stabilizing-ring"),
-            (["synchronous network", "同步网络"], "LessonPart failures/lies"),
+            (["synchronous network", "同步网络"], "LessonPart failures/order"),
             (["history of the field", "历史发展"], "Papers "),
         ] {
             for (index, query) in INDEXES.iter().zip(queries) {
