@@ -1,4 +1,4 @@
-//! A lesson's section with a challenge: its text beside the card of *Play*.
+//! A lesson's section with a challenge: its text beside the challenge's card.
 
 use super::history::challenge_card;
 use super::play::PlayCard;

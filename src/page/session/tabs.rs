@@ -1,8 +1,10 @@
 //! Opens the tabs *Challenges* and *Free play*, each as the visitor left it.
 
+use super::catalog::OWN_PROTOCOL;
+use super::layout::show_menu;
 use super::{SessionHandle, lesson};
 use crate::state::address::Address;
-use crate::state::{PageState, Screen, progress};
+use crate::state::{Menu, PageState, Screen, progress};
 use std::collections::BTreeMap;
 
 /// The address that each of the two tabs showed last, by the algorithm's name.
@@ -79,9 +81,18 @@ impl SessionHandle {
     /// Opens an algorithm's first unsolved challenge or, if it has no challenges, exercise.
     pub fn go_to_first_unsolved(&self, algorithm: &str) {
         self.find_algorithm(algorithm, |session, catalog, algorithm| {
-            match catalog.ladder(&algorithm.name) {
-                Some(ladder) => session.go_to_page(&algorithm.link, Some(ladder)),
-                None => session.go_to_first_exercise(algorithm.exercises.clone()),
+            if let Some(ladder) = catalog.ladder(&algorithm.name) {
+                return session.go_to_page(&algorithm.link, Some(ladder));
+            }
+
+            // A programming exercise leaves the algorithm's tabs, so the visitor must choose it.
+            let editor = catalog.algorithm(OWN_PROTOCOL);
+            let mut names = algorithm.exercises.clone();
+            names.retain(|name| editor.is_none_or(|editor| !editor.exercises.contains(name)));
+            if names.is_empty() {
+                show_menu(session, Menu::Challenges, true);
+            } else {
+                session.go_to_first_exercise(names);
             }
         });
     }
