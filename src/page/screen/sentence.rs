@@ -38,9 +38,7 @@ pub(super) fn sentence(session: &SessionHandle, view: &RunView, place: Place<'_>
     if is_plain && button != Some(Button::Skip) {
         sentence.chip = rule_chip(session, state, view);
     }
-    // An outcome stays while an endless run plays on, so it gets the room that it needs.
-    let stays = matches!(line, Line::Outcome(_)) || state.is_exercise();
-    let is_passing = state.playback.is_passing() && !stays;
+    let is_passing = state.playback.is_passing() && !state.is_exercise();
 
     let children = match button {
         Some(Button::SendLies) => lies::send_button(session, state.language),
