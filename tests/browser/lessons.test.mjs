@@ -153,7 +153,7 @@ for (const [viewport, touch, lesson, language] of [
     const opened = async () => settings(await page.evaluate(() => globalThis.bivalent.link()));
     await until(async () => (await opened()) === settings(some.run), "the run of the beat");
     await switchScreen(page);
-    await page.locator(".lesson").waitFor({ state: "detached" });
+    await page.locator(".lesson-screen").waitFor({ state: "detached" });
     await until(() => page.url().includes("#v1"), "the address of the free run");
     assert.equal(await opened(), settings(some.run), some.title);
   });
@@ -179,9 +179,11 @@ test("what is revealed comes into view, also on a phone", async (t) => {
 test("a phone shows the question above the picture, which keeps its size while the run plays", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=log&beat=comes-back", { viewport: { width: 390, height: 664 }, touch: true });
-  await page.locator(".log-grid-room:not(.scrolls) .log-grid").waitFor();
-  const [question, card] = await Promise.all([".prediction > .prose", ".card"].map((it) => page.locator(it).boundingBox()));
-  assert.ok(question.y + question.height <= card.y);
+  await page.locator(".log-grid").waitFor();
+  const box = (selector) => page.locator(selector).first().boundingBox();
+  const [question, card, room, row] = await Promise.all([".prediction > .prose", ".card", ".log-grid-room", '[data-replica="3"]'].map(box));
+  assert.ok(question.y + question.height <= card.y, "the question is above the card");
+  assert.ok(row.y + row.height <= room.y + room.height, "p3, which it is about, is in sight");
 
   const heights = await page.locator(".card-picture").evaluateHandle((picture) => {
     const seen = new Set();
