@@ -225,7 +225,7 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
   assert.ok(y + height <= options.viewport.height);
   await reader.locator(".stage").waitFor();
   await reader.getByRole("tab", { name: "Diagram" }).click();
-  await reader.locator(".story-picture > svg").waitFor();
+  await reader.locator(".story-picture > .diagram").waitFor();
 });
 
 test("an opening is shared with its headline and pictures, and opens on the card with the diagram too", async (t) => {
