@@ -112,5 +112,8 @@ fn card_views(state: &PageState, run: &RunView) -> Option<OpenViews> {
         Figure::of_link(&run.link).views().or(FigureViews::among(&run.screen.pictures, run));
     // The card of one's own overlay opens its tables by itself.
     let is_own_network = run.overlay.is_some() && run.scenario.is_none();
-    Some(OpenViews { views, are_chosen: Some(views) != usual && !is_own_network })
+    let differs = Some(views) != usual && !is_own_network;
+
+    // A challenge has its own pictures, of which the link of its run knows nothing.
+    Some(OpenViews { views, are_chosen: differs || run.challenge.is_some() })
 }

@@ -110,7 +110,7 @@ fn line<'a>(state: &'a PageState, view: &'a RunView, place: Place<'a>) -> Line<'
         Line::Invitation
     } else if let Some((headline, text)) = place.broken_fix {
         Line::BrokenFix(headline, text)
-    } else if is_card && view.opens.0 == ViewKind::Game && !has_authors_text {
+    } else if is_card && shows_game(state, view) && !has_authors_text {
         Line::Game
     } else if is_section_end(state, view) {
         // Until the story arrives, the run's own conclusion could flash by.
@@ -159,6 +159,17 @@ fn button<'a>(
         _ if may_leave && state.run_to_show().is_some() => Some(Button::ShowMe),
         _ => None,
     }
+}
+
+/// True for a run of FLP's game, unless it was shared with other pictures.
+fn shows_game(state: &PageState, view: &RunView) -> bool {
+    if view.opens.0 != ViewKind::Game {
+        return false;
+    }
+
+    let is_shared = matches!(state.screen, Screen::Story | Screen::Embed);
+    let views = state.open_figure().views().filter(|_| is_shared);
+    views.is_none_or(|views| views.contains(ViewKind::Game))
 }
 
 /// True while a search is open. A counterexample's result is true only at its last step.
