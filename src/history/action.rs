@@ -18,11 +18,12 @@ pub struct RawAction<'a> {
     /// The argument of the invocation.
     pub argument: Option<EdnForm<'a>>,
     pub result: Option<EdnForm<'a>>,
-    pub error: Option<EdnForm<'a>>,
+    /// The reported error. Rare fields are boxed, because a file has up to millions of operations.
+    pub error: Option<Box<EdnForm<'a>>>,
     /// True if a compare-and-set found the expected value.
     pub was_set: Option<bool>,
     /// The value before an append, if the append returned it.
-    pub before: Option<EdnForm<'a>>,
+    pub before: Option<Box<EdnForm<'a>>>,
 }
 
 /// An operation as it is written to a file.
@@ -357,7 +358,7 @@ impl FileCodec for VersionedEntry {
             }
             _ => Err(VERSIONED),
         };
-        let error = raw.error.as_ref().and_then(EdnForm::as_name).unwrap_or_default();
+        let error = raw.error.as_deref().and_then(EdnForm::as_name).unwrap_or_default();
         match &*raw.name {
             "get" => Ok(VersionedAction::Get(match &raw.result {
                 _ if error == "ErrNoKey" => Some(None),

@@ -124,7 +124,7 @@ pub fn for_each_map<'a>(
         }
         let line = reader.line;
         if first == '#' && !reader.rest.starts_with("#{") {
-            reader.skip_while(|c| !ends_word(c));
+            reader.skip_word();
             continue;
         }
         if first != '{' {
@@ -199,24 +199,49 @@ impl<'a> EdnParser<'a> {
         skipped
     }
 
-    fn skip_while(&mut self, is_part: impl Fn(char) -> bool) -> &'a str {
-        self.skip(self.rest.find(|c| !is_part(c)).unwrap_or(self.rest.len()))
+    /// Skips a number, keyword or symbol, and returns it.
+    fn skip_word(&mut self) -> &'a str {
+        // Most words consist of these bytes alone, which need no decoding.
+        let is_plain = |byte: &u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b':');
+        let plain = self.rest.bytes().take_while(is_plain).count();
+        let others = self.rest[plain..].chars().take_while(|c| !ends_word(*c));
+        let length = plain + others.map(char::len_utf8).sum::<usize>();
+
+        let (word, rest) = self.rest.split_at(length);
+        self.rest = rest;
+        word
     }
 
     /// Skips whitespace and comments, and returns the next character.
+    // A call costs more than the usual single space, and LLVM ignores a mere hint.
+    #[inline(always)]
     fn peek(&mut self, depth: usize) -> Result<Option<char>, HistoryError> {
         loop {
-            self.skip_while(|c| c.is_whitespace() || c == ',' || c == '\u{feff}');
-            // Pasted text may include Markdown code fences.
-            if self.rest.starts_with(';') || self.rest.starts_with("```") {
-                self.skip_while(|c| c != '\n');
-            } else if self.rest.starts_with("#_") {
-                self.skip(2);
-                self.form(depth + 1)?;
-            } else {
-                return Ok(self.rest.chars().next());
+            let mut after = self.rest.chars();
+            match after.next() {
+                Some('\n') => self.line += 1,
+                Some(',' | '\u{feff}') => {}
+                Some(c) if c.is_whitespace() => {}
+                Some(';' | '`' | '#') if self.skip_comment(depth)? => continue,
+                next => return Ok(next),
             }
+            self.rest = after.as_str();
         }
+    }
+
+    /// Skips a comment or a discarded form. Returns false if none begins here.
+    #[cold]
+    fn skip_comment(&mut self, depth: usize) -> Result<bool, HistoryError> {
+        // Pasted text may include Markdown code fences.
+        if self.rest.starts_with(';') || self.rest.starts_with("```") {
+            self.skip(self.rest.find('\n').unwrap_or(self.rest.len()));
+        } else if self.rest.starts_with("#_") {
+            self.skip(2);
+            self.form(depth + 1)?;
+        } else {
+            return Ok(false);
+        }
+        Ok(true)
     }
 
     fn form(&mut self, depth: usize) -> Result<EdnForm<'a>, HistoryError> {
@@ -244,13 +269,13 @@ impl<'a> EdnParser<'a> {
                 let end = word.find(ends_word).unwrap_or(word.len());
                 Ok(EdnForm::Symbol(&self.skip(1 + after + end)[1..]))
             }
-            Some(_) => match self.skip_while(|c| !ends_word(c)) {
+            Some(':') => Ok(EdnForm::Symbol(&self.skip_word()[1..])),
+            Some(_) => match self.skip_word() {
                 "" => self.error(DATA),
                 "nil" | "null" => Ok(EdnForm::Nil),
                 "true" => Ok(EdnForm::Bool(true)),
                 "false" => Ok(EdnForm::Bool(false)),
-                word => Ok(parse_number(word)
-                    .unwrap_or_else(|| EdnForm::Symbol(word.strip_prefix(':').unwrap_or(word)))),
+                word => Ok(parse_number(word).unwrap_or(EdnForm::Symbol(word))),
             },
         }
     }
@@ -262,9 +287,9 @@ impl<'a> EdnParser<'a> {
         match self.rest.chars().next() {
             Some('{') => self.list('}', depth),
             Some('"') => self.string_literal().map(|text| EdnForm::Text(text.into())),
-            Some('#') => Ok(EdnForm::Symbol(self.skip_while(|c| !ends_word(c)))),
+            Some('#') => Ok(EdnForm::Symbol(self.skip_word())),
             _ => {
-                self.skip_while(|c| !ends_word(c));
+                self.skip_word();
                 self.form(depth + 1)
             }
         }

@@ -151,7 +151,7 @@ impl<'a> EventPairer<'a> {
         if kind != EventType::Info {
             entry.end = Some(now);
             entry.action.result = value;
-            entry.action.error = error;
+            entry.action.error = error.map(Box::new);
             entry.action.was_set = Some(!was_refused);
         }
         Ok(())

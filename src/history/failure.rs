@@ -43,7 +43,7 @@ impl FailureKind {
                 ("write" | "put" | "add" | "enqueue", value) => Some(Self::Write(value)),
                 _ => None,
             });
-        let is_absent = raw.error.as_ref().is_some_and(reports_absent_key);
+        let is_absent = raw.error.as_deref().is_some_and(reports_absent_key);
         write.into_iter().chain(is_absent.then_some(Self::Absent))
     }
 

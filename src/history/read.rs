@@ -27,10 +27,10 @@ pub fn unknown_operations(text: &str) -> Option<HistoryError> {
 
 /// True if the text is meant to be in one of the formats that programs write.
 fn is_recorded(text: &str) -> bool {
-    let signs = ["\"bivalent-history\"", "\"operations\"", ":process", "\"process\""];
+    let signs = [":process", "\"process\"", "\"operations\"", "\"bivalent-history\""];
     let is_blank = text.trim().is_empty();
-    let is_own = text.contains("\"client\"") && text.contains("\"do\"");
-    is_blank || is_own || signs.iter().any(|sign| text.contains(sign)) || log::is_log(text)
+    let is_own = || text.contains("\"client\"") && text.contains("\"do\"");
+    is_blank || signs.iter().any(|sign| text.contains(sign)) || is_own() || log::is_log(text)
 }
 
 /// Reads a history. If `model` is `None`, it is taken from the file or inferred from the operation
@@ -46,7 +46,7 @@ pub fn read(text: &str, model: Option<DataModelKind>) -> Result<RecordedHistory,
     if text.len() > MAX_FILE_BYTES {
         return Err(HistoryError::TooLarge);
     }
-    if textbook::is_textbook(text) && !is_recorded(text) {
+    if !is_recorded(text) && textbook::is_textbook(text) {
         if text.len() > notation::MAX_BYTES {
             let expected = phrase!("at most 64 KiB in this notation", "不超过 64 KiB 的文本");
             let found = format!("{} KiB", text.len().div_ceil(1024));
@@ -248,6 +248,17 @@ fn appends_return_previous(entries: &[RawOperation]) -> bool {
         .any(|RawOperation { action: raw, .. }| raw.result.is_some() && raw.result != raw.argument)
 }
 
+/// Yields the items in order, and frees their memory meanwhile for what is built from them.
+fn drain_and_free<T>(mut items: Vec<T>) -> impl Iterator<Item = T> {
+    items.reverse();
+    std::iter::from_fn(move || {
+        if items.len() < items.capacity() / 8 * 7 {
+            items.shrink_to_fit();
+        }
+        items.pop()
+    })
+}
+
 fn build_history<O: FileCodec>(
     object: O,
     model: DataModelKind,
@@ -266,7 +277,7 @@ fn build_history<O: FileCodec>(
     } = source;
     let shares_lines = lines.windows(2).any(|pair| pair[0] == pair[1])
         || !has_rows && entries.windows(2).any(|pair| pair[0].line == pair[1].line);
-    let mut numbers: BTreeMap<String, u32> = BTreeMap::new();
+    let mut numbers: BTreeMap<Option<String>, u32> = BTreeMap::new();
     let mut drained = BTreeSet::new();
     let mut record = RecordedHistory {
         clients: clients.into_names(),
@@ -279,18 +290,20 @@ fn build_history<O: FileCodec>(
     let mut operations = Vec::with_capacity(entries.len());
     for RawOperation {
         line, index, client, key, start, end, has_failed, action: mut raw, ..
-    } in entries
+    } in drain_and_free(entries)
     {
         let key = match key {
             None | Some(EdnForm::Nil) => String::new(),
             Some(key) => key.as_name().map_or_else(|| key.to_text("nil"), str::to_owned),
         };
+        // `memcmp` is slow on the dangling pointer of an empty string, which most files have here.
+        let key = (!key.is_empty()).then_some(key);
         let object = *numbers.entry(key).or_insert_with_key(|key| {
-            record.keys.push(key.clone());
+            record.keys.push(key.clone().unwrap_or_default());
             record.keys.len() as u32 - 1
         });
         if returns_previous {
-            raw.before = raw.result.clone().filter(|answer| *answer != EdnForm::Nil);
+            raw.before = raw.result.clone().filter(|answer| *answer != EdnForm::Nil).map(Box::new);
         }
         // One drain with unknown outcome stands for all: it was invoked first and may have dequeued
         // everything.

@@ -78,7 +78,9 @@ impl<'a> RawOperation<'a> {
 /// Assigns consecutive ids to client names.
 #[derive(Clone, Debug, Default)]
 pub struct ClientIds {
-    numbers: BTreeMap<String, u32>,
+    by_name: BTreeMap<String, u32>,
+    /// A cache of `by_name`, which saves formatting a number for every event.
+    by_number: BTreeMap<i64, u32>,
     names: Vec<String>,
 }
 
@@ -90,16 +92,24 @@ impl ClientIds {
         line: usize,
         expected: Phrase,
     ) -> Result<u32, HistoryError> {
-        let name = match name {
-            EdnForm::Number(number) => number.to_string(),
-            name => {
-                name.as_name().ok_or_else(|| line_error(line, expected, Some(name)))?.to_owned()
-            }
+        let EdnForm::Number(number) = name else {
+            let text = name.as_name().ok_or_else(|| line_error(line, expected, Some(name)))?;
+            return Ok(self.intern_name(text));
         };
-        Ok(*self.numbers.entry(name).or_insert_with_key(|name| {
-            self.names.push(name.clone());
+        if let Some(id) = self.by_number.get(number) {
+            return Ok(*id);
+        }
+
+        let id = self.intern_name(&number.to_string());
+        self.by_number.insert(*number, id);
+        Ok(id)
+    }
+
+    fn intern_name(&mut self, name: &str) -> u32 {
+        *self.by_name.entry(name.to_owned()).or_insert_with(|| {
+            self.names.push(name.to_owned());
             self.names.len() as u32 - 1
-        }))
+        })
     }
 
     pub fn name(&self, client: u32) -> &str {
@@ -152,6 +162,12 @@ impl RawHistory<'_> {
     /// # Errors
     /// Returns an error that cites the first overlapping pair.
     pub fn check_overlaps(&self) -> Result<(), HistoryError> {
+        // The pairing of events has already rejected any overlap.
+        let is_from_events = !self.lines.is_empty();
+        if is_from_events {
+            return Ok(());
+        }
+
         let mut all: Vec<&RawOperation> = self.entries.iter().collect();
         all.sort_by_key(|entry| (entry.client, entry.start, entry.end.unwrap_or(u64::MAX)));
         for pair in all.windows(2) {
@@ -243,9 +259,9 @@ impl<'a> JsonOperations<'a> {
             name,
             argument: value.clone(),
             result: value.filter(|_| end.is_some()),
-            error: map.take("error"),
+            error: map.take("error").map(Box::new),
             was_set,
-            before: map.take("before"),
+            before: map.take("before").map(Box::new),
         };
         self.times.push([Some(start), end]);
         let index = map.get("index").and_then(EdnForm::as_u64).unwrap_or(self.entries.len() as u64);

@@ -39,13 +39,15 @@ struct Separated<O: DataModel> {
 /// Adjusts timestamps so that each operation ends strictly before its client's next one starts.
 /// Returns `None` if nothing needs adjusting.
 fn separate_touching<O: DataModel>(history: &History<O>) -> Option<Separated<O>> {
-    let mut ends: BTreeMap<u32, BTreeSet<u64>> = BTreeMap::new();
+    let mut ends: BTreeMap<u32, Vec<u64>> = BTreeMap::new();
     for one in &history.operations {
         ends.entry(one.client).or_default().extend(one.end);
     }
+    ends.values_mut().for_each(|ends| ends.sort_unstable());
+
     let mut touching: BTreeMap<u64, BTreeSet<u32>> = BTreeMap::new();
     for one in history.operations.iter().filter(|one| one.end != Some(one.start)) {
-        if ends[&one.client].contains(&one.start) {
+        if ends[&one.client].binary_search(&one.start).is_ok() {
             touching.entry(one.start).or_default().insert(one.client);
         }
     }
