@@ -1,6 +1,8 @@
 //! Benchmarks the consistency checkers: recorded etcd histories, a million operations on a
 //! register, and a history that is rechecked after each event, as during a run.
 
+mod support;
+
 use bivalent::history::{DEFAULT_LIMIT, RecordedHistory, read};
 use bivalent_consistency::{
     Bag, ConsistencyVerdict, DataModel, History, Lock, LockAction, Operation, OwnedLock, Queue,
@@ -86,6 +88,41 @@ fn prefix_until(history: &History<Register>, now: u64) -> History<Register> {
         Operation { end, ..operation }
     });
     History { object: history.object.clone(), operations: operations.collect() }
+}
+
+/// Formats a history of reads and writes as Jepsen's `history.edn`.
+fn to_edn(history: &History<Register>) -> String {
+    let spell = |value: &Value| match value {
+        Value::Number(number) => number.to_string(),
+        Value::Text(_) => "nil".to_owned(),
+    };
+
+    let mut events = Vec::new();
+    for Operation { client, start, end, action, .. } in &history.operations {
+        let (name, argument, result) = match action {
+            RegisterAction::Write(value) => ("write", spell(value), spell(value)),
+            RegisterAction::Read(Some(value)) => ("read", "nil".to_owned(), spell(value)),
+            _ => unreachable!("the history has only completed reads and writes"),
+        };
+        events.push((Some(*start), "invoke", client, name, argument));
+        events.push((*end, "ok", client, name, result));
+    }
+    events.sort();
+
+    let lines = events.iter().map(|(_, kind, client, name, value)| {
+        format!("{{:process {client}, :type :{kind}, :f :{name}, :value {value}}}\n")
+    });
+    lines.collect()
+}
+
+/// Measures `bivalent check` from start to exit, which includes reading the file.
+fn check_file() {
+    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("million.edn");
+    let history = history(1_000_000, |number| number as i64);
+    fs::write(&file, to_edn(&history)).expect("the file is written");
+
+    let (cost, _) = support::measure(support::bivalent().arg("check").arg(&file));
+    println!("{:<55} {cost}", "the command, on a file of a million operations");
 }
 
 fn etcd() {
@@ -239,6 +276,7 @@ fn data_models() {
 
 fn main() {
     etcd();
+    check_file();
     data_models();
 
     let [tenth, million] = [100_000, 1_000_000].map(|count| {

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `bugs` | the time that the default search takes to find each injected bug |
 //! | `paxos`, `raft` | an exhaustive search on one thread, two threads and two processes |
-//! | `stateright-1`, `stateright-2` | the same Paxos code in stateright, on one and on two threads |
+//! | `sequential` | the search of Paxos that the page uses, without and with merging |
 //! | `declared` | programs with declarations: without and with merging, and on several workers |
 //! | `defaults` | searches that choose their own reductions, on one thread and on two |
 #![allow(
@@ -12,8 +12,6 @@
     reason = "a measurement reads the machine's clock; a run never does"
 )]
 
-#[path = "../tests/support/rival/mod.rs"]
-mod rival;
 #[path = "../tests/support/variants/mod.rs"]
 #[allow(dead_code)]
 mod variants;
@@ -21,7 +19,6 @@ mod variants;
 use bivalent::explore::{FaultCounts, ModelChecker, Reductions, SearchStatus};
 use bivalent::protocols::own;
 use bivalent::protocols::paxos::Paxos;
-use bivalent::protocols::paxos::process::PaxosProcess;
 use bivalent::run::{Protocol, Scenario, TimeMachine};
 use bivalent::session::link_of;
 use bivalent::wire::SearchTarget;
@@ -35,15 +32,6 @@ use std::process::{Child, Command, Stdio};
 use std::sync::Mutex;
 use std::thread;
 use std::time::{Duration, Instant};
-
-/// Target speedup of the command over stateright, on the same number of threads.
-const TARGET_SPEEDUP: f64 = 17.0;
-
-/// Target factor over stateright, for both speed and memory per configuration.
-const TARGET_FACTOR: f64 = 8.0;
-
-/// Target speedup over stateright of an exhaustive search with bisimulation reduction.
-const TARGET_REDUCED_SPEEDUP: f64 = 100.0;
 
 /// The arguments of `bivalent explore` for the two workloads. `PAXOS` is [`scenario`].
 const PAXOS: &str = "#v1/paxos?n=3&proposers=3&learn=off&at=0 --reduce none";
@@ -262,34 +250,10 @@ fn search_sequentially(reductions: Reductions) -> Cost {
     })
 }
 
-/// Compares the command with stateright on the same number of threads. Returns stateright's cost.
-fn compare_with_stateright(threads: usize, name: &str) -> Cost {
-    print_heading(&format!("{PAXOS} --workers {threads}"));
-    let ours = explore(PAXOS, 1, threads);
-    ours.print("bivalent");
-    let outcome = |process: &PaxosProcess| process.disk.outcome;
-    let theirs = Cost::of(|| {
-        rival::exhaust::<Paxos, _>(&scenario(), threads, outcome, rival::paxos_vote).configurations
-    });
-    theirs.print("stateright");
-    assert_eq!(ours.configurations, theirs.configurations, "both count the same");
-    print_figure(name, theirs.seconds / ours.seconds, Some(Target::AtLeast(TARGET_SPEEDUP)));
-    theirs
-}
-
-fn compare_with_stateright_on_one_thread() {
-    let [merged, plain] = [Reductions::MERGING, Reductions::NONE].map(search_sequentially);
-    let theirs = compare_with_stateright(1, "one thread against stateright on one");
-    plain.print("sequential");
-    merged.print("merged");
-    let smaller = theirs.bytes_per_configuration() / plain.bytes_per_configuration();
-    for (name, figure, target) in [
-        ("sequential: times as fast as stateright", theirs.seconds / plain.seconds, TARGET_FACTOR),
-        ("sequential: times as small as stateright", smaller, TARGET_FACTOR),
-        ("merged: times sooner", theirs.seconds / merged.seconds, TARGET_REDUCED_SPEEDUP),
-    ] {
-        print_figure(name, figure, Some(Target::AtLeast(target)));
-    }
+fn compare_sequential_searches() {
+    print_heading("Paxos in the sequential search");
+    search_sequentially(Reductions::MERGING).print("merged");
+    search_sequentially(Reductions::NONE).print("no reduction");
 }
 
 /// Returns the arguments that search an example program with five processes and one crash.
@@ -326,13 +290,10 @@ fn compare_default_searches() {
 }
 
 fn main() {
-    let parts: [(&str, fn()); 7] = [
+    let parts: [(&str, fn()); 6] = [
         ("bugs", find_all_bugs),
         ("paxos", || compare_workers(PAXOS, PAXOS, true)),
-        ("stateright-1", compare_with_stateright_on_one_thread),
-        ("stateright-2", || {
-            compare_with_stateright(2, "two threads against stateright on two threads");
-        }),
+        ("sequential", compare_sequential_searches),
         ("raft", || compare_workers(RAFT, RAFT, false)),
         ("declared", compare_declared_searches),
         ("defaults", compare_default_searches),

@@ -142,7 +142,7 @@ fn both_exhaust<P: Protocol + Default, D: PartialEq + Debug + 'static>(
 ) where
     <P::Process as Process>::Message: Ord,
 {
-    let theirs = rival::exhaust::<P, D>(scenario, 1, decision, vote);
+    let theirs = rival::exhaust::<P, D>(scenario, decision, vote);
     let mut ours = search::<P>(scenario, FaultCounts::NONE, false);
     let progress = ours.advance(usize::MAX >> 1);
     assert_eq!((ours.visited_count(), progress), (theirs.configurations, SearchStatus::Exhausted));
@@ -172,7 +172,7 @@ fn two_phase_commit_needs_all_votes_to_commit() {
     let settings = [("n", "3"), ("rule", "two-phase-majority"), ("proposers", "2")];
     let scenario = scenario::<Attempts>(&settings);
     let theirs =
-        rival::exhaust::<Attempts, _>(&scenario, 1, |process| process.state.decided, |_| None);
+        rival::exhaust::<Attempts, _>(&scenario, |process| process.state.decided, |_| None);
     assert!(!theirs.agrees);
     let mut search = search::<Attempts>(&scenario, FaultCounts::NONE, false);
     let SearchStatus::Violation(to) = search.advance(10_000) else { panic!("a majority commits") };

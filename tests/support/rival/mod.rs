@@ -103,11 +103,10 @@ fn record_vote<P: Process, D>(
     Some(votes)
 }
 
-/// Visits every configuration reachable by message deliveries alone, breadth first on `threads`
-/// threads. Checks that processes have at most one `decision`, and that at most one value is chosen.
+/// Visits every configuration reachable by message deliveries alone.
+/// Checks that processes have at most one `decision`, and that at most one value is chosen.
 pub fn exhaust<P: Protocol + Default, D: PartialEq + Debug + 'static>(
     scenario: &Scenario,
-    threads: usize,
     decision: fn(&P::Process) -> Option<D>,
     vote: VoteIn<P::Process>,
 ) -> ReferenceResult
@@ -130,7 +129,7 @@ where
             let decided: Vec<D> = decided.collect();
             decided.windows(2).all(|pair| pair[0] == pair[1]) && state.history.chosen.len() < 2
         });
-    let checker = model.checker().threads(threads).spawn_bfs().join();
+    let checker = model.checker().spawn_bfs().join();
     let agrees = checker.discovery("agreement").is_none();
     ReferenceResult { configurations: checker.unique_state_count(), agrees }
 }
