@@ -95,6 +95,7 @@ impl LinkInterventions {
             interventions: Vec::new(),
             notes: std::collections::BTreeMap::new(),
             clocks: bivalent_wire::ShownClocks::default(),
+            figure: bivalent_wire::figure::Figure::default(),
             at: 0,
             ..scenario
         };
