@@ -119,7 +119,8 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
         let told = story.as_ref().and_then(|story| with_outcome_of(story, view));
         let told = told.as_ref().unwrap_or(view);
         // The button of a challenge takes the place of the outcome's.
-        let buttons = if can_act && challenge.is_none() { Buttons::OfRun } else { Buttons::None };
+        let has_button = (can_act && challenge.is_none()) || state.fails_without_rule();
+        let buttons = if has_button { Buttons::OfRun } else { Buttons::None };
         let place = Place { captions: &captions, buttons, ..Place::default() };
         card.sentence = sentence(session, told, place);
         card.track = html! { <>{ play }{ run_track(session, view, steps, &captions) }</> };
