@@ -2197,6 +2197,20 @@ export interface Note {
 /** The way in which an internal event is drawn. */
 export type NoteForm = "left" | "over" | "right" | { arrow: ArrowStyle };
 
+/** A rule of the algorithm, of which a clause is switched off. */
+export interface OffRule {
+  /** The rule's number in its list, from 1. */
+  number: number;
+  /** The words before the text: `Rule 2, Propose:`. */
+  heading: string;
+  /** The parts of the text, each with whether it is switched off. */
+  text: Array<[string, boolean]>;
+  /** The parameter of the injected bug that switches the clause off; null if a setting does. */
+  bug: string | null;
+  /** The settings with which the `switch` command restores the rule. */
+  restoring: Array<[string, string]>;
+}
+
 /** An intervention that is offered to a reader. */
 export interface Offer {
   /** The text of its button: `Crash p2`. */
@@ -3216,7 +3230,7 @@ export interface Story {
   title: string;
   /** The details that the title leaves out. */
   about: string | null;
-  /** The injected bugs that the title does not name. */
+  /** The injected bugs that neither the title nor the rule that is off names. */
   bugs: Array<BrokenRule>;
   /** The derived stops, in order, even if the author has written captions. */
   stops: Array<Stop>;
@@ -3566,6 +3580,8 @@ export interface View {
   rules: Array<string>;
   /** The numbers that the rules have in this run, such as the size of a quorum. */
   rules_note: string | null;
+  /** The rule of which a clause is switched off. */
+  off_rule: OffRule | null;
   /** The comparison with the run from which the `switch` command has made this branch. */
   difference: RunDifference | null;
   /**
