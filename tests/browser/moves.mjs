@@ -25,10 +25,12 @@ export const FINGER = {
   press: (target) => target.tap(),
   async drag(page, from, to) {
     const screen = await page.context().newCDPSession(page);
-    await screen.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [from] });
+    // The finger rests before it is lifted. After a fling, Chromium would take the next tap for stopping it.
+    const timestamp = Date.now() / 1000 - 0.2;
+    await screen.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [from], timestamp });
     for (const part of [0.25, 0.5, 0.75, 1]) {
       const at = { x: from.x + part * (to.x - from.x), y: from.y + part * (to.y - from.y) };
-      await screen.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: [at] });
+      await screen.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: [at], timestamp });
     }
     await screen.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
     await screen.detach();
