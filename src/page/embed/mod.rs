@@ -299,7 +299,6 @@ impl EmbedParts {
             warnings: self.warnings,
             sentence: self.caption,
             track: self.controls,
-            ..Card::default()
         };
         let full = OPEN_FULL_VERSION.say(language);
         html! {
