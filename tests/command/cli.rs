@@ -598,7 +598,7 @@ fn explore_prints_a_counterexample_or_its_coverage() {
 }
 
 #[test]
-#[ignore = "slow"]
+#[ignore = "more"]
 fn explore_tells_proofs_stalls_and_replayed_loops_apart() {
     for (arguments, code, kind, is_proved, assumption) in [
         ("attempts?n=2&rule=give-way --crashes 0", 1, Some("loop"), true, ""),

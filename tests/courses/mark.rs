@@ -241,7 +241,7 @@ fn totals(file: impl AsRef<[u8]>, options: &[&str]) -> (String, String) {
 }
 
 #[test]
-#[ignore = "slow"]
+#[ignore = "more"]
 fn students_are_told_apart_in_every_layout() {
     let mut failures = Vec::new();
     for case in include_str!("../samples/layouts.txt").split("\n# ").skip(1) {

@@ -296,7 +296,7 @@ const CAUSES: &[(&str, &str)] = &[
 ];
 
 #[test]
-#[ignore = "slow"]
+#[ignore = "more"]
 fn prepared_counterexamples_have_their_causes() {
     let mut wrong = Vec::new();
     let mut found = 0;

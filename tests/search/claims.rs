@@ -77,7 +77,7 @@ fn attempt(start: &str, solution: &str, condition: &str, faults: FaultBudget) ->
 }
 
 #[test]
-#[ignore = "slow"]
+#[ignore = "more"]
 fn wrong_programs_are_refuted_within_a_fixed_number_of_rounds() {
     for (source, parameters, needs) in [
         (include_str!("../programs/textbook/raft_election-vote_not_on_disk.py"), "", "crash"),
@@ -266,7 +266,7 @@ fn result_for(link: &str, options: &[&str], property: &str) -> (Option<i32>, Str
 }
 
 #[test]
-#[ignore = "slow"]
+#[ignore = "more"]
 fn table_gives_a_tick_only_to_what_was_proved() {
     let reliable = "links: assume = 'fifo', 'reliable'\n";
     let counter = "ticks = 0\ndef on_tick():\n    ticks += 1\n    set_timer('tick', 10)\n";

@@ -277,7 +277,7 @@ fn run_that_never_terminates_names_its_own_reason() {
 }
 
 #[test]
-#[ignore = "slow"]
+#[ignore = "more"]
 fn stall_names_the_effect_of_its_bug() {
     for (link, effect) in [
         ("pbft?n=6&clients=2&bug=no-null", "A new view left sequence number"),
