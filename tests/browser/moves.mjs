@@ -74,12 +74,17 @@ async function gesture(page, { press, drag }, move) {
   const message = (name) => page.locator(`[data-message="${name}"] .body-of`);
   const button = (number) => page.locator(`.stage-button[aria-label*="${processes[number].name}"]`);
   const operation = (number) => page.locator(`[data-place="${number}"]`);
+  const pressProcess = async (number) => {
+    // Without a tap elsewhere, a second one so soon would be a double tap, which counts once.
+    await press(page.locator(".lesson-beat h1"));
+    await press(process(number));
+  };
 
   const clicked = challenge.click?.acts.indexOf(move) ?? -1;
-  if (clicked >= 0) return press(challenge.is_guided ? button(clicked) : process(clicked));
+  if (clicked >= 0) return challenge.is_guided ? press(button(clicked)) : pressProcess(clicked);
   if (verb === "fire") return press(button(Number.parseInt(id)));
   if (verb === "next" || verb === "drop") return press(message(id));
-  if (verb === "crash" || verb === "recover") return press(process(id));
+  if (verb === "crash" || verb === "recover") return pressProcess(id);
   if (request === "flip") return press(page.locator(`[data-act="${move}"]`));
 
   if (verb === "forge") {
