@@ -88,7 +88,8 @@ test("on a phone, an embed shows all of a long sentence", async (t) => {
 
 test("on a phone, an embed's picture keeps its size while the run plays through a violation", async (t) => {
   const { open } = await chromium(t);
-  const address = `embed.html?embed=1${TWO_VALUES}&fig-from=12&fig-pause=0&fig-loop=1`;
+  // The figure goes on past the violation, so that its sentence passes for longer than a frame.
+  const address = `embed.html?embed=1${TWO_VALUES}&fig-from=12&fig-to=24&fig-pause=0&fig-loop=1`;
   const page = await open(address, { simple: true, viewport: { width: 360, height: 664 }, touch: true });
   await page.locator(".stage").waitFor();
   await page.evaluate(() => bivalent.seek(12).then(() => bivalent.play()));
