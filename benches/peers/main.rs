@@ -48,7 +48,7 @@ impl Tool {
             Self::Bivalent => run_bivalent(threads),
             Self::Compact => run_stateright("compact", threads),
             Self::Actors => run_stateright("actors", threads),
-            Self::Spin => run_spin(),
+            Self::Spin => run_spin(threads),
         }
     }
 }
@@ -74,18 +74,27 @@ fn run_stateright(model: &str, threads: usize) -> (Cost, u64) {
 }
 
 /// Builds Spin's verifier and runs it. Only the run is timed.
-fn run_spin() -> (Cost, u64) {
+fn run_spin(cores: usize) -> (Cost, u64) {
     let model = concat!(env!("CARGO_MANIFEST_DIR"), "/benches/peers/paxos.pml");
     let size = format!("-DPROPOSERS={}", proposers());
     measure(Command::new("spin").current_dir(SCRATCH).args([&size, "-a", model]));
 
     // Hash compaction (-DHC4) would save memory, but misses some states of this model.
-    let flags = "-O2 -w -DSAFETY -DNOREDUCE -DNOFAIR -DNOBOUNDCHECK -o pan pan.c".split(' ');
-    measure(Command::new("cc").current_dir(SCRATCH).args(flags));
+    let mut compiler = Command::new("cc");
+    compiler.args("-O2 -w -DSAFETY -DNOREDUCE -DNOFAIR -DNOBOUNDCHECK -o pan pan.c".split(' '));
 
     // A table of 2^25 slots never has to grow.
     let mut verifier = Command::new(Path::new(SCRATCH).join("pan"));
-    let (cost, output) = measure(verifier.current_dir(SCRATCH).args(["-n", "-w25"]));
+    verifier.args(["-n", "-w25"]);
+
+    if cores > 1 {
+        compiler.args([&format!("-DNCORE={cores}"), "-DMEMLIM=4000", "-DVMAX=96"]);
+        // The runs are short, so handing states over at depth 8 is faster than at the default 20.
+        verifier.arg("-z8");
+    }
+
+    measure(compiler.current_dir(SCRATCH));
+    let (cost, output) = measure(verifier.current_dir(SCRATCH));
     assert!(output.contains("errors: 0"), "{output}");
 
     let stored = output.lines().find_map(|line| line.trim().strip_suffix(" states, stored"));
@@ -139,8 +148,7 @@ fn compare(peers: &[Tool], threads: usize) {
 }
 
 fn compare_all() {
-    let stateright = [Tool::Compact, Tool::Actors];
-    let mut peers = stateright.to_vec();
+    let mut peers = vec![Tool::Compact, Tool::Actors];
     if Command::new("spin").arg("-V").output().is_ok() {
         peers.push(Tool::Spin);
     } else {
@@ -148,7 +156,7 @@ fn compare_all() {
     }
 
     compare(&peers, 1);
-    compare(&stateright, 2);
+    compare(&peers, 2);
 }
 
 fn main() {

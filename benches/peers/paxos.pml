@@ -18,8 +18,8 @@ byte promised[3], vote[3], decided[3], phase[3], heard[3], best[3];
 byte prepares[9], promises[9], accepts[9], accepteds[9], chosens[9];
 /* The history variable. */
 byte voters[9], chosen;
-/* A scratch variable, which is no part of the state. */
-hidden byte v;
+/* A scratch variable, which every step resets. A search on several cores allows no hidden one. */
+byte v;
 
 inline decide(q) {
   assert(chosen == 1 << v);
@@ -98,11 +98,11 @@ inline on_chosen(p, a) {
 }
 
 #define DELIVERIES(p, a) \
-  :: d_step { prepares[LINK(p, a)] && promised[a] < p + 1 -> on_prepare(p, a) } \
-  :: d_step { promises[LINK(p, a)] && phase[p] == PREPARING -> on_promise(p, a) } \
-  :: d_step { accepts[LINK(p, a)] && promised[a] <= p + 1 -> on_accept(p, a) } \
-  :: d_step { accepteds[LINK(p, a)] && phase[p] == ACCEPTING -> on_accepted(p, a) } \
-  :: d_step { chosens[LINK(p, a)] && !decided[a] -> on_chosen(p, a) }
+  :: d_step { prepares[LINK(p, a)] && promised[a] < p + 1 -> on_prepare(p, a); v = 0 } \
+  :: d_step { promises[LINK(p, a)] && phase[p] == PREPARING -> on_promise(p, a); v = 0 } \
+  :: d_step { accepts[LINK(p, a)] && promised[a] <= p + 1 -> on_accept(p, a); v = 0 } \
+  :: d_step { accepteds[LINK(p, a)] && phase[p] == ACCEPTING -> on_accepted(p, a); v = 0 } \
+  :: d_step { chosens[LINK(p, a)] && !decided[a] -> on_chosen(p, a); v = 0 }
 
 active proctype world() {
   d_step {
@@ -110,7 +110,7 @@ active proctype world() {
       prepares[v] = 1;
       phase[v / 3] = PREPARING
     };
-    skip
+    v = 0
   }
 end:
   do
