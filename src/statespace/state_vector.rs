@@ -267,7 +267,8 @@ impl<'a> StateVector<'a> {
             to.remove(first + index);
         }
         let overtaking = one.message_index.filter(|_| one.drops).map(|index| self.messages[index]);
-        if cached.kills_messages || overtaking.is_some() {
+        let kills_messages = tables.drops_dead_messages() && cached.kills_messages;
+        if kills_messages || overtaking.is_some() {
             let is_gone = |message: &mut Id| {
                 self.becomes_dead(tables, cached, *message)
                     || overtaking.is_some_and(|later| tables.precedes(*message, later))

@@ -10,6 +10,9 @@ use std::ops::Range;
 /// The id of a local state, of a message, or of a state of the monitors.
 pub type Id = u32;
 
+/// The reaction without any outcome. It is by far the most common, so it needs no second lookup.
+const IGNORED: Id = Id::MAX - 1;
+
 /// The system being checked, as transitions on interned ids.
 pub trait Model {
     /// Returns the possible results of delivering `message` to a process in `state`, or of its
@@ -81,8 +84,8 @@ struct StateEntry {
     process: u32,
     /// True if the process is Byzantine.
     is_byzantine: bool,
-    /// Indices into the table's `reactions`, by message id plus 1. Column 0 holds the spontaneous
-    /// steps.
+    /// Indices into the table's `reactions`, or [`IGNORED`], by message id plus 1. Column 0 holds
+    /// the spontaneous steps.
     reactions: SparseRow,
 }
 
@@ -239,7 +242,12 @@ impl TransitionTables {
     #[inline]
     pub(crate) fn cached_reaction(&self, state: Id, message: Option<Id>) -> Option<Range<u32>> {
         let known = self.states[state as usize].reactions.get(column(message))?;
-        Some(self.reactions[known as usize].clone())
+        Some(self.outcomes_of(known))
+    }
+
+    #[inline]
+    fn outcomes_of(&self, reaction: Id) -> Range<u32> {
+        if reaction == IGNORED { 0..0 } else { self.reactions[reaction as usize].clone() }
     }
 
     #[cold]
@@ -280,8 +288,13 @@ impl TransitionTables {
     /// `column`.
     fn cache_reaction(&mut self, state: Id, column: u32, first: u32) -> Range<u32> {
         let found = first..self.outcomes.len() as u32;
-        self.states[state as usize].reactions.set(column, self.reactions.len() as Id);
-        self.reactions.push(found.clone());
+        let row = &mut self.states[state as usize].reactions;
+        if found.is_empty() {
+            row.set(column, IGNORED);
+        } else {
+            row.set(column, self.reactions.len() as Id);
+            self.reactions.push(found.clone());
+        }
         found
     }
 
@@ -335,8 +348,7 @@ impl TransitionTables {
     fn for_each_outcome(&mut self, mut change: impl FnMut(&mut Self, Id, Id)) {
         for state in 0..self.state_count() {
             for reaction in self.states[state as usize].reactions.values() {
-                let outcomes = self.reactions[reaction as usize].clone();
-                outcomes.for_each(|outcome| change(self, state, outcome));
+                self.outcomes_of(reaction).for_each(|outcome| change(self, state, outcome));
             }
         }
     }

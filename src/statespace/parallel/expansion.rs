@@ -6,7 +6,7 @@ use super::visited::{Key, Query, key};
 use crate::space::{Listing, StateSpace};
 use std::ops::Range;
 
-const RECENT_KEYS: usize = 4096;
+const RECENT_KEYS: usize = 2048;
 
 /// A state that is being expanded.
 struct Parent {
@@ -42,9 +42,6 @@ pub(super) struct Expansion<M> {
     moves: Vec<M>,
     /// The key of each move's successor.
     keys: Vec<Key>,
-    /// A direct-mapped cache of keys that were already looked up. Neighbouring states have many
-    /// successors in common.
-    recent: Vec<Key>,
     pub query: Query,
     /// The move behind each key of `query`.
     queried: Vec<Edge>,
@@ -72,7 +69,6 @@ impl<M> Expansion<M> {
             listing: Listing::default(),
             moves: Vec::new(),
             keys: Vec::new(),
-            recent: vec![0; RECENT_KEYS],
             query: Query::default(),
             queried: Vec::new(),
             accepted: Vec::new(),
@@ -109,7 +105,7 @@ impl<M> Expansion<M> {
         self.words.capacity() * size_of::<u32>()
             + self.parents.capacity() * size_of::<Parent>()
             + self.moves.capacity() * size_of::<M>()
-            + (self.keys.capacity() + self.recent.capacity()) * size_of::<Key>()
+            + self.keys.capacity() * size_of::<Key>()
             + (self.queried.capacity() + self.accepted.capacity()) * size_of::<Edge>()
             + self.query.memory_bytes()
     }
@@ -167,6 +163,9 @@ impl<M> Expansion<M> {
         let keys = &mut self.query.keys;
         keys.resize(self.moves.len(), 0);
         self.queried.resize(self.moves.len(), Edge::default());
+        // A direct-mapped cache of the keys in the query. Neighbouring states have many successors
+        // in common.
+        let mut recent = [0; RECENT_KEYS];
         let mut count = 0;
         for (nth, parent) in self.parents.iter().enumerate() {
             for index in parent.moves.clone().filter(|it| is_selected(parent, &self.moves[*it])) {
@@ -174,7 +173,7 @@ impl<M> Expansion<M> {
                 keys[count] = key;
                 self.queried[count] = Edge { parent: nth as u32, index: index as u32 };
                 // A repeated key is overwritten by the next, which avoids an unpredictable branch.
-                let slot = &mut self.recent[(key >> 24) as usize % RECENT_KEYS];
+                let slot = &mut recent[(key >> 24) as usize % RECENT_KEYS];
                 count += usize::from(std::mem::replace(slot, key) != key);
             }
         }
