@@ -84,7 +84,7 @@ impl ReplicaStep<'_> {
         if !is_in_log || self.state.has_request(digest) {
             return self.fx.ignored(Reason::AlreadyKnown);
         }
-        self.state_mut().bodies.insert(digest, Arc::clone(request));
+        Arc::make_mut(&mut self.state_mut().bodies).insert(digest, Arc::clone(request));
 
         // A backup can now send its PREPARE. The primary sends none, but may now have prepared.
         let incomplete = self.state.log.values().filter(|entry| entry.awaits_body);
@@ -123,7 +123,7 @@ impl ReplicaStep<'_> {
         replica.tentative = None;
         replica.status_attempts = 0;
         replica.fetch_target.take_if(|target| target.sequence <= sequence);
-        replica.checkpoints.insert(sequence, (digest, Arc::clone(state)));
+        Arc::make_mut(&mut replica.checkpoints).insert(sequence, (digest, Arc::clone(state)));
         self.emit_event(ReplicationEvent::Restored { sequence });
 
         // The replica goes on as if it had taken this checkpoint itself.

@@ -22,7 +22,7 @@ impl ReplicaStep<'_> {
     pub fn take_checkpoint(&mut self, sequence: SequenceNumber) {
         let state = Arc::clone(&self.state.service);
         let digest = Digest::of_state(&state);
-        self.state_mut().checkpoints.insert(sequence, (digest, state));
+        Arc::make_mut(&mut self.state_mut().checkpoints).insert(sequence, (digest, state));
         self.announce_checkpoint(Checkpoint { sequence, digest });
     }
 
@@ -57,7 +57,7 @@ impl ReplicaStep<'_> {
         let sequence = vote.sequence;
 
         // Without a limit, a Byzantine replica could fill the log with invented checkpoints.
-        let pending = &mut self.state_mut().checkpoint_votes;
+        let pending = Arc::make_mut(&mut self.state_mut().checkpoint_votes);
         insert_by_signer(pending.entry(sequence).or_default(), vote);
         if pending.len() > MAX_PENDING_CHECKPOINTS {
             pending.pop_last();
@@ -91,8 +91,8 @@ impl ReplicaStep<'_> {
         // Garbage collection: the messages up to this sequence number go, and so do all earlier
         // checkpoints.
         replica.log = replica.log.split_off(&(sequence + 1));
-        replica.checkpoint_votes = replica.checkpoint_votes.split_off(&(sequence + 1));
-        replica.checkpoints = replica.checkpoints.split_off(&sequence);
+        Arc::make_mut(&mut replica.checkpoint_votes).retain(|other, _| *other > sequence);
+        Arc::make_mut(&mut replica.checkpoints).retain(|other, _| *other >= sequence);
         replica.fetch_target.take_if(|target| target.sequence <= sequence);
         self.discard_unneeded_requests();
         self.emit_output(Output::CheckpointStable(sequence));
@@ -111,6 +111,6 @@ impl ReplicaStep<'_> {
             needed.extend(entry.prepared.iter().map(|prepared| prepared.digest));
             needed.extend(entry.committed);
         }
-        replica.bodies.retain(|digest, _| needed.contains(digest));
+        Arc::make_mut(&mut replica.bodies).retain(|digest, _| needed.contains(digest));
     }
 }

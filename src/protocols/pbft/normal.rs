@@ -369,7 +369,7 @@ impl ReplicaStep<'_> {
     /// Stores a request, and queues it unless it is already queued or executed.
     fn enqueue(&mut self, request: &SignedRequest, digest: Digest) {
         if !self.state.bodies.contains_key(&digest) {
-            self.state_mut().bodies.insert(digest, Arc::clone(request));
+            Arc::make_mut(&mut self.state_mut().bodies).insert(digest, Arc::clone(request));
         }
 
         let id = RequestId { client: request.signer(), timestamp: request.timestamp };

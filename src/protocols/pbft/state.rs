@@ -63,6 +63,8 @@ pub struct TentativeState {
 
 /// The entire state of a replica. It is persisted before any message that depends on it is sent, so
 /// a crash makes a replica slow but never Byzantine.
+///
+/// Every step that changes it makes a copy, so the collections that few steps change are shared.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ReplicaState {
     /// The current view, or the one requested during a view change.
@@ -89,13 +91,13 @@ pub struct ReplicaState {
     /// The tentative execution of the next request, if any.
     pub tentative: Option<TentativeState>,
     /// The replica's own checkpoints from the last stable one onwards, with their states.
-    pub checkpoints: BTreeMap<SequenceNumber, (Digest, Arc<ServiceState>)>,
+    pub checkpoints: Arc<BTreeMap<SequenceNumber, (Digest, Arc<ServiceState>)>>,
     /// The CHECKPOINT messages received for each sequence number above the last stable checkpoint.
-    pub checkpoint_votes: BTreeMap<SequenceNumber, Vec<Signed<Checkpoint>>>,
+    pub checkpoint_votes: Arc<BTreeMap<SequenceNumber, Vec<Signed<Checkpoint>>>>,
     /// The checkpoint from which a new view starts, if this replica still has to fetch it.
     pub fetch_target: Option<Checkpoint>,
     /// The known requests, by digest.
-    pub bodies: BTreeMap<Digest, SignedRequest>,
+    pub bodies: Arc<BTreeMap<Digest, SignedRequest>>,
     /// The requests awaiting execution, in arrival order.
     pub waiting: Vec<(RequestId, Digest)>,
     /// Read-only requests, each with the sequence number that must execute before it is answered.
@@ -135,10 +137,10 @@ impl ReplicaState {
             last_executed: 0,
             service,
             tentative: None,
-            checkpoints: BTreeMap::from([(0, first)]),
-            checkpoint_votes: BTreeMap::new(),
+            checkpoints: Arc::new(BTreeMap::from([(0, first)])),
+            checkpoint_votes: Arc::default(),
             fetch_target: None,
-            bodies: BTreeMap::new(),
+            bodies: Arc::default(),
             waiting: Vec::new(),
             reads: Vec::new(),
             view_changes: BTreeMap::new(),

@@ -508,7 +508,8 @@ fn forgery_can_change_every_field_that_the_sender_signed() {
         Message::State(4, Arc::new(state)),
     ];
     let mut replica = Replica::new(config_with(&[]));
-    Arc::make_mut(&mut replica.state).bodies.insert(digest(2), request(4, 2));
+    let state = Arc::make_mut(&mut replica.state);
+    Arc::make_mut(&mut state.bodies).insert(digest(2), request(4, 2));
     for message in &all {
         let parts = forgery::editable_fields(ProcessId(1), message);
         assert!(!parts.is_empty(), "{message:?} has no parts");

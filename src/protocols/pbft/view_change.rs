@@ -91,7 +91,7 @@ impl ReplicaStep<'_> {
             for entry in replica.log.values() {
                 change.pre_prepared.extend_from_slice(&entry.pre_prepared);
             }
-            for (&sequence, &(digest, _)) in &replica.checkpoints {
+            for (&sequence, &(digest, _)) in replica.checkpoints.iter() {
                 change.checkpoints.push(Checkpoint { sequence, digest });
             }
         } else {
