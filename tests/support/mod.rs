@@ -3,3 +3,4 @@
 pub mod rival;
 pub mod sweep;
 pub mod variants;
+pub mod views;
