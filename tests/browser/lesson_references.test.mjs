@@ -6,7 +6,10 @@ import { LESSONS, beat, beats, nextPart, playPart } from "./lesson.mjs";
 import { chromium, sample } from "./support.mjs";
 
 /** Capitalized words in italics that name no control, or an item of a menu that the text names too. */
-const NOT_ON_SCREEN = ["Prepared", "Committed", "Multi-Paxos", "Pastry", "One-Hop", "Cut", "Vector clock", "More", "Its links", "Resume", "Set its clock"];
+const NOT_ON_SCREEN = [
+  "Prepared", "Committed", "Multi-Paxos", "Pastry", "One-Hop", "Physical clock synchronization",
+  "Cut", "Vector clock", "More", "Its links", "Resume", "Set its clock",
+];
 
 /** The pictures that a text can mention without naming their tab. */
 const PICTURES = [
