@@ -302,7 +302,7 @@ impl<P: Process> Monitor<P> for Eventually<P> {
 }
 
 /// Writes one sentence for each distinct obstacle, naming the processes that it blocks.
-fn describe_obstacles(obstacles: &[(ProcessId, Phrase)], language: Language) -> String {
+pub fn describe_obstacles(obstacles: &[(ProcessId, Phrase)], language: Language) -> String {
     let mut groups: Vec<(Phrase, Vec<ProcessId>)> = Vec::new();
     for (p, why) in obstacles {
         match groups.iter_mut().find(|(known, _)| known == why) {

@@ -24,8 +24,8 @@ pub use consensus::{
     explain_too_few_survivors, senders_in_transit, waiting_for_crashed_senders,
 };
 pub use facts::{
-    Invariant, Liveness, always_eventually_monitor, always_monitor, eventually_monitor,
-    invariant_monitor, mutual_exclusion_violators,
+    Invariant, Liveness, always_eventually_monitor, always_monitor, describe_obstacles,
+    eventually_monitor, invariant_monitor, mutual_exclusion_violators,
 };
 pub use hybrid::hybrid_clock_monitors;
 pub use register_history::RegisterEvent;

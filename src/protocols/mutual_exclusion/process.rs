@@ -348,7 +348,9 @@ pub fn explain_blocking(
 ) -> Option<String> {
     let is_central = all.state_of(ProcessId(0)).process.config.bug == Bug::CentralScheduler;
     let needs = |p, q| all.state_of(p).process.needs(p, q);
-    crate::shared::ordering::explain_blocking(all, waiting, language, needs).filter(|_| !is_central)
+    let fate = phrase!("can never get the resource", "再也无法获得资源");
+    crate::shared::ordering::explain_blocking(all, waiting, fate, language, needs)
+        .filter(|_| !is_central)
 }
 
 /// True if a process is running, has not lost its state, and is not waiting for the resource.

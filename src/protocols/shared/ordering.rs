@@ -7,7 +7,7 @@
 
 use bivalent_engine::check::{can_hear_from, with_blocking_faults};
 use bivalent_engine::sim::{Effects, GlobalState, Process, ProcessId, ProcessSet};
-use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::words::{Language, Phrase, agreeing, list};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -288,10 +288,11 @@ pub fn describe_unheard(p: ProcessId, unheard: ProcessSet, language: Language) -
 }
 
 /// Says whom the waiting processes of a silent run lack. `needs(p, q)` is true if `p` cannot go on
-/// without another message from `q`.
+/// without another message from `q`. `fate` says what becomes of a process that has missed one.
 pub fn explain_blocking<P: FifoProcess>(
     all: &dyn GlobalState<P>,
     waiting: ProcessSet,
+    fate: Phrase,
     language: Language,
     needs: impl Fn(ProcessId, ProcessId) -> bool,
 ) -> Option<String> {
@@ -307,10 +308,46 @@ pub fn explain_blocking<P: FifoProcess>(
             "{p} 崩溃时丢失了队列，算法无法让它重新加入。"
         )
     });
-    match (describe_absent(all, waiting, language, needs), restart) {
+    match (describe_absent(all, waiting, language, &needs), restart) {
         (Some(absent), Some(restart)) => Some(absent + language.gap() + &restart),
+        (None, None) => describe_loss(all, waiting, fate, language, needs),
         (absent, restart) => absent.or(restart),
     }
+}
+
+/// Names a process that waits for a lost message, and the others that wait.
+fn describe_loss<P: FifoProcess>(
+    all: &dyn GlobalState<P>,
+    waiting: ProcessSet,
+    fate: Phrase,
+    language: Language,
+    needs: impl Fn(ProcessId, ProcessId) -> bool,
+) -> Option<String> {
+    // A message that is held may still arrive.
+    if all.messages().next().is_some() {
+        return None;
+    }
+
+    let peer = |p: ProcessId| all.state_of(p).process.peer();
+    let has_missed = |p: ProcessId, q: ProcessId| {
+        peer(p).is_fifo && peer(p).received[q.0 as usize] < peer(q).sent[p.0 as usize]
+    };
+    let mut channels = waiting.iter().flat_map(|p| all.ids().map(move |q| (p, q)));
+    let (p, q) = channels.find(|&(p, q)| has_missed(p, q) && needs(p, q))?;
+
+    let fate = fate.say(language);
+    let loss = say!(
+        language,
+        "{p} {fate}: it waits for a lost message, which {q} never sends again.",
+        "{p} {fate}：它在等一条已经丢失的消息，而 {q} 不会重传。"
+    );
+    let others = waiting.without(ProcessSet::from_iter([p]));
+    if others.is_empty() {
+        return Some(loss);
+    }
+
+    let (who, is) = (list(language, others.iter()), agreeing(others.len(), "is", "are"));
+    Some(say!(language, "{loss} {who} {is} waiting too.", "{loss}{who} 也在等待。"))
 }
 
 /// Names the processes that a waiting process needs and cannot hear from.

@@ -22,6 +22,7 @@ pub mod messages;
 mod outcome;
 mod picture;
 pub mod process;
+mod progress;
 mod properties;
 #[cfg(test)]
 mod tests;
@@ -29,9 +30,7 @@ mod tests;
 use crate::shared::access::{self, INPUTS, Workload, colour_value};
 use crate::shared::labels;
 use crate::shared::picture::picture_hooks;
-use bivalent_engine::check::{
-    Liveness, Monitor, Value, always_eventually_monitor, consistency_monitors, invariant_monitor,
-};
+use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Goal, GoalText, Guarantee, InputError, InputSpec,
     MessageComplexity, MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo,
@@ -47,7 +46,8 @@ use bivalent_wire::{phrase, say};
 use messages::{
     Body, ClientInput, Command, Message, NextOperationTimer, PhoneCall, Reason, ReplicaOutput,
 };
-use process::{Bug, Config, Replica, blocked_processes, has_executed_own_commands};
+use process::{Bug, Config, Replica};
+use progress::Progress;
 use properties::{ExternalOrder, SameOrder};
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -161,18 +161,11 @@ impl Protocol for TotalOrder {
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<Replica>>> {
         let [linearizable, sequential] = consistency_monitors();
-        let executed = phrase!("every command executes", "命令都会执行");
         vec![
             invariant_monitor::<_, SameOrder>(),
             linearizable,
             sequential,
-            always_eventually_monitor(Liveness {
-                name: "progress",
-                title: executed,
-                predicate: has_executed_own_commands,
-                obstacles: blocked_processes,
-                missing: process::describe_missing_messages,
-            }),
+            Box::new(Progress::default()),
             Box::new(ExternalOrder::default()),
         ]
     }
@@ -374,8 +367,7 @@ impl ProtocolText for TotalOrder {
         waiting: ProcessSet,
         language: Language,
     ) -> Option<String> {
-        let needs = |p, q| all.state_of(p).process.needs(q);
-        crate::shared::ordering::explain_blocking(all, waiting, language, needs)
+        progress::explain_blocking(all, waiting, language)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -4,15 +4,9 @@ use super::messages::{
     Body, ClientInput, Command, Message, NextOperationTimer, PhoneCall, Reason, ReplicaOutput,
 };
 use crate::shared::access::{Input, OptionalKey, Output, Workload, is_next_write, value_to_write};
-use crate::shared::ordering::{
-    Arrival, FifoProcess, LOST_STATE_REASON, Peer, Timestamp, blocked_reason, describe_unheard,
-    describe_waits, inbound_channels, unreliable_senders,
-};
+use crate::shared::ordering::{Arrival, FifoProcess, Peer, Timestamp};
 use bivalent_engine::check::{ReadWriteEvent, RegisterEvent, RegisterProtocol, StoreKey, Value};
-use bivalent_engine::sim::{
-    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet,
-};
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId};
 
 /// A deliberate bug that can be enabled in totally ordered multicast.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -119,11 +113,6 @@ impl Replica {
         self.queue.insert(index, (stamp, command));
     }
 
-    /// True if this replica cannot execute its own command without another message from `q`.
-    pub(super) fn needs(&self, q: ProcessId) -> bool {
-        self.pending.is_some_and(|stamp| !self.peer.has_heard_past(q, stamp))
-    }
-
     /// Executes the queued commands that no earlier command can still precede.
     fn execute(&mut self, cx: Context, fx: &mut Effects<Self>) {
         while let Some(&(stamp, command)) = self.queue.first() {
@@ -215,51 +204,4 @@ impl RegisterProtocol for Replica {
             None
         }
     }
-}
-
-/// True if a process is running, has not lost its state, and has executed all of its own commands.
-pub fn has_executed_own_commands(it: LocalState<'_, Replica>) -> bool {
-    !it.status.is_down() && !it.process.peer.has_restarted && it.process.pending.is_none()
-}
-
-/// Returns the waiting processes whose commands can never be executed, each with the reason.
-pub fn blocked_processes(
-    all: &dyn GlobalState<Replica>,
-    waiting: ProcessSet,
-) -> Vec<(ProcessId, Phrase)> {
-    let suspects = unreliable_senders(all);
-    if suspects.is_empty() {
-        return Vec::new();
-    }
-    let inbound = inbound_channels(all);
-    let why = |p: ProcessId| {
-        let LocalState { process, status, .. } = all.state_of(p);
-        if status.is_down() || process.peer.has_restarted {
-            return Some(LOST_STATE_REASON);
-        }
-        let stamp = process.pending?;
-        let mut awaited =
-            suspects.iter().filter(|q| *q != p && !process.peer.has_heard_past(*q, stamp));
-        awaited.find_map(|q| {
-            blocked_reason(all, (p, &inbound[p.0 as usize]), q, |last| {
-                last.iter().any(|it| Timestamp { clock: it.timestamp, process: q } >= stamp)
-            })
-        })
-    };
-    waiting.iter().filter_map(|p| Some((p, why(p)?))).collect()
-}
-
-/// Describes the messages that the waiting processes need before they can execute their commands.
-pub fn describe_missing_messages(
-    all: &dyn GlobalState<Replica>,
-    waiting: ProcessSet,
-    language: Language,
-) -> String {
-    describe_waits(all, waiting, language, |p| {
-        let Replica { peer, queue, .. } = all.state_of(p).process;
-        let is_unheard =
-            |q: &ProcessId| queue.first().is_some_and(|(it, _)| !peer.has_heard_past(*q, *it));
-        let unheard = all.ids().filter(|q| *q != p).filter(is_unheard).collect();
-        (describe_unheard(p, unheard, language), unheard)
-    })
 }
