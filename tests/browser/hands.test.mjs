@@ -124,13 +124,13 @@ test("two proposers duel: by hand, by keyboard alone", async (t) => {
   await deliver(page, /^promise 1,.*from p2 to p0/);
   await deliver(page, /^prepare 2, from p1 to p2/);
   await deliver(page, /^accept X in ballot 1, from p0 to p2/);
-  assert.match(await page.locator(".happened").innerText(), /p2 ignores p0's accept/);
+  assert.match(await page.locator(".happened").innerText(), /p2 ignores p0's Accept/);
   await deliver(page, /^prepare 2, from p1 to p1/);
   await deliver(page, /^promise 2,.*from p1 to p1/);
   await deliver(page, /^promise 2,.*from p2 to p1/);
   await ballot(0, "4");
   await deliver(page, /^accept Y in ballot 2, from p1 to p2/);
-  assert.match(await page.locator(".happened").innerText(), /p2 ignores p1's accept/);
+  assert.match(await page.locator(".happened").innerText(), /p2 ignores p1's Accept/);
   assert.match(await process(page, 2).locator(".glance").textContent(), /promised.4/);
   assert.equal(await page.locator(".decision").count(), 0);
   assert.equal(await lane(page, "termination").innerText(), "0 of 3 decided");

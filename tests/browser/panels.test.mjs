@@ -29,7 +29,7 @@ test("the inspector tells what a step changed, and what was there before", async
     await page.keyboard.press("ArrowLeft");
     await stepIs(page, 9 - steps);
     const text = await page.locator(".happened").innerText();
-    changed = /(p\d) receives prepare.*replies with promise/.exec(text)?.[1];
+    changed = /(p\d) receives Prepare.*replies with Promise/.exec(text)?.[1];
   }
   await handle(page, Number(changed.slice(1))).click();
   await page.keyboard.press("Escape");
@@ -228,7 +228,7 @@ test("the run is taken to a decision, and to a value that changes", async (t) =>
   await dialog(page).getByLabel("Process", { exact: true }).selectOption("3");
   await page.getByLabel("Value", { exact: true }).selectOption({ label: "promised" });
   await page.getByRole("button", { name: "Run", exact: true }).click();
-  await says(page.locator(".happened"), /^.*p3 receives prepare/);
+  await says(page.locator(".happened"), /^.*p3 receives Prepare/);
   // What never happens is told, where the run ended.
   await page.keyboard.press("u");
   await page.getByLabel("a property is violated").check();

@@ -536,7 +536,7 @@ fn a_harmful_click_ends_a_guided_attempt_at_once() {
 fn a_click_is_explained_by_its_first_step_that_sends() {
     let mut player = Player::at_start(named("paxos-guide-ask"));
     follow_hints(&mut player);
-    assert!(player.view.happened.starts_with("p0 sends accept"), "{}", player.view.happened);
+    assert!(player.view.happened.starts_with("p0 sends Accept"), "{}", player.view.happened);
     assert_eq!(player.view.rules, ["propose"]);
 
     let mut player = Player::at_start(named("pbft-guide-confirm"));

@@ -166,7 +166,7 @@ fn raft_labels_an_overwrite_exactly_when_an_entry_changes_its_term() {
 fn a_figure_does_not_narrate_the_messages_that_it_leaves_out() {
     let link = "#v1/pbft?do=crash.0&at=23&fig-view=diagram&notes=23:End";
     let film = Film::record(link, English).expect("a figure");
-    assert!(load(link, English).1[14].text.contains("receives status"));
+    assert!(load(link, English).1[14].text.contains("receives Status"));
     let [drawn, left_out] = [7, 14].map(|step| film.frame(step, ColourTheme::Light).caption);
-    assert!(drawn.contains("p1 receives request") && !left_out.contains("status"), "{left_out}");
+    assert!(drawn.contains("p1 receives Request") && !left_out.contains("status"), "{left_out}");
 }

@@ -37,7 +37,7 @@ fn paxos_states_its_ballots() {
     let link = "#v1/paxos?n=3&proposers=0&bug=promise-amnesia&do=ask.0.propose.1;next.0-2;crash.1;recover.1";
     for (step, effects) in [
         (1, "so it becomes a proposer, starts ballot 1, wants 1"),
-        (2, "from p0, promises ballot 1 and replies with promise."),
+        (2, "from p0, promises ballot 1 and replies with Promise."),
         (4, "restarts and forgets its promise for ballot 1."),
     ] {
         let text = event(link, step, English).text;
@@ -97,12 +97,14 @@ fn every_change_of_a_displayed_role_or_term_comes_first() {
 
 const CHORD_LOOKUP: &str = "chord?ids=1,8,14,21,32,38,42,48,51,56&do=ask.1.lookup.54";
 const ONE_HOP_JOIN: &str = "one-hop?ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&do=ask.11.join";
+const LOST_ELECTION: &str =
+    "raft?n=3&schedule=async&do=fire.0-1;fire.2-1;next.0-1;next.1-1;next.0-4";
 const TWO_REQUESTS: &str = "mutex?n=3&turns=0&do=ask.0.request;ask.1.request";
 
 /// Runs, steps, and a part of the English line of that step.
 const REASONS: &[(&str, u32, &str)] = &[
     ("paxos?n=3", 3, "It has 1 of the 2 promises it needs, from p0."),
-    ("paxos?n=3", 16, "p2 ignores p0's accept (X in ballot 1), because it has promised ballot 2."),
+    ("paxos?n=3", 16, "p2 ignores p0's Accept (X in ballot 1), because it has promised ballot 2."),
     ("paxos?n=3", 19, "Y has the votes of 2 of 3 in ballot 2"),
     ("paxos?proposers=1&backoff=on&do=3:crash.0", 12, "wants to learn whether one was chosen"),
     ("raft", 2, "votes for p3. It remembers no other vote in term 1"),
@@ -110,7 +112,7 @@ const REASONS: &[(&str, u32, &str)] = &[
     ("raft", 16, "from p2, commits entries 1–2"),
     ("raft", 16, "entry 2 is on 3 of 5 servers: p2, p3 and p4."),
     ("raft?n=3&logs=12/12/1&no-op=off&commands=0", 29, "but it is of an earlier term"),
-    ("pbft", 6, "prepare (X as number 1, view 0) from p1"),
+    ("pbft", 6, "Prepare (X as number 1, view 0) from p1"),
     ("pbft", 6, "2 of 3: its own pre-prepare, and p1's prepare."),
     ("pbft", 11, "It has 2 of the 3 commits it needs, from p1 and p2."),
     ("pbft", 18, "executes X (a := 10)"),
@@ -133,16 +135,22 @@ const REASONS: &[(&str, u32, &str)] = &[
     (TWO_REQUESTS, 4, "number 1 in its queue. Its own request 1.1 waits behind p0's 1.0."),
     (TWO_REQUESTS, 9, "It still needs a timestamp later than 1.0 from p2."),
     (TWO_REQUESTS, 13, "It removes p0's request."),
-    ("paxos?proposers=1&do=split.0", 8, "sends prepare to all"),
+    ("paxos?proposers=1&do=split.0", 8, "sends Prepare to all"),
     ("paxos?proposers=1&do=split.0", 8, "The messages to p1, p2, p3 and p4 are lost."),
     ("raft?n=3&do=split.0", 3, "sends RequestVote to all others"),
-    ("pbft?do=split.3", 2, "pre-prepare to p1, p2 and p3"),
+    ("pbft?do=split.3", 2, "Pre-prepare to p1, p2 and p3"),
     ("pbft?do=split.3", 2, "The message to p3 is lost."),
     ("commit?n=7&loss=1000", 0, "Of the messages, 6 are lost."),
     ("commit?n=3&do=dup.0-1", 1, "is duplicated."),
     ("one-hop?ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&do=ask.11.join", 6, "new neighbour"),
-    ("pbft?do=crash.0", 39, "p3 keeps p1's pre-prepare"),
+    ("pbft?do=crash.0", 39, "p3 keeps p1's Pre-prepare"),
     ("pbft?n=6&clients=2&requests=2", 59, "gives Z the sequence number 3"),
+    (LOST_ELECTION, 5, "It gives up its campaign, because p0 has already won term 1."),
+    (
+        "chord?ids=1,8,14,21,32,38,42,48,51,56&do=crash.2;ask.1.lookup.12",
+        4,
+        "N8's successor N14 did not answer, so it takes N21",
+    ),
 ];
 
 #[test]
@@ -151,6 +159,13 @@ fn steps_say_why() {
         let text = event(&format!("#v1/{run}"), *step, English).text;
         assert!(text.contains(expected), "{run}, step {step}: {text}");
     }
+}
+
+#[test]
+fn a_candidate_that_hears_from_the_leader_uses_the_rule_about_terms() {
+    let mut run = open(&format!("#v1/{LOST_ELECTION}")).expect("it opens");
+    run.seek(5);
+    assert_eq!(run.view_without_outcome(English).rules, ["append", "term"]);
 }
 
 /// Built-in scenarios with a clause off, steps, and a part of the English line of that step.

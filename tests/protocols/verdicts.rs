@@ -266,7 +266,7 @@ fn duelling_proposers_have_every_accept_rejected() {
 fn dropped_message_is_described_by_its_displayed_name() {
     let mut session = open("#v1/paxos?n=3&do=2:drop.0-3").expect("a good link");
     session.seek(2);
-    assert_eq!(session.view(English).happened, "p0's prepare 1 to p2 is dropped.");
+    assert_eq!(session.view(English).happened, "p0's Prepare 1 to p2 is dropped.");
     assert_eq!(session.view(Chinese).happened, "丢弃 p0 发给 p2 的“准备 1”。");
 }
 

@@ -254,7 +254,7 @@ impl ProtocolText for BenOr {
     }
 
     fn timer_title(&self, _: RetryTimer) -> Phrase {
-        labels::RETRY_TIMER
+        labels::RESEND_TIMER
     }
 
     fn choice_voice(&self) -> Voice {

@@ -38,7 +38,16 @@ pub fn explain(
     let candidates = if is_owner || !cx.config.uses_fingers { 1 } else { cx.bits };
     let finger = (0..candidates).rfind(|index| node.finger(cx, *index) == Some(to));
     let is_successor = node.successors().contains(&to);
+    let skipped = node.successor().filter(|first| is_successor && *first != to).map(name);
     let (rule, why) = match finger.map(|index| index + 1) {
+        _ if let Some(first) = skipped.filter(|_| is_owner || !cx.config.uses_fingers) => (
+            say!(language, "successor list", "后继列表"),
+            say!(
+                language,
+                "{me}'s successor {first} did not answer, so it takes {next} from its successor list.",
+                "{me} 的后继 {first} 没有应答，于是它从后继列表中选出 {next}。"
+            ),
+        ),
         _ if is_owner && is_successor => (
             say!(language, "successor", "后继"),
             say!(

@@ -34,7 +34,7 @@ pub fn of_step(
 
     // One reason is enough for a step that sends many messages.
     let mut sent = steps::sent(step).into_iter();
-    reasons.extend(sent.find_map(|(to, message)| why_sent(to, message, language)));
+    reasons.extend(sent.find_map(|(to, message)| why_sent(after, to, message, language)));
     if reasons.is_empty() {
         reasons.extend(arrived.and_then(|message| unchanged(message, language)));
     }
@@ -74,7 +74,7 @@ fn new_successor(
     })
 }
 
-fn why_sent(to: Node, message: &Message, language: Language) -> Option<String> {
+fn why_sent(sender: &ChordNode, to: Node, message: &Message, language: Language) -> Option<String> {
     let receiver = name(to);
     Some(match message {
         Message::Stabilize => say!(
@@ -110,6 +110,14 @@ fn why_sent(to: Node, message: &Message, language: Language) -> Option<String> {
             "{receiver} belongs between it and its successor.",
             "{receiver} 的位置在它与后继之间。"
         ),
+        Message::Referral(_, NextHop::Owner(owner)) if sender.successor() != Some(*owner) => {
+            let owner = name(*owner);
+            say!(
+                language,
+                "Of the nodes that it can use, {owner} is the first at or after the key.",
+                "在它可用的节点中，从键开始顺时针的第一个是 {owner}。"
+            )
+        }
         Message::Referral(_, NextHop::Owner(owner)) => {
             let owner = name(*owner);
             say!(

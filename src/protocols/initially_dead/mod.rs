@@ -221,7 +221,7 @@ impl ProtocolText for InitiallyDead {
     }
 
     fn timer_title(&self, _: RetryTimer) -> Phrase {
-        labels::RETRY_TIMER
+        labels::RESEND_TIMER
     }
 
     consensus_output_text!();

@@ -3,6 +3,7 @@
 use super::messages::{AppendResult, Entry, Input, LogPosition, Message, Timer};
 use super::picture::entry_range;
 use super::process::{Role, Server};
+use super::rules::concedes;
 use crate::shared::tally::tally;
 use bivalent_engine::run::{Explanation, Step, Trigger};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
@@ -20,7 +21,13 @@ pub struct Transition<'a> {
 impl Transition<'_> {
     pub fn explain(&self) -> Explanation {
         match self.step.trigger {
-            Trigger::Message(from, message) => self.message(from, message),
+            Trigger::Message(from, message) => {
+                let mut explanation = self.message(from, message);
+                if concedes(self.step) {
+                    explanation.reasons.insert(0, self.lost_election(from));
+                }
+                explanation
+            }
             Trigger::Timer(timer) => Explanation::because(self.timer(timer)),
             Trigger::Input(Input::Command(_)) => Explanation::because(self.new_entry()),
             Trigger::Restart => Explanation::because([self.recovered()]),
@@ -163,6 +170,15 @@ impl Transition<'_> {
             keeps_message: false,
             reasons: vec![reason],
         }
+    }
+
+    fn lost_election(&self, leader: ProcessId) -> String {
+        let term = self.after.disk.current_term;
+        say!(
+            self.language,
+            "It gives up its campaign, because {leader} has already won term {term}.",
+            "{leader} 已经赢得任期 {term} 的选举，所以它放弃竞选。"
+        )
     }
 
     fn count_votes(&self, voter: ProcessId) -> Option<String> {

@@ -3,6 +3,7 @@
 use super::messages::{AppendResult, Message, ServerOutput};
 use super::process::Server;
 use bivalent_engine::run::{Step, Trigger};
+use bivalent_wire::RoleKind;
 
 /// Returns the keys of the rules. `server` is the state after the step.
 pub fn of_step(step: &Step<'_, Server>, server: &Server) -> Vec<&'static str> {
@@ -17,7 +18,8 @@ pub fn of_step(step: &Step<'_, Server>, server: &Server) -> Vec<&'static str> {
 
             keys.extend(of_received(message));
             let has_new_term = step.change.is_some_and(|it| it.after.epoch > it.before.epoch);
-            if has_new_term && message.term() == Some(server.disk.current_term) {
+            let is_current = message.term() == Some(server.disk.current_term);
+            if has_new_term && is_current || concedes(step) {
                 keys.push("term");
             }
         }
@@ -34,6 +36,19 @@ pub fn of_step(step: &Step<'_, Server>, server: &Server) -> Vec<&'static str> {
         keys.push("apply");
     }
     keys
+}
+
+/// True if a candidate becomes a follower, because it hears from the leader of its own term.
+pub(super) fn concedes(step: &Step<'_, Server>) -> bool {
+    let is_from_leader = matches!(
+        step.trigger,
+        Trigger::Message(_, Message::AppendEntries { .. } | Message::InstallSnapshot { .. })
+    );
+    let Some(change) = step.change.filter(|_| is_from_leader) else { return false };
+
+    let roles = [change.before, change.after].map(|it| it.role.map(|role| role.kind));
+    roles == [Some(RoleKind::Candidate), Some(RoleKind::Follower)]
+        && change.before.epoch == change.after.epoch
 }
 
 fn of_received(message: &Message) -> Option<&'static str> {

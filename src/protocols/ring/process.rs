@@ -184,7 +184,7 @@ pub fn describe_missing_message(
 /// Says where the ring is broken, once no message is left.
 pub fn explain_blocking(
     all: &dyn GlobalState<RingProcess>,
-    _: ProcessSet,
+    waiting: ProcessSet,
     language: Language,
 ) -> Option<String> {
     if !all.is_quiescent() {
@@ -195,8 +195,15 @@ pub fn explain_blocking(
     let down = all.ids().filter(|p| all.state_of(*p).status != ProcessStatus::Up);
     let cut_off = all.ids().filter(|p| is_cut_after(*p) && is_cut_after(next(*p))).map(next);
 
+    // A gap does no harm if the announcement has passed it, or has nobody to inform beyond it.
+    let is_in_the_way = |gap: &ProcessId| {
+        let onward = std::iter::successors(Some(*gap), |p| Some(next(*p)));
+        let round = onward.take(all.processes() as usize);
+        round.take_while(|p| all.state_of(*p).process.leader.is_none()).any(|p| waiting.contains(p))
+    };
+
     // The last message may have been lost at any of them.
-    let gaps: ProcessSet = down.chain(cut_off).collect();
+    let gaps: ProcessSet = down.chain(cut_off).filter(is_in_the_way).collect();
     if !gaps.is_empty() {
         let gaps = list(language, gaps.iter());
         return Some(say!(
@@ -205,7 +212,7 @@ pub fn explain_blocking(
             "环在 {gaps} 处断开，消息无法绕环一周。"
         ));
     }
-    if let Some(p) = all.ids().find(|p| is_cut_after(*p)) {
+    if let Some(p) = all.ids().find(|p| is_cut_after(*p) && is_in_the_way(&next(*p))) {
         let q = next(p);
         return Some(say!(
             language,

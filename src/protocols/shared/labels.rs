@@ -11,3 +11,4 @@ pub const NEXT_OPERATION_TIMER: Phrase = phrase!("next operation", "下一次操
 
 /// The label of the timer that resends a request.
 pub const RETRY_TIMER: Phrase = phrase!("client retry", "客户端重试");
+pub const RESEND_TIMER: Phrase = phrase!("retransmission", "重传");

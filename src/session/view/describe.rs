@@ -1,12 +1,12 @@
 //! Describes the events of a run in text, for the event log.
 
-use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText, describe_action};
+use bivalent_engine::run::{LogReader, LoggedEffect, Protocol, ProtocolText, describe_action};
 use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR, LossReason, MessageId, ProcessId};
 use bivalent_protocols::{AnyInput, AnyMessage, AnyProcess, AnyProtocol, own};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, LocalizedError, VALUE_MARK, VERBATIM_MARK};
+use bivalent_wire::words::{Language, LocalizedError, VALUE_MARK, VERBATIM_MARK, capitalize};
 use bivalent_wire::{EventKind, EventMessage, EventView, StatusChange};
 
 /// True if the choice of `p` at `step` only stands for its start. See [`own::LATE_START`].
@@ -41,14 +41,14 @@ pub(super) fn message_text(
     is_forged: bool,
     language: Language,
 ) -> String {
-    let title = protocol.kind(message).1.say(language);
+    let title = message_name(protocol, message, language);
     let text = protocol.describe_message(message, language);
     let is_word = match language {
         Language::English => !text.contains(' '),
         Language::Chinese => text.replace(VERBATIM_MARK, "").split(VALUE_MARK).all(str::is_ascii),
     };
     let named = match (text.is_empty(), is_word) {
-        (true, _) => title.to_owned(),
+        (true, _) => title,
         (false, true) => format!("{title} {text}"),
         (false, false) => say!(language, "{title} ({text})", "{title}（{text}）"),
     };
@@ -58,8 +58,20 @@ pub(super) fn message_text(
     }
 }
 
+/// Returns the name of a message's kind, with the capital letter that it has in pictures.
+pub(super) fn message_name(
+    protocol: &AnyProtocol,
+    message: &AnyMessage,
+    language: Language,
+) -> String {
+    let title = protocol.kind(message).1.say(language);
+    // An author's own names keep their spelling, and a protocol's only kind is a common noun.
+    let is_proper_name = protocol.screen().is_some() && protocol.info().kinds.len() > 1;
+    if is_proper_name { capitalize(title) } else { title.to_owned() }
+}
+
 /// Describes the message with this id that was sent before step `end`, such as
-/// `p0's prepare 1 to p2`.
+/// `p0's Prepare 1 to p2`.
 pub fn sent_message_text(
     log: LogReader<'_, AnyProtocol>,
     id: MessageId,
@@ -193,7 +205,7 @@ fn describe_trigger(
             let text = log.protocol().describe_message(sent.message, language);
             let description = match &lost {
                 None if is_accepted => {
-                    let title = log.protocol().kind(sent.message).1.say(language);
+                    let title = message_name(log.protocol(), sent.message, language);
                     say!(
                         language,
                         "{to} accepts {title} from {from} ({text})",

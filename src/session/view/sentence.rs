@@ -1,11 +1,11 @@
 //! Joins the event of a step and its effects into one sentence.
 
-use super::describe::message_text;
+use super::describe::{message_name, message_text};
 use bivalent_engine::run::{Explanation, LogReader, LoggedEffect, ProtocolText, Trigger, Voice};
 use bivalent_engine::sim::{Action, Event, ProcessId};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::words::{Language, list};
 use bivalent_wire::{EventKind, EventView, StatusChange, say};
 
 /// The most receivers of lost messages that a line names. Beyond that, it counts the messages.
@@ -128,7 +128,7 @@ fn refusal_of_message(
         LoggedEffect::Rejected(_, reason) => Some(protocol.describe_reason(reason, language)),
         _ => None,
     })?;
-    let title = protocol.kind(message).1.say(language);
+    let title = message_name(protocol, message, language);
     Some(say!(
         language,
         "{p} rejects {from}'s {title}, because {why}",
@@ -289,7 +289,7 @@ fn sends(log: LogReader<'_, AnyProtocol>, view: &EventView, language: Language) 
     // What follows the reply to a call is a new request.
     let question = view.received.as_ref().filter(|message| !message.label.is_reply);
     let asker = question.map(|message| ProcessId(message.from));
-    let mut kinds: Vec<(&'static str, Phrase, Vec<ProcessId>)> = Vec::new();
+    let mut kinds: Vec<(&'static str, String, Vec<ProcessId>)> = Vec::new();
     let mut answers = Vec::new();
     for effect in log.effects(view.step) {
         // A process does not know that a message is lost as it leaves. A duplicate is the network's doing.
@@ -306,18 +306,20 @@ fn sends(log: LogReader<'_, AnyProtocol>, view: &EventView, language: Language) 
                 answers.push(Clause::Send { words, has_list: false });
                 continue;
             }
-            let (name, title) = log.protocol().kind(message);
+            let (name, _) = log.protocol().kind(message);
             let who = if view.process.is_some() { *to } else { id.from };
             match kinds.iter_mut().find(|(kind, ..)| *kind == name) {
                 Some((.., processes)) => processes.push(who),
-                None => kinds.push((name, title, vec![who])),
+                None => {
+                    kinds.push((name, message_name(log.protocol(), message, language), vec![who]))
+                }
             }
         }
     }
-    let clause = |(_, title, mut processes): (_, Phrase, Vec<ProcessId>)| {
+    let clause = |(_, what, mut processes): (_, String, Vec<ProcessId>)| {
         processes.compact_sort();
         processes.dedup();
-        let (what, count) = (title.say(language), processes.len() as u32);
+        let count = processes.len() as u32;
         let who = list(language, &processes);
         let Some(me) = view.process.map(ProcessId) else {
             let verb = if count == 1 { "sends" } else { "send" };
