@@ -6,6 +6,7 @@
 
 mod avoidability;
 mod cited;
+mod command_number;
 mod event_counts;
 mod exempt;
 mod explain;

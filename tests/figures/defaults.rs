@@ -239,7 +239,7 @@ fn a_figure_has_its_story_and_shows_the_partition_before_it_heals() {
 fn a_story_tells_nothing_that_comes_after_its_end() {
     assert_eq!(story(PARTITION, Some(30)).title, "Raft");
     assert_eq!(story(PARTITION, Some(64)).title, "Raft: the leader is cut off");
-    assert!(story(PARTITION, Some(140)).title.contains("p2 commits the command"));
+    assert!(story(PARTITION, Some(140)).title.contains("p2 commits command"));
 }
 
 #[test]

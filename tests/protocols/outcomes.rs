@@ -153,6 +153,27 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("commit?n=3&do=5:drop.0-4;drop.0-3", Survived, "The lost message holds up p1 by 397 ms."),
     ("pbft?do=turn.1-2-3.equivocate", Survived, "but told no lie before this result"),
     ("pbft?do=crash.1;crash.2;crash.4", Blocked, "Blocked. No process is left"),
+    (OVERWRITE, Survived, "p0 commits command 9."),
+    (
+        "raft?do=32:ask.3.command.1;59:split.3;ask.3.command.8;75:ask.2.command.9;123:join;ask.2.command.10",
+        Survived,
+        "p3's command 8 (term 1, index 4) is overwritten. It was never committed.",
+    ),
+    ("raft?do=32:deafen.0;ask.3.command.7", Partial, "p0 deposes the leader. p0 can send but not"),
+    (
+        "total-order?n=3&operations=0&do=ask.0.write;ask.1.write;drop.0-2",
+        Blocked,
+        "p2 does not execute",
+    ),
+    ("mutex?n=3&turns=0&do=ask.0.request;ask.1.request;12:drop.0-5", Blocked, "p2 can never get"),
+    ("ring?beginners=1&numbers=rising&do=10:crash.4;13:drop.1-3", Partial, "No message is left"),
+    (
+        "pbft?n=6&clients=2&do=crash.0;turn.1.equivocate;turn.1-2.collude",
+        Survived,
+        "Only one correct replica is running",
+    ),
+    ("pbft?do=2:turn.0.digest;5:split.1", Stalled, "p0 is Byzantine and p1 cannot be reached"),
+    ("paxos?proposers=1&q1=2&q2=2&backoff=on&do=15:ask.4.propose.Y", Survived, "X won in this run"),
 ];
 
 #[test]
@@ -190,6 +211,8 @@ fn overlays_say_what_an_action_changes_besides_the_result() {
         (CHORD, "3:lag.6.600", "From N8 it took several routes"),
         (CHORD, "3:crash.1", "N8's lookup was in progress, and does not complete. A test lookup"),
         (ONE_HOP, "8:drop.0-1", "but N59 wrongly suspected N1."),
+        (CHORD, "5:drop.9-1", "N56's answer was lost"),
+        (ONE_HOP, "18:crash.6;ask.11.lookup.33;23:recover.6", "N33 is still joining"),
     ] {
         let outcome = open(&format!("{start};{actions}")).outcome(English).expect(actions);
         assert!(outcome.text(English).contains(part), "{actions}: {outcome:?}");
@@ -220,18 +243,45 @@ fn a_forecast_has_its_reason_and_follows_the_authors_own_request() {
          In that run: p1 and p2 voted yes and cannot decide without p0."
     );
 
+    let healed = text("raft?do=40:split.3-4;ask.3.command.11;140:join", 200);
+    assert!(healed.contains("command 11 is overwritten. It was never committed."), "{healed}");
+
     let interrupted = text("register?n=3&operations=0&do=ask.0.write;crash.0", 2);
     assert!(interrupted.starts_with("p0's write was in progress"), "{interrupted}");
 }
 
 #[test]
-fn termination_counts_decisions_and_is_stuck_only_from_the_outcome_on() {
+fn termination_counts_decisions_until_it_is_stuck() {
     let mut run = open("paxos?proposers=1&do=4:split.0-1");
     let step = run.outcome(English).expect("an outcome").step;
-    let [before, after] = [step - 1, step].map(|step| termination(&mut run, step));
+    let [before, after] = [3, step].map(|step| termination(&mut run, step));
     assert_eq!((before.progress.as_deref(), before.is_stuck), (Some("0 of 5 decided"), false));
     assert_eq!((after.progress.as_deref(), after.is_shown_as_stuck()), (Some("stuck"), true));
     assert_eq!(after.verdict, VerdictStatus::Pending);
+}
+
+#[test]
+fn a_goal_stays_stuck_wherever_its_link_opens() {
+    for at in [0, 5, 11] {
+        let mut run = open(&format!("commit?n=3&do=3:crash.0&at={at}"));
+        for step in 0..20 {
+            assert_eq!(termination(&mut run, step).is_stuck, step >= 3, "at={at}, step {step}");
+        }
+    }
+}
+
+#[test]
+fn a_leader_with_an_empty_log_is_not_said_to_commit() {
+    let page = player("raft?n=3&commands=0&no-op=off&do=crash.2");
+    assert!(page.contains("is the only leader of term") && !page.contains("had to confirm"));
+}
+
+#[test]
+fn every_replica_must_execute_every_command() {
+    let mut run = open("total-order?n=3&operations=0&do=ask.0.write;ask.1.write;drop.0-2");
+    run.seek(12);
+    let progress = run.view(English).lanes.into_iter().find(|it| it.name == "progress");
+    assert_eq!(progress.map(|it| it.verdict), Some(VerdictStatus::Impossible));
 }
 
 #[test]

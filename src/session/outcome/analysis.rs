@@ -2,8 +2,9 @@
 
 use super::cursor::{Cursor, Tenure};
 use super::disruption::Disruption;
+use super::lookup::Lookup;
 use super::obstacle::{Obstacle, awaits_old_message};
-use super::request::{Lookup, Request, RequestStatus, affected, is_usual};
+use super::request::{Request, RequestStatus, affected, is_usual};
 use super::side_effects::{SideEffects, TOLERANCE};
 use super::trial::{MAX_REQUESTS, Trial, budget};
 use super::{earlier, remedy};
@@ -109,6 +110,8 @@ impl Attempt {
                 (Request::passive_after(&before, &after), after, Vec::new())
             }
         };
+        let recorded = run.scenario().interventions.get(interventions.len());
+        let request = request.numbered_like(recorded.map(|next| &next.action), &after);
         let trial =
             Trial::run(&after, request.postponed(postponed_to), budget(after.scenario.processes));
         Some(Self { actions, before, after, request, trial })
@@ -364,7 +367,7 @@ impl Analysis {
         (now.step() + CLOSING_ROUNDS * self.shown_steps() < served_at).then_some(now)
     }
 
-    /// Goes on to the step in which a slow process first deposes a leader, if that is still to come.
+    /// Goes on to the step in which a process first deposes a leader, if that is still to come.
     fn show_disruption(&mut self) {
         if let Some(disruption) = self.told_disruption() {
             self.shown.seek(disruption.step);

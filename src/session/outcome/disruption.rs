@@ -1,13 +1,16 @@
-//! Finds a slow process whose timeouts depose leaders.
+//! Finds a process whose timeouts depose leaders, because it is slow or receives nothing.
 
 use super::cursor::Cursor;
+use bivalent_engine::check::link_works;
 use bivalent_engine::run::{Epoch, Purpose};
-use bivalent_engine::sim::ProcessId;
+use bivalent_engine::sim::{ProcessId, ProcessSet};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy)]
 pub(super) struct Disruption {
     pub process: ProcessId,
+    /// True if the process can send but not receive. Otherwise it is slow.
+    pub is_deaf: bool,
     /// The number of times that a leader steps down for a term or ballot which the process began.
     pub count: u32,
     /// The step in which that happens first.
@@ -15,10 +18,14 @@ pub(super) struct Disruption {
 }
 
 impl Disruption {
-    /// Follows a run from `start` to `end`, and returns the slow process that deposes most leaders.
+    /// Follows a run from `start` to `end`, and returns the process that deposes most leaders.
     pub fn find(start: &Cursor, end: &Cursor) -> Option<Self> {
-        let slow = end.slow();
-        if end.goal.purpose != Purpose::Log || slow.is_empty() {
+        if end.goal.purpose != Purpose::Log {
+            return None;
+        }
+        let deaf = deaf_processes(end);
+        let suspects = end.slow().union(deaf);
+        if suspects.is_empty() {
             return None;
         }
 
@@ -43,14 +50,25 @@ impl Disruption {
                 && let Some(epoch) = now.standing(old.process).epoch
                 && Some(epoch) > old.epoch
                 && let Some(&Some(founder)) = founders.get(&epoch)
-                && slow.contains(founder)
+                && suspects.contains(founder)
                 && founder != old.process
             {
-                let first = Self { process: founder, count: 0, step: now.step() };
+                let is_deaf = deaf.contains(founder);
+                let first = Self { process: founder, is_deaf, count: 0, step: now.step() };
                 found.entry(founder).or_insert(first).count += 1;
             }
             leader = now.leader();
         }
         found.into_values().max_by_key(|disruption| disruption.count)
     }
+}
+
+/// Returns the running processes that can reach another, but that no other can reach.
+fn deaf_processes(now: &Cursor) -> ProcessSet {
+    let (engine, running) = (now.engine(), now.running());
+    let is_deaf = |p: &ProcessId| {
+        let others = || running.iter().filter(|q| q != p);
+        others().any(|q| link_works(engine, *p, q)) && !others().any(|q| link_works(engine, q, *p))
+    };
+    running.iter().filter(is_deaf).collect()
 }

@@ -17,6 +17,7 @@ mod difference;
 mod disruption;
 mod earlier;
 mod influence;
+mod lookup;
 mod obstacle;
 mod overwrite;
 mod progress;
@@ -43,7 +44,7 @@ use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, join_chinese};
 use bivalent_wire::{Outcome, OutcomeKind, RunView, ShownClocks};
 use cursor::Cursor;
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
 use wording::Wording;
 
@@ -70,6 +71,8 @@ struct CacheEntry {
     so_far: Option<(u32, Outcome)>,
     /// The outcome with its assumed request put off until a step, with that step and its language.
     postponed: Option<((u32, Language), Option<Outcome>)>,
+    /// The step from which the outcome's obstacle holds.
+    obstructed_from: OnceCell<u32>,
 }
 
 /// The predictions of an outcome, for tests to check.
@@ -226,7 +229,7 @@ impl OpenRun {
 
     /// True if no running process waits for a decision or an answer at the current step.
     pub fn is_settled(&self) -> bool {
-        let is_looking_up = request::Lookup::of_run(self).is_some_and(|lookup| lookup.is_running());
+        let is_looking_up = lookup::Lookup::of_run(self).is_some_and(|lookup| lookup.is_running());
         !is_looking_up && Cursor::at(self, self.current_step()).waiting().is_empty()
     }
 
@@ -251,27 +254,27 @@ impl OpenRun {
             Some(_) => {}
         }
 
-        if view.outcome.as_ref().is_some_and(|outcome| self.shows_obstacle(outcome, language)) {
+        if view.outcome.as_ref().is_some_and(|outcome| self.is_stuck(outcome)) {
             self.mark_stuck(view, language);
         }
     }
 
-    /// True if the reader is told at the current step that processes are blocked.
-    fn shows_obstacle(&self, outcome: &Outcome, language: Language) -> bool {
-        if !matches!(outcome.kind, OutcomeKind::Blocked | OutcomeKind::Partial) {
+    /// True if processes are blocked at the current step. That can be before the outcome's step,
+    /// which leaves time for a few futile retries.
+    fn is_stuck(&self, outcome: &Outcome) -> bool {
+        let is_blocked = matches!(outcome.kind, OutcomeKind::Blocked | OutcomeKind::Partial);
+        if !is_blocked || outcome.assumed.is_some() {
             return false;
-        }
-        let step = self.current_step();
-        if outcome.is_shown_at(step) {
-            return true;
         }
 
-        // A story that ends before the futile retries tells the outcome too, if it is a fact by then.
-        let ends_story = self.is_where_author_stopped() || self.scenario().figure.to == Some(step);
-        if !ends_story || outcome.assumed.is_some() || step < self.last_intervention_step() {
-            return false;
-        }
-        self.outcome_so_far(language).is_some_and(|told| !told.is_forecast)
+        let step = self.current_step();
+        outcome.step <= step || self.obstructed_from().is_some_and(|first| first <= step)
+    }
+
+    fn obstructed_from(&self) -> Option<u32> {
+        let analysis = self.analysis()?;
+        let find = || Wording::new(self, &analysis, Language::English).obstructed_from();
+        Some(*self.outcomes.entry.borrow().as_ref()?.obstructed_from.get_or_init(find))
     }
 
     /// True at the step of the link or the table that was opened.
@@ -322,6 +325,7 @@ impl OpenRun {
                 worded: None,
                 so_far: None,
                 postponed: None,
+                obstructed_from: OnceCell::new(),
             };
             self.outcomes.entry.replace(Some(entry));
         }

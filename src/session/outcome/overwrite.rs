@@ -3,10 +3,10 @@
 use super::cursor::Cursor;
 use crate::OpenRun;
 use bivalent_engine::check::Value;
-use bivalent_engine::run::{ProtocolText, Purpose};
+use bivalent_engine::run::{Epoch, ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::{Clause, Language, verbatim};
-use bivalent_wire::{LogRowView, ReplicatedLogView, say};
+use bivalent_wire::{LogEntryView, LogRowView, ReplicatedLogView, say};
 
 /// The number of steps that are followed, times the number of processes.
 pub(super) const MAX_PROCESS_STEPS: u32 = 10_000;
@@ -16,7 +16,11 @@ pub(super) struct Overwrite {
     pub step: u32,
     pub process: ProcessId,
     pub index: u32,
+    /// The entry's term, if it keeps that for good.
+    term: Option<u32>,
     pub command: u32,
+    /// True if another entry of the run has a command with the same number.
+    has_namesake: bool,
     /// The entry as the log writes it, unless that is just the command's number.
     label: Option<String>,
     /// True if the logs of all steps that were followed show that the command was not committed.
@@ -37,7 +41,7 @@ impl Overwrite {
         let mut before = logs(&now, language)?;
         while now.step() < end && now.advance() {
             let after = logs(&now, language)?;
-            if let Some(found) = Self::between(&before, &after, now.step()) {
+            if let Some(found) = Self::between(&before, &after, &now) {
                 if Some(found.process) == leader {
                     first = Some(found);
                     break;
@@ -47,39 +51,44 @@ impl Overwrite {
             before = after;
         }
 
-        let first = first?;
+        let mut first = first?;
         let start = Cursor::at(run, 0).following(&now);
-        let was_never_committed = first.was_never_committed_in(start, end);
-        Some(Self { was_never_committed, ..first })
+        first.read_history(start, end);
+        Some(first)
     }
 
     /// Returns a command whose place another entry has taken.
-    fn between(old: &ReplicatedLogView, new: &ReplicatedLogView, step: u32) -> Option<Self> {
-        let (row, replica) = replaced_entries(old, new).next()?;
+    fn between(old: &ReplicatedLogView, new: &ReplicatedLogView, now: &Cursor) -> Option<Self> {
+        let (row, replica) = replaced_entries(old, new, now).next()?;
         let entry = &row.cells[replica];
         let command = entry.mark?;
         Some(Self {
-            step,
+            step: now.step(),
             process: ProcessId(old.holders.get(replica)?.process),
             index: row.place,
+            term: entry.term.filter(|_| keeps_terms(now)),
             command,
+            has_namesake: false,
             label: entry.what.clone().filter(|label| *label != Value(command).to_string()),
             was_never_committed: false,
         })
     }
 
-    fn was_never_committed_in(&self, mut now: Cursor, end: u32) -> bool {
+    /// Follows the run from its start to step `end`, and looks for a commit and for a namesake.
+    fn read_history(&mut self, mut now: Cursor, end: u32) {
         if self.step > MAX_PROCESS_STEPS / now.scenario.processes {
-            return false;
+            return;
         }
-        loop {
-            let Some(logs) = logs(&now, Language::English) else { return false };
+
+        let mut may_be_committed = false;
+        while let Some(logs) = logs(&now, Language::English) {
             let is_hidden = now.step() < self.step && self.may_be_in_hidden_row(&logs);
-            if is_hidden || self.may_be_committed(&logs) {
-                return false;
-            }
+            may_be_committed |= is_hidden || self.may_be_committed(&logs);
+            self.has_namesake |= self.has_namesake_in(&logs);
+
             if now.step() >= end || !now.advance() {
-                return true;
+                self.was_never_committed = !may_be_committed;
+                return;
             }
         }
     }
@@ -90,11 +99,25 @@ impl Overwrite {
         !is_shown && logs.holders.iter().any(|replica| replica.commit_index >= self.index)
     }
 
-    /// Looks at every index, because a command that is repeated may commit at another one.
+    /// True if the entry at `index` holds this very command, and not just one with its number.
+    fn is_copy(&self, index: u32, entry: &LogEntryView) -> bool {
+        let is_same_entry =
+            index == self.index && self.term.is_none_or(|it| entry.term == Some(it));
+        // A client repeats its request, which may then commit as another entry.
+        let is_from_client = self.label.is_some();
+        entry.mark == Some(self.command) && (is_same_entry || is_from_client)
+    }
+
+    fn has_namesake_in(&self, logs: &ReplicatedLogView) -> bool {
+        logs.rows.iter().any(|row| {
+            row.cells.iter().any(|it| it.mark == Some(self.command) && !self.is_copy(row.place, it))
+        })
+    }
+
     fn may_be_committed(&self, logs: &ReplicatedLogView) -> bool {
         logs.rows.iter().any(|row| {
             let copies: Vec<_> =
-                row.cells.iter().filter(|it| it.mark == Some(self.command)).collect();
+                row.cells.iter().filter(|it| self.is_copy(row.place, it)).collect();
 
             // In Multi-Paxos, a majority chooses a command before any replica knows that.
             let is_on_majority = 2 * copies.len() > row.cells.len();
@@ -114,9 +137,21 @@ impl Overwrite {
 
     /// Names the command: `command 7`.
     pub fn name(&self, language: Language) -> String {
-        let command = Value(self.command);
+        let (command, index) = (Value(self.command), self.index);
         match self.label.as_ref().map(verbatim) {
             Some(label) => say!(language, "entry “{label}”", "条目“{label}”"),
+            None if self.has_namesake => match self.term {
+                Some(term) => say!(
+                    language,
+                    "command {command} (term {term}, index {index})",
+                    "命令 {command}（任期 {term}，索引 {index}）"
+                ),
+                None => say!(
+                    language,
+                    "command {command} (slot {index})",
+                    "命令 {command}（槽位 {index}）"
+                ),
+            },
             None => say!(language, "command {command}", "命令 {command} "),
         }
     }
@@ -137,15 +172,23 @@ impl Overwrite {
 pub(super) fn replaced_entries<'a>(
     old: &'a ReplicatedLogView,
     new: &'a ReplicatedLogView,
+    now: &Cursor,
 ) -> impl Iterator<Item = (&'a LogRowView, usize)> {
-    old.rows.iter().flat_map(|before| {
+    let keeps_terms = keeps_terms(now);
+    old.rows.iter().flat_map(move |before| {
         let after = new.rows.iter().find(|row| row.place == before.place);
         let pairs = before.cells.iter().zip(after.into_iter().flat_map(|row| &row.cells));
         pairs.enumerate().filter_map(move |(replica, (was, is))| {
-            let is_replaced = was.mark.is_some() && is.what.is_some() && was.mark != is.mark;
+            let differs = was.mark != is.mark || keeps_terms && was.term != is.term;
+            let is_replaced = was.mark.is_some() && is.what.is_some() && differs;
             is_replaced.then_some((before, replica))
         })
     })
+}
+
+/// True if an entry keeps its term, as in Raft. Multi-Paxos proposes it again in a later ballot.
+fn keeps_terms(now: &Cursor) -> bool {
+    matches!(now.standing(ProcessId(0)).epoch, Some(Epoch::Term(_)))
 }
 
 pub(super) fn logs(now: &Cursor, language: Language) -> Option<ReplicatedLogView> {

@@ -1,19 +1,16 @@
 //! The request that tests a service after an action.
 
 use super::cursor::{Cursor, Tenure};
+use super::lookup::{Lookup, id_space};
 use super::obstacle::connected_groups;
 use super::remedy::network_repairs;
-use crate::OpenRun;
+use crate::command_number::{submitted_command, unused_command};
 use crate::join::asked_to_join;
-use bivalent_engine::run::{
-    Goal, IdSpace, InputSpec, Protocol, ProtocolText, Purpose, RunState, Trigger,
-};
+use bivalent_engine::run::{Goal, IdSpace, InputSpec, Protocol, Purpose, RunState};
 use bivalent_engine::sim::{Action, Process, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
-use bivalent_protocols::parts::ID_SPACES;
 use bivalent_wire::RoleKind;
 use bivalent_wire::identifiers::{LookupStatus, LookupTrace};
-use bivalent_wire::words::Language;
 use std::collections::BTreeSet;
 
 /// The argument of the first request, chosen to differ from those of the workloads.
@@ -57,79 +54,6 @@ pub(super) fn affected(action: &Action) -> ProcessSet {
     }
 }
 
-/// The latest lookup of an overlay.
-#[derive(Clone)]
-pub(super) struct Lookup {
-    pub trace: LookupTrace,
-    /// The step of its request.
-    started: u32,
-    /// The nodes to which it was sent, but which it has not reached.
-    pub missed: ProcessSet,
-    /// The sender and the receiver of the last hop that was sent on a timeout.
-    pub retry: Option<(ProcessId, ProcessId)>,
-}
-
-impl Lookup {
-    pub fn of_run(run: &OpenRun) -> Option<Self> {
-        let space = run.id_space()?;
-        let request = run.latest_key_request(&space)?;
-        let (protocol, machine) = (run.protocol(), run.tree.current_run());
-        let nodes = protocol.overlay(&space, machine.engine(), None, Language::English).nodes;
-        let trace = run.trace_lookup(&space, request, &nodes)?;
-        let steps = (request.step..=machine.step()).flat_map(|step| machine.log().reactions(step));
-        let mut asked = ProcessSet::default();
-        let mut retry = None;
-        for step in steps {
-            let is_timeout = matches!(step.trigger, Trigger::Timer(_));
-            for (to, message) in step.sent {
-                if run.is_hop_of(&space, request, step.process, message) {
-                    asked.insert(to);
-                    if is_timeout {
-                        retry = Some((step.process, to));
-                    }
-                }
-            }
-        }
-        let missed = asked.without(trace.hops.iter().map(|(_, to)| ProcessId(*to)).collect());
-        Some(Self { trace, started: request.step, missed, retry })
-    }
-
-    pub fn at(cursor: &Cursor) -> Option<Self> {
-        id_space(cursor)?;
-        Self::of_run(&*cursor.replay()?)
-    }
-
-    pub fn is_running(&self) -> bool {
-        self.trace.status == LookupStatus::Running
-    }
-
-    pub fn origin(&self) -> ProcessId {
-        ProcessId(self.trace.origin)
-    }
-
-    /// True if a request has not reached its node, or has timed out.
-    pub fn has_missed_node(&self) -> bool {
-        !self.missed.is_empty() || self.retry.is_some()
-    }
-
-    fn involves(&self, p: ProcessId) -> bool {
-        let LookupTrace { hops, owner, origin, .. } = &self.trace;
-        self.missed.contains(p)
-            || *origin == p.0
-            || *owner == Some(p.0)
-            || hops.iter().any(|(_, to)| *to == p.0)
-    }
-}
-
-/// Inlined so that engines without overlays omit the code that uses the result.
-#[inline(always)]
-pub(super) fn id_space(cursor: &Cursor) -> Option<IdSpace> {
-    if !ID_SPACES.is_linked() {
-        return None;
-    }
-    cursor.protocol().id_space(cursor.scenario.processes, &cursor.scenario.settings)
-}
-
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum RequestStatus {
     /// Only those who wait already have to be served.
@@ -151,6 +75,10 @@ pub(super) struct Request {
     pub key: u32,
     /// The replica that is asked to read, in place of the usual request.
     reader: Option<ProcessId>,
+    /// The only process that may be asked, because it has missed a message.
+    receiver: Option<ProcessId>,
+    /// True if commands are numbered like the arguments of other requests, as they are in old links.
+    has_old_numbers: bool,
     /// The number of the process that is asked first.
     first_asked: u32,
     /// The processes that are asked last.
@@ -200,7 +128,12 @@ impl Request {
                 && after.running().contains(*p)
                 && after.leader().is_none_or(|leader| leader.process != *p)
         });
-        let due = Self { avoided: affected(action), reader, ..Self::due() };
+        // Without retransmission, a missing message may block only its receiver's next request.
+        let is_missed = matches!(action, Action::Drop(_) | Action::Hold(_));
+        let receiver = message
+            .map(|envelope| envelope.to)
+            .filter(|p| is_missed && after.goal.needs_everyone && after.running().contains(*p));
+        let due = Self { avoided: affected(action), reader, receiver, ..Self::due() };
         // At the start, the clients' own requests still have all their way to go.
         let is_at_start = after.goal.has_clients
             && after.step() as usize == after.scenario.interventions.len()
@@ -216,6 +149,7 @@ impl Request {
                 Self::made(after, *p, 0)
             }
             _ if purpose == Purpose::Log
+                || receiver.is_some()
                 || after.waiting().is_empty()
                 || has_fault(after) && !is_at_start =>
             {
@@ -227,6 +161,13 @@ impl Request {
 
     pub fn postponed(self, step: u32) -> Self {
         Self { postponed_to: step, ..self }
+    }
+
+    /// Numbers commands in the way of `recorded`, the next action of the run after `now`.
+    pub fn numbered_like(self, recorded: Option<&Action>, now: &Cursor) -> Self {
+        let command = recorded.and_then(submitted_command).zip(now.goal.request);
+        let has_old_numbers = command.is_some_and(|(number, verb)| number == argument(now, verb));
+        Self { has_old_numbers, ..self }
     }
 
     fn due() -> Self {
@@ -316,6 +257,9 @@ impl Request {
         let targets = match now.goal.purpose {
             Purpose::Log => ProcessSet::from_iter([now.leader()?.process]),
             Purpose::Lookup => now.running(),
+            _ if let Some(p) = self.receiver.filter(|p| now.running().contains(*p)) => {
+                ProcessSet::from_iter([p])
+            }
             _ if self.reader.is_some() => now.running().without(now.waiting()),
             _ if let Some(others) = beyond_isolated_leader(now) => others.without(now.waiting()),
             _ => request_targets(&now.state).intersection(now.running()).without(now.waiting()),
@@ -342,14 +286,19 @@ impl Request {
         let numbered = inputs.iter().find(|spec| spec.name == verb && spec.number.is_some());
         let text = match (id_space(now), numbered) {
             (Some(space), _) => format!("{verb}.{}", space.format.write(self.key)),
-            (None, Some(spec)) => {
-                let fresh = FIRST_ARGUMENT + now.scenario.count_requests(&[verb]);
-                format!("{verb}.{}", fresh.min(spec.high))
+            (None, Some(_)) if now.goal.purpose == Purpose::Log && !self.has_old_numbers => {
+                format!("{verb}.{}", unused_command(&now.scenario, &now.state))
             }
+            (None, Some(spec)) => format!("{verb}.{}", argument(now, verb).min(spec.high)),
             (None, None) => verb.to_owned(),
         };
         Some(Action::Input(p, text))
     }
+}
+
+/// Returns the argument of the next request with this verb.
+fn argument(now: &Cursor, verb: &str) -> u32 {
+    FIRST_ARGUMENT + now.scenario.count_requests(&[verb])
 }
 
 /// Returns the processes that cannot reach a fixed leader, if they are at least half. It may well

@@ -1,7 +1,7 @@
 //! Finds what an action changes in a run that serves every process, besides the result.
 
 use super::cursor::Cursor;
-use super::request::id_space;
+use super::lookup::id_space;
 use super::trial::Trial;
 use crate::failure::Failure;
 use bivalent_engine::check::{Value, VerdictStatus};

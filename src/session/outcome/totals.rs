@@ -32,7 +32,7 @@ impl OpenRun {
         self.visit_steps(|now| {
             let after = logs(now, Language::English);
             if let (Some(old), Some(new)) = (&before, &after) {
-                count += replaced_entries(old, new).count();
+                count += replaced_entries(old, new, now).count();
             }
             before = after;
         });

@@ -1,7 +1,8 @@
 //! Plays a copy of a run on until every running process is served, a property fails, or the budget ends.
 
 use super::cursor::{Cursor, Tenure};
-use super::request::{Lookup, Request, RequestStatus, id_space};
+use super::lookup::{Lookup, id_space};
+use super::request::{Request, RequestStatus};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{IdSpace, ProtocolText, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet, Time};

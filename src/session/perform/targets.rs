@@ -2,8 +2,9 @@
 
 use super::{PerformError, is_request};
 use crate::OpenRun;
+use crate::command_number::unused_command;
 use crate::view::roles::role;
-use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText};
+use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::{Action, GlobalState, LocalState, MessageId, ProcessId, Time};
 use bivalent_protocols::AnyProcess;
 use bivalent_protocols::shared::screen::Guard;
@@ -92,6 +93,7 @@ impl OpenRun {
         let scenario = self.scenario();
         let requests = self.request_count();
         Ok(match target {
+            "value" if self.goal().purpose == Purpose::Log => self.unused_command().to_string(),
             "value" => self.unused_value().to_string(),
             "letter" => {
                 let named = self.value_names(Language::English).len() as u32;
@@ -233,6 +235,10 @@ impl OpenRun {
         let nodes = self.protocol().overlay(&space, engine, None, Language::English).nodes;
         let lookup = self.trace_lookup(&space, request, &nodes)?;
         (lookup.status != LookupStatus::Running).then_some(lookup)
+    }
+
+    pub(crate) fn unused_command(&self) -> u32 {
+        unused_command(self.scenario(), self.tree.current_run().state())
     }
 
     /// Returns a number above those of all requests and of the initial proposals.

@@ -1,15 +1,17 @@
 //! The requests that a run accepts, with the arguments that their forms propose.
 
 use crate::OpenRun;
-use bivalent_engine::run::{InputSpec, Protocol, ProtocolText};
+use bivalent_engine::run::{InputSpec, Protocol, ProtocolText, Purpose};
 use bivalent_protocols::shared::proposals::PROPOSE;
 use bivalent_wire::InputView;
 use bivalent_wire::words::{Language, VALUE_LETTERS};
 
 impl OpenRun {
     pub(super) fn input_views(&self, language: Language) -> Vec<InputView> {
-        let unused = self.unused_value();
+        let goal = self.goal();
         let view = |spec: &InputSpec| {
+            let is_command = goal.purpose == Purpose::Log && goal.request == Some(spec.name);
+            let unused = if is_command { self.unused_command() } else { self.unused_value() };
             let choices =
                 if spec.name == PROPOSE { self.named_proposals(language) } else { Vec::new() };
             InputView {

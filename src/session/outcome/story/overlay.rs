@@ -3,7 +3,8 @@
 
 use super::Narrator;
 use crate::outcome::cursor::Cursor;
-use crate::outcome::request::{Lookup, affected};
+use crate::outcome::lookup::Lookup;
+use crate::outcome::request::affected;
 use crate::outcome::wording::Wording;
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::identifiers::{IdSpaceView, LookupStatus};

@@ -1,7 +1,9 @@
-//! The phrases for a protocol's progress: `X is chosen`, `p0 commits the command`.
+//! The phrases for a protocol's progress: `X is chosen`, `p0 commits command 7`.
 
 use super::{Scope, Sentence, Wording};
-use crate::outcome::request::Lookup;
+use crate::command_number::submitted_command;
+use crate::outcome::lookup::Lookup;
+use crate::outcome::overwrite::logs;
 use bivalent_engine::check::{Value, VerdictStatus};
 use bivalent_engine::run::{Answer, Decision, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
@@ -43,15 +45,46 @@ impl Wording<'_> {
     }
 
     fn commit(&self, answer: &Answer, anyway: &str) -> Clause {
-        let language = self.language;
-        let predicate = if self.analysis.trial.request.is_passive {
-            say!(language, "commits its log", "提交了日志")
-        } else if answer.is_test {
-            say!(language, "commits a test command{anyway}", "{anyway}提交了测试命令")
-        } else {
-            say!(language, "commits the command{anyway}", "{anyway}提交了命令")
+        let (language, p) = (self.language, answer.process);
+        if let Some(command) = self.committed_command() {
+            let commits = say!(language, "commits {command}{anyway}", "{anyway}提交了{command}");
+            return Clause::about(p, commits);
+        }
+
+        let tenure = self.analysis.trial.answer.and_then(|answer| answer.at.epoch?.tenure());
+        let predicate = match tenure {
+            Some((term, number)) if self.has_committed_nothing() => {
+                let term = term.say(language);
+                say!(
+                    language,
+                    "is the only leader of {term} {number}",
+                    "是{term} {number} 唯一的领导者"
+                )
+            }
+            _ => say!(language, "commits its log", "提交了日志"),
         };
-        Clause::about(answer.process, predicate)
+        Clause::about(p, predicate)
+    }
+
+    /// Names the command that the trial has followed until it was committed.
+    pub(super) fn committed_command(&self) -> Option<String> {
+        let trial = &self.analysis.trial;
+        let answer = trial.answer.filter(|_| !trial.request.is_passive)?;
+        let all = trial.cursor.scenario.interventions.iter();
+        let mut earlier = all.rev().filter(|done| done.step <= answer.step);
+        let command = Value(earlier.find_map(|done| submitted_command(&done.action))?);
+
+        Some(if self.is_test() {
+            say!(self.language, "test command {command}", "测试命令 {command}")
+        } else {
+            say!(self.language, "command {command}", "命令 {command}")
+        })
+    }
+
+    /// True for a replicated log in which no server knows of a committed entry.
+    pub(super) fn has_committed_nothing(&self) -> bool {
+        let logs = logs(self.now, self.language).filter(|_| self.purpose == Purpose::Log);
+        logs.is_some_and(|logs| logs.holders.iter().all(|replica| replica.commit_index == 0))
     }
 
     pub(super) fn decision(&self, value: Value) -> Decision {
@@ -144,7 +177,14 @@ impl Wording<'_> {
         let count = log.holders.iter().map(|replica| replica.commit_index).max()?;
 
         let entries = agreeing(count, "entry is", "entries are");
+        let requests = agreeing(count, "request is", "requests are");
         let committed = match count {
+            0 if now.goal.has_clients => {
+                say!(language, "no request is committed", "还没有请求提交")
+            }
+            _ if now.goal.has_clients => {
+                say!(language, "{count} {requests} committed", "已提交 {count} 个请求")
+            }
             0 => say!(language, "no entry is committed", "还没有条目提交"),
             _ => say!(language, "{count} {entries} committed", "已提交 {count} 个条目"),
         };

@@ -64,7 +64,25 @@ impl Wording<'_> {
         now.running() == shown.running()
             && Obstacle::find(now, trial.waiting()) == *obstacle
             && here.obstacle() == self.obstacle()
-            && here.broken_assumption().is_some() == self.broken_assumption().is_some()
+            && here.broken_assumption() == self.broken_assumption()
+    }
+
+    /// Returns the step from which the obstacle holds without interruption, after all interventions.
+    pub fn obstructed_from(&self) -> u32 {
+        let Analysis { start, shown, .. } = self.analysis;
+        let mut now = start.following(shown);
+        now.seek(self.run.last_intervention_step());
+
+        let mut first = now.step();
+        while now.step() < shown.step() {
+            if !self.is_obstructed(&now) {
+                first = now.step() + 1;
+            }
+            if !now.advance() {
+                break;
+            }
+        }
+        first
     }
 
     /// Returns the headline and the reason for a step at which the outcome is no fact yet.

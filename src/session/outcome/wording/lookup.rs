@@ -1,8 +1,8 @@
 //! The sentences about a lookup in an overlay.
 
 use super::{Sentence, Wording};
+use crate::outcome::lookup::{DeadEnd, Lookup, id_space};
 use crate::outcome::obstacle::connected_groups;
-use crate::outcome::request::{Lookup, id_space};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::identifiers::LookupStatus;
 use bivalent_wire::property::CORRECT_DELIVERY;
@@ -55,6 +55,33 @@ impl Wording<'_> {
         });
         let headline = say!(language, "{lookup} finds the wrong node", "{lookup}到达了错误的节点");
         Sentence { headline: Clause::new(headline), reason: reason.unwrap_or_default() }
+    }
+
+    /// Says why the lookup has ended without a result.
+    pub(super) fn failed_lookup(&self) -> Option<String> {
+        let (language, lookup) = (self.language, self.analysis.trial.lookup.as_ref()?);
+        let (origin, missed) = (lookup.origin(), self.names(lookup.missed));
+
+        Some(match self.replay().and_then(DeadEnd::find) {
+            Some(DeadEnd::LostAnswer(p)) => say!(
+                language,
+                "{p}'s answer was lost, and {origin} gets no result.",
+                "{p} 的应答丢失了，{origin} 得不到结果。"
+            ),
+            Some(DeadEnd::Joining(p)) => say!(
+                language,
+                "{p} is still joining when the lookup arrives, and {origin} gets no result.",
+                "查找到达时 {p} 还没有完成加入，{origin} 得不到结果。"
+            ),
+            None if lookup.missed.is_empty() => {
+                say!(language, "{origin} gets no result.", "{origin} 没有得到结果。")
+            }
+            None => say!(
+                language,
+                "It never reaches {missed}, and {origin} gets no result.",
+                "它没能到达 {missed}，{origin} 得不到结果。"
+            ),
+        })
     }
 
     /// Says that the node which the picture shows as new has joined.

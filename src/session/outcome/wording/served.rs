@@ -11,8 +11,13 @@ use bivalent_wire::{ActionKind, RoleKind, say};
 impl Wording<'_> {
     pub(super) fn too_late(&self) -> Sentence {
         let language = self.language;
-        let decision = self.deciders().first().map(|(value, _)| self.decision(*value));
-        let reason = decision.map(|it| self.text.finality(&it, language)).unwrap_or_default();
+        let reason = if self.has_all_rules() {
+            let decision = self.deciders().first().map(|(value, _)| self.decision(*value));
+            decision.map(|it| self.text.finality(&it, language))
+        } else {
+            self.decisions().map(|it| it.sentence(language))
+        };
+        let reason = reason.unwrap_or_default();
         Sentence { headline: Clause::new(say!(language, "too late", "太迟了")), reason }
     }
 
@@ -23,6 +28,11 @@ impl Wording<'_> {
         let achieved = (!is_forecast).then(|| self.achievement(false).sentence(language));
 
         if let Some(lie) = self.equivocation() {
+            if let Some(alone) = self.lone_correct_replica() {
+                let reason = self.join([Some(lie), Some(alone), self.served_later()]);
+                return Sentence { headline: self.achievement(false), reason };
+            }
+
             let result = self.takeover().map(|it| it.sentence(language)).or(achieved);
             return Sentence {
                 headline: Clause::new(say!(language, "the lie fails", "欺骗没有得逞")),
@@ -46,7 +56,8 @@ impl Wording<'_> {
             return Sentence { headline, reason: self.join(reason) };
         }
         if let Some(overwrite) = self.overwrite() {
-            let reason = self.join([overwrite.excuse(language), achieved]);
+            let fate = if is_forecast { self.overwriting() } else { overwrite.excuse(language) };
+            let reason = self.join([fate, achieved]);
             return Sentence { headline: overwrite.clause(language), reason };
         }
         if let Some(headline) = self.achievement_with_suspicion() {
@@ -72,11 +83,28 @@ impl Wording<'_> {
             .or_else(|| self.other_round())
             .or_else(|| self.participation())
             .or_else(|| self.honesty())
-            .or_else(|| self.already_final().filter(|_| is_fault))
+            .or_else(|| self.already_final().filter(|_| is_fault && self.has_all_rules()))
             .or_else(|| self.running_quorum())
             .or_else(|| (!is_forecast).then(|| self.usual_reason()));
         let reason = [cause, Some(self.side_effects()), self.overwriting(), self.served_later()];
         Sentence { headline, reason: self.join(reason) }
+    }
+
+    /// True unless a bug or a setting switches a clause off, which may void any guarantee.
+    fn has_all_rules(&self) -> bool {
+        self.run.restoring_settings().is_empty()
+    }
+
+    /// Says that a lie has found no two correct replicas to divide, and so has not been defeated.
+    fn lone_correct_replica(&self) -> Option<String> {
+        let correct = self.now.goal.quorum?.servers.intersection(self.now.running());
+        (correct.len() == 1).then(|| {
+            say!(
+                self.language,
+                "Only one correct replica is running, so there is no other to disagree with it.",
+                "只有一个正确的副本在运行，所以没有别的副本会与它产生分歧。"
+            )
+        })
     }
 
     pub(super) fn takeover(&self) -> Option<Clause> {
@@ -229,6 +257,14 @@ impl Wording<'_> {
             return None;
         }
         let was_final = start.state.locked_value().is_some();
+        if wanted != decided && !was_final && !self.has_all_rules() {
+            let (theirs, winner) = (self.decision(wanted).name, self.decision(decided).name);
+            return Some(say!(
+                self.language,
+                "{p} wanted {theirs}, but {winner} won in this run.",
+                "{p} 想提议 {theirs}，但这次运行中胜出的是 {winner}。"
+            ));
+        }
         self.text.rival(
             *p,
             &self.decision(wanted),
@@ -301,6 +337,10 @@ impl Wording<'_> {
         }
         if let Some(decisions) = self.decisions().filter(|_| self.purpose.decides_once()) {
             return decisions.sentence(language);
+        }
+
+        if self.has_committed_nothing() {
+            return say!(language, "It has no entry to commit.", "它没有需要提交的条目。");
         }
 
         let is_as_published = !self.now.scenario.settings.has_bug();

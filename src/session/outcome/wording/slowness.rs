@@ -1,13 +1,13 @@
-//! The sentences about leaders that change because processes are slow.
+//! The sentences about leaders that change because processes are slow or receive nothing.
 
 use super::{Scope, Wording};
 use crate::outcome::disruption::Disruption;
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::say;
-use bivalent_wire::words::Clause;
+use bivalent_wire::words::{Clause, capitalize};
 
 impl Wording<'_> {
-    /// Returns the headline for a slow process that deposes a leader.
+    /// Returns the headline for a process that deposes a leader.
     pub fn deposing(&self) -> Option<Clause> {
         let p = self.analysis.told_disruption()?.process;
         Some(Clause::about(p, say!(self.language, "deposes the leader", "迫使领导者退位")))
@@ -15,14 +15,22 @@ impl Wording<'_> {
 
     /// Says why a process deposes leaders, and how often.
     pub(super) fn disruption(&self) -> Option<String> {
-        let Disruption { process: p, count, .. } = self.analysis.told_disruption()?;
+        let Disruption { process: p, count, is_deaf, .. } = self.analysis.told_disruption()?;
         let (language, horizon) = (self.language, self.horizon());
 
-        let cause = say!(
-            language,
-            "{p} is slow, so it times out and forces an election.",
-            "{p} 太慢，于是超时，发起新的选举。"
-        );
+        let cause = if is_deaf {
+            say!(
+                language,
+                "{p} can send but not receive, so it times out and forces an election.",
+                "{p} 能发送消息却收不到消息，于是超时，发起新的选举。"
+            )
+        } else {
+            say!(
+                language,
+                "{p} is slow, so it times out and forces an election.",
+                "{p} 太慢，于是超时，发起新的选举。"
+            )
+        };
         let forecast = (count > 1 && self.scope != Scope::Forecast).then(|| {
             say!(
                 language,
@@ -35,16 +43,8 @@ impl Wording<'_> {
 
     /// Says that a request is committed, without naming a leader that may since have been deposed.
     pub(super) fn commit_despite_disruption(&self) -> Option<String> {
-        let (language, trial) = (self.language, &self.analysis.trial);
-        if trial.answer.is_none() || trial.request.is_passive {
-            return None;
-        }
-
-        Some(if self.is_test() {
-            say!(language, "A test command is committed anyway.", "测试命令仍然提交了。")
-        } else {
-            say!(language, "The command is committed anyway.", "命令仍然提交了。")
-        })
+        let command = capitalize(&self.committed_command()?);
+        Some(say!(self.language, "{command} is committed anyway.", "{command} 仍然提交了。"))
     }
 
     /// Says that the timeouts have grown, if every quorum is slow and the view has changed.

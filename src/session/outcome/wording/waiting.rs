@@ -125,16 +125,17 @@ impl Wording<'_> {
             true => self.not_awaited(),
             false => self.slowness(),
         };
-        let cut_off = self.cut_off_among_waiting();
+        let cut_off = self.join([self.cut_off_among_waiting(), self.needed_byzantine()]);
         let proof = self.impossibility().or_else(|| self.split_votes());
-        let has_hint = slowness.is_some() || cut_off.is_some() || proof.is_some();
+        let has_hint = slowness.is_some() || !cut_off.is_empty() || proof.is_some();
         let is_open = !has_hint && self.broken_assumption().is_none();
         // The headline of a forecast already says that the wait goes on.
         let is_told = is_explained || self.scope == Scope::Forecast;
         let wait = (!is_told).then(|| self.wait(is_partly_served, is_leaderless, is_open));
 
         let cause = self.disruption().or_else(|| self.grown_timeouts());
-        let reason = [mistake, cut_off, slowness, cause, cure, wait, proof, self.overwriting()];
+        let reason =
+            [mistake, Some(cut_off), slowness, cause, cure, wait, proof, self.overwriting()];
         Sentence { headline, reason: self.join(reason) }
     }
 
@@ -210,6 +211,31 @@ impl Wording<'_> {
 
         let cut_off = self.analysis.trial.waiting().without(connected);
         (!cut_off.is_empty()).then(|| self.cut_off(cut_off))
+    }
+
+    /// Names the Byzantine servers, if the correct ones that can reach each other are no quorum.
+    fn needed_byzantine(&self) -> Option<String> {
+        let (now, Quorum { servers, size }) = (self.now, self.now.goal.quorum?);
+        let byzantine = now.processes(|state| state.behaviour().is_some()).intersection(servers);
+        let groups = connected_groups(now).into_iter().map(|group| group.intersection(servers));
+        let largest = groups.max_by_key(ProcessSet::len)?;
+
+        let is_needed = largest.len() >= size && largest.without(byzantine).len() < size;
+        // A broken assumption already counts the faulty servers.
+        if !is_needed || self.broken_assumption().is_some() {
+            return None;
+        }
+
+        let (who, is) = (self.names(byzantine), agreeing(byzantine.len(), "is", "are"));
+        let absent = servers.without(largest).without(byzantine);
+        let (whom, quorum) = (self.names(absent), self.quorum_word());
+        (!absent.is_empty()).then(|| {
+            say!(
+                self.language,
+                "{who} {is} Byzantine and {whom} cannot be reached, which leaves too few correct replicas for a {quorum}.",
+                "{who} 是拜占庭节点，{whom} 又联系不上，剩下的正确副本凑不齐{quorum}。"
+            )
+        })
     }
 
     fn cut_off(&self, group: ProcessSet) -> String {
@@ -314,19 +340,7 @@ impl Wording<'_> {
             }
             Obstacle::Silence => self.silence(waiting),
             Obstacle::Impossible => now.goal_monitors().next()?.verdict(now.engine(), language).why,
-            Obstacle::LostLookup => match self.analysis.trial.lookup.as_ref()?.missed {
-                missed if missed.is_empty() => {
-                    say!(language, "{who} gets no result.", "{who} 没有得到结果。")
-                }
-                missed => {
-                    let whom = self.names(missed);
-                    say!(
-                        language,
-                        "It never reaches {whom}, and {who} gets no result.",
-                        "它没能到达 {whom}，{who} 得不到结果。"
-                    )
-                }
-            },
+            Obstacle::LostLookup => self.failed_lookup()?,
         })
     }
 
