@@ -4,7 +4,6 @@
 //! runs from every version, and the property tests cover random links.
 
 use crate::support::variants::run_link;
-use crate::support::views::view_without_early_result;
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::{Intervention, MAX_STEPS, ParameterKind, Protocol};
 use bivalent::session::plain_link;
@@ -390,8 +389,8 @@ fn session_link_reopens_the_same_run_at_the_same_step() {
             let link = session.link();
             for text in [link.write(), link.write_as(LinkEncoding::Packed)] {
                 let mut again = run(&text, link.scenario.at);
-                let ours = view_without_early_result(&mut session);
-                let theirs = view_without_early_result(&mut again);
+                let (ours, theirs) =
+                    (session.view(Language::English), again.view(Language::English));
                 assert_eq!((ours.digest, ours.lanes), (theirs.digest, theirs.lanes), "{text}");
                 assert_eq!(ours.messages, theirs.messages, "{text}");
                 assert_eq!((ours.notes, ours.link), (theirs.notes, theirs.link), "{text}");

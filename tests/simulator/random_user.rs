@@ -96,12 +96,6 @@ fn normalized(mut view: RunView) -> RunView {
     view.script = Default::default();
     // Only the step at which a link opens has a conclusion before the outcome.
     view.conclusion.take_if(|_| view.outcome.is_some());
-    // Likewise, only that step marks a goal as stuck before the outcome.
-    if view.outcome.as_ref().is_some_and(|outcome| !outcome.is_shown_at(view.step)) {
-        for property in &mut view.lanes {
-            (property.is_stuck, property.awaits_minority, property.progress) = (false, false, None);
-        }
-    }
     let (can_undo, can_redo, branches, warnings) = (false, false, Vec::new(), Vec::new());
     RunView { can_undo, can_redo, branches, warnings, steps: 0, target: 0, ..view }
 }

@@ -5,7 +5,6 @@
 //! went straight to the step. A failure prints the open link and the user's moves.
 
 use crate::support::variants::{is_overlay, run_link};
-use crate::support::views::view_without_early_result;
 use bivalent::check::VerdictStatus;
 use bivalent::protocols::AnyProtocol;
 use bivalent::protocols::lamport_clocks::LamportClocks;
@@ -34,7 +33,7 @@ fn straight(link: &str, step: u32) -> Box<Session> {
 
 /// Returns the view without the fields that depend on how its step was reached.
 fn normalized_view(session: &mut Session) -> RunView {
-    let view = view_without_early_result(session);
+    let view = session.view(English);
     let properties = view.lanes.into_iter();
     // A property's future statuses are known only as far as the run has been played.
     let properties = properties.map(|mut property| {
@@ -45,6 +44,8 @@ fn normalized_view(session: &mut Session) -> RunView {
         lanes: properties.collect(),
         steps: 0,
         target: 0,
+        // Only the step at which a link opens has a conclusion before the outcome.
+        conclusion: if view.outcome.is_some() { None } else { view.conclusion },
         branches: Vec::new(),
         can_undo: false,
         can_redo: false,

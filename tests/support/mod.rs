@@ -3,4 +3,3 @@
 pub mod rival;
 pub mod sweep;
 pub mod variants;
-pub mod views;
