@@ -5,6 +5,7 @@ pub mod calls;
 mod chosen;
 mod clocks;
 mod event_lines;
+mod first_moves;
 mod outcomes;
 mod paxos;
 mod pbft;

@@ -7,7 +7,8 @@
 //! explanation says about the processes it names, and `sentences` checks the generated text.
 //! `forecasts` checks that no text tells the future as a fact.
 //! `outcomes` checks what is said to come of the last action and the run's story, whose claims
-//! `narration` reads back. `unchanged` replays the run without that action.
+//! `narration` reads back. `unchanged` replays the run without that action, and `new_request`
+//! tests both runs afterwards. `names` looks for two things with one name.
 //!
 //! Protocols come from the registry, so a new one is fuzzed without changes here. A failing run is
 //! shrunk and reported as an ordinary scenario.
@@ -16,7 +17,9 @@ mod budget;
 mod forecasts;
 mod interventions;
 mod liveness;
+mod names;
 mod narration;
+mod new_request;
 mod outcomes;
 mod reasons;
 mod safety;
@@ -25,6 +28,8 @@ mod statements;
 #[cfg(test)]
 mod tests;
 mod unchanged;
+
+pub use names::find_shared_name;
 
 use bivalent_engine::run::{
     Parameter, ParameterKind, Protocol, ProtocolText, RunTree, Scenario, TimeMachine,

@@ -96,7 +96,7 @@ impl Facts<'_> {
             }
             [value, "is", "chosen", ..] => {
                 let is_locked = locked.is_some_and(|it| self.view.value_name(it.0) == value);
-                Some(is_decided(value) || is_locked || self.has_chosen_alone())
+                Some(is_decided(value) || is_locked || self.has_quorum_accepted(value))
             }
             [value, "is", "decided", ..] if value != "Nothing" => {
                 // A decision stands even if those that still run have lost it with their disks.
@@ -118,11 +118,11 @@ impl Facts<'_> {
         }
     }
 
-    /// True if the only process has voted. That chooses a value, but agreement reports no lock for a
-    /// majority of one.
-    fn has_chosen_alone(&self) -> bool {
+    /// True if the property that counts votes has seen a quorum accept the value. Agreement does not
+    /// always report that as a lock, for example with a majority of one.
+    fn has_quorum_accepted(&self, value: &str) -> bool {
         let one_chosen = self.view.lanes.iter().find(|property| property.name == ONE_CHOSEN);
-        self.view.processes.len() == 1 && one_chosen.is_some_and(|it| !it.witness.is_empty())
+        one_chosen.is_some_and(|it| it.why.starts_with(&format!("Only {value} is chosen")))
     }
 
     /// Checks what is said to have happened on the way to this step.

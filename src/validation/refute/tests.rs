@@ -246,6 +246,11 @@ fn claim_of_no_difference_is_checked_against_the_run_without_the_action() {
     for (link, action_step, expected) in [
         ("#v1/commit?n=3&do=5:drop.0-4;drop.0-3", 6, Some("p1 is served later")),
         (ONE_HOP, 3, Some("`separate-joins` is broken")),
+        (
+            "#v1/mutex?n=3&turns=0&do=ask.0.request;ask.1.request;12:drop.0-5",
+            12,
+            Some("a new request at p2 fails"),
+        ),
         ("#v1/paxos?do=drop.0-2", 1, None),
     ] {
         let scenario = Link::read(link).expect("a valid link").scenario;

@@ -1,8 +1,10 @@
 //! Checks the claim that an action made no difference, against a replay without that action.
 
+use super::new_request;
 use super::outcomes::{open, waiting_in};
-use bivalent_engine::run::{Intervention, LoggedEffect, ProtocolText, Purpose, Scenario};
+use bivalent_engine::run::{Intervention, LoggedEffect, ProtocolText, Purpose, RunState, Scenario};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus, Time};
+use bivalent_protocols::AnyProtocol;
 use bivalent_session::OpenRun;
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::Language::English;
@@ -18,6 +20,7 @@ const MIN_DELAY: Time = Time::millis(1);
 /// A run after some steps.
 struct Ending {
     view: RunView,
+    state: RunState<AnyProtocol>,
     /// The time at which each process that waited at the start has stopped waiting.
     served: BTreeMap<ProcessId, Time>,
     /// The time at which each replica first executes each sequence number after the start.
@@ -55,6 +58,10 @@ pub fn find_difference(
         if is_broken && usual.verdict == VerdictStatus::Holds {
             return Some(format!("`{}` is broken", ours.name));
         }
+    }
+
+    if let Some(p) = new_request::find_blocked(scenario, &ours.state, &usual.state) {
+        return Some(format!("a new request at {p} fails"));
     }
 
     changed_table(&ours.view, &usual.view).map(|name| format!("{name} has another table"))
@@ -128,7 +135,8 @@ impl Ending {
 
         run.seek(end);
         let executed = if goal.has_clients { executions(&run, start) } else { BTreeMap::new() };
-        Some(Self { view: run.view_without_outcome(English), served, executed })
+        let state = run.tree().current_run().state().clone();
+        Some(Self { view: run.view_without_outcome(English), state, served, executed })
     }
 }
 
