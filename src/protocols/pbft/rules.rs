@@ -45,12 +45,14 @@ fn of_received(
     replica: &Replica,
 ) -> Option<&'static str> {
     let leads = |view: View| replica.config.primary(view) == step.process;
+    let sends_reply = step.messages().any(|sent| matches!(sent, Message::Reply(_)));
     Some(match message {
         Message::PrePrepare(vote, _) | Message::Vote(vote)
             if has_stopped_voting(replica, vote.view) =>
         {
             "suspect"
         }
+        Message::Request(_) if sends_reply => "execute",
         Message::Request(_) if leads(replica.state.view) => "order",
         Message::Request(_) => "request",
         Message::PrePrepare(..) => "prepare",
