@@ -221,3 +221,42 @@ fn periodic_maintenance_corrects_every_table() {
         }
     }
 }
+
+/// Returns the status of correct delivery, and the nodes that the run's lookups have found.
+fn delivery_and_answers(run: &Run) -> (VerdictStatus, Vec<u32>) {
+    let effects = (1..=run.step()).flat_map(|step| run.log().effects(step));
+    let answers = effects.filter_map(|effect| match effect {
+        LoggedEffect::Output(_, Output::Lookup(trace)) => trace.owner,
+        _ => None,
+    });
+    let delivery = run.state().statuses().find(|(name, _)| *name == "correct-delivery");
+    (delivery.expect("it is monitored").1, ids(run, answers))
+}
+
+#[test]
+fn lookup_with_a_slow_node_is_judged_by_its_first_answer() {
+    let mut late_wrong_answers = 0;
+    for (key, owner) in [(5, 8), (10, 14), (30, 32), (40, 42), (54, 56), (60, 1)] {
+        for slow in 0..10 {
+            let actions = format!("ask.1.lookup.{key};lag.{slow}.600");
+            let run = play(&Chord.scripted_scenario(&[("ids", PAPER_RING)], &actions, 60));
+            let (status, answers) = delivery_and_answers(&run);
+
+            let is_right = answers.first().is_none_or(|first| *first == owner);
+            assert_eq!(status, if is_right { Holds } else { Violated }, "{actions}: {answers:?}");
+            late_wrong_answers += u32::from(is_right && answers.iter().any(|it| *it != owner));
+        }
+    }
+    assert!(late_wrong_answers > 0);
+}
+
+#[test]
+fn second_lookup_is_judged_while_a_copy_of_the_first_is_in_transit() {
+    let actions = "ask.1.lookup.54;hold.1-1;20:split.9;ask.1.lookup.54";
+    let at = |step| {
+        let scenario = Chord.scripted_scenario(&[("ids", PAPER_RING)], actions, step);
+        delivery_and_answers(&play(&scenario))
+    };
+    assert_eq!(at(19), (Holds, vec![56]));
+    assert_eq!(at(60), (Violated, vec![56, 1]));
+}

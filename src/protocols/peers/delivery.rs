@@ -17,6 +17,9 @@ const HOLDS: Phrase = phrase!("No lookup has ended at a wrong node.", "没有查
 
 /// Monitors that each lookup returns a node that owned its key at some step of the lookup. `caveat`
 /// says when the overlay's paper does not promise that.
+///
+/// Only a lookup's first answer counts. A lookup that is routed around a slow node also continues
+/// at that node, so its origin can get more answers later.
 pub fn correct_delivery<P: Overlay>(caveat: Phrase) -> Box<dyn Monitor<PeerProcess<P>>> {
     Box::new(Delivery {
         caveat,
@@ -35,6 +38,11 @@ struct OpenLookup {
     key: Id,
     /// The owners of the key since the node's first request.
     owners: ProcessSet,
+    /// The number of the node's pending requests for the key.
+    pending: usize,
+    /// The number of answers that the node may still expect. Monitors do not see inputs, so each
+    /// additional pending request counts as a new lookup. A retry only replaces a request.
+    unanswered: usize,
 }
 
 #[derive(Clone)]
@@ -52,6 +60,10 @@ struct Delivery<P: Overlay> {
 
 fn is_live_member<P: Overlay>(state: LocalState<'_, PeerProcess<P>>) -> bool {
     !state.status.is_down() && state.process.is_member()
+}
+
+fn key_of(result: LookupResult) -> Id {
+    Id(u128::from(result.key.0) << (Id::BITS - u32::BITS))
 }
 
 impl<P: Overlay> Delivery<P> {
@@ -78,8 +90,18 @@ impl<P: Overlay> Delivery<P> {
         }
     }
 
+    /// Counts an answer to a request of `origin`. Returns false if all its lookups of the key have
+    /// already been answered.
+    fn count_answer(&mut self, origin: ProcessId, key: Id) -> bool {
+        let Ok(index) = self.find(origin, key) else { return true };
+        let lookup = &mut self.lookups[index];
+        let is_expected = lookup.unanswered > 0;
+        lookup.unanswered = lookup.unanswered.saturating_sub(1);
+        is_expected
+    }
+
     fn misdelivery(&self, origin: ProcessId, result: LookupResult) -> Option<Evidence> {
-        let key = Id(u128::from(result.key.0) << (Id::BITS - u32::BITS));
+        let key = key_of(result);
         let (found, owner) = (result.found.filter(|_| !result.is_replica)?, self.owner(key)?);
         let was_owner =
             self.find(origin, key).is_ok_and(|index| self.lookups[index].owners.contains(found));
@@ -109,8 +131,17 @@ impl<P: Overlay> Monitor<PeerProcess<P>> for Delivery<P> {
         match OverlayProtocol::<P>::NEW.overlay_event(output) {
             Some(OverlayEvent::Joined) => self.set_member(node, true),
             Some(OverlayEvent::Finished(result)) if self.violation.is_none() => {
-                let evidence = self.misdelivery(result.origin.unwrap_or(node), result);
-                self.violation = evidence.map(|evidence| (step, evidence));
+                let origin = result.origin.unwrap_or(node);
+
+                // An origin that knows the answer itself has sent no request that could be counted.
+                let is_local = match output {
+                    Output::Lookup(trace) => trace.requests == 0,
+                    _ => result.found == Some(origin),
+                };
+                if is_local || self.count_answer(origin, key_of(result)) {
+                    self.violation =
+                        self.misdelivery(origin, result).map(|evidence| (step, evidence));
+                }
             }
             _ => {}
         }
@@ -121,9 +152,17 @@ impl<P: Overlay> Monitor<PeerProcess<P>> for Delivery<P> {
         for key in state.process.sought_keys() {
             if let Err(index) = self.find(node, key) {
                 let owners = self.owner(key).into_iter().collect();
-                self.lookups.insert(index, OpenLookup { node, key, owners });
+                self.lookups
+                    .insert(index, OpenLookup { node, key, owners, pending: 0, unanswered: 0 });
             }
         }
+
+        for lookup in self.lookups.iter_mut().filter(|lookup| lookup.node == node) {
+            let pending = state.process.sought_keys().filter(|key| *key == lookup.key).count();
+            lookup.unanswered += pending.saturating_sub(lookup.pending);
+            lookup.pending = pending;
+        }
+
         self.set_member(node, is_live_member(state));
     }
 
