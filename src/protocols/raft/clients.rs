@@ -186,19 +186,29 @@ impl Server {
         if term == self.disk.current_term {
             self.follow_leader(from, fx);
         }
-        fx.send(from, Message::ConfirmLeaderReply { term: self.disk.current_term, round });
+        let reply =
+            Message::ConfirmLeaderReply { term: self.disk.current_term, request_term: term, round };
+        fx.send(from, reply);
     }
 
     pub fn on_confirm_leader_reply(
         &mut self,
         cx: Context,
         from: ProcessId,
+        request_term: u32,
         round: u32,
         fx: &mut Effects<Self>,
     ) {
         if !self.is_leader() {
             return fx.ignored(Reason::NotLeader(self.leader));
         }
+
+        // Rounds start over in each term. The reply's own term does not identify the round, because
+        // a delayed request of an earlier term is answered with the current one.
+        if request_term != self.disk.current_term {
+            return fx.ignored(Reason::StaleTerm(request_term));
+        }
+
         let last = self.leader_state.reads.confirmed.entry(from).or_default();
         *last = round.max(*last);
         self.answer_reads(cx, fx);

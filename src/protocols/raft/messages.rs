@@ -117,6 +117,8 @@ pub enum Message {
     },
     ConfirmLeaderReply {
         term: u32,
+        /// The term of the `ConfirmLeader` that this answers.
+        request_term: u32,
         round: u32,
     },
     /// Sends a snapshot in place of entries that the leader has compacted.

@@ -7,7 +7,9 @@ use super::membership::MembershipChange;
 use super::messages::{Disk, EntryPayload, Input, Message, Reason, ServerOutput, Timer};
 use crate::shared::access::Workload;
 use crate::shared::service::{Client, ClientHost, StateMachine};
-use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessSet};
+use bivalent_engine::sim::{Context, Digest, Effects, GlobalState, Process, ProcessId, ProcessSet};
+use std::hash::Hash;
+use std::mem::discriminant;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
@@ -76,6 +78,16 @@ impl Process for Server {
             log: ENTRY_BYTES
                 * u64::from(self.disk.log.length() - self.disk.log.snapshot_position().index),
             variables: 0,
+        }
+    }
+
+    fn digest_message(message: &Message, digest: &mut Digest) {
+        match message {
+            // The digests in published links do not cover `request_term`.
+            Message::ConfirmLeaderReply { term, round, .. } => {
+                (discriminant(message), term, round).hash(digest);
+            }
+            _ => message.hash(digest),
         }
     }
 
@@ -251,13 +263,12 @@ impl Server {
             Message::ClientReply { number, value } => self.on_reply(number, value, fx),
             Message::NotLeader { number, leader } => self.on_not_leader(cx, number, leader, fx),
             Message::ConfirmLeader { term, round } => self.on_confirm_leader(from, term, round, fx),
-            Message::ConfirmLeaderReply { round, .. } if is_current => {
-                self.on_confirm_leader_reply(cx, from, round, fx);
+            Message::ConfirmLeaderReply { request_term, round, .. } => {
+                self.on_confirm_leader_reply(cx, from, request_term, round, fx);
             }
 
             Message::RequestVoteReply { term, .. }
             | Message::AppendEntriesReply { term, .. }
-            | Message::ConfirmLeaderReply { term, .. }
             | Message::TimeoutNow { term } => fx.ignored(Reason::StaleTerm(term)),
         }
     }
