@@ -482,7 +482,14 @@ impl Server {
         fx.send(from, Message::Chosen { entries: Arc::new(chosen.collect()) });
     }
 
-    fn on_chosen(&mut self, entries: &[(u32, Entry)], fx: &mut Effects<Self>) {
+    fn on_chosen(&mut self, cx: Context, entries: &[(u32, Entry)], fx: &mut Effects<Self>) {
+        // A higher ballot may have chosen another value than this server proposes. If it went on to
+        // announce that slot as chosen, its followers would apply its own proposal.
+        let highest = entries.iter().map(|(_, entry)| entry.ballot).max().unwrap_or(0);
+        if self.ballot().is_some_and(|own| own < highest) {
+            self.become_follower(cx, fx);
+        }
+
         entries.iter().for_each(|(index, entry)| self.disk.log.set(*index, *entry));
         self.apply(fx);
     }
@@ -536,7 +543,7 @@ impl Process for Server {
                 it.on_heartbeat(cx, from, (*ballot, *chosen), fx);
             }
             Message::CatchUp { after } => it.on_catch_up(from, *after, fx),
-            Message::Chosen { entries } => it.on_chosen(entries, fx),
+            Message::Chosen { entries } => it.on_chosen(cx, entries, fx),
             Message::ClientRequest(request) => it.on_client_request(cx, *request, fx),
             Message::ClientReply { number, value } => it.on_reply(*number, *value, fx),
             Message::NotLeader { number, leader } => it.on_not_leader(cx, *number, *leader, fx),
