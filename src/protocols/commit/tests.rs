@@ -1,5 +1,7 @@
 //! Tests of two-phase commit.
 
+mod guards;
+
 use super::TwoPhaseCommit;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, TimeMachine};

@@ -1,5 +1,7 @@
 //! Tests of Multi-Paxos ballots and logs against the papers.
 
+mod guards;
+
 use super::MultiPaxos;
 use super::durability::{ClusterLogs, Durability};
 use super::messages::{Entry, Message, SlotValue};

@@ -1,5 +1,7 @@
 //! Unit tests for each rule of Paxos, and for the paper's example ballots.
 
+mod guards;
+
 use super::Paxos;
 use super::ballots::{
     BallotRecord, BallotViolation, check_ballot_conditions, parse_process_letters,

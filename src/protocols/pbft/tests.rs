@@ -1,5 +1,8 @@
 //! Unit tests for each rule of PBFT.
 
+mod guards;
+mod view_change_guards;
+
 use super::Pbft;
 use super::bugs::{Bug, BugSelection};
 use super::byzantine::Behaviour;

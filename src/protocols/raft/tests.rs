@@ -1,5 +1,7 @@
 //! Tests of Raft's elections and logs against the paper.
 
+mod guards;
+
 use super::Raft;
 use super::durability::{ClusterLogs, Durability, durability_ranges};
 use super::initial_logs;

@@ -27,4 +27,6 @@ pub mod screen;
 pub mod service;
 pub(crate) mod stale_read;
 pub(crate) mod tally;
+#[cfg(test)]
+pub(crate) mod test_process;
 pub(crate) mod versions;
