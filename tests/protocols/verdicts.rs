@@ -404,3 +404,56 @@ fn kademlia_with_fewer_than_k_nodes_assumes_that_one_remains() {
     assert_verdict(&at(1), "assumptions", VerdictStatus::Holds, &[]);
     assert_verdict(&at(2), "assumptions", VerdictStatus::Impossible, &["every initial member"]);
 }
+
+#[test]
+fn pbft_compares_executed_requests_and_not_only_their_digests() {
+    let link =
+        "#v1/pbft?n=6&clients=2&bug=unchecked-digest&do=turn.0.hand;4:forge.0-3.body.4&at=60";
+    let words = ["sequence number 1", "p3"];
+    assert_verdict(link, "agreement", VerdictStatus::Violated, &words);
+    assert_verdict(link, "totality", VerdictStatus::Impossible, &words);
+}
+
+#[test]
+fn servers_that_executed_different_entries_do_not_agree() {
+    let link = "#v1/multi-paxos?n=3&commands=0&clients=log&operations=0&bug=wrong-pick\
+        &do=ask.0.lead;next.0-1;next.1-1;ask.0.command.1;ask.1.lead;next.1-3;next.2-1;\
+        ask.1.command.2;next.1-7;next.2-2;ask.0.lead;next.0-8;next.2-3;next.0-10;next.2-4\
+        &at=80";
+    assert_verdict(link, "agreement", VerdictStatus::Impossible, &["At index 1"]);
+}
+
+#[test]
+fn second_commitment_at_an_index_counts_for_leader_completeness() {
+    let link = "#v1/raft?n=3&schedule=async&commands=0&bug=forget-term&no-op=off&do=fire.0-1;\
+        next.0-1;next.1-1;ask.0.command.1;fire.2-1;next.2-2;next.1-2;fire.2-2;next.2-4;\
+        next.1-3;ask.2.command.2;next.2-8;next.1-4;crash.1;recover.1;next.0-5;next.1-5\
+        &at=17";
+    let words = ["committed in term 1", "p2, the leader of term 2"];
+    assert_verdict(link, "leader-completeness", VerdictStatus::Violated, &words);
+
+    let with_clients = link.replace("&do=", "&clients=log&operations=0&do=");
+    assert_verdict(&with_clients, "agreement", VerdictStatus::Impossible, &["At index 1"]);
+}
+
+#[test]
+fn delayed_catch_up_does_not_let_an_old_multi_paxos_leader_announce_its_proposal() {
+    let link = "#v1/multi-paxos?n=5&schedule=async&commands=0&do=ask.1.lead;next.1-2;next.1-3;\
+        next.2-1;next.3-1;ask.1.command.1;next.1-10;next.1-11;next.2-2;next.3-2;\
+        ask.1.lead;next.1-14;next.1-15;next.2-3;next.3-3;next.1-17;ask.0.lead;next.0-3;\
+        next.0-4;next.2-4;next.3-4;ask.0.command.2;next.0-9;next.0-13;ask.1.lead;\
+        next.1-22;next.1-23;next.2-5;next.3-5;ask.1.command.3;next.1-30;next.1-31;\
+        next.2-6;next.3-6;next.0-1;next.1-33;ask.0.command.4;next.0-17&at=38";
+    assert_verdict(link, "one-value", VerdictStatus::Holds, &[]);
+}
+
+#[test]
+fn confirmation_requested_in_an_earlier_raft_term_allows_no_stale_read() {
+    let link = "#v1/raft?n=3&schedule=async&commands=0&clients=index&operations=0&do=fire.0-1;\
+        next.0-1;next.1-1;next.0-3;next.1-2;ask.0.read;next.0-5;next.0-7;next.2-1;\
+        next.0-8;ask.0.transfer.1;next.0-10;next.1-3;fire.0-7;next.0-12;next.1-5;\
+        next.0-14;next.1-6;next.0-6;next.1-7;fire.1-6;next.1-9;next.2-2;ask.1.write;\
+        next.1-12;next.1-14;next.2-3;next.1-15;next.2-4;next.1-16;ask.0.read;next.0-16;\
+        next.0-17&at=33";
+    assert_verdict(link, "linearizable", VerdictStatus::Holds, &[]);
+}

@@ -281,7 +281,7 @@ impl Protocol for Pbft {
         vec![
             Box::new(CommitAgreement::default()),
             Box::new(TotalOrder::default()),
-            Box::new(Totality),
+            Box::new(Totality::default()),
             Box::new(RuleMonitor::new(RequestValidity::default())),
             Box::new(RuleMonitor::new(ExactlyOnce::default())),
             Box::new(ReplyConsistency::default()),

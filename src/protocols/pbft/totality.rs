@@ -2,8 +2,9 @@
 //! eventually does. Atomic broadcast calls this agreement, but here that name is used for agreement
 //! on each sequence number.
 
-use super::messages::Message;
+use super::messages::{Message, Output};
 use super::monitors::SequenceNumber;
+use super::monitors::executions::{self, Executions};
 use super::process::PbftProcess;
 use super::state::ReplicaState;
 use super::termination::{can_execute_up_to, is_left_alone, persisted_state};
@@ -14,9 +15,12 @@ use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
 /// Checks that every correct replica eventually executes each request that any correct replica has
-/// executed. It is stateless, because each replica's progress is on its disk.
-#[derive(Clone, Copy, Debug)]
-pub struct Totality;
+/// executed.
+#[derive(Clone, Debug, Default)]
+pub struct Totality {
+    /// The executed requests. A replica's disk shows only how far it has come.
+    executions: Executions,
+}
 
 /// Returns the highest sequence number executed by a correct replica, and the surviving correct
 /// replicas that lag behind it. Byzantine replicas and those that lost their disks are excluded.
@@ -89,15 +93,25 @@ impl Monitor<PbftProcess> for Totality {
         phrase!("totality", "全体交付")
     }
 
-    fn input_digest(
-        &self,
-        _: &[super::messages::Output],
-        _: LocalState<'_, PbftProcess>,
-    ) -> Option<u128> {
+    fn on_output(&mut self, step: u32, p: ProcessId, output: &Output) {
+        if let Output::Event(event) = output {
+            executions::record(&mut self.executions, step, p, *event);
+        }
+    }
+
+    fn on_byzantine(&mut self, _: u32, p: ProcessId) {
+        self.executions.exclude_faulty(p);
+    }
+
+    fn input_digest(&self, _: &[Output], _: LocalState<'_, PbftProcess>) -> Option<u128> {
         None
     }
 
     fn status(&self, all: &dyn GlobalState<PbftProcess>) -> VerdictStatus {
+        if self.executions.divergence().is_some() {
+            return VerdictStatus::Impossible;
+        }
+
         let (most, late) = lagging_replicas(all);
         match late.is_empty() {
             true => VerdictStatus::Holds,
@@ -108,8 +122,20 @@ impl Monitor<PbftProcess> for Totality {
     }
 
     fn verdict(&self, all: &dyn GlobalState<PbftProcess>, language: Language) -> PropertyVerdict {
-        let (most, late) = lagging_replicas(all);
         let status = self.status(all);
+        if let Some(divergence) = self.executions.divergence() {
+            let sequence = divergence.position;
+            let these = list(language, divergence.earlier.processes());
+            let those = list(language, divergence.later.processes());
+            let why = say!(
+                language,
+                "At sequence number {sequence}, {those} executed a different request than {these}, and that cannot be undone.",
+                "在序号 {sequence} 上，{those} 执行的请求与 {these} 的不同，且无法撤销。"
+            );
+            return PropertyVerdict { status, why, witness: divergence.steps() };
+        }
+
+        let (most, late) = lagging_replicas(all);
         let who = list(language, late.iter());
         let why = match status {
             VerdictStatus::Holds if most == 0 => {
@@ -162,10 +188,10 @@ impl Monitor<PbftProcess> for Totality {
     }
 
     fn fingerprint(&self) -> u128 {
-        0
+        self.executions.fingerprint()
     }
 
     fn clone_box(&self) -> Box<dyn Monitor<PbftProcess>> {
-        Box::new(*self)
+        Box::new(self.clone())
     }
 }

@@ -30,7 +30,9 @@ pub fn find(run: &Run, language: Language) -> Option<Cause> {
     match run.property {
         "election-safety" => two_leaders(run, language),
         "log-matching" => entry_without_leader(run, language),
-        LEADER_COMPLETENESS => incomplete_leader(run, language),
+        LEADER_COMPLETENESS => {
+            incomplete_leader(run, language).or_else(|| conflicting_commits(run, language))
+        }
         "state-machine-safety" => conflicting_commits(run, language),
         _ => None,
     }

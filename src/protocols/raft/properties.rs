@@ -248,27 +248,56 @@ impl Invariant<Server> for LogMatching {
     }
 }
 
-/// The committed entries as (term of commitment, entry, step), with index 1 at position 0. `None`
-/// if the entry was not seen.
-type Committed = BlockList<Option<(u32, Entry, u32)>>;
+/// The first commitment of an entry at some index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Commitment {
+    entry: Entry,
+    leader: ProcessId,
+    /// The leader's term, which may be later than the entry's.
+    term: u32,
+    step: u32,
+}
+
+/// The state of a leader after its latest step.
+#[derive(Clone, Debug, Hash)]
+struct Leader {
+    term: u32,
+    log: Log,
+    commit_index: u32,
+}
 
 /// Leader Completeness: an entry committed in a term is in the log of every leader of a later term.
 #[derive(Clone, Debug, Default)]
 pub struct LeaderCompleteness {
-    committed: Committed,
-    leaders: BTreeMap<ProcessId, (u32, Log)>,
+    /// The commitments, with index 1 at position 0. `None` if the entry was not seen.
+    committed: BlockList<Option<Commitment>>,
+    leaders: BTreeMap<ProcessId, Leader>,
 }
 
 impl LeaderCompleteness {
     /// Returns the first committed entry at or after `from` that a leader lacks, as (index, step,
     /// term of commitment).
-    fn first_missing(&self, from: u32, (term, log): &(u32, Log)) -> Option<(u32, u32, u32)> {
-        (from.max(log.snapshot_position().index + 1)..=self.committed.len() as u32).find_map(
-            |index| {
-                let (since, entry, then) = (*self.committed.get(index as usize - 1)?)?;
-                (since < *term && log.get(index) != Some(entry)).then_some((index, then, since))
-            },
-        )
+    fn first_missing(&self, from: u32, leader: &Leader) -> Option<(u32, u32, u32)> {
+        let from = from.max(leader.log.snapshot_position().index + 1);
+        (from..=self.committed.len() as u32).find_map(|index| {
+            let Commitment { entry, term, step, .. } = self.commitment(index)?;
+            let is_missing = term < leader.term && leader.log.get(index) != Some(entry);
+            is_missing.then_some((index, step, term))
+        })
+    }
+
+    /// Returns the first index at or after `from` at which `leader` has committed one entry and the
+    /// leader of a later term another, with that other commitment.
+    fn first_conflict(&self, from: u32, leader: &Leader) -> Option<(u32, Commitment)> {
+        (from..=leader.commit_index).find_map(|index| {
+            let other = self.commitment(index)?;
+            let conflicts = other.term > leader.term && other.entry != leader.log.get(index)?;
+            conflicts.then_some((index, other))
+        })
+    }
+
+    fn commitment(&self, index: u32) -> Option<Commitment> {
+        *self.committed.get(index as usize - 1)?
     }
 }
 
@@ -290,17 +319,30 @@ impl Invariant<Server> for LeaderCompleteness {
             self.leaders.remove(&p);
             return None;
         }
+
+        let term = disk.current_term;
         let known = self.committed.len() as u32;
         for index in known + 1..=*commit_index {
-            self.committed.push(disk.log.get(index).map(|entry| (disk.current_term, entry, step)));
+            let entry = disk.log.get(index);
+            self.committed.push(entry.map(|entry| Commitment { entry, leader: p, term, step }));
         }
-        let before = self.leaders.insert(p, (disk.current_term, disk.log.clone()));
-        let is_new = before.is_none_or(|(term, _)| term != disk.current_term);
+        let now = Leader { term, log: disk.log.clone(), commit_index: *commit_index };
+        let before = self.leaders.insert(p, now).filter(|before| before.term == term);
+
+        // A deposed leader may commit at an index that a later leader has already filled. That
+        // leader then lacks this entry.
+        if let Some(before) = &before
+            && let Some((index, other)) =
+                self.first_conflict(before.commit_index + 1, &self.leaders[&p])
+        {
+            return Some((step, other.leader, other.term, (index, step, term)));
+        }
+
         // A new leader is checked against all committed entries, and a newly committed entry
         // against all leaders.
         self.leaders.iter().find_map(|(q, leader)| {
-            let from = if *q == p && is_new { 1 } else { known + 1 };
-            Some((step, *q, leader.0, self.first_missing(from, leader)?))
+            let from = if *q == p && before.is_none() { 1 } else { known + 1 };
+            Some((step, *q, leader.term, self.first_missing(from, leader)?))
         })
     }
 
@@ -323,7 +365,7 @@ impl Invariant<Server> for LeaderCompleteness {
     }
 
     fn fingerprint(&self) -> u128 {
-        let committed = self.committed.iter().map(|it| it.map(|(term, entry, _)| (term, entry)));
+        let committed = self.committed.iter().map(|it| it.map(|it| (it.term, it.entry)));
         digest_of(&(committed.collect::<Vec<_>>(), &self.leaders))
     }
 }

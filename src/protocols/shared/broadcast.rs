@@ -29,7 +29,7 @@ use std::hash::Hash;
 
 /// A server that executes the entries of a replicated log in order.
 pub trait AtomicBroadcast: Process {
-    type Entry: Copy + Debug + PartialEq + Hash + Send + Sync;
+    type Entry: Copy + Debug + Eq + Hash + Send + Sync + 'static;
 
     /// The protocol's own name for the total order property: (identifier in URLs, display title).
     const ORDER_PROPERTY: (&'static str, Phrase);
@@ -90,7 +90,7 @@ pub(crate) fn broadcast_monitors<P: AtomicBroadcast + LogReplica>() -> [Box<dyn 
             obstacles: unanswered,
             missing: describe_missing_reply,
         }),
-        Box::new(Agreement::default()),
+        Box::new(Agreement::new()),
         invariant_monitor::<P, Integrity>(),
     ]
 }
@@ -153,10 +153,7 @@ impl<E> Default for TotalOrder<E> {
     }
 }
 
-impl<P: AtomicBroadcast> Invariant<P> for TotalOrder<P::Entry>
-where
-    P::Entry: Eq + 'static,
-{
+impl<P: AtomicBroadcast> Invariant<P> for TotalOrder<P::Entry> {
     const NAME: &'static str = P::ORDER_PROPERTY.0;
     const TITLE: Phrase = P::ORDER_PROPERTY.1;
     /// The log index, and the (server, step) of the two conflicting executions.
@@ -205,8 +202,10 @@ where
 
 /// The uniform agreement monitor: an entry executed by one server is eventually executed by every
 /// server that stays up, even if the first one crashes.
-#[derive(Clone, Debug, Default)]
-struct Agreement {
+#[derive(Clone, Debug)]
+struct Agreement<E> {
+    /// The executed entries. Reaching an index counts only if all servers have the same entry there.
+    order: TotalOrder<E>,
     /// The highest index that any server has ever executed.
     max_applied: u32,
     /// The server that first executed entry `max_applied`, and the step.
@@ -223,7 +222,17 @@ fn executed<P: AtomicBroadcast>(local_state: LocalState<'_, P>) -> u32 {
     if local_state.status.is_down() { 0 } else { local_state.process.delivered() }
 }
 
-impl Agreement {
+impl<E> Agreement<E> {
+    fn new() -> Self {
+        Self {
+            order: TotalOrder::default(),
+            max_applied: 0,
+            first: None,
+            is_lost: false,
+            last_applied: BTreeMap::new(),
+        }
+    }
+
     fn waiting(&self) -> ProcessSet {
         let lacking =
             self.last_applied.iter().filter(|(_, upto)| self.is_lost || **upto < self.max_applied);
@@ -240,7 +249,7 @@ impl Agreement {
     }
 }
 
-impl<P: AtomicBroadcast> Monitor<P> for Agreement {
+impl<P: AtomicBroadcast> Monitor<P> for Agreement<P::Entry> {
     fn name(&self) -> &'static str {
         AGREEMENT
     }
@@ -250,6 +259,8 @@ impl<P: AtomicBroadcast> Monitor<P> for Agreement {
     }
 
     fn on_state(&mut self, step: u32, p: ProcessId, local_state: LocalState<'_, P>) {
+        self.order.check(step, p, local_state);
+
         let delivered = executed(local_state);
         if delivered > self.max_applied && !self.is_lost {
             (self.max_applied, self.first) = (delivered, Some((p, step)));
@@ -278,6 +289,10 @@ impl<P: AtomicBroadcast> Monitor<P> for Agreement {
     }
 
     fn status(&self, all: &dyn GlobalState<P>) -> VerdictStatus {
+        if self.order.applied.divergence().is_some() {
+            return VerdictStatus::Impossible;
+        }
+
         match self.waiting() {
             waiting if waiting.is_empty() => VerdictStatus::Holds,
             _ if self.is_lost || !self.stuck(all).is_empty() => VerdictStatus::Impossible,
@@ -286,9 +301,21 @@ impl<P: AtomicBroadcast> Monitor<P> for Agreement {
     }
 
     fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
+        let status = self.status(engine);
+        if let Some(divergence) = self.order.applied.divergence() {
+            let index = divergence.position;
+            let these = list(language, divergence.earlier.processes());
+            let those = list(language, divergence.later.processes());
+            let why = say!(
+                language,
+                "At index {index}, {these} executed one entry, and {those} later executed another. That cannot be undone.",
+                "在索引 {index} 处，{these} 执行了一个条目，{those} 后来却执行了另一个，且无法撤销。"
+            );
+            return PropertyVerdict { status, why, witness: divergence.steps() };
+        }
+
         let who = list(language, self.waiting().iter());
         let most = self.max_applied;
-        let status = self.status(engine);
         let Some((first, step)) = self.first else {
             let why = say!(language, "Nothing has been executed yet.", "还没有执行过任何条目。");
             return PropertyVerdict { status, why, witness: Vec::new() };
@@ -330,7 +357,12 @@ impl<P: AtomicBroadcast> Monitor<P> for Agreement {
     }
 
     fn fingerprint(&self) -> u128 {
-        digest_of(&(self.max_applied, self.is_lost, &self.last_applied))
+        digest_of(&(
+            self.order.applied.fingerprint(),
+            self.max_applied,
+            self.is_lost,
+            &self.last_applied,
+        ))
     }
 
     fn clone_box(&self) -> Box<dyn Monitor<P>> {

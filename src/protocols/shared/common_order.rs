@@ -44,6 +44,11 @@ impl<E, D> Report<E, D> {
 }
 
 impl<E, D> Divergence<E, D> {
+    /// Returns the processes that have either entry.
+    pub fn processes(&self) -> ProcessSet {
+        self.earlier.processes().chain(self.later.processes()).collect()
+    }
+
     /// Returns the steps of all reports of either entry, in increasing order.
     pub fn steps(&self) -> Vec<u32> {
         let all = self.earlier.by.iter().chain(&self.later.by).map(|(_, step)| *step);

@@ -8,6 +8,7 @@ mod assumptions;
 mod bounded_log;
 mod event_rule;
 mod exactly_once;
+pub(super) mod executions;
 mod replies;
 mod termination;
 mod total_order;
