@@ -2987,6 +2987,8 @@ export interface Scope {
 
 /** The parts of the simple screen that depend on the algorithm. */
 export interface Screen {
+  /** The title in free play. Its second part names the bug or the clause that is off, or is empty. */
+  headline: [string, string];
   /** The algorithm's promise: `Five processes must choose one value.` Empty if it has none. */
   promise: string;
   /** The title of the algorithm's first challenge: `Get two leaders at once.` Empty if it has none. */

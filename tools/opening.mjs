@@ -26,7 +26,7 @@ const HEAD_START_MS = 450;
  */
 
 /**
- * The ways in which `StageViewport::simple` arranges three processes, each measured in a panel of the given height.
+ * The ways in which `StageViewport::new` arranges three processes on a card, each measured in a panel of the given height.
  * The last one whose media query matches the size of the image is shown, and scaled to fit. A phone has the narrow
  * export, whose lower labels are below the processes. tests/browser/first_paint.test.mjs compares the places with the app's.
  * @type {(Triangle & { media: string, height: number, isPhone?: boolean, hasShortLabels?: boolean })[]}

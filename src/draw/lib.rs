@@ -29,6 +29,7 @@ pub use scene::element::{SvgElement, draw_value_badge, hatch_pattern, term_class
 pub use scene::geometry::{Point, Rect, Size, extend_line, side_of_line};
 pub use scene::id_spaces::id_space_of;
 pub use scene::labels;
+pub use scene::look::{Look, Surface};
 pub use scene::markup::shapes_element;
 pub use scene::path::{Tenths, line_path, round_to_tenths};
 pub use scene::shape::{Primitive, Shape, TextAnchor, value_shape};

@@ -67,6 +67,7 @@ pub use text::notation;
 pub use text::words;
 pub use view::annotation::{ArrowLabel, BarChange, BarTone, EventLabel, LabelTone, PhaseView};
 pub use view::branches::{BranchComparison, BranchView, ComparedBranch, CounterpartRun, StepNote};
+pub use view::card::Emphasis;
 pub use view::challenge::{
     ChallengeVerdict, ChallengeView, Gesture, HOME_LADDER, Ladder, LadderStep, ProcessClick,
 };

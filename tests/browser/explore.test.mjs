@@ -19,7 +19,7 @@ test("a counterexample on a first screen has three processes, and Undo returns f
   await find(page);
   await says(page, /Counterexample: p0 decides X, but p1 decides Y\..*The search used 3 processes and 2 proposers/);
   assert.equal((await view(page)).processes.length, 3);
-  assert.equal(await page.locator(".at-violation .process.proves").count(), 2);
+  assert.equal(await page.locator(".process.proves").count(), 2);
   await page.locator(".card-step").first().click();
   await search(page).waitFor({ state: "detached" });
   await page.locator(".card-step").last().click();

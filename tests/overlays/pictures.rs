@@ -1,8 +1,8 @@
 //! Tests the routes, events and keys that the pictures of small overlays show.
 
 use bivalent::draw::{
-    PreviousFrame, Selection, Size, StageHighlights, StageLayout, StageScene, StageViewport,
-    SvgElement, draw_links, draw_process, draw_routing_table,
+    Look, PreviousFrame, Selection, Size, StageHighlights, StageLayout, StageScene, StageViewport,
+    Surface, SvgElement, draw_links, draw_process, draw_routing_table,
 };
 use bivalent::export::Film;
 use bivalent::session::{Link, open_at_link_step};
@@ -47,7 +47,8 @@ fn collect_texts(element: &SvgElement, texts: &mut Vec<String>) {
 }
 
 fn lay_out(view: &IdentityRc<RunView>, panel: Size) -> StageLayout {
-    let viewport = StageViewport::new(panel, &view.processes);
+    let viewport =
+        StageViewport::new(panel, &view.processes, Look::new(Surface::Workbench, &[]), 3.0);
     StageLayout::new(view, viewport, English, &[], None, None, &PreviousFrame::default())
 }
 

@@ -1,9 +1,9 @@
 //! Tests what the disc of a process and its label show, at rest and during a drag.
 
 use bivalent::draw::{
-    Point, PreviousFrame, ProcessDrag, Selection, Size, StageHighlights, StageLayout, StageScene,
-    StageViewport, SvgElement, draw_drag_callout, draw_drag_marks, draw_links, draw_process,
-    draw_still_timers,
+    Look, Point, PreviousFrame, ProcessDrag, Selection, Size, StageHighlights, StageLayout,
+    StageScene, StageViewport, Surface, SvgElement, draw_drag_callout, draw_drag_marks, draw_links,
+    draw_process, draw_still_timers,
 };
 use bivalent::session::open;
 use bivalent::wire::{IdentityRc, RunView};
@@ -20,7 +20,7 @@ fn view_at(link: &str, step: u32) -> IdentityRc<RunView> {
 }
 
 fn lay_out(view: &IdentityRc<RunView>, panel: Size, drag: Option<ProcessDrag>) -> StageLayout {
-    let viewport = StageViewport::simple(panel, &view.processes, 1.5);
+    let viewport = StageViewport::new(panel, &view.processes, Look::new(Surface::Card, &[]), 1.5);
     StageLayout::new(view, viewport, English, &[], drag, None, &PreviousFrame::default())
 }
 

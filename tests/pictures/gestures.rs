@@ -1,8 +1,8 @@
 //! Tests what gestures in the network do to a run, and the marks that they leave.
 
 use bivalent::draw::{
-    Point, PreviousFrame, Size, StageHighlights, StageLayout, StageScene, StageViewport,
-    SvgElement, draw_links, draw_message,
+    Look, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageScene, StageViewport,
+    Surface, SvgElement, draw_links, draw_message,
 };
 use bivalent::session::{Session, open};
 use bivalent::wire::intervention::{CanvasPosition, format_actions};
@@ -20,7 +20,7 @@ fn run_at(link: &str, step: u32) -> Box<Session> {
 
 fn lay_out(run: &mut Session, panel: Size) -> StageLayout {
     let view = IdentityRc::new(run.view(English));
-    let viewport = StageViewport::simple(panel, &view.processes, 1.5);
+    let viewport = StageViewport::new(panel, &view.processes, Look::new(Surface::Card, &[]), 1.5);
     StageLayout::new(&view, viewport, English, &[], None, None, &PreviousFrame::default())
 }
 

@@ -1,8 +1,8 @@
 //! Tests that the texts and markers of the network can be read: on a phone, and among arrows.
 
 use bivalent::draw::{
-    MIN_FONT_SIZE, PreviousFrame, Size, StageHighlights, StageLayout, StageScene, StageViewport,
-    SvgElement, draw_links, draw_message, draw_process,
+    Look, MIN_FONT_SIZE, PreviousFrame, Size, StageHighlights, StageLayout, StageScene,
+    StageViewport, Surface, SvgElement, draw_links, draw_message, draw_process,
 };
 use bivalent::export::Film;
 use bivalent::session::open;
@@ -21,7 +21,7 @@ fn lay_out(link: &str, step: u32, panel: Size) -> StageLayout {
     let mut run = open(link).expect("a valid link");
     run.seek(step);
     let view = IdentityRc::new(run.view(English));
-    let viewport = StageViewport::simple(panel, &view.processes, 1.5);
+    let viewport = StageViewport::new(panel, &view.processes, Look::new(Surface::Card, &[]), 1.5);
     StageLayout::new(&view, viewport, English, &[], None, None, &PreviousFrame::default())
 }
 

@@ -2,9 +2,9 @@
 //! clicked, and no label overlaps another or leaves the panel.
 
 use bivalent::draw::{
-    Camera, DiagramHighlights, DiagramInput, EventCache, HIT_RADIUS, LayoutCache, Playhead, Point,
-    PreviousFrame, Primitive, Rect, Shape, Size, StageLayout, StageMotion, StageViewport,
-    draw_diagram,
+    Camera, DiagramHighlights, DiagramInput, EventCache, HIT_RADIUS, LayoutCache, Look, Playhead,
+    Point, PreviousFrame, Primitive, Rect, Shape, Size, StageLayout, StageMotion, StageViewport,
+    Surface, draw_diagram,
 };
 use bivalent::session::{gallery, open};
 use bivalent::wire::{DiagramAxis, EventView, IdentityRc};
@@ -76,8 +76,15 @@ fn every_message_in_flight_is_clickable() {
             for view in &views {
                 // Messages keep their position along a link when the panel is resized.
                 for panel in [PANELS[first], PANELS[(first + 1) % PANELS.len()]] {
-                    let (frame, playhead) =
-                        (StageViewport::new(panel, &view.processes), Playhead::within(view, 0.0));
+                    let (frame, playhead) = (
+                        StageViewport::new(
+                            panel,
+                            &view.processes,
+                            Look::new(Surface::Workbench, &[]),
+                            3.0,
+                        ),
+                        Playhead::within(view, 0.0),
+                    );
                     let motion = StageMotion { playhead, playing, on_clock };
                     let buttons = buttons(frame.width);
                     let picture = StageLayout::new(
@@ -160,7 +167,12 @@ fn no_label_overlaps_or_is_cut_off_in_any_scenario() {
             for language in [Language::English, Language::Chinese] {
                 let view = IdentityRc::new(run.view(language));
                 for pane in PANES {
-                    let frame = StageViewport::new(pane, &view.processes);
+                    let frame = StageViewport::new(
+                        pane,
+                        &view.processes,
+                        Look::new(Surface::Workbench, &[]),
+                        3.0,
+                    );
                     let before = PreviousFrame::default();
                     let picture =
                         StageLayout::new(&view, frame, language, &[], None, None, &before);

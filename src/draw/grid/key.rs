@@ -58,9 +58,5 @@ pub(super) fn draw_key(painter: &GridPainter<'_>, top: f64) -> (SvgElement, f64)
         x += wide + 8.0;
     }
     // Room for a second line is always kept, so that nothing moves when a symbol is added.
-    let lines = if grid.key.is_empty() { 0.0 } else { 2.0 };
-    (
-        key,
-        (y - LINE_HEIGHT / 2.0 + LINE_HEIGHT * f64::min(lines, 1.0)).max(top + lines * LINE_HEIGHT),
-    )
+    (key, (y + LINE_HEIGHT / 2.0).max(top + 2.0 * LINE_HEIGHT))
 }

@@ -2,6 +2,7 @@
 
 use super::{COMPACT_WIDTH, GridOptions, GridPainter, GridPicture, MAX_TALL_ROWS, rows};
 use crate::scene::labels::describe_quorum_progress;
+use crate::scene::look::Surface;
 use crate::scene::text::{bold_width, capitalized};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{
@@ -23,7 +24,8 @@ struct Column<'a> {
 
 /// Draws the replicas' logs in a given width.
 pub fn draw_log_grid(log: &ReplicatedLogView, options: GridOptions<'_>) -> GridPicture {
-    let GridOptions { width, language, .. } = options;
+    let GridOptions { width, look, language, .. } = options;
+    let has_index_marks = look.has_key() || look.surface == Surface::Lesson;
     let is_compact = width < COMPACT_WIDTH || log.holders.len() > MAX_TALL_ROWS;
     let mut grid = GridView {
         title: log.title.clone(),
@@ -36,7 +38,7 @@ pub fn draw_log_grid(log: &ReplicatedLogView, options: GridOptions<'_>) -> GridP
     for (row, replica) in grid.rows.iter_mut().zip(&log.holders) {
         let mut markers = vec![(GridSymbol::Bar, replica.commit_index)];
         row.about.push(format!("{} {}", log.commit_title, replica.commit_index));
-        if let Some((next, matched)) = replica.progress {
+        if let Some((next, matched)) = replica.progress.filter(|_| has_index_marks) {
             markers.extend([(GridSymbol::Triangle, next), (GridSymbol::Dot, matched)]);
             row.about.push(format!("nextIndex {next}, matchIndex {matched}"));
         }

@@ -17,6 +17,7 @@ use crate::scene::element::{
 };
 use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::labels::value_name;
+use crate::scene::look::Look;
 use crate::scene::path::{arrowhead, line_path};
 use crate::scene::text::{MIN_FONT_SIZE, bold_width, text_width};
 use crate::scene::wrap::wrap_text;
@@ -48,7 +49,7 @@ pub struct GridPicture {
     /// A group whose top left corner is the origin.
     pub element: SvgElement,
     pub size: Size,
-    /// The size without the key and without the unused width.
+    /// The size that a card centres: without the unused width, and with room for two remarks.
     pub table_size: Size,
 }
 
@@ -56,6 +57,7 @@ pub struct GridPicture {
 #[derive(Clone, Copy)]
 pub struct GridOptions<'a> {
     pub width: f64,
+    pub look: Look,
     /// The names of values, by number.
     pub values: &'a [String],
     /// The steps whose cells are highlighted. If no cell has one of them, nothing is dimmed.
@@ -222,14 +224,16 @@ impl<'a> GridPainter<'a> {
         let (footer, bottom) = self.footer(rows_end);
         let reserved = if bottom > rows_end { FOOTER_HEIGHT } else { 0.0 };
         let right = self.groups.last().map(|last| last.left + self.span(last).1);
-        let (key, height) = key::draw_key(self, bottom);
+
+        let has_key = self.options.look.has_key() && !self.grid.key.is_empty();
+        let (key, key_end) = has_key.then(|| key::draw_key(self, bottom)).unzip();
+        let height = key_end.unwrap_or(bottom);
+        let used_width = right.filter(|_| !has_key).unwrap_or(self.options.width);
+        let grid = group_element("log-grid").with_children([table, lines, footer]);
         GridPicture {
-            element: group_element("log-grid").with_children([table, lines, footer, key]),
+            element: grid.with_children(key),
             size: Size::new(self.options.width, height),
-            table_size: Size::new(
-                right.unwrap_or(self.options.width),
-                bottom.max(rows_end + reserved),
-            ),
+            table_size: Size::new(used_width, height.max(rows_end + reserved)),
         }
     }
 

@@ -55,8 +55,9 @@ pub(super) fn draw_band(picture: &StageLayout) -> Option<SvgElement> {
     let lines = spanning_tree(&points).into_iter().map(|(a, b)| line_path(points[a], points[b]));
     let width = round_to_tenths(2.0 * (picture.viewport.radius + MARGIN));
     let band = path_element("", lines.fold(dot, |path, line| path + &line));
-    let group =
-        group_element("quorum-band").with_class(&mark_class(&picture.view.values, quorum.mark));
+    let group = group_element("quorum-band")
+        .with_class(&mark_class(&picture.view.values, quorum.mark))
+        .with_class_if(!picture.conflicting().is_empty(), "faded");
     Some(group.with_children([band.with_attribute("stroke-width", width)]))
 }
 

@@ -30,6 +30,7 @@ pub fn draw_message_batch(picture: &StageLayout, positions: &[Point]) -> SvgElem
     let colour = |nth: usize| if nth == 0 { String::new() } else { value_class(nth as u32 - 1) };
     let points = batch_paths(picture, positions).into_iter().enumerate();
     group_element("crowd-of")
+        .with_class_if(picture.emphasis.is_some(), "faded")
         .with_children([
             path_element("ways", tracks).with_attribute("opacity", track_opacity(picture))
         ])

@@ -13,7 +13,7 @@ use crate::scene::text::{MIN_FONT_SIZE, bold_width};
 use bivalent_wire::{ProcessStatus, ProcessView, RoleKind, RunView};
 
 /// The least radius, in page pixels, of a disc that shows its decision.
-const MIN_RADIUS_FOR_VALUE: f64 = 18.0;
+pub(super) const MIN_RADIUS_FOR_VALUE: f64 = 18.0;
 
 /// The most characters of a value that a disc shows.
 const MAX_VALUE_LENGTH: usize = 2;

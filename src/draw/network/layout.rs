@@ -5,7 +5,7 @@ use super::drag::ProcessDrag;
 use super::links::{link_label_areas, process_areas};
 use super::losses::LossMark;
 use super::motion::{Origin, Playhead, PreviousFrame, StageMotion, Trajectory};
-use super::pill::{Pill, PillForm, is_routine};
+use super::pill::{Pill, PillForm, is_routine, is_tampered_with};
 use super::placement::Spot;
 use super::process_label::ProcessLabel;
 use super::scale::link_legend_area;
@@ -14,9 +14,10 @@ use super::track::Track;
 use super::viewport::StageViewport;
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::id_spaces::id_space_of;
+use crate::scene::look::Surface;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
-use bivalent_wire::{IdentityRc, MessageView, RunView};
+use bivalent_wire::{Emphasis, IdentityRc, MessageView, RunView};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Up to this many messages are separate, focusable elements. More are merged into a few SVG paths,
@@ -91,6 +92,8 @@ pub struct StageLayout {
     pub radius: f64,
     /// Areas covered by the page's buttons, which messages avoid.
     pub buttons: Vec<Rect>,
+    /// The emphasis of the run's result. The page removes it during playback and gestures.
+    pub emphasis: Option<Emphasis>,
     pub(super) language: Language,
     /// The label of each process, if there is room for it.
     pub(super) labels: Vec<Option<ProcessLabel>>,
@@ -141,6 +144,9 @@ impl StageLayout {
             SMALL_MARKER_THRESHOLD.. => 4.5,
             _ => 6.0,
         };
+        // In a lesson and in the workbench, the user goes on with the messages after an outcome.
+        let is_card = viewport.look.surface == Surface::Card;
+        let emphasis = view.emphasis().filter(|it| is_card || *it != Emphasis::Outcome);
         let mut picture = Self {
             view: view.clone(),
             viewport,
@@ -148,6 +154,7 @@ impl StageLayout {
             channels: Vec::new(),
             radius,
             buttons: buttons.to_vec(),
+            emphasis,
             language,
             labels: Vec::new(),
             taken: buttons.iter().copied().chain(link_legend_area(view, &viewport)).collect(),
@@ -219,6 +226,19 @@ impl StageLayout {
     /// True if there are too many messages to draw each as a separate element.
     pub fn is_crowded(&self) -> bool {
         self.is_crowded
+    }
+
+    /// True if a message plays no part in the result. One that was tampered with may be its cause.
+    pub(super) fn is_faded(&self, message: &MessageView) -> bool {
+        self.emphasis.is_some() && !is_tampered_with(message)
+    }
+
+    /// Returns the processes that contradict each other in the emphasized violation.
+    pub fn conflicting(&self) -> &[u32] {
+        match &self.emphasis {
+            Some(Emphasis::Violation(processes)) => processes,
+            _ => &[],
+        }
     }
 
     /// True if a message shares one marker with the others on its slow link.
@@ -498,6 +518,7 @@ mod tests {
     use super::*;
     use crate::network::spacing::HIT_RADIUS;
     use crate::scene::geometry::{Size, vector_length};
+    use crate::scene::look::Look;
     use bivalent_wire::{NextStep, ProcessView};
     use std::rc::Rc;
 
@@ -528,7 +549,12 @@ mod tests {
         before: &PreviousFrame,
         on_clock: bool,
     ) -> Rc<StageLayout> {
-        let frame = StageViewport::new(Size::new(1000.0, 600.0), &view.processes);
+        let frame = StageViewport::new(
+            Size::new(1000.0, 600.0),
+            &view.processes,
+            Look::new(Surface::Workbench, &[]),
+            3.0,
+        );
         let motion = StageMotion { playhead: Playhead::within(view, 0.0), playing: true, on_clock };
         Rc::new(StageLayout::new(view, frame, Language::English, &[], None, Some(motion), before))
     }
@@ -636,7 +662,12 @@ mod tests {
     fn simultaneous_messages_are_stacked() {
         let all: Vec<_> = (0..9).map(|nth| message(&format!("0-{nth}"), 1, 0, 1000)).collect();
         let view = view(0, all, None);
-        let frame = StageViewport::new(Size::new(160.0, 100.0), &view.processes);
+        let frame = StageViewport::new(
+            Size::new(160.0, 100.0),
+            &view.processes,
+            Look::new(Surface::Workbench, &[]),
+            3.0,
+        );
         let picture = StageLayout::new(
             &view,
             frame,

@@ -37,7 +37,6 @@ pub use layout::{ChannelLayout, MessageToken, StageLayout, partition_groups};
 pub use links::{LinkLayers, describe_link_quality, draw_links, visible_links};
 pub use losses::draw_drop_cross;
 pub use motion::{Playhead, PreviousFrame, StageMotion, is_under_way};
-pub use pill::is_tampered_with;
 pub use process::{draw_process, is_process_unchanged};
 pub use quorums::{
     QuorumPicture, draw_quorum_sets, draw_quorums, quorum_conclusion, shared_and_correct,
@@ -89,17 +88,17 @@ struct ProcessHighlights {
     is_cut_off: Option<bool>,
 }
 
-impl StageHighlights {
-    fn of_process(&self, id: u32) -> ProcessHighlights {
-        let process = Selection::Process(id);
+impl StageScene<'_> {
+    fn highlights_of(&self, id: u32) -> ProcessHighlights {
+        let (all, process) = (self.highlights, Selection::Process(id));
         ProcessHighlights {
-            is_selected: self.selected.as_ref() == Some(&process),
-            is_hovered: self.hovered == Some(id),
-            is_pressed: self.pressed == Some(id),
-            is_crashing: self.struck.contains(&process),
-            is_witness: self.witnesses.contains(&id),
-            is_hinted: self.hinted.as_ref() == Some(&process),
-            is_cut_off: self.cut_off.as_ref().map(|off| off.contains(&id)),
+            is_selected: all.selected.as_ref() == Some(&process),
+            is_hovered: all.hovered == Some(id),
+            is_pressed: all.pressed == Some(id),
+            is_crashing: all.struck.contains(&process),
+            is_witness: all.witnesses.contains(&id) || self.picture.conflicting().contains(&id),
+            is_hinted: all.hinted.as_ref() == Some(&process),
+            is_cut_off: all.cut_off.as_ref().map(|off| off.contains(&id)),
         }
     }
 }

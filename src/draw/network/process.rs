@@ -29,6 +29,9 @@ const DIRECT_HINT: Phrase = phrase!(
 /// The minimum radius of a process's click target. A finger needs a target twice as wide as this.
 const MIN_HIT_RADIUS: f64 = 22.0;
 
+/// The distance from a disc to the ring of a witness. Labels keep further away.
+const WITNESS_GAP: f64 = 5.0;
+
 /// Draws a process: its disc, surrounded by a summary of its state.
 ///
 /// The parts have keys, so that the page keeps the element under the pointer when others change.
@@ -36,7 +39,7 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
     let picture = scene.picture;
     let (view, id) = (&picture.view, process.id);
     let at = picture.position_of_process(id)?;
-    let marks = scene.highlights.of_process(id);
+    let marks = scene.highlights_of(id);
     let is_down = process.status.is_down() || marks.is_crashing;
     let node = look_of(scene, id);
 
@@ -94,6 +97,9 @@ fn button(scene: &StageScene<'_>, disc: &Disc<'_>, is_down: bool) -> SvgElement 
     if picture.is_dragged(process.id) {
         parts.push(shadow(radius).with_key("shadow"));
     }
+    if scene.highlights_of(process.id).is_witness {
+        parts.push(circle_element("witness-ring", radius + WITNESS_GAP).with_key("witness"));
+    }
     parts.extend(disc.draw_body());
 
     let face = match look_of(scene, process.id) {
@@ -149,7 +155,7 @@ pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> 
             && a.status_title == b.status_title
             && a.conduct == b.conduct
     };
-    a.highlights.of_process(id) == b.highlights.of_process(id)
+    a.highlights_of(id) == b.highlights_of(id)
         && a.picture.is_dragged(id) == b.picture.is_dragged(id)
         && a.picture.view.values == b.picture.view.values
         && frame(a) == frame(b)

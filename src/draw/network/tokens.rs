@@ -47,8 +47,10 @@ pub fn draw_tracks(picture: &StageLayout) -> Vec<SvgElement> {
         let first = &picture.view.messages[channel.tokens.first()?.message_index];
         let message = first_labelled(channel).unwrap_or(first);
         let key = format!("{}>{}", message.from, message.to);
+        let fades = |it: &MessageToken| picture.is_faded(&picture.view.messages[it.message_index]);
+        let group = group_element("").with_class_if(channel.tokens.iter().all(fades), "faded");
         if picture.is_crowded() {
-            return Some(draw_single_track(picture, channel).with_key(key));
+            return Some(group.with_key(key).with_children([draw_single_track(picture, channel)]));
         }
         let from = channel.line.from;
         let to = channel.line.to;
@@ -65,7 +67,8 @@ pub fn draw_tracks(picture: &StageLayout) -> Vec<SvgElement> {
             || message.label.name.as_deref() == Some("")
             || picture.is_queued(message)
             || labelled_tracks > MAX_BOLD_TRACKS;
-        let track = group_element("track")
+        let track = group
+            .with_class("track")
             .with_class_if(is_light, "light")
             .with_class_if(is_routine(message), "routine")
             .aria_hidden()
@@ -187,6 +190,7 @@ fn token_group(scene: &StageScene<'_>, message: &MessageView, at: Point) -> SvgE
     group_element("token")
         .with_class_if(is_minor, "minor")
         .with_class_if(scene.picture.is_dimmed(message), "id-dimmed")
+        .with_class_if(scene.picture.is_faded(message), "faded")
         .with_key(&message.id)
         .with_class_if(message.held, "held")
         .with_class_if(message.is_delayed, "delayed")

@@ -1,7 +1,9 @@
 //! Conversion between the coordinates of processes and the pixels of a panel.
 
+use super::disc::MIN_RADIUS_FOR_VALUE;
 use super::drag::slow_side;
 use crate::scene::geometry::{Point, Rect, Size, point_at_turn, vector_length};
+use crate::scene::look::{Look, Surface};
 use bivalent_wire::ProcessView;
 
 /// The side length of the square in which processes are positioned.
@@ -52,28 +54,27 @@ pub struct StageViewport {
     pub has_side_space: bool,
     /// True on the simple screen, which has no legends and where a click acts at once.
     pub is_simple: bool,
+    pub(super) look: Look,
 }
 
 impl StageViewport {
-    /// Creates a viewport that shows the processes as large as the panel allows.
-    pub fn new(panel: Size, processes: &[ProcessView]) -> Self {
+    /// Creates a viewport that shows the processes as large as the panel and `max_zoom` allow.
+    pub fn new(panel: Size, processes: &[ProcessView], look: Look, max_zoom: f64) -> Self {
+        let is_simple = look.surface != Surface::Workbench;
         let count = processes.len() as f64;
-        let enough = Size::new(440.0 + 60.0 * count, 230.0 + 32.0 * count);
-        Self::with(panel, processes, enough.zoom_into(panel).clamp(1.0, 3.0), false)
-    }
+        let enough = if is_simple {
+            Size::new(400.0 + 30.0 * count.clamp(3.0, 8.0), 260.0 + 22.0 * count.clamp(3.0, 8.0))
+        } else {
+            Size::new(440.0 + 60.0 * count, 230.0 + 32.0 * count)
+        };
+        let zoom = enough.zoom_into(panel).clamp(1.0, max_zoom);
 
-    /// Creates a viewport for the simple screen, which is magnified by at most `max_zoom`.
-    pub fn simple(panel: Size, processes: &[ProcessView], max_zoom: f64) -> Self {
-        let count = processes.len().clamp(3, 8) as f64;
-        let enough = Size::new(400.0 + 30.0 * count, 260.0 + 22.0 * count);
-        Self::with(panel, processes, enough.zoom_into(panel).clamp(1.0, max_zoom), true)
-    }
-
-    fn with(panel: Size, processes: &[ProcessView], zoom: f64, is_simple: bool) -> Self {
         let width = panel.width / zoom;
         let height = panel.height / zoom;
         let has_side_space = width >= ROOMY.width && height >= ROOMY.height;
-        let most = (width * 0.055).min(height * 0.072).clamp(14.0, 30.0);
+        // A small card still has room for crowns and decisions, unless its processes are crowded.
+        let least = if is_simple { MIN_RADIUS_FOR_VALUE } else { 14.0 };
+        let most = (width * 0.055).min(height * 0.072).clamp(least, 30.0);
         let beside = (width * 0.147).max(most + 30.0);
         let above = most + if height >= STRETCH.0 { 26.0 } else { 16.0 };
         // The lower corners of a triangle are too close to the sides for labels beside them.
@@ -99,7 +100,7 @@ impl StageViewport {
         let radius = (room * 0.8 / (processes.len().max(1) as f64 + 4.0)).clamp(9.0, most);
         let left = (width - (east - west) * scale.x) / 2.0 - west * scale.x;
         let top = above + (down - (south - north) * vertical) / 2.0 - north * vertical;
-        Self { width, height, zoom, scale, left, top, radius, has_side_space, is_simple }
+        Self { width, height, zoom, scale, left, top, radius, has_side_space, is_simple, look }
     }
 
     /// Maps the process coordinates `world` to the pixel `at`, with a horizontal and vertical scale.
@@ -188,6 +189,7 @@ mod tests {
             radius: 20.0,
             has_side_space: false,
             is_simple: false,
+            look: Look::new(Surface::Workbench, &[]),
         };
         let others = [Point::new(50.0, 50.0), Point::new(300.0, 300.0)];
         assert_eq!(frame.free_position(&others, Point::new(450.0, 300.0)), Some((800, 500)));

@@ -4,6 +4,7 @@ pub mod element;
 pub mod geometry;
 pub mod id_spaces;
 pub mod labels;
+pub mod look;
 pub mod markup;
 pub mod path;
 pub mod ring_parts;

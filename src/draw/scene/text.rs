@@ -1,5 +1,7 @@
 //! Measurement and formatting of the texts in a drawing.
 
+pub use bivalent_wire::words::sentence_case;
+
 /// The smallest font size that is legible on a phone. A text that needs less is shortened or omitted.
 pub const MIN_FONT_SIZE: f64 = 10.0;
 
@@ -22,12 +24,6 @@ pub fn text_width(text: &str, size: f64) -> f64 {
 /// Estimates the width of a line of bold text.
 pub fn bold_width(text: &str, size: f64) -> f64 {
     text_width(text, size) * 1.04
-}
-
-/// Capitalizes the first word, unless it is an identifier such as `votedFor`.
-pub fn sentence_case(text: &str) -> String {
-    let is_identifier = text.bytes().take_while(|it| *it != b' ').any(|it| it.is_ascii_uppercase());
-    if is_identifier { text.to_owned() } else { capitalized(text) }
 }
 
 /// Returns a text with its first letter in upper case.

@@ -4,7 +4,8 @@ use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::state::PageState;
-use bivalent_draw::{MIN_FONT_SIZE, SvgElement};
+use bivalent_draw::{Look, MIN_FONT_SIZE, Surface, SvgElement};
+use bivalent_wire::presentation::ViewKind;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -32,6 +33,13 @@ pub fn max_zoom(state: &PageState) -> f64 {
 /// exercises, whose tasks need them.
 pub fn shows_details(state: &PageState) -> bool {
     !state.is_simple() || state.has_lesson_layout()
+}
+
+/// Describes the current screen for `draw`. Of its `pictures`, those that are not `shown` have tabs.
+pub fn look(state: &PageState, pictures: &[ViewKind], shown: &[ViewKind]) -> Look {
+    let card = if state.has_lesson_layout() { Surface::Lesson } else { Surface::Card };
+    let surface = if state.is_simple() { card } else { Surface::Workbench };
+    Look { has_second_picture: pictures.len() > 1, ..Look::new(surface, shown) }
 }
 
 #[derive(PartialEq, Properties)]

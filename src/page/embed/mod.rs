@@ -9,7 +9,7 @@ mod history;
 mod run;
 mod title;
 
-use self::title::Title;
+use self::title::{title, use_authors_story};
 use crate::components::sentence::Sentence;
 use crate::components::{icons, session_button};
 use crate::context::PageContext;
@@ -149,7 +149,17 @@ pub fn Embed() -> Html {
         first_version.borrow_mut().clone_from(&version);
     }
     let is_authors = state.figure.what_if.is_none() && version == *first_version.borrow();
-    let played = is_authors.then(|| figure.clone());
+    let context = PageContext {
+        session: session.clone(),
+        language: state.language,
+        values: state.value_names(),
+        catalog: None,
+        is_catalog_unavailable: false,
+    };
+    let story = use_authors_story(&context, &state);
+    let story = story.as_deref().filter(|_| is_authors);
+    let captions = state.run_view().map(|view| run::captions(view, story)).unwrap_or_default();
+    let played = is_authors.then(|| Figure { captions, ..Figure::clone(&figure) }.into());
     use_figure_playback(&session, &state, played);
     script::use_stop_event(!state.playback.is_paused(), state.run_view());
     let tab = use_state_eq(|| 0);
@@ -181,17 +191,11 @@ pub fn Embed() -> Html {
         }
     });
 
-    let context = PageContext {
-        session: session.clone(),
-        language: state.language,
-        values: state.value_names(),
-        catalog: None,
-        is_catalog_unavailable: false,
-    };
     let embed = EmbedContext {
         session: &session,
         state: &state,
         figure: &figure,
+        story,
         options,
         is_authors,
         screen_views,
@@ -234,6 +238,8 @@ struct EmbedContext<'a> {
     session: &'a SessionHandle,
     state: &'a PageState,
     figure: &'a Figure,
+    /// The story of the author's run, while that run is open.
+    story: Option<&'a Story>,
     options: EmbedOptions,
     /// True until the reader intervenes, and after returning to the author's run.
     is_authors: bool,
@@ -304,7 +310,7 @@ impl EmbedParts {
         html! {
             <>
                 <div class="embed-head">
-                    <Title state={state.clone()} written={embed.figure.title.clone()} is_authors={embed.is_authors} is_fix={options.attacked.is_some()} />
+                    { title(embed) }
                     { to_fixes.or(back) }
                     { self.tabs }
                     <a class="tool in-full" href={browser::page_url() + query + document.scenario_url()} target="_blank"

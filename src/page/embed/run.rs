@@ -2,6 +2,7 @@
 
 use super::attack::explain_failure;
 use super::{EmbedContext, EmbedControls, EmbedParts, YOUR_TURN};
+use crate::components::fitted::look;
 use crate::components::sentence::Sentence;
 use crate::components::{IconButton, icons, session_button};
 use crate::figure::faults::fault_lines;
@@ -22,7 +23,7 @@ use bivalent_wire::figure::{Figure, FigureViews};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::what_if::Offer;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Command, RunView, StepNote, phrase};
+use bivalent_wire::{Command, RunView, StepNote, Story, phrase};
 use std::ops::RangeInclusive;
 use yew::prelude::*;
 
@@ -74,6 +75,12 @@ fn arrange(
     (tabs, if has_room && chosen == [own.first] { all } else { chosen })
 }
 
+/// Returns the captions of the track. A prepared run may play on beyond the end of its story.
+pub fn captions(view: &RunView, story: Option<&Story>) -> Vec<StepNote> {
+    let narrated = story.filter(|_| Story::has_actions(view) && view.notes.is_empty());
+    narrated.map_or_else(|| Figure::captions_of(view), |story| story.captions.clone())
+}
+
 /// `tab` is the index of the tab that the reader has chosen.
 pub fn run_parts(
     embed: &EmbedContext<'_>,
@@ -84,17 +91,18 @@ pub fn run_parts(
     let language = state.language;
     let own = own_views(embed, view);
     let (tabs, shown) = arrange(embed, view, own, tab);
+    let look = look(state, &Vec::from_iter(own.iter()), &shown);
 
     // The captions may give away the answer.
     let is_asking = state.course.has_unanswered_question();
-    let mut captions = Figure::captions_of(view);
+    let mut captions = captions(view, embed.story);
     captions.retain(|caption| {
         caption.step >= figure.from.unwrap_or(0) && (!is_asking || caption.step <= view.step)
     });
     EmbedParts {
         faults: fault_lines(view.off_rule.as_ref(), &view.other_bugs(), language),
         tabs,
-        pictures: shown.iter().map(|picture| render_picture(state, view, *picture)).collect(),
+        pictures: shown.iter().map(|it| render_picture(state, view, *it, look)).collect(),
         is_side_by_side: own.are_side_by_side(view) && embed.width > NARROW_WIDTH,
         hints: html! { if !options.readonly { { figure_hints(&shown, view, language) } } },
         properties: card::properties(state, view, figure),

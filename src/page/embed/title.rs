@@ -1,37 +1,32 @@
-//! The title of an embed.
+//! The title of an embed, and the story that it comes from.
 
+use super::EmbedContext;
+use crate::context::PageContext;
 use crate::figure::story::use_story;
-use crate::state::PageState;
+use crate::state::{IdentityRc, PageState};
 use bivalent_wire::{Story, say};
 use yew::prelude::*;
 
-#[derive(PartialEq, Properties)]
-pub struct TitleProps {
-    pub state: PageState,
-    /// The title in the link.
-    pub written: Option<String>,
-    pub is_authors: bool,
-    /// True if the reader attacks a fix, which `written` names.
-    pub is_fix: bool,
-}
-
-/// The title that the figure's poster has. It tells of the author's run, and so goes with that.
-#[component]
-pub fn Title(TitleProps { state, written, is_authors, is_fix }: &TitleProps) -> Html {
-    let first_run = use_memo((), |()| {
-        // A derived title could give away the answer to a question.
-        let run = state.run_view().filter(|_| written.is_none() && !state.is_reading())?;
+/// Returns the story of the author's run, which a figure of the same link tells too.
+#[hook]
+pub fn use_authors_story(page: &PageContext, state: &PageState) -> Option<IdentityRc<Story>> {
+    let first_run = use_memo(state.has_open_document(), |_| {
+        // A story could give away the answer to a question.
+        let run = state.run_view().filter(|_| !state.is_reading())?;
         let end = state.open_figure().to.or((run.target > 0).then_some(run.target));
-        (Story::has_actions(run) || Story::is_plain_opening(run)).then(|| (run.link.clone(), end))
+        (Story::has_actions(run) || Story::is_prepared(run)).then(|| (run.link.clone(), end))
     });
     let (link, end) = (*first_run).clone().unzip();
-    let story = use_story(link, end.flatten());
+    use_story(page, link, end.flatten())
+}
 
+/// Renders the title that the figure's poster has, until the reader changes the run.
+pub fn title(embed: &EmbedContext<'_>) -> Html {
+    let (state, is_fix) = (embed.state, embed.options.attacked.is_some());
     let question = state.figure.alternative().map(|it| &it.what_if.question);
-    let authors = written.as_ref().or(story.as_ref().map(|story| &story.title));
-    let own = question.or(authors.filter(|_| *is_authors || *is_fix));
+    let own = question.or(embed.figure.title.as_ref().filter(|_| embed.is_authors || is_fix));
     let usual = state.document.as_ref().map_or("", |document| document.title());
-    let title = own.map_or(usual, String::as_str);
+    let title = own.or(embed.story.map(|story| &story.title)).map_or(usual, String::as_str);
 
     let text = match is_fix {
         true => say!(state.language, "With the fix: {title}", "修复之后：{title}"),

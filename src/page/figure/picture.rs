@@ -14,7 +14,7 @@ use crate::run::replicated_log::{Grid, GridContent};
 use crate::run::route::route_panel;
 use crate::run::stage::render_network_view;
 use crate::state::{IdentityRc, PageState, tab_title};
-use bivalent_draw::{DiagramPicture, routing_node, shapes_element};
+use bivalent_draw::{DiagramPicture, Look, routing_node, shapes_element};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
@@ -26,7 +26,12 @@ pub const MIN_WIDTH: f64 = 280.0;
 /// The number of lines of a program that stay visible above those of the last step.
 const CONTEXT_LINES: u32 = 3;
 
-pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: ViewKind) -> Html {
+pub fn render_picture(
+    state: &PageState,
+    view: &IdentityRc<RunView>,
+    shown: ViewKind,
+    look: Look,
+) -> Html {
     let theme = state.theme;
     match shown {
         ViewKind::Game => html! {
@@ -37,12 +42,12 @@ pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: View
         },
         ViewKind::Log => html! {
             <div class="ledger">
-                if let Some(log) = view.ledger.clone() { <Grid content={GridContent::Log(log)} /> }
+                if let Some(log) = view.ledger.clone() { <Grid {look} content={GridContent::Log(log)} /> }
             </div>
         },
         ViewKind::Grid => html! {
             <div class="ledger">
-                if let Some(grid) = view.grid.clone() { <Grid content={GridContent::Own(grid, Vec::new())} /> }
+                if let Some(grid) = view.grid.clone() { <Grid {look} content={GridContent::Own(grid, Vec::new())} /> }
             </div>
         },
         ViewKind::Diagram | ViewKind::Phases => html! {
@@ -60,7 +65,7 @@ pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: View
         ViewKind::Program => view.program.as_ref().map(listing).unwrap_or_default(),
         _ => html! {
             <>
-                { render_network_view(state, view) }
+                { render_network_view(state, view, look) }
                 if let Some(curve) = view.curve.clone() { <TimeSeriesChart {curve} now={view.now} /> }
             </>
         },

@@ -1,6 +1,6 @@
 //! Asks the engine for the story of a run.
 
-use crate::context::use_page_context;
+use crate::context::PageContext;
 use crate::state::IdentityRc;
 use bivalent_wire::{Answer, Command, Story};
 use yew::prelude::*;
@@ -8,8 +8,12 @@ use yew::prelude::*;
 /// Returns the story of the run at `link`, up to step `end` or else to its outcome. After a change,
 /// the previous story stays until the engine has answered.
 #[hook]
-pub fn use_story(link: Option<String>, end: Option<u32>) -> Option<IdentityRc<Story>> {
-    let page = use_page_context();
+pub fn use_story(
+    page: &PageContext,
+    link: Option<String>,
+    end: Option<u32>,
+) -> Option<IdentityRc<Story>> {
+    let page = page.clone();
     let story = use_state_eq(|| None);
     let set_story = story.setter();
     use_effect_with((link, end, page.language), move |(link, ..)| {

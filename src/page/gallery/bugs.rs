@@ -1,7 +1,7 @@
 //! The injected bugs of the open document, and the buttons that inject and remove them.
 
 use crate::context::PageContext;
-use crate::state::{Document, PageState};
+use crate::state::Document;
 use bivalent_wire::catalog::Bug;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, InjectedBug, phrase, say};
@@ -24,15 +24,6 @@ pub fn injected_bugs(document: &Document) -> Vec<[String; 3]> {
         Some([bug.parameter.clone(), parameter.value.clone(), bug.restored.clone()])
     };
     bugs.iter().filter_map(setting).collect()
-}
-
-/// Returns the catalog's entry of the bug that the open run has.
-pub fn injected_bug<'a>(page: &'a PageContext, state: &PageState) -> Option<&'a Bug> {
-    let document = state.document.as_ref()?;
-    let injected = injected_bugs(document);
-    let [parameter, value, _] = injected.first()?;
-    let bugs = &page.catalog.as_ref()?.algorithm(document.protocol_name())?.bugs;
-    bugs.iter().find(|bug| !bug.is_large && bug.parameter == *parameter && bug.value == *value)
 }
 
 /// Renders the button that injects a bug into the user's run, or removes it if it is among `injected`.

@@ -18,7 +18,7 @@ use crate::components::data_flow::LineNotes;
 use crate::context::PageContext;
 use crate::platform::browser;
 use crate::state::{IdentityRc, PageState};
-use bivalent_draw::EventCache;
+use bivalent_draw::{EventCache, Look};
 use bivalent_wire::RunView;
 use bivalent_wire::presentation::ViewKind;
 use yew::prelude::*;
@@ -31,12 +31,13 @@ pub struct PanelRenderer<'a> {
     /// The throttled view and log, for the text panels.
     pub view: &'a IdentityRc<RunView>,
     pub log: &'a IdentityRc<EventCache>,
+    pub look: Look,
     pub is_narrow: bool,
 }
 
 impl PanelRenderer<'_> {
     pub fn panel(&self, panel: ViewKind) -> Html {
-        let state = self.state;
+        let Self { state, look, .. } = *self;
         let view = self.view.clone();
         let log = self.log.clone();
         let playing = state.playback.is_playing();
@@ -49,7 +50,7 @@ impl PanelRenderer<'_> {
                 if let Some(curve) = view.curve.clone() { <TimeSeriesChart {curve} now={view.now} /> }
             },
             ViewKind::Game => render_graph(state, self.latest),
-            ViewKind::Network => render_network_view(state, self.latest),
+            ViewKind::Network => render_network_view(state, self.latest, look),
             ViewKind::Route => match &view.overlay {
                 Some(space) => route_panel(&view, space, self.page, self.is_narrow),
                 None => Html::default(),
@@ -63,8 +64,8 @@ impl PanelRenderer<'_> {
                 <Diagram theme={state.theme} view={self.latest.clone()} log={state.log.clone()} {hovered_step} {highlight}
                     focus={state.focus().steps} has_phases={panel == ViewKind::Phases} />
             },
-            ViewKind::Log => html! { <LogPanel {view} /> },
-            ViewKind::Grid => html! { <GridPanel {view} focus={state.focus().steps} /> },
+            ViewKind::Log => html! { <LogPanel {view} {look} /> },
+            ViewKind::Grid => html! { <GridPanel {view} {look} focus={state.focus().steps} /> },
             ViewKind::History => html! { <ClientHistory {view} /> },
             ViewKind::Processes => html! { <ProcessTable {view} /> },
             ViewKind::Inspector => {

@@ -5,11 +5,8 @@ use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::platform::browser;
 use crate::session::SessionHandle;
-use crate::state::outcome::failed_property;
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction};
 use crate::texts;
-use bivalent_wire::figure::Figure;
-use bivalent_wire::property::{RING_INVARIANTS, is_assumption};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
 use bivalent_wire::{phrase, say};
@@ -18,8 +15,6 @@ use yew::prelude::*;
 pub(super) const HISTORY: Phrase =
     phrase!("View and edit the history of operations", "查看并编辑操作历史");
 
-const ASSUMPTIONS: Phrase = phrase!("assumptions", "前提");
-
 #[derive(PartialEq, Properties)]
 pub struct PropertyListProps {
     pub view: IdentityRc<RunView>,
@@ -27,51 +22,15 @@ pub struct PropertyListProps {
     pub highlight: Option<PropertyHighlight>,
 }
 
-/// Returns the properties that a card names: those that the figure's author chose, or else the main
-/// ones. Another that has failed comes first, unless a main one has failed too. In passing it is
-/// left out, because it may vanish again.
-pub fn main_property_names(view: &RunView, figure: &Figure, is_passing: bool) -> Vec<String> {
-    if figure.properties.is_some() {
-        let chosen = view.lanes.iter().filter(|property| figure.shows(&property.name));
-        return chosen.map(|property| property.name.clone()).collect();
-    }
-    let mut main = view.main_properties.clone();
-    if let Some(broken) = ring_invariants(view).find(|it| it.verdict != VerdictStatus::Holds)
-        && let Some(ring) = main.iter_mut().find(|name| **name == RING_INVARIANTS[0])
-    {
-        ring.clone_from(&broken.name);
-    }
-    let is_told =
-        |verdict| view.lanes.iter().any(|it| it.verdict == verdict && main.contains(&it.name));
-    let broken = |it: &&PropertyStatus| it.verdict == VerdictStatus::Impossible;
-    let failed = failed_property(view).or_else(|| view.lanes.iter().find(broken));
-    let other = failed.filter(|it| !is_passing && !is_told(it.verdict)).map(|it| &it.name);
-    other.into_iter().chain(&main).cloned().collect()
-}
-
-fn ring_invariants(view: &RunView) -> impl Iterator<Item = &PropertyStatus> + Clone {
-    let is_invariant = |it: &&PropertyStatus| RING_INVARIANTS.contains(&it.name.as_str());
-    view.lanes.iter().filter(|_| view.overlay.is_some()).filter(is_invariant)
-}
-
-/// Returns one property for Chord's ring invariants, if they all hold.
-fn merged_ring(view: &RunView, language: Language) -> Option<PropertyStatus> {
-    let all = ring_invariants(view);
-    let first = all.clone().next()?;
-    let is_merged = all.clone().all(|it| it.verdict == VerdictStatus::Holds);
-    let why = all.map(|it| it.why.as_str()).collect::<Vec<_>>().join(language.gap());
-    let title = say!(language, "one ordered ring", "环唯一且有序");
-    is_merged.then(|| PropertyStatus { title, why, ..first.clone() })
-}
-
 #[derive(PartialEq, Properties)]
 pub struct MainPropertiesProps {
     pub view: IdentityRc<RunView>,
     pub highlight: Option<PropertyHighlight>,
-    pub names: Vec<String>,
-    /// True if Chord's ring invariants share one mark, because no author has chosen among them.
+    /// The properties that an author has chosen; `None` for the usual ones.
+    pub names: Option<Vec<String>>,
+    /// True while playback is on its way to a result.
     #[prop_or_default]
-    pub merges_ring: bool,
+    pub is_passing: bool,
     /// True if no property gets a tick.
     pub is_inconclusive: bool,
 }
@@ -81,19 +40,13 @@ pub struct MainPropertiesProps {
 pub fn MainProperties(props: &MainPropertiesProps) -> Html {
     let page = &use_page_context();
     let list = &PropertyListProps { view: props.view.clone(), highlight: props.highlight.clone() };
-    let ring = merged_ring(&props.view, page.language).filter(|_| props.merges_ring);
-    let find = |name: &String| {
-        ring.iter().chain(&props.view.lanes).find(|property| property.name == *name)
-    };
+    let shown = props.view.card_properties(props.names.as_deref(), props.is_passing, page.language);
+    let find = |name: &String| shown.iter().chain(&props.view.lanes).find(|it| it.name == *name);
     let expanded = props.highlight.as_ref().filter(|highlight| highlight.is_expanded);
     let reason = expanded.and_then(|it| Some(explanation(page, find(&it.property)?, it)));
     let row = |property: &PropertyStatus| {
         let mut property = property.clone();
         property.is_unproved |= props.is_inconclusive;
-        // One-Hop has several assumptions. The reason says which one is broken.
-        if is_assumption(&property.name) {
-            ASSUMPTIONS.say(page.language).clone_into(&mut property.title);
-        }
         entry(page, list, &property, None, Html::default())
     };
     let (session, is_open) = (page.session.clone(), reason.is_some());
@@ -105,7 +58,7 @@ pub fn MainProperties(props: &MainPropertiesProps) -> Html {
     };
     html! {
         <section class="verdicts" aria-label={texts::PROPERTIES_TITLE.say(page.language)} {onkeydown}>
-            <ul class="plain">{ for props.names.iter().filter_map(find).map(row) }</ul>
+            <ul class="plain">{ for shown.iter().map(row) }</ul>
             <div>{ reason }</div>
         </section>
     }
@@ -114,14 +67,6 @@ pub fn MainProperties(props: &MainPropertiesProps) -> Html {
 fn close_explanation(session: &SessionHandle) {
     browser::focus(".verdict-counts, .card .lit .lane-head");
     session.dispatch(SelectionAction::SetHighlight(None));
-}
-
-/// Returns the verdict whose icon a property gets.
-fn shown_verdict(property: &PropertyStatus) -> VerdictStatus {
-    match property.shown_verdict() {
-        VerdictStatus::Pending if property.is_shown_as_stuck() => VerdictStatus::Impossible,
-        verdict => verdict,
-    }
 }
 
 /// The maximum number of violated properties that the summary names besides the main ones.
@@ -210,7 +155,7 @@ fn counts(properties: &[&PropertyStatus], language: Language) -> Vec<Html> {
             <span>{ icons::verdict(*verdict) }{ before - failed.len() }<span class="count-word">{ word }</span></span>
         });
     }
-    let text = match (rest.len(), rest.iter().all(|it| shown_verdict(it) == VerdictStatus::Holds)) {
+    let text = match (rest.len(), rest.iter().all(|it| it.icon() == VerdictStatus::Holds)) {
         (0, _) => return counts,
         (1, true) => say!(language, "1 more holds", "另有 1 项成立"),
         (count, true) => say!(language, "{count} more hold", "另有 {count} 项成立"),
@@ -247,15 +192,15 @@ fn entry(
     };
     let word = classes!(
         "verdict-word",
-        format!("verdict-{}", shown_verdict(property)),
+        format!("verdict-{}", property.icon()),
         (!needs_label).then_some("hidden")
     );
     html! {
         <li class={classes!("lane", class, highlight.is_some().then_some("lit"))} key={property.name.clone()}>
             <button type="button" class="lane-head" aria-expanded={highlight.is_some_and(|highlight| highlight.is_expanded).to_string()} {onclick}>
-                { icons::verdict(shown_verdict(property)) }
+                { icons::verdict(property.icon()) }
                 <span class="lane-title">{ &property.title }</span>
-                <span class={word}>{ property.progress.clone().unwrap_or_else(|| property.shown_verdict_title(page.language)) }</span>
+                <span class={word}>{ property.remark(page.language) }</span>
             </button>
             { details }
         </li>

@@ -5,6 +5,7 @@ use crate::components::Tabs;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::state::LayoutAction;
+use bivalent_draw::{Look, Surface};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Answer, Command, SceneView, SideBySideRun};
 use bivalent_wire::{phrase, say};
@@ -62,7 +63,7 @@ fn side(page: &PageContext, title: &str, SceneView { about, link, ledger }: &Sce
     html! {
         <div class="telling">
             <h3>{ title }</h3>
-            <Grid content={GridContent::Log(ledger.clone())} />
+            <Grid content={GridContent::Log(ledger.clone())} look={Look::new(Surface::Workbench, &[])} />
             <p aria-live="polite">{ about }</p>
             <button type="button" class="chip" {onclick}>
                 { OPEN.say(language) }<span class="hidden">{ " (" }{ title }{ ")" }</span>

@@ -2,6 +2,7 @@
 
 use super::challenge::{HistoryDiagram, legend};
 use crate::components::Tabs;
+use crate::components::fitted::look;
 use crate::context::use_page_context;
 use crate::figure::shared::ShownPictures;
 use crate::platform::browser;
@@ -10,7 +11,7 @@ use crate::rules::{Rules, struck_clause};
 use crate::run::gestures::gesture_hints;
 use crate::run::menu::floating::floating_menu;
 use crate::run::panel::PanelRenderer;
-use crate::run::properties::{MainProperties, main_property_names};
+use crate::run::properties::MainProperties;
 use crate::state::outcome::is_result_ahead;
 use crate::state::{IdentityRc, PageState, tab_title};
 use bivalent_wire::figure::Figure;
@@ -78,12 +79,12 @@ pub fn properties(state: &PageState, view: &IdentityRc<RunView>, figure: &Figure
     let is_passing = state.playback.is_passing() && is_result_ahead(view);
     let names = match state.core_properties() {
         Some([]) => return Html::default(),
-        Some(names) => names.to_vec(),
-        None => main_property_names(view, figure, is_passing),
+        Some(names) => Some(names.to_vec()),
+        None => figure.properties.clone(),
     };
     html! {
         <MainProperties view={view.clone()} highlight={state.selection.highlight.clone()}
-            {names} merges_ring={figure.properties.is_none()}
+            {names} {is_passing}
             is_inconclusive={state.figure.alternative().is_some_and(|it| it.is_inconclusive)} />
     }
 }
@@ -149,11 +150,13 @@ pub fn RunCard(props: &RunCardProps) -> Html {
     let rules = || html! { <Rules state={state.clone()} is_closable=true /> };
     let is_covered = shows_rules && is_narrow;
     let column = (shows_rules && !is_narrow).then(rules);
-    // A switch uncovers the picture of a narrow card, and its clause must stay in sight.
+    // A clause that is off stays in sight while the rules are closed.
     let has_switches = state.card_has_rules() && state.open_challenge().is_none();
-    let shows_clause = has_switches && is_narrow && !is_covered;
+    let shows_clause = has_switches && !shows_rules;
 
-    let renderer = PanelRenderer { page, state, latest: view, view, log: &state.log, is_narrow };
+    let look = look(state, pictures, shown);
+    let renderer =
+        PanelRenderer { page, state, latest: view, view, log: &state.log, look, is_narrow };
     let panel = |kind: ViewKind| match history {
         Some(history) if kind == ViewKind::History => {
             html! { <HistoryDiagram history={history.clone()} /> }

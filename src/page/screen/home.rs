@@ -18,6 +18,7 @@ use crate::session::course::{Course, continue_course};
 use crate::shell::run_layout::LayoutProps;
 use crate::state::narration::{Buttons, Place};
 use crate::state::{ChallengeState, Dialog, LayoutAction};
+use bivalent_draw::{Look, Surface};
 use bivalent_wire::catalog::Catalog;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::words::Language;
@@ -51,7 +52,7 @@ pub fn HomePage(LayoutProps { state }: &LayoutProps) -> Html {
         class: classes!("puzzle"),
         tools: play_button(&page.session, language),
         properties: properties(state, view, &Figure::default()),
-        pictures: picture(render_network_view(state, view), false),
+        pictures: picture(render_network_view(state, view, Look::new(Surface::Card, &[])), false),
         sentence: match challenge {
             Some(_) => html! { <ChallengeBar state={state.clone()} /> },
             // A script has changed a setting.

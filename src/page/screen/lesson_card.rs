@@ -4,6 +4,7 @@ use super::card::{Card, VIEWS, picture};
 use super::history::HistoryCard;
 use super::sentence::sentence;
 use super::track::{Track, play_button, undo_button};
+use crate::components::fitted::look;
 use crate::components::sentence::Sentence;
 use crate::components::{IconButton, MoreViews, Tabs, icons};
 use crate::context::{PageContext, use_page_context};
@@ -13,16 +14,15 @@ use crate::figure::story::use_story;
 use crate::run::graph::GraphSearch;
 use crate::run::menu::floating::floating_menu;
 use crate::run::panel::PanelRenderer;
-use crate::run::properties::{MainProperties, main_property_names};
+use crate::run::properties::MainProperties;
 use crate::shell::document::document;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::narration::{Place, is_section_end, lettered};
 use crate::state::panes::{PaneTabs, lesson_tabs};
 use crate::state::{Document, IdentityRc, LayoutAction, OpenLesson, PageState, tab_title};
 use crate::texts;
-use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     Command, Focus, LessonSection, PropertyStatus, RunView, VerdictStatus, phrase,
 };
@@ -83,18 +83,19 @@ pub fn lesson_card(page: &PageContext, state: &PageState, is_narrow: bool) -> Ht
         card.sentence =
             html! { <Sentence text={figure_caption(figure, is_answered).say(language)} /> };
     } else {
-        let renderer =
-            PanelRenderer { page, state, latest: view, view, log: &state.log, is_narrow };
         // No text guides the reader of an exercise to the second picture, so it is in sight.
         let has_both =
             reading.is_none() && !is_narrow && view.screen.pictures.first() == Some(&active);
         let pictures = if has_both { &view.screen.pictures[..] } else { &[active] };
+        let look = look(state, pictures, pictures);
+        let renderer =
+            PanelRenderer { page, state, latest: view, view, log: &state.log, look, is_narrow };
         let panels = pictures.iter().map(|kind| picture(renderer.panel(*kind), false));
         card.pictures = html! { <>{ for panels }<ShownPictures pictures={pictures.to_vec()} /></> };
 
         let names = match state.core_properties() {
             Some(names) => names.to_vec(),
-            None => property_names(view, section),
+            None => property_names(view, section, language),
         };
         card.properties = html! {
             <MainProperties view={view.clone()} highlight={state.selection.highlight.clone()}
@@ -148,8 +149,9 @@ fn tab_row(
 }
 
 /// Returns the properties that the section is about, those that have failed, and some main ones.
-fn property_names(view: &RunView, section: &LessonSection) -> Vec<String> {
-    let usual = main_property_names(view, &Figure::default(), false);
+fn property_names(view: &RunView, section: &LessonSection, language: Language) -> Vec<String> {
+    let usual = view.card_properties(None, false, language);
+    let usual: Vec<String> = usual.into_iter().map(|property| property.name).collect();
     let is_needed = |property: &&PropertyStatus| {
         let has_failed =
             matches!(property.verdict, VerdictStatus::Violated | VerdictStatus::Impossible);
@@ -171,10 +173,10 @@ fn property_names(view: &RunView, section: &LessonSection) -> Vec<String> {
 /// The sentence of a section. At the section's end, it asks the engine for the result.
 #[component]
 fn SectionSentence(LayoutProps { state }: &LayoutProps) -> Html {
-    let ended = state.run_view().filter(|view| is_section_end(state, view));
-    let story = use_story(ended.map(|view| view.link.clone()), ended.map(|view| view.step));
-    let place = Place { section: story.as_deref(), ..Place::default() };
     let page = use_page_context();
+    let ended = state.run_view().filter(|view| is_section_end(state, view));
+    let story = use_story(&page, ended.map(|view| view.link.clone()), ended.map(|view| view.step));
+    let place = Place { section: story.as_deref(), ..Place::default() };
     state.run_view().map(|view| sentence(&page.session, view, place)).unwrap_or_default()
 }
 

@@ -2,6 +2,7 @@
 
 use super::history::challenge_card;
 use super::play::PlayCard;
+use crate::components::fitted::look;
 use crate::context::PageContext;
 use crate::course::lesson::{ChallengeTask, lesson_text};
 use crate::run::panel::PanelRenderer;
@@ -63,7 +64,8 @@ fn log_for_phone(page: &PageContext, state: &PageState) -> Option<Html> {
     let is_needed = challenge.spent > 0 || candidates > 1;
 
     (challenge.is_guided && is_needed && is_subject).then(|| {
-        PanelRenderer { page, state, latest: view, view, log: &state.log, is_narrow: true }
+        let look = look(state, &view.screen.pictures, &[ViewKind::Log]);
+        PanelRenderer { page, state, latest: view, view, log: &state.log, look, is_narrow: true }
             .panel(ViewKind::Log)
     })
 }

@@ -11,7 +11,6 @@ use crate::components::{ACTIONS, IconButton, icons, labelled, named_buttons, ses
 use crate::context::{PageContext, use_page_context};
 use crate::figure::playback::use_figure_playback;
 use crate::figure::what_ifs::what_if_buttons;
-use crate::gallery::bugs::injected_bug;
 use crate::platform::browser;
 use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::run::graph::{GraphSearch, game_actions};
@@ -28,7 +27,7 @@ use crate::texts;
 use bivalent_wire::figure::{CaptionPause, Figure};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{InputView, RunView, ShownClocks, phrase, say};
+use bivalent_wire::{InputView, RunView, ShownClocks, phrase};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -158,29 +157,15 @@ fn clock_switch(page: &PageContext, view: &RunView) -> Option<Html> {
     })
 }
 
-/// Renders the challenge, else the bug or the clause that is off, else the scenario's title, else the promise.
+/// Renders the challenge, else the question of a what-if without a fault, else the run's headline.
 pub(super) fn title(page: &PageContext, state: &PageState, view: &RunView) -> Html {
-    let (language, screen, algorithm) = (page.language, &view.screen, &view.algorithm);
     if let Some(challenge) = state.open_challenge() {
-        return heading(&challenge.premise, &challenge.title, language);
+        return heading(&challenge.premise, &challenge.title, page.language);
     }
-    if let Some(first) = view.broken_rules.first() {
-        let with_bug = say!(language, "{algorithm} with a bug:", "有缺陷的{algorithm}：");
-        let bug = injected_bug(page, state).map_or(&first.title, |bug| &bug.title);
-        return heading(&with_bug, bug, language);
-    }
-    // The scenario of a setting has a title of its own.
-    if let Some(switch) = state.off_switch().filter(|it| view.scenario.as_ref() != Some(&it.name)) {
-        return heading(&say!(language, "{algorithm}:", "{algorithm}："), &switch.title, language);
-    }
-    // With its rule restored, a bug's scenario no longer shows what its title says.
-    let is_changed = view.outcome.is_some() || view.difference.is_some();
-    let is_scenario = view.scenario.is_some() && !screen.is_opening && !is_changed;
-    match state.figure.alternative() {
-        Some(alternative) => heading(&alternative.what_if.question, "", language),
-        None if is_scenario || screen.promise.is_empty() => heading(&view.title, "", language),
-        None => heading(&screen.promise, "", language),
-    }
+
+    let (subject, fault) = &view.screen.headline;
+    let what_if = state.figure.alternative().filter(|_| fault.is_empty());
+    heading(what_if.map_or(subject, |it| &it.what_if.question), fault, page.language)
 }
 
 /// Renders a scenario's what-ifs, or else the algorithm's named actions and the partition, and the search.

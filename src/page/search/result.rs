@@ -9,7 +9,6 @@ use crate::context::{PageContext, use_page_context};
 use crate::rules::{REPLAY_WITH_RULE, show_me_button};
 use crate::session::SessionHandle;
 use crate::session::search::{resume_search, stop_search, watch_stuck_run};
-use crate::state::outcome::failed_property;
 use crate::state::{PageState, SearchGoal, SearchState, SearchStatus};
 use crate::texts;
 use bivalent_wire::property::{as_noun, describe_difference};
@@ -128,7 +127,10 @@ fn summarize(search: &SearchState, language: Language) -> SearchSummary {
         return SearchSummary::unproved(String::new(), language);
     };
     let summary = series.summary(language);
-    let violated = failed_property(&search.request.view)
+    let violated = search
+        .request
+        .view
+        .failure()
         .filter(|property| property.verdict == VerdictStatus::Violated);
     match (summary.conclusion, violated) {
         (Conclusion::Verified | Conclusion::Unproved, Some(property)) => {

@@ -2,6 +2,7 @@
 
 use super::actions::RunActions;
 use crate::components::data_flow::read_variables;
+use crate::components::fitted::look;
 use crate::components::{MoreViews, PaneView, Panes, bug_buttons};
 use crate::context::use_page_context;
 use crate::platform::throttle::{THROTTLE_MS, use_throttle};
@@ -47,10 +48,15 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
         };
     };
     let [status, text, time] = calm.each_ref().map(|(calm, _)| calm.as_ref().unwrap_or(view));
-    let renderer =
-        PanelRenderer { page, state, latest: view, view: text, log: &calm[1].1, is_narrow };
     let layout = &state.layout;
     let (first, second) = state.panes(view, is_narrow);
+    let is_in_view = |pane| layout.maximized.is_none_or(|maximized| maximized == pane);
+    let panes = [(Pane::First, &first), (Pane::Second, &second)].into_iter();
+    let open = panes.filter_map(|(pane, tabs)| tabs.as_ref().filter(|_| is_in_view(pane)));
+    let shown: Vec<ViewKind> = open.map(|tabs| tabs.active).collect();
+    let look = look(state, &shown, &shown);
+    let renderer =
+        PanelRenderer { page, state, latest: view, view: text, log: &calm[1].1, look, is_narrow };
     let is_network_second =
         second.as_ref().is_some_and(|it| it.panels.contains(&ViewKind::Network));
     let has_two_pictures = is_network_second || (layout.is_side_by_side && !is_narrow);

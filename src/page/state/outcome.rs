@@ -72,44 +72,19 @@ pub fn paced_outcome_step(state: &PageState) -> Option<u32> {
     view.outcome.as_ref().map(|outcome| outcome.step)
 }
 
-/// Returns the property that the engine reports as failed.
-pub fn failed_property(view: &RunView) -> Option<&PropertyStatus> {
-    view.lanes.iter().find(|property| Some(&property.name) == view.failed_property.as_ref())
-}
-
-/// Returns the violated property at which the run has stopped, until the visitor acts.
-pub fn standing_violation(state: &PageState) -> Option<&PropertyStatus> {
-    let view = state.run_view()?;
-    let property = failed_property(view).filter(|it| it.verdict == VerdictStatus::Violated)?;
-    let is_here = if state.open_challenge().is_some() {
-        // Until the verdict, the visitor still needs the messages.
-        verdict(view).is_some_and(|verdict| verdict.step == view.step)
-    } else {
-        let ends_script = view.step == view.script.length && !view.script.is_changed;
-        ends_script || property.strip.contains(&(view.step, VerdictStatus::Violated))
-    };
-
+/// True if the network may emphasize a result: the run has stopped, and the visitor is neither
+/// acting nor reading the reason of a verdict.
+pub fn allows_emphasis(state: &PageState) -> bool {
     let is_acting = state.selection.is_menu_open || state.has_chosen_lies();
-    (is_here && !is_acting && !state.playback.is_passing()).then_some(property)
-}
-
-/// Returns the processes that conflict in the violation that is shown, if its property names them.
-pub fn conflicting_processes(state: &PageState) -> Option<&Vec<u32>> {
-    let view = state.run_view().filter(|_| state.open_challenge().is_none())?;
-    let highlight = state.selection.highlight.as_ref();
-    let highlighted =
-        highlight.and_then(|lit| view.lanes.iter().find(|it| it.name == lit.property));
-
-    let is_chosen = highlight.is_some_and(|highlight| highlight.is_expanded);
-    let property = if is_chosen { highlighted } else { standing_violation(state).or(highlighted) };
-    property?.conflicting.as_ref()
+    let is_reading = state.selection.highlight.as_ref().is_some_and(|it| it.is_expanded);
+    !is_acting && !is_reading && !state.playback.is_passing()
 }
 
 /// Returns the liveness property that the user's own faults make impossible at the current step.
 fn blocked_property(view: &RunView) -> Option<&PropertyStatus> {
     let is_own = view.scenario.is_none() && !view.script.faults.is_empty();
     let change = (view.step, VerdictStatus::Impossible);
-    failed_property(view).filter(|property| is_own && property.strip.last() == Some(&change))
+    view.failure().filter(|property| is_own && property.strip.last() == Some(&change))
 }
 
 /// True if the run alone shows that it is a counterexample, which ends at the current step.

@@ -34,7 +34,7 @@ impl Remark {
 
 /// Returns the captions of the run's stops.
 pub fn stop_captions(view: &RunView) -> Vec<StepNote> {
-    view.script.stops.iter().filter(|stop| !stop.is_milestone).map(Stop::note).collect()
+    view.script.lettered_stops().map(Stop::note).collect()
 }
 
 /// Returns the latest caption so far or, if `is_free`, a later action or milestone.

@@ -2,7 +2,7 @@
 
 use super::playback::{ask, open};
 use crate::state::narration::{Buttons, Place, narrate};
-use crate::state::outcome::{conflicting_processes, standing_violation};
+use crate::state::outcome::allows_emphasis;
 use crate::state::playback::Sequel;
 use crate::state::remark::{latest_remark, stop_captions};
 use crate::state::{
@@ -12,7 +12,7 @@ use crate::state::{
 use bivalent_playground::worker::Worker;
 use bivalent_playground::{catalog, gallery};
 use bivalent_wire::words::Language::English;
-use bivalent_wire::{Answer, Command, Counterexample, Move, RunView, phrase};
+use bivalent_wire::{Answer, Command, Counterexample, Emphasis, Move, RunView, phrase};
 use std::fmt::Debug;
 
 const OPENING: &str = "#v1/paxos?name=opening&proposers=1&backoff=on";
@@ -174,13 +174,15 @@ fn the_first_line_and_button_that_apply_are_chosen() {
 #[test]
 fn a_violation_stands_out_only_where_the_run_has_stopped() {
     let page = &PageState::default();
+    let emphasis =
+        |state: &PageState| state.run_view()?.emphasis().filter(|_| allows_emphasis(state));
     for (link, conflicting) in [(TWO_VALUES, [0, 1]), (TWO_LEADERS, [0, 2])] {
         let Card { state, .. } = Card::new(page, link, &[]);
-        assert_eq!(conflicting_processes(&state).unwrap(), &conflicting, "{link}");
+        assert_eq!(emphasis(&state), Some(Emphasis::Violation(conflicting.into())), "{link}");
 
         for given in [Playing, BeforeViolation(1)] {
             let Card { state, .. } = Card::new(page, link, &[given]);
-            assert!(standing_violation(&state).is_none(), "{link} {given:?}");
+            assert!(emphasis(&state).is_none(), "{link} {given:?}");
         }
     }
 }

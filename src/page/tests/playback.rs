@@ -1,7 +1,7 @@
 //! Tests playback timing against the real worker, with a frame every 16 ms.
 
 use crate::state::pacing::{NORMAL_SPEED_INDEX, PLAYBACK_SPEEDS, Pacer, PacingDecision};
-use bivalent_draw::{PreviousFrame, Size, StageLayout, StageViewport};
+use bivalent_draw::{Look, PreviousFrame, Size, StageLayout, StageViewport, Surface};
 use bivalent_playground as session;
 use bivalent_playground::worker::Worker;
 use bivalent_testing::{sample, sample_size};
@@ -97,7 +97,12 @@ fn still_fraction(link: &str) -> f64 {
     watch(link, NORMAL_SPEED_INDEX, &mut |view, pacer| {
         let playhead = pacer.playhead;
         let picture = drawn.layout.clone().filter(|it| it.view == *view).unwrap_or_else(|| {
-            let frame = StageViewport::new(Size::new(600.0, 560.0), &view.processes);
+            let frame = StageViewport::new(
+                Size::new(600.0, 560.0),
+                &view.processes,
+                Look::new(Surface::Workbench, &[]),
+                3.0,
+            );
             let motion = Some(pacer.animation_state(true));
             Rc::new(StageLayout::new(view, frame, Language::English, &[], None, motion, &drawn))
         });

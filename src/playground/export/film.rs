@@ -4,9 +4,9 @@
 //! stores only what changed, and equal elements are stored once.
 
 use bivalent_draw::{
-    Playhead, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageMotion, StageScene,
-    StageViewport, SvgElement, draw_bare_message, draw_links, draw_message, draw_process,
-    draw_still_timers, draw_tracks, hatch_pattern, is_process_unchanged,
+    Look, Playhead, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageMotion,
+    StageScene, StageViewport, SvgElement, draw_bare_message, draw_links, draw_message,
+    draw_process, draw_still_timers, draw_tracks, hatch_pattern, is_process_unchanged,
 };
 use bivalent_wire::words::Language;
 use bivalent_wire::{IdentityRc, RunView};
@@ -52,8 +52,6 @@ impl StageSnapshot {
 
 /// Records the drawing of the network step by step, for the exported HTML player.
 pub struct StageRecorder {
-    /// True to draw the network with as few words as the simple screen does.
-    pub is_simple: bool,
     language: Language,
     size: (u32, u32),
     nodes: BTreeMap<SvgNode, usize>,
@@ -68,7 +66,6 @@ pub struct StageRecorder {
 impl StageRecorder {
     pub fn new(size: (u32, u32), language: Language) -> Self {
         Self {
-            is_simple: false,
             language,
             size,
             nodes: BTreeMap::new(),
@@ -81,18 +78,19 @@ impl StageRecorder {
 
     /// Records the next step and returns its changes. `process` is where the step occurred, if
     /// anywhere.
-    pub fn record(&mut self, view: RunView, process: Option<u32>) -> StageDelta {
+    pub fn record(
+        &mut self,
+        view: &IdentityRc<RunView>,
+        look: Look,
+        process: Option<u32>,
+    ) -> StageDelta {
         let size = Size::new(f64::from(self.size.0), f64::from(self.size.1));
-        let frame = match self.is_simple {
-            true => StageViewport::simple(size, &view.processes, 1.0),
-            false => StageViewport::new(size, &view.processes),
-        };
-        let [start, end] = [0.0, 1.0].map(|fraction| Playhead::within(&view, fraction));
+        let frame = StageViewport::new(size, &view.processes, look, 1.0);
+        let [start, end] = [0.0, 1.0].map(|fraction| Playhead::within(view, fraction));
         // Every step of a figure must be readable as a still picture, which the clock's are not.
         let motion = StageMotion { playhead: start, playing: true, on_clock: false };
-        let view = IdentityRc::new(view);
         let picture = Rc::new(StageLayout::new(
-            &view,
+            view,
             frame,
             self.language,
             &[],

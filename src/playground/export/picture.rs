@@ -18,7 +18,7 @@ const MAX_WORK: u64 = 200_000;
 /// depends only on the run's scenario link and `figure`.
 pub fn session_svg(session: &mut Session, figure: FigureOptions, language: Language) -> String {
     let mut view = session.view(language);
-    failure::mark_missed_goals(session, &mut view.lanes, language);
+    failure::mark_missed_goals(session, &mut view, language);
     let events = recent_events(session, MAX_VISIBLE_STEPS + 1, language);
     draw::render_run_svg(view, events, figure, language)
 }

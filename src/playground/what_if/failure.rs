@@ -4,7 +4,7 @@ use crate::Session;
 use bivalent_engine::run::Protocol;
 use bivalent_protocols::own;
 use bivalent_wire::words::Language;
-use bivalent_wire::{PropertyStatus, VerdictStatus, say};
+use bivalent_wire::{RunView, VerdictStatus, say};
 
 /// Returns the name of a violated property or, failing that, of a liveness property that is false.
 pub fn property(run: &Session) -> Option<&'static str> {
@@ -52,7 +52,7 @@ fn has_ended(run: &Session) -> bool {
 /// Marks the missed goals of a program as violated, for a picture that ends at the current step.
 ///
 /// The run's own verdict stays pending, because a user could still intervene.
-pub fn mark_missed_goals(run: &Session, properties: &mut [PropertyStatus], language: Language) {
+pub fn mark_missed_goals(run: &Session, view: &mut RunView, language: Language) {
     let missed = missed_goals(run);
     let scenario = run.link().scenario;
     if missed.is_empty() || !own::is_user_program(&scenario) {
@@ -66,9 +66,10 @@ pub fn mark_missed_goals(run: &Session, properties: &mut [PropertyStatus], langu
     }
 
     let monitors = run.machine().state().monitors();
-    for property in properties.iter_mut().filter(|it| missed.contains(&it.name.as_str())) {
+    for property in view.lanes.iter_mut().filter(|it| missed.contains(&it.name.as_str())) {
         property.verdict = VerdictStatus::Violated;
         property.is_stuck = false;
+        view.failed_property.get_or_insert_with(|| property.name.clone());
         property.verdict_title = VerdictStatus::Violated.title().say(language).to_owned();
 
         // The reason of a goal that cannot be evaluated names the error.

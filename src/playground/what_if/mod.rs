@@ -66,7 +66,7 @@ fn ending(document: &mut Document, figure: &Figure, language: Language) -> Endin
 /// Returns the ending at the current step. It compares nothing, since it stands beside another.
 fn ending_of_run(run: &mut Session, figure: &Figure, language: Language) -> Ending {
     let mut view = run.view_without_outcome(language);
-    failure::mark_missed_goals(run, &mut view.lanes, language);
+    failure::mark_missed_goals(run, &mut view, language);
     let ending = Ending::of_run(&view, figure, language);
     Ending { summary: run.ending(language).or(ending.summary), ..ending }
 }

@@ -61,6 +61,7 @@ impl OpenRun {
     pub fn view(&mut self, language: Language) -> RunView {
         let mut view = self.view_without_outcome(language);
         self.add_outcome(&mut view, language);
+        view.screen.headline = self.headline(&view, language);
         view
     }
 

@@ -8,10 +8,10 @@ use bivalent_engine::sim::{Action, ProcessId};
 use bivalent_protocols::shared::challenge::LadderSpec;
 use bivalent_protocols::shared::screen::{ButtonSpec, OPENING};
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::words::{Language, Phrase, capitalize};
+use bivalent_wire::words::{Language, Phrase, capitalize, sentence_case};
 use bivalent_wire::{
-    ActionButton, ActionKind, CLIENTS, FLP_LINK, FLP_NAME, ScreenView, UserAction, has_graph,
-    phrase, say,
+    ActionButton, ActionKind, CLIENTS, FLP_LINK, FLP_NAME, RunView, ScreenView, UserAction,
+    has_graph, phrase, say,
 };
 
 /// The number of latest actions that a view lists.
@@ -68,9 +68,31 @@ impl OpenRun {
             opening: self.opening_link().unwrap_or_default(),
             is_opening: name == Some(OPENING),
             buttons: variants.filter_map(first_offered).collect(),
-            next: None,
             acted,
+            ..ScreenView::default()
         }
+    }
+
+    /// Names the bug or the clause that is off, else the scenario, else the algorithm's promise.
+    pub(super) fn headline(&self, view: &RunView, language: Language) -> (String, String) {
+        let (algorithm, screen) = (&view.algorithm, &view.screen);
+        if let Some((_, bug)) = self.scenario().settings.enabled_bugs().next() {
+            let subject = say!(language, "{algorithm} with a bug:", "有缺陷的{algorithm}：");
+            return (subject, self.with_names(sentence_case(bug.say(language))));
+        }
+
+        // The scenario of a setting has a title of its own.
+        let off = self.protocol().setting_switches().iter().find(|it| it.is_off(self.scenario()));
+        if let Some(switch) = off.filter(|it| view.scenario.as_deref() != Some(it.name)) {
+            let subject = say!(language, "{algorithm}:", "{algorithm}：");
+            return (subject, switch.title.say(language).to_owned());
+        }
+
+        // With its rule restored, a bug's scenario no longer shows what its title says.
+        let is_changed = view.outcome.is_some() || view.difference.is_some();
+        let is_scenario = view.scenario.is_some() && !screen.is_opening && !is_changed;
+        let has_promise = !is_scenario && !screen.promise.is_empty();
+        (if has_promise { &screen.promise } else { &view.title }.clone(), String::new())
     }
 
     /// Returns the link of the opening run, with this run's size, its clauses that are off, its

@@ -144,7 +144,7 @@ texts! {
     SummaryLineView [text mark] who;
     TimeSeriesView [title promised] points bound since series;
     ScriptView [faults stops violation missed_goal] length allow_restarts is_changed is_built_in is_counterexample intervened_at what_ifs;
-    ScreenView [buttons next acted] ladder promise challenge pictures is_wide is_endless opening is_opening;
+    ScreenView [buttons next acted] headline ladder promise challenge pictures is_wide is_endless opening is_opening;
     ActionButton [label] name kind;
     UserAction [target text] step kind act is_replayed;
     ScriptedFault [title] step kind;

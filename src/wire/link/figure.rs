@@ -19,10 +19,13 @@
 
 use crate::fragment::LinkFragment;
 use crate::presentation::ViewKind;
-use crate::property::{is_assumption, main_properties};
+use crate::property::main_properties;
+use crate::view::card::select_properties;
 use crate::what_if::{MAX_WHAT_IFS, WhatIf};
 use crate::words::{Language, LocalizedError, Phrase, clip};
-use crate::{ExportedFile, PropertyStatus, RunView, StepNote, Stop, VerdictStatus, phrase, say};
+use crate::{
+    ExportedFile, PropertyStatus, RunView, StepNote, Stop, Story, VerdictStatus, phrase, say,
+};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 
@@ -38,8 +41,6 @@ pub const MAX_CAPTION_CHARS: usize = 500;
 pub const MAX_ENTRIES: usize = 100;
 /// The largest value that can have a name.
 pub const MAX_NAMED_VALUE: u32 = 999;
-/// The number of properties that a figure names unless its author chooses them.
-const DEFAULT_VERDICTS: usize = 3;
 /// With more processes than this, a network needs the whole width of an article.
 const MAX_PROCESSES_BESIDE: usize = 7;
 const MAX_PAUSE_SECONDS: u32 = 60;
@@ -589,64 +590,47 @@ impl Figure {
         replace_numbered(prefix, text, &|number| self.name(number).map(str::to_owned));
     }
 
-    /// Returns the captions of a run: its notes or, if it has none, its scenario's captions and
-    /// the explanation of its violation.
+    /// Returns the captions of a run: its notes or, if it has none, those of its script.
     pub fn captions_of(run: &RunView) -> Vec<StepNote> {
         if !run.notes.is_empty() {
             return run.notes.clone();
         }
-        run.script.captioned_stops().map(Stop::note).collect()
+        Story::scripted_stops(run).iter().map(Stop::note).collect()
     }
 
-    /// Returns [`Self::verdicts`] for a subject that prefers no properties.
+    /// Names the shown properties of a history or a large overlay, with their verdicts.
     pub fn summarize(
         &self,
         properties: &[PropertyStatus],
         language: Language,
     ) -> Vec<(VerdictStatus, String)> {
-        self.verdicts(properties, &[], language)
+        self.shown_properties(properties, &[]).iter().map(|it| it.label(language)).collect()
     }
 
     /// Names the [shown properties](Self::shown_properties), with their verdicts.
+    #[deprecated = "use `RunView::card_properties` and `PropertyStatus::label`"]
     pub fn verdicts(
         &self,
         properties: &[PropertyStatus],
         main: &[String],
         language: Language,
     ) -> Vec<(VerdictStatus, String)> {
-        let named = |property: &PropertyStatus| {
-            let (title, verdict) = (&property.title, property.shown_verdict());
-            let verdict_title = property.shown_verdict_title(language);
-            let text = match verdict {
-                VerdictStatus::Holds | VerdictStatus::Pending => title.clone(),
-                _ => say!(language, "{title}: {verdict_title}", "{title}：{verdict_title}"),
-            };
-            (verdict, text)
-        };
-        self.shown_properties(properties, main).into_iter().map(named).collect()
+        self.shown_properties(properties, main).iter().map(|it| it.label(language)).collect()
     }
 
-    /// Returns the properties that the author chose. By default these are the `main` ones. The
-    /// first failed guarantee and the first failed assumption take precedence.
+    /// Returns the properties that the author chose, or else the `main` ones and a failed one.
+    /// For a run, use [`RunView::card_properties`].
     pub fn shown_properties<'a>(
         &self,
         properties: &'a [PropertyStatus],
         main: &[String],
     ) -> Vec<&'a PropertyStatus> {
-        if self.properties.is_some() {
-            return properties.iter().filter(|it| self.shows(&it.name)).collect();
-        }
         let names: Vec<&str> = properties.iter().map(|it| it.name.as_str()).collect();
         let main = if main.is_empty() { main_properties(&names, &[]) } else { main.to_vec() };
-        let main = || properties.iter().filter(|it| main.contains(&it.name));
-        let failed = [false, true].map(|assumed| {
-            main().chain(properties).find(|it| {
-                matches!(it.verdict, VerdictStatus::Violated | VerdictStatus::Impossible)
-                    && is_assumption(&it.name) == assumed
-            })
-        });
-        let others = main().filter(|it| failed[0].is_none_or(|first| first.name != it.name));
-        failed.into_iter().flatten().chain(others).take(DEFAULT_VERDICTS).collect()
+
+        let first = |verdict| properties.iter().find(|it| it.verdict == verdict);
+        let failed = first(VerdictStatus::Violated).or(first(VerdictStatus::Impossible));
+        select_properties(properties, self.properties.as_deref(), &main, failed)
     }
 }
 

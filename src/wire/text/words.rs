@@ -202,6 +202,12 @@ pub fn concat_spaced(left: &str, right: &str) -> String {
     format!("{left}{}{right}", if meet { " " } else { "" })
 }
 
+/// Capitalizes the first word, unless it is an identifier such as `votedFor`.
+pub fn sentence_case(text: &str) -> String {
+    let is_identifier = text.bytes().take_while(|it| *it != b' ').any(|it| it.is_ascii_uppercase());
+    if is_identifier { text.to_owned() } else { capitalize(text) }
+}
+
 /// Removes the spaces between two Chinese characters, which a sentence has around an inserted name.
 pub fn join_chinese(text: &str) -> String {
     let is_chinese = |c: char| ('\u{2e80}'..'\u{a000}').contains(&c);

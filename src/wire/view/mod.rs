@@ -2,6 +2,7 @@
 
 pub(crate) mod annotation;
 pub(crate) mod branches;
+pub(crate) mod card;
 pub(crate) mod challenge;
 pub(crate) mod curve;
 pub(crate) mod events;

@@ -8,6 +8,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Screen"))]
 pub struct ScreenView {
+    /// The title in free play. Its second part names the bug or the clause that is off, or is empty.
+    #[serde(default)]
+    pub headline: (String, String),
     /// The algorithm's promise: `Five processes must choose one value.` Empty if it has none.
     pub promise: String,
     /// The title of the algorithm's first challenge: `Get two leaders at once.` Empty if it has none.

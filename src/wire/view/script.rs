@@ -56,6 +56,11 @@ impl ScriptView {
         self.is_counterexample && self.violation.as_ref().is_some_and(|it| it.step == step)
     }
 
+    /// Returns the stops that have a letter on the track of a card.
+    pub fn lettered_stops(&self) -> impl Iterator<Item = &Stop> {
+        self.stops.iter().filter(|stop| !stop.is_milestone)
+    }
+
     /// Returns the stops with written captions, and those that explain the violation.
     pub fn captioned_stops(&self) -> impl Iterator<Item = &Stop> {
         let violation = self.violation.as_ref().map(|violation| violation.step);
@@ -73,8 +78,7 @@ impl ScriptView {
     /// Returns the first step after `step` that is the end of the script or a stop other than a
     /// milestone.
     pub fn next_pause(&self, step: u32) -> Option<u32> {
-        let stops = self.stops.iter().filter(|stop| !stop.is_milestone);
-        let pauses = stops.map(|stop| stop.step).chain([self.length]);
+        let pauses = self.lettered_stops().map(|stop| stop.step).chain([self.length]);
         pauses.filter(|pause| *pause > step).min()
     }
 }

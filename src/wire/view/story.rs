@@ -52,6 +52,20 @@ impl Story {
         run.screen.is_opening && run.screen.acted.is_empty() && !is_reordered()
     }
 
+    /// True for a built-in scenario or an opening to which nothing was done. Its story has the title
+    /// and the stops of its screen.
+    pub fn is_prepared(run: &RunView) -> bool {
+        run.scenario.is_some() && !Self::has_actions(run)
+    }
+
+    /// Returns the stops of a run whose actions are not narrated.
+    pub fn scripted_stops(run: &RunView) -> Vec<Stop> {
+        match Self::is_prepared(run) {
+            true => run.script.lettered_stops().cloned().collect(),
+            false => run.script.captioned_stops().cloned().collect(),
+        }
+    }
+
     /// Returns the pictures of the run's screen, if its link means those without naming any. No
     /// other picture shows a flipped bit.
     pub fn screen_views(run: &RunView) -> Option<FigureViews> {

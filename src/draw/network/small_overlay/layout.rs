@@ -330,6 +330,7 @@ fn spread(space: &IdSpaceView, order: &mut [usize], gap: f64) -> Vec<(f64, f64)>
 pub(super) mod tests {
     use super::*;
     use crate::network::motion::PreviousFrame;
+    use crate::scene::look::{Look, Surface};
     use bivalent_wire::identifiers::{IdFormat, PeerView};
     use bivalent_wire::words::Language;
     use bivalent_wire::{IdentityRc, ProcessView, RunView};
@@ -345,7 +346,8 @@ pub(super) mod tests {
     }
 
     fn lay_out(view: RunView, panel: Size) -> StageLayout {
-        let viewport = StageViewport::new(panel, &view.processes);
+        let viewport =
+            StageViewport::new(panel, &view.processes, Look::new(Surface::Workbench, &[]), 3.0);
         let (view, before) = (IdentityRc::new(view), PreviousFrame::default());
         StageLayout::new(&view, viewport, Language::English, &[], None, None, &before)
     }

@@ -5,12 +5,14 @@ use crate::context::PageContext;
 use crate::run::menu::floating::open_menu_at;
 use crate::state::{IdentityRc, Selection};
 use crate::texts;
+use bivalent_draw::Look;
 use bivalent_wire::{RunView, SummaryLineView, SummarySectionView, SummaryView};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct LogPanelProps {
     pub view: IdentityRc<RunView>,
+    pub look: Look,
     /// The steps whose cells are highlighted.
     #[prop_or_default]
     pub focus: Vec<u32>,

@@ -1,6 +1,6 @@
 //! A grid, drawn to the width of its container, or scaled into it on the simple screen.
 
-use crate::components::fitted::{legible_zoom, max_zoom, shows_details};
+use crate::components::fitted::{legible_zoom, max_zoom};
 use crate::components::{format_tenths, render_svg_element};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
@@ -9,7 +9,7 @@ use crate::run::menu::floating::{click_process, open_menu_at};
 use crate::session::SessionHandle;
 use crate::state::{PageState, Selection};
 use bivalent_draw::{
-    GridOptions, GridPicture, Size, draw_certificates, draw_grid, draw_log_grid,
+    GridOptions, GridPicture, Look, Size, draw_certificates, draw_grid, draw_log_grid,
     unfolded_grid_width, unfolded_log_width,
 };
 use bivalent_wire::{GridView, LogRowView, ReplicatedLogView};
@@ -41,6 +41,7 @@ pub enum GridContent {
 #[derive(PartialEq, Properties)]
 pub struct GridProps {
     pub content: GridContent,
+    pub look: Look,
     /// True if a click on a process's name acts on it, or opens its menu.
     #[prop_or_default]
     pub has_menus: bool,
@@ -80,9 +81,9 @@ fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> Option<()> {
 }
 
 impl GridContent {
-    fn draw(&self, width: f64, page: &PageContext) -> GridPicture {
+    fn draw(&self, width: f64, look: Look, page: &PageContext) -> GridPicture {
         let options =
-            GridOptions { width, values: &page.values, focus: &[], language: page.language };
+            GridOptions { width, look, values: &page.values, focus: &[], language: page.language };
         match self {
             Self::Own(grid, focus) => draw_grid(grid, GridOptions { focus, ..options }),
             Self::Log(log) => draw_log_grid(log, options),
@@ -142,7 +143,7 @@ pub fn Grid(props: &GridProps) -> Html {
         Html::default()
     } else if state.is_simple() {
         let width = props.content.layout_width(size, &state);
-        let GridPicture { element, table_size, .. } = props.content.draw(width, &page);
+        let GridPicture { element, table_size, .. } = props.content.draw(width, props.look, &page);
         let fitting = table_size.zoom_into(size).min(size.width / width);
         let legible = if browser::is_narrow_layout() { legible_zoom(&element) } else { 0.0 };
         scrolls = fitting < legible;
@@ -154,14 +155,13 @@ pub fn Grid(props: &GridProps) -> Html {
             </svg>
         }
     } else {
-        let grid = props.content.draw(size.width, &page);
+        let grid = props.content.draw(size.width, props.look, &page);
         html! { <svg width="100%" height={format_tenths(grid.size.height)} {onclick} {onkeydown}>{ render_svg_element(&grid.element) }</svg> }
     };
     let class = classes!(
         "log-grid-room",
         state.is_simple().then_some("fitted"),
-        scrolls.then_some("scrolls"),
-        (!shows_details(&state)).then_some("without-details")
+        scrolls.then_some("scrolls")
     );
     html! { <div {class} ref={room} tabindex={scrolls.then_some("0")}>{ picture }</div> }
 }

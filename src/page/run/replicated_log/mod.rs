@@ -50,10 +50,10 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
     let row = row.filter(|_| shows_votes && ledger.stages.len() > 2);
     html! {
         <section class="panel ledger" tabindex="0" aria-label={ledger.title.clone()}>
-            <Grid content={GridContent::Log(ledger.clone())} has_menus=true />
+            <Grid content={GridContent::Log(ledger.clone())} look={props.look} has_menus=true />
             if let Some(row) = row {
                 { head(page, ledger, row, chosen.is_some(), &choose) }
-                <Grid content={GridContent::Certificates(ledger.clone(), row.clone())} has_menus=true />
+                <Grid content={GridContent::Certificates(ledger.clone(), row.clone())} look={props.look} has_menus=true />
                 if has_details {
                     { for ledger.holders.iter().zip(&row.cells).filter_map(|(replica, cell)| note(page, props, replica, cell)) }
                 }
@@ -74,7 +74,7 @@ pub fn GridPanel(props: &LogPanelProps) -> Html {
     let account = props.view.account.as_ref().filter(|_| !page.session.state().is_simple());
     html! {
         <section class="panel ledger" tabindex="0" aria-label={grid.title.clone()}>
-            <Grid content={GridContent::Own(grid.clone(), props.focus.clone())} has_menus=true />
+            <Grid content={GridContent::Own(grid.clone(), props.focus.clone())} look={props.look} has_menus=true />
             if let Some(account) = account { { render_activity_summary(page, props, account) } }
         </section>
     }

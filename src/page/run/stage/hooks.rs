@@ -1,7 +1,7 @@
 //! Yew hooks of the network view: its layout, the motion of messages, and the keyboard focus.
 
-use super::motion;
 use super::pointer::{self, DragPreview};
+use super::{NetworkViewProps, motion};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::{IdentityRc, Selection};
@@ -16,7 +16,7 @@ use yew::prelude::*;
 /// playback mode or a dragged process changes.
 #[hook]
 pub fn use_network_layout(
-    view: &IdentityRc<RunView>,
+    props: &NetworkViewProps,
     panel: &NodeRef,
     frame: StageViewport,
     pull: DragPreview,
@@ -27,8 +27,12 @@ pub fn use_network_layout(
     let mode = motion.map(|motion| (motion.on_clock, motion.playing));
     let buttons = use_memo((frame, page.language), |_| button_areas(panel, frame.zoom));
     let moved = pull.dragged_process();
-    use_memo((view.clone(), frame, moved, mode), |(view, ..)| {
-        StageLayout::new(view, frame, page.language, &buttons, moved, motion, &drawn.borrow())
+    let allows_emphasis = props.allows_emphasis && moved.is_none();
+    use_memo((props.view.clone(), frame, moved, mode, allows_emphasis), |(view, ..)| {
+        let mut layout =
+            StageLayout::new(view, frame, page.language, &buttons, moved, motion, &drawn.borrow());
+        layout.emphasis.take_if(|_| !allows_emphasis);
+        layout
     })
 }
 

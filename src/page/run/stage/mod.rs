@@ -31,17 +31,18 @@ use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::touch::{use_second_finger, use_touch_drag};
 use crate::platform::viewport::use_element_size;
-use crate::state::outcome::{conflicting_processes, standing_violation};
+use crate::state::outcome::allows_emphasis;
 use crate::state::{
     ActionRejectionReasons, Dialog, IdentityRc, LayoutAction, PageState, PropertyHighlight,
     Selection,
 };
 use crate::texts;
 use bivalent_draw::{
-    EventCache, HIT_RADIUS, LieChoice, Point, PreviousFrame, Size, StageHighlights, StageLayout,
-    StageScene, StageViewport, SvgElement, draw_callout, draw_drag_callout, draw_drag_marks,
-    draw_invitation, draw_link_legend, draw_links, draw_message_batch, draw_scale_bar, draw_tracks,
-    extend_line, hatch_pattern, invited_process, line_path, partition_groups, round_to_tenths,
+    EventCache, HIT_RADIUS, LieChoice, Look, Point, PreviousFrame, Size, StageHighlights,
+    StageLayout, StageScene, StageViewport, SvgElement, draw_callout, draw_drag_callout,
+    draw_drag_marks, draw_invitation, draw_link_legend, draw_links, draw_message_batch,
+    draw_scale_bar, draw_tracks, extend_line, hatch_pattern, invited_process, line_path,
+    partition_groups, round_to_tenths,
 };
 use bivalent_wire::RunView;
 use bivalent_wire::intervention::{Action, ProcessId};
@@ -66,8 +67,10 @@ const ONE_SIDE: Phrase =
 /// The distance from the outline of a process or a message to its callout.
 const CALLOUT_GAP: f64 = 14.0;
 
+const MAX_WORKBENCH_ZOOM: f64 = 3.0;
+
 /// Renders the drawing of the processes and messages in flight.
-pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Html {
+pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>, look: Look) -> Html {
     let is_first_screen = state.is_simple()
         && !state.has_lesson_layout()
         && !state.shows_home()
@@ -80,11 +83,12 @@ pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Htm
         && view.challenge.is_none()
         && !state.invites_to_challenge()
         && !view.script.is_changed;
+    let max_zoom = if state.is_simple() { max_zoom(state) } else { MAX_WORKBENCH_ZOOM };
     html! {
         <NetworkView view={view.clone()} armed={state.layout.is_drawing_partition} log={state.log.clone()}
             selected={state.selection.selected.clone()} menu={state.selection.is_menu_in_network()} refusals={state.refusals.clone()}
-            max_zoom={state.is_simple().then(|| max_zoom(state))} {invites} hinted={state.hinted_item()} struck={state.selection.struck.clone()} lies={state.lie_choices()}
-            is_at_violation={standing_violation(state).is_some()} conflicting={conflicting_processes(state).cloned()}
+            {look} {max_zoom} {invites} hinted={state.hinted_item()} struck={state.selection.struck.clone()} lies={state.lie_choices()}
+            allows_emphasis={allows_emphasis(state)}
             playing={state.playback.is_playing()} hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
     }
 }
@@ -95,8 +99,8 @@ pub struct NetworkViewProps {
     /// True if the next drag draws a partition line, wherever it starts.
     pub armed: bool,
     pub log: IdentityRc<EventCache>,
-    /// The largest magnification on the simple screen; `None` in the workbench.
-    pub max_zoom: Option<f64>,
+    pub look: Look,
+    pub max_zoom: f64,
     /// True if one process invites a click.
     pub invites: bool,
     pub hinted: Option<Selection>,
@@ -115,10 +119,7 @@ pub struct NetworkViewProps {
     pub hovered_step: Option<u32>,
     /// The property whose supporting events are highlighted.
     pub highlight: Option<PropertyHighlight>,
-    /// True if the run has stopped at a violation, so that the messages in flight fade.
-    pub is_at_violation: bool,
-    /// The processes that get a ring in place of those of the highlighted events.
-    pub conflicting: Option<Vec<u32>>,
+    pub allows_emphasis: bool,
     /// The id of the current error toast. A new one resets a drag that the engine rejected.
     pub toast_id: Option<u32>,
 }
@@ -139,11 +140,8 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let aimed = use_aimed_message(&props.view);
     let attention = use_state_eq(|| None);
     let presses = use_memo((), |()| Cell::new(0));
-    let frame = match props.max_zoom {
-        Some(max_zoom) => StageViewport::simple(size, &props.view.processes, max_zoom),
-        None => StageViewport::new(size, &props.view.processes),
-    };
-    let picture = use_network_layout(&props.view, &panel, frame, *pull, &drawn);
+    let frame = StageViewport::new(size, &props.view.processes, props.look, props.max_zoom);
+    let picture = use_network_layout(props, &panel, frame, *pull, &drawn);
     let count = props.view.processes.len();
     let groups = use_memo((props.view.cuts.clone(), count), |_| partition_groups(&props.view));
 
@@ -212,8 +210,6 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         aimed.is_some().then_some("aiming"),
         if armed { "armed" } else { "is-interactive" },
         pull.dragged_process().is_some().then_some("dragging"),
-        props.is_at_violation.then_some("at-violation"),
-        props.conflicting.is_some().then_some("has-conflict"),
         picture.glides().then_some("glides")
     );
     html! {
@@ -328,11 +324,15 @@ impl StageRenderer<'_> {
 
     /// Returns the processes involved in the events that prove the highlighted property's verdict.
     fn witness_processes(&self) -> BTreeSet<u32> {
-        if let Some(conflicting) = &self.props.conflicting {
-            return conflicting.iter().copied().collect();
+        // The rings of an earlier violation would be mistaken for those of the emphasized one.
+        let lit = self.props.highlight.as_ref().filter(|_| self.picture.conflicting().is_empty());
+        let Some(lit) = lit else { return BTreeSet::new() };
+
+        let property = self.props.view.lanes.iter().find(|it| it.name == lit.property);
+        match property.and_then(|it| it.conflicting.as_ref()) {
+            Some(conflicting) => conflicting.iter().copied().collect(),
+            None => lit.witness.iter().filter_map(|it| self.props.log.get(it)?.process).collect(),
         }
-        let steps = self.props.highlight.iter().flat_map(|lit| &lit.witness);
-        steps.filter_map(|step| self.props.log.get(step)?.process).collect()
     }
 
     /// Returns the process of the hovered event.

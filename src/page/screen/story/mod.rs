@@ -15,6 +15,7 @@ use super::card::{self, Card};
 use super::play::action_row;
 use super::sentence::sentence;
 use super::track::{Track, play_toggle, run_track};
+use crate::components::fitted::look;
 use crate::components::sentence::Sentence;
 use crate::context::use_page_context;
 use crate::figure::faults::fault_lines;
@@ -41,10 +42,11 @@ use yew::prelude::*;
 pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     let page = &use_page_context();
     let (session, language) = (&page.session, page.language);
-    let original = use_original_story(session, state);
+    let original = use_original_story(page, state);
     let alternative = state.figure.alternative();
     let changed_run = alternative.filter(|_| original.is_some());
-    let changed = use_story(changed_run.map(|it| it.link.clone()), changed_run.map(|it| it.end));
+    let changed =
+        use_story(page, changed_run.map(|it| it.link.clone()), changed_run.map(|it| it.end));
     let story = changed.filter(|_| alternative.is_some()).or(original.clone());
     let mut figure = state.open_figure();
     if let Some((story, original)) = story.as_ref().zip(original) {
@@ -100,8 +102,9 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     let captions = figure.captions.clone();
     let bands = story.as_deref().map(bands).unwrap_or_default();
     let can_act = state.fits_simple_screen() && state.is_free_play();
+    let look = look(state, &views, &shown);
     let picture = |view| {
-        let content = html! { <StoryPicture state={state.clone()} figure={figure.clone()} {view} bands={bands.clone()} {frame} /> };
+        let content = html! { <StoryPicture state={state.clone()} figure={figure.clone()} {view} {look} bands={bands.clone()} {frame} /> };
         // An inert diagram would hide its list of messages from screen readers.
         let lists_messages = matches!(view, ViewKind::Diagram | ViewKind::Phases);
         card::picture(content, !can_act && !lists_messages)

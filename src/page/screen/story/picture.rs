@@ -4,11 +4,11 @@ use crate::figure::picture::{MIN_WIDTH, render_diagram, render_picture};
 use crate::overlay::embedded::EmbeddedRing;
 use crate::platform::viewport::use_element_size;
 use crate::run::diagram::DiagramWithoutStops;
-use crate::state::{Document, IdentityRc, PageState};
-use bivalent_draw::{PictureOptions, draw_history, draw_run, is_tampered_with};
+use crate::state::{Document, PageState};
+use bivalent_draw::{Look, PictureOptions, draw_history, draw_run};
 use bivalent_wire::figure::{Figure, FigureViews};
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::{DiagramAxis, RunView, StepNote};
+use bivalent_wire::{DiagramAxis, StepNote};
 use yew::prelude::*;
 
 /// A diagram is enlarged by up to `ZOOM` where it is wider than an article.
@@ -23,13 +23,14 @@ pub struct StoryPictureProps {
     pub frame: Option<u32>,
     /// The view, if the document is a run.
     pub view: ViewKind,
+    pub look: Look,
     /// The captions beside a diagram.
     pub bands: Vec<StepNote>,
 }
 
 #[component]
 pub fn StoryPicture(
-    StoryPictureProps { state, figure, frame, view, bands }: &StoryPictureProps,
+    StoryPictureProps { state, figure, frame, view, look, bands }: &StoryPictureProps,
 ) -> Html {
     let whole = state.figure.whole.as_ref().or(state.run_view());
     let view = whole.map(|run| if view.is_available(run) { *view } else { ViewKind::Diagram });
@@ -59,9 +60,6 @@ pub fn StoryPicture(
             Some(draw_run(whole.as_ref()?, log, &options))
         },
     );
-    let poster = use_memo((state.run_view().cloned(), figure.to), |(run, end)| {
-        without_messages_in_flight(run.as_ref()?, *end)
-    });
     let now = state.run_view().map(|run| run.step).or(*frame).unwrap_or(u32::MAX);
     let picture = match &state.document {
         Some(Document::Run(run)) => match &*diagram {
@@ -71,11 +69,7 @@ pub fn StoryPicture(
                     has_phases={view == Some(ViewKind::Phases)} hovered_step={state.selection.hovered_step}
                     highlight={state.selection.highlight.clone()} />
             },
-            None => render_picture(
-                state,
-                Option::as_ref(&poster).unwrap_or(run),
-                view.unwrap_or_default(),
-            ),
+            None => render_picture(state, run, view.unwrap_or_default(), *look),
         },
         Some(Document::Overlay(overlay)) => html! {
             <EmbeddedRing theme={state.theme} overlay={overlay.clone()} readonly=true frame={*frame} />
@@ -84,18 +78,4 @@ pub fn StoryPicture(
         None => Html::default(),
     };
     html! { <div ref={room} class="story-picture">{ picture }</div> }
-}
-
-/// Returns the run without its ordinary messages, if it shows its outcome at the story's last step.
-/// They never arrive within the story, and would only cover that outcome.
-fn without_messages_in_flight(run: &RunView, end: Option<u32>) -> Option<IdentityRc<RunView>> {
-    let has_outcome = run.outcome.as_ref().is_some_and(|outcome| outcome.step <= run.step);
-    if !has_outcome || end != Some(run.step) {
-        return None;
-    }
-
-    let mut run = run.clone();
-    run.messages.retain(is_tampered_with);
-    run.under_way = run.messages.len() as u32;
-    Some(IdentityRc::new(run))
 }

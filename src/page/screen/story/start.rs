@@ -1,5 +1,6 @@
 //! Gets the story of the link with which a reader arrived, and goes to its first picture.
 
+use crate::context::PageContext;
 use crate::figure::story::use_story;
 use crate::session::SessionHandle;
 use crate::state::{IdentityRc, PageState};
@@ -37,9 +38,10 @@ impl Arrival {
 
 /// Returns the story of the original run, once the engine has answered.
 #[hook]
-pub fn use_original_story(session: &SessionHandle, state: &PageState) -> Option<IdentityRc<Story>> {
+pub fn use_original_story(page: &PageContext, state: &PageState) -> Option<IdentityRc<Story>> {
+    let session = &page.session;
     let arrival = use_memo((), |()| Arrival::of(session, state));
-    let story = use_story(arrival.link.clone(), arrival.end);
+    let story = use_story(page, arrival.link.clone(), arrival.end);
     let is_first = use_mut_ref(|| true);
     use_effect_with((session.clone(), story.clone()), move |(session, story)| {
         session.pause();

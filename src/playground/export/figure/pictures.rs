@@ -4,8 +4,8 @@ use super::super::film::{StageDelta, StageRecorder};
 use super::{Layout, MAX_STEPS, Target, WIDTHS, pair};
 use crate::{Session, recent_events};
 use bivalent_draw::{
-    ClickTarget, DiagramPicture, EventCache, GraphOptions, GridOptions, GridPicture,
-    PictureOptions, Point, QuorumPicture, Shape, ShapeTone, Size, SvgElement, draw_graph,
+    ClickTarget, DiagramPicture, EventCache, GraphOptions, GridOptions, GridPicture, Look,
+    PictureOptions, Point, QuorumPicture, Shape, ShapeTone, Size, Surface, SvgElement, draw_graph,
     draw_grid, draw_history, draw_log_grid, draw_quorums, draw_route, draw_routing_table, draw_run,
     round_to_tenths, shapes_element,
 };
@@ -14,7 +14,7 @@ use bivalent_wire::figure::{Figure, FigureViews, TimeDirection};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
-use bivalent_wire::{DiagramAxis, HistoryView, ProgramView, QuorumSystem, RunView};
+use bivalent_wire::{DiagramAxis, HistoryView, IdentityRc, ProgramView, QuorumSystem, RunView};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
@@ -40,6 +40,7 @@ pub struct Canvas {
 /// One picture of a run's figure, at each width.
 pub struct Picture {
     pub view: ViewKind,
+    pub look: Look,
     pub canvases: Vec<Canvas>,
     /// The steps that a diagram does not draw at every width.
     pub left_out: BTreeSet<u32>,
@@ -94,9 +95,7 @@ pub fn run_picture(
     let language = options.language;
     let height = height(view, views.second.is_some(), run);
     let mut canvases = canvases(pair::wide_width(view, views, run), height, language);
-    for canvas in &mut canvases {
-        canvas.recorder.is_simple = views.second.is_some() && run.overlay.is_none();
-    }
+    let look = Look::new(Surface::Card, &Vec::from_iter(views.iter()));
     let mut left_out = BTreeSet::new();
     let mut messages = None;
     if let ViewKind::Diagram | ViewKind::Phases = view {
@@ -123,7 +122,8 @@ pub fn run_picture(
                 Figure { time: Some(whole.time), properties: None, ..options.figure.clone() };
         }
     }
-    Picture { view, canvases: canvases.into(), left_out, messages: messages.unwrap_or_default() }
+    let messages = messages.unwrap_or_default();
+    Picture { view, look, canvases: canvases.into(), left_out, messages }
 }
 
 /// Returns the canvases with the frames of a history's steps.
@@ -185,16 +185,14 @@ pub fn prefer_variables(network: &mut RunView, names: &[String]) {
 pub fn draw_step(
     picture: &mut Picture,
     session: &mut Session,
-    network: &RunView,
+    run: &IdentityRc<RunView>,
     process: Option<u32>,
     language: Language,
 ) {
-    let view = picture.view;
+    let Picture { view, look, .. } = *picture;
     let graph = (view == ViewKind::Game).then(|| session.graph(GRAPH_STATES, language));
-    let whole = matches!(view, ViewKind::Program | ViewKind::History | ViewKind::Quorums);
-    let whole = whole.then(|| session.view(language));
-    let history = whole.as_ref().and_then(|run| history_of(run, language));
-    let program = whole.as_ref().and_then(|run| run.program.as_ref());
+    let history = (view == ViewKind::History).then(|| history_of(run, language)).flatten();
+    let program = run.program.as_ref();
     for canvas in &mut picture.canvases {
         let size = canvas.size();
         match view {
@@ -202,12 +200,13 @@ pub fn draw_step(
             ViewKind::Log | ViewKind::Grid | ViewKind::Inspector | ViewKind::Route => {
                 let margin = if size.width < 500.0 { 14.0 } else { 24.0 };
                 let width = size.width - 2.0 * margin;
-                let options = GridOptions { width, values: &network.values, focus: &[], language };
+                let options =
+                    GridOptions { width, look, values: &run.values, focus: &[], language };
                 let grid = match view {
-                    ViewKind::Log => network.ledger.as_ref().map(|it| draw_log_grid(it, options)),
-                    ViewKind::Inspector => draw_routing_table(network, width, language),
-                    ViewKind::Route => draw_route(network, width, language),
-                    _ => network.grid.as_ref().map(|grid| draw_grid(grid, options)),
+                    ViewKind::Log => run.ledger.as_ref().map(|it| draw_log_grid(it, options)),
+                    ViewKind::Inspector => draw_routing_table(run, width, language),
+                    ViewKind::Route => draw_route(run, width, language),
+                    _ => run.grid.as_ref().map(|grid| draw_grid(grid, options)),
                 };
                 let mut picture = group(None).translated_to(Point::new(margin, 4.0));
                 if let Some(GridPicture { element, size, .. }) = grid {
@@ -220,7 +219,7 @@ pub fn draw_step(
                 let width = (size.width - 28.0).min(480.0);
                 let mut picture =
                     group(None).translated_to(Point::new((size.width - width) / 2.0, 8.0));
-                if let Some(system) = whole.as_ref().and_then(QuorumSystem::of) {
+                if let Some(system) = QuorumSystem::of(run) {
                     let QuorumPicture { element, size } = draw_quorums(system, width, language);
                     canvas.size.1 = size.height as u32 + 16;
                     picture.children.push(element);
@@ -230,7 +229,7 @@ pub fn draw_step(
             ViewKind::Game => {
                 let options = GraphOptions {
                     size: Size::new(size.width - 16.0, size.height - 8.0),
-                    values: &network.values,
+                    values: &run.values,
                     language,
                     hides_valencies: false,
                     shows_plan: false,
@@ -249,7 +248,7 @@ pub fn draw_step(
                 canvas.still(group(picture.map(|it| shapes_element(&it.at_step(u32::MAX)))));
             }
             _ => {
-                let delta = canvas.recorder.record(network.clone(), process);
+                let delta = canvas.recorder.record(run, look, process);
                 canvas.deltas.push(delta);
             }
         }

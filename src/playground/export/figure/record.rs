@@ -5,8 +5,7 @@ use super::pictures::{self, Canvas, Picture};
 use super::{Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS, code};
 use crate::what_if::failure;
 use crate::{Document, OpenError, Session};
-use bivalent_draw::{PictureOptions, draw_large_ring, is_tampered_with};
-use bivalent_engine::check::PropertyVerdict;
+use bivalent_draw::{Look, PictureOptions, Surface, draw_large_ring};
 use bivalent_overlay::open::OverlaySession;
 use bivalent_session::outcome::story;
 use bivalent_wire::figure::{Figure, FigureViews};
@@ -17,8 +16,8 @@ use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::what_if::Alternative;
 use bivalent_wire::words::{Language, clip, concat_spaced};
 use bivalent_wire::{
-    HistoryView, InjectedBug, NextStep, OffRule, PropertyStatus, RunView, StepNote, Story,
-    VerdictStatus, say,
+    HistoryView, IdentityRc, InjectedBug, NextStep, OffRule, PropertyStatus, RunView, StepNote,
+    Story, VerdictStatus, say,
 };
 use sha2::{Digest, Sha256};
 
@@ -98,9 +97,6 @@ fn opens_at_start(link: &str) -> bool {
     LinkFragment::read(link).is_ok_and(|link| link.fields().any(|field| field == ("at", "0")))
 }
 
-/// The verdict on each property, with the property's name.
-type Verdicts = [(&'static str, PropertyVerdict)];
-
 /// Records the network from step `first` to the current step, on one canvas that grows with the
 /// number of processes. `on_step` receives the verdicts of each step.
 pub fn record_stage(
@@ -117,6 +113,7 @@ pub fn record_stage(
     let replay = Replay { figure: &figure, views: ViewKind::Network.into(), first, language };
     let picture = Picture {
         view: ViewKind::Network,
+        look: Look::new(Surface::Workbench, &[ViewKind::Network]),
         canvases: vec![canvas],
         left_out: Default::default(),
         messages: Vec::new(),
@@ -263,43 +260,30 @@ impl Replay<'_> {
             .map(|caption| caption.step)
             .filter(|step| (first..=whole.step).contains(step));
         let variables = pictures::changed_variables(session, captioned, language);
-        let has_outcome = whole.outcome.as_ref().is_some_and(|outcome| outcome.step <= whole.step);
-        let ends_on_poster = has_outcome && figure.poster == Some(whole.step);
         session.seek(first);
         for step in first..=whole.step {
             session.step(u32::from(step > first));
-            let mut network = session.network_view(language);
-            pictures::prefer_variables(&mut network, &variables);
-            // These messages never arrive within the figure, and would only cover its outcome.
-            if ends_on_poster && step == whole.step {
-                network.messages.retain(is_tampered_with);
-            }
-            let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
-            let mut verdicts = titled(&session.verdicts(language), &whole.lanes, language);
+            let mut view = session.view(language);
+            pictures::prefer_variables(&mut view, &variables);
             // Earlier steps may be quiescent too, because a reader could press a button there.
             if step == whole.step {
-                failure::mark_missed_goals(session, &mut verdicts, language);
+                failure::mark_missed_goals(session, &mut view, language);
             }
-            on_step(&verdicts);
-            let shows_outcome = whole.outcome.as_ref().is_some_and(|it| it.is_shown_at(step));
-            if shows_outcome || step == whole.step {
-                mark_stuck(&mut verdicts, &whole.lanes);
-            }
-            let verdicts = match whole.program {
-                Some(_) => program_verdicts(&verdicts, figure, &whole, language),
-                None => figure.verdicts(&verdicts, &whole.main_properties, language),
-            };
+            on_step(&view.lanes);
+
+            let view = IdentityRc::new(view);
+            let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
             moments.push(Moment {
-                time: network.now,
-                duration: network.coming.as_ref().map_or(0, NextStep::duration),
+                time: view.now,
+                duration: view.coming.as_ref().map_or(0, NextStep::duration),
                 text: single_line(&event.text),
                 is_left_out: step < whole.step
                     && pictures.iter().all(|picture| picture.left_out.contains(&step)),
-                verdicts,
+                verdicts: verdicts(&view, figure, language),
                 lines: session.lines_run(event.process),
             });
             for picture in &mut pictures {
-                pictures::draw_step(picture, session, &network, event.process, language);
+                pictures::draw_step(picture, session, &view, event.process, language);
             }
         }
         let diagram = pictures.iter().find(|picture| !picture.messages.is_empty());
@@ -319,63 +303,29 @@ impl Replay<'_> {
     }
 }
 
-/// Gives the goals that are stuck at the figure's last step the icon and the word that the app shows.
-fn mark_stuck(properties: &mut [PropertyStatus], last: &[PropertyStatus]) {
-    for property in properties {
-        let stuck = last.iter().find(|it| it.name == property.name && it.is_shown_as_stuck());
-        let is_open =
-            matches!(property.verdict, VerdictStatus::Pending | VerdictStatus::Impossible);
-        if is_open && let Some(word) = stuck.and_then(|it| it.progress.as_ref()) {
-            property.verdict = VerdictStatus::Impossible;
-            property.verdict_title.clone_from(word);
+/// Names the properties of a run at one step.
+fn verdicts(view: &RunView, figure: &Figure, language: Language) -> Vec<(VerdictStatus, String)> {
+    let label = |property: PropertyStatus| {
+        if view.program.is_none() {
+            return property.label(language);
         }
-    }
-}
 
-/// Names the properties of a program at the current step. Their titles may be sentences, so a
-/// failure is named first.
-fn program_verdicts(
-    properties: &[PropertyStatus],
-    figure: &Figure,
-    whole: &RunView,
-    language: Language,
-) -> Vec<(VerdictStatus, String)> {
-    let named = |property: &PropertyStatus| {
-        let (title, verdict) = (property.title.trim_matches(['“', '”']), property.shown_verdict());
-        let verdict_title = property.shown_verdict_title(language);
-        let text = match verdict {
-            VerdictStatus::Violated => say!(language, "Violated: {title}", "性质“{title}”不成立"),
-            VerdictStatus::Holds | VerdictStatus::Pending => title.to_owned(),
-            _ => say!(language, "{title}: {verdict_title}", "{title}：{verdict_title}"),
-        };
-        (verdict, text)
+        // The titles of a program's properties may be sentences, so a violation is named first.
+        let title = property.title.trim_matches(['“', '”']).to_owned();
+        if property.verdict == VerdictStatus::Violated {
+            return (property.verdict, say!(language, "Violated: {title}", "性质“{title}”不成立"));
+        }
+        PropertyStatus { title, ..property }.label(language)
     };
-    let shown = figure.shown_properties(properties, &whole.main_properties);
-    let mut verdicts: Vec<_> = shown.into_iter().map(named).collect();
+    let shown = view.card_properties(figure.properties.as_deref(), false, language);
+    let mut verdicts: Vec<_> = shown.into_iter().map(label).collect();
 
     let fails = verdicts.iter().any(|(status, _)| *status == VerdictStatus::Violated);
-    if fails && let Some((doubt, place)) = whole.difference_label(language) {
+    if fails && let Some((doubt, place)) = view.difference_label(language) {
         let text = say!(language, "{doubt}: {place}", "{doubt}：{place}");
         verdicts.push((VerdictStatus::Unknown, text));
     }
     verdicts
-}
-
-/// Returns the verdicts on the properties of `known`, with their titles.
-fn titled(
-    verdicts: &Verdicts,
-    known: &[PropertyStatus],
-    language: Language,
-) -> Vec<PropertyStatus> {
-    let titled = |(name, verdict): &(&str, PropertyVerdict)| {
-        let known = known.iter().find(|property| property.name == *name)?;
-        Some(PropertyStatus {
-            why: verdict.why.clone(),
-            is_unproved: known.is_unproved,
-            ..property(name, &known.title, verdict.status, language)
-        })
-    };
-    verdicts.iter().filter_map(titled).collect()
 }
 
 fn property(name: &str, title: &str, verdict: VerdictStatus, language: Language) -> PropertyStatus {

@@ -39,7 +39,7 @@ struct ReportData {
 /// Returns a self-contained web page that plays the run up to its current step.
 pub fn render_report(session: &mut Session, figure: FigureOptions, language: Language) -> String {
     let mut view = titled_view(session, language);
-    failure::mark_missed_goals(session, &mut view.lanes, language);
+    failure::mark_missed_goals(session, &mut view, language);
     let picture = session_svg(session, FigureOptions { small: false, ..figure }, language);
     let first = (view.step + 1).saturating_sub(MAX_STEPS);
     let (mut changes, mut known) = (Vec::new(), Vec::new());

@@ -8,7 +8,7 @@ pub use bivalent_draw::SCENE_STYLES;
 
 /// The colours needed besides those of the diagram: (name, light theme, dark theme).
 const EXTRA_COLOURS: [(&str, &str, &str); 3] = [
-    ("holds", "#00714f", "#3cc79b"),
+    ("line", "#8a867c", "#858a93"),
     ("pending", "#5a5852", "#b5b2aa"),
     ("sheet", "#ffffff", "#1c1f23"),
 ];

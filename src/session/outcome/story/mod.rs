@@ -96,25 +96,33 @@ fn forecast(run: &OpenRun, view: &RunView, language: Language) -> Option<Outcome
 
 /// Returns the story of a run to which nothing was done: its scenario's, if it has one.
 fn scripted_story(run: &OpenRun, view: &RunView, language: Language) -> Story {
-    let mut stops: Vec<Stop> = view.script.captioned_stops().cloned().collect();
+    let mut stops = Story::scripted_stops(view);
 
     // The picture of quorums shows their sizes, and no result.
     let shows_run = run.scenario().figure.view != Some(ViewKind::Quorums);
     let outcome = run.conclusion(view, language).filter(|_| shows_run);
 
     // Without a caption, the run would end on a line of the event log.
-    let has_caption = stops.iter().any(|stop| stop.step <= view.step);
+    let has_caption = view.script.captioned_stops().any(|stop| stop.step <= view.step);
     if let Some(outcome) = outcome.as_ref().filter(|_| !has_caption) {
         let (title, caption) = (outcome.headline.clone(), outcome.text(language));
         let stop =
             Stop { step: view.step, kind: StopKind::Event, title, caption, ..Stop::default() };
-        stops.insert(0, stop);
+        stops.retain(|other| other.step != stop.step);
+        stops.insert(stops.partition_point(|other| other.step < stop.step), stop);
+    }
+
+    let (mut title, mut bugs) = (view.title.clone(), view.other_bugs());
+    if Story::is_prepared(view) {
+        let (subject, fault) = &view.screen.headline;
+        title = format!("{subject}{}{fault}", language.gap()).trim_end().to_owned();
+        bugs.retain(|bug| Some(bug) != view.broken_rules.first());
     }
 
     let views = Story::screen_views(view).unwrap_or_else(|| picture::usual_views(view));
     Story {
-        title: title::headline(view).unwrap_or(&view.title).clone(),
-        bugs: view.other_bugs(),
+        title,
+        bugs,
         stops,
         view: views.first,
         second_view: views.second,

@@ -10,7 +10,7 @@ use crate::outcome::wording::{Sentence, Wording, takeover};
 use crate::view::roles::role;
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Clause, Language, agreeing, list, verbatim};
-use bivalent_wire::{ActionKind, CLIENTS, OutcomeKind, RoleKind, RunView, Story, say};
+use bivalent_wire::{ActionKind, CLIENTS, OutcomeKind, RoleKind, Story, say};
 
 /// The maximum number of clauses about actions. With more, the title has only the result.
 const MAX_CLAUSES: usize = 4;
@@ -99,18 +99,12 @@ impl<'a> Group<'a> {
     }
 }
 
-/// Returns the headline of the run's screen, if it is an opening that has all its rules.
-pub(super) fn headline(run: &RunView) -> Option<&String> {
-    let has_all_rules = run.off_rule.is_none() && run.broken_rules.is_empty();
-    let applies = has_all_rules && Story::is_plain_opening(run);
-    Some(&run.screen.promise).filter(|promise| applies && !promise.is_empty())
-}
-
 impl Narrator<'_> {
     pub(super) fn title(&self) -> String {
         let has_news = self.changed_setting().is_some() || self.view.failed_property.is_some();
-        if let Some(headline) = headline(self.view).filter(|_| !has_news) {
-            return headline.clone();
+        let has_all_rules = self.view.off_rule.is_none() && self.view.broken_rules.is_empty();
+        if Story::is_plain_opening(self.view) && has_all_rules && !has_news {
+            return self.view.screen.headline.0.clone();
         }
 
         let (language, subject) = (self.language, self.subject());

@@ -1,0 +1,35 @@
+//! The surroundings of a picture, which decide how much it shows.
+
+use bivalent_wire::presentation::ViewKind;
+
+/// The kind of screen that a picture is on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Surface {
+    /// The simple screen, an embed or a figure, whose sentence gives the details.
+    Card,
+    /// The card of a lesson or an exercise, whose task may need a leader's indices.
+    Lesson,
+    Workbench,
+}
+
+/// The surroundings of a network or a grid. It has no default, so that the page and the recorder
+/// must both describe theirs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Look {
+    pub surface: Surface,
+    /// True if the card has two pictures, even if a phone shows one at a time.
+    pub has_second_picture: bool,
+}
+
+impl Look {
+    /// Describes a surface on which these pictures are in view.
+    pub fn new(surface: Surface, shown: &[ViewKind]) -> Self {
+        Self { surface, has_second_picture: shown.len() > 1 }
+    }
+
+    /// True if a grid has a key to its symbols.
+    pub(crate) fn has_key(self) -> bool {
+        let stands_alone = self.surface == Surface::Card && !self.has_second_picture;
+        stands_alone || self.surface == Surface::Workbench
+    }
+}
