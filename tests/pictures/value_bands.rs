@@ -376,3 +376,16 @@ fn a_built_in_protocol_marks_its_violation() {
     assert_eq!(outlines.count(), 3, "both critical sections, and the key");
     assert!(!corners(&picture, ShapeRole::BadgeCross).is_empty());
 }
+
+#[test]
+fn operation_that_begins_after_a_response_is_drawn_after_it() {
+    let source = "stored = 0\n\ndef on_write(value):\n    stored = value\n    respond()\n\n\
+        def on_read():\n    respond(stored)\n";
+    let run = load(&link(source, "schedule=async&do=ask.1.write.2;ask.0.read&at=2"), English);
+
+    for width in [700.0, 360.0] {
+        let nodes = draw(&run, width).plan.nodes;
+        let [write, read] = [1, 2].map(|step| nodes.iter().find(|it| it.step == step).unwrap());
+        assert!(write.position + write.half.width < read.position - read.half.width, "{width}");
+    }
+}

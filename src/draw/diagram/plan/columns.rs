@@ -38,7 +38,8 @@ const WALL_GAP: f64 = 14.0;
 ///
 /// The columns keep the order of the run, so no event is drawn after a later one. An event joins the
 /// last column if it is like the events there, and none of them happened before it, even through
-/// hidden messages. No column belongs to two bands.
+/// hidden messages. An invocation never joins an earlier response, and no column
+/// belongs to two bands.
 fn assign(
     graph: &EventGraph<'_>,
     shown: &[bool],
@@ -65,7 +66,10 @@ fn assign(
             previous.node.step == event.node.step
                 || !has_several && band(previous) == band(event) && event.may_share_column(previous)
         });
-        let is_concurrent = causal < columns.len();
+        let mut others = columns.last().into_iter().flatten().map(|other| &graph.events[*other]);
+        let follows_response =
+            event.invokes && others.any(|it| it.returns && it.node.step < event.node.step);
+        let is_concurrent = causal < columns.len() && !follows_response;
         match columns.last_mut().filter(|_| is_alike && is_concurrent) {
             Some(column) => column.push(index),
             None => columns.push(vec![index]),
@@ -129,6 +133,8 @@ struct Placer<'a> {
     value_labels: Vec<Option<ArrowText>>,
     /// The number of times that a partition has begun or ended before the last column.
     partitions: usize,
+    /// The position at which the labels of all responses so far have ended.
+    responses_end: f64,
 }
 
 /// Puts each column as early as its labels and arrows allow.
@@ -158,6 +164,7 @@ pub fn place(
         labels: LabelRoom::new(options, run.cache.rows()),
         value_labels: vec![None; graph.arrows.len()],
         partitions: 0,
+        responses_end: f64::MIN,
     };
     let mut arrows: Vec<PlanArrow> = drawn().cloned().collect();
     let mut lost = arrows.iter_mut().filter(|arrow| arrow.has_planned_stub()).peekable();
@@ -270,7 +277,9 @@ impl Placer<'_> {
             BarChange::Return(text) => start + self.bar_length(text) - GAPS.0,
             _ => start + length - GAPS.0,
         });
-        let free = edges.chain(bar).fold(start, f64::max) + GAPS.0 - claim.min.x;
+        // Operations whose labels overlap in time would look concurrent, on whichever lines they are.
+        let response = self.graph.events[*event].invokes.then_some(self.responses_end);
+        let free = edges.chain(bar).chain(response).fold(start, f64::max) + GAPS.0 - claim.min.x;
         if *lead > 0.0 { free.max(self.plan.length + lead) } else { free }
     }
 
@@ -495,6 +504,9 @@ impl Placer<'_> {
             }
             if node.values.segment.is_some() {
                 self.text_ends[node.process as usize] = position + node.values.length;
+            }
+            if graph.events[event].returns {
+                self.responses_end = self.responses_end.max(position + node.half.width);
             }
             self.partitions = graph.events[event].partitions;
             let (claim, process) =

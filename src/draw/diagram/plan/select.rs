@@ -30,6 +30,10 @@ pub struct Event<'a> {
     pub node: PlanNode,
     /// The beginnings and ends of bars at this event, except those of values.
     pub bars: Vec<&'a BarChange>,
+    /// True if a client invokes an operation at this event.
+    pub invokes: bool,
+    /// True if an operation returns at this event, or the process has another result.
+    pub returns: bool,
     is_hidden: bool,
     trigger: Trigger,
     /// The number of times that a partition began or ended before the event.
@@ -345,6 +349,12 @@ impl<'a> EventGraph<'a> {
     fn add(&mut self, event: &'a EventView, node: PlanNode, is_required: bool) -> usize {
         let received = event.received.as_ref();
         let own = event.labels.iter().filter(|label| label.process == node.process);
+        let is_invocation = |label: &EventLabel| {
+            label.tone == LabelTone::Start && (label.is_operation() || event.kind == EventKind::Act)
+        };
+        let invokes = own.clone().any(is_invocation);
+        let returns = own.clone().any(|label| label.tone == LabelTone::Final);
+
         let bars = own.filter_map(|label| label.bar.as_ref());
         let bars = bars.filter(|bar| !matches!(bar, BarChange::Open(BarTone::Value, _)));
         let crash = (event.turn == Some(StatusChange::Crash)).then_some(&BarChange::Close);
@@ -352,6 +362,8 @@ impl<'a> EventGraph<'a> {
         self.events.push(Event {
             node,
             bars,
+            invokes,
+            returns,
             is_hidden: false,
             trigger: Trigger::of(event),
             partitions: self.partitions,
