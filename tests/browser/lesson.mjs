@@ -48,7 +48,7 @@ export async function idle(page) {
 /** Answers the part's question or plays its run. The page must prefer reduced motion. */
 export async function playPart(page) {
   const start = page.locator(".answer:enabled, .go").first();
-  if (await start.count()) await start.click();
+  if (await start.count()) await ((await start.isVisible()) ? start : page.locator(".card-play")).click();
   await idle(page);
   await page.locator(".go").waitFor({ state: "detached" });
 }
