@@ -3,14 +3,16 @@
 use bivalent::draw::{
     Look, Point, PreviousFrame, ProcessDrag, Selection, Size, StageHighlights, StageLayout,
     StageScene, StageViewport, Surface, SvgElement, draw_drag_callout, draw_drag_marks, draw_links,
-    draw_process, draw_still_timers,
+    draw_process, draw_still_timers, draw_tracks,
 };
-use bivalent::session::open;
+use bivalent::session::{gallery, open};
+use bivalent::wire::presentation::ViewKind;
 use bivalent::wire::{IdentityRc, RunView};
 use bivalent::words::Language::English;
 
 const DESK: Size = Size::new(700.0, 400.0);
 const SMALL: Size = Size::new(370.0, 200.0);
+const PHONE: Size = Size::new(366.0, 250.0);
 const PAXOS: &str = "#v1/paxos?n=3&proposers=1";
 
 fn view_at(link: &str, step: u32) -> IdentityRc<RunView> {
@@ -45,7 +47,8 @@ fn count(element: &SvgElement, class: &str) -> usize {
 fn decision_is_on_the_disc_or_else_in_the_label() {
     for (link, panel, words) in [
         (PAXOS, DESK, "p1 X decided"),
-        (PAXOS, SMALL, "p1 decided X"),
+        (PAXOS, SMALL, "p1 X decided"),
+        ("#v1/paxos?n=9&proposers=1", SMALL, "p1 decided X"),
         ("#v1/commit?n=3", DESK, "p1 decided commit"),
     ] {
         let disc = process(&lay_out(&view_at(link, 60), panel, None), 1);
@@ -147,4 +150,77 @@ fn drag_moves_no_label_but_that_of_its_process() {
             assert_eq!(before.children.get(2), after.children.get(2), "{link}: p{id}");
         }
     }
+}
+
+/// Returns the last view of a built-in scenario.
+fn end_of(protocol: &str, name: &str) -> IdentityRc<RunView> {
+    let gallery = gallery(English);
+    let scenario = gallery.scenarios(protocol).into_iter().find(|it| it.name == name).unwrap();
+    view_at(&scenario.link, view_at(&scenario.link, 0).script.length)
+}
+
+#[test]
+fn servers_show_the_same_indices_unless_the_grid_is_in_view() {
+    let view = view_at("#v1/raft?name=opening&do=32:crash.3", 80);
+    let picture = lay_out(&view, PHONE, None);
+    let cells = |id| ["strip-cell", "strip-gap"].map(|it| count(&process(&picture, id), it));
+    let ([ahead, none], [behind, missing]) = (cells(1), cells(3));
+    assert!(none == 0 && missing > 0 && behind + missing == ahead, "{ahead} {behind} {missing}");
+
+    let look = Look::new(Surface::Card, &[ViewKind::Network, ViewKind::Log]);
+    let viewport = StageViewport::new(PHONE, &view.processes, look, 1.0);
+    let before = PreviousFrame::default();
+    let beside_grid = StageLayout::new(&view, viewport, English, &[], None, None, &before);
+    assert_eq!(count(&process(&beside_grid, 1), "log-strip"), 0);
+}
+
+#[test]
+fn three_servers_name_their_commands_and_fill_the_committed_ones() {
+    let link = "#v1/raft?n=3&schedule=async&commands=0&no-op=off&do=fire.0-1;next.0-1;next.1-1;\
+        next.0-2;next.0-3;next.0-4;next.2-1;next.1-2;next.2-2;ask.0.command.7;next.0-5;next.1-3";
+    let picture = lay_out(&view_at(link, 12), PHONE, None);
+
+    let shown = [0, 1, 2].map(|id| process(&picture, id));
+    let shown = shown.map(|it| (text(&it).contains("cmd 7"), count(&it, "is-committed")));
+    assert_eq!(shown, [(true, 1), (true, 0), (false, 0)]);
+}
+
+#[test]
+fn logs_show_a_conflict_before_their_last_entries() {
+    let mut view = RunView::clone(&view_at("#v1/multi-paxos?commands=8", 600));
+    let log = view.ledger.as_mut().unwrap();
+    assert!(log.rows.len() > 5);
+    log.rows[0].cells[2].note = Some("differs".to_owned());
+
+    let picture = lay_out(&IdentityRc::new(view), PHONE, None);
+    assert_eq!([1, 2].map(|id| count(&process(&picture, id), "is-conflict")), [0, 1]);
+}
+
+#[test]
+fn correct_replicas_show_the_requests_on_which_they_disagree() {
+    let picture = lay_out(&end_of("pbft", "quorum-off-by-one"), PHONE, None);
+    let shown = [1, 2, 3].map(|id| text(&process(&picture, id))[..4].to_owned());
+    assert_eq!(shown, ["p1 X", "p2 X", "p3 Y"]);
+    assert_eq!(count(&process(&picture, 0), "decision"), 0, "p0 is Byzantine");
+}
+
+#[test]
+fn violation_rings_its_processes_and_fades_all_but_delayed_messages() {
+    for (protocol, name, fades) in [("raft", "votes-survive", true), ("commit", "impatient", false)]
+    {
+        let picture = lay_out(&end_of(protocol, name), PHONE, None);
+        let rings = (0..picture.points.len()).map(|id| count(&process(&picture, id), "proves"));
+        assert!(rings.sum::<usize>() >= 2, "{name}");
+
+        let tracks = draw_tracks(&picture);
+        assert_eq!(tracks.iter().all(|it| count(it, "faded") == 1), fades, "{name}");
+    }
+}
+
+#[test]
+fn accessible_name_has_the_role_once() {
+    let view = view_at("#v1/raft?n=3&schedule=async&do=fire.0-1", 1);
+    let button = &process(&lay_out(&view, DESK, None), 0).children[0];
+    let (_, name) = button.attributes.iter().find(|(key, _)| *key == "aria-label").unwrap();
+    assert_eq!(name.matches("candidate").count(), 1, "{name}");
 }

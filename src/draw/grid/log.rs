@@ -1,7 +1,7 @@
 //! Replicated logs as grids: all entries, or the phases of one entry.
 
 use super::{COMPACT_WIDTH, GridOptions, GridPainter, GridPicture, MAX_TALL_ROWS, rows};
-use crate::scene::labels::describe_quorum_progress;
+use crate::scene::labels::{command_label, describe_quorum_progress};
 use crate::scene::look::Surface;
 use crate::scene::text::{bold_width, capitalized};
 use bivalent_wire::words::{Language, list};
@@ -175,12 +175,7 @@ fn entry(
     let (text, note) = match entry.term {
         _ if count > 1 => (count.to_string(), say!(language, "entries", "个条目")),
         _ if log.is_list => (what, String::new()),
-        Some(term) => {
-            let is_number = entry.mark.is_some_and(|value| value.to_string() == what);
-            let command =
-                if is_number { say!(language, "cmd {what}", "命令 {what}") } else { what };
-            (format!("{} {term}", log.number), command)
-        }
+        Some(term) => (format!("{} {term}", log.number), command_label(language, entry)),
         None => (what, stage.clone()),
     };
     let mut about = format!("{text} {note}");
@@ -193,8 +188,8 @@ fn entry(
         text,
         short: match term {
             _ if log.is_list => None,
-            // A bare count would read as a term.
-            None => (count > 1 && log.parts).then(|| format!("({count})")),
+            // A count would read as a term. The header gives the range.
+            None => (count > 1 && log.parts).then(|| "…".to_owned()),
             Some(term) => Some(term.to_string()),
         },
         note,

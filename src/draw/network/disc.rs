@@ -1,5 +1,6 @@
 //! The disc of a process: its outline, its fill, and the name, decision and symbols on it.
 
+use super::layout::StageLayout;
 use super::viewport::StageViewport;
 use crate::scene::element::{
     SvgElement, circle_element, mark_class, name_element, path_element, rect_element,
@@ -37,12 +38,19 @@ pub(super) struct Disc<'a> {
     pub view: &'a RunView,
     pub process: &'a ProcessView,
     pub viewport: &'a StageViewport,
+    /// The value that fills the disc: a decision, or a request that the process has executed.
+    pub value: Option<u32>,
 }
 
-impl Disc<'_> {
+impl<'a> Disc<'a> {
+    pub fn new(picture: &'a StageLayout, process: &'a ProcessView) -> Self {
+        let value = process.decided.or_else(|| picture.executed_by(process.id)?.mark);
+        Self { view: &picture.view, process, viewport: &picture.viewport, value }
+    }
+
     /// Returns the name of the process's decision, if the disc has room for it.
     pub fn shown_value(&self) -> Option<String> {
-        let value = value_name(&self.view.values, self.process.decided?);
+        let value = value_name(&self.view.values, self.value?);
         let is_large = self.viewport.radius * self.viewport.zoom >= MIN_RADIUS_FOR_VALUE;
         let is_short = value.chars().count() <= MAX_VALUE_LENGTH;
         (is_large && is_short && self.upper_name().is_some()).then_some(value)
@@ -52,7 +60,7 @@ impl Disc<'_> {
     pub fn draw_body(&self) -> Vec<SvgElement> {
         let radius = self.viewport.radius;
         let mut parts = vec![self.shape("body", radius).with_key("body")];
-        if self.process.decided.is_some() {
+        if self.value.is_some() {
             parts.push(self.shape("decision", radius - 0.75).with_key("decision"));
         }
         if self.process.status == ProcessStatus::Paused {
@@ -64,7 +72,7 @@ impl Disc<'_> {
     /// Draws the name, with a crown above it, or with a bolt or room for the decision below it.
     pub fn draw_face(&self, is_down: bool) -> Vec<SvgElement> {
         let radius = self.viewport.radius;
-        let is_decided = self.process.decided.is_some();
+        let is_decided = self.value.is_some();
         let has_crown = self.has_crown() && !is_down;
 
         let mut parts = Vec::new();
@@ -99,7 +107,7 @@ impl Disc<'_> {
         let radius = self.viewport.radius;
         let size = (radius * 0.88).min(radius * 1.2 / bold_width(&value, 1.0));
         let text = text_element("decided-letter", Point::new(0.0, radius * 0.62), value)
-            .with_class(&mark_class(&self.view.values, self.process.decided));
+            .with_class(&mark_class(&self.view.values, self.value));
         Some(text.with_attribute("font-size", size as u32))
     }
 

@@ -2,6 +2,7 @@
 //! browser dependencies.
 
 use super::drag::ProcessDrag;
+use super::executed::{Executed, executed_requests};
 use super::links::{link_label_areas, process_areas};
 use super::losses::LossMark;
 use super::motion::{Origin, Playhead, PreviousFrame, StageMotion, Trajectory};
@@ -101,6 +102,7 @@ pub struct StageLayout {
     pub(super) taken: Vec<Rect>,
     /// The areas that the labels of links and partitions avoid.
     pub(super) process_areas: Vec<Rect>,
+    executed: Vec<Executed>,
     pub(super) losses: Vec<LossMark>,
     pub(super) id_layout: Option<IdLayout>,
     /// The area and the text of the sentence about a quorum's band.
@@ -159,6 +161,7 @@ impl StageLayout {
             labels: Vec::new(),
             taken: buttons.iter().copied().chain(link_legend_area(view, &viewport)).collect(),
             process_areas: Vec::new(),
+            executed: executed_requests(view),
             losses: Vec::new(),
             id_layout: None,
             band_caption: None,
@@ -226,6 +229,11 @@ impl StageLayout {
     /// True if there are too many messages to draw each as a separate element.
     pub fn is_crowded(&self) -> bool {
         self.is_crowded
+    }
+
+    /// Returns the request that a replica's disc shows.
+    pub(super) fn executed_by(&self, id: u32) -> Option<&Executed> {
+        self.executed.iter().find(|request| request.process == id)
     }
 
     /// True if a message plays no part in the result. One that was tampered with may be its cause.

@@ -2,6 +2,7 @@
 
 use super::StageScene;
 use super::disc::{Disc, role_kind};
+use super::executed::Executed;
 use super::key_hints::PROCESS_KEYS;
 use super::process_label::ProcessLabel;
 use super::small_overlay::NodeLook;
@@ -54,7 +55,7 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
         .with_children(quorum.map(|quorum| quorum_ring(view, quorum, picture.viewport.radius)))
         .with_children(label);
     // The visible text of a button must be a part of its label, so the value lies on top of it.
-    let disc = Disc { view, process, viewport: &picture.viewport };
+    let disc = Disc::new(picture, process);
     let value = disc.draw_value().map(|value| value.with_key("value").aria_hidden());
     // A name beside a dot is no part of its button, whose centre must stay on the dot.
     let name = node.and_then(|node| node.name.clone());
@@ -63,7 +64,7 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
     let whole = group_element("process")
         .with_class(&format!("status-{}", process.status))
         .with_class_if(is_down, "is-down")
-        .with_class_if(process.decided.is_some(), "is-decided")
+        .with_class_if(disc.value.is_some(), "is-decided")
         .with_class_if(process.is_leader(), "leader")
         .with_class_if(role_kind(process) == RoleKind::Candidate, "candidate")
         .with_class_if(marks.is_selected, "chosen")
@@ -113,7 +114,7 @@ fn button(scene: &StageScene<'_>, disc: &Disc<'_>, is_down: bool) -> SvgElement 
 
     group_element("body-of")
         .with_key("button")
-        .with_class(&mark_class(&picture.view.values, process.decided))
+        .with_class(&mark_class(&picture.view.values, disc.value))
         .with_attribute("tabindex", 0)
         .with_attribute("role", "button")
         .with_attribute("aria-haspopup", "dialog")
@@ -160,6 +161,7 @@ pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> 
         && a.picture.view.values == b.picture.view.values
         && frame(a) == frame(b)
         && label_of(a, id) == label_of(b, id)
+        && a.picture.executed_by(id) == b.picture.executed_by(id)
         && look_of(a, id) == look_of(b, id)
         && match (a.picture.view.process(id), b.picture.view.process(id)) {
             (Some(a), Some(b)) => alike(a, b),
@@ -170,7 +172,11 @@ pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> 
 fn aria_label(scene: &StageScene<'_>, process: &ProcessView) -> String {
     let (view, language) = (&scene.picture.view, scene.language);
     let mut parts = vec![process.name.clone(), process.status_title.clone()];
-    let role = process.role.as_ref().filter(|_| !process.status.is_down());
+    // The term of a Raft candidate already ends with its role.
+    let is_in_fields =
+        |title: &str| process.glance.iter().any(|field| field.value.ends_with(title));
+    let role = process.role.as_ref();
+    let role = role.filter(|role| !process.status.is_down() && !is_in_fields(&role.title));
     parts.extend(role.map(|role| role.title.clone()));
     parts.extend(process.caption.clone().filter(|caption| !caption.is_empty()));
     parts.extend(process.glance.iter().map(|field| format!("{} {}", field.title, field.value)));
@@ -182,6 +188,13 @@ fn aria_label(scene: &StageScene<'_>, process: &ProcessView) -> String {
             .decided
             .map(|value| decision_label(language, &labels::value_name(&view.values, value))),
     );
+    if let Some(Executed { name, sequence, .. }) = scene.picture.executed_by(process.id) {
+        parts.push(say!(
+            language,
+            "executed {name} as number {sequence}",
+            "已执行序号为 {sequence} 的请求 {name}"
+        ));
+    }
     parts.extend(labels::lag_label(language, process));
     parts.extend(byzantine_label(language, process));
     parts.extend(process.doomed.map(|effects| scheduled_crash_label(language, effects)));

@@ -3,7 +3,9 @@
 //! A label that does not fit loses lines. No line is ever truncated.
 
 use super::disc::Disc;
+use super::executed::Executed;
 use super::layout::StageLayout;
+use super::log_strip::LogStrip;
 use crate::scene::element::{
     SvgElement, badge_with_text, group_element, name_size, rect_element, term_class, text_element,
 };
@@ -14,12 +16,12 @@ use crate::scene::labels::{
 };
 use crate::scene::text::{bold_width, capitalized, text_width};
 use bivalent_wire::words::Language;
-use bivalent_wire::{ProcessStatus, ProcessView, QuorumProgress, StateField, say};
+use bivalent_wire::{ProcessStatus, ProcessView, QuorumProgress, RoleKind, StateField, say};
 
 /// With more processes than this, a label appears only for the process under the pointer.
 const MAX_LABELLED: usize = 13;
 
-/// Beside a wide picture, the labels of a narrower network name only roles.
+/// Beside a wide picture, the labels of a network with fewer page pixels name only roles.
 const MIN_WIDTH_FOR_STATE: f64 = 600.0;
 
 const FONT_SIZE: f64 = 12.5;
@@ -62,6 +64,7 @@ const DETAILS: [Detail; 5] =
 enum Line {
     /// A term, ballot or view: its number and its text.
     Term(u32, String),
+    Log(LogStrip),
     /// Two lines side by side: one that ends with a badge, and the words after it.
     Joined(Box<[Line; 2]>),
     Text {
@@ -84,6 +87,7 @@ impl Line {
             Self::Joined(parts) => {
                 Size::new(parts[0].size().width + 3.0 + parts[1].size().width, LINE_HEIGHT)
             }
+            Self::Log(strip) => strip.size(),
             Self::Term(_, text) => Size::new(text_width(text, FONT_SIZE) + 12.0, CHIP_HEIGHT + 2.0),
             Self::Text { name, value, badge, .. } => {
                 let gap = if name.is_empty() || value.is_empty() { 0.0 } else { 4.0 };
@@ -106,6 +110,7 @@ impl Line {
                 elements.extend(parts[1].draw(part(area.max.x - second, second), 0.0));
                 return elements;
             }
+            Self::Log(strip) => return vec![strip.draw(area)],
             Self::Term(number, text) => {
                 let chip =
                     Rect::from_centre(Point::new(x, y), area.size().width / 2.0, CHIP_HEIGHT / 2.0);
@@ -267,14 +272,23 @@ impl StageLayout {
         }
         let shows_only_role = self.viewport.is_simple
             && self.view.screen.is_wide
-            && self.viewport.width < MIN_WIDTH_FOR_STATE;
+            && self.viewport.width * self.viewport.zoom < MIN_WIDTH_FOR_STATE;
         lines.extend(lag_label(self.language, process).map(|text| Line::plain(text, "faulty")));
         let role = process.role.as_ref();
         let class = if process.is_leader() { "changed" } else { "quiet" };
         // A decision replaces the role, except that of a process that is down.
         let has_role = process.decided.is_none() || process.status.is_down();
         let titled = role.filter(|role| has_role && !role.title.is_empty());
-        lines.extend(titled.map(|role| Line::plain(capitalized(&role.title), class)));
+
+        // The disc shows the role too, so in a short label the log takes the place of its name.
+        let log = self.log_strip(process, detail);
+        let is_candidate = role.is_some_and(|role| role.kind == RoleKind::Candidate);
+        let least_for_role = if is_candidate { Detail::Brief } else { Detail::Full };
+        let named = titled.filter(|_| log.is_none() || detail <= least_for_role);
+        lines.extend(named.map(|role| Line::plain(capitalized(&role.title), class)));
+        lines.extend(log.map(Line::Log));
+        lines.extend(self.executed_line(process).filter(|_| detail < Detail::Minimal));
+
         if process.status == ProcessStatus::Paused || role.is_none() && process.status.is_down() {
             lines.push(Line::plain(capitalized(&process.status_title), "quiet"));
         }
@@ -293,7 +307,7 @@ impl StageLayout {
             return lines;
         }
         let term = role.and_then(|role| role.term.clone());
-        // The log grid shows the rest of the state of a process that has a term.
+        // The log shows the rest of the state of a process that has a term.
         let omits_state = self.is_terse()
             && (self.view.ledger.is_some() || shows_only_role || process.status.is_down());
         let fields = if term.is_some() || omits_state { &[] } else { &process.glance[..] };
@@ -320,10 +334,23 @@ impl StageLayout {
         lines
     }
 
+    /// Returns the end of a server's log, unless the grid shows it.
+    fn log_strip(&self, process: &ProcessView, detail: Detail) -> Option<LogStrip> {
+        let log = self.view.ledger.as_ref().filter(|_| !self.viewport.look.has_log_grid)?;
+        LogStrip::new(log, process.id, detail >= Detail::Terse, self.language)
+    }
+
+    /// Names an executed request with its sequence number, unless it is the first and on the disc.
+    fn executed_line(&self, process: &ProcessView) -> Option<Line> {
+        let Executed { sequence, name, mark, .. } = self.executed_by(process.id)?;
+        let is_on_disc = mark.is_some() && Disc::new(self, process).shown_value().is_some();
+        (*sequence > 1 || !is_on_disc).then(|| Line::plain(format!("#{sequence}: {name}"), ""))
+    }
+
     /// Returns the word "decided", and the value if the disc does not show it.
     fn decision_line(&self, process: &ProcessView, value: u32, detail: Detail) -> Line {
         let word = say!(self.language, "decided", "已决定");
-        let disc = Disc { view: &self.view, process, viewport: &self.viewport };
+        let disc = Disc::new(self, process);
         if disc.shown_value().is_some() {
             return Line::plain(word, "quiet");
         }

@@ -1,7 +1,7 @@
 //! Localized labels for the network drawing and the page around it.
 
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ProcessView, RunView};
+use bivalent_wire::{LogEntryView, ProcessView, RunView};
 use bivalent_wire::{phrase, say};
 
 pub const BYZANTINE_LABEL: Phrase = phrase!("Byzantine", "拜占庭");
@@ -93,6 +93,13 @@ pub fn abbreviation(name: &str, all: &[&str]) -> String {
         Some(form) => own[form].clone(),
         None => format!("{}{}", own[0], all.iter().position(|it| *it == name).unwrap_or(0)),
     }
+}
+
+/// Names the command in a log entry. A bare number would read as a term.
+pub fn command_label(language: Language, entry: &LogEntryView) -> String {
+    let what = entry.what.clone().unwrap_or_default();
+    let is_number = entry.mark.is_some_and(|value| value.to_string() == what);
+    if is_number { say!(language, "cmd {what}", "命令 {what}") } else { what }
 }
 
 /// Returns the label of a decision.

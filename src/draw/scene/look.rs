@@ -19,12 +19,15 @@ pub struct Look {
     pub surface: Surface,
     /// True if the card has two pictures, even if a phone shows one at a time.
     pub has_second_picture: bool,
+    /// True if the grid of the replicated log is in view, so that the network need not repeat it.
+    pub has_log_grid: bool,
 }
 
 impl Look {
     /// Describes a surface on which these pictures are in view.
     pub fn new(surface: Surface, shown: &[ViewKind]) -> Self {
-        Self { surface, has_second_picture: shown.len() > 1 }
+        let has_log_grid = shown.contains(&ViewKind::Log);
+        Self { surface, has_second_picture: shown.len() > 1, has_log_grid }
     }
 
     /// True if a grid has a key to its symbols.

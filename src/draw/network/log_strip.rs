@@ -1,0 +1,114 @@
+//! The last entries of a server's log, as a row of cells in its label.
+
+use crate::scene::element::{SvgElement, group_element, rect_element, term_class, text_element};
+use crate::scene::geometry::{Point, Rect, Size};
+use crate::scene::labels::command_label;
+use crate::scene::text::text_width;
+use bivalent_wire::words::Language;
+use bivalent_wire::{LogEntryView, LogRowView, ReplicatedLogView};
+
+const FONT_SIZE: f64 = 11.0;
+const CELL_HEIGHT: f64 = 15.0;
+const PADDING: f64 = 5.0;
+const GAP: f64 = 2.0;
+
+/// The number of cells that show their terms, and of the wider ones that name their commands.
+const MAX_TERM_CELLS: usize = 5;
+const MAX_COMMAND_CELLS: usize = 3;
+
+/// With more servers than this, the labels have no room for commands.
+const MAX_SERVERS_FOR_COMMANDS: usize = 3;
+
+/// One server's entries at the indices that all servers show.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct LogStrip {
+    cells: Vec<Cell>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Cell {
+    /// The width, which is the same at every server.
+    width: f64,
+    text: String,
+    /// The term of the entry; `None` if the server has no entry at this index.
+    term: Option<u32>,
+    is_committed: bool,
+    is_conflict: bool,
+}
+
+impl LogStrip {
+    /// Returns the strip of a server of Raft or Multi-Paxos, unless all logs are empty. If it
+    /// `is_short`, it names no commands.
+    pub fn new(
+        log: &ReplicatedLogView,
+        process: u32,
+        is_short: bool,
+        language: Language,
+    ) -> Option<Self> {
+        if !log.parts || log.is_list || log.rows.is_empty() {
+            return None;
+        }
+        let server = log.holders.iter().position(|holder| holder.process == process)?;
+
+        let has_room = log.holders.len() <= MAX_SERVERS_FOR_COMMANDS;
+        let text = |entry: &LogEntryView| match entry.term {
+            Some(_) if has_room && !is_short => command_label(language, entry),
+            term => term.map(|term| term.to_string()).unwrap_or_default(),
+        };
+        let cell = |row: &LogRowView| {
+            let entry = &row.cells[server];
+            let widths = row.cells.iter().map(|it| text_width(&text(it), FONT_SIZE));
+            Cell {
+                width: widths.fold(0.0, f64::max) + PADDING,
+                text: text(entry),
+                term: entry.term,
+                is_committed: entry.stage as usize == log.stages.len(),
+                is_conflict: is_conflict(entry),
+            }
+        };
+
+        let count = if has_room { MAX_COMMAND_CELLS } else { MAX_TERM_CELLS };
+        Some(Self { cells: shown_rows(&log.rows, count).map(cell).collect() })
+    }
+
+    pub fn size(&self) -> Size {
+        let width: f64 = self.cells.iter().map(|cell| cell.width + GAP).sum();
+        Size::new(width - GAP, CELL_HEIGHT + GAP)
+    }
+
+    pub fn draw(&self, area: Rect) -> SvgElement {
+        let mut strip = group_element("log-strip");
+        let mut left = area.min.x;
+        for cell in &self.cells {
+            strip.children.push(cell.draw(Point::new(left + cell.width / 2.0, area.centre().y)));
+            left += cell.width + GAP;
+        }
+        strip
+    }
+}
+
+impl Cell {
+    fn draw(&self, centre: Point) -> SvgElement {
+        let area = Rect::from_centre(centre, self.width / 2.0, CELL_HEIGHT / 2.0);
+        let Some(term) = self.term else { return rect_element("strip-gap", area, 2.5) };
+
+        let text = text_element("", Point::new(centre.x, centre.y + 3.9), &self.text);
+        group_element("strip-cell")
+            .with_class(term_class(term))
+            .with_class_if(self.is_committed, "is-committed")
+            .with_class_if(self.is_conflict, "is-conflict")
+            .with_children([rect_element("", area, 2.5), text])
+    }
+}
+
+/// True if an entry differs from the latest leader's. These logs have no other notes.
+fn is_conflict(entry: &LogEntryView) -> bool {
+    entry.note.is_some()
+}
+
+/// Returns the last `count` rows, or those from the first conflict on if that is earlier.
+fn shown_rows(rows: &[LogRowView], count: usize) -> impl Iterator<Item = &LogRowView> {
+    let hidden = &rows[..rows.len().saturating_sub(count)];
+    let conflict = hidden.iter().position(|row| row.cells.iter().any(is_conflict));
+    rows.iter().skip(conflict.unwrap_or(hidden.len())).take(count)
+}
