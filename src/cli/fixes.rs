@@ -2,6 +2,8 @@
 
 use bivalent_playground::export::fix_verdicts;
 use bivalent_wire::block::BlockLines;
+use bivalent_wire::figure::Figure;
+use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::what_if::JudgedFix;
 use bivalent_wire::words::{Language, join_sentences};
 use bivalent_wire::{VerdictStatus, say};
@@ -14,20 +16,28 @@ pub struct FixVerdict {
     pub status: VerdictStatus,
     /// The result, with the assumptions of a tick or the reason for a question mark.
     pub told: String,
+    /// The run that the fix's figure plays.
+    pub link: Option<String>,
 }
 
 impl FixVerdict {
     /// Returns the verdicts in the link of a block that follows the line `offset` of its file.
     pub fn all(link: &str, lines: &BlockLines, offset: usize, language: Language) -> Vec<Self> {
+        let what_ifs = Figure::of_link(link).what_ifs.unwrap_or_default();
+        let link_of = |label: &str| {
+            let what_if = what_ifs.iter().find(|what_if| what_if.question == label)?;
+            Some(what_if.link(&LinkFragment::read(link).ok()?))
+        };
         let verdict = |(label, fix): (String, JudgedFix)| {
             let detail = match fix.status {
                 VerdictStatus::Holds => fix.bounds.as_str(),
-                VerdictStatus::Violated => "",
+                VerdictStatus::Violated => fix.broken.as_str(),
                 _ => fix.text.as_str(),
             };
             let told = join_sentences(&[&fix.headline, detail, &fix.difference], language);
             Self {
                 line: offset + lines.line_of(|key| key == label),
+                link: link_of(&label),
                 label,
                 status: fix.status,
                 told,
@@ -38,7 +48,7 @@ impl FixVerdict {
 
     /// Formats the verdict as a line about the file `name`.
     pub fn format(&self, name: &str, language: Language) -> String {
-        let Self { label, line, status, told } = self;
+        let Self { label, line, status, told, .. } = self;
         let mark = match status {
             VerdictStatus::Holds => '✓',
             VerdictStatus::Violated => '✗',

@@ -5,7 +5,7 @@
 use super::print_notice;
 use super::seeds::interrupt_flag;
 use super::start::SearchStart;
-use bivalent_playground::{Session, needs_small_proof, try_small_proof};
+use bivalent_playground::Session;
 use bivalent_wire::search::schedule::SearchPortfolio;
 use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{SearchTarget, say};
@@ -86,12 +86,6 @@ fn run_rounds(
         let searched = run.search(target, round, language);
         let result = searched.map(|searched| lock(shared).record_result(nth, searched));
         let is_refused = result.is_err();
-
-        let may_prove =
-            nth == 0 && target == SearchTarget::Violation && needs_small_proof(&lock(shared));
-        if may_prove && let Some(proof) = try_small_proof(run, language) {
-            lock(shared).record_result(nth, proof);
-        }
 
         // The receiver is dropped when time is up.
         if done.send(result).is_err() || is_refused {

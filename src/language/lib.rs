@@ -91,7 +91,9 @@ mod warnings;
 
 pub use assertions::{Assertion, take_checked_assertions};
 pub use bilingual::{in_language, translation};
-pub use calls::{AwaitTimer, DUPLICATE, HeldLock, ResultUse, TOO_LATE, Waiting, answered_kind};
+pub use calls::{
+    AwaitTimer, DUPLICATE, HeldLock, ResultUse, TOO_LATE, Wait, Waiting, answered_kind,
+};
 pub use changes::take_changed_variables;
 pub use class::Class;
 pub use declarations::{Count, CrashModel, DECLARATION_SUBJECTS, Declarations, Problem};

@@ -11,6 +11,6 @@ mod simulation;
 
 #[cfg(feature = "cli")]
 pub use bivalent_statespace::{Cluster, Network};
-pub use driver::{Driver, ExhaustiveSearch};
+pub use driver::{Driver, ExhaustiveSearch, PausedProof};
 #[cfg(feature = "cli")]
 pub use driver::{EarlyStop, ParallelOptions, ParallelResult, SearchProgress};

@@ -41,7 +41,4 @@ pub use session::{
     Session, import, json, open, open_at_link_step, open_at_start, recent_events, restore, salvage,
 };
 pub use what_if::failure::blocked_line;
-pub use what_if::{
-    deadlock_verdict, find_counterexample, judge_fixes, needs_small_proof, try_small_proof,
-    with_late_start,
-};
+pub use what_if::{find_counterexample, judge_fixes, with_late_start};

@@ -8,7 +8,7 @@ use bivalent_engine::run::{InputError, ProtocolText, RunError, Scenario, TimeMac
 use bivalent_engine::sim::{Action, ProcessId};
 #[cfg(feature = "cli")]
 use bivalent_modelcheck::explore::{Reductions, SearchStrategy};
-use bivalent_modelcheck::{Driver, ExhaustiveSearch, flp};
+use bivalent_modelcheck::{Driver, ExhaustiveSearch, PausedProof, flp};
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::diagram::trace::Trace;
 use bivalent_session::TracePart;
@@ -24,7 +24,7 @@ use bivalent_wire::{
     SearchAssumptions, SearchRound, SearchScope, SearchTarget, SideBySideRun, StopCondition,
     ValenceView,
 };
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 /// An open run of one protocol, with the state of its model checker.
 pub struct Session {
@@ -32,6 +32,8 @@ pub struct Session {
     assumed: SearchAssumptions,
     /// The search that the next call of [`Session::explore`] continues.
     exploration: Option<ExhaustiveSearch>,
+    /// The proof that the next call of [`Session::search`] may continue.
+    proof: Mutex<Option<PausedProof>>,
     /// The searches behind [`Session::graph`]. `None` until its first call.
     graph: Option<Box<flp::GraphSearch>>,
     challenge: Option<Challenge>,
@@ -42,6 +44,7 @@ fn session(run: Result<Box<OpenRun>, LoadError>) -> Result<Box<Session>, OpenErr
         run: run?,
         assumed: SearchAssumptions::default(),
         exploration: None,
+        proof: Mutex::default(),
         graph: None,
         challenge: None,
     }))
@@ -616,7 +619,8 @@ impl Session {
         round: SearchRound,
         language: Language,
     ) -> Result<RoundResult, Phrase> {
-        self.driver().run_search_round(sought, round, language)
+        let mut proof = self.proof.lock().unwrap_or_else(PoisonError::into_inner);
+        self.driver().run_search_round(&mut proof, sought, round, language)
     }
 
     /// Returns the runs and properties that a search covers, besides its fault budget.

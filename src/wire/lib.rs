@@ -52,7 +52,7 @@ pub use overlays::routing;
 pub use overlays::size as overlay_size;
 pub use search::explore::{
     Counterexample, ExplorationStatus, FaultBudget, RandomStrategy, RoundResult, SearchAssumptions,
-    SearchRound, SearchScope, SearchTarget, SuggestedAssumption,
+    SearchRound, SearchScope, SearchTarget, StuckCause, SuggestedAssumption,
 };
 pub use search::result_table::{
     Coverage, FaultRow, LossBound, PropertyResult, PropertyRow, ResultTable,

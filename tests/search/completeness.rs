@@ -2,7 +2,9 @@
 //! fault budget of those steps.
 
 use bivalent::check::VerdictStatus;
-use bivalent::explore::{CounterexampleKind, FaultCounts, ModelChecker, Reductions, SearchStatus};
+use bivalent::explore::{
+    Check, CounterexampleKind, FaultCounts, ModelChecker, Reductions, SearchStatus,
+};
 use bivalent::protocols::AnyProtocol;
 use bivalent::protocols::own::Own;
 use bivalent::run::{Protocol, RunState, Scenario, TimeMachine};
@@ -310,7 +312,7 @@ fn reduction_preserves_the_verdicts_of_random_programs_with_declarations() {
                     SearchStatus::Exhausted => None,
                     SearchStatus::InProgress => return None,
                 };
-                Some((kind, search.visited_count(), search.proves_liveness()))
+                Some((kind, search.visited_count(), matches!(search.liveness(), Check::Proved)))
             };
             if let Some(all) = search(Reductions::NONE)
                 && let Some(merged) = search(Reductions::MERGING)

@@ -49,16 +49,16 @@ pub struct Arguments {
     #[arg(long, conflicts_with_all = ["random", "other_than"])]
     require_proof: bool,
     /// Maximum number of crashes. Once one kind of fault has a maximum, that of the others defaults to 0
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = bound())]
     crashes: Option<u8>,
     /// Maximum number of timers that fire
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = bound())]
     timeouts: Option<u8>,
     /// Maximum number of duplicated messages
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = bound())]
     duplicates: Option<u8>,
     /// Maximum number of Byzantine actions by one process, if the protocol models Byzantine faults
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = bound())]
     lies: Option<u8>,
     /// Searches for a decision on a value other than VALUE (a name such as X, or a number), instead
     /// of a violation
@@ -97,6 +97,11 @@ pub struct Arguments {
     cluster: super::cluster::ClusterArguments,
     #[command(flatten)]
     format: OutputFormat,
+}
+
+/// Returns the parser of a bound on faults. Results use 255 for "any number", which no bound proves.
+fn bound() -> clap::builder::RangedI64ValueParser<u8> {
+    clap::value_parser!(u8).range(0..=254)
 }
 
 /// Parses a comma-separated list of reductions.
@@ -455,6 +460,7 @@ fn explore_automatically(
         way: trace,
         table: search.table(language).map(Box::new),
         goes_on: false,
+        stuck_cause: search.stuck_cause().cloned(),
     };
     let is_interrupted = interrupt_flag().load(Ordering::Relaxed);
     // Scripts that pass these options may read the keys of a search within fixed bounds.

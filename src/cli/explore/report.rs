@@ -4,7 +4,7 @@ use super::{Arguments, result_table};
 use crate::program::ProgramText;
 use crate::text::{format_json, replace_controls};
 use crate::{CommandResult, Report, VIOLATED, cause};
-use bivalent_playground::{Session, deadlock_verdict};
+use bivalent_playground::Session;
 use bivalent_wire::property::{as_noun, describe_difference};
 use bivalent_wire::words::{Language, first_sentence};
 use bivalent_wire::{
@@ -82,12 +82,7 @@ impl SearchReport {
         let fails = is_refuted || prior.is_some() || has_goal_error;
         let code = if fails { VIOLATED } else { 0 };
 
-        let mut summary = self.summarize(run, language);
-        if summary.conclusion == Conclusion::Unproved
-            && let Some(deadlock) = deadlock_verdict(run, language)
-        {
-            (summary.headline, summary.text) = (deadlock.headline, deadlock.text);
-        }
+        let summary = self.summarize(run, language);
         let lacks_proof = arguments.require_proof && summary.conclusion != Conclusion::Verified;
 
         let evidence =
@@ -121,6 +116,7 @@ impl SearchReport {
         all["told"] = json!(status.told.as_deref().unwrap_or_default());
         all["link"] = json!(evidence.link);
         all["stuck"] = json!(status.is_stuck);
+        all["deadlock_line"] = json!(status.stuck_cause.as_ref().map(|cause| cause.deadlock_line));
         all["kind"] = json!(refutation.map(|found| found.kind));
         all["proved"] = json!(refutation.map(|found| found.kind.is_proof()));
         all["property"] = json!(refutation.map(|found| &found.property));
@@ -188,7 +184,9 @@ impl SearchReport {
             (_, Some(found), _) => SearchSummary::of_finding(
                 &found.clone().explained_by(&run.view(language), language),
             ),
-            _ if *is_stuck => SearchSummary::stuck(language),
+            _ if *is_stuck => {
+                SearchSummary::of_stuck_run(self.status.stuck_cause.as_ref(), language)
+            }
             (.., Some(table)) => SearchSummary::of_table(
                 table,
                 &run.search_scope(language),

@@ -127,6 +127,8 @@ pub struct SearchTraits {
     pub is_precursor: bool,
     /// True if the property stands for the `assert` statements of a program.
     pub has_assertions: bool,
+    /// The number of messages that the monitor can record, once it has had to ignore a further one.
+    pub exceeded_capacity: Option<usize>,
 }
 
 /// A runtime monitor of one property.

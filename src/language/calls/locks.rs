@@ -60,7 +60,7 @@ impl Process {
     }
 
     /// Returns the number of each invocation that waits for a lock, with that lock, oldest first.
-    fn lock_waiters(&self) -> impl Iterator<Item = (i64, &Value)> {
+    pub(super) fn lock_waiters(&self) -> impl Iterator<Item = (i64, &Value)> {
         let scheduler = self.program().calls.scheduler;
         let queue = scheduler.map(|it| &self.variables()[usize::from(it.queues.lock_waiters)]);
         let waiters = if let Some(Value::List(waiters)) = queue { &waiters[..] } else { &[] };

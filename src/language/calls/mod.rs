@@ -106,6 +106,17 @@ pub struct Waiting<'a> {
     pub variables: Vec<(&'a str, &'a Value)>,
 }
 
+/// What the check for deadlocks needs to know of a waiting invocation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Wait {
+    /// The number that tells it from the other waiting invocations of its process.
+    pub number: u32,
+    pub line: u32,
+    pub is_for_lock: bool,
+    /// True if it handles a call, to which it has not replied yet.
+    pub owes_reply: bool,
+}
+
 /// The purpose of a generated timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AwaitTimer<'a> {
@@ -234,16 +245,22 @@ impl Program {
 }
 
 impl Process {
-    /// True if the handler of a call is waiting, and so has not replied yet.
-    pub fn owes_reply(&self) -> bool {
-        let Some(tables) = self.program().calls.tables else { return false };
-        let Value::Dict(waiting) = &self.variables()[usize::from(tables.waiting)] else {
-            return false;
-        };
-        waiting.iter().any(|(_, entry)| match entry {
-            Value::Tuple(entry) => entry[handlers::CALL_IN_ENTRY] != Value::None,
-            _ => false,
-        })
+    /// Returns the wait of each suspended invocation.
+    pub fn waits(&self) -> Vec<Wait> {
+        let calls = &self.program().calls;
+        let table = calls.tables.map(|tables| &self.variables()[usize::from(tables.waiting)]);
+        let Some(Value::Dict(entries)) = table else { return Vec::new() };
+
+        let waits = entries.iter().filter_map(|(number, entry)| {
+            let (Value::Int(number), Value::Tuple(entry)) = (number, entry) else { return None };
+            Some(Wait {
+                number: *number as u32,
+                line: calls.site(*number as u32)?.at.line,
+                is_for_lock: self.lock_waiters().any(|(waiter, _)| waiter == *number),
+                owes_reply: entry[handlers::CALL_IN_ENTRY] != Value::None,
+            })
+        });
+        waits.collect()
     }
 
     /// Returns the invocations that wait, each at its innermost `await`.

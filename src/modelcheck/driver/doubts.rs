@@ -1,37 +1,20 @@
 //! The reasons to withhold the tick from a program, although no searched run violates a property.
 
 use super::Driver;
-use crate::explore::find_endless_wait;
 use bivalent_engine::sim::{Process, ProcessId, Recovery};
 use bivalent_protocols::own;
-use bivalent_wire::property::describe_deadlock;
 use bivalent_wire::words::Language;
 use bivalent_wire::{FaultBudget, say};
 
 impl Driver<'_> {
     /// Says why an exhaustive search within `faults` does not prove the program, if it does not.
     pub(super) fn describe_doubt(&self, faults: FaultBudget, language: Language) -> Option<String> {
-        if let Some(line) = self.deadlock_line(faults.timeouts) {
-            return Some(describe_deadlock(line, language));
-        }
         let line = self.unsaved_start_line().filter(|_| faults.crashes > 0)?;
         Some(say!(
             language,
             "No crash was tried between line {line} of the program and the disk write after it, because both belong to step 0. To try it, begin `on_start` with `await sleep(1)`.",
             "程序第 {line} 行和随后的写盘都在第 0 步，所以没有尝试在两者之间崩溃。要检查这种情况，请在 `on_start` 开头加上 `await sleep(1)`。"
         ))
-    }
-
-    /// Returns a line at which a task waits for a lock forever, in a run without faults in which at
-    /// most `timeouts` timers fire. Other endless waits may be intended, like that of a long poll.
-    pub fn deadlock_line(&self, timeouts: u8) -> Option<u32> {
-        let first = self.start().engine().configuration().state_of(ProcessId(0));
-        let has_locks = own::script_of(&first.process)?.program().has_scheduler();
-        // An earlier step may have been a fault, and a button may still release the lock.
-        if !has_locks || self.run.current_step() > 0 || !self.buttons().is_empty() {
-            return None;
-        }
-        find_endless_wait(self.start(), timeouts, |it| own::script_of(it)?.inner.lock_wait_line())
     }
 
     /// Returns a line of step 0 after which a crash would lose a disk write, if the search starts

@@ -12,7 +12,8 @@ use bivalent_protocols::AnyProtocol;
 use bivalent_wire::search::schedule::tuning::MAX_REQUESTED_REDUCTION_CALLS;
 use bivalent_wire::search::schedule::tuning::{
     MAX_BOUNDED_SEARCH_BYTES, MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_REDUCTION_BYTES,
-    MAX_REDUCTION_CALLS, MAX_STANDALONE_BYTES, REDUCTION_ATTEMPTS, REDUCTION_BYTES_PER_STATE,
+    MAX_REDUCTION_CALLS, MAX_STANDALONE_BYTES, PROGRAM_REDUCTION_ATTEMPTS, REDUCTION_ATTEMPTS,
+    REDUCTION_BYTES_PER_STATE,
 };
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{FaultBudget, SearchTarget};
@@ -43,6 +44,9 @@ pub(super) enum Strategy {
     /// A breadth-first search of at most `max_states` states. It uses the bisimulation reduction if
     /// computing that takes at most `max_states` calls of the protocol.
     Round { max_states: usize },
+    /// A breadth-first search within the driver's limits. It uses the bisimulation reduction if
+    /// computing that takes at most `max_calls` calls of the protocol.
+    Proof { max_calls: usize },
 }
 
 /// The result of [`ExhaustiveSearch::advance`].
@@ -93,10 +97,11 @@ pub struct ExhaustiveSearch {
 impl ExhaustiveSearch {
     pub(super) fn new(driver: &Driver, query: Query, strategy: Strategy) -> Result<Self, Phrase> {
         let (current, reduction_attempts): (_, &[_]) = match strategy {
-            Strategy::Adaptive => (standalone(driver, query, true)?, &REDUCTION_ATTEMPTS),
+            Strategy::Adaptive => (standalone(driver, query, true)?, reduction_attempts(driver)),
             #[cfg(feature = "cli")]
             Strategy::Planned(plan) => (planned(driver, query, plan)?, &[]),
             Strategy::Round { max_states } => (round(driver, query, max_states)?, &[]),
+            Strategy::Proof { max_calls } => (proof(driver, query, max_calls)?, &[]),
         };
         Ok(Self {
             query,
@@ -139,6 +144,11 @@ impl ExhaustiveSearch {
 
     pub(super) fn current(&self) -> &ModelChecker<AnyProtocol> {
         &self.current
+    }
+
+    /// See [`ModelChecker::allow_operations`].
+    pub(super) fn allow_operations(&mut self, count: u64) {
+        self.current.allow_operations(count);
     }
 
     /// The states visited, including those before restarts.
@@ -213,9 +223,12 @@ impl ExhaustiveSearch {
             SearchStatus::Exhausted if self.current.has_skipped_runs() => {
                 // The reduction delivers each message any number of times. For a program that
                 // counts or appends, that can take far longer than a small search.
-                let is_small = self.states() < REDUCTION_ATTEMPTS[0].0 as u64;
+                let is_small = self.states() < PROGRAM_REDUCTION_ATTEMPTS[0].0 as u64;
                 if is_small && driver.program().is_some() {
-                    self.restart(standalone(driver, self.query, false)?, &REDUCTION_ATTEMPTS);
+                    self.restart(
+                        standalone(driver, self.query, false)?,
+                        &PROGRAM_REDUCTION_ATTEMPTS,
+                    );
                 } else {
                     let search =
                         self.reduced(driver, false, Reductions::MERGING, MAX_REDUCTION_CALLS)?;
@@ -308,7 +321,7 @@ impl ExhaustiveSearch {
     /// Restarts with one shortcut fewer: depth first becomes breadth first, and then no runs are skipped.
     fn restart_for_shorter(&mut self, driver: &Driver) -> Result<(), Phrase> {
         let search = standalone(driver, self.query, self.current.is_depth_first())?;
-        self.restart(search, &REDUCTION_ATTEMPTS);
+        self.restart(search, reduction_attempts(driver));
         Ok(())
     }
 
@@ -349,6 +362,10 @@ impl ExhaustiveSearch {
         search.apply_reductions(reductions, max_calls);
         Ok(search)
     }
+}
+
+fn reduction_attempts(driver: &Driver) -> &'static [(usize, usize)] {
+    if driver.program().is_some() { &PROGRAM_REDUCTION_ATTEMPTS } else { &REDUCTION_ATTEMPTS }
 }
 
 /// Creates a search that also tries the inputs (buttons) of a user-written program.
@@ -394,6 +411,19 @@ fn round(
         search = driver.new_search(query, false)?;
     }
     Ok(search.with_memory_limit(MAX_BOUNDED_SEARCH_BYTES))
+}
+
+fn proof(
+    driver: &Driver,
+    query: Query,
+    max_calls: usize,
+) -> Result<ModelChecker<AnyProtocol>, Phrase> {
+    let mut search = driver.new_search(query, false)?;
+    if max_calls > 0 {
+        search = search.with_memory_limit(driver.limits.bytes.min(MAX_REDUCTION_BYTES));
+        search.apply_reductions(Reductions::MERGING, max_calls);
+    }
+    Ok(search.with_memory_limit(driver.limits.bytes))
 }
 
 #[cfg(feature = "cluster")]

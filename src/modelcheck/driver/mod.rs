@@ -15,7 +15,9 @@
 //! | `exhaustive` | the resumable exhaustive search |
 //! | `parallel` | the exhaustive search on several threads and processes |
 //! | `random` | guided random runs |
-//! | `liveness` | the check for deadlocks and livelocks after an exhaustive search |
+//! | `rounds` | the exhaustive rounds, and the turns of a program's proof |
+//! | `progress` | the checks of a program for deadlocks and missed goals |
+//! | `liveness` | the liveness checks of built-in protocols, and traps |
 //! | `simulation` | the rounds that run on the simulator |
 //! | `properties` | the result for each property, and the result table |
 //! | `doubts` | the reasons to withhold the tick from a program that violates nothing |
@@ -32,11 +34,13 @@ mod liveness;
 #[cfg(feature = "cli")]
 mod parallel;
 mod plan;
+mod progress;
 mod properties;
 mod query;
 mod random;
 mod refinement;
 mod report;
+mod rounds;
 mod scope;
 mod simulation;
 mod suggestions;
@@ -45,24 +49,21 @@ mod values;
 pub use exhaustive::ExhaustiveSearch;
 #[cfg(feature = "cli")]
 pub use parallel::{EarlyStop, ParallelOptions, ParallelResult, SearchProgress};
+pub use rounds::PausedProof;
 
+use crate::explore::Limits;
 #[cfg(feature = "cli")]
 use crate::explore::{Reductions, SearchStrategy};
 use bivalent_engine::run::RunState;
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::OpenRun;
 use bivalent_wire::property::is_assumption;
-use bivalent_wire::search::schedule::tuning::{
-    DEFAULT_FAULT_BUDGET, MAX_LIVENESS_STATES, SAFETY_TO_LIVENESS_STATE_RATIO,
-    STATES_PER_MEMORY_CHECK,
-};
+use bivalent_wire::search::schedule::tuning::MAX_LIVENESS_STATES;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     ExplorationStatus, FaultBudget, RoundResult, SearchAssumptions, SearchRound, SearchTarget,
 };
 use exhaustive::{Outcome, Strategy};
-use properties::Evidence;
-use query::Query;
 
 /// Runs model-checking searches from the current step of an open run, under the given assumptions.
 #[derive(Clone)]
@@ -71,6 +72,7 @@ pub struct Driver<'a> {
     assumed: SearchAssumptions,
     /// The start with only the selected property and the assumptions, if a property is selected.
     narrowed: Option<RunState<AnyProtocol>>,
+    limits: Limits,
 }
 
 impl<'a> Driver<'a> {
@@ -88,7 +90,12 @@ impl<'a> Driver<'a> {
             selected.select();
             state.with_monitors([selected].into_iter().chain(others.cloned()).collect())
         });
-        Self { run, assumed, narrowed }
+        Self { run, assumed, narrowed, limits: Limits::ROUND }
+    }
+
+    /// Sets the resources of a program's proof, and of the checks of progress in any round.
+    pub fn with_limits(self, limits: Limits) -> Self {
+        Self { limits, ..self }
     }
 
     /// The state from which searches start.
@@ -133,6 +140,10 @@ impl<'a> Driver<'a> {
                 *paused = explored.goes_on.then_some(search);
             }
             Outcome::NeedsStillClocks => {}
+            Outcome::Exhausted | Outcome::OutOfMemory if self.program().is_some() => {
+                drop(search);
+                self.append_progress(query, u64::MAX, &mut explored, language);
+            }
             Outcome::Exhausted | Outcome::OutOfMemory => {
                 let liveness = self.liveness_status(query, MAX_LIVENESS_STATES, language);
                 liveness::append(&mut explored, liveness, language);
@@ -142,13 +153,14 @@ impl<'a> Driver<'a> {
     }
 
     /// Runs one bounded search, exhaustive or random, out of a sequence of searches with growing
-    /// budgets.
+    /// budgets. A turn of a proof continues `paused` if it can, and stores its search there.
     ///
     /// # Errors
     /// Returns an error if no search can start from the current step, or if a counterexample does
     /// not replay.
     pub fn run_search_round(
         &self,
+        paused: &mut Option<PausedProof>,
         sought: SearchTarget,
         round: SearchRound,
         language: Language,
@@ -165,60 +177,14 @@ impl<'a> Driver<'a> {
             SearchRound::Exhaustive { faults, most } => {
                 self.exhaustive_round(self.query(sought, faults), most as usize, language)?
             }
+            SearchRound::Proof { faults, work } => {
+                self.proof_round(paused, self.query(sought, faults), work.into(), language)?
+            }
             SearchRound::Random { limits, from, work, .. } => {
                 self.random_round(self.query(sought, limits), from, work, language)?
             }
         };
         Ok(RoundResult { scope: self.scope(language), ..searched })
-    }
-
-    fn exhaustive_round(
-        &self,
-        query: Query,
-        max_states: usize,
-        language: Language,
-    ) -> Result<RoundResult, Phrase> {
-        let mut search = ExhaustiveSearch::new(self, query, Strategy::Round { max_states })?;
-        let mut outcome = Outcome::Running;
-        for _ in 0..max_states.div_ceil(STATES_PER_MEMORY_CHECK) {
-            outcome = search.advance(self, STATES_PER_MEMORY_CHECK)?.outcome;
-            if !matches!(outcome, Outcome::Running) {
-                break;
-            }
-        }
-        let mut searched = RoundResult {
-            configurations: search.states(),
-            properties: report::property_list(search.current(), language),
-            unreached: self.unreached_handlers(&search.current().reached_handlers()),
-            ..RoundResult::default()
-        };
-        match outcome {
-            Outcome::Found { counterexample, .. } if counterexample.is_timely => {
-                searched.sampled = Some(self.possible_faults(search.current(), query));
-                searched.finding = Some(self.explain(query.sought, &counterexample, language));
-            }
-            Outcome::Found { .. } | Outcome::NeedsStillClocks | Outcome::Running => {}
-            Outcome::OutOfMemory => searched.is_full = true,
-            Outcome::Exhausted => {
-                // The schedule takes a fault without a limit for one that has no effect. That is
-                // harmless only if no larger budget follows.
-                let is_full_budget = query == self.query(query.sought, DEFAULT_FAULT_BUDGET);
-                searched.excluded = Some(if is_full_budget && self.program().is_some() {
-                    search.covered_faults_without_unmet_limits()
-                } else {
-                    search.covered_faults()
-                });
-                searched.outcomes = self.property_rows(Evidence::Exhausted(&search, 0), language);
-                searched.omits_requests = !self.inputs().is_empty();
-                // The liveness check needs the memory.
-                drop(search);
-                let liveness =
-                    self.check_liveness(query, 0, max_states / SAFETY_TO_LIVENESS_STATE_RATIO);
-                searched.besides = self.describe_liveness(&liveness, language);
-                searched.stuck = liveness.counterexample_text();
-            }
-        }
-        Ok(searched)
     }
 
     /// Starts an exhaustive search with the search order and state-space reductions in `plan`. Also

@@ -178,6 +178,8 @@ impl Driver<'_> {
             result.status.way = Some(counterexample.actions_text());
             result.status.finding =
                 Some(Box::new(self.explain(query.sought, &counterexample, language)));
+        } else if early_stop.is_none() && self.program().is_some() {
+            self.append_progress(query, max_bytes, &mut result.status, language);
         } else if early_stop.is_none() {
             let liveness = liveness
                 .and_then(|report| report.recv().ok())
@@ -201,7 +203,9 @@ impl Driver<'_> {
         options: ParallelOptions,
         language: Language,
     ) -> Option<Receiver<ExplorationStatus>> {
-        if rayon::current_num_threads() == 1 || options.max_bytes < 2 * RESERVED_BYTES {
+        let has_room = rayon::current_num_threads() > 1 && options.max_bytes >= 2 * RESERVED_BYTES;
+        // The checks of a program need as much memory as its search, so they follow it.
+        if !has_room || self.program().is_some() {
             return None;
         }
         let (link, assumed) = (self.run.scenario_link(), self.assumed);

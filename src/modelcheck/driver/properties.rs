@@ -3,7 +3,7 @@
 use super::Driver;
 use super::exhaustive::{ExhaustiveSearch, Outcome};
 use super::query::Query;
-use crate::explore::{CounterexampleTrace, SearchStatus, checks_liveness};
+use crate::explore::{Check, CounterexampleTrace, SearchStatus, checks_liveness};
 use bivalent_engine::check::{GoalKind, Monitor, VerdictStatus};
 use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText};
 use bivalent_engine::sim::{Action, Recovery};
@@ -14,7 +14,7 @@ use bivalent_wire::search::schedule::tuning::{
     MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_BYTES, STATES_PER_MEMORY_CHECK,
 };
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Coverage, FaultBudget, PropertyRow, ResultTable, SearchTarget, phrase};
+use bivalent_wire::{Coverage, FaultBudget, PropertyRow, ResultTable, SearchTarget, phrase, say};
 
 const ALREADY: Phrase = phrase!("It was violated before the search.", "搜索开始前就已被违反。");
 const UNSUPPORTED: Phrase = phrase!("This search does not check it.", "这项搜索不检查它。");
@@ -42,10 +42,7 @@ const FAIR: Phrase = phrase!(
     "In fair runs with finitely many early timeouts.",
     "前提是运行公平，且过早的超时只发生有限次。"
 );
-const CUT_OFF: Phrase = phrase!(
-    "Some runs need more timeouts or requests than the bounds allow.",
-    "有些运行需要的超时或请求超出了搜索范围。"
-);
+const FULL_MONITOR: Phrase = phrase!("A run has too many messages.", "有一次运行的消息太多。");
 const UNREACHED: Phrase =
     phrase!("No run within the bounds reaches it.", "范围内没有任何运行能达到它。");
 const DORMANT_BUG: Phrase =
@@ -110,6 +107,7 @@ impl Driver<'_> {
         let has_warning = self.program().and_then(own::difference_line).is_some();
         let difference = self.program().and_then(|code| own::runtime_difference(code, language));
         let row = |(name, title, conclusion): (&str, Phrase, Conclusion)| {
+            let capacity = describe_exceeded_capacity(evidence, name, language);
             let (result, note) = match conclusion {
                 (Holds | NotProved, _) | (Refuted, Some(UNREACHED)) if reads_clocks => {
                     (NotProved, Some(STILL_CLOCKS))
@@ -117,6 +115,7 @@ impl Driver<'_> {
                 (Holds, _) if !dormant.is_empty() => (NotProved, Some(DORMANT_BUG)),
                 (Holds, _) if self.is_static_overlay() => (NotChecked, Some(STATIC_OVERLAY)),
                 (Holds | Reached, _) if has_warning => (NotProved, Some(HAS_WARNING)),
+                (Holds, _) if capacity.is_some() => (NotProved, Some(FULL_MONITOR)),
                 (Holds, _) if doubt.is_some() => (NotProved, None),
                 (Holds, _) if let Some(conclusion) = vacuous => conclusion,
                 other => other,
@@ -124,6 +123,7 @@ impl Driver<'_> {
             let detail = match note {
                 // The editor has not run the steps of the search, and so may lack their warning.
                 Some(HAS_WARNING) => difference.as_deref(),
+                Some(FULL_MONITOR) => capacity.as_deref(),
                 Some(DORMANT_BUG) => Some(dormant.as_str()),
                 None if result == NotProved => doubt.as_deref(),
                 _ => None,
@@ -247,10 +247,11 @@ impl Driver<'_> {
         match evidence {
             Evidence::None | Evidence::Sampled(..) => (NotProved, None),
             Evidence::Exhausted(..) if !monitor.must_hold_eventually() => (Holds, None),
-            Evidence::Exhausted(search, _) if search.current().proves_liveness() => {
-                (Holds, Some(FAIR))
-            }
-            Evidence::Exhausted(..) => (NotProved, Some(CUT_OFF)),
+            Evidence::Exhausted(search, _) => match search.current().liveness() {
+                Check::Proved => (Holds, Some(FAIR)),
+                Check::Refuted(_) => (Refuted, None),
+                Check::GaveUp(obstacle) => (NotProved, Some(obstacle.phrase())),
+            },
         }
     }
 
@@ -334,4 +335,15 @@ impl Driver<'_> {
             .extend((!self.inputs().is_empty()).then(|| requests.say(language).to_owned()));
         Some(Box::new(table))
     }
+}
+
+/// Says how many messages a property's monitor has checked, if it has had to ignore further ones.
+fn describe_exceeded_capacity(
+    evidence: Evidence,
+    property: &str,
+    language: Language,
+) -> Option<String> {
+    let Evidence::Exhausted(search, _) = evidence else { return None };
+    let count = search.current().exceeded_capacity(property)?;
+    Some(say!(language, "Only the first {count} were checked.", "只检查了前 {count} 条。"))
 }

@@ -3,7 +3,6 @@
 
 use super::Driver;
 use super::exhaustive::{ExhaustiveSearch, Outcome, Snapshot};
-use super::liveness::Liveness;
 use crate::explore::{CounterexampleKind, CounterexampleTrace, ModelChecker, Reductions};
 use bivalent_engine::check::{
     GoalKind, Value, VerdictClaim, VerdictStatus, verdict_with_lost_disks,
@@ -16,9 +15,7 @@ use bivalent_wire::property::{TERMINATION, is_assumption};
 use bivalent_wire::search::schedule::{
     describe_omitted_runs, describe_unchecked_properties, describe_unreached_handlers,
 };
-use bivalent_wire::words::{
-    Language, first_sentence, group_digits, property_name, property_names, quoted,
-};
+use bivalent_wire::words::{Language, first_sentence, group_digits, property_name, property_names};
 use bivalent_wire::{
     Counterexample, FindingKind, PropertyResult, PropertyRow, ResultTable, SearchTarget, phrase,
     say,
@@ -230,49 +227,12 @@ impl Driver<'_> {
         notes.iter().filter(|it| !it.is_empty()).flat_map(|it| [language.gap(), it]).collect()
     }
 
-    /// Describes a liveness verdict, as a sentence to append to the safety verdict.
-    pub(super) fn describe_liveness(&self, liveness: &Liveness, language: Language) -> String {
+    /// Lists the liveness properties that are not satisfied at the start.
+    pub(super) fn pending_goals(&self, language: Language) -> String {
         let pending = self.start().monitors().iter().filter(|it| {
             it.is_goal_reached() == Some(false) && it.search_traits().goal != GoalKind::Reachable
         });
-        let titles = property_names(language, pending.map(|it| it.title()));
-        let is_program = self.program().is_some();
-        match liveness {
-            Liveness::Unknown => String::new(),
-            Liveness::Unreachable | Liveness::Holds if titles.is_empty() => String::new(),
-            Liveness::Unreachable if is_program => say!(
-                language,
-                " No run that was searched exhaustively reaches {titles}.",
-                "穷举搜索过的运行都没有达到{titles}。",
-            ),
-            Liveness::Unreachable => say!(
-                language,
-                " But none of them reaches {titles}, so this result says little.",
-                "但没有一个能达到{titles}，所以这个结果意义有限。",
-            ),
-            Liveness::Deadlock(trace) => {
-                let steps = trace.trace.len();
-                let title = quoted(trace.property.1.say(language));
-                say!(
-                    language,
-                    " But a run can get stuck: {steps} steps from here all messages have arrived, no event is pending, and the property {title} is not satisfied.",
-                    "但运行可能卡住：再走 {steps} 步，所有消息都已到达，不会再发生任何事，性质{title}却没有得到满足。",
-                )
-            }
-            Liveness::Livelock { trace, cycle_steps: length } => {
-                let title = quoted(trace.property.1.say(language));
-                say!(
-                    language,
-                    " But a run can livelock: the same {length} steps repeat forever, every message arrives, and the property {title} is never satisfied.",
-                    "但运行可能陷入活锁：同样的 {length} 步不断重复，每条消息都会到达，性质{title}却始终得不到满足。",
-                )
-            }
-            Liveness::Holds => say!(
-                language,
-                " If every message arrives and nothing fails, every run reaches {titles} at some step.",
-                "只要所有消息都能到达且没有故障，每次运行都会在某一步达到{titles}。",
-            ),
-        }
+        property_names(language, pending.map(|it| it.title()))
     }
 
     /// Explains a counterexample: the violation, the faults it needs, and whether an injected bug causes it.

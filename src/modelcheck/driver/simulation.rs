@@ -1,7 +1,7 @@
 //! The rounds that run on the simulator, and the properties that they check.
 
 use super::Driver;
-use crate::explore::{FairRuns, ModelChecker};
+use crate::explore::{Check, ModelChecker};
 use crate::simulation::{Finding, Simulation};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Guarantee, Protocol, Scenario};
@@ -125,7 +125,7 @@ fn search_fair_runs(search: &Simulation, language: Language) -> (Option<String>,
     let Some(start) = search.stable_start() else { return (None, None) };
     let crashes = search.max_stops() as u8;
     match ModelChecker::check_fair_runs(start, crashes, MAX_FAIR_STATES) {
-        FairRuns::Hold => {
+        Check::Proved => {
             let claim = say!(
                 language,
                 "Every fair run within these bounds terminates (lost messages: 0, crashes: {crashes}, further requests: 0).",
@@ -133,7 +133,7 @@ fn search_fair_runs(search: &Simulation, language: Language) -> (Option<String>,
             );
             (Some(claim), None)
         }
-        FairRuns::Found(trace) => (None, search.confirm(&trace)),
-        FairRuns::Unknown => (None, None),
+        Check::Refuted(trace) => (None, search.confirm(&trace)),
+        Check::GaveUp(_) => (None, None),
     }
 }

@@ -12,6 +12,7 @@
 
 mod archive;
 mod cache;
+mod check;
 mod counterexample;
 mod environment;
 mod episodes;
@@ -30,8 +31,9 @@ mod shrinking;
 pub use bivalent_statespace::{FaultCounts, SearchStatus, TraceStep};
 #[cfg(feature = "cluster")]
 pub use bivalent_statespace::{VisitedSet, WorkItem};
+pub use check::{Check, Limits, Obstacle};
 pub use episodes::{EpisodeConfig, Guidance};
-pub use models::global_moves::{FairRuns, find_endless_wait};
+pub use models::global_moves::Deadlock;
 #[cfg(feature = "cluster")]
 pub use parallel::DistributedSearch;
 pub use rules::{checks_liveness, max_faults, system_model};
@@ -45,7 +47,9 @@ use bivalent_statespace::{Explorer, InitialState, Progress, TransitionTables};
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::property::describe_violation;
 use bivalent_wire::say;
-use bivalent_wire::search::schedule::tuning::{MAX_PROGRAM_OPERATIONS, WORK_PER_EPISODE_STEP};
+use bivalent_wire::search::schedule::tuning::{
+    MAX_PROGRAM_OPERATIONS, WORK_PER_CALL, WORK_PER_EPISODE_STEP, WORK_PER_GLOBAL_STATE,
+};
 use bivalent_wire::words::{Language, Phrase, property_name};
 use cache::Cache;
 use environment::Environment;
@@ -249,9 +253,41 @@ impl<P: Protocol> ModelChecker<P> {
     /// program to `MAX_PROGRAM_OPERATIONS` more operations.
     pub fn with_memory_limit(mut self, max_bytes: u64) -> Self {
         self.model.max_bytes = max_bytes;
-        self.model.cache.environment.max_operations =
-            own::operation_count() + MAX_PROGRAM_OPERATIONS;
+        self.allow_operations(MAX_PROGRAM_OPERATIONS);
         self
+    }
+
+    /// Lets a user's program execute `count` operations on this thread from now on.
+    pub(crate) fn allow_operations(&mut self, count: u64) {
+        let max = own::operation_count().saturating_add(count);
+        self.model.cache.environment.max_operations = max;
+        if let Some(search) = &mut self.declared {
+            search.space.system.cache.environment.max_operations = max;
+        }
+    }
+
+    /// True if an exhaustive search cannot continue within `limits`.
+    pub(crate) fn has_reached(&self, limits: Limits) -> bool {
+        self.progress().is_halted
+            || self.visited_count() >= limits.states
+            || self.total_bytes() >= limits.bytes
+    }
+
+    /// Returns the cost of the exhaustive search so far, in units of one cached step.
+    pub(crate) fn work(&self) -> u64 {
+        let per_state = if self.has_global_moves() { WORK_PER_GLOBAL_STATE } else { 1 };
+        per_state * self.visited_count() as u64 + WORK_PER_CALL * self.cache().evaluations
+    }
+
+    /// Returns the capacity of a property's monitor, if a visited run has exceeded it.
+    pub(crate) fn exceeded_capacity(&self, property: &str) -> Option<usize> {
+        let mut states = self.cache().states_of_monitor(property);
+        states.find_map(|monitor| monitor.search_traits().exceeded_capacity)
+    }
+
+    /// Returns the cache that the exhaustive search uses.
+    fn cache(&self) -> &Cache<P> {
+        self.declared.as_ref().map_or(&self.model.cache, |search| &search.space.system.cache)
     }
 
     /// Makes the search assume that FIFO network links lose no message.

@@ -92,7 +92,8 @@ impl Rules {
         let requires_all_goals = target == TargetKind::Nontermination;
         if requires_all_goals {
             model.loss = Some(false);
-            model.crashes = Some(CrashModel { max: budget.crashes, recovers: false });
+            let recovers = model.crashes.is_some_and(|it| it.recovers);
+            model.crashes = Some(CrashModel { max: budget.crashes, recovers });
         }
         let is_default = !model.is_declared() && (budget.crashes == 0 || !needs_down_states(start));
         let (engine, configuration) = (start.engine(), start.engine().configuration());

@@ -161,7 +161,7 @@ fn describe_progress(search: &SearchState, language: Language) -> SentenceProps 
     let series = search.series.as_deref();
     let states = group_digits(series.map_or(0, SearchSeries::visited_state_count));
     let activity = match series.and_then(SearchSeries::current_job).map(|job| job.round) {
-        Some(SearchRound::Exhaustive { .. }) => {
+        Some(SearchRound::Exhaustive { .. } | SearchRound::Proof { .. }) => {
             phrase!(" Now trying every order of events.", "正在穷举事件顺序。")
         }
         Some(_) => phrase!(" Now trying random runs.", "正在尝试随机运行。"),

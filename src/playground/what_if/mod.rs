@@ -11,10 +11,7 @@ mod wording;
 pub(crate) use fix::{
     Effort, FixError, OnProgress, SearchEnd, judge, judge_all, search_for_failure, with_what_ifs,
 };
-pub use fix::{
-    deadlock_verdict, find_counterexample, fix_verdicts, judge_fixes, needs_small_proof,
-    try_small_proof, with_late_start,
-};
+pub use fix::{find_counterexample, fix_verdicts, judge_fixes, with_late_start};
 pub(crate) use invite::invite;
 pub(crate) use record::record;
 

@@ -5,7 +5,7 @@ use super::causal_order::CausalOrder;
 use super::messages::Output;
 use super::process::ScriptProcess;
 use crate::shared::common_order::{CommonOrder, Divergence};
-use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
+use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_language::{Problem, Program, Value};
 use bivalent_wire::words::{Language, Phrase, list, verbatim};
@@ -255,6 +255,11 @@ impl Monitor<ScriptProcess> for Broadcast {
         (!outputs.is_empty() || faults != (false, false)).then(|| digest_of(&(outputs, faults)))
     }
 
+    fn search_traits(&self) -> SearchTraits {
+        let exceeded_capacity = self.is_full.then_some(MAX_MESSAGES);
+        SearchTraits { exceeded_capacity, ..SearchTraits::default() }
+    }
+
     fn is_violated(&self) -> Option<bool> {
         (self.rule == Rule::Integrity).then(|| self.violation.is_some())
     }
@@ -287,6 +292,7 @@ impl Monitor<ScriptProcess> for Broadcast {
 
     fn fingerprint(&self) -> u128 {
         digest_of(&(&self.records, self.crashed, self.byzantine, self.violation.is_some()))
+            ^ u128::from(self.is_full)
     }
 
     fn clone_box(&self) -> Box<dyn Monitor<ScriptProcess>> {

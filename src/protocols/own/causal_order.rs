@@ -3,7 +3,7 @@
 
 use super::messages::Output;
 use super::process::ScriptProcess;
-use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
+use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_language::Value;
 use bivalent_wire::words::{Language, Phrase, verbatim};
@@ -102,6 +102,11 @@ impl Monitor<ScriptProcess> for CausalOrder {
         (!outputs.is_empty()).then(|| digest_of(&outputs))
     }
 
+    fn search_traits(&self) -> SearchTraits {
+        let exceeded_capacity = self.is_full.then_some(MAX_MESSAGES);
+        SearchTraits { exceeded_capacity, ..SearchTraits::default() }
+    }
+
     fn is_violated(&self) -> Option<bool> {
         Some(self.violation.is_some())
     }
@@ -146,6 +151,7 @@ impl Monitor<ScriptProcess> for CausalOrder {
 
     fn fingerprint(&self) -> u128 {
         digest_of(&(&self.records, self.byzantine, self.violation.is_some()))
+            ^ u128::from(self.is_full)
     }
 
     fn clone_box(&self) -> Box<dyn Monitor<ScriptProcess>> {

@@ -62,7 +62,7 @@ use std::collections::BTreeSet;
 
 pub use assumptions::{has_same_assumptions, scenario_of};
 pub use bivalent_language::{
-    in_language as source_in_language, operation_count, take_changed_variables,
+    Wait, in_language as source_in_language, operation_count, take_changed_variables,
     take_checked_assertions,
 };
 pub use labels::label_of_ignored;

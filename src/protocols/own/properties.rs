@@ -282,6 +282,7 @@ impl Monitor<ScriptProcess> for UserProperty {
             is_on_request: false,
             is_precursor: false,
             has_assertions: false,
+            exceeded_capacity: None,
             reads_crashes: scope.reads.crashed && !self.is_eventual(),
             is_suspended_by_crashes: reaches_faulty && !scope.reads.crashed && self.is_eventual(),
             is_suspended_by_byzantine: reaches_faulty

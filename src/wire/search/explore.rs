@@ -148,6 +148,19 @@ pub struct ExplorationStatus {
     /// The runs that were simulated after the search, to check termination.
     #[serde(default)]
     pub simulated: Option<Box<SimulatedRuns>>,
+    /// The explanation of `way`, if that is a stuck run of a program and no counterexample.
+    #[serde(default)]
+    pub stuck_cause: Option<StuckCause>,
+}
+
+/// The reason why a run of a program is stuck, although it breaks nothing that the program promises.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct StuckCause {
+    /// The run's faults and the property that it misses, or its deadlock, as sentences.
+    pub text: String,
+    /// The line at which a task waits for a lock forever; null if a fault is the cause.
+    pub deadlock_line: Option<u32>,
 }
 
 /// One bounded search for a counterexample, exhaustive or randomized. Its result depends only on
@@ -158,6 +171,9 @@ pub struct ExplorationStatus {
 pub enum SearchRound {
     /// An exhaustive search within the budget `faults` that visits at most `most` global states.
     Exhaustive { faults: FaultBudget, most: u32 },
+    /// Every check of a program within the budget `faults`, until `work` units are spent in all.
+    /// A worker continues where its last such round has stopped, which only saves time.
+    Proof { faults: FaultBudget, work: u32 },
     /// Small randomized searches, one per seed starting at `from`, until `work` units are spent.
     /// Each has its own fault budget within `limits`. Looking up one global state costs one unit.
     Random { method: RandomStrategy, limits: FaultBudget, from: u64, work: u32 },
@@ -202,6 +218,12 @@ pub struct RoundResult {
     pub besides: String,
     /// The user actions that lead to a state that cannot make progress, if the search found one.
     pub stuck: Option<String>,
+    /// The explanation of `stuck`.
+    #[serde(default)]
+    pub stuck_cause: Option<StuckCause>,
+    /// True if a check of a program has given up before it had an answer.
+    #[serde(default)]
+    pub gave_up: bool,
     pub finding: Option<Counterexample>,
     /// For a randomized search, or one with a counterexample: its fault budget.
     /// 255 marks a kind of fault that cannot occur.

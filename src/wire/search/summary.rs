@@ -5,7 +5,7 @@ use crate::property::{AGREEMENT, NO_ERRORS, as_noun};
 use crate::words::{Language, Phrase, first_sentence, group_digits, join_sentences, list, one_of};
 use crate::{
     Counterexample, Coverage, FaultBudget, FindingKind, LossBound, PropertyResult, PropertyRow,
-    ResultTable, RunView, SearchScope, SimulatedRuns, ViolationView, phrase, say,
+    ResultTable, RunView, SearchScope, SimulatedRuns, StuckCause, ViolationView, phrase, say,
 };
 
 const NO_PROOF: Phrase =
@@ -61,17 +61,20 @@ impl SearchSummary {
         Self { conclusion: Conclusion::Unproved, headline: NO_PROOF.say(language).to_owned(), text }
     }
 
-    /// Summarizes a search that found a program stuck, although it does not assume reliable links.
+    /// Summarizes a search that found a stuck run, without naming its cause.
     pub fn stuck(language: Language) -> Self {
-        Self {
-            conclusion: Conclusion::Suspected,
-            headline: say!(language, "A run can get stuck.", "运行可能卡住。"),
-            text: say!(
-                language,
-                "Every message arrives, but the goal is never reached. No safety violation was found.",
-                "所有消息都已送达，却始终达不到目标。没有发现违反安全性的运行。"
-            ),
-        }
+        Self::of_stuck_run(None, language)
+    }
+
+    /// Summarizes a search that found a stuck run, but no counterexample.
+    pub fn of_stuck_run(cause: Option<&StuckCause>, language: Language) -> Self {
+        let headline = match cause.and_then(|cause| cause.deadlock_line) {
+            Some(_) => say!(language, "It can deadlock.", "可能死锁。"),
+            None => say!(language, "A run can get stuck.", "运行可能卡住。"),
+        };
+        let safety = say!(language, "No safety violation was found.", "没有发现违反安全性的运行。");
+        let text = join_sentences(&[cause.map_or("", |cause| &cause.text), &safety], language);
+        Self { conclusion: Conclusion::Suspected, headline, text }
     }
 
     /// Summarizes a search without a counterexample, which included `samples` random searches.
@@ -105,6 +108,10 @@ impl SearchSummary {
         let rows: Vec<_> = table.asked_properties().filter(|row| !is_simulated(row)).collect();
         let reach = Reach { table, scope, language };
         let summary = reach.verified(&rows).unwrap_or_else(|| {
+            if let Some(partial) = table.describe_partial_proof(scope, language) {
+                let text = join_sentences(&[&partial, &reach.describe(samples)], language);
+                return Self::unproved(text, language);
+            }
             let reason = match obstacle(&rows, scope) {
                 Some(row) => explain(row, language),
                 None => reach.shortcoming().map_or("", |it| it.say(language)).to_owned(),
@@ -116,6 +123,38 @@ impl SearchSummary {
         let unreached = describe_unreached_handlers(&table.unreached, language);
         Self { text: join_sentences(&[&summary.text, &unreached], language), ..summary }
     }
+}
+
+impl ResultTable {
+    /// Says which properties of a program hold and why another is not proved, if there are both.
+    pub fn describe_partial_proof(
+        &self,
+        scope: &SearchScope,
+        language: Language,
+    ) -> Option<String> {
+        let reach = Reach { table: self, scope, language };
+        if !scope.is_program || !scope.is_tested_by(reach.budget(Coverage::Exhaustive)?) {
+            return None;
+        }
+
+        let with = |result| self.properties.iter().filter(move |row| row.result == result);
+        let open = with(PropertyResult::NotProved).find(|row| !row.note.is_empty())?;
+        let proved =
+            with(PropertyResult::Holds).map(|row| as_noun(&row.name, &row.title, language));
+        let proved = Some(one_of(language, proved)).filter(|titles| !titles.is_empty())?;
+        Some(join_sentences(
+            &[&describe_proved(&proved, language), &explain(open, language)],
+            language,
+        ))
+    }
+}
+
+fn describe_proved(titles: &str, language: Language) -> String {
+    say!(
+        language,
+        "No run within the bounds breaks {titles}.",
+        "搜索范围内的运行都不违反{titles}。"
+    )
 }
 
 impl Counterexample {
@@ -245,6 +284,8 @@ impl Reach<'_> {
         is_declared && scope.tolerated.crashes > 0 && budget.crashes == UNLIMITED
     }
 
+    /// Grants the tick, for the app, the command, figures and fixes alike. A check that has given up
+    /// leaves a row that is not proved, and so prevents it.
     fn verified(&self, rows: &[&PropertyRow]) -> Option<SearchSummary> {
         let language = self.language;
         let budget = self.budget(Coverage::Exhaustive)?;
@@ -268,11 +309,7 @@ impl Reach<'_> {
         let sentences: [&str; 5] = [&tried, commands, &self.scope.assumptions, cuts, &unchecked];
         Some(SearchSummary {
             conclusion: Conclusion::Verified,
-            headline: say!(
-                language,
-                "No run within the bounds breaks {proved}.",
-                "搜索范围内的运行都不违反{proved}。"
-            ),
+            headline: describe_proved(&proved, language),
             text: join_sentences(&sentences, language),
         })
     }

@@ -136,12 +136,15 @@ pub fn describe_difference(line: u32, language: Language) -> String {
     )
 }
 
+/// The name of the row that a search adds to its result if it cannot rule out a deadlock.
+pub const NO_DEADLOCK: &str = "no-deadlock";
+
 /// Returns the sentence that names the `line` at which a program can deadlock.
 pub fn describe_deadlock(line: u32, language: Language) -> String {
     say!(
         language,
-        "Even without faults, a task can wait forever for the lock on line {line} of the program.",
-        "即使不发生故障，任务也可能在程序第 {line} 行永远等不到锁。"
+        "Even without crashes or lost messages, a task can wait forever for the lock on line {line} of the program.",
+        "即使没有崩溃和消息丢失，任务也可能在程序第 {line} 行永远等不到锁。"
     )
 }
 

@@ -1,7 +1,7 @@
 //! The states of the monitors, and their steps.
 
 use super::{Cache, Computed, Miss, Monitors, Observation};
-use bivalent_engine::check::GoalKind;
+use bivalent_engine::check::{GoalKind, Monitor};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Process, ProcessId, ProcessState, digest_of};
 use bivalent_statespace::Id;
@@ -38,6 +38,12 @@ impl<P: Protocol> Cache<P> {
             self.insert(miss, self.compute(miss));
             self.step_monitors(monitors, observation)
         })
+    }
+
+    /// Returns every computed state of a property's monitor.
+    pub fn states_of_monitor(&self, name: &str) -> impl Iterator<Item = &dyn Monitor<P::Process>> {
+        let index = self.monitor_set(0).monitors.iter().position(|it| it.name() == name);
+        self.monitor_sets.iter().filter_map(move |set| Some(set.monitors[index?].as_ref()))
     }
 
     /// True if the monitors ignore the steps with this observation.

@@ -26,6 +26,7 @@ impl<P: Protocol> Cache<P> {
         event: Event,
         skips_ignored: bool,
     ) -> Option<(Step, Vec<(u32, Step)>)> {
+        self.evaluations += 1;
         let (state, effects) = self.handle(local, event);
         let is_ignored = effects.iter().all(|it| matches!(it, Effect::Ignored(_)));
         if skips_ignored && is_ignored && state == *self.process_state(local) {

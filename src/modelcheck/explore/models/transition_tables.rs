@@ -269,7 +269,8 @@ impl<P: Protocol> TableModel<P> {
             ProcessStatus::Stopped => return Vec::new(),
         }
         let reboot = (Event::Reboot, FaultCounts { crashes: 1, ..free });
-        let mut all = Vec::from_iter(environment.can_reboot(p).then_some(reboot));
+        let may_reboot = environment.can_reboot(p) && self.cache.rules.max_faults.crashes > 0;
+        let mut all = Vec::from_iter(may_reboot.then_some(reboot));
         if let Some(options) = local.choice {
             all.extend((0..options).map(|option| (Event::Choose(option), free)));
             return all;

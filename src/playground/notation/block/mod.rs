@@ -21,8 +21,8 @@ use self::resolver::{Finding, ReadFile, Resolver};
 use crate::what_if::judge_all;
 use bivalent_wire::block::{Block, BlockError, BlockLines};
 use bivalent_wire::figure::Figure;
-use bivalent_wire::say;
 use bivalent_wire::words::{Language, join_sentences};
+use bivalent_wire::{SearchSummary, StuckCause, say};
 
 /// A block without pending lines.
 #[derive(Clone, Debug)]
@@ -55,11 +55,16 @@ pub fn resolve_block(
 
     let mut warnings = resolver.program_warnings();
     warnings.extend(resolver.runtime_error.take());
-    if let Finding::NoFailure(result, check) = finding {
-        let deadlock = if check.deadlock_line > 0 { result.text.as_str() } else { "" };
+    if let Finding::Stuck(cause @ StuckCause { deadlock_line: Some(_), .. }) = &finding {
+        let SearchSummary { headline, text, .. } =
+            SearchSummary::of_stuck_run(Some(cause), language);
+        warnings
+            .push(BlockError { line: 0, message: join_sentences(&[&headline, &text], language) });
+    }
+    if let Finding::NoFailure(result) = finding {
         let subject = say!(language, "There is no counterexample to show.", "没有可以展示的反例。");
         let message = join_sentences(
-            &[&subject, &result.headline, deadlock, &result.bounds, &result.unreached],
+            &[&subject, &result.headline, &result.bounds, &result.unreached],
             language,
         );
         warnings.push(BlockError { line: 0, message });

@@ -9,10 +9,10 @@ use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{ScenarioError, SettingError};
 use bivalent_wire::block::{Block, BlockError, BlockLines, FieldLine, Pending, unknown_setting};
 use bivalent_wire::fragment::LinkEncoding;
-use bivalent_wire::phrase;
 use bivalent_wire::property::NO_ERRORS;
-use bivalent_wire::what_if::{FixCheck, JudgedFix, WhatIf};
+use bivalent_wire::what_if::{JudgedFix, WhatIf};
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
+use bivalent_wire::{StuckCause, phrase};
 
 /// The number of steps after its last intervention at which a run ends, unless it ends earlier.
 const MAX_UNSCRIPTED_STEPS: u32 = 100;
@@ -38,7 +38,9 @@ pub enum Finding {
     /// The block describes its run, or takes the one without interventions.
     NotSearched,
     Failure,
-    NoFailure(Box<JudgedFix>, FixCheck),
+    /// The run is stuck, but breaks nothing that its program promises.
+    Stuck(StuckCause),
+    NoFailure(Box<JudgedFix>),
 }
 
 /// A block on its way to a link. Its errors and warnings have the author's lines.
@@ -131,9 +133,17 @@ impl Resolver {
                 self.block.set_run(&link, language).map_err(error)?;
                 Ok(Finding::Failure)
             }
-            SearchEnd::NoFailure(result, check) if self.is_lenient || self.source.is_bare() => {
+            SearchEnd::Stuck(link, cause) => {
+                self.block.set_run(&link, language).map_err(error)?;
+                // A deadlock breaks no property, and their ticks would be taken for the result.
+                if cause.deadlock_line.is_some() {
+                    self.block.figure.properties = Some(Vec::new());
+                }
+                Ok(Finding::Stuck(cause))
+            }
+            SearchEnd::NoFailure(result) if self.is_lenient || self.source.is_bare() => {
                 self.show_possible_run(result.status == VerdictStatus::Holds);
-                Ok(Finding::NoFailure(result, check))
+                Ok(Finding::NoFailure(result))
             }
             SearchEnd::NoFailure(..) => Err(error(NO_COUNTEREXAMPLE.say(language).to_owned())),
         }

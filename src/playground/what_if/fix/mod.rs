@@ -5,21 +5,21 @@
 //! describes to readers. Anybody can edit a link, so a stored result never replaces a search.
 
 mod activity;
+mod calls;
 mod handlers;
 mod replay;
 mod search;
 mod wording;
 
 pub(crate) use search::{SearchEnd, search_for_failure};
-pub use search::{
-    deadlock_verdict, find_counterexample, needs_small_proof, try_small_proof, with_late_start,
-};
+pub use search::{find_counterexample, with_late_start};
 pub(super) use wording::{attribute_to_author, describe};
 
 use super::{cannot_play, failure, read};
 use crate::{Link, Session, open_at_link_step, open_at_start};
 use bivalent_engine::run::Scenario;
 use bivalent_engine::sim::digest_of;
+use bivalent_modelcheck::explore::Check;
 use bivalent_protocols::own;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::what_if::{FixCheck, FixResult, JudgedFix, WhatIf};
@@ -156,8 +156,8 @@ pub(crate) fn judge(
     let start = Link { scenario: at_start(&changed.scenario), checks: Vec::new() };
     let start = || open_at_start(start.clone()).map_err(|error| explain(error.explain(language)));
     let is_scripted = match stored {
-        // The author may have chosen the stored run, unless it is a counterexample of the search.
-        Some(check) => check.result != FixResult::FailsInOtherOrder,
+        // The author may have chosen the stored run, unless the search has found it.
+        Some(check) => !check.result.has_found_run(),
         // The `do` beside an outdated result was not written by the author.
         None => what_if.check().is_none() && what_if.change("do").is_some_and(|it| !it.is_empty()),
     };
@@ -174,7 +174,7 @@ pub(crate) fn judge(
 
     let fails_again = failure::violated(&replayed).is_some()
         || failed.property.is_some_and(|name| failure::missed_goals(&replayed).contains(&name));
-    let Judgement { run, mut check } = match fails_again {
+    let Judgement { mut run, mut check } = match fails_again {
         true => {
             let check = FixCheck { result: FixResult::FailsInSameOrder, ..FixCheck::default() };
             Judgement { run: replayed, check }
@@ -192,12 +192,17 @@ pub(crate) fn judge(
     let checked_assertions = own::take_checked_assertions();
     let changed_variables = own::take_changed_variables();
 
-    // A fix under which nothing happens violates no safety property either. But a call that waits
-    // forever in the original too, such as a long poll, is part of the design.
-    if check.result.is_proved() && search::can_leave_call_unanswered(&*start()?) {
+    // A fix under which nothing happens violates no safety property either.
+    if check.result.is_proved() {
+        let mut fixed = start()?;
         original.seek(0);
-        if !search::can_leave_call_unanswered(&original) {
-            check.result = FixResult::Deadlocks;
+        match calls::check(&fixed, &original, check) {
+            Check::Proved => {}
+            Check::Refuted(deadlock) => {
+                search::play(&mut fixed, &deadlock.actions, language).map_err(explain)?;
+                (run, check.result) = (fixed, FixResult::Deadlocks);
+            }
+            Check::GaveUp(_) => check.result = FixResult::NotProved,
         }
     }
 
@@ -219,7 +224,7 @@ pub(crate) fn judge(
         }
     }
 
-    if is_scripted && (!keeps_script || check.result == FixResult::FailsInOtherOrder) {
+    if is_scripted && (!keeps_script || check.result.has_found_run()) {
         what_if.remove_numbered_captions();
     }
 

@@ -5,18 +5,16 @@ use crate::notation::block::has_property;
 use crate::what_if::open;
 use crate::{Session, open_at_start};
 use bivalent_engine::sim::{Action, Event};
-use bivalent_modelcheck::explore::find_endless_wait;
-use bivalent_protocols::{AnyProcess, own};
+use bivalent_protocols::own;
 use bivalent_wire::search::schedule::SearchPortfolio;
 use bivalent_wire::search::schedule::tuning::{
-    DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, OPERATIONS_PER_FIX_CHECK,
-    SEARCHES_BEFORE_FIX_PROOF, SEARCHES_PER_FIX_CHECK, STATES_PER_FIX_CHECK, STATES_PER_FIX_PROOF,
+    DEFAULT_FAULT_BUDGET, OPERATIONS_PER_FIX_CHECK, SEARCHES_PER_FIX_CHECK, STATES_PER_FIX_CHECK,
 };
 use bivalent_wire::what_if::{FixCheck, FixResult, JudgedFix};
 use bivalent_wire::words::Language;
 use bivalent_wire::{
-    Conclusion, Coverage, FaultBudget, PropertyResult, ResultTable, RoundResult, SearchRound,
-    SearchScope, SearchTarget,
+    Conclusion, Coverage, FaultBudget, PropertyResult, ResultTable, SearchScope, SearchTarget,
+    StuckCause,
 };
 
 /// What a proof must cover to say anything about the original's failure.
@@ -56,31 +54,26 @@ pub fn search(
     on_progress: OnProgress<'_>,
     language: Language,
 ) -> Result<Judgement, String> {
-    let budgets = [failed.faults, DEFAULT_FAULT_BUDGET];
-    let portfolio = run_rounds(&start, &budgets, on_progress, language)?;
+    let portfolio = run_rounds(&start, failed.faults, on_progress, language)?;
+    let deadlock_line = portfolio.stuck_cause().and_then(|cause| cause.deadlock_line);
     let late = with_late_start(&start);
-    if !play_failure(&portfolio, &mut start, language)? {
-        if let Some(late) = late {
-            return search(late, replayed, failed, on_progress, language);
-        }
-        let check = conclude(&portfolio, &start, failed, language);
-        return Ok(Judgement { run: replayed, check });
+    if play_failure(&portfolio, &mut start, language)? && deadlock_line.is_none() {
+        let check = FixCheck {
+            result: FixResult::FailsInOtherOrder,
+            loop_steps: portfolio.counterexample().map_or(0, |found| found.loop_steps),
+            ..FixCheck::default()
+        };
+        return Ok(Judgement { run: start, check });
     }
-    let check = FixCheck {
-        result: FixResult::FailsInOtherOrder,
-        loop_steps: portfolio.counterexample().map_or(0, |found| found.loop_steps),
-        ..FixCheck::default()
-    };
-    Ok(Judgement { run: start, check })
-}
+    if let Some(late) = late {
+        return search(late, replayed, failed, on_progress, language);
+    }
 
-/// True if a run from the current step can end with a call unanswered, without any fault.
-pub fn can_leave_call_unanswered(run: &Session) -> bool {
-    // Without faults, nothing else keeps a handler from returning.
-    let can_wait = own::waits_for_conditions(run.link().scenario.settings.text_value(&own::CODE));
-    let owed_reply = |it: &AnyProcess| own::script_of(it)?.inner.owes_reply().then_some(());
-    let timeouts = DEFAULT_FAULT_BUDGET.timeouts;
-    can_wait && find_endless_wait(run.machine().state(), timeouts, owed_reply).is_some()
+    let check = conclude(&portfolio, &start, failed, language);
+    let Some(deadlock_line) = deadlock_line else { return Ok(Judgement { run: replayed, check }) };
+    let check =
+        FixCheck { result: FixResult::Deadlocks, deadlock_line, random_searches: 0, ..check };
+    Ok(Judgement { run: start, check })
 }
 
 /// Returns the start from which a search also tries a crash inside the first `on_start`, if that
@@ -96,16 +89,6 @@ pub fn with_late_start(start: &Session) -> Option<Box<Session>> {
     open_at_start(link).ok().filter(|late| failure::violated(late).is_none())
 }
 
-/// Returns the verdict on a program that can deadlock from its current step.
-pub fn deadlock_verdict(start: &Session, language: Language) -> Option<JudgedFix> {
-    Some(describe(find_deadlock(start)?, start, false, language))
-}
-
-fn find_deadlock(start: &Session) -> Option<FixCheck> {
-    let deadlock_line = start.driver().deadlock_line(DEFAULT_FAULT_BUDGET.timeouts)?;
-    Some(FixCheck { result: FixResult::Deadlocks, deadlock_line, ..FixCheck::default() })
-}
-
 /// Searches from the step of a link, within the limits that apply to a fix. Returns the link of a
 /// counterexample at its last step.
 ///
@@ -114,15 +97,18 @@ fn find_deadlock(start: &Session) -> Option<FixCheck> {
 pub fn find_counterexample(link: &str, language: Language) -> Result<Option<String>, String> {
     Ok(match search_for_failure(link, &|_| {}, language)? {
         SearchEnd::Failure(link) => Some(link),
-        SearchEnd::NoFailure(..) => None,
+        SearchEnd::Stuck(link, cause) => cause.deadlock_line.is_none().then_some(link),
+        SearchEnd::NoFailure(_) => None,
     })
 }
 
 pub enum SearchEnd {
     /// The link of a counterexample at its last step.
     Failure(String),
+    /// The link of a stuck run that is no counterexample, at its last step.
+    Stuck(String, StuckCause),
     /// What the search has shown instead.
-    NoFailure(Box<JudgedFix>, FixCheck),
+    NoFailure(Box<JudgedFix>),
 }
 
 /// Works like [`find_counterexample`], and tries to prove a run that has none.
@@ -135,22 +121,23 @@ pub fn search_for_failure(
     let run = document.run(language)?;
     let is_from_start = run.at() == 0 && run.link().scenario.interventions.is_empty();
 
-    // The proof comes last, because captions depend on which counterexample is found.
-    let mut portfolio = run_rounds(run, &[], on_progress, language)?;
-    if is_from_start && can_prove(&portfolio) {
-        prove(&mut portfolio, run, DEFAULT_FAULT_BUDGET, language)?;
-    }
+    let portfolio = run_rounds(run, FaultBudget::default(), on_progress, language)?;
     if let Some(found) = portfolio.counterexample().filter(|found| found.is_conclusive()) {
         return Ok(SearchEnd::Failure(run.refine(found.clone(), language).link));
     }
 
     let late = with_late_start(run);
+    let fails = play_failure(&portfolio, run, language)?;
     // The search does not look for a violation that has already happened.
-    if play_failure(&portfolio, run, language)? || failure::violated(run).is_some() {
+    let is_wrong = failure::violated(run).is_some() || fails && run.goal_error(language).is_some();
+    if is_wrong || fails && portfolio.stuck_cause().is_none() {
         return Ok(SearchEnd::Failure(run.link().text()));
     }
     if let Some(late) = late {
         return search_for_failure(&late.link().write(), on_progress, language);
+    }
+    if let Some(cause) = portfolio.stuck_cause() {
+        return Ok(SearchEnd::Stuck(run.link().text(), cause.clone()));
     }
 
     let no_failure = OriginalFailure { property: None, faults: FaultBudget::default() };
@@ -158,7 +145,13 @@ pub fn search_for_failure(
         true => conclude(&portfolio, run, no_failure, language),
         false => FixCheck::default(),
     };
-    Ok(SearchEnd::NoFailure(Box::new(describe(check, run, false, language)), check))
+    let mut result = describe(check, run, false, language);
+    let table = portfolio.table(language).filter(|_| is_from_start && !check.result.fails());
+    if let Some(text) = table.and_then(|it| it.describe_partial_proof(portfolio.scope(), language))
+    {
+        result.text = text;
+    }
+    Ok(SearchEnd::NoFailure(Box::new(result)))
 }
 
 /// Continues `run` with what the search has found. Returns true if that is a failure.
@@ -171,110 +164,48 @@ fn play_failure(
     let Some(trace) = found.map(|found| &*found.way).or(portfolio.stuck_trace()) else {
         return Ok(false);
     };
-    if !trace.is_empty() {
-        run.act(trace).map_err(|error| run.explain(&error, language))?;
-    }
+    play(run, trace, language)?;
     Ok(found.is_some_and(|found| found.is_conclusive()) || !failure::missed_goals(run).is_empty())
 }
 
-/// Runs the usual schedule, and after its small rounds tries to prove each of `budgets`. They must
-/// be in increasing order.
+/// Continues `run` with the actions of a trace, which may be empty.
+pub fn play(run: &mut Session, trace: &str, language: Language) -> Result<(), String> {
+    if !trace.is_empty() {
+        run.act(trace).map_err(|error| run.explain(&error, language))?;
+    }
+    Ok(())
+}
+
+/// Runs the automatic search, with a limit on work in place of the command's limit on time. A tick
+/// must cover the `required` faults.
 fn run_rounds(
     start: &Session,
-    budgets: &[FaultBudget],
+    required: FaultBudget,
     on_progress: OnProgress<'_>,
     language: Language,
 ) -> Result<SearchPortfolio, String> {
-    // A slow program takes long for few states.
+    let mut portfolio = SearchPortfolio::new(SearchTarget::Violation, None)
+        .with_simulated_rounds()
+        .with_required_faults(required)
+        .with_max_searches(SEARCHES_PER_FIX_CHECK);
+    let (driver, mut proof) = (start.driver(), None);
     let first_operation = own::operation_count();
-    let operations = || own::operation_count() - first_operation;
-    let is_too_slow = || operations() >= OPERATIONS_PER_FIX_CHECK;
-    let report = |portfolio: &SearchPortfolio| {
+
+    while let Some((nth, round)) = portfolio.assign_next_search() {
+        let result = driver.run_search_round(&mut proof, SearchTarget::Violation, round, language);
+        portfolio.record_result(nth, result.map_err(|why| why.say(language).to_owned())?);
+
         let rounds = 100 * u64::from(portfolio.progress().0) / u64::from(SEARCHES_PER_FIX_CHECK);
-        let states = 100 * portfolio.visited_state_count() / STATES_PER_FIX_CHECK;
-        let work = 100 * operations() / OPERATIONS_PER_FIX_CHECK;
-        on_progress(rounds.max(states).max(work).min(100) as u32);
-    };
-    let run_until = |portfolio: SearchPortfolio, rounds| {
-        let mut portfolio = portfolio.with_max_searches(rounds);
-        while portfolio.visited_state_count() < STATES_PER_FIX_CHECK
-            && !is_too_slow()
-            && let Some((nth, round)) = portfolio.assign_next_search()
-        {
-            portfolio.record_result(nth, run_round(start, round, language)?);
-            report(&portfolio);
-        }
-        Ok::<_, String>(portfolio)
-    };
-
-    let portfolio = SearchPortfolio::new(SearchTarget::Violation, None).with_simulated_rounds();
-    let mut portfolio = run_until(portfolio, 1)?;
-    if needs_small_proof(&portfolio) {
-        if let Some(proof) = try_small_proof(start, language) {
-            portfolio.record_result(0, proof);
-        }
-        report(&portfolio);
-    }
-
-    let mut portfolio = run_until(portfolio, SEARCHES_BEFORE_FIX_PROOF)?;
-    for &faults in budgets {
-        if !can_prove(&portfolio) || is_too_slow() {
-            break;
-        }
-        prove(&mut portfolio, start, faults, language)?;
-        report(&portfolio);
-        if !portfolio.is_verified(faults) {
+        let states = 100 * portfolio.state_count_without_proof() / STATES_PER_FIX_CHECK;
+        // A slow program takes long for few states.
+        let work = 100 * (own::operation_count() - first_operation) / OPERATIONS_PER_FIX_CHECK;
+        let percent = rounds.max(states).max(work).min(100);
+        on_progress(percent as u32);
+        if percent == 100 {
             break;
         }
     }
-    run_until(portfolio, SEARCHES_PER_FIX_CHECK)
-}
-
-/// True if [`try_small_proof`] should follow the first round of a search.
-pub fn needs_small_proof(portfolio: &SearchPortfolio) -> bool {
-    portfolio.scope().is_program
-        && can_prove(portfolio)
-        && !portfolio.is_verified(DEFAULT_FAULT_BUDGET)
-}
-
-/// Searches a few states with the full budget. That proves most correct programs, and the schedule
-/// then skips its random rounds, which cost far more.
-pub fn try_small_proof(start: &Session, language: Language) -> Option<RoundResult> {
-    let (_, most) = EXHAUSTIVE_SEARCH_LIMITS[0];
-    let round = SearchRound::Exhaustive { faults: DEFAULT_FAULT_BUDGET, most };
-    let result = run_round(start, round, language).ok()?;
-
-    // Failures are left to the schedule. It tries fewer faults first, and published captions
-    // describe the run that it finds.
-    (result.excluded.is_some() && result.stuck.is_none()).then_some(result)
-}
-
-fn run_round(
-    start: &Session,
-    round: SearchRound,
-    language: Language,
-) -> Result<RoundResult, String> {
-    let result = start.search(SearchTarget::Violation, round, language);
-    result.map_err(|why| why.say(language).to_owned())
-}
-
-fn can_prove(portfolio: &SearchPortfolio) -> bool {
-    portfolio.counterexample().is_none() && !portfolio.scope().has_buttons
-}
-
-/// Searches exhaustively within `faults`, unless that has been done.
-fn prove(
-    portfolio: &mut SearchPortfolio,
-    start: &Session,
-    faults: FaultBudget,
-    language: Language,
-) -> Result<(), String> {
-    if !portfolio.is_verified(faults) {
-        let round = SearchRound::Exhaustive { faults, most: STATES_PER_FIX_PROOF };
-        // The schedule's first round is exhaustive too, and has ended.
-        portfolio.record_result(0, run_round(start, round, language)?);
-    }
-    Ok(())
+    Ok(portfolio)
 }
 
 /// Returns the result of a search that has no run to show.
@@ -288,10 +219,7 @@ fn conclude(
     if !has_property(run) && failed.property.is_none() {
         return FixCheck::default();
     }
-    let mut check = result_of(portfolio, failed, language);
-    if check.result == FixResult::NotProved {
-        check = find_deadlock(run).unwrap_or(check);
-    }
+    let check = result_of(portfolio, failed, language);
     FixCheck { unreached_handlers: handlers::unreached(run, portfolio), ..check }
 }
 
@@ -308,13 +236,8 @@ fn result_of(portfolio: &SearchPortfolio, failed: OriginalFailure, language: Lan
     let is_proved = is_checked
         && portfolio.summary(language).conclusion == Conclusion::Verified
         && !portfolio.scope().has_buttons;
-    let needed = portfolio.usable(failed.faults);
     let columns = || table.searches.iter().zip(&table.budgets);
-    let proof = columns().position(|(coverage, budget)| {
-        *coverage == Coverage::Exhaustive
-            && needed.is_within(*budget)
-            && portfolio.scope().is_tested_by(*budget)
-    });
+    let proof = columns().position(|(coverage, _)| *coverage == Coverage::Exhaustive);
     if let Some(column) = proof.filter(|_| is_proved) {
         let result = match covers_model(table.budgets[column], portfolio.scope()) {
             true => FixResult::HoldsInAllRuns,

@@ -1,11 +1,11 @@
 //! Describes the result for a fix, with the bounds and assumptions of its search.
 
 use super::replay::has_timers_on_time;
-use super::{at_start, handlers};
+use super::{at_start, failure, handlers};
 use crate::{Session, link_of};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Process, ProcessId, Recovery};
-use bivalent_wire::property::{describe_deadlock, describe_difference};
+use bivalent_wire::property::{as_noun, describe_deadlock, describe_difference};
 use bivalent_wire::search::schedule::tuning::MAX_REQUESTS_PER_PROCESS;
 use bivalent_wire::what_if::{FixCheck, FixResult, JudgedFix};
 use bivalent_wire::words::{Language, Phrase, group_digits, join_sentences, list, one_of};
@@ -54,9 +54,25 @@ pub fn describe(
         tick: result.is_proved().then(|| describe_tick(check, run, language)),
         unreached,
         difference: difference.unwrap_or_default(),
+        broken: describe_broken_property(result, run, language).unwrap_or_default(),
         has_failure,
         start: link_of(at_start(&run.link().scenario)),
     }
+}
+
+/// Names the property that the run of a failing fix breaks.
+fn describe_broken_property(
+    result: FixResult,
+    run: &Session,
+    language: Language,
+) -> Option<String> {
+    if !matches!(result, FixResult::FailsInSameOrder | FixResult::FailsInOtherOrder) {
+        return None;
+    }
+    let name = failure::property(run)?;
+    let monitor = run.machine().state().monitors().iter().find(|it| it.name() == name)?;
+    let title = as_noun(name, monitor.title().say(language), language);
+    Some(say!(language, "A run breaks {title}.", "有一次运行违反了{title}。"))
 }
 
 /// Words a tick as the claim of a link's author, because no search has confirmed it here.
@@ -110,8 +126,8 @@ fn describe_evidence(check: FixCheck, run: &Session, language: Language) -> Stri
         }
         FixResult::Deadlocks => say!(
             language,
-            "No property is violated, but a run without faults can end with a call unanswered.",
-            "虽然没有违反性质，但即使不发生故障，也可能有调用永远得不到回复。"
+            "No property is violated, but a run without crashes or lost messages can leave a call unanswered.",
+            "虽然没有违反性质，但即使没有崩溃和消息丢失，也可能有调用永远得不到回复。"
         ),
         FixResult::SkipsAssertion => say!(
             language,

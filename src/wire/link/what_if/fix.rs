@@ -23,8 +23,8 @@ pub enum FixResult {
     /// An exhaustive search covered every run that the program's assumptions allow.
     HoldsInAllRuns,
     HoldsWithinBounds,
-    /// No run violates a property, but one without faults ends with a task waiting for a lock, or
-    /// with a call unanswered although no such run of the original does.
+    /// No run violates a property, but a task can wait forever: for a lock, or in a call at a line
+    /// where it cannot in the original.
     Deadlocks,
     /// No run violates a property, but none reaches the assertion that fails in the original.
     SkipsAssertion,
@@ -80,6 +80,11 @@ impl FixResult {
         self.status() == VerdictStatus::Violated
     }
 
+    /// True if the figure plays a run that the search has found, instead of the original's order.
+    pub fn has_found_run(self) -> bool {
+        matches!(self, Self::FailsInOtherOrder | Self::Deadlocks)
+    }
+
     pub fn is_proved(self) -> bool {
         self.status() == VerdictStatus::Holds
     }
@@ -114,7 +119,7 @@ impl FixCheck {
 
     /// The revision of the rules that results depend on. Increase it whenever a change to the
     /// interpreter or to the search can change the result for some program.
-    pub const REVISION: u32 = 3;
+    pub const REVISION: u32 = 4;
 
     /// True if this version would get the same result.
     pub fn is_current(self) -> bool {
@@ -182,6 +187,9 @@ pub struct JudgedFix {
     /// The sentence that says that a warning may affect the result. May be empty.
     #[serde(default)]
     pub difference: String,
+    /// The sentence that names the property which a failing fix breaks. May be empty.
+    #[serde(default)]
+    pub broken: String,
     /// True if the original run fails.
     pub has_failure: bool,
     /// The link of the fixed program at step 0, from which a reader can search again.

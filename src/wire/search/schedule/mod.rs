@@ -5,7 +5,10 @@
 //! violations within its fault budget. Randomized rounds between them reach deeper. Any number of
 //! workers can share the rounds. The result does not depend on their timing: it is the shortest
 //! counterexample from the lowest-numbered round that finds one and the few rounds after it.
+//!
+//! The automatic search of a program has a `proof` in place of the large exhaustive rounds.
 
+mod proof;
 mod report;
 mod simulated;
 mod table;
@@ -23,7 +26,8 @@ use crate::{
     Counterexample, FaultBudget, PropertyResult, PropertyRow, RandomStrategy, RoundResult,
     SearchRound, SearchScope, SearchTarget,
 };
-use crate::{FindingKind, SimulatedRuns, SuggestedAssumption, phrase, say};
+use crate::{FindingKind, SimulatedRuns, StuckCause, SuggestedAssumption, phrase, say};
+use proof::{PROOF_ROUND, Proof};
 use simulated::Simulating;
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
@@ -49,6 +53,11 @@ pub struct SearchPortfolio {
     target: SearchTarget,
     exhaustive: Vec<(FaultBudget, u32)>,
     limits: FaultBudget,
+    /// True if the caller gave no limits.
+    is_automatic: bool,
+    /// The faults that a tick for a program must cover, besides those that it declares.
+    required: FaultBudget,
+    proof: Proof,
     /// The budget of an exhaustive search that runs ahead of its turn.
     early_proof: Option<FaultBudget>,
     /// True if the caller gave limits that allow Byzantine faults.
@@ -89,6 +98,10 @@ pub struct SearchPortfolio {
     remarks: Vec<(FaultBudget, String)>,
     /// A state without possible progress that was found: (description, trace).
     stuck: Option<(String, String)>,
+    stuck_cause: Option<StuckCause>,
+    /// The first run of a program that misses a goal within a budget that is safe, with the number
+    /// of its round. A safety violation within a larger budget is preferred to it.
+    missed_goal: Option<(u32, Counterexample)>,
 }
 
 impl FaultBudget {
@@ -260,6 +273,7 @@ impl SearchPortfolio {
         Self {
             exhaustive,
             limits: within,
+            is_automatic: limits.is_none(),
             wants_byzantine,
             last_round: MAX_SEARCHES,
             target,
@@ -281,12 +295,21 @@ impl SearchPortfolio {
 
     /// Returns the number of bounded searches done or skipped, and their maximum number.
     pub fn progress(&self) -> (u32, u32) {
-        (self.running.first().copied().unwrap_or(self.next), self.last_round + 1)
+        let mut done = self.running.first().copied().unwrap_or(self.next);
+        if self.awaits_proof() {
+            done = done.min(self.proof.after_round + 1);
+        }
+        (done, self.last_round + 1)
     }
 
     /// Returns the number of rounds up to the first that includes the faults which the protocol
     /// exists to tolerate, or 0 if the bounds exclude them. An earlier result cannot be a tick.
     pub fn essential_rounds(&self) -> u32 {
+        if self.has_proof() {
+            let may_earn_tick = self.awaits_proof() && !self.is_verified(self.first_budget());
+            return if may_earn_tick { HEAD_START_ROUNDS } else { 0 };
+        }
+
         let is_essential = |nth: &u32| {
             let SearchRound::Exhaustive { faults, most } = self.scheduled_round(*nth) else {
                 return false;
@@ -354,7 +377,9 @@ impl SearchPortfolio {
     /// effect.
     fn is_repeated(&self, faults: FaultBudget, most: u32) -> bool {
         let matters = |count: u8, kind: fn(&FaultBudget) -> u8| {
-            if self.verified.iter().any(|known| kind(known) == UNLIMITED) { 0 } else { count }
+            // A proof also lifts the limits that no run has met, although more faults may meet them.
+            let is_unlimited = self.verified.iter().any(|known| kind(known) == UNLIMITED);
+            if is_unlimited && !self.has_proof() { 0 } else { count }
         };
         let same = FaultBudget {
             crashes: matters(faults.crashes, |it| it.crashes),
@@ -372,8 +397,10 @@ impl SearchPortfolio {
             SearchRound::Simulated { .. } => !self.counterexamples.is_empty(),
             _ if self.is_exhausted() => true,
             SearchRound::Exhaustive { faults, most } => {
-                self.is_verified(faults) || self.is_repeated(faults, most)
+                let is_left_to_proof = self.has_proof() && most > EXHAUSTIVE_SEARCH_LIMITS[0].1;
+                is_left_to_proof || self.is_verified(faults) || self.is_repeated(faults, most)
             }
+            SearchRound::Proof { faults, .. } => self.is_verified(faults),
             SearchRound::Random { limits, .. } => {
                 self.is_verified(limits) && !self.has_deeper_runs()
             }
@@ -389,6 +416,10 @@ impl SearchPortfolio {
 
     /// Returns the number of the last bounded search whose result counts.
     fn last(&self) -> u32 {
+        if self.proof.finding.is_some() && !self.has_preferred_counterexample() {
+            return self.proof.last_preferred_round().min(self.last_round);
+        }
+
         let first = |is_deferred| {
             let all = self.counterexamples.iter();
             all.filter(|it| self.is_deferred(it) == is_deferred).min_by_key(|(nth, _)| nth)
@@ -397,7 +428,8 @@ impl SearchPortfolio {
             let is_long = it.steps > MAX_SHORT_TRACE_STEPS && self.simulating != Simulating::Always;
             nth + if is_long { SEARCHES_FOR_SHORTER_TRACE } else { 0 }
         });
-        let deferred = first(true).map(|(nth, _)| nth + SEARCHES_AFTER_NONTERMINATION);
+        let deferred = first(true).or(self.missed_goal.as_ref());
+        let deferred = deferred.map(|(nth, _)| nth + SEARCHES_AFTER_NONTERMINATION);
         let last = last.into_iter().chain(deferred).min();
         last.unwrap_or(MAX_SEARCHES).min(self.last_round)
     }
@@ -405,7 +437,14 @@ impl SearchPortfolio {
     /// Returns the next bounded search for an idle worker, with its number, or `None` if none is
     /// left.
     pub fn assign_next_search(&mut self) -> Option<(u32, SearchRound)> {
-        while self.next <= self.last() && !self.has_enough_rounds() {
+        loop {
+            if let Some(round) = self.assign_proof() {
+                return Some((PROOF_ROUND, round));
+            }
+            if self.next > self.last() || self.has_enough_rounds() {
+                return None;
+            }
+
             let nth = self.next;
             self.next += 1;
             let round = self.scheduled_round(nth);
@@ -414,13 +453,29 @@ impl SearchPortfolio {
                 return Some((nth, round));
             }
         }
-        None
     }
 
     /// Records the result of the `nth` bounded search.
-    pub fn record_result(&mut self, nth: u32, result: RoundResult) {
+    pub fn record_result(&mut self, nth: u32, mut result: RoundResult) {
         self.running.remove(&nth);
-        self.configurations += result.configurations;
+        self.scope = std::mem::take(&mut result.scope);
+        if self.scope.is_program {
+            self.scope.tolerated = self.first_budget();
+        }
+
+        if let Some(finding) = result.finding.take_if(|_| result.excluded.is_some()) {
+            let place = if nth == PROOF_ROUND { self.proof.after_round } else { nth };
+            let all = self.missed_goal.take().into_iter().chain([(place, finding)]);
+            self.missed_goal = all.min_by_key(|(place, _)| *place);
+        }
+        self.configurations += match nth {
+            PROOF_ROUND => self.record_proof(&mut result),
+            _ => result.configurations,
+        };
+        if result.gave_up && self.discards_partial_result(nth) {
+            result.excluded = None;
+        }
+
         if let Some(faults) = result.excluded
             && !self.is_verified(faults)
         {
@@ -434,7 +489,6 @@ impl SearchPortfolio {
             self.reached.extend((!self.reached.contains(&row)).then_some(row));
         }
         self.omits_requests |= result.omits_requests;
-        self.scope = result.scope;
         match result.finding {
             Some(_) => self.refuting_budgets.extend(result.sampled.map(|faults| (nth, faults))),
             None => self.sampled = self.sampled.or(result.sampled),
@@ -448,6 +502,7 @@ impl SearchPortfolio {
         if !result.properties.is_empty() {
             self.properties = result.properties;
         }
+        self.stuck_cause = self.stuck_cause.take().or(result.stuck_cause);
         match result.stuck {
             Some(trace) => _ = self.stuck.get_or_insert((result.besides, trace)),
             None => self.remarks.extend(result.excluded.map(|faults| (faults, result.besides))),
@@ -465,12 +520,17 @@ impl SearchPortfolio {
             SearchRound::Simulated { .. } => (u32::MAX, it.0),
             _ => (it.1.steps, it.0),
         };
-        all.min_by_key(rank).map(|(_, finding)| finding)
+        let of_proof = self.proof.finding.as_ref().map(|(finding, _)| finding);
+        let missed_goal = self.missed_goal.as_ref().map(|(_, finding)| finding);
+        all.min_by_key(rank).map(|(_, finding)| finding).or(of_proof).or(missed_goal)
     }
 
     /// True if every scheduled fault budget is proved free of violations. The smallest exhaustive
     /// searches are only first attempts and are not required.
     pub fn is_exhausted(&self) -> bool {
+        if self.has_proof() {
+            return !self.has_deeper_runs() && self.open_budget().is_none();
+        }
         let is_due = |(_, most): &&(FaultBudget, u32)| *most > EXHAUSTIVE_SEARCH_LIMITS[0].1;
         !self.has_deeper_runs()
             && self.exhaustive.iter().filter(is_due).all(|(faults, _)| self.is_verified(*faults))
@@ -480,7 +540,7 @@ impl SearchPortfolio {
     pub fn is_over(&self) -> bool {
         let last = self.last();
         let is_at_end = self.has_enough_rounds() || self.next > last;
-        is_at_end && self.running.first().is_none_or(|open| *open > last)
+        is_at_end && !self.awaits_proof() && self.running.first().is_none_or(|open| *open > last)
     }
 
     /// Returns the number of global states visited.
@@ -512,6 +572,11 @@ impl SearchPortfolio {
     /// Returns the checked properties, as a list for display.
     pub fn checked_properties(&self) -> &str {
         &self.properties
+    }
+
+    /// Returns the explanation of a program's [stuck run](Self::stuck_trace), if that is the result.
+    pub fn stuck_cause(&self) -> Option<&StuckCause> {
+        self.stuck_cause.as_ref().filter(|_| self.counterexample().is_none())
     }
 
     /// Returns the user actions that lead to a state without possible progress, if one was found.

@@ -82,14 +82,17 @@ impl SearchPortfolio {
     pub fn summary(&self, language: Language) -> SearchSummary {
         match (self.counterexample(), self.table(language)) {
             (Some(finding), _) => SearchSummary::of_finding(finding),
-            _ if self.stuck.is_some() => SearchSummary::stuck(language),
-            (None, Some(table)) => SearchSummary::of_table(
-                &table,
-                &self.scope,
-                self.samples,
-                self.simulated(),
-                language,
-            ),
+            _ if self.stuck.is_some() => SearchSummary::of_stuck_run(self.stuck_cause(), language),
+            (None, Some(table)) => {
+                let (scope, simulated) = (&self.scope, self.simulated());
+                let summary =
+                    SearchSummary::of_table(&table, scope, self.samples, simulated, language);
+                let unfinished = self.describe_open_budget(language);
+                SearchSummary {
+                    text: join_sentences(&[&summary.text, &unfinished], language),
+                    ..summary
+                }
+            }
             _ if self.target == SearchTarget::Violation => SearchSummary::unproved(
                 say!(
                     language,
@@ -102,6 +105,25 @@ impl SearchPortfolio {
                 headline: say!(language, "No other decision found.", "没有找到其他决定。"),
                 ..SearchSummary::unproved(self.describe(language), language)
             },
+        }
+    }
+
+    /// Names the budget that the proof of a program has not finished; empty if there is none.
+    fn describe_open_budget(&self, language: Language) -> String {
+        let Some(mut open) = self.open_budget().filter(|_| self.has_proof()) else {
+            return String::new();
+        };
+        // A program has Byzantine processes only if it declares them.
+        open.lies = self.scope.tolerated.lies;
+        match list(language, open.counts_in(&self.scope, language)) {
+            faults if faults.is_empty() => {
+                say!(language, "The exhaustive search did not finish.", "穷举搜索没有完成。")
+            }
+            faults => say!(
+                language,
+                "The exhaustive search with {faults} did not finish.",
+                "包含 {faults}的穷举搜索没有完成。"
+            ),
         }
     }
 

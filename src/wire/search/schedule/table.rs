@@ -2,6 +2,7 @@
 
 use super::SearchPortfolio;
 use crate::compact::CompactSort;
+use crate::property::NO_DEADLOCK;
 use crate::words::Language;
 use crate::{
     Coverage, FaultBudget, PropertyResult, PropertyRow, ResultTable, SearchRound, SearchTarget, say,
@@ -60,14 +61,19 @@ impl SearchPortfolio {
     /// Returns the search that has found the counterexample, unless that was simulated.
     fn refuting_search(&self) -> Option<(Coverage, FaultBudget)> {
         let found = self.counterexample()?;
-        let nth = self.counterexamples.iter().filter(|it| it.1 == *found).map(|it| it.0).min()?;
+        let finders = self.counterexamples.iter().filter(|it| it.1 == *found).map(|it| it.0);
+        let Some(nth) = finders.min() else {
+            return self.proof.finding.as_ref().map(|(_, budget)| (Coverage::Partial, *budget));
+        };
         let (_, budget) = self.refuting_budgets.iter().find(|it| it.0 == nth)?;
         let is_random = matches!(self.scheduled_round(nth), SearchRound::Random { .. });
         Some((if is_random { Coverage::Random } else { Coverage::Partial }, *budget))
     }
 
     pub(super) fn merged_rows(&self, language: Language) -> Vec<PropertyRow> {
-        self.scope.properties.iter().map(|row| self.merged_row(row, language)).collect()
+        let rows = self.scope.properties.iter().map(|row| self.merged_row(row, language));
+        let deadlock = self.outcomes.iter().map(|(_, row)| row).find(|row| row.name == NO_DEADLOCK);
+        rows.chain(deadlock.cloned()).collect()
     }
 
     /// Returns the least certain result of the exhaustive searches that checked a property.

@@ -49,16 +49,24 @@ pub const SEARCHES_PER_TASK_CHECK: u32 = 40;
 pub const SEARCHES_PER_PROGRAM_CHECK: u32 = 120;
 
 /// The limits of the search that judges a fix when its figure is made: rounds, and the states after
-/// which no further round starts.
+/// which no further round starts. The states of the proof do not count.
 pub const SEARCHES_PER_FIX_CHECK: u32 = 60;
 pub const STATES_PER_FIX_CHECK: u64 = 500_000;
 
 /// The number of operations of the program after which no further round of that search starts.
 pub const OPERATIONS_PER_FIX_CHECK: u64 = 2 * MAX_PROGRAM_OPERATIONS;
 
-/// The place and the limit of the exhaustive searches that try to prove a fix.
-pub const SEARCHES_BEFORE_FIX_PROOF: u32 = 15;
-pub const STATES_PER_FIX_PROOF: u32 = 100_000;
+// The proof of a program.
+
+/// The timeouts that an automatic tick must cover. Repeating timers make many more unaffordable.
+pub const MIN_PROOF_TIMEOUTS: u8 = 4;
+
+/// The work that the proof may do for each other round. Both then take about the same time.
+pub const PROOF_WORK_PER_ROUND: u32 = 80_000;
+
+/// The number of first rounds whose counterexample is preferred to the proof's. They try fewer
+/// faults, and published captions describe the runs that they find.
+pub const PREFERRED_ROUNDS: u32 = 15;
 
 // The app's series of systems.
 
@@ -127,6 +135,9 @@ pub const MAX_REQUESTED_REDUCTION_CALLS: usize = 20_000_000;
 /// far, maximum calls of the protocol's handlers). Small searches end sooner without it.
 pub const REDUCTION_ATTEMPTS: [(usize, usize); 2] =
     [(50_000, 200_000), (2_000_000, MAX_REDUCTION_CALLS)];
+
+/// The same for a program, whose states rarely merge enough to repay an early attempt.
+pub const PROGRAM_REDUCTION_ATTEMPTS: [(usize, usize); 1] = [(1_000_000, MAX_REDUCTION_CALLS)];
 
 /// The bytes that a bounded search may spend on state-space reduction, per state that it may visit.
 pub const REDUCTION_BYTES_PER_STATE: u64 = 300;
@@ -205,6 +216,12 @@ pub const WORK_PER_SAMPLE: u64 = 1_000;
 
 /// The cost of one step of a sample, in units of one cached step.
 pub const WORK_PER_EPISODE_STEP: u64 = 3;
+
+/// The cost of calling a handler or a property, in units of one cached step.
+pub const WORK_PER_CALL: u64 = 10;
+
+/// The cost of a state of an exhaustive search with global moves. One in the tables costs 1.
+pub const WORK_PER_GLOBAL_STATE: u64 = 5;
 
 /// The number of operations of a user's program that cost as much as one cached step. Matters only
 /// for slow programs.

@@ -5,10 +5,11 @@
 
 use super::fairness::Repetition;
 use super::graph::{Edge, Graph};
-use super::state::State;
+use super::state::{Cost, State};
 use super::system::System;
 use crate::explore::cache::Goal;
 use bivalent_engine::run::Protocol;
+use std::collections::BTreeMap;
 
 /// The component of a state that is not in the subgraph.
 const NONE: u32 = u32::MAX;
@@ -75,6 +76,37 @@ impl<'a, P: Protocol> Cycles<'a, P> {
         }
         (!cycle.is_empty()).then_some(cycle)
     }
+}
+
+/// True if every state can reach the end of a run or a fair cycle.
+///
+/// A timeout repeats fairly only while no message is in transit. If one always is, no run with a
+/// repeating timer is fair, and the absence of a fair counterexample proves nothing.
+pub fn can_always_continue_fairly<P: Protocol>(graph: &Graph, system: &System<P>) -> bool {
+    let state = |node: usize| State::read(&graph.nodes[node].words);
+    let components = components(graph, &vec![true; graph.nodes.len()]);
+
+    // For each component with a cycle, the obligations that none of its edges discharges.
+    let mut postponed: BTreeMap<u32, Vec<_>> = BTreeMap::new();
+    for (from, node) in graph.nodes.iter().enumerate() {
+        for edge in node.edges.iter().filter(|edge| edge.repetition != Repetition::Never) {
+            let Some(to) = graph.target(edge).filter(|to| components[*to] == components[from])
+            else {
+                continue;
+            };
+            postponed
+                .entry(components[from])
+                .or_insert_with(|| system.obligations(&state(from)).collect())
+                .retain(|due| !system.discharges((edge.one, edge.step), &state(to), *due));
+        }
+    }
+
+    let is_fair = |node: usize| {
+        let is_optional = |edge: &Edge| edge.one.has_fault() || edge.one.cost == Cost::Press;
+        graph.nodes[node].edges.iter().all(is_optional)
+            || postponed.get(&components[node]).is_some_and(Vec::is_empty)
+    };
+    !graph.predecessors().reaching(is_fair).contains(&false)
 }
 
 /// Tarjan's algorithm, without recursion. A component is named by one of its states.

@@ -1,12 +1,13 @@
 //! Presents a [`System`] to the exhaustive [`Search`], and looks for fair loops among its states.
 
+use super::cycles::can_always_continue_fairly;
 use super::fairness::{Ending, Trace};
 use super::graph::{Edge, Graph};
 use super::reduction::DeadMessages;
 use super::state::{Move, State};
 use super::system::{Successor, System};
-use crate::explore::TargetKind;
 use crate::explore::cache::Miss;
+use crate::explore::{Obstacle, TargetKind};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::digest_of;
 use bivalent_statespace::{
@@ -271,9 +272,12 @@ impl<P: Protocol> GlobalSearch<P> {
         })
     }
 
-    /// True if a search that ended without a counterexample has followed every fair run to its end
-    /// or around its loop.
-    pub fn proves_liveness(&self) -> bool {
-        self.space.graph().is_conclusive(&self.space.system)
+    /// Returns the reason why an exhausted search without a counterexample does not prove liveness.
+    pub fn liveness_obstacle(&self) -> Option<Obstacle> {
+        let (graph, system) = (self.space.graph(), &self.space.system);
+        if !graph.is_conclusive(system) {
+            return Some(Obstacle::CutOff);
+        }
+        (!can_always_continue_fairly(&graph, system)).then_some(Obstacle::NoFairRun)
     }
 }

@@ -32,8 +32,8 @@ pub struct Node {
     pub edges: Box<[Edge]>,
     monitors: Id,
     timeouts: u8,
-    /// True if a timer is due, but the budget allows no more timeouts.
-    is_cut_off: bool,
+    /// True if the budget forbids a move that matters to the check, such as that of a due timer.
+    pub is_cut_off: bool,
 }
 
 impl Node {
@@ -73,6 +73,20 @@ impl Graph {
     /// Returns the index of the node that an edge leads to; `None` if it is not expanded yet.
     pub fn target(&self, edge: &Edge) -> Option<usize> {
         self.indices.get(edge.to).map(|index| index as usize)
+    }
+
+    pub fn contains(&self, state: &State) -> bool {
+        self.indices.get(state.loop_fingerprint()).is_some()
+    }
+
+    /// Returns the reversed edges, without those that need a fault.
+    pub fn predecessors(&self) -> Predecessors {
+        let mut all = vec![Vec::new(); self.nodes.len()];
+        for (from, node) in (0..).zip(&self.nodes) {
+            let edges = node.edges.iter().filter(|edge| !edge.one.has_fault());
+            edges.filter_map(|edge| self.target(edge)).for_each(|to| all[to].push(from));
+        }
+        Predecessors(all)
     }
 
     fn goals<P: Protocol>(&self, system: &System<P>) -> BTreeSet<Goal> {
@@ -156,5 +170,31 @@ impl Graph {
         };
         self.nodes.iter().all(|it| !it.is_cut_off)
             && self.goals(system).into_iter().all(is_always_reachable)
+    }
+}
+
+/// For each node of a graph, the nodes with an edge to it.
+pub struct Predecessors(Vec<Vec<Id>>);
+
+impl Predecessors {
+    /// Returns for each node whether it can reach a target, or is one.
+    pub fn reaching(&self, is_target: impl Fn(usize) -> bool) -> Vec<bool> {
+        let mut is_marked = vec![false; self.0.len()];
+        for node in (0..self.0.len()).rev() {
+            if !is_marked[node] && is_target(node) {
+                self.mark_from(node, &mut is_marked);
+            }
+        }
+        is_marked
+    }
+
+    /// Marks `target`, and every node that can reach it.
+    pub fn mark_from(&self, target: usize, is_marked: &mut [bool]) {
+        let mut open = vec![target as Id];
+        while let Some(node) = open.pop() {
+            if !std::mem::replace(&mut is_marked[node as usize], true) {
+                open.extend(&self.0[node as usize]);
+            }
+        }
     }
 }

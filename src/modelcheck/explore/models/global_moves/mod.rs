@@ -11,11 +11,12 @@
 //! | `exhaustive`, `reduction` | the system as a state space for the exhaustive search |
 //! | `fairness`, `graph`, `cycles` | runs that end or loop without reaching a goal |
 //! | `trap` | states beyond the exhaustive search that no random choice leaves |
-//! | `unanswered` | runs without faults that end while a handler still waits |
+//! | `deadlock` | waits of a program that no continuation ends |
 //! | `path`, `run` | single runs, and their moves for the random search |
 //! | `replayer`, `replay` | from a trace to a shorter one, and to the actions of an ordinary run |
 
 mod cycles;
+mod deadlock;
 mod exhaustive;
 mod fairness;
 mod graph;
@@ -29,22 +30,22 @@ mod system;
 #[cfg(test)]
 mod tests;
 mod trap;
-mod unanswered;
 mod zone;
 
+pub use deadlock::Deadlock;
 pub(in crate::explore) use exhaustive::GlobalSearch;
-pub use unanswered::find_endless_wait;
 
 use crate::explore::rules::{Rules, UNLIMITED, needs_down_states};
 use crate::explore::{
-    CounterexampleTrace, EpisodeConfig, FaultCounts, ModelChecker, RandomSearchResult, Reductions,
-    SearchStatus, TargetKind,
+    Check, CounterexampleTrace, EpisodeConfig, FaultCounts, Limits, ModelChecker, Obstacle,
+    RandomSearchResult, Reductions, SearchStatus, TargetKind,
 };
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_protocols::own;
 use bivalent_statespace::Progress;
 use bivalent_wire::search::schedule::tuning::{
-    MAX_PROGRAM_OPERATIONS, RANDOM_ROUNDS_FACTOR, WORK_PER_EPISODE_STEP, liveness_bytes,
+    MAX_PROGRAM_OPERATIONS, RANDOM_ROUNDS_FACTOR, STATES_PER_MEMORY_CHECK, WORK_PER_EPISODE_STEP,
+    liveness_bytes,
 };
 use exhaustive::{HAS_CRASH, HAS_TIMEOUT};
 use fairness::{Ending, Trace};
@@ -52,14 +53,6 @@ use path::Path;
 use run::GlobalRun;
 use std::cell::RefCell;
 use system::System;
-
-/// The result of [`ModelChecker::check_fair_runs`].
-pub enum FairRuns {
-    /// Every fair run reaches every goal.
-    Hold,
-    Found(CounterexampleTrace),
-    Unknown,
-}
 
 impl<P: Protocol> ModelChecker<P> {
     /// True if the declared system model has moves that depend on more than one process.
@@ -104,34 +97,67 @@ impl<P: Protocol> ModelChecker<P> {
         }
     }
 
-    /// True if an exhausted search has also proved the liveness properties that it checks.
-    pub fn proves_liveness(&self) -> bool {
-        self.declared.as_ref().is_some_and(|search| search.proves_liveness())
+    /// Returns the result of an exhausted search for the liveness properties that it checks.
+    pub fn liveness(&self) -> Check<CounterexampleTrace> {
+        match self.declared.as_ref().filter(|search| search.is_exhausted) {
+            Some(search) => search.liveness_obstacle().map_or(Check::Proved, Check::GaveUp),
+            None => Check::GaveUp(Obstacle::Resources),
+        }
     }
 
     /// Searches the runs with reliable links and up to `crashes` permanent crashes for one that ends,
     /// or loops fairly, without reaching the goal of a monitor. Gives up if a timeout can fire.
-    pub fn check_fair_runs(start: &RunState<P>, crashes: u8, max_states: usize) -> FairRuns {
+    pub fn check_fair_runs(
+        start: &RunState<P>,
+        crashes: u8,
+        max_states: usize,
+    ) -> Check<CounterexampleTrace> {
         let (budget, max_bytes) =
             (FaultCounts { crashes, ..FaultCounts::NONE }, liveness_bytes(max_states));
         let Some(search) = Self::with_target(start, budget, TargetKind::Nontermination, false)
         else {
-            return FairRuns::Unknown;
+            return Check::GaveUp(Obstacle::NoFairRun);
         };
         let mut search = search.with_memory_limit(max_bytes);
         loop {
             let status = search.advance(max_states.div_ceil(20));
             let Progress { states, bytes, marks, is_halted, .. } = search.progress();
             return match status {
-                SearchStatus::Violation(_) => {
-                    search.declared_counterexample().map_or(FairRuns::Unknown, FairRuns::Found)
-                }
-                _ if marks & HAS_TIMEOUT != 0 || is_halted => FairRuns::Unknown,
+                SearchStatus::Violation(_) => search.refutation(),
+                _ if marks & HAS_TIMEOUT != 0 => Check::GaveUp(Obstacle::CutOff),
+                _ if is_halted => Check::GaveUp(Obstacle::Resources),
                 SearchStatus::InProgress if states < max_states && bytes < max_bytes => continue,
-                SearchStatus::Exhausted if search.proves_liveness() => FairRuns::Hold,
-                _ => FairRuns::Unknown,
+                SearchStatus::InProgress => Check::GaveUp(Obstacle::Resources),
+                SearchStatus::Exhausted => search.liveness(),
             };
         }
+    }
+
+    /// Works like [`Self::check_fair_runs`], but with every kind of fault in `budget`.
+    pub(crate) fn check_goals(
+        start: &RunState<P>,
+        budget: FaultCounts,
+        limits: Limits,
+    ) -> Check<CounterexampleTrace> {
+        let Some(search) = Self::with_target(start, budget, TargetKind::Nontermination, false)
+        else {
+            return Check::GaveUp(Obstacle::NoFairRun);
+        };
+        let mut search = search.with_memory_limit(limits.bytes);
+        search.allow_operations(limits.operations);
+
+        while !search.has_reached(limits) {
+            match search.advance(STATES_PER_MEMORY_CHECK.min(limits.states)) {
+                SearchStatus::InProgress => {}
+                SearchStatus::Violation(_) => return search.refutation(),
+                SearchStatus::Exhausted => return search.liveness(),
+            }
+        }
+        Check::GaveUp(Obstacle::Resources)
+    }
+
+    fn refutation(&mut self) -> Check<CounterexampleTrace> {
+        self.declared_counterexample().map_or(Check::GaveUp(Obstacle::NoReplay), Check::Refuted)
     }
 
     /// Follows one run without faults, and returns a loop at its end that no random choice leaves.

@@ -72,6 +72,19 @@ fn follow_trace<P: Protocol>(
     Some(CounterexampleTrace { trace: replay.trace, property, is_timely: true, kind })
 }
 
+/// Returns the actions that take these moves in an ordinary run, or `None` if it diverges.
+pub fn actions_of<P: Protocol>(
+    start: &RunState<P>,
+    system: &mut System<P>,
+    moves: &[Move],
+) -> Option<Vec<Action<String>>> {
+    Replay::attempts(start).find_map(|mut replay| {
+        let first = system.start.clone();
+        moves.iter().try_fold(first, |state, one| follow(&mut replay, system, &state, *one))?;
+        Some(replay.trace.into_iter().map(|it| it.action).collect())
+    })
+}
+
 /// Returns the ordinary run after these moves, or `None` if it diverges.
 #[cfg(test)]
 pub fn run_after<P: Protocol>(

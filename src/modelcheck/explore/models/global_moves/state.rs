@@ -137,6 +137,15 @@ pub struct Move {
 }
 
 impl Move {
+    /// True if the move is a fault or includes one, so that no run has to take it.
+    pub fn has_fault(self) -> bool {
+        self != self.without_faults()
+            || matches!(
+                self.kind,
+                MoveKind::Crash | MoveKind::BecomeByzantine | MoveKind::Invent(_)
+            )
+    }
+
     /// Returns the move without its forgery, duplicate and crash.
     pub fn without_faults(self) -> Self {
         let kind = match self.kind {

@@ -104,7 +104,8 @@ fn run_round(link: &str, round: SearchRound) -> RoundResult {
     let run = open(link);
     assert_eq!(run.tree().current_run().state().statuses().find(is_violated), None);
     let driver = Driver::new(&run, SearchAssumptions::default());
-    let result = driver.run_search_round(SearchTarget::Violation, round, Language::English);
+    let result =
+        driver.run_search_round(&mut None, SearchTarget::Violation, round, Language::English);
     result.unwrap_or_else(|error| panic!("{}", error.en))
 }
 
@@ -656,6 +657,7 @@ fn large_overlay_is_declined() {
     let run = open("#v1/chord?n=17");
     let round = SearchRound::Exhaustive { faults: BUDGET, most: 1 };
     let driver = Driver::new(&run, SearchAssumptions::default());
-    let result = driver.run_search_round(SearchTarget::Violation, round, Language::English);
+    let result =
+        driver.run_search_round(&mut None, SearchTarget::Violation, round, Language::English);
     assert!(result.is_err_and(|error| error.en.contains("up to 16 nodes")));
 }

@@ -10,7 +10,9 @@ use bivalent_wire::check::{CheckResult, TextCheck};
 use bivalent_wire::property::{NO_ERRORS, describe_difference};
 use bivalent_wire::what_if::{Alternative, JudgedFix};
 use bivalent_wire::words::{Language, join_sentences};
-use bivalent_wire::{DiagnosticView, PropertyStatus, VerdictStatus, say};
+use bivalent_wire::{
+    DiagnosticView, PropertyStatus, SearchSummary, StuckCause, VerdictStatus, say,
+};
 
 const NUMBERS: [&str; 5] = ["None", "One", "Two", "Three", "Four"];
 
@@ -67,10 +69,11 @@ pub fn with_result(
     let Some(figure) = &check.figure else { return check };
 
     let status = match (finding, open_at_its_step(&figure.tracks[0].link)) {
-        (Some(Finding::NoFailure(result, check)), _) if check.deadlock_line > 0 => {
-            of_deadlock(result, line_in_text(resolver, check.deadlock_line), language)
+        (Some(Finding::Stuck(cause)), _) => {
+            let fixes = of_fixes(&figure.files.what_ifs, language).filter(|_| !check.has_more);
+            of_stuck_run(cause, &fixes.unwrap_or_default(), resolver, language)
         }
-        (Some(Finding::NoFailure(result, _)), Some(run)) => {
+        (Some(Finding::NoFailure(result)), Some(run)) => {
             of_search(result, &run, resolver, language)
         }
         (_, Some(mut run)) => {
@@ -90,17 +93,25 @@ fn open_at_its_step(link: &str) -> Option<Box<Session>> {
     open_at_link_step(Link::read(link).ok()?).ok()
 }
 
-/// Describes a deadlock on a `line` of the text. A program that is packed in a link has no line.
-fn of_deadlock(result: &JudgedFix, line: Option<u32>, language: Language) -> Status {
+/// Describes a stuck run. A deadlock gets its line in the text, unless the program is packed in a link.
+fn of_stuck_run(
+    cause: &StuckCause,
+    fixes: &str,
+    resolver: &Resolver,
+    language: Language,
+) -> Status {
+    let SearchSummary { headline, text, .. } = SearchSummary::of_stuck_run(Some(cause), language);
+    let line = cause.deadlock_line.and_then(|line| line_in_text(resolver, line));
     let detail = match line {
         Some(line) => say!(
             language,
             "A task can wait forever for the lock on line {line}.",
             "任务可能在第 {line} 行永远等不到锁。"
         ),
-        None => result.text.clone(),
+        None => text,
     };
-    Status { line, ..Status::new(CheckResult::NotProved, result.headline.clone(), detail) }
+    let detail = join_sentences(&[&detail, fixes], language);
+    Status { line, ..Status::new(CheckResult::NotProved, headline, detail) }
 }
 
 /// Describes a search that has no run to show.

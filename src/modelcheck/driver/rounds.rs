@@ -1,0 +1,197 @@
+//! The exhaustive rounds of the automatic search: single ones, and the turns of a program's proof.
+
+use super::exhaustive::{ExhaustiveSearch, Outcome, Strategy};
+use super::progress::ProgressOptions;
+use super::properties::Evidence;
+use super::query::Query;
+use super::{Driver, report};
+use crate::explore::Limits;
+use bivalent_protocols::own;
+use bivalent_wire::search::schedule::tuning::{
+    DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, OPERATIONS_PER_WORK,
+    SAFETY_TO_LIVENESS_STATE_RATIO, STATES_PER_MEMORY_CHECK, WORK_PER_CALL,
+};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{RoundResult, SearchAssumptions};
+
+/// The proof of a program within one fault budget, between two of its turns.
+pub struct PausedProof {
+    /// All that the search depends on: the run's link, the assumptions, the query and the limits.
+    subject: (String, SearchAssumptions, Query, Limits),
+    search: ExhaustiveSearch,
+    /// The work that the last turn was allowed.
+    allowed_work: u64,
+    /// The states and the work of the search without reduction, once that has given up.
+    earlier: (u64, u64),
+    operations: u64,
+}
+
+impl PausedProof {
+    fn work(&self) -> u64 {
+        self.earlier.1 + self.search.current().work() + self.operations / OPERATIONS_PER_WORK
+    }
+
+    /// Searches until there is an outcome, or the allowed work is done.
+    fn advance(&mut self, driver: &Driver) -> Result<Outcome, Phrase> {
+        let limits = driver.limits;
+        self.search.allow_operations(limits.operations.saturating_sub(self.operations));
+
+        while self.work() < self.allowed_work {
+            let before = own::operation_count();
+            let more = STATES_PER_MEMORY_CHECK.min(limits.states);
+            let outcome = self.search.advance(driver, more)?.outcome;
+            self.operations += own::operation_count() - before;
+            match outcome {
+                Outcome::Running if self.search.current().has_reached(limits) => {
+                    return Ok(Outcome::OutOfMemory);
+                }
+                Outcome::Running => {}
+                outcome => return Ok(outcome),
+            }
+        }
+        Ok(Outcome::Running)
+    }
+
+    fn is_merged(&self) -> bool {
+        self.search.current().reductions().merging
+    }
+}
+
+impl Driver<'_> {
+    pub(super) fn exhaustive_round(
+        &self,
+        query: Query,
+        max_states: usize,
+        language: Language,
+    ) -> Result<RoundResult, Phrase> {
+        let mut search = ExhaustiveSearch::new(self, query, Strategy::Round { max_states })?;
+        let mut outcome = Outcome::Running;
+        for _ in 0..max_states.div_ceil(STATES_PER_MEMORY_CHECK) {
+            outcome = search.advance(self, STATES_PER_MEMORY_CHECK)?.outcome;
+            if !matches!(outcome, Outcome::Running) {
+                break;
+            }
+        }
+        let mut result = self.round_result(&search, &outcome, language);
+        if result.excluded.is_none() {
+            return Ok(result);
+        }
+
+        // The schedule takes a fault without a limit for one that has no effect. That is harmless
+        // only if no larger budget follows.
+        let is_program = self.program().is_some();
+        if is_program && query == self.query(query.sought, DEFAULT_FAULT_BUDGET) {
+            result.excluded = Some(search.covered_faults_without_unmet_limits());
+        }
+
+        // The next checks need the memory.
+        drop(search);
+        if is_program {
+            let limits = self.limits.with_max_states(max_states);
+            let options = ProgressOptions { limits, max_presses: 0, needs_whole_runs: false };
+            self.check_progress(query, options, &mut result, language);
+        } else {
+            let max_states = max_states / SAFETY_TO_LIVENESS_STATE_RATIO;
+            result.besides = self.describe_vacuity(query, max_states, language);
+        }
+        Ok(result)
+    }
+
+    /// Continues the proof in `paused`, or starts one, until it has done `allowed_work` in all.
+    pub(super) fn proof_round(
+        &self,
+        paused: &mut Option<PausedProof>,
+        query: Query,
+        allowed_work: u64,
+        language: Language,
+    ) -> Result<RoundResult, Phrase> {
+        let subject = (self.run.scenario_link().write(), self.assumed, query, self.limits);
+        let start = |max_calls| ExhaustiveSearch::new(self, query, Strategy::Proof { max_calls });
+        let resumed =
+            paused.take().filter(|it| it.subject == subject && it.allowed_work <= allowed_work);
+        let mut proof = match resumed {
+            Some(proof) => PausedProof { allowed_work, ..proof },
+            None => PausedProof {
+                subject,
+                search: start(0)?,
+                allowed_work,
+                earlier: (0, 0),
+                operations: 0,
+            },
+        };
+        let mut outcome = proof.advance(self)?;
+
+        // Merging rarely pays, so it is the last resort, and gets no more work than was spent.
+        let may_merge = !proof.is_merged() && proof.operations < self.limits.operations;
+        if matches!(outcome, Outcome::OutOfMemory) && may_merge {
+            let mut failed = self.round_result(&proof.search, &outcome, language);
+            proof.earlier = (proof.search.states(), proof.search.current().work());
+            drop(proof.search);
+            proof.search = start((proof.earlier.1 / WORK_PER_CALL) as usize)?;
+            if !proof.is_merged() {
+                drop(proof);
+                self.give_up(query, &mut failed, language);
+                return Ok(failed);
+            }
+            outcome = proof.advance(self)?;
+        }
+
+        let mut result = self.round_result(&proof.search, &outcome, language);
+        result.configurations += proof.earlier.0;
+        let covered = proof.search.covered_faults_without_unmet_limits();
+        // A search that has ended frees its memory for the next checks.
+        *paused = matches!(outcome, Outcome::Running).then_some(proof);
+        match outcome {
+            Outcome::Running => {}
+            Outcome::Exhausted => {
+                result.excluded = Some(covered);
+                let options =
+                    ProgressOptions { limits: self.limits, max_presses: 0, needs_whole_runs: true };
+                self.check_progress(query, options, &mut result, language);
+            }
+            Outcome::Found { .. } | Outcome::NeedsStillClocks => {
+                result.gave_up = result.finding.is_none()
+            }
+            Outcome::OutOfMemory => self.give_up(query, &mut result, language),
+        }
+        Ok(result)
+    }
+
+    /// Ends a proof that is too large. A short search may still find a deadlock.
+    fn give_up(&self, query: Query, result: &mut RoundResult, language: Language) {
+        result.gave_up = true;
+        let limits = self.limits.with_max_states(EXHAUSTIVE_SEARCH_LIMITS[0].1 as usize);
+        let options = ProgressOptions { limits, max_presses: 0, needs_whole_runs: true };
+        self.check_locks(query, options, result, language);
+    }
+
+    /// Returns the result of the search for violations.
+    fn round_result(
+        &self,
+        search: &ExhaustiveSearch,
+        outcome: &Outcome,
+        language: Language,
+    ) -> RoundResult {
+        let query = search.query();
+        let mut result = RoundResult {
+            configurations: search.states(),
+            properties: report::property_list(search.current(), language),
+            unreached: self.unreached_handlers(&search.current().reached_handlers()),
+            ..RoundResult::default()
+        };
+        match outcome {
+            Outcome::Found { counterexample, .. } if counterexample.is_timely => {
+                result.sampled = Some(self.possible_faults(search.current(), query));
+                result.finding = Some(self.explain(query.sought, counterexample, language));
+            }
+            Outcome::Found { .. } | Outcome::NeedsStillClocks | Outcome::Running => {}
+            Outcome::OutOfMemory => result.is_full = true,
+            Outcome::Exhausted => {
+                result.excluded = Some(search.covered_faults());
+                result.outcomes = self.property_rows(Evidence::Exhausted(search, 0), language);
+                result.omits_requests = !self.inputs().is_empty();
+            }
+        }
+        result
+    }
+}
