@@ -437,6 +437,16 @@ fn deadlock_gets_a_question_mark_and_its_line() {
 }
 
 #[test]
+fn stuck_run_is_drawn_under_its_fault_and_its_property() {
+    let check = check(include_str!("../programs/checker/announce.py"));
+    assert_eq!((check.result, &*check.headline), (CheckResult::NotProved, "A run can get stuck."));
+    for part in ["p0 crashes", "termination"] {
+        assert!(check.detail.contains(part), "{}", check.detail);
+    }
+    assert!(figure(&check).tracks[0].link.contains("crash.0"));
+}
+
+#[test]
 fn last_step_of_a_deadlock_marks_the_line_that_waits() {
     let program = include_str!("../programs/verdicts/close-under-lock.py").replace("# fix:", "#");
     let check = check(&program);

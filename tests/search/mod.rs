@@ -10,6 +10,7 @@ mod parallel;
 mod portfolio;
 mod program_problems;
 mod program_results;
+mod proofs;
 mod series;
 mod ticks;
 mod valency;
