@@ -8,7 +8,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::gallery::data::catalog_notice;
 use crate::platform::browser;
 use crate::session::SessionHandle;
-use crate::state::{Dialog, LayoutAction, Menu, PageState};
+use crate::state::{Dialog, LayoutAction, Menu, PageState, Tab};
 use crate::texts;
 use bivalent_wire::rules::{Rule, RuleList, RulePart, Switch};
 use bivalent_wire::words::{Language, Phrase, list};
@@ -95,7 +95,7 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
 fn free_play_link(page: &PageContext, view: &RunView) -> Html {
     let algorithm = view.protocol.clone();
     let follow = move |session: &SessionHandle| {
-        session.go_to_free_play(&algorithm);
+        session.go_to_tab(Tab::FreePlay, &algorithm);
         // On a phone, every screen begins with its picture.
         session.when_answered(|session| session.show_rules(true));
     };

@@ -17,7 +17,7 @@ use super::stage::render_network_view;
 use crate::components::data_flow::LineNotes;
 use crate::context::PageContext;
 use crate::platform::browser;
-use crate::state::{IdentityRc, PageState};
+use crate::state::{IdentityRc, PageState, Tab};
 use bivalent_draw::{EventCache, Look};
 use bivalent_wire::RunView;
 use bivalent_wire::presentation::ViewKind;
@@ -105,8 +105,7 @@ impl PanelRenderer<'_> {
             .script()
             .map(|script| LineNotes::new(script, self.view.step, self.page.language))
             .unwrap_or_default();
-        let course = &self.state.course;
-        let has_lesson = course.open_lesson.is_some() || course.suspended_lesson.is_some();
+        let has_lesson = self.state.tab_of_document() == Some(Tab::Lesson);
         // An embed cannot lead to the editor.
         if task.is_none() && !has_lesson && !browser::is_embedded() {
             return Some(html! { <ProgramListing {key} {notes} {program} /> });

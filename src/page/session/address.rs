@@ -3,8 +3,8 @@
 
 use super::{SessionHandle, layout};
 use crate::platform::browser::{self, HistoryEntry};
-use crate::state::Screen;
 use crate::state::address::{self, Address, EXERCISE, LessonAddress, STORY, TAB};
+use crate::state::{Screen, TabAction};
 use bivalent_wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
 
@@ -99,7 +99,7 @@ impl SessionHandle {
         let state = self.state();
         // While a question is open, the URL stays that of the question, so a reload restarts it.
         if state.course.open_question.is_some() {
-            return self.remember_visit(&self.address.shown.borrow());
+            return self.remember_shown_for_tab();
         }
         // The worker is about to hold another document, which must not be saved under this link.
         if self.client.borrow().is_opening_document() {
@@ -107,12 +107,14 @@ impl SessionHandle {
         }
 
         match state.screen {
-            // A story keeps the link that was shared, the editor has its own, and the home page none.
-            Screen::Story | Screen::Editor | Screen::Home | Screen::Embed => return,
+            // A story keeps the link that was shared.
+            Screen::Story => return self.remember_shown_for_tab(),
+            // The editor has its own link, and the home page none.
+            Screen::Editor | Screen::Home | Screen::Embed => return,
             Screen::Lesson => {}
             Screen::Play | Screen::Workbench => {
-                let address = self.address_of_run(link);
-                self.remember_visit(&address);
+                let address = state.address_of_run(link);
+                self.dispatch(TabAction::Remember(address.clone()));
                 if address != *self.address.shown.borrow() {
                     self.replace_address(&address);
                 }
@@ -124,15 +126,9 @@ impl SessionHandle {
         }
     }
 
-    /// Returns the address of the open run on the simple screen or in the workbench.
-    fn address_of_run(&self, link: &str) -> Address {
-        let state = self.state();
-        match state.open_challenge() {
-            // Until the visitor acts, the name says it all.
-            Some(challenge) if challenge.spent == 0 => Address::of_challenge(&challenge.name, ""),
-            Some(challenge) => Address::of_challenge(&challenge.name, link),
-            None => Address::of_link(state.screen, link),
-        }
+    fn remember_shown_for_tab(&self) {
+        let address = self.address.shown.borrow().clone();
+        self.dispatch(TabAction::Remember(address));
     }
 
     /// Writes an address into the current history entry.
@@ -153,21 +149,22 @@ impl SessionHandle {
     /// Adds a history entry for a run that the worker has already opened. Call `save_open_run`
     /// before opening it.
     pub(super) fn push_opened(&self, address: &Address) {
-        self.push_entry(&url_of(address));
+        // Only an arrival opens as a story.
+        self.push_entry(&url_of(address), address.screen == Screen::Story);
     }
 
     /// Adds a history entry for the screen that the open run has just moved to.
     pub(super) fn push_screen_of_run(&self) {
         let state = self.state();
         if state.course.open_question.is_some() {
-            return self.push_entry(&current_url(&[(TAB, address::tab_of(state.screen))]));
+            return self.push_entry(&current_url(&[(TAB, address::tab_of(state.screen))]), false);
         }
-        self.push_opened(&self.address_of_run(&self.current_scenario_url()));
+        self.push_opened(&state.address_of_run(&self.current_scenario_url()));
     }
 
-    fn push_entry(&self, url: &str) {
+    fn push_entry(&self, url: &str, is_arrival: bool) {
         self.next_write();
-        let entry = HistoryEntry { number: self.screen_entry() + 2, is_arrival: false };
+        let entry = HistoryEntry { number: self.screen_entry() + 2, is_arrival };
         self.address.entry.set(entry);
         browser::push_url(url, entry);
         self.remember_address();

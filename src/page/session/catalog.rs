@@ -220,12 +220,8 @@ impl SessionHandle {
         }));
     }
 
-    /// Opens an algorithm's lesson in a new history entry, or returns to the one that the open run
-    /// comes from.
+    /// Opens an algorithm's lesson in a new history entry.
     pub fn go_to_lesson_of(&self, algorithm: &str) {
-        if self.state().course.suspended_lesson.is_some() {
-            return lesson::return_to_lesson(self);
-        }
         let algorithm = algorithm.to_owned();
         self.with_catalog(Box::new(move |session, catalog| {
             let language = session.state().language;

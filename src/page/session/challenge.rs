@@ -195,7 +195,12 @@ impl SessionHandle {
         let Some((challenge, ladder)) = opened else { return };
         let open = |stage| self.dispatch(ChallengeAction::Open(challenge.name.clone(), stage));
 
-        if let Entry::Link(_) = entry {
+        if let Entry::Link(link) = entry {
+            let remembered = self.state().tabs.stage_of(&challenge.name, link);
+            if let Some(stage) = remembered {
+                return open(stage);
+            }
+
             let verdict = challenge.verdict.as_ref();
             let is_win = verdict.is_some_and(|verdict| verdict.is_solved || verdict.is_repaired);
             // Reloading the result of *Show me* must not earn its star.

@@ -307,27 +307,6 @@ pub fn play_section(session: &SessionHandle, section: &LessonSection) {
     });
 }
 
-/// Reopens the suspended lesson, if any, with the run as it is now.
-pub fn return_to_lesson(session: &SessionHandle) {
-    let state = session.state();
-    let Some(reading) = state.course.suspended_lesson.clone() else { return };
-    let beat = reading.section().map_or("", |section| &section.id);
-    let algorithm = reading.algorithm.clone();
-    let part = LessonAddress { algorithm, ..LessonAddress::new(&reading.id, beat) };
-
-    // The tools of the workbench are no moves of a challenge.
-    if reading.has_challenge() {
-        return open_lesson(session, part);
-    }
-
-    session.write_lesson_url(part);
-    // The user may have switched the language in the workbench.
-    reload_in_language(session, state.language, &reading.id);
-    session.dispatch(CourseAction::SetSuspended(None));
-    session.dispatch(CourseAction::SetLesson(reading));
-    session.enter(Screen::Lesson);
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -34,7 +34,6 @@ use self::player::Player;
 pub use self::player::PlayheadListener;
 use self::saved_runs::SavedRuns;
 use self::strikes::{Strikes, struck_item};
-use self::tabs::LastVisits;
 use crate::platform::browser;
 use crate::platform::client::{AnswerCallback, EngineClient, PendingRequest};
 use crate::state::event_log::{EventConsumer, EventFetcher};
@@ -72,7 +71,6 @@ pub struct PageSession {
     strikes: RefCell<Strikes>,
     fetcher: RefCell<EventFetcher>,
     address: UrlState,
-    last_visits: RefCell<LastVisits>,
     /// The branch trees of recent runs, saved in the browser, including that of the open run.
     saved_runs: RefCell<SavedRuns>,
     /// The number of documents that have been opened.
@@ -115,7 +113,6 @@ impl SessionHandle {
             strikes: RefCell::default(),
             fetcher: RefCell::default(),
             address: UrlState::default(),
-            last_visits: RefCell::default(),
             saved_runs: RefCell::new(SavedRuns::load()),
             opened_count: Cell::default(),
             is_taking_over: Cell::default(),

@@ -9,7 +9,7 @@ use crate::state::playback::Sequel;
 use crate::state::worksheet::OpenWorksheet;
 use crate::state::{
     CourseAction, FigureAction, LayoutAction, OpenQuestion, PageAction, PlaybackAction,
-    QuestionStart, Screen,
+    QuestionStart, Screen, TabAction,
 };
 use bivalent_wire::block::{is_bare_program, starts_function};
 use bivalent_wire::fragment::{self, LinkEncoding, LinkFragment};
@@ -354,7 +354,7 @@ impl SessionHandle {
     pub(super) fn leave_run(&self) {
         self.dispatch(PlaybackAction::Leave);
         self.dispatch(FigureAction::Leave);
-        self.dispatch(CourseAction::SetSuspended(None));
+        self.dispatch(TabAction::ForgetOrigin);
         self.dispatch(CourseAction::SetQuestion(None));
         self.dispatch(PageAction::ResetSelection);
     }

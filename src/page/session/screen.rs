@@ -4,7 +4,7 @@ use super::SessionHandle;
 use crate::platform::browser;
 use crate::state::address::EXERCISE;
 use crate::state::outcome::{ends_counterexample, opens_as_story};
-use crate::state::{CourseAction, LayoutAction, PageAction, Screen};
+use crate::state::{LayoutAction, PageAction, Screen, TabAction};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{Answer, Command, RunView, Story};
@@ -68,13 +68,18 @@ impl SessionHandle {
     pub fn move_run_to(&self, screen: Screen) {
         self.pause();
         self.save_open_run();
-        if let Some(reading) = self.state().course.open_lesson.clone() {
-            self.dispatch(CourseAction::SetSuspended(Some(reading)));
+        if screen == Screen::Workbench {
+            self.dispatch(TabAction::MoveToWorkbench);
         }
 
         self.dispatch(LayoutAction::Close);
         self.enter(screen);
         self.push_screen_of_run();
+
+        // A challenge hides messages, timers and verdicts, all of which the workbench must show.
+        if screen == Screen::Workbench && self.state().has_challenge() {
+            self.execute_command(Command::Mend { link: self.current_scenario_url() });
+        }
     }
 
     /// Opens the link of a story's forecast, and plays it from step `start`. Back returns to the story.

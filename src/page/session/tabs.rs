@@ -1,81 +1,25 @@
-//! Opens the tabs *Challenges* and *Free play*, each as the visitor left it.
+//! Opens the tabs of an algorithm, each as the visitor left it.
 
 use super::catalog::OWN_PROTOCOL;
 use super::layout::show_menu;
 use super::{SessionHandle, lesson};
 use crate::state::address::Address;
-use crate::state::{Menu, PageState, Screen, progress};
-use std::collections::BTreeMap;
-
-/// The address that each of the two tabs showed last, by the algorithm's name.
-#[derive(Default)]
-pub(super) struct LastVisits {
-    challenges: BTreeMap<String, Address>,
-    free_play: BTreeMap<String, Address>,
-}
-
-/// The tab that a document belongs to, even while the workbench shows it.
-#[derive(PartialEq)]
-enum Owner {
-    Challenges,
-    FreePlay,
-}
-
-/// Returns `None` for the run of a lesson, and for a document that only the workbench can show.
-fn owner(state: &PageState) -> Option<Owner> {
-    let shows_run = matches!(state.screen, Screen::Play | Screen::Workbench | Screen::Story);
-    if !shows_run || state.course.suspended_lesson.is_some() {
-        None
-    } else if state.has_challenge() || state.course.open_question.is_some() {
-        Some(Owner::Challenges)
-    } else {
-        state.fits_simple_screen().then_some(Owner::FreePlay)
-    }
-}
+use crate::state::{CourseAction, Menu, OpenLesson, Route, Screen, Tab, TabAction, progress};
 
 impl SessionHandle {
-    /// Records the address of the open document as that to which its tab returns.
-    pub(super) fn remember_visit(&self, address: &Address) {
-        let state = self.state();
-        let Some((document, owner)) = state.document.as_ref().zip(owner(&state)) else { return };
-        let algorithm = document.page_name().to_owned();
-        let address = Address { screen: Screen::Play, dialog: None, ..address.clone() };
-
-        let mut visits = self.last_visits.borrow_mut();
-        match owner {
-            Owner::FreePlay => visits.free_play.insert(algorithm, address),
-            // The workbench's address does not name the challenge.
-            Owner::Challenges if state.screen != Screen::Play => None,
-            // After a win, the tab leads on to the first unsolved challenge.
-            Owner::Challenges if state.has_won_challenge() => visits.challenges.remove(&algorithm),
-            Owner::Challenges => visits.challenges.insert(algorithm, address),
-        };
-    }
-
-    /// Shows the visitor's own run of an algorithm, or else its opening.
-    pub fn go_to_free_play(&self, algorithm: &str) {
-        if owner(&self.state()) == Some(Owner::FreePlay) {
-            return self.move_run_to(Screen::Play);
+    /// Shows one of an algorithm's four tabs.
+    pub fn go_to_tab(&self, tab: Tab, algorithm: &str) {
+        let route = self.state().route_to(tab, algorithm);
+        match route {
+            Route::Stay => return,
+            Route::Move(screen) => return self.move_run_to(screen),
+            Route::Resume(reading) => return self.return_to_lesson(reading),
+            Route::Reopen(address) => self.return_to(&address),
+            Route::Begin if tab == Tab::Lesson => self.go_to_lesson_of(algorithm),
+            Route::Begin if tab == Tab::Challenges => self.go_to_first_unsolved(algorithm),
+            Route::Begin => self.go_to_opening(algorithm),
         }
-
-        let last = self.last_visits.borrow().free_play.get(algorithm).cloned();
-        match last {
-            Some(address) => self.return_to(&address),
-            None => self.go_to_opening(algorithm),
-        }
-    }
-
-    /// Shows the challenge or exercise that the visitor has begun, or else the first unsolved one.
-    pub fn go_to_challenges(&self, algorithm: &str) {
-        if owner(&self.state()) == Some(Owner::Challenges) {
-            return self.move_run_to(Screen::Play);
-        }
-
-        let last = self.last_visits.borrow().challenges.get(algorithm).cloned();
-        match last {
-            Some(address) => self.return_to(&address),
-            None => self.go_to_first_unsolved(algorithm),
-        }
+        self.dispatch(TabAction::Switch(tab));
     }
 
     /// Opens an algorithm's first unsolved challenge or, if it has no challenges, exercise.
@@ -107,6 +51,16 @@ impl SessionHandle {
                 lesson::go_to_exercise(&session, name);
             }
         });
+    }
+
+    /// Shows the workbench's run in the lesson that it comes from.
+    fn return_to_lesson(&self, reading: OpenLesson) {
+        self.write_lesson_url(reading.address());
+        // The user may have switched the language in the workbench.
+        lesson::reload_in_language(self, self.state().language, &reading.id);
+        self.dispatch(TabAction::ForgetOrigin);
+        self.dispatch(CourseAction::SetLesson(reading));
+        self.enter(Screen::Lesson);
     }
 
     fn return_to(&self, address: &Address) {

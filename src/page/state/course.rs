@@ -11,8 +11,6 @@ use std::collections::BTreeMap;
 #[derive(Clone, Default, PartialEq)]
 pub struct CourseState {
     pub open_lesson: Option<OpenLesson>,
-    /// The lesson whose run the workbench shows, and to which the user can return.
-    pub suspended_lesson: Option<OpenLesson>,
     /// The question or task contained in the opened URL.
     pub open_question: Option<OpenQuestion>,
     /// The worksheet that contains the open question.
@@ -23,8 +21,6 @@ pub struct CourseState {
 pub enum CourseAction {
     /// Opens a lesson. Entering another screen closes it.
     SetLesson(OpenLesson),
-    /// Sets or forgets the lesson to which the workbench can return.
-    SetSuspended(Option<OpenLesson>),
     /// Changes the progress within the current lesson section.
     Progress(fn(&mut SectionProgress)),
     /// Stores the loaded lesson and its saved answers, by section index.
@@ -82,7 +78,6 @@ impl CourseState {
     pub(super) fn apply(&mut self, action: CourseAction) {
         match action {
             CourseAction::SetLesson(reading) => self.open_lesson = Some(reading),
-            CourseAction::SetSuspended(reading) => self.suspended_lesson = reading,
             CourseAction::Progress(change) => {
                 self.open_lesson.iter_mut().for_each(|reading| change(&mut reading.progress))
             }

@@ -28,6 +28,7 @@ mod rules;
 mod screen;
 mod search;
 mod selection;
+mod tabs;
 pub mod worksheet;
 
 pub use self::challenge::{ChallengeAction, ChallengeStage, ChallengeState};
@@ -48,6 +49,7 @@ pub use self::rules::RulesLayout;
 pub use self::screen::Screen;
 pub use self::search::{SearchGoal, SearchRequest, SearchState, SearchStatus};
 pub use self::selection::{PropertyHighlight, SelectionAction, SelectionState, direct_action};
+pub use self::tabs::{Route, Tab, TabAction, TabState};
 use crate::manual::ManualPage;
 use crate::platform::browser;
 use crate::platform::theme::Theme;
@@ -99,6 +101,7 @@ pub struct PageState {
     pub figure: FigureState,
     pub editor: EditorState,
     pub navigation: NavigationState,
+    pub tabs: TabState,
     /// The catalogue of built-in protocols and scenarios, once loaded.
     pub gallery: Option<IdentityRc<Gallery>>,
     /// The events of the run that have been fetched.
@@ -133,6 +136,7 @@ pub enum PageAction {
     Game(GameAction),
     Figure(FigureAction),
     Editor(EditorAction),
+    Tabs(TabAction),
     /// Sets a new view of the run, and applies the changes to its event log.
     View(IdentityRc<RunView>, Option<LogUpdate>),
     /// Applies the worker's response about the overlay network.
@@ -459,7 +463,12 @@ impl Reducible for PageState {
             }
             PageAction::Editor(action) => state.editor.apply(action),
             PageAction::SetTheme(theme) => state.theme = theme,
+            PageAction::Tabs(action) => state.apply_tab_action(action),
         }
+        if let Some((before, now)) = self.document.as_ref().zip(state.document.as_ref()) {
+            state.tabs.follow_link(before.scenario_url(), now.scenario_url());
+        }
+
         // Yew skips rendering if the reducer returns the same `Rc`.
         if state == *self { self } else { Rc::new(state) }
     }

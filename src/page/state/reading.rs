@@ -1,6 +1,7 @@
 //! The open lesson and the position in it.
 
 use super::PageState;
+use super::address::LessonAddress;
 use bivalent_wire::catalog::Algorithm;
 use bivalent_wire::{ChallengeView, IdentityRc, Lesson, LessonSection};
 use std::collections::BTreeMap;
@@ -50,6 +51,12 @@ impl OpenLesson {
     /// Returns the current section, once the lesson is loaded.
     pub fn section(&self) -> Option<&LessonSection> {
         self.lesson.as_ref()?.beats.get(self.beat)
+    }
+
+    /// Returns the address of the current section.
+    pub fn address(&self) -> LessonAddress {
+        let beat = self.section().map_or("", |section| &section.id);
+        LessonAddress { algorithm: self.algorithm.clone(), ..LessonAddress::new(&self.id, beat) }
     }
 
     /// True if a challenge supplies the current section's run and task.

@@ -5,3 +5,4 @@ mod modes;
 mod narration;
 mod outcomes;
 mod playback;
+mod tabs;

@@ -7,7 +7,6 @@ mod tools;
 
 pub use self::place::{Place, heading};
 
-use self::place::Tab;
 use crate::components::{HomeLink, Popover, icons, labelled, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::stars::ladder_stars;
@@ -18,7 +17,7 @@ use crate::rules::RULES;
 use crate::search::find_counterexample;
 use crate::session::SessionHandle;
 use crate::session::layout::show_menu;
-use crate::state::{Dialog, Document, LayoutAction, Menu, PageState, Screen};
+use crate::state::{Dialog, Document, LayoutAction, Menu, PageState, Screen, Tab};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;

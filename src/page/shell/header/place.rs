@@ -2,7 +2,7 @@
 
 use crate::platform::browser;
 use crate::session::catalog::OWN_PROTOCOL;
-use crate::state::{Document, Menu, PageState, Screen};
+use crate::state::{Document, Menu, PageState, Screen, Tab};
 use crate::texts;
 use bivalent_wire::catalog::Algorithm;
 use bivalent_wire::words::Phrase;
@@ -10,19 +10,6 @@ use bivalent_wire::{Ladder, phrase, say};
 
 const COUNTEREXAMPLE: Phrase = phrase!("Counterexample", "反例");
 const HISTORIES: Phrase = phrase!("Linearizability", "线性一致性");
-
-/// A tab of the header.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tab {
-    Lesson,
-    Challenges,
-    FreePlay,
-    Workbench,
-    Cases,
-    Lessons,
-    Editor,
-    Manual,
-}
 
 impl Tab {
     const OF_ALGORITHM: [Self; 4] =
@@ -67,7 +54,7 @@ pub struct Place {
 
 impl Place {
     pub fn of(state: &PageState) -> Self {
-        let current = current_tab(state);
+        let current = state.shown_tab();
         let is_outside = matches!(state.screen, Screen::Home | Screen::Editor);
         let Some(document) = state.document.as_ref().filter(|_| !is_outside) else {
             let tabs: &[Tab] =
@@ -87,6 +74,9 @@ impl Place {
             None if document.ladder_with_page().is_some() && state.open_challenge().is_some() => {
                 (algorithm_title(state, document), document.page_name(), document.page_name())
             }
+            None if let Some(Algorithm { title, name, .. }) = state.page_of_origin() => {
+                (&**title, &**name, document.protocol_name())
+            }
             None => {
                 (algorithm_title(state, document), document.page_name(), document.protocol_name())
             }
@@ -96,7 +86,8 @@ impl Place {
         for tab in Tab::OF_ALGORITHM {
             // An address may ask for an empty list, which then says so.
             let is_open = tab.list().is_some() && tab.list() == state.layout.menu();
-            if is_open || Some(tab) == current || place.has_content(tab, state) {
+            let has_document = Some(tab) == state.tab_of_document();
+            if is_open || has_document || place.has_content(tab, state) {
                 place.tabs.push(tab);
             }
         }
@@ -125,14 +116,9 @@ impl Place {
             Tab::Lesson => {
                 // Most algorithms have a lesson, so the tab does not wait for the catalog.
                 let Some(catalog) = &state.navigation.catalog else { return true };
-                let has_own =
-                    catalog.algorithm(&self.algorithm).is_some_and(|it| !it.lessons.is_empty());
-                has_own || state.course.suspended_lesson.is_some()
+                catalog.algorithm(&self.algorithm).is_some_and(|it| !it.lessons.is_empty())
             }
-            Tab::Challenges => {
-                let has_question = state.course.open_question.is_some();
-                has_question || self.ladder(state).is_some() || self.has_exercises(state)
-            }
+            Tab::Challenges => self.ladder(state).is_some() || self.has_exercises(state),
             Tab::FreePlay => self.has_free_play(state),
             _ => true,
         }
@@ -147,18 +133,6 @@ impl Place {
         let is_written =
             state.run_view().is_some_and(|it| it.program.is_some() || it.trace.is_some());
         !is_written && self.algorithm != OWN_PROTOCOL
-    }
-}
-
-fn current_tab(state: &PageState) -> Option<Tab> {
-    let has_goal = state.open_challenge().is_some() || state.course.open_question.is_some();
-    match state.screen {
-        Screen::Home | Screen::Embed => None,
-        Screen::Editor => Some(Tab::Editor),
-        Screen::Lesson => Some(Tab::Lesson),
-        Screen::Play if has_goal => Some(Tab::Challenges),
-        Screen::Play | Screen::Story if state.fits_simple_screen() => Some(Tab::FreePlay),
-        Screen::Play | Screen::Story | Screen::Workbench => Some(Tab::Workbench),
     }
 }
 

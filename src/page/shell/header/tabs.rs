@@ -1,7 +1,7 @@
 //! The header's tabs: the links to screens, and the lists that open below a tab.
 
 use super::HeaderProps;
-use super::place::{Place, Tab};
+use super::place::Place;
 use crate::context::{PageContext, use_page_context};
 use crate::course::exercises::AlgorithmExercises;
 use crate::gallery::lessons::AlgorithmLessons;
@@ -10,7 +10,7 @@ use crate::gallery::switcher::{CASES_ADDRESS, intercept_click};
 use crate::manual::ManualPage;
 use crate::session::SessionHandle;
 use crate::session::catalog::OWN_PROTOCOL;
-use crate::state::{ChallengeState, Dialog, LayoutAction, Menu, PageState, Screen};
+use crate::state::{ChallengeState, Dialog, LayoutAction, Menu, PageState, Tab};
 use crate::texts;
 use bivalent_wire::{Ladder, LadderStep};
 use yew::prelude::*;
@@ -87,19 +87,13 @@ pub fn link(page: &PageContext, props: &HeaderProps, tab: Tab) -> Html {
 }
 
 fn follow(session: &SessionHandle, tab: Tab, algorithm: &str) {
-    let state = session.state();
     session.dispatch(LayoutAction::Close);
-    // The tab of a story makes its run the reader's own.
-    if Place::of(&state).current == Some(tab) && !state.is_story() {
-        return;
-    }
-
     match tab {
-        Tab::Lesson => session.go_to_lesson_of(algorithm),
-        Tab::Challenges => session.go_to_challenges(algorithm),
-        Tab::FreePlay => session.go_to_free_play(algorithm),
-        Tab::Workbench => session.move_run_to(Screen::Workbench),
+        Tab::Lesson | Tab::Challenges | Tab::FreePlay | Tab::Workbench => {
+            session.go_to_tab(tab, algorithm);
+        }
         Tab::Lessons => session.dispatch(LayoutAction::OpenDialog(Dialog::Lessons)),
+        Tab::Editor if session.state().shown_tab() == Some(tab) => {}
         Tab::Editor => session.go_to_algorithm(OWN_PROTOCOL),
         Tab::Cases | Tab::Manual => {}
     }
