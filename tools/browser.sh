@@ -15,5 +15,10 @@ export BIVALENT=${BIVALENT:-$(cargo_output dev)/bivalent}
 # Unoptimized WebAssembly is many times slower.
 export BIVALENT_PATIENCE_MS=${BIVALENT_PATIENCE_MS:-120000}
 
-need_browsers all
+# Most files use only Chromium. A pattern may select such tests in any file.
+if [ -z "${2:-}" ] && grep -qwE 'firefox|WebKitWebDriver' "$file"; then
+    need_browsers all
+else
+    need_browsers more
+fi
 node --test --test-reporter=spec ${2:+"--test-name-pattern=$2"} "$file"

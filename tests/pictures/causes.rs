@@ -21,6 +21,11 @@ const STORM: &str = "storm=20&loss=150";
 const PARTITION: &str =
     "#v1/raft?do=62:split.3-4;ask.3.command.3;114:ask.2.command.5;145:join&at=190";
 
+/// Derives a small number from a text, so that adding a run changes no other.
+fn number_of(text: &str) -> u32 {
+    text.bytes().fold(0, |number, byte| (number * 31 + u32::from(byte)) % 997)
+}
+
 /// Returns every built-in scenario, and random runs of every protocol, each with its last step.
 fn runs() -> Vec<(String, u32)> {
     let faults =
@@ -29,7 +34,7 @@ fn runs() -> Vec<(String, u32)> {
     for protocol in gallery(English).protocols.into_iter().filter(|it| it.name != "diagram") {
         runs.extend(protocol.scenarios.into_iter().map(|it| (it.link, it.until.min(MAX_STEPS))));
         for faults in faults {
-            let seed = runs.len() as u32;
+            let seed = number_of(&format!("{} {faults}", protocol.name));
             runs.push((
                 format!("#v1/{}?n=5&seed={seed}&{faults}", protocol.name),
                 10 + seed * 7 % 50,
@@ -90,9 +95,8 @@ fn assert_crosses(picture: &DiagramPicture, link: &str) -> usize {
 #[test]
 fn every_run_has_its_causes_crosses_and_labels() {
     let (mut crosses, mut faults) = (0, Vec::new());
-    for ((link, end), language) in
-        sample(runs().into_iter().zip([English, Chinese].into_iter().cycle()))
-    {
+    for (link, end) in sample(runs()) {
+        let language = if number_of(&link).is_multiple_of(2) { English } else { Chinese };
         let mut session = open(&link).expect(&link);
         session.seek(end);
         let run =

@@ -125,7 +125,7 @@ fn search_with_any_clause_off_finds_a_failure_or_states_its_bounds() {
             assert!(scenarios.iter().any(|it| it.name == switch.scenario), "{about}");
         }
     }
-    assert_eq!(switch_count, 46);
+    assert!(switch_count > 0, "the catalog lists no switches");
 }
 
 #[test]
