@@ -47,6 +47,30 @@ fn truncated_link_gives_one_plain_warning() {
 }
 
 #[test]
+fn link_survives_its_sentence_html_escapes_and_tracking_parameters() {
+    let links = [
+        LINK.to_owned(),
+        format!("{LINK}&d=5f3c"),
+        format!("{LINK}&fig-view=stage,grid"),
+        "#v1/paxos".to_owned(),
+        packed(),
+    ];
+    let endings =
+        ["", ".", ").", "。很好", "%E3%80%82%E5%BE%88", "&utm_source=x", "?utm_source=x&fbclid=y"];
+    for link in links {
+        let sent = Link::read(&link).expect(&link).scenario;
+        for received in endings.map(|ending| format!("{link}{ending}")) {
+            for received in [received.replace('&', "&amp;"), received] {
+                assert!(Link::read(&received).expect(&received).scenario == sent, "{received}");
+            }
+        }
+    }
+
+    let titled = Link::read(&format!("{LINK}&fig-title=好。Done.")).expect("a good link");
+    assert_eq!(titled.scenario.figure.title.as_deref(), Some("好。Done."));
+}
+
+#[test]
 fn unreadable_field_is_ignored() {
     let mut session =
         salvaged(&LINK.replace("seed=7", "seed=seven")).expect("something can be shown");

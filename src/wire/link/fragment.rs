@@ -11,7 +11,8 @@
 //! network (`overlay/open/link.rs`). Only the page reads the question (`question/`). A link is
 //! untrusted input: its size is limited, it is never evaluated, and parsing never panics.
 
-use crate::course::question::{unescaped, without_question};
+use super::transit::as_written;
+use crate::course::question::without_question;
 use crate::figure::FigureError;
 use crate::overlay_size::MAX_SMALL_NODES;
 use crate::words::{Language, LocalizedError, Phrase, clip};
@@ -103,7 +104,7 @@ impl LinkFragment {
         if names_assignment(text) {
             return Err(FragmentError::NeedsApp);
         }
-        let fragment = unescaped(text);
+        let fragment = as_written(text);
         let fragment = after_hash(&fragment);
         let (version, rest) = fragment.split_once('/').ok_or(FragmentError::NotALink)?;
         match version {
@@ -124,7 +125,7 @@ impl LinkFragment {
         if text.len() > MAX_LENGTH {
             return None;
         }
-        let fragment = unescaped(text);
+        let fragment = as_written(text);
         let fragment = after_hash(&fragment);
         let (version, rest) = fragment.split_once('/')?;
         // A link from a future version may still begin with fields that this version understands.

@@ -5,4 +5,5 @@ pub mod fenced_block;
 pub mod figure;
 pub mod fragment;
 pub mod snippet;
+pub(crate) mod transit;
 pub mod what_if;

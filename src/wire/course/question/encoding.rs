@@ -19,10 +19,9 @@ use super::{
     AnswerKey, MAX_QUESTION_TEXT, OPTION_COUNT_RANGE, Question, QuestionError, QuestionKind,
     Submission, TaskRestrictions, TaskSpec,
 };
+use crate::link::transit::as_written;
 use crate::{AnswerOption, FaultBudget};
 use base64ct::{Base64UrlUnpadded, Encoding};
-use percent_encoding::percent_decode_str;
-use std::borrow::Cow;
 
 /// The separator between a scenario URL and the question appended to it.
 pub(super) const QUESTION_SEPARATOR: &str = "&ask=";
@@ -39,15 +38,6 @@ impl Submission {
         let start = without_question(&start).replace(char::is_control, "");
         let [by, answer] = [by, answer].map(|text| sanitize_line(&text).unwrap_or_default());
         Self { start, by, answer }
-    }
-}
-
-/// Undoes the percent-encoding that some programs apply to the `/`, `?` and `=` of a URL.
-pub(crate) fn unescaped(link: &str) -> Cow<'_, str> {
-    let fragment = link.rsplit('#').next().unwrap_or_default();
-    match fragment.contains('/') {
-        true => Cow::Borrowed(link),
-        false => percent_decode_str(link).decode_utf8().unwrap_or(Cow::Borrowed(link)),
     }
 }
 
@@ -191,7 +181,7 @@ impl Question {
     /// # Errors
     /// Returns an error if the question is malformed or truncated.
     pub fn of_link(link: &str) -> Result<Option<Self>, QuestionError> {
-        let link = unescaped(link);
+        let link = as_written(link);
         let question = split_question(&link).map(|(_, text)| Self::read(text).ok_or(QuestionError));
         question.transpose()
     }

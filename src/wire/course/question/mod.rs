@@ -5,7 +5,6 @@ mod marking;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use encoding::unescaped;
 pub use encoding::without_question;
 
 use crate::words::LocalizedError;
