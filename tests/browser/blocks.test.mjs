@@ -221,6 +221,16 @@ test("blocks give the command's figures from one download, change their height o
   assert.equal((await history.boundingBox()).height, expected[1][0]);
 });
 
+test("a linked heading stays in place while the blocks above it load", async (t) => {
+  const body = `${SHAPES.hugo(BLOCK).repeat(4)}<h2 id="end">End</h2>${"<p>More</p>".repeat(60)}`;
+  const { open } = await weblog(t, { body, script: true });
+  const page = await open("#end");
+  await page.locator("bivalent-run .plays").first().waitFor();
+  await page.locator("[data-pending]").first().waitFor({ state: "detached" });
+  const { y } = await page.locator("#end").boundingBox();
+  assert.ok(Math.abs(y) < 2, `the heading is at ${y}`);
+});
+
 test("a script can call a block at once, and one that cannot be recorded opens in the engine", async (t) => {
   const body = `${"<br>".repeat(400)}${[BLOCK, "#v1/paxos?n=3\nview: code"].map(SHAPES.hugo).join("")}`;
   const { open, asked } = await weblog(t, { body, script: true });

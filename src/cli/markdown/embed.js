@@ -90,10 +90,13 @@
       width: 100% !important; max-width: var(--width) !important; margin-block: 16px !important;
       font: 16px/1.5 system-ui, sans-serif !important; white-space: normal !important;
     }
-    /* Until a block is recorded, its element lies over the page's code, so that the height changes only once. */
+    /* Until a block is recorded, its element takes no room, so that the height changes only once. It stays in
+       the flow, because a browser stops anchoring the scroll position when an element enters the flow. */
     :host([data-block][data-pending]) {
-      position: absolute !important; inset: 0 !important; margin: 0 !important; overflow: hidden !important; pointer-events: none !important;
+      height: 0 !important; margin: 0 !important; overflow: hidden !important; container-type: normal !important;
     }
+    /* The progress bar lies over the page's code. */
+    :host([data-pending]) .place { position: static; }
     :host([data-pending]) progress { top: 20px; }
     :host([data-block][data-pending]) slot, slot > svg { display: none; }
     pre { padding: 1em; border-radius: 14px; background: #8882; white-space: pre-wrap; overflow-wrap: anywhere; margin: 0; }
@@ -702,7 +705,8 @@
       for (const observer of this.#observers) observer.disconnect();
       const observe = (rootMargin, changed) => {
         const observer = new IntersectionObserver((entries) => changed(entries.at(-1).isIntersecting), { rootMargin });
-        observer.observe(this);
+        // A pending element has no height, and follows the code that the reader sees.
+        observer.observe((this.hasAttribute("data-pending") && this.parentElement) || this);
         return observer;
       };
       if (this.#isBlock && !this.#recording) {

@@ -77,8 +77,8 @@ impl Place {
                 "把这段代码粘贴到文章里。每个页面只需要一行脚本。"
             ),
             Self::Files => phrase!(
-                "Unpack the download among your site's static files, and paste these lines into the post. Hexo: use `source/`, and set `skip_render: [figures/**, bivalent/**]`. Hugo: use `static/`, and set `markup.goldmark.renderer.unsafe = true`.",
-                "把下载的文件解压到网站的静态文件目录，再把这几行粘贴到文章里。Hexo：放入 `source/`，并设置 `skip_render: [figures/**, bivalent/**]`。Hugo：放入 `static/`，并设置 `markup.goldmark.renderer.unsafe = true`。"
+                "Unpack the download among your site's static files, and paste these lines into the post. Hexo: use `source/`, and set `skip_render: [figures/**, bivalent/**]`. Hugo: use `static/`, and set `markup.goldmark.renderer.unsafe = true`. VitePress: delete the script tag, and follow the guide.",
+                "把下载的文件解压到网站的静态文件目录，再把这几行粘贴到文章里。Hexo：放入 `source/`，并设置 `skip_render: [figures/**, bivalent/**]`。Hugo：放入 `static/`，并设置 `markup.goldmark.renderer.unsafe = true`。VitePress：删去 script 标签，再按指南配置。"
             ),
         }
     }

@@ -137,7 +137,8 @@ pub fn iframe(address: &str, title: &str, width: &str, height: u32) -> String {
     let [address, title, width] = [address, title, width].map(escape);
     format!(
         "<iframe src=\"{address}\" title=\"{title}\" width=\"{width}\" \
-         height=\"{height}\" frameborder=\"0\" loading=\"lazy\"></iframe>"
+         height=\"{height}\" frameborder=\"0\" loading=\"lazy\" \
+         allow=\"clipboard-write; fullscreen\"></iframe>"
     )
 }
 
