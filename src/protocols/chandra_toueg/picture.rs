@@ -243,7 +243,7 @@ pub fn grid<'a>(
     grid.key = vec![
         (GridSymbol::Cell(CellForm::Tentative), say!(language, "Adopts the proposal", "采纳提议")),
         (GridSymbol::Quorum, say!(language, "Majority", "多数派")),
-        (GridSymbol::Link, say!(language, "The newest estimate wins", "最新的估计值胜出")),
+        (GridSymbol::Link, say!(language, "Estimate that is proposed", "被提议的估计值")),
     ];
     grid
 }

@@ -131,10 +131,7 @@ pub fn grid(
                 false => say!(language, "Quorum", "法定人数"),
             },
         ),
-        (
-            GridSymbol::Link,
-            say!(language, "The vote of the highest ballot wins", "轮次最高的投票胜出"),
-        ),
+        (GridSymbol::Link, say!(language, "Vote that the proposer adopts", "提案者采纳的投票")),
     ];
     grid
 }
