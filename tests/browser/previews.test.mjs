@@ -76,6 +76,7 @@ test("such a page opens the playground, and the share sheet leads to it", async 
   const scenario = new URL(page.url()).hash;
   await page.goto(`${url}previews/lesson-clocks.en.html`);
   await page.locator(".lesson-beat h1").waitFor();
+  assert.ok((await sharedText(page)).startsWith(`${url}previews/lesson-clocks.en.html?lesson=clocks`));
   const sharing = await open(`?lang=en${scenario}`);
   await sharing.locator('[data-process="0"]').waitFor();
   await sharing.evaluate(() => bivalent.command({ intervene: { act: "crash.1" } }));

@@ -58,7 +58,7 @@ test("a run, a history and an overlay have embed code, and a local address start
   }
 });
 
-test("a lesson and an exercise are shared as themselves until the reader acts", async (t) => {
+test("a lesson is shared as itself, and so is an exercise until the reader acts", async (t) => {
   const { open } = await chromium(t);
   for (const address of ["?lesson=paxos&beat=majority", "?exercise=one-late-message"]) {
     const page = await open(address, { reducedMotion: "reduce" });
@@ -70,10 +70,38 @@ test("a lesson and an exercise are shared as themselves until the reader acts", 
     await closeShare(page);
 
     await page.evaluate(() => bivalent.command({ intervene: { act: "crash.1" } }));
+    const omitsMoves = (await openShare(page)).getByLabel("without my moves");
+    assert.equal(await omitsMoves.isChecked(), address.includes("lesson"));
+    await omitsMoves.uncheck();
     assert.match(await sharedText(page), /#v1\/.*crash\.1/);
-    await page.getByLabel("without my moves").check();
+    await omitsMoves.check();
     assert.ok((await sharedText(page)).endsWith(address));
     await page.release();
+  }
+});
+
+test("the figure of a win has the screen's heading and conclusion, and so has its link", async (t) => {
+  const { open } = await chromium(t);
+  const options = { reducedMotion: "reduce", simple: true };
+  const letters = (text) => text.replace(/<[^>]*>|&#?\w+;|\W/g, "");
+  for (const address of ["?lesson=log&beat=behind", "?exercise=history-stale-read"]) {
+    const page = await open(address, options);
+    await page.locator(".card-picture").first().waitFor();
+    const heading = await page.locator("main h1").textContent();
+    const { headline } = await page.evaluate(async () => {
+      const { view, lab } = await bivalent.command("solve");
+      return (view ?? lab).challenge.verdict;
+    });
+
+    await (await openShare(page, "Picture", "SVG")).locator("img").waitFor();
+    const poster = letters((await download(page)).bytes.toString());
+    for (const text of [heading, headline]) assert.ok(poster.includes(letters(text)), text);
+
+    await (await openShare(page)).getByLabel("without my moves").uncheck();
+    const { search, hash } = new URL(await sharedText(page));
+    const reader = await open(search + hash, options);
+    await reader.locator(".story :is(.sentence, .screen-about)", { hasText: headline }).waitFor();
+    assert.equal(letters(await reader.locator(".story h1").textContent()), letters(heading));
   }
 });
 
@@ -238,6 +266,7 @@ test("an opening is shared with its headline and pictures, and opens on the card
   await sender.locator(".share-terms", { hasText: "Readers can watch the run." }).waitFor();
   await until(async () => (await sender.getByLabel("Title").inputValue()) === screen.promise, "the headline");
 
+  assert.match(await sharedText(sender, "Link", "Phases only"), /fig-view=phases/);
   const reader = await open(new URL(await sharedText(sender, "Link", "Sequence diagram")).hash, options);
   await reader.locator(".story h1", { hasText: screen.promise }).waitFor();
   await reader.locator(".card-picture:only-child .story-picture > svg").waitFor();

@@ -116,9 +116,11 @@ fn shared_figure(editor: &EditorState, check: &Check, language: Language) -> Sha
 
     let current = check.current_figure();
     let what_if = current.and_then(|figure| figure.tracks.get(what_if_index(editor, figure)? + 1));
+    let link = AttrValue::from(finished.map(|figure| figure.link.clone()).unwrap_or_default());
     SharedFigure {
         title: current.map_or_else(|| title(&editor.text, language), |it| it.title.clone()).into(),
-        link: finished.map(|figure| figure.link.clone()).unwrap_or_default().into(),
+        pictured: link.clone(),
+        link,
         block: editor.text.clone(),
         files,
         what_if: what_if.map(|track| (track.link.clone().into(), track.poster.clone())),

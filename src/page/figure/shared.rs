@@ -27,7 +27,8 @@ pub fn use_shared_link(state: &PageState, link: String) -> SharedLink {
     let is_told = run.is_some_and(|run| ends_counterexample(run) || opens_as_story(run));
     let is_story = state.course.open_question.is_none() && (figure.tells_a_story() || is_told);
 
-    let has_title = run.is_some_and(|run| is_story || run.scenario.is_some());
+    let has_title =
+        run.is_some_and(|run| is_story || run.scenario.is_some() || Story::has_actions(run));
     let told_link = has_title.then(|| link.clone());
     let page = &use_page_context();
     let story = use_story(page, told_link, run.and_then(|run| last_step(run, &figure)));

@@ -21,6 +21,8 @@ pub struct SharedFigure {
     pub title: AttrValue,
     /// The link that opens the figure. It is empty while the editor has none.
     pub link: AttrValue,
+    /// The link from which its pictures are drawn. That of a question has a title too.
+    pub pictured: AttrValue,
     /// The text of its block.
     pub block: AttrValue,
     pub files: Recorded,
@@ -39,7 +41,7 @@ impl SharedFigure {
     pub(super) fn shown(&self) -> (AttrValue, Option<&ExportedFile>) {
         match &self.what_if {
             Some((link, poster)) => (link.clone(), Some(poster)),
-            None => (self.link.clone(), self.recorded().map(|files| &files.poster)),
+            None => (self.pictured.clone(), self.recorded().map(|files| &files.poster)),
         }
     }
 
@@ -81,11 +83,11 @@ impl SharedFigure {
 
     /// Returns the Markdown for a GIF of the run that is shown.
     pub(super) fn markdown_for(&self, gif: &ExportedFile) -> String {
-        let (link, _) = self.shown();
+        let link = self.what_if.as_ref().map_or(&self.link, |(link, _)| link);
         let name = gif.name.trim_end_matches(".gif").to_owned();
         let recording = self.recorded().map(|files| Recording { name, ..Recording::from(files) });
         self.code(|snippet| {
-            Snippet { link: &link, recording: recording.as_ref(), ..snippet }.markdown("gif")
+            Snippet { link, recording: recording.as_ref(), ..snippet }.markdown("gif")
         })
     }
 }

@@ -5,6 +5,7 @@
 
 mod animation;
 mod archive;
+mod assignment;
 mod content;
 mod data;
 mod document;
@@ -143,7 +144,8 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
             <>{ content }</>
             if TABS[*open].0 != Tab::Data {
                 <div class="share-pictures">
-                    { props.pictures.clone() }
+                    // The link and the iframe of a task open it with its own pictures.
+                    if props.task.is_none() || TABS[*open].0 == Tab::Picture { { props.pictures.clone() } }
                     if let Some(notice) = props.notice { <p class="share-notice">{ notice.say(language) }</p> }
                 </div>
             }

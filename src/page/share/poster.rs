@@ -3,9 +3,11 @@
 use super::download::chip;
 use super::figure::Recorded;
 use crate::platform::files;
-use bivalent_wire::figure::MAX_TITLE_CHARS;
-use bivalent_wire::phrase;
+use crate::state::tab_title;
+use bivalent_wire::figure::{FigureViews, MAX_TITLE_CHARS};
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{RunView, phrase, say};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -31,12 +33,26 @@ pub fn poster(recorded: &Recorded, caption: Html, language: Language) -> Html {
     }
 }
 
-/// Renders the choice between the screen's pictures and the sequence diagram.
-pub fn picture_choice(wants_diagram: &UseStateHandle<bool>, language: Language) -> Html {
+/// Renders the choice between the screen's pictures, the second of them, and the sequence diagram.
+pub fn picture_choice(
+    on_screen: FigureViews,
+    run: &RunView,
+    only: &UseStateHandle<Option<ViewKind>>,
+    language: Language,
+) -> Html {
+    if on_screen == FigureViews::from(ViewKind::Diagram) {
+        return Html::default();
+    }
+
+    let second = on_screen.second.filter(|second| *second != ViewKind::Diagram).map(|second| {
+        let title = tab_title(second, run, language);
+        chip(&say!(language, "{title} only", "仅{title}"), only, Some(second))
+    });
     html! {
         <div class="chips" role="group" aria-label={PICTURES.say(language)}>
-            { chip(AS_ON_SCREEN.say(language), wants_diagram, false) }
-            { chip(DIAGRAM.say(language), wants_diagram, true) }
+            { chip(AS_ON_SCREEN.say(language), only, None) }
+            { second }
+            { chip(DIAGRAM.say(language), only, Some(ViewKind::Diagram)) }
         </div>
     }
 }

@@ -1,6 +1,7 @@
-//! What the author changes about a shared figure: its title and its views.
+//! What the author changes about a shared figure: its title, views and captions.
 
 use crate::platform::browser;
+use bivalent_wire::StepNote;
 use bivalent_wire::block::Block;
 use bivalent_wire::figure::{FigureViews, MAX_TITLE_CHARS};
 use bivalent_wire::words::Language;
@@ -16,12 +17,13 @@ const TYPING_PAUSE_MS: i32 = 400;
 pub struct Presentation {
     pub title: Option<String>,
     pub views: Option<FigureViews>,
+    pub captions: Option<Vec<StepNote>>,
 }
 
 impl Presentation {
     /// Returns the title that the text of the title's field stands for, unless it is blank.
     pub fn title_of(typed: &str) -> Option<String> {
-        let title: String = typed.trim().chars().take(MAX_TITLE_CHARS).collect();
+        let title = shortened(typed.trim(), MAX_TITLE_CHARS);
         (!title.is_empty()).then_some(title)
     }
 
@@ -35,9 +37,20 @@ impl Presentation {
         if let Some(views) = self.views {
             block.figure.set_views(views);
         }
+        if let Some(captions) = &self.captions {
+            block.figure.captions.clone_from(captions);
+        }
         block.figure.title = self.title.clone().or(block.figure.title.take());
         block.link()
     }
+}
+
+/// Limits a text to `most` characters, with an ellipsis if it has more.
+pub fn shortened(text: &str, most: usize) -> String {
+    if text.chars().count() <= most {
+        return text.to_owned();
+    }
+    text.chars().take(most - 1).chain(['…']).collect()
 }
 
 /// Returns true once the title has stayed the same for a moment. Each recording starts a worker.

@@ -7,7 +7,7 @@ use crate::platform::client::WorkerConnection;
 use crate::session::SessionHandle;
 use crate::state::address::EXERCISE;
 use crate::state::outcome::challenge_in;
-use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{Language, Phrase, join_sentences};
 use bivalent_wire::{Answer, Command, Ladder, phrase, say};
 use yew::prelude::*;
 
@@ -46,26 +46,28 @@ impl StoryChallenge {
 /// What the judge of a challenge says about a story's run.
 #[derive(Default, PartialEq)]
 struct Judgement {
-    is_win: bool,
+    /// The sentences that explain the win, if the run is one.
+    conclusion: Option<String>,
     /// The sentences of the sender's moves, if the run also has steps that set the challenge's scene.
     own_moves: Vec<String>,
 }
 
 impl Judgement {
-    fn of(answer: &Answer) -> Self {
+    fn of(answer: &Answer, language: Language) -> Self {
         let Some(challenge) = challenge_in(answer) else { return Self::default() };
         let (step, acted) = match answer {
             Answer::View(view) => (view.step, &view.screen.acted[..]),
             _ => (0, &[][..]),
         };
 
-        let is_win = challenge.verdict.as_ref().is_some_and(|it| it.is_solved && it.step <= step);
+        let win = challenge.verdict.as_ref().filter(|it| it.is_solved && it.step <= step);
+        let conclusion = win.map(|win| join_sentences(&[&win.headline, &win.text], language));
         let listed = if challenge.start > 0 { acted } else { &[] };
-        Self { is_win, own_moves: listed.iter().map(|action| action.text.clone()).collect() }
+        Self { conclusion, own_moves: listed.iter().map(|action| action.text.clone()).collect() }
     }
 }
 
-/// The line that says whose moves a story shows, and whether they solve the challenge.
+/// The line that says whose moves a story shows, and how they solve the challenge.
 #[component]
 pub fn Attribution(challenge: &StoryChallenge) -> Html {
     let language = use_page_context().language;
@@ -73,16 +75,19 @@ pub fn Attribution(challenge: &StoryChallenge) -> Html {
     let set_judgement = judgement.setter();
 
     // Another worker judges the run, so that the open one has no challenge, and earns no star.
-    use_effect_with((challenge.ladder.name.clone(), challenge.index), move |(ladder, index)| {
-        let link = Some(browser::url_fragment());
-        let judge = Command::Challenge { ladder: ladder.clone(), index: *index as u32, link };
-        let engine = WorkerConnection::for_commands(language, vec![judge], move |answer| {
-            if let Ok(answer) = answer {
-                set_judgement.set(Judgement::of(&answer));
-            }
-        });
-        move || drop(engine)
-    });
+    use_effect_with(
+        (challenge.ladder.name.clone(), challenge.index, language),
+        move |(ladder, index, _)| {
+            let link = Some(browser::url_fragment());
+            let judge = Command::Challenge { ladder: ladder.clone(), index: *index as u32, link };
+            let engine = WorkerConnection::for_commands(language, vec![judge], move |answer| {
+                if let Ok(answer) = answer {
+                    set_judgement.set(Judgement::of(&answer, language));
+                }
+            });
+            move || drop(engine)
+        },
+    );
 
     let goal = challenge.title().trim_end_matches(['.', '。']);
     let moves = judgement.own_moves.join(language.gap());
@@ -99,6 +104,9 @@ pub fn Attribution(challenge: &StoryChallenge) -> Html {
     let result =
         say!(language, "They solve the challenge “{goal}”.", "这些操作完成了挑战“{goal}”。");
     html! {
-        <p class="screen-about">{ whose }if judgement.is_win { { language.gap() }{ result } }</p>
+        <p class="screen-about">
+            { whose }
+            if let Some(conclusion) = &judgement.conclusion { { language.gap() }{ result }{ language.gap() }{ conclusion } }
+        </p>
     }
 }

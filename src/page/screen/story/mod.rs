@@ -63,7 +63,9 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     let challenge = StoryChallenge::addressed(page);
     let (title, about) = match &challenge {
         // The title of a history would call it the reader's own.
-        Some(challenge) if !is_run => (challenge.title().to_owned(), String::new()),
+        Some(challenge) if !is_run => {
+            (figure.title.clone().unwrap_or_else(|| challenge.title().to_owned()), String::new())
+        }
         _ => heading(state, &figure),
     };
     use_tab_title(Some(format!("{title} · Bivalent")));
