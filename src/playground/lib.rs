@@ -4,6 +4,7 @@
 //! [`Document`] is whichever of the three a scenario link (a URL) opens, and [`Session`] is an open
 //! run with its model checker. The [`worker`] serves the page's commands.
 
+mod bits;
 mod course;
 mod error;
 pub mod export;

@@ -4,6 +4,7 @@
 //! Its responses depend only on the requests, so it is tested natively. The transport (the
 //! browser's `postMessage`) lives elsewhere.
 
+use crate::bits::offer_bits;
 use crate::challenge::{Challenge, HistoryChallenge};
 use crate::export::{Rasterizer, export, export_history, export_overlay, link_svg, session_svg};
 use crate::notation::block::TextChecker;
@@ -70,7 +71,15 @@ impl Worker {
         let Request { id, command, lacks } = request;
         let before = lacks.and_then(|_| self.log_identity());
         let answer = execute(self, command);
-        let answer = answer.unwrap_or_else(|message| Answer::Error { message });
+        let mut answer = answer.unwrap_or_else(|message| Answer::Error { message });
+
+        // A session's views are also recorded, and so have no buttons unless a challenge adds them.
+        if let Answer::View(view) | Answer::Ran { view, .. } = &mut answer
+            && view.challenge.is_none()
+        {
+            offer_bits(view, self.language);
+        }
+
         let shows_run = matches!(answer, Answer::View(_) | Answer::Ran { .. });
         let news = lacks.filter(|_| shows_run).and_then(|lacks| self.log_update(before, lacks));
         Response { id, answer, news }

@@ -231,6 +231,17 @@ test("a linked heading stays in place while the blocks above it load", async (t)
   assert.ok(Math.abs(y) < 2, `the heading is at ${y}`);
 });
 
+test("the reader of a bit flip's figure flips bits by clicking them", async (t) => {
+  const body = SHAPES.hugo("#v1/memory?n=3&protection=ecc&do=ask.0.flip.6&at=4&fig-view=grid,stage");
+  const { open } = await weblog(t, { body, script: true });
+  const run = (await open("", { reducedMotion: "reduce" })).locator("bivalent-run");
+  await player(run).getByRole("button", { name: "Try it yourself" }).click();
+  const engine = run.frameLocator(".there .engine");
+  await engine.getByText("Click a bit to flip it.").waitFor();
+  await engine.getByRole("button", { name: "Flip bit 3 of p1" }).click();
+  await until(() => run.evaluate(async (it) => (await it.view()).link.includes("ask.1.flip.3")), "the flip");
+});
+
 test("a script can call a block at once, and one that cannot be recorded opens in the engine", async (t) => {
   const body = `${"<br>".repeat(400)}${[BLOCK, "#v1/paxos?n=3\nview: code"].map(SHAPES.hugo).join("")}`;
   const { open, asked } = await weblog(t, { body, script: true });

@@ -36,6 +36,7 @@ const SEND_HINT: Phrase = phrase!(
     "Drag from one line to another to send a message.",
     "从一条线拖到另一条线，即可发送消息。"
 );
+const BIT_HINT: Phrase = phrase!("Click a bit to flip it.", "点击一个比特，即可翻转它。");
 const TRACE_HINT: Phrase =
     phrase!("Drag an arrowhead to delay its message.", "拖动箭头的尖端，可以延迟这条消息。");
 
@@ -142,8 +143,12 @@ fn sentence(embed: &EmbedContext<'_>, view: &RunView, captions: &[StepNote]) -> 
 fn invitation(embed: &EmbedContext<'_>, view: &RunView) -> Option<Html> {
     let invitation = embed.state.figure.invitation.as_ref()?;
     let language = embed.state.language;
+    let grid = view.grid.iter().filter(|_| own_views(embed, view).contains(ViewKind::Grid));
+    let mut cells = grid.flat_map(|grid| &grid.groups).flat_map(|group| &group.cells);
     let hint = if view.trace.is_some() {
         TRACE_HINT
+    } else if cells.any(|cell| cell.click.is_some()) {
+        BIT_HINT
     } else if view.screen.pictures == [ViewKind::Diagram] {
         SEND_HINT
     } else if invitation.offers.is_empty() {

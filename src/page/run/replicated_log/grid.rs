@@ -122,13 +122,14 @@ pub fn Grid(props: &GridProps) -> Html {
     let room = use_node_ref();
     let size = use_element_size(&room);
     let session = page.session.clone();
-    let onclick = props.has_menus.then_some(move |event: MouseEvent| {
+    let has_menus = props.has_menus;
+    let onclick = move |event: MouseEvent| {
         if let Some(act) = cell_action(&event) {
             session.apply_action_text(act);
-        } else if let Some(id) = clicked_replica(&event) {
+        } else if has_menus && let Some(id) = clicked_replica(&event) {
             click_process(&session, id, &event);
         }
-    });
+    };
     let session = page.session.clone();
     let onkeydown = move |event: KeyboardEvent| _ = handle_key(&session, &event);
     let session = page.session.clone();

@@ -71,8 +71,14 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
     let places = picture.message_positions(picture.start_playhead());
     let delivers = picture.view.challenge.as_ref().is_some_and(ChallengeView::is_stepped)
         && picture.viewport.is_simple;
+    // A challenge has no menus, so the Tab key skips messages on which it allows no move.
+    let challenge = picture.view.challenge.as_ref().filter(|_| picture.viewport.is_simple);
+    let has_moves = challenge.is_none_or(|it| {
+        delivers || it.gestures.contains(&Gesture::Drop) || it.gestures.contains(&Gesture::Lie)
+    });
     let draw = |one: &MessageToken| {
-        let is_entry = entry.is_some_and(|entry| entry.message_index == one.message_index);
+        let is_entry =
+            has_moves && entry.is_some_and(|entry| entry.message_index == one.message_index);
         let MessageView { id, to, .. } = &messages[one.message_index];
         let is_struck = highlights.struck.contains(&Selection::Message(id.clone()));
         let (is_delivered, is_dropped) = (is_struck && delivers, is_struck && !delivers);

@@ -2,13 +2,14 @@
 
 use super::Challenge;
 use super::attempt::Attempt;
+use crate::bits::offer_bits;
 use bivalent_history::ConsistencyModel;
 use bivalent_history::lab::HistoryEditor;
 use bivalent_protocols::parts;
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ChallengeView, Gesture, PropertyStatus, Proposal, RunView, say};
+use bivalent_wire::{ChallengeView, Gesture, PropertyStatus, RunView, say};
 
 impl Challenge {
     /// Makes a view show the challenge's pictures, and hides how its start came about.
@@ -19,7 +20,9 @@ impl Challenge {
 
         // Only the full engine has the challenges that need these.
         if parts::own::PART.is_linked() {
-            offer_bits(view, language);
+            if view.challenge.as_ref().is_some_and(|challenge| challenge.accepts(Gesture::Bit)) {
+                offer_bits(view, language);
+            }
             add_history(view, language);
             fit_log(view);
         }
@@ -103,27 +106,6 @@ impl Challenge {
                 if is_unchanged { 0 } else { loss.count.saturating_sub(earlier.count).max(1) };
         }
         view.losses.retain(|loss| loss.count > 0);
-    }
-}
-
-/// Lets a click flip each bit of the memory's grid, whose columns are headed by the bits' positions.
-fn offer_bits(view: &mut RunView, language: Language) {
-    if !view.challenge.as_ref().is_some_and(|challenge| challenge.accepts(Gesture::Bit)) {
-        return;
-    }
-
-    for group in view.grid.iter_mut().flat_map(|grid| &mut grid.groups) {
-        for cell in &mut group.cells {
-            let Ok(bit) = group.columns[cell.column as usize].parse::<u32>() else { continue };
-            let (id, value) = (cell.process, &cell.text);
-            let label = say!(
-                language,
-                "Flip bit {bit} of p{id}, which is {value}",
-                "翻转 p{id} 的第 {bit} 位，它现在是 {value}"
-            );
-            let act = format!("ask.{id}.flip.{bit}");
-            cell.click = Some(Box::new(Proposal { label, act, step: view.step }));
-        }
     }
 }
 
