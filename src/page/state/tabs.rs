@@ -211,7 +211,8 @@ impl PageState {
     fn origin_for_workbench(&self) -> Origin {
         let Some(document) = &self.document else { return Origin::Evident };
         let link = document.scenario_url();
-        let run = BorrowedRun { link: link.clone(), algorithm: document.page_name().to_owned() };
+        let algorithm = self.lesson_subject().map_or(document.page_name(), |it| it.name.as_str());
+        let run = BorrowedRun { link: link.clone(), algorithm: algorithm.to_owned() };
 
         match &self.course.open_lesson {
             Some(reading) => Origin::Lesson(reading.clone(), run),
