@@ -8,7 +8,7 @@ use bivalent::run::Protocol;
 use bivalent::session::{self, Session};
 use bivalent::wire::figure::Figure;
 use bivalent::wire::what_if::{Alternative, Invitation, WhatIf, WhatIfCommand};
-use bivalent::wire::{Answer, Command, FileContent, VerdictStatus};
+use bivalent::wire::{Answer, Command, FileContent, OutcomeKind, VerdictStatus};
 use bivalent::words::Language::English;
 use bivalent::worker::Worker;
 use bivalent_testing::sample;
@@ -171,6 +171,41 @@ fn an_offer_changes_the_result_and_says_how() {
     assert!(differences.contains(&"The transaction aborts"), "{offers:?}");
     // No fault breaks the clock condition.
     assert_eq!(invite("#v1/lamport?n=3", 12).offers, []);
+}
+
+#[test]
+fn an_offer_promises_only_the_outcome_that_the_reader_gets() {
+    let two_leaders = "#v1/raft?schedule=async&commands=0&bug=votes-survive&no-op=off\
+        &name=votes-survive&do=fire.0-1;next.0-1;next.1-1;fire.0-2;next.0-6;next.2-1;fire.4-1;\
+        fire.4-2;next.4-6;next.1-2;next.4-8;next.3-1";
+    let mut count = 0;
+    for (link, end) in [
+        ("#v1/pbft?n=6&clients=2&name=opening&do=turn.0.equivocate", 51),
+        (two_leaders, 12),
+        ("#v1/raft?name=opening", 31),
+        ("#v1/commit?n=3", 8),
+    ] {
+        for offer in invite(link, end).offers {
+            let (mut worker, _) = open(link);
+            ask(&mut worker, Command::WhatIf(WhatIfCommand::Rewind { step: offer.step }));
+            let acted = run(ask(&mut worker, Command::Intervene { act: offer.act.clone() }));
+            let step = acted.outcome.as_ref().expect("an outcome").step;
+            let shown = run(ask(&mut worker, Command::Seek { step }));
+            let outcome = shown.outcome.as_ref().expect("an outcome");
+
+            let (promise, told) = (&offer.difference, outcome.text(English));
+            let about = format!("{}: {promise} / {told}", offer.label);
+            if outcome.is_forecast {
+                assert!(told.contains(promise), "{about}");
+            } else if let Some(leader) = promise.strip_suffix(" takes over") {
+                assert!(told.contains(leader), "{about}");
+            } else if promise == "The violation does not occur" {
+                assert_ne!(outcome.kind, OutcomeKind::Violated, "{about}");
+            }
+            count += 1;
+        }
+    }
+    assert!(count >= 4, "{count} offers");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Compares how two runs end if they are left alone.
+//! Compares the outcome of a change to a run with how the original ends.
 
 use super::analysis::Analysis;
 use super::cursor::Cursor;
@@ -25,7 +25,8 @@ pub struct RunResult {
 impl RunResult {
     fn of(analysis: &Analysis) -> Self {
         let (kind, end) = (analysis.kind, &analysis.trial.cursor);
-        let is_served = kind == OutcomeKind::Survived;
+        let is_served =
+            matches!(kind, OutcomeKind::Survived | OutcomeKind::Unchanged | OutcomeKind::TooLate);
         let has_leader = is_served && end.goal.replaces_leaders();
         let lookup = analysis.trial.lookup.iter().filter(|_| is_served);
         Self {
@@ -35,7 +36,7 @@ impl RunResult {
                 OutcomeKind::Stalled | OutcomeKind::Partial | OutcomeKind::Blocked
             ),
             decided: end.decided_value().filter(|_| is_served && end.goal.purpose.decides_once()),
-            leader: end.leader().filter(|_| has_leader).map(|leader| leader.process),
+            leader: analysis.shown.leader().filter(|_| has_leader).map(|leader| leader.process),
             route: lookup
                 .flat_map(|lookup| &lookup.trace.hops)
                 .map(|(_, to)| ProcessId(*to))
@@ -50,20 +51,31 @@ impl OpenRun {
         RunResult::of(&self.continuation())
     }
 
-    /// Says how the run's result differs from `original`, if it does.
+    /// Says how the outcome that the run's reader is told differs from `original`, if it does.
     pub fn difference_from(&self, original: &RunResult, language: Language) -> Option<String> {
-        let analysis = self.continuation();
+        // The outcome may assume a request, which alone must not make the difference.
+        if self.result() == *original {
+            return None;
+        }
+
+        let analysis = self.analysis()?;
         let result = RunResult::of(&analysis);
+        let wording = Wording::new(self, &analysis, language);
+        let old_leader = analysis.old_leader.map(|leader| leader.process);
         let is_fine = |result: &RunResult| !result.is_violated && !result.is_waiting;
         let are_both_fine = is_fine(original) && is_fine(&result);
         let replaced = original.decided.filter(|_| self.protocol().goal_text().names_value());
-        let summary = || Wording::new(self, &analysis, language).clause();
+        let summary = || wording.clause();
         let clause = match result.leader {
             _ if result == *original => return None,
+            _ if !wording.is_fact_at(analysis.step()) => {
+                wording.forecast(&Cursor::at(self, analysis.step())).headline
+            }
             _ if original.is_violated && is_fine(&result) => {
                 Clause::new(say!(language, "the violation does not occur", "不再违反性质"))
             }
             _ if !are_both_fine => summary()?,
+            Some(leader) if Some(leader) == old_leader => return None,
             Some(leader) => takeover(leader, language),
             None if !result.route.is_empty() => {
                 let route = list(language, &result.route);
