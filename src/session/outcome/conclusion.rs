@@ -30,8 +30,28 @@ impl OpenRun {
 
         match is_last && is_small && !is_captioned {
             true => self.conclusion(view, language),
-            false => self.failure_of(view, language),
+            false => self.failure_of(view, language).or_else(|| self.stall(view, language)),
         }
+    }
+
+    /// Returns the verdict at the end of a scenario that makes no progress because a clause is off.
+    fn stall(&self, view: &RunView, language: Language) -> Option<Outcome> {
+        let script = &view.script;
+        let is_prepared = script.is_built_in && script.length > 0 && view.off_rule.is_some();
+        let is_beyond = view.step > script.length && self.is_where_author_stopped();
+        if !is_prepared || !(view.step == script.length || is_beyond) {
+            return None;
+        }
+
+        let analysis = self.continuation_after(view.step);
+        if analysis.kind != OutcomeKind::Stalled {
+            return None;
+        }
+
+        let Outcome { kind, headline, reason, .. } =
+            Wording::new(self, &analysis, language).outcome(false);
+        let (headline, reason) = (self.with_names(headline), self.with_names(reason));
+        Some(Outcome { kind, headline, reason, step: view.step, ..Outcome::default() })
     }
 
     /// Says what the run of `view` has come to: a violation, an obstacle, or what it has achieved.
