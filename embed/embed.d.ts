@@ -2881,6 +2881,8 @@ export interface RunDifference {
   other: string;
   /** The parameters that the other run has changed, with their values there. */
   settings: Array<[string, string]>;
+  /** True if the moves are those of a scenario or a counterexample, and not the user's. */
+  is_scripted: boolean;
 }
 
 /** Statistics of an interval of virtual time. */

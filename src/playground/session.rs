@@ -297,7 +297,11 @@ impl Session {
         is_on: bool,
     ) -> Result<(), RunError> {
         self.exploration = None;
-        self.run.switch(settings, is_on)
+        if self.is_attempt() {
+            self.run.switch(settings, is_on)
+        } else {
+            self.run.switch_in_free_play(settings, is_on)
+        }
     }
 
     /// Moves to the next use of a rule. Returns false if the run does not use it.

@@ -27,6 +27,7 @@ mod saved;
 mod script;
 mod stored_keys;
 mod switch;
+mod timely;
 mod trace;
 mod until;
 mod view;

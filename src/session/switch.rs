@@ -4,9 +4,10 @@
 use crate::describe::event_view;
 use crate::failure::Failure;
 use crate::run::OpenRun;
+use crate::timely::TIMELY;
 use crate::view::rules::rules_at_current_step;
 use bivalent_engine::check::VerdictStatus;
-use bivalent_engine::run::{Protocol, RunError, RunTree, Scenario, TimeMachine};
+use bivalent_engine::run::{BranchCause, Protocol, RunError, RunTree, Scenario, TimeMachine};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::RunDifference;
 use bivalent_wire::rules::Settings;
@@ -27,9 +28,11 @@ pub(crate) struct Comparison {
     settings: Settings,
     difference: Option<FirstDifference>,
     replay: Option<Replay>,
+    /// True if the moves are not the user's.
+    is_scripted: bool,
 }
 
-/// The replay of a prepared run, in which the user has only restored a rule.
+/// The replay of a prepared run or a counterexample, in which the user has only restored a rule.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Replay {
     /// The step at which the rule matters.
@@ -60,32 +63,105 @@ impl OpenRun {
     /// # Errors
     /// Returns an error that names the parameter and its allowed values. The run is then unchanged.
     pub fn switch(&mut self, settings: &[(String, String)], is_on: bool) -> Result<(), RunError> {
-        let pairs: Vec<_> = settings.iter().map(|(name, value)| (&**name, &**value)).collect();
-        let Some(((parameter, value), others)) = pairs.split_last() else { return Ok(()) };
+        if is_on {
+            self.restore(settings, !self.has_own_action(), false)
+        } else {
+            set_all(&mut self.tree, settings)
+        }
+    }
 
-        let before = self.scenario().clone();
-        let is_scripted = !self.has_own_action();
-        let monitors = self.tree.current_run().state().monitors();
+    /// Like [`Self::switch`], but leaves nothing behind that only a bug or a script has needed.
+    ///
+    /// # Errors
+    /// The same as for [`Self::switch`].
+    pub fn switch_in_free_play(
+        &mut self,
+        settings: &[(String, String)],
+        is_on: bool,
+    ) -> Result<(), RunError> {
+        let has_moves = self.has_own_action();
         let violation = self.failure(VerdictStatus::Violated);
-        let violation = violation.map(|it| (monitors[it.property].name(), self.current_step()));
-        self.tree.set_parameters(others, parameter, value)?;
-        if !is_on {
+
+        // Moves and a failure can only be replayed with the settings under which they happened.
+        let is_replay = has_moves || (is_on && violation.is_some_and(|it| it.step > 0));
+        let reset = if is_replay { Settings::new() } else { self.reset_of_implied(settings) };
+        if !is_on || !reset.is_empty() {
+            return set_all(&mut self.tree, &[&reset, settings].concat());
+        }
+
+        // A search may have continued the user's moves.
+        let is_found = violation.is_some()
+            && !self.has_acted()
+            && (self.performed().is_none() || self.has_scripted_order());
+        self.restore(settings, !has_moves || is_found, self.has_asynchronous_script())
+    }
+
+    /// Returns the opening's values of the parameters that came with a bug which `settings` replace.
+    fn reset_of_implied(&self, settings: &[(String, String)]) -> Settings {
+        let Some(opening) = self.original_opening() else { return Settings::new() };
+        let original = |name: &str| match name {
+            "n" => Some(opening.processes.to_string()),
+            _ => opening.settings.all_values().find(|it| it.0.name == name).map(|it| it.1),
+        };
+
+        let mut bugs = self.scenario().settings.bug_settings();
+        bugs.retain(|(parameter, _)| settings.iter().any(|(name, _)| name == parameter));
+        bugs.iter()
+            .flat_map(|(parameter, bug)| self.protocol().implied_settings(parameter, bug))
+            .filter_map(|(name, _)| Some(((*name).to_owned(), original(name)?)))
+            .collect()
+    }
+
+    /// Restarts the run with a rule restored, and compares the two. With `ends_asynchrony`, messages
+    /// become timely once the moves are over and the rule has mattered.
+    fn restore(
+        &mut self,
+        settings: &[(String, String)],
+        is_scripted: bool,
+        ends_asynchrony: bool,
+    ) -> Result<(), RunError> {
+        if settings.is_empty() {
             return Ok(());
         }
 
-        let without = TimeMachine::new(*self.protocol(), &before)?;
-        let with = TimeMachine::new(*self.protocol(), self.scenario())?;
+        let (protocol, before) = (*self.protocol(), Scenario { at: 0, ..self.scenario().clone() });
+        let monitors = self.tree.current_run().state().monitors();
+        let violation = self.failure(VerdictStatus::Violated);
+        let violation = violation.map(|it| (monitors[it.property].name(), self.current_step()));
+
+        let mut copy = RunTree::new(protocol, before.clone(), Vec::new())?;
+        set_all(&mut copy, settings)?;
+        let mut scenario = copy.current_branch().scenario.clone();
+
+        let without = TimeMachine::new(protocol, &before)?;
+        let with = TimeMachine::new(protocol, &scenario)?;
+        let difference = first_difference(with, without, compare_from(&protocol, &before));
+
+        if ends_asynchrony && scenario.interventions.iter().all(|it| it.action != TIMELY) {
+            let last_move = scenario.interventions.last().map_or(0, |last| last.step);
+            let end = last_move.max(difference.as_ref().map_or(0, |it| it.step));
+            scenario.intervene(end + 1, TIMELY);
+            self.tree.branch_to(scenario, copy.current_branch().cause.clone(), 0)?;
+        } else {
+            set_all(&mut self.tree, settings)?;
+        }
+
         let changed = before.settings.non_default_values();
-        let restored = changed.filter(|(name, _)| pairs.iter().any(|(set, _)| set == name));
-        let difference = first_difference(with, without, compare_from(self.protocol(), &before));
+        let restored = changed.filter(|(name, _)| settings.iter().any(|(set, _)| set == name));
         let replay = difference.as_ref().map(|it| Replay { difference: it.step, violation });
         self.comparison = Some(Comparison {
             branch: self.tree.current_branch().id,
             settings: restored.map(|(name, value)| (name.to_owned(), value)).collect(),
             difference,
             replay: replay.filter(|_| is_scripted),
+            is_scripted,
         });
         Ok(())
+    }
+
+    /// True if the user's last change was to a switch or a setting, and not a move in the run.
+    pub(crate) fn has_just_restarted(&self) -> bool {
+        matches!(self.tree.current_branch().cause, BranchCause::Set { .. }) && !self.has_acted()
     }
 
     fn current_comparison(&self) -> Option<&Comparison> {
@@ -108,6 +184,7 @@ impl OpenRun {
             step: first.map(|first| first.step),
             other: other.unwrap_or_default(),
             settings: comparison.settings.clone(),
+            is_scripted: comparison.is_scripted,
         })
     }
 
@@ -134,13 +211,14 @@ impl OpenRun {
     /// same property fails.
     fn recurs_with_rule(&self, failure: Failure) -> Option<bool> {
         let settings = self.restoring_settings();
-        let pairs: Vec<_> = settings.iter().map(|(name, value)| (&**name, &**value)).collect();
-        let ((parameter, value), others) = pairs.split_last()?;
+        if settings.is_empty() {
+            return None;
+        }
 
         let mut scenario = Scenario { at: 0, ..self.scenario().clone() };
         scenario.interventions.retain(|intervention| intervention.step <= failure.step);
         let mut replay = RunTree::new(*self.protocol(), scenario, Vec::new()).ok()?;
-        replay.set_parameters(others, parameter, value).ok()?;
+        set_all(&mut replay, &settings).ok()?;
         replay.current_run_mut().seek(failure.step + FAILURE_DELAY);
 
         let property = self.tree.current_run().state().monitors()[failure.property].name();
@@ -175,6 +253,13 @@ impl OpenRun {
         let found = next.or_else(|| find_use(&mut run, key, 0, now.min(HORIZON)));
         found.inspect(|step| self.seek(*step)).is_some()
     }
+}
+
+/// Restarts a run with these settings, in one new branch.
+fn set_all(tree: &mut RunTree<AnyProtocol>, settings: &[(String, String)]) -> Result<(), RunError> {
+    let pairs: Vec<_> = settings.iter().map(|(name, value)| (&**name, &**value)).collect();
+    let Some(((parameter, value), others)) = pairs.split_last() else { return Ok(()) };
+    tree.set_parameters(others, parameter, value)
 }
 
 /// Returns the first step from `first` to `last` that uses a rule.

@@ -141,6 +141,9 @@ pub fn describe_action<P: ProtocolText>(
                 "{p} 变慢：收发的消息多用 {ms} 毫秒",
             )
         }
+        Action::SetSchedule(Schedule::Timed) => {
+            say!(language, "from now on, messages are timely", "从现在起，消息都能及时送达")
+        }
         Action::SetSchedule(to) => {
             let to = describe_schedule(*to, language);
             say!(language, "from now on the schedule is {to}", "从现在起，调度方式为{to}")

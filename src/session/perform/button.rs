@@ -97,7 +97,11 @@ impl OpenRun {
 }
 
 impl Draft {
-    pub(super) fn press(&mut self, button: &ButtonSpec) -> Result<(), PerformError> {
+    pub(super) fn press(
+        &mut self,
+        button: &ButtonSpec,
+        keeps_deliveries: bool,
+    ) -> Result<(), PerformError> {
         if let ([(ADD_NODE, id)], Some(space)) = (button.settings, self.run.id_space()) {
             return self.add_node(button, &space, id);
         }
@@ -110,7 +114,7 @@ impl Draft {
         }
         let templates: Vec<&str> = button.actions.split_terminator(';').collect();
         let Some(first) = templates.first() else { return Ok(()) };
-        self.go_to_moment(button, first)?;
+        self.go_to_moment(button, first, keeps_deliveries)?;
         for (index, template) in templates.iter().enumerate() {
             self.run.play_until(|run| run.fill(template).is_ok());
             let action: Action = self.run.fill(template)?.parse().map_err(RunError::from)?;
@@ -159,7 +163,12 @@ impl Draft {
 
     /// Plays on to the button's moment, or rewinds a protocol that decides once if it has passed.
     /// If the moment never comes, the button acts as soon as it can.
-    fn go_to_moment(&mut self, button: &ButtonSpec, action: &str) -> Result<(), RunError> {
+    fn go_to_moment(
+        &mut self,
+        button: &ButtonSpec,
+        action: &str,
+        keeps_deliveries: bool,
+    ) -> Result<(), RunError> {
         let is_ready = |run: &OpenRun| run.is_at(button.moment) && run.fill(action).is_ok();
         let is_in_time = |run: &OpenRun| button.moment == Moment::Chosen || !run.has_chosen();
 
@@ -167,9 +176,18 @@ impl Draft {
         let awaits_choice = button.moment == Moment::Chosen && !self.run.has_chosen();
         let may_rewind =
             !self.is_replayed && button.kind != ActionKind::Repair && self.run.decides_once();
+        let is_right = |run: &OpenRun| is_ready(run) && is_in_time(run);
         if awaits_choice || !may_rewind {
             self.run.play_until(is_ready);
-        } else if !self.run.play_until(|run| is_ready(run) && is_in_time(run)) {
+            return Ok(());
+        }
+        if self.run.play_until(is_right) {
+            return Ok(());
+        }
+
+        if keeps_deliveries && let Some(earlier) = self.back_to_last(is_right)? {
+            *self = earlier;
+        } else {
             *self = self.replayed(self.run.scenario().clone())?;
             self.run.play_until(is_ready);
         }

@@ -48,7 +48,7 @@ impl Draft {
         Ok(())
     }
 
-    /// Adds a request for the user, unless its process is down or does not exist.
+    /// Adds a request or a setting on behalf of the user, unless it is impossible.
     pub(super) fn try_request(&mut self, action: Action) {
         if self.run.tree.intervene(std::slice::from_ref(&action)).is_ok() {
             let step = self.run.current_step();

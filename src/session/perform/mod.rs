@@ -11,8 +11,9 @@ mod unlisted;
 
 use crate::OpenRun;
 use crate::run::parse_actions;
+use crate::timely::TIMELY;
 use bivalent_engine::run::{BranchCause, Intervention, RunError};
-use bivalent_engine::sim::Action;
+use bivalent_engine::sim::{Action, Schedule};
 use bivalent_protocols::shared::screen::OPENING;
 use bivalent_wire::identifiers::ADD_NODE;
 use bivalent_wire::words::{Language, Phrase};
@@ -58,7 +59,7 @@ pub enum Timing {
 /// The facts about a performed action that its branch's scenario does not record.
 #[derive(Clone, Default)]
 pub(crate) struct Performed {
-    /// The requests that were added for the user, by this action and earlier ones.
+    /// The interventions, mostly requests, that were added for the user by this action and earlier ones.
     pub(crate) added_requests: Vec<Intervention>,
     /// The step of the action, if the run was rewound for it.
     pub(crate) replayed_at: Option<u32>,
@@ -89,7 +90,10 @@ impl OpenRun {
             Move::Button(name) => {
                 let button = self.button(name).ok_or(PerformError::Unavailable(NO_BUTTON))?;
                 let mut draft = Draft::at(self, self.after_scripted_requests())?;
-                draft.press(&button)?;
+                if timing == Timing::Rewind && self.is_asynchronous_for_script() {
+                    draft.try_request(TIMELY);
+                }
+                draft.press(&button, self.keeps_deliveries(timing))?;
                 if timing == Timing::Rewind { draft.exposing_bug()? } else { draft }
             }
             Move::Remedy => self.draft_remedy()?,
@@ -124,11 +128,27 @@ impl OpenRun {
         // A user who is watching the consequences of an action aims at what is on the screen.
         let is_late = rewinds && draft.run.has_chosen() && !self.awaits_outcome();
 
+        // A lag has no effect on an asynchronous network, so it ends the script on any screen.
+        let slows = actions.iter().any(|action| matches!(action, Action::Lag(..)));
+        let sets_schedule = actions.iter().any(|action| matches!(action, Action::SetSchedule(_)));
+        let ends_script = (timing == Timing::Rewind || slows) && !sets_schedule;
+        if ends_script && self.is_asynchronous_for_script() {
+            draft.try_request(TIMELY);
+        }
+
         draft.apply(actions)?;
-        if is_late {
+        if is_late && self.keeps_deliveries(timing) {
+            draft = draft.rewound_in_script()?;
+        } else if is_late {
             draft = draft.rewound()?;
         }
         if timing == Timing::Challenge { draft.independent_of_pace() } else { Ok(draft) }
+    }
+
+    /// True if a rewind must stay within the run on the screen, because one that began again would
+    /// take another course.
+    fn keeps_deliveries(&self, timing: Timing) -> bool {
+        timing == Timing::Rewind && self.has_scripted_order()
     }
 
     /// True between the user's last action and its outcome.
@@ -202,13 +222,19 @@ impl OpenRun {
         let mut scenario = self.scenario().clone();
         let planned = std::mem::take(&mut scenario.interventions);
         scenario.notes.clear();
+        if self.has_asynchronous_script() {
+            scenario.schedule = Schedule::Timed;
+        }
         // Other names promise a particular course of events.
         let is_editor = self.protocol().screen().is_none();
         scenario.name.take_if(|name| !is_editor && name != OPENING && !has_graph(Some(name)));
         let mut draft = Draft::new(*self.protocol(), scenario)?;
         for field in fields.split('&') {
             let (parameter, value) = field.split_once('=').unwrap_or((field, ""));
-            draft.run.tree.set_parameter(parameter, value)?;
+            let size = value.parse().ok().filter(|_| parameter == "n");
+            let kept = size.map(|n| self.switches_at_size(n)).unwrap_or_default();
+            let kept: Vec<_> = kept.iter().map(|(name, value)| (*name, value.as_str())).collect();
+            draft.run.tree.set_parameters(&kept, parameter, value)?;
             draft.cause = BranchCause::parse(field);
         }
         if draft.run.tree.current_run().is_over() && !is_editor && self.id_space().is_none() {
@@ -220,6 +246,19 @@ impl OpenRun {
         }
         draft.performed.is_clean_run = true;
         self.adopt(draft, Timing::Exact)
+    }
+
+    /// Returns the settings with which the clauses that are switched off stay off among `n` processes.
+    fn switches_at_size(&self, n: u32) -> Vec<(&'static str, String)> {
+        let scenario = self.scenario();
+        // Quorum sizes that the user has typed are not those of a switch.
+        let is_set = |(name, value): (&str, u32)| scenario.settings.number(name) == Some(value);
+        let switches = self.protocol().setting_switches().iter();
+        switches
+            .filter(|switch| switch.off_settings(scenario.processes).all(is_set))
+            .flat_map(|switch| switch.off_settings(n))
+            .map(|(name, value)| (name, value.to_string()))
+            .collect()
     }
 
     /// True if an action has created the current branch of a run with properties. It has an outcome

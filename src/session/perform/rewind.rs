@@ -4,6 +4,7 @@ use super::draft::Draft;
 use super::is_request;
 use crate::OpenRun;
 use crate::run::parse_actions;
+use crate::timely::TIMELY;
 use bivalent_engine::run::{Intervention, RunError, Scenario};
 use bivalent_engine::sim::{Action, GlobalState};
 use bivalent_wire::words::Language;
@@ -102,6 +103,52 @@ impl Draft {
         Ok(proposed.filter(|draft| draft.run.harm() >= least).unwrap_or(from_start))
     }
 
+    /// Moves the action that was just applied to the last step before a value is chosen, if it has
+    /// come too late to matter.
+    pub(super) fn rewound_in_script(self) -> Result<Self, RunError> {
+        let outcome = self.run.outcome(Language::English);
+        let is_too_late = outcome.is_some_and(|outcome| outcome.kind == OutcomeKind::TooLate);
+        if !is_too_late || !self.applied.iter().all(|action| self.run.is_standing(action)) {
+            return Ok(self);
+        }
+        Ok(self.back_to_last(|run| !run.has_chosen())?.unwrap_or(self))
+    }
+
+    /// Goes back to the last step before any decision at which `is_right` holds, if there is one.
+    /// The earlier steps stay as they are, and the user's standing faults apply from there.
+    pub(super) fn back_to_last(
+        &self,
+        is_right: impl Fn(&OpenRun) -> bool,
+    ) -> Result<Option<Self>, RunError> {
+        let mut probe = Self::new(*self.run.protocol(), self.run.scenario().clone())?.run;
+        let mut found = None;
+        for step in 0..self.run.current_step() {
+            probe.seek(step);
+            if probe.has_decision() {
+                break;
+            }
+            if is_right(&probe) {
+                found = Some(step);
+            }
+        }
+        let Some(step) = found else { return Ok(None) };
+
+        let mut draft = Self::at(&self.run, step)?;
+        let script = self.run.script.built_in_interventions();
+        let later = self.run.scenario().interventions.iter().filter(|done| done.step > step);
+        for Intervention { action, .. } in later.filter(|done| !script.contains(done)) {
+            let is_possible = draft.run.tree.check_intervention(action).is_ok();
+            if *action == TIMELY {
+                draft.try_request(TIMELY);
+            } else if is_possible && self.run.is_standing(action) {
+                draft.run.tree.intervene(std::slice::from_ref(action))?;
+            }
+        }
+
+        let (cause, applied) = (self.cause.clone(), self.applied.clone());
+        Ok(Some(Self { cause, applied, is_replayed: true, ..draft }))
+    }
+
     /// Applies all standing faults from the first messages on, unless they do the same harm where
     /// they are.
     pub(super) fn independent_of_pace(self) -> Result<Self, RunError> {
@@ -119,7 +166,9 @@ impl Draft {
         let [action] = &self.applied[..] else { return Ok(self) };
         let Some(variant) = self.run.violating_variant(action) else { return Ok(self) };
 
-        let mut draft = Self::at(&self.run, variant.step - 1)?;
+        // The variant may come after the action, which must not happen as well.
+        let mut draft = Self::at(&self.run, variant.step.min(self.run.current_step()) - 1)?;
+        draft.run.seek(variant.step - 1);
         draft.apply(&[variant.action])?;
         let is_replayed = self.is_replayed || variant.step < self.run.current_step();
         Ok(Self { performed: self.performed, is_replayed, ..draft })

@@ -20,6 +20,8 @@ pub(super) struct Milestones {
     /// The last step that has been searched.
     searched: u32,
     stops: Vec<Stop>,
+    /// The milestones that are listed only while they are the latest.
+    transient: Vec<Stop>,
 }
 
 impl Milestones {
@@ -31,7 +33,7 @@ impl Milestones {
         machine: &TimeMachine<AnyProtocol>,
         grid: Option<&GridView>,
         language: Language,
-    ) -> &[Stop] {
+    ) -> Vec<Stop> {
         let (log, key) = (machine.log(), Some((branch, language)));
         let last = log.last_step();
         if self.key != key || last < self.searched {
@@ -42,25 +44,38 @@ impl Milestones {
             let stop = stops::event(quorum.step, quorum.outcome.clone()?);
             let about = &quorum.about;
             let caption = (!about.is_empty()).then(|| say!(language, "{about}.", "{about}。"));
-            Some(Stop { caption: caption.unwrap_or_default(), ..stop })
+            Some((Stop { caption: caption.unwrap_or_default(), ..stop }, false))
         });
         let announced = |step: u32| {
             let mut labels = log.reactions(step).flat_map(|reaction| {
                 let earlier = (0..step).rev().flat_map(|number| log.reactions(number));
                 log.protocol().labels_in_run(&reaction, earlier, log.current_state(), language)
             });
-            Some(stops::event(step, labels.find_map(|label| label.milestone)?))
+            labels.find_map(|it| Some((stops::event(step, it.milestone?), it.is_transient)))
         };
         let first = self.searched.max(last.saturating_sub(MAX_SEARCHED_STEPS)) + 1;
         let announced = (first..=last).rev().filter_map(announced).take(MAX_MILESTONES);
-        for stop in settled.rev().take(MAX_MILESTONES).chain(announced) {
-            if self.stops.iter().all(|known| known.step != stop.step) {
+        for (stop, is_transient) in settled.rev().take(MAX_MILESTONES).chain(announced) {
+            let list = if is_transient { &mut self.transient } else { &mut self.stops };
+            if list.iter().all(|known| known.step != stop.step) {
                 let stop = Stop { is_milestone: true, ..stops::complete(stop, machine, language) };
-                stops::insert(&mut self.stops, stop);
+                stops::insert(list, stop);
             }
         }
-        self.stops.drain(..self.stops.len().saturating_sub(MAX_MILESTONES));
+        for list in [&mut self.stops, &mut self.transient] {
+            list.drain(..list.len().saturating_sub(MAX_MILESTONES));
+        }
         self.searched = last;
-        &self.stops
+        self.listed_at(machine.step())
+    }
+
+    fn listed_at(&self, step: u32) -> Vec<Stop> {
+        let mut listed = self.stops.clone();
+        if let Some(latest) = self.transient.iter().rfind(|stop| stop.step <= step)
+            && !listed.iter().any(|stop| (latest.step..=step).contains(&stop.step))
+        {
+            stops::insert(&mut listed, latest.clone());
+        }
+        listed
     }
 }

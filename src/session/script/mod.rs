@@ -90,6 +90,11 @@ impl Script {
         self.built_in.as_ref().map_or(&[], |scenario| &scenario.interventions)
     }
 
+    /// True if the run began as the built-in scenario of an injected bug.
+    pub(crate) fn demonstrates_bug(&self) -> bool {
+        self.built_in.as_ref().is_some_and(|scenario| scenario.settings.has_bug())
+    }
+
     /// True if the built-in scenario has this action at any step.
     pub(crate) fn is_built_in(&self, action: &Action) -> bool {
         self.built_in_interventions().iter().any(|scripted| scripted.action == *action)
@@ -162,8 +167,8 @@ impl OpenRun {
             let after = written.map_or(0, |stop| stop.step);
             let machine = self.tree.current_run();
             let milestones = self.script.milestones.update(branch, machine, grid, language);
-            for stop in milestones.iter().filter(|stop| stop.step > after) {
-                stops::insert(&mut view.stops, stop.clone());
+            for stop in milestones.into_iter().filter(|stop| stop.step > after) {
+                stops::insert(&mut view.stops, stop);
             }
         }
         view.what_ifs = self.built_in_what_ifs(language);

@@ -88,6 +88,7 @@ impl OpenRun {
         }
         let failed = self.failed_property(VerdictStatus::Violated);
         let failed = failed.or_else(|| self.failed_property(VerdictStatus::Impossible));
+        let can_slow = engine.is_timed() || self.is_asynchronous_for_script();
         let mut view = RunView {
             protocol: self.protocol().info().name.to_owned(),
             algorithm: self.protocol().info().title.say(language).to_owned(),
@@ -113,7 +114,7 @@ impl OpenRun {
             operations: latest_operations(self.protocol(), machine),
             by_hand: self.is_drawn_by_hand(),
             clocks: self.scenario().clocks,
-            edge_lag: match engine.is_timed() && self.trace().is_none() {
+            edge_lag: match can_slow && self.trace().is_none() {
                 true => latencies::edge_lag(machine, &stage.processes),
                 false => 0,
             },
@@ -170,11 +171,12 @@ impl OpenRun {
         view
     }
 
-    /// True if the user draws the run. An opening or a game that waits for its first request looks
-    /// the same, but is no drawing.
+    /// True if the user draws the run. An opening, a game or a bug's scenario may also consist only
+    /// of requests and deliveries, but is no drawing.
     fn is_drawn_by_hand(&self) -> bool {
         let name = self.scenario().name.as_deref();
-        name != Some(OPENING) && !has_graph(name) && self.tree.is_manual()
+        let is_played = name == Some(OPENING) || has_graph(name) || self.script.demonstrates_bug();
+        !is_played && self.tree.is_manual()
     }
 
     /// Returns the part of [`Self::view`] that is needed to draw the network. Its cost does not

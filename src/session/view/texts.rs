@@ -117,7 +117,7 @@ texts! {
     MessageTokens [tokens] id step is_relevant;
     BandToken [text] form colour variable change is_secondary;
     TimerMark [name] step is_cancelled changes_variable;
-    RunDifference [other] step settings;
+    RunDifference [other] step settings is_scripted;
     InjectedBug [title] parameter restored;
     Outcome [headline reason remedy earlier] kind step assumed link is_unproved setting is_forecast;
     Proposal [label] act step;
@@ -164,7 +164,8 @@ texts! {
     IdRegion [title] first;
     EventView [text received sends ignored labels]
         step time kind process decided proposed causes lamport clock reading turn cut_off turned;
-    EventLabel [sentence text note meaning bar milestone phase mark] process tone repeats is_minor kind;
+    EventLabel [sentence text note meaning bar milestone phase mark]
+        process tone repeats is_minor is_transient kind;
     ArrowLabel [text instance related] is_minor is_value is_timestamp is_reply;
     GridView [rows groups] title corner links key placeholder;
     GridRow [name about] process role status byzantine leads markers;

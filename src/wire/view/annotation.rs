@@ -28,6 +28,9 @@ pub struct EventLabel {
     pub is_minor: bool,
     /// A title, if the event is worth a stop in free play: `p2 becomes leader`.
     pub milestone: Option<String>,
+    /// True if the milestone is a stop only until the next one, because a run has many like it.
+    #[serde(skip)]
+    pub is_transient: bool,
     /// The label's place in a phase figure: (instance, kind of message that it follows). The kind
     /// is empty for the first column.
     pub phase: Option<(String, String)>,
@@ -78,6 +81,10 @@ impl EventLabel {
 
     pub fn with_milestone(self, title: String) -> Self {
         Self { milestone: Some(title), ..self }
+    }
+
+    pub fn with_transient_milestone(self, title: String) -> Self {
+        Self { is_transient: true, ..self.with_milestone(title) }
     }
 
     /// Places the label in the phase figure of `instance`, after the messages of `kind`.

@@ -336,6 +336,9 @@ pub struct RunDifference {
     pub other: String,
     /// The parameters that the other run has changed, with their values there.
     pub settings: Vec<(String, String)>,
+    /// True if the moves are those of a scenario or a counterexample, and not the user's.
+    #[serde(default)]
+    pub is_scripted: bool,
 }
 
 /// Joins a title and the enabled injected bugs into one line.
