@@ -7,7 +7,6 @@ use crate::components::sentence::Sentence;
 use crate::components::{IconButton, icons, session_button};
 use crate::figure::faults::fault_lines;
 use crate::figure::picture::{picture_tabs, render_picture};
-use crate::figure::playback::end;
 use crate::figure::what_ifs::what_if_comparison;
 use crate::run::gestures::figure_hints;
 use crate::run::narration::wording;
@@ -18,6 +17,7 @@ use crate::screen::track::{play_button, run_track, speed_button, undo_button};
 use crate::session::SessionHandle;
 use crate::state::IdentityRc;
 use crate::state::narration::{Button, Buttons, Line, Place, narrate};
+use crate::state::narrator::figure_end;
 use crate::texts;
 use bivalent_wire::figure::{Figure, FigureViews};
 use bivalent_wire::presentation::ViewKind;
@@ -206,7 +206,7 @@ fn controls(embed: &EmbedContext<'_>, view: &RunView, captions: &[StepNote]) -> 
 fn range(embed: &EmbedContext<'_>, view: &RunView) -> RangeInclusive<u32> {
     let is_cut =
         embed.state.course.open_question.is_some() || (embed.is_authors && view.target > 0);
-    let last = end(embed.figure, view).filter(|_| embed.is_authors);
+    let last = figure_end(embed.figure, view).filter(|_| embed.is_authors);
     let last = last.unwrap_or(if is_cut { view.steps } else { last_step(view) });
     embed.figure.from.unwrap_or(0).min(view.step)..=last.max(view.step)
 }

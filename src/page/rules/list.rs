@@ -12,7 +12,7 @@ use crate::state::{Dialog, LayoutAction, Menu, PageState, Tab};
 use crate::texts;
 use bivalent_wire::rules::{Rule, RuleList, RulePart, Switch};
 use bivalent_wire::words::{Language, Phrase, list};
-use bivalent_wire::{RunView, phrase, say};
+use bivalent_wire::{OutcomeKind, RunView, phrase, say};
 use yew::prelude::*;
 
 const INVITATION: Phrase =
@@ -51,7 +51,9 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
     let restored = difference.and_then(|it| rules.restored_switch(it)).zip(difference);
 
     // At a failure, the rule of the last step would distract from the one that is to blame.
-    let blamed = off.filter(|_| view.fails_with_rule == Some(false));
+    let has_stalled = view.script.is_built_in
+        && view.conclusion.as_ref().is_some_and(|it| it.kind == OutcomeKind::Stalled);
+    let blamed = off.filter(|_| view.fails_with_rule == Some(false) || has_stalled);
     let marked = match blamed {
         Some(switch) => vec![switch.rule],
         None => {
@@ -102,16 +104,26 @@ fn free_play_link(page: &PageContext, view: &RunView) -> Html {
     session_button(&page.session, "text-link", TO_FREE_PLAY.say(page.language).into(), follow)
 }
 
-/// Renders the clause that is off with its switch, for a card that has no room for the list.
+/// Renders the clause that is off, or that a replay has restored, for a card that has no room for
+/// the list.
 pub fn struck_clause(page: &PageContext, state: &PageState) -> Option<Html> {
-    let (rules, off) = (state.rules()?, state.off_switch()?);
-    let rule = &rules.rules[off.rule];
-    let clause = rule.text.iter().find(|part| part.switch.as_ref() == Some(&off.name))?;
+    let (rules, view, off) = (state.rules()?, state.run_view()?, state.off_switch());
+    let switch = off.or_else(|| rules.restored_switch(view.difference.as_ref()?))?;
+    let rule = &rules.rules[switch.rule];
+    let clause = rule.text.iter().find(|part| part.switch.as_ref() == Some(&switch.name))?;
 
-    let items = Items { has_controls: true, ..Items::plain(page, rules, Some(off)) };
-    let (number, name) = (off.rule + 1, &rule.name);
-    let title = say!(page.language, "Rule {number}, {name}: ", "规则 {number}（{name}）：");
-    Some(html! { <p class="struck-clause"><b>{ title }</b>{ items.part(clause) }</p> })
+    let items = Items { has_controls: true, ..Items::plain(page, rules, off) };
+    let (language, number, name) = (page.language, switch.rule + 1, &rule.name);
+    let title = say!(language, "Rule {number}, {name}: ", "规则 {number}（{name}）：");
+    let difference = view.difference.as_ref().filter(|it| it.step == Some(view.step));
+    Some(html! {
+        <div class="struck-clause">
+            <b>{ title }</b>{ items.part(clause) }
+            if let Some(difference) = difference.filter(|_| state.playback.is_paused()) {
+                <p class="rule-remark">{ without_it(view, difference, language) }</p>
+            }
+        </div>
+    })
 }
 
 #[derive(PartialEq, Properties)]

@@ -26,7 +26,7 @@ const BRIEF: Phrase = phrase!("*Crash*, *drop* or *drag*", "点进程*崩溃*，
 const DELAY_ARROW: Phrase = phrase!("*Drag* an arrowhead to delay it", "*拖动*箭头以延迟消息");
 const SEND: Phrase = phrase!("Drag between lines to *send*", "在两条线之间拖动以*发送*");
 const DROP_ARROW: Phrase = phrase!("Click an arrow to *drop* it", "点击箭头将其*丢弃*");
-const BRIEF_ARROW: Phrase = phrase!("*Drag* or *drop* an arrow", "*拖动*或*丢弃*箭头");
+const BRIEF_ARROW: Phrase = phrase!("Drag to *send* or *delay*", "拖动以*发送*或*延迟*");
 
 /// Renders the hints of the workbench's network, where a click opens a menu.
 pub fn workbench_hints(view: &RunView, language: Language) -> Html {

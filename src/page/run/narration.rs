@@ -34,7 +34,7 @@ pub fn wording(state: &PageState, view: &RunView, line: &Line<'_>) -> SentencePr
             let mark = match remark.kind {
                 RemarkKind::Caption(index) => Some(Stop::letter(index).into()),
                 RemarkKind::Action(kind) => Some(icons::action(kind)),
-                RemarkKind::Milestone(_) => None,
+                RemarkKind::Introduction | RemarkKind::Milestone(_) => None,
             };
             SentenceProps { tone, mark, ..plain(&remark.text) }
         }

@@ -80,6 +80,8 @@ pub fn properties(state: &PageState, view: &IdentityRc<RunView>, figure: &Figure
     let names = match state.core_properties() {
         Some([]) => return Html::default(),
         Some(names) => Some(names.to_vec()),
+        // The opening's own lookup succeeds, so the picture would contradict the verdict.
+        None if state.hides_violation() => return Html::default(),
         None => figure.properties.clone(),
     };
     html! {

@@ -362,7 +362,12 @@ impl SessionHandle {
         }
     }
 
-    fn show_view(&self, view: Box<RunView>, news: Option<LogUpdate>) {
+    fn show_view(&self, mut view: Box<RunView>, news: Option<LogUpdate>) {
+        // A lesson or a task stays asynchronous when the reader acts, so a drag slows nothing.
+        if !view.timed && self.state().is_reading() {
+            view.edge_lag = 0;
+        }
+
         let before = self.state().run_view().cloned();
         let view = IdentityRc::new(*view);
         if news.as_ref().is_some_and(|news| news.changed.is_some()) {

@@ -47,8 +47,20 @@ impl SessionHandle {
         });
     }
 
-    /// Starts the run again without a clause, and with the visitor's moves.
+    /// Starts the run again without a clause, and with the visitor's moves. A demonstration has none
+    /// of those, so the opening takes its place.
     pub fn switch_off(&self, switch: &Switch) {
+        let state = self.state();
+        let Some(view) = state.run_view().filter(|_| state.shows_scripted_moves()) else {
+            return self.restart_without(switch);
+        };
+
+        self.navigate_to(&view.screen.opening, false);
+        let switch = switch.clone();
+        self.when_answered(move |session| session.restart_without(&switch));
+    }
+
+    fn restart_without(&self, switch: &Switch) {
         let state = self.state();
         let Some((rules, view)) = state.rules().zip(state.run_view()) else { return };
         let settings = rules.switching_off(switch, view);
@@ -74,6 +86,7 @@ impl SessionHandle {
                 Some(step) if browser::prefers_reduced_motion() => session.seek(step),
                 // A bug may already have mattered in the steps that set a challenge's scene.
                 Some(step) if step > 0 => session.replay(start.min(step - 1), step),
+                None if view.difference.is_none() => session.play_restarted_run(),
                 _ => {}
             }
         });

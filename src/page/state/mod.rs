@@ -4,6 +4,7 @@
 pub mod address;
 mod challenge;
 mod course;
+pub mod demonstration;
 mod document;
 pub mod drafts;
 mod editor;
@@ -14,6 +15,7 @@ mod game;
 mod layout;
 mod lies;
 pub mod narration;
+pub mod narrator;
 mod navigation;
 pub mod outcome;
 pub mod overlay;

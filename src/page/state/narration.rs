@@ -3,7 +3,7 @@
 //! During playback the sentence changes only at a stop, an action, a milestone or an outcome. Paused,
 //! it is about the current step.
 
-use super::outcome::{has_button, has_survived, paced_outcome_step, reached_outcome};
+use super::outcome::{has_button, has_survived, reached_outcome, result_step};
 use super::remark::{Remark, latest_remark};
 use super::{PageState, Screen};
 use bivalent_wire::presentation::ViewKind;
@@ -121,7 +121,8 @@ fn line<'a>(state: &'a PageState, view: &'a RunView, place: Place<'a>) -> Line<'
     } else if let Some(rule) = untried_rule(state, view).filter(|_| place.buttons == Buttons::All) {
         Line::ClauseOff(rule + 1)
     } else if let Some(remark) = &state.playback.remark {
-        Line::Remark(remark.clone().in_passing(state.language), None)
+        let failure = view.conclusion.as_ref().filter(|it| it.step <= remark.step);
+        Line::Remark(remark.clone().in_passing(state.language), failure)
     } else if state.is_at_difference() {
         Line::Difference
     } else if let Some(outcome) = shown_outcome(state, view) {
@@ -138,13 +139,16 @@ fn button<'a>(
     line: &Line<'a>,
     buttons: Buttons,
 ) -> Option<Button<'a>> {
-    let is_ahead = paced_outcome_step(state).is_some_and(|step| step > view.step);
-    let can_skip = (state.playback.is_playing() && is_ahead) || state.playback.remark.is_some();
+    let can_skip = result_step(state).is_some_and(|step| {
+        (state.playback.is_playing() && step > view.step) || state.playback.remark.is_some()
+    });
     let has_all = buttons == Buttons::All;
     let is_shared = matches!(state.screen, Screen::Story | Screen::Embed) && !state.is_reading();
     let may_restore = has_all || is_shared;
     // A button that opens another run would discard a counterexample.
     let may_leave = has_all && state.search.is_none();
+    // The explanation of a single step needs the whole width.
+    let explains_step = matches!(line, Line::Text(_)) && is_inspecting(state, view);
 
     match line {
         _ if buttons == Buttons::None => None,
@@ -154,7 +158,9 @@ fn button<'a>(
         _ if can_skip => Some(Button::Skip),
         Line::Headline(_) => None,
         _ if may_restore && state.fails_without_rule() => Some(Button::ReplayWithRule),
-        _ if may_leave && state.invites_to_challenge() => Some(Button::FirstChallenge),
+        _ if may_leave && !explains_step && state.invites_to_challenge() => {
+            Some(Button::FirstChallenge)
+        }
         Line::Outcome(outcome) if has_button(view, outcome) => Some(Button::Outcome(outcome)),
         _ if may_leave && state.run_to_show().is_some() => Some(Button::ShowMe),
         _ => None,

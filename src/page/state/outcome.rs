@@ -1,6 +1,8 @@
 //! Reads from a view how its run has turned out. It uses no browser APIs.
 
 use super::PageState;
+use super::demonstration::DemonstrationKind;
+use super::pacing::{Deadline, PLAY_TO_MS};
 use bivalent_wire::{
     Answer, ChallengeVerdict, ChallengeView, Outcome, OutcomeKind, PropertyStatus, RunView, Story,
     VerdictStatus,
@@ -70,6 +72,21 @@ pub fn paced_outcome_step(state: &PageState) -> Option<u32> {
         return None;
     }
     view.outcome.as_ref().map(|outcome| outcome.step)
+}
+
+/// Returns the deadline for playback to `step`, unless the run keeps its own pace.
+pub fn deadline(state: &PageState, step: u32) -> Option<Deadline> {
+    let scenario = state.demonstration().filter(|it| it.kind == DemonstrationKind::Scenario);
+    let unhurried = scenario.map_or_else(|| paced_outcome_step(state), |scenario| scenario.end);
+    (unhurried != Some(step)).then_some(Deadline { step, within_ms: PLAY_TO_MS })
+}
+
+/// Returns the step to which *Skip to the result* leads.
+pub fn result_step(state: &PageState) -> Option<u32> {
+    match state.demonstration() {
+        Some(demonstration) => demonstration.end,
+        None => paced_outcome_step(state),
+    }
 }
 
 /// True if the network may emphasize a result: the run has stopped, and the visitor is neither

@@ -34,7 +34,7 @@ pub const OUTCOME_MS: f64 = 4_500.0;
 const OVERDUE_MS: f64 = 100.0;
 
 /// The playback time of one significant event at normal speed, in milliseconds.
-const EVENT_MS: f64 = 500.0;
+pub const EVENT_MS: f64 = 500.0;
 
 /// The playback time of a message on a typical link at normal speed, in milliseconds.
 const LINK_MS: f64 = 1200.0;
@@ -152,7 +152,7 @@ impl Pacer {
         let Some(coming) = &view.coming else {
             return if is_waiting { PacingDecision::Wait } else { PacingDecision::Stop };
         };
-        let factor = factor(speed) * self.speedup(view.step, elapsed * factor(speed));
+        let factor = speed_factor(speed) * self.speedup(view.step, elapsed * speed_factor(speed));
         let is_followable = factor <= MAX_FOLLOWABLE_FACTOR;
         let on_clock = self.on_clock && !reduced_motion;
         let mut fraction = self.playhead.step - f64::from(view.step);
@@ -241,7 +241,7 @@ fn steps_due(view: &RunView, coming: &NextStep, time: f64) -> u32 {
 
 /// Returns true if a viewer can follow single events at `speed`, an index into [`PLAYBACK_SPEEDS`].
 pub fn shows_individual_events(speed: usize) -> bool {
-    factor(speed) <= MAX_FOLLOWABLE_FACTOR
+    speed_factor(speed) <= MAX_FOLLOWABLE_FACTOR
 }
 
 /// Returns a speed in a few characters: `4×`.
@@ -250,10 +250,10 @@ pub fn speed_symbol(speed: usize, language: Language) -> String {
     if speed + 1 == PLAYBACK_SPEEDS.len() {
         return say!(language, "Max", "最快");
     }
-    format!("{}×", factor(speed))
+    format!("{}×", speed_factor(speed))
 }
 
-fn factor(speed: usize) -> f64 {
+pub fn speed_factor(speed: usize) -> f64 {
     PLAYBACK_SPEEDS.get(speed).map_or(1.0, |(_, factor)| *factor)
 }
 

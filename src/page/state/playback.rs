@@ -78,8 +78,8 @@ pub struct PlaybackState {
     pub running_until: Option<(StopCondition, u32)>,
     /// The playback speed, as an index into [`PLAYBACK_SPEEDS`](pacing::PLAYBACK_SPEEDS).
     pub speed: usize,
-    /// The remark that the sentence shows while the consequences of an action play. It may lag
-    /// behind the run, so that there is time to read it.
+    /// The remark that the sentence shows while a demonstration or the consequences of an action
+    /// play. It may lag behind the run, so that there is time to read it.
     pub remark: Option<Remark>,
 }
 

@@ -3,10 +3,6 @@
 use bivalent_wire::words::Language;
 use bivalent_wire::{ActionKind, RunView, StepNote, Stop, say};
 
-/// The least time for which a remark stays while the consequences of an action play, in
-/// milliseconds.
-pub const REMARK_MS: i32 = 1500;
-
 /// A sentence, and the step from which it applies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remark {
@@ -19,6 +15,8 @@ pub struct Remark {
 pub enum RemarkKind {
     /// The caption with this index.
     Caption(usize),
+    /// The sentence with which a demonstration begins.
+    Introduction,
     Action(ActionKind),
     /// A milestone, with a title that can be read in passing: `p0 becomes leader`.
     Milestone(String),

@@ -132,7 +132,7 @@ fn the_first_line_and_button_that_apply_are_chosen() {
     let block = Gesture("crash.2;crash.3;crash.4");
     let embed = On(Screen::Embed, Buttons::OfRun);
     let table: &[(&str, &[Given], &str, &str)] = &[
-        (OPENING, &[At(9)], "Text", "FirstChallenge"),
+        (OPENING, &[At(9)], "Text", ""),
         (OPENING, &[At(9), Playing], "Remark", "FirstChallenge"),
         (OPENING, &[At(9), Playing, AwaitingAction], "Remark", "FirstChallenge"),
         (OPENING, &[At(1), block, Playing], "Remark", "Skip"),
@@ -146,7 +146,7 @@ fn the_first_line_and_button_that_apply_are_chosen() {
         (wrong_from_start, &[At(2)], "ClauseOff", "ShowMe"),
         (clause_off, &[At(9)], "Text", "ShowMe"),
         (TWO_VALUES, &[Found, BeforeViolation(0)], "Search", ""),
-        (TWO_VALUES, &[Found, BeforeViolation(3), Playing], "Remark", ""),
+        (TWO_VALUES, &[Found, BeforeViolation(3), Playing], "Remark", "Skip"),
         (TWO_VALUES, &[Found, BeforeViolation(1)], "Text", "ReplayWithRule"),
         (TWO_VALUES, &[Found, On(Screen::Workbench, Buttons::None)], "Remark", ""),
         (TWO_VALUES, &[], "Outcome", "ReplayWithRule"),

@@ -1,12 +1,14 @@
 //! Moves the run through time: play, pause, seek and "Run until".
 
-mod remarks;
+mod cues;
 
 use super::SessionHandle;
 use crate::platform::browser;
 use crate::platform::client::PendingRequest;
-use crate::state::outcome::{halting_step, paced_outcome_step, reached_outcome};
-use crate::state::pacing::{Deadline, OUTCOME_MS, PLAY_TO_MS, Pacer, PacingDecision};
+use crate::state::demonstration::DemonstrationKind;
+use crate::state::narrator::Narrator;
+use crate::state::outcome::{deadline, halting_step, reached_outcome, result_step};
+use crate::state::pacing::{OUTCOME_MS, Pacer, PacingDecision};
 use crate::state::playback::{Chooser, Destination, Mode, Position, Sequel};
 use crate::state::{
     PageAction, PageState, PlaybackAction, PropertyHighlight, Selection, SelectionAction,
@@ -64,8 +66,7 @@ fn awaits_other_violation(state: &PageState, view: &RunView) -> bool {
 #[derive(Default)]
 pub(super) struct Player {
     pacer: Pacer,
-    /// The last step of the figure that is shown. Its own playback pauses or repeats there.
-    figure_end: Option<u32>,
+    narrator: Narrator,
     /// The id of the unanswered seek request, and the latest step that the user has asked for
     /// since.
     seeking: Option<(u32, Option<u32>)>,
@@ -77,8 +78,6 @@ pub(super) struct Player {
     playhead_listener: Option<PlayheadListener>,
     /// The id of the latest timer. Timers cannot be cancelled, so each checks that it still counts.
     last_timer: u32,
-    /// The timer that runs while the remark is being read.
-    remark_timer: Option<u32>,
 }
 
 impl Player {
@@ -142,10 +141,6 @@ impl SessionHandle {
         }
     }
 
-    pub fn set_figure_end(&self, end: Option<u32>) {
-        self.player.borrow_mut().figure_end = end;
-    }
-
     /// Plays or pauses. A run that waits at a caption counts as playing.
     pub fn toggle_playback(&self) {
         if self.state().playback.is_paused() { self.play() } else { self.pause() }
@@ -168,7 +163,12 @@ impl SessionHandle {
         if state.is_time_stopped() && !is_over {
             return self.let_time_pass();
         }
-        self.play_from(is_over.then_some(0));
+
+        // Like a scenario, a counterexample has nothing to show beyond its end.
+        let step = state.run_view().map(|view| view.step);
+        let found = state.demonstration().filter(|it| it.kind == DemonstrationKind::Counterexample);
+        let restart = found.filter(|found| step >= found.end).map(|found| found.start);
+        self.play_from(restart.or(is_over.then_some(0)));
     }
 
     /// Starts playback from `step`, or from the current step.
@@ -181,20 +181,21 @@ impl SessionHandle {
         }
         self.dispatch(PlaybackAction::Play);
 
-        let stop = state.playback.stop().or(self.outcome_ahead(&view, step.unwrap_or(view.step)));
+        let start = step.unwrap_or(view.step);
+        let result = state.demonstration_at(start).and_then(|it| it.end).filter(|end| *end > start);
+        let nearest = state.playback.stop().into_iter().chain(result).min();
+        let stop = nearest.or(self.outcome_ahead(&view, start));
         if let Some(stop) = stop {
             self.aim(&view, Destination::Step(stop));
         }
-        let hurried = stop.filter(|step| Some(*step) != paced_outcome_step(&state));
-        let deadline = hurried.map(|step| Deadline { step, within_ms: PLAY_TO_MS });
-        self.player.borrow_mut().pacer.start(deadline);
+        self.player.borrow_mut().pacer.start(stop.and_then(|stop| deadline(&state, stop)));
 
         if let Some(step) = step {
             self.dispatch(SelectionAction::SetHighlight(None));
             let request_id = self.send_request(Command::Seek { step });
             self.player.borrow_mut().pacer.pending_request = Some(request_id);
         }
-        self.update_remark();
+        self.follow_cue(false);
         self.next_tick();
     }
 
@@ -203,7 +204,7 @@ impl SessionHandle {
         let state = self.state();
         let seeks_outcome = if state.is_simple() {
             // An author's figure has its own end.
-            let has_end = self.player.borrow().figure_end.is_some();
+            let has_end = self.player.borrow().narrator.figure_end(view).is_some();
             !has_end && (view.script.is_changed || !browser::is_embedded())
         } else {
             // Until then, the workbench pauses at each stop.
@@ -253,10 +254,10 @@ impl SessionHandle {
         }
     }
 
-    /// Goes to the outcome of the last action at once.
+    /// Goes to the end of a demonstration, or to the outcome of the last action, at once.
     pub fn skip_to_outcome(&self) {
         let state = self.state();
-        let Some((step, view)) = paced_outcome_step(&state).zip(state.run_view()) else { return };
+        let Some((step, view)) = result_step(&state).zip(state.run_view()) else { return };
 
         // A run that never ends may have passed its outcome while a remark was being read.
         self.send_and_wait(Command::Seek { step: step.max(view.step) }, Sequel::Pause, |_| {});
@@ -334,26 +335,6 @@ impl SessionHandle {
         }
     }
 
-    /// Pauses for a while, then plays from step `from` or from the current step.
-    pub fn hold(&self, milliseconds: u32, from: Option<u32>) {
-        let (timer, repeats) = (self.player.borrow_mut().new_timer(), from.is_some());
-        self.stop(PlaybackAction::Hold { timer, repeats });
-
-        let session = self.clone();
-        browser::set_timeout(milliseconds as i32, move || {
-            let state = session.state();
-            if state.playback.mode() != (Mode::Holding { timer, repeats }) {
-                return;
-            }
-            session.dispatch(PlaybackAction::EndHold);
-            // A reader who opened a menu or chose a lie is about to intervene.
-            let intervenes = state.selection.is_menu_open || state.has_chosen_lies();
-            if !intervenes && state.layout.dialog.is_none() {
-                session.play_from(from);
-            }
-        });
-    }
-
     /// Pauses while a menu is open. Its action then counts as taken during playback.
     pub fn pause_for_menu(&self) {
         self.interrupt(Chooser::Menu);
@@ -412,7 +393,13 @@ impl SessionHandle {
     }
 
     fn tick(&self, now: f64) {
+        let limit = self.follow_cue(false);
         let state = self.state();
+        // The last remark before an outcome is still being read.
+        if state.playback.is_paused() && state.playback.remark.is_some() {
+            return self.next_tick();
+        }
+
         let (true, Some(view)) = (state.playback.is_advancing(), state.run_view()) else { return };
         // Steps that are counted from the view before a seek could pass a stop.
         let is_seeking = self.player.borrow().seeking.is_some();
@@ -425,16 +412,17 @@ impl SessionHandle {
         };
         match action {
             PacingDecision::Wait => {}
+            PacingDecision::Steps(_) if limit == Some(view.step) => {}
             PacingDecision::Steps(steps) => {
                 // A slow frame takes several steps, which must not pass the end of the playback.
                 let end = self.next_pause().or(state.playback.stop());
-                let end = end.or(self.player.borrow().figure_end.filter(|end| *end >= view.step));
+                let end = end.into_iter().chain(limit).min();
                 let steps = end.map_or(steps, |end| steps.min(end.saturating_sub(view.step)));
                 let request_id =
                     self.send_request(Command::Until { until: StopCondition::Violation, steps });
                 self.player.borrow_mut().pacer.pending_request = Some(request_id);
             }
-            PacingDecision::Stop => return self.stop(PlaybackAction::Halt),
+            PacingDecision::Stop => self.stop(PlaybackAction::Halt),
         }
         self.player.borrow().notify_playhead();
         self.next_tick();
@@ -443,15 +431,16 @@ impl SessionHandle {
     /// Tells playback about a new view, at which it may end.
     pub(super) fn after_view_shown(&self, view: &RunView) {
         let state = self.state();
-        let stop = state.playback.stop().filter(|_| state.playback.is_advancing());
+        let was_playing = state.playback.is_advancing();
+        let stop = state.playback.stop().filter(|_| was_playing);
         self.dispatch(PlaybackAction::Show(Position {
             branch: current_branch_id(view),
             step: view.step,
             is_over: view.quiescent,
             has_lookup: has_running_lookup(view),
-            plays_on: state.is_simple() && keeps_running(view) && !state.is_at_difference(),
+            plays_on: state.is_simple() && keeps_running(view) && view.difference.is_none(),
         }));
-        self.update_remark();
+        self.follow_cue(was_playing);
 
         // Steps that were requested before the stop was chosen may have passed it.
         let has_halted = self.state().playback.is_paused();
@@ -531,7 +520,7 @@ impl SessionHandle {
         else {
             return;
         };
-        let ends_later = self.player.borrow().figure_end > Some(view.step);
+        let ends_later = self.player.borrow().narrator.figure_end(view) > Some(view.step);
         if !ends_later && !state.playback.has_destination() && !awaits_other_violation(&state, view)
         {
             self.stop(PlaybackAction::Halt);

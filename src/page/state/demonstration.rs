@@ -1,0 +1,153 @@
+//! The runs that the card plays for the visitor, and what it says during them. It uses no browser APIs.
+
+use super::remark::{Remark, RemarkKind, latest_remark};
+use super::{PageState, Screen};
+use bivalent_wire::words::{Language, first_sentence, join_sentences};
+use bivalent_wire::{RunView, StepNote, Stop, StopKind, say};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DemonstrationKind {
+    Opening,
+    /// A built-in scenario, such as that of *Show me*.
+    Scenario,
+    Counterexample,
+    /// *Replay with the rule*, up to the step at which the rule matters.
+    Replay,
+    /// The rest of that replay.
+    RestOfReplay,
+}
+
+/// A run that plays with time to read, until the visitor acts in it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Demonstration {
+    pub kind: DemonstrationKind,
+    pub start: u32,
+    /// The step of the result. An opening has none.
+    pub end: Option<u32>,
+}
+
+impl PageState {
+    /// Returns the demonstration that the card shows, even if it is paused or has ended.
+    pub fn demonstration(&self) -> Option<Demonstration> {
+        self.demonstration_at(self.run_view()?.step)
+    }
+
+    /// Returns the demonstration that would play from `step`.
+    pub fn demonstration_at(&self, step: u32) -> Option<Demonstration> {
+        use DemonstrationKind::*;
+
+        let view = self.run_view()?;
+        if !self.is_simple_at_desk() || !self.is_free_play() || view.challenge.is_some() {
+            return None;
+        }
+
+        let is_unchanged = view.outcome.is_none() && !view.script.is_changed;
+        let (kind, start, end) = if self.search.is_some() {
+            let found = self.current_counterexample()?;
+            (Counterexample, found.last_step - found.steps, Some(found.last_step))
+        } else if let Some(difference) = &view.difference {
+            match difference.step.unwrap_or(0) {
+                pause if step < pause => (Replay, 0, Some(pause)),
+                pause => (RestOfReplay, pause, Some(view.outcome.as_ref()?.step)),
+            }
+        } else if self.screen != Screen::Play || !is_unchanged {
+            return None;
+        } else if view.screen.is_opening {
+            // The invitation to break the algorithm, or a presenter, replaces the captions.
+            let is_narrated = view.off_rule.is_none() && !self.layout.is_presenting();
+            is_narrated.then_some((Opening, 0, None))?
+        } else {
+            (view.script.length > 0).then_some((Scenario, 0, Some(view.script.length)))?
+        };
+        Some(Demonstration { kind, start, end })
+    }
+
+    /// True if the card's moves were prepared or found, so that they mean nothing for another clause.
+    pub fn shows_scripted_moves(&self) -> bool {
+        let Some((demonstration, view)) = self.demonstration().zip(self.run_view()) else {
+            return false;
+        };
+        match demonstration.kind {
+            DemonstrationKind::Opening => false,
+            DemonstrationKind::Scenario | DemonstrationKind::Counterexample => true,
+            DemonstrationKind::Replay | DemonstrationKind::RestOfReplay => {
+                view.difference.as_ref().is_some_and(|difference| difference.is_scripted)
+            }
+        }
+    }
+}
+
+impl Demonstration {
+    /// Returns the step of the next lettered stop, or else that of the result.
+    pub fn next_stop(self, view: &RunView) -> Option<u32> {
+        let stops = lettered_stops(view).map(|stop| stop.step).chain(self.end);
+        stops.filter(|step| *step > view.step).min()
+    }
+
+    /// Returns the latest stop, action or milestone, in the words that are shown during playback.
+    pub fn latest_remark(self, view: &RunView, language: Language) -> Option<Remark> {
+        let latest = latest_remark(view, &brief_captions(view, language), true)?;
+        // A demonstration that continues a run does not repeat what has been said.
+        (self.start == 0 || latest.step > self.start).then_some(latest)
+    }
+
+    /// Returns the sentence before the first remark.
+    pub fn introduction(self, state: &PageState, view: &RunView) -> Remark {
+        let language = state.language;
+        let text = match self.kind {
+            DemonstrationKind::Opening => String::new(),
+            DemonstrationKind::Scenario => view.about.clone(),
+            DemonstrationKind::Counterexample => announcement(state, view),
+            DemonstrationKind::Replay => {
+                say!(language, "The same moves, with the rule.", "恢复规则，重放同样的操作。")
+            }
+            DemonstrationKind::RestOfReplay => say!(language, "The run continues.", "运行继续。"),
+        };
+        Remark { step: self.start, text, kind: RemarkKind::Introduction }
+    }
+}
+
+/// Says that the search has succeeded, and whether the number of processes has changed.
+fn announcement(state: &PageState, view: &RunView) -> String {
+    let language = state.language;
+    if state.current_counterexample().is_some_and(|found| !found.is_conclusive()) {
+        return say!(language, "Found a run that may be stuck.", "找到一次可能卡住的运行。");
+    }
+
+    let now = view.processes.len();
+    let before = state.search.as_ref().map_or(now, |search| search.request.view.processes.len());
+    if now == before {
+        return say!(language, "Found a counterexample.", "找到了反例。");
+    }
+    say!(
+        language,
+        "Found a counterexample, with {now} processes instead of {before}.",
+        "找到了反例，它用了 {now} 个进程，而不是原来的 {before} 个。"
+    )
+}
+
+fn lettered_stops(view: &RunView) -> impl Iterator<Item = &Stop> {
+    view.script.stops.iter().filter(|stop| !stop.is_milestone)
+}
+
+/// Returns the captions of the lettered stops. Written ones stay whole. Of the others, only the step
+/// that breaks the rule says more than its title.
+fn brief_captions(view: &RunView, language: Language) -> Vec<StepNote> {
+    let cause = view.script.stops.iter().rfind(|stop| stop.kind == StopKind::Cause);
+    let brief = |stop: &Stop| {
+        if matches!(stop.kind, StopKind::Caption | StopKind::Note) {
+            return stop.note();
+        }
+
+        let title = &stop.title;
+        let mut text = say!(language, "{title}.", "{title}。");
+        if cause == Some(stop) {
+            // A step's line begins with its event, and goes on with the reason.
+            let line = stop.caption.trim();
+            let reason = first_sentence(&line[first_sentence(line).len()..]);
+            text = join_sentences(&[&text, reason], language);
+        }
+        StepNote { step: stop.step, text }
+    };
+    lettered_stops(view).map(brief).collect()
+}
