@@ -92,7 +92,9 @@ async function gesture(page, { press, drag }, move) {
     return press(page.locator(".sentence-buttons .primary"));
   }
   if (request === "send") {
-    const { x } = await centreOf(page.locator(".diagram-drawing"));
+    // A move such as `2:ask.1.send.2` starts before the receive at that step, and any other after all events.
+    const drawing = await page.locator(".diagram-drawing").boundingBox();
+    const x = drawing.x + drawing.width * (verb.includes(":") ? 0.22 : 0.85);
     const [from, to] = [await point(page, 0, Number(id)), await point(page, 0, Number(receiver))];
     return drag(page, { x, y: from.y }, { x: x + 10, y: to.y });
   }

@@ -53,7 +53,7 @@ impl SessionHandle {
     fn perform_move(&self, action: Move, stays_paused: bool) {
         self.leave_story();
         // On a phone, the rules would cover the consequences.
-        if self.state().layout.rules.is_tab_open {
+        if self.state().layout.rules.is_tab_open && browser::is_narrow_layout() {
             self.dispatch(LayoutAction::RulesTab(false));
         }
         let (command, then) = if stays_paused {
@@ -115,6 +115,11 @@ impl SessionHandle {
     pub fn send_message(&self, from: u32, to: u32) {
         let request = Action::Input(ProcessId(from), format!("send.{to}"));
         self.perform_or_edit(request.to_string(), true, self.is_paused_workbench());
+    }
+
+    /// Sends the message of a challenge just before the receive at `step`, where the user drew it.
+    pub fn send_message_before(&self, step: u32, from: u32, to: u32) {
+        self.perform(Move::Gesture(format!("{step}:ask.{from}.send.{to}")));
     }
 
     /// Applies user actions at the current step, and stays there.

@@ -462,7 +462,7 @@ impl ProtocolText for Pbft {
             Output::Event(event) => return describe_event(event, language),
             Output::Prepared(_, _, digest) => {
                 let name = request_name(*digest);
-                say!(language, "is prepared for {name}", "{name} 已准备")
+                say!(language, "is prepared for {name}", "对 {name} 进入已准备状态")
             }
             Output::Tentative(sequence) => {
                 say!(language, "executes {sequence} tentatively", "试探执行序号 {sequence}")

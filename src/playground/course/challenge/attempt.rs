@@ -33,7 +33,9 @@ impl Attempt {
         let added = scenario.interventions.strip_prefix(&start.interventions[..])?;
         let (own, then) = added.split_at(added.len().checked_sub(challenge.then.len())?);
         let has_requests = then.iter().map(|request| &request.action).eq(&challenge.then);
-        let begins_in_time = own.first().is_none_or(|first| first.step > start.at);
+        let is_early = own.first().is_some_and(|first| challenge.is_early_send(first));
+        let first_step = if is_early { start.at } else { start.at + 1 };
+        let begins_in_time = own.first().is_none_or(|first| first.step >= first_step);
         if !has_requests || !begins_in_time {
             return None;
         }
@@ -41,7 +43,7 @@ impl Attempt {
         let actions: Vec<Action> = own.iter().map(|done| done.action.clone()).collect();
         let spent = (challenge.count_moves(&actions)? - local_deliveries(scenario, own)) as u32;
         if let Some(budget) = spec.budget {
-            let is_instant = added.iter().zip(start.at + 1..).all(|(done, step)| done.step == step);
+            let is_instant = added.iter().zip(first_step..).all(|(done, step)| done.step == step);
             if spent > budget || !is_instant {
                 return None;
             }
@@ -88,6 +90,14 @@ impl Challenge {
             count += 1;
         }
         Some(count)
+    }
+
+    /// True if the challenge's only move is a message that leaves just before the start's last
+    /// delivery. In a diagram, the visitor can draw a send on either side of that receive.
+    pub(super) fn is_early_send(&self, send: &Intervention) -> bool {
+        let is_single_send = self.spec.gestures == [Gesture::Send] && self.spec.budget == Some(1);
+        let is_step_free = self.start.interventions.last().is_some_and(|it| it.step < send.step);
+        is_single_send && is_step_free && send.step == self.start.at
     }
 
     /// True if one of the challenge's gestures consists of this action.

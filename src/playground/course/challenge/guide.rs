@@ -102,7 +102,7 @@ fn hint(view: &RunView, language: Language) -> Option<String> {
     let (from, to) = (view.name(message.from), view.name(message.to));
     let title = capitalize(message.label.name.as_deref().unwrap_or(&message.title));
     Some(if challenge.click.is_some() {
-        say!(language, "Let {to} read its messages.", "让 {to} 读取发给它的消息。")
+        say!(language, "Deliver the messages for {to}.", "送达发给 {to} 的消息。")
     } else if title.is_empty() {
         say!(language, "Deliver the message from {from} to {to}.", "送达 {from} 发给 {to} 的消息。")
     } else {

@@ -3,6 +3,7 @@
 use super::attempt::Attempt;
 use super::{Challenge, parse_move};
 use crate::Session;
+use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, MessageId};
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::{OpenRun, PerformError, Timing, open_at_link_step};
@@ -67,6 +68,10 @@ impl Challenge {
             return self.replay_with_repair(run);
         }
 
+        if let Some(send) = timed_move(next) {
+            return self.send_early(run, send);
+        }
+
         let Some(mut actions) = self.admit(run, next).map_err(PerformError::Unavailable)? else {
             return run.perform(next, Timing::Challenge);
         };
@@ -86,6 +91,20 @@ impl Challenge {
         run.replace_future(actions)?;
         run.seek(copy.current_step());
         Ok(())
+    }
+
+    /// Makes a move that names its step, which only an [early send](Self::is_early_send) may do.
+    fn send_early(&self, run: &mut OpenRun, send: Intervention) -> Result<(), PerformError> {
+        if !self.is_early_send(&send) {
+            return Err(PerformError::Unavailable(NOT_ALLOWED));
+        }
+        let action = send.action.to_string();
+        run.check_action(&action)?;
+        self.admit(run, &Move::Gesture(action)).map_err(PerformError::Unavailable)?;
+
+        let mut scenario = self.start.clone();
+        scenario.interventions.push(send);
+        Ok(run.fork(scenario)?)
     }
 
     /// Opens the challenge, makes the moves of its solution, and goes to the step that wins.
@@ -151,6 +170,13 @@ impl Session {
             self.seek(verdict.step);
         }
     }
+}
+
+/// Parses a move of the form `STEP:ACTION`.
+fn timed_move(next: &Move) -> Option<Intervention> {
+    let Move::Gesture(text) = next else { return None };
+    let (step, action) = text.split_once(':')?;
+    Some(Intervention { step: step.parse().ok()?, action: action.parse().ok()? })
 }
 
 /// Delivers the messages that processes have sent to themselves, and returns those actions.

@@ -35,12 +35,13 @@ impl Challenge {
         Some(repaired)
     }
 
-    /// Returns the script of an attempt's replay. It is only about the solution's moves, in any order.
+    /// Returns the script of an attempt's replay. It is about the solution's moves, in any order, or
+    /// about every win if the challenge allows only one move.
     pub(super) fn script_of(&self, attempt: &Attempt) -> Option<&'static RepairSpec> {
         let (made, solution) = (attempt.actions(), parse_move(&self.spec.moves.join(";"))?);
         let is_solution =
             made.len() == solution.len() && solution.iter().all(|action| made.contains(action));
-        self.spec.repair.as_ref().filter(|_| is_solution)
+        self.spec.repair.as_ref().filter(|_| is_solution || self.spec.budget == Some(1))
     }
 
     /// Offers the replay in the view of a win.

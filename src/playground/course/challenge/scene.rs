@@ -25,6 +25,7 @@ impl Challenge {
             }
             add_history(view, language);
             fit_log(view);
+            colour_badges(view);
         }
 
         let is_own = |step: u32| attempt.own.iter().any(|done| done.step == step);
@@ -153,5 +154,17 @@ fn fit_log(view: &mut RunView) {
     let badges = roles.filter_map(|role| role.term.as_mut()).map(|(term, _)| term);
     for term in entries.filter_map(|entry| entry.term.as_mut()).chain(badges) {
         *term = term.saturating_add(1);
+    }
+}
+
+/// Gives a program's badge that names a value, such as "Y on disk", the colour of that value.
+fn colour_badges(view: &mut RunView) {
+    let roles = view.processes.iter_mut().filter_map(|process| process.role.as_mut());
+    for (term, badge) in roles.filter_map(|role| role.term.as_mut()) {
+        // A number in a badge is a term, and has its colour already.
+        let names = || badge.split(' ').filter(|word| word.parse::<u32>().is_err());
+        if let Some(value) = view.values.iter().position(|name| names().any(|it| it == name)) {
+            *term = value as u32 + 1;
+        }
     }
 }

@@ -248,9 +248,13 @@ impl DiagramCanvas {
             });
             (state.session.clone(), ghost, place)
         };
-        match place {
-            Some((sent, arrival)) => session.draw_message((ghost.from, ghost.to), sent, arrival),
-            None => session.send_message(ghost.from, ghost.to),
+        let receive = self.0.borrow().receive_after(ghost.from, ghost.tail);
+        match (place, receive) {
+            (Some((sent, arrival)), _) => {
+                session.draw_message((ghost.from, ghost.to), sent, arrival)
+            }
+            (None, Some(step)) => session.send_message_before(step, ghost.from, ghost.to),
+            (None, None) => session.send_message(ghost.from, ghost.to),
         }
     }
 
@@ -472,6 +476,22 @@ impl CanvasState {
         next.map_or(u32::MAX, |(step, _)| step)
     }
 
+    /// Returns the step of the receive at which a challenge waits, if it lies after `x` on the line
+    /// of `process`. A message drawn from there must not be moved past it, which would change what
+    /// the sender knows.
+    fn receive_after(&self, process: u32, x: f64) -> Option<u32> {
+        let state = self.session.state();
+        let challenge =
+            state.open_challenge().filter(|it| it.budget == Some(1) && it.spent == 0)?;
+        let (run, camera) = self.run().zip(self.camera.as_ref())?;
+        let (step, event) = run.events.range(challenge.start..).next()?;
+
+        let is_own_receive = event.process == Some(process) && event.received.is_some();
+        // A drag that starts on the event's dot continues from that event.
+        let is_before = x + HIT_RADIUS.1 < DiagramLayout::new(run, camera).event_x(event);
+        (is_own_receive && is_before).then_some(step)
+    }
+
     /// Returns the preview of a message from a point on the sender's line to the line nearest the
     /// pointer.
     fn message_to(&self, (from, tail): (u32, f64), at: Point) -> Option<DragPreview> {
@@ -482,7 +502,8 @@ impl CanvasState {
         let to = run.process_at(camera.row_at(at.y)).filter(|to| *to != from)?;
         let (a, b) = (view.name(from), view.name(to));
         let present = camera.axis_to_x(run.current_position(camera.axis));
-        let tail = if self.can_draw_messages() { tail } else { present };
+        let keeps_tail = self.can_draw_messages() || self.receive_after(from, tail).is_some();
+        let tail = if keeps_tail { tail } else { present };
         Some(DragPreview {
             message: String::new(),
             tail,
