@@ -17,7 +17,7 @@ use crate::platform::viewport::use_element_size;
 use crate::state::{IdentityRc, PageState};
 use crate::texts;
 use bivalent_draw::{PictureOptions, Point, Rect, Size, draw_history_board, shapes_element};
-use bivalent_wire::figure::Figure;
+use bivalent_wire::figure::{Figure, TimeDirection};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     ChallengeView, Command, ConsistencyVerdictView, HistoryValue, HistoryView, ObjectType,
@@ -248,8 +248,12 @@ fn shown_in_challenge(
         operation.clone_from(&held.operation);
     }
 
-    if !challenge.verdict.as_ref().is_some_and(|verdict| verdict.is_solved) {
-        shown.zones.clear();
+    // Only the editor has room to explain the zones.
+    shown.zones.clear();
+
+    // The permitted results are those of linearizability, and would contradict a weaker model's order.
+    let win = challenge.verdict.as_ref().filter(|verdict| verdict.is_solved);
+    if win.is_none_or(|win| win.model != "linearizable") {
         shown.operations.iter_mut().for_each(|operation| operation.may_return.clear());
     }
     shown
@@ -314,7 +318,12 @@ fn Board(props: &BoardProps) -> Html {
             release.set(None);
         }
     });
-    let figure = Figure::of_link(&view.link);
+
+    let mut figure = Figure::of_link(&view.link);
+    // Below a lesson's text, a phone lacks the height for time to run down.
+    if page.session.state().section_challenge().is_some() {
+        figure.time = Some(TimeDirection::Across);
+    }
     let draw = |width: f64| {
         let options = PictureOptions::new(&figure, width, page.language);
         draw_history_board(shown, check.as_ref(), end.now, &options)

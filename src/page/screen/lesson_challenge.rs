@@ -26,6 +26,7 @@ pub fn screen(page: &PageContext, state: &PageState, reading: &OpenLesson, is_ph
         "with-prose",
         "lesson-screen",
         "with-challenge",
+        reading.is_in_core().then_some("in-core"),
         state.is_guided().then_some("guided-part"),
         has_log.then_some("with-log"),
         has_moved.then_some("has-moved")
@@ -53,17 +54,13 @@ pub fn card(state: &PageState, omits_log: bool) -> Html {
 }
 
 /// Renders the log that a guided challenge changes. A phone has no room for it in the card, where
-/// the clicks need the network, so it takes the place of the text after the first move.
+/// the clicks need the network, so it stands below the text, which the first move hides.
 fn log_for_phone(page: &PageContext, state: &PageState) -> Option<Html> {
     let (view, challenge) = (state.run_view()?, state.section_challenge()?);
     let has_entries = view.ledger.as_ref().is_some_and(|log| !log.rows.is_empty());
     let is_subject = has_entries && view.screen.pictures.contains(&ViewKind::Log);
 
-    // A choice between candidates depends on their logs.
-    let candidates = view.processes.iter().filter(|process| !process.timers.is_empty()).count();
-    let is_needed = challenge.spent > 0 || candidates > 1;
-
-    (challenge.is_guided && is_needed && is_subject).then(|| {
+    (challenge.is_guided && is_subject).then(|| {
         let look = look(state, &view.screen.pictures, &[ViewKind::Log]);
         PanelRenderer { page, state, latest: view, view, log: &state.log, look, is_narrow: true }
             .panel(ViewKind::Log)

@@ -12,7 +12,7 @@ impl SessionHandle {
     pub fn show_rules(&self, is_open: bool) {
         self.leave_story();
         self.dispatch(LayoutAction::Close);
-        if browser::is_narrow_layout() {
+        if browser::is_narrow_layout() || self.state().course.open_lesson.is_some() {
             return self.dispatch(LayoutAction::RulesTab(is_open));
         }
         RulesLayout::save_column(is_open);

@@ -215,8 +215,8 @@ impl PageState {
         Some(if challenge.click.is_some() {
             say!(
                 language,
-                "{click} “Read” to deliver a replica's messages.",
-                "{click}“读取”，把消息送达那个副本。"
+                "{click} “Deliver” to give a replica its messages.",
+                "{click}“送达”，把消息交给那个副本。"
             )
         } else if can_deliver {
             say!(language, "{click} a message to deliver it.", "{click}消息，它才会送达。")

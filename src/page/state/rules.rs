@@ -13,7 +13,8 @@ const STORAGE_KEY: &str = "bivalent.rules";
 pub struct RulesLayout {
     /// True if the rules stand beside the pictures in the wide layout.
     pub is_column_open: bool,
-    /// True if the rules take the picture's place in the narrow layout.
+    /// True if the rules take the picture's place in the narrow layout, or are open in a lesson.
+    /// This choice is not remembered.
     pub is_tab_open: bool,
 }
 
@@ -115,7 +116,8 @@ impl PageState {
     /// True if the card shows the rules: beside its pictures or, if `is_narrow`, in their place.
     pub fn card_shows_rules(&self, is_narrow: bool) -> bool {
         let RulesLayout { is_column_open, is_tab_open } = self.layout.rules;
-        let is_open = if is_narrow { is_tab_open } else { is_column_open };
+        let is_in_lesson = self.course.open_lesson.is_some();
+        let is_open = if is_narrow || is_in_lesson { is_tab_open } else { is_column_open };
         is_open && self.card_has_rules()
     }
 

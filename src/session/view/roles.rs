@@ -29,6 +29,16 @@ pub(crate) fn role(
         role.is_unelected = !state.status.is_down() && !all.ids().any(is_ahead);
         role.kind = if role.is_unelected { RoleKind::Leader } else { RoleKind::Follower };
     }
+    // All replicas take part in a view change, but only the one whose turn it is stands to lead.
+    if let (RoleKind::Candidate, Some(Epoch::View(view))) = (role.kind, standing.epoch) {
+        let has_view = |q: &ProcessId| {
+            protocol.standing(all.state_of(*q).process, *q, all.processes()).epoch.is_some()
+        };
+        let replicas = all.ids().filter(has_view).count() as u32;
+        if view % replicas != p.0 {
+            role.kind = RoleKind::Follower;
+        }
+    }
     if state.status.is_down() {
         role.title = say!(language, "crashed", "已崩溃");
         if role.kind != RoleKind::Client {

@@ -2,7 +2,7 @@
 
 use crate::context::use_page_context;
 use crate::platform::browser;
-use crate::rules::some_rules;
+use crate::rules::{RULES, some_rules};
 use crate::state::{CourseAction, OpenLesson, PageState};
 use yew::prelude::*;
 
@@ -35,7 +35,13 @@ pub fn ChallengeTask(ChallengeTaskProps { state }: &ChallengeTaskProps) -> Html 
     html! {
         <div class="challenge-task">
             <h2>{ challenge.map_or("", |challenge| &challenge.title) }</h2>
-            if let Some(keys) = keys { { some_rules(page, state, keys) } }
+            if let Some(keys) = keys {
+                // The rules may use terms that only later sections introduce, so they start collapsed.
+                <details class="section-rules">
+                    <summary>{ RULES.say(page.language) }</summary>
+                    { some_rules(page, state, keys) }
+                </details>
+            }
         </div>
     }
 }

@@ -95,6 +95,10 @@ impl GridContent {
     fn layout_width(&self, room: Size, state: &PageState) -> f64 {
         let (usual, unfolded) = match self {
             Self::Own(grid, _) => (OWN_WIDTH, unfolded_grid_width(grid)),
+            // The entries are the subject here, so empty columns must not make them smaller.
+            Self::Log(log) if state.section_challenge().is_some() => {
+                (TALL_CELLS_WIDTH, unfolded_log_width(log))
+            }
             Self::Log(log) => (LOG_WIDTH, unfolded_log_width(log)),
             Self::Certificates(..) => (LOG_WIDTH, 0.0),
         };

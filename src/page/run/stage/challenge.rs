@@ -92,15 +92,15 @@ impl Button {
 
         let (name, title) = (&process.name, capitalize(&first.title));
         let text = match batch.len() {
-            1 => say!(language, "Read {title}", "读取“{title}”"),
-            count => say!(language, "Read {count} {title}s", "读取 {count} 条“{title}”"),
+            1 => say!(language, "Deliver {title}", "送达“{title}”"),
+            count => say!(language, "Deliver {count} {title}s", "送达 {count} 条“{title}”"),
         };
         let label = say!(language, "{name}: {text}", "{name}：{text}");
 
         // On a phone, several long buttons would cover the labels of the processes.
         let text = match batch.len() {
             count @ 2.. if browser::is_narrow_layout() => {
-                say!(language, "Read {count}", "读取 {count} 条")
+                say!(language, "Deliver {count}", "送达 {count} 条")
             }
             _ => text,
         };

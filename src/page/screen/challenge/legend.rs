@@ -1,8 +1,9 @@
 //! The words for the gestures that a challenge accepts, and the dots for its moves.
 
 use crate::platform::browser;
+use bivalent_wire::intervention::Action;
 use bivalent_wire::words::{Language, capitalize};
-use bivalent_wire::{ChallengeView, Gesture, phrase, say};
+use bivalent_wire::{ChallengeView, Gesture, Move, phrase, say};
 use yew::prelude::*;
 
 /// Returns the verb of the challenge's own click.
@@ -123,6 +124,11 @@ fn guided_legend(challenge: &ChallengeView, language: Language) -> Html {
     let click = if is_touch { phrase!("Tap", "轻触") } else { phrase!("Click", "点击") };
     let click = click.say(language);
 
+    let needs_timeout = match &challenge.next_move {
+        Some(Move::Gesture(next)) => matches!(next.parse(), Ok(Action::Fire(_))),
+        _ => false,
+    };
+
     let delivers = say!(language, "{click} to deliver", "{click}即送达");
     let (text, brief) = if challenge.click.is_some() {
         let text = say!(
@@ -131,7 +137,7 @@ fn guided_legend(challenge: &ChallengeView, language: Language) -> Html {
             "{click}副本，送达发给它的消息"
         );
         (text, delivers)
-    } else if challenge.gestures.contains(&Gesture::Deliver) {
+    } else if challenge.gestures.contains(&Gesture::Deliver) && !needs_timeout {
         (say!(language, "{click} a message to deliver it", "{click}消息，把它送达"), delivers)
     } else {
         let text = say!(language, "{click} a process to time it out", "{click}进程，让它超时");
@@ -153,22 +159,22 @@ pub(super) fn instructions(
     language: Language,
 ) -> String {
     let all = challenge.gestures.iter();
-    let all = all.filter_map(|gesture| instruction(challenge, *gesture, is_touch, language));
+    let all = all.map(|gesture| instruction(challenge, *gesture, is_touch, language));
     all.collect::<Vec<_>>().join(language.gap())
 }
 
-/// Says how a gesture is made, unless the legend or the picture does.
+/// Says how a gesture is made.
 pub(super) fn instruction(
     challenge: &ChallengeView,
     gesture: Gesture,
     is_touch: bool,
     language: Language,
-) -> Option<String> {
+) -> String {
     let click = if is_touch { phrase!("Tap", "轻触") } else { phrase!("Click", "点击") };
     let click = click.say(language);
     let can_restart = challenge.gestures == [Gesture::Crash] && challenge.budget > Some(1);
 
-    Some(match gesture {
+    match gesture {
         Gesture::Crash if can_restart => say!(
             language,
             "{click} a process to crash it, and again to restart it.",
@@ -209,6 +215,8 @@ pub(super) fn instruction(
             let verb = verb(challenge);
             say!(language, "{click} a process to {verb} it.", "{click}进程即可{verb}。")
         }
-        Gesture::Timeout => return None,
-    })
+        Gesture::Timeout => {
+            say!(language, "{click} “Time out” to fire a timer.", "{click}“超时”，定时器就会触发。")
+        }
+    }
 }

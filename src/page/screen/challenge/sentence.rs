@@ -127,7 +127,7 @@ fn lead<'a>(state: &PageState, challenge: &'a ChallengeView) -> &'a str {
 /// does not crash.
 fn new_gesture(state: &PageState, challenge: &ChallengeView, is_touch: bool) -> Option<String> {
     let language = state.language;
-    let instruction = instruction(challenge, *challenge.gestures.first()?, is_touch, language)?;
+    let instruction = instruction(challenge, *challenge.gestures.first()?, is_touch, language);
 
     let is_rung = !state.ladder()?.steps.get(challenge.index as usize)?.rung.is_empty();
     if is_rung && challenge.index > 0 {

@@ -6,10 +6,10 @@ use crate::platform::browser;
 use crate::platform::touch::is_second_finger;
 use crate::run::shortcuts::partition_action;
 use crate::session::SessionHandle;
-use crate::state::{Selection, SelectionAction};
+use crate::state::{PageAction, Selection, SelectionAction};
 use bivalent_draw::{HIT_RADIUS, Point, PreviousFrame, ProcessDrag, StageLayout, side_of_line};
-use bivalent_wire::InputView;
 use bivalent_wire::intervention::{Action, TimerId};
+use bivalent_wire::{InputView, say};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -327,6 +327,10 @@ impl PointerController {
         let actions = self.picture.drag_actions(drag);
         if actions.is_empty() {
             self.preview.set(DragPreview::Nothing);
+            let language = self.session.state().language;
+            let advice =
+                say!(language, "Drag further, out of the circle.", "再拖远一些，拖到圆圈之外。");
+            self.session.dispatch(PageAction::ShowToast(advice));
         } else {
             self.session.apply_actions(&actions);
         }
