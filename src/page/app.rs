@@ -19,7 +19,7 @@ use crate::shell::side_panel::SidePanel;
 use crate::shell::storage::StorageBanner;
 use crate::shell::toast::render_error_toast;
 use crate::shell::update::UpdateBanner;
-use crate::state::{LayoutAction, LayoutState, PageState, Screen};
+use crate::state::{Dialog, LayoutAction, LayoutState, PageState, Screen};
 use wasm_bindgen::{JsCast, closure::Closure};
 use yew::prelude::*;
 
@@ -78,6 +78,13 @@ pub fn App() -> Html {
         || state.layout.is_presenting();
     use_effect_with((page.session.clone(), has_cover), |(session, is)| {
         session.set_dialog_open(*is)
+    });
+    let lists_lessons =
+        state.screen == Screen::Home && state.layout.dialog == Some(Dialog::Lessons);
+    use_effect_with(lists_lessons.then(|| page.session.clone()), |session| {
+        let session = session.clone();
+        session.iter().for_each(|session| session.write_lesson_list_url(true));
+        move || session.iter().for_each(|session| session.write_lesson_list_url(false))
     });
     let heading = heading(&state);
     // The editor, a story and the first paint set titles of their own.

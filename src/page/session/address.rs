@@ -252,6 +252,15 @@ impl SessionHandle {
         browser::replace_url(&current_url(&[(name, Some(value))]), self.address.entry.get());
     }
 
+    /// Adds the list of lessons to the home page's address, so that it can be shared, or removes it.
+    pub fn write_lesson_list_url(&self, is_open: bool) {
+        let is_written = browser::query_parameter(TAB).as_deref() == Some(address::LESSON_LIST);
+        if is_open != is_written {
+            let url = current_url(&[(TAB, is_open.then_some(address::LESSON_LIST))]);
+            browser::replace_url(&url, self.address.entry.get());
+        }
+    }
+
     /// Pushes a browser history entry when a dialog, menu or maximized view opens, so that the Back
     /// button closes it.
     pub fn set_dialog_open(&self, is_covered: bool) {

@@ -19,6 +19,9 @@ pub const STORY: &str = "story";
 /// The value of `tab` that names the workbench.
 const WORKBENCH: &str = "play";
 
+/// The value of `tab` that names the list of all lessons.
+pub const LESSON_LIST: &str = "lessons";
+
 /// The values of `tab` that name a list of the open run's algorithm.
 const LISTS: [(&str, Menu); 4] = [
     ("lesson", Menu::Lessons),
@@ -30,7 +33,7 @@ const LISTS: [(&str, Menu); 4] = [
 /// The values of `tab` to which the header of a static page links.
 const DIALOGS: [(&str, Dialog); 5] = [
     ("algorithms", Dialog::Gallery),
-    ("lessons", Dialog::Lessons),
+    (LESSON_LIST, Dialog::Lessons),
     ("help", Dialog::Help),
     ("open", Dialog::OpenFile),
     ("share", Dialog::ShareCase),
@@ -77,7 +80,7 @@ pub struct Address {
     /// The screen that it asks for. A run that tells no story opens on [`Screen::Play`] instead.
     pub screen: Screen,
     pub subject: Subject,
-    /// The list or dialog that opens above the screen. The page never writes one.
+    /// The list or dialog that opens above the screen. [`Self::query`] leaves it out.
     pub dialog: Option<Dialog>,
     /// The fragment with its `#`, or an empty string.
     pub link: String,
