@@ -44,6 +44,8 @@ impl EngineTable {
         let protocols = AnyProtocol::linked().map(|one| entry(one.info().name, one.small_engine()));
         let others = [
             entry("", AnyProtocol::Attempts.small_engine()),
+            // The first lesson of the course is not named after its protocol.
+            entry("clocks", AnyProtocol::LamportClocks.small_engine()),
             entry(bivalent_history::lab::NAME, Some(SmallEngine::Stores)),
         ];
         Self {

@@ -21,7 +21,7 @@ mod worker;
 pub use course::exercise::{ExerciseList, ExerciseTopic, ExerciseView};
 pub use course::lesson::{
     AnswerOption, Lesson, LessonEntry, LessonList, LessonSection, LessonTask, Prediction,
-    ProofFigure, SectionChallenge, TaskGoal,
+    ProofFigure, SectionChallenge, SectionRole, TaskGoal,
 };
 pub use course::question::{
     AnswerKey, MAX_QUESTION_TEXT, OPTION_COUNT_RANGE, Question, QuestionError, QuestionKind,

@@ -19,6 +19,7 @@ test("an address selects its engine", async () => {
     "#v1/multi-paxos?n=3": "raft",
     [packed]: "pbft",
     "?lesson=raft": "raft",
+    "?lesson=clocks": "others",
     "?algorithm=dls": "consensus",
     "#v1/pastry": "overlays",
     "#v1/pastry?n=8": "pastry",
@@ -154,7 +155,7 @@ test("a first visitor goes to Raft, Chord, an exercise and through the PBFT less
   const parts = readFileSync(new URL("../../www/lessons/liars/en.md", import.meta.url), "utf8").match(/(?<=^## ).*(?= \{#)/gm);
   for (const [index, part] of parts.entries()) {
     await title.filter({ hasText: part }).waitFor();
-    await page.locator(".card-picture :is(.stage, .diagram-room, .ledger, .quorums)").first().waitFor();
+    await page.locator(".card-picture :is(.stage, .diagram-room, .ledger, .quorums), .is-closing").first().waitFor();
     if (index + 1 < parts.length) await nextPart(page);
   }
   assert.equal(loads, 1);

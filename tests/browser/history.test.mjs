@@ -23,7 +23,7 @@ test("the way back leads from a lesson to the run that was open, with all that w
   // The previous run stays until the engine for the lesson has loaded.
   await isDown(page).waitFor({ state: "detached" });
   await page.locator(".lesson-next").click();
-  await until(() => page.url().endsWith("beat=before"), "the next part's address");
+  await until(() => page.url().endsWith("beat=events"), "the next part's address");
 
   await back(page);
   await isDown(page).waitFor();
@@ -32,7 +32,7 @@ test("the way back leads from a lesson to the run that was open, with all that w
 
   await page.goForward();
   await beat(page).waitFor();
-  assert.match(page.url(), /lesson=clocks&beat=before$/, "the lesson where it was left");
+  assert.match(page.url(), /lesson=clocks&beat=events$/, "the lesson where it was left");
 });
 
 test("the way back leads from a lesson to the first page, and closes a menu before it leads anywhere", async (t) => {
@@ -54,7 +54,11 @@ test("the way back leads from a lesson to the first page, and closes a menu befo
   // The engine may still be opening the lesson's run.
   await runView(page);
   await page.locator(".home").waitFor();
-  assert.equal(await page.locator("dialog").count(), 0);
+  await page.locator(".course-path").waitFor();
+  assert.match(page.url(), /\?tab=lessons$/, "the list has an address");
+  await back(page);
+  await page.locator("dialog").waitFor({ state: "detached" });
+  assert.equal(page.url(), start);
   assert.equal(await link(page), puzzle);
 });
 

@@ -8,14 +8,14 @@ const folder = new URL("../../www/lessons/", import.meta.url);
 
 export const LESSONS = readdirSync(folder);
 
-/** Returns the parts of a lesson: name, title, run or challenge, and Markdown source. */
+/** Returns the parts of a lesson: name, title, role, run or challenge, and Markdown source. */
 export function beats(lesson, language = "en") {
   const sources = readFileSync(new URL(`${lesson}/${language}.md`, folder), "utf8").split(/^## /m).slice(1);
   let run;
   return sources.map((source) => {
     run = /^run: (.*)$/m.exec(source)?.[1] ?? run;
     const [, title, name] = /^(.*) \{#(.*)\}/.exec(source);
-    return { name, title, run, challenge: /^challenge: (.*)$/m.exec(source)?.[1], source };
+    return { name, title, run, role: /^role: (.*)$/m.exec(source)?.[1], challenge: /^challenge: (.*)$/m.exec(source)?.[1], source };
   });
 }
 

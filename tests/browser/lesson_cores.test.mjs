@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { beat, beats, goToPart, part, playPart } from "./lesson.mjs";
 import { FINGER, MOUSE, challengeOf, makeMove, settle, win } from "./moves.mjs";
-import { NOT_IN_DRAFT, chromium, ready, sample } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, sample, until } from "./support.mjs";
 
 const DESK = { viewport: { width: 1440, height: 900 } };
 const PHONE = { viewport: { width: 390, height: 664 }, touch: true };
@@ -14,6 +14,7 @@ const COURSE = ["clocks", "registers", "failures", "consensus", "paxos", "advers
 
 /** Losing moves, by challenge. */
 const MISTAKES = {
+  "lamport-chain": "2:ask.1.send.2",
   "lamport-concurrent": "ask.2.send.3",
   "history-new-then-old": "set.1.1.r1.4-12",
   "failures-amnesia": "crash.0;recover.0",
@@ -72,7 +73,7 @@ for (const [how, device, input, language] of sample(WAYS, WAYS.length)) {
       for (const [index, current] of core(lesson, language).entries()) {
         await beat(page, current.title);
         assert.ok(page.url().endsWith(`?lesson=${lesson}&beat=${current.name}`), page.url());
-        assert.equal(await ticks(page), index);
+        assert.equal(await ticks(page), Math.max(index - 1, 0), "the opening earns no tick");
         await finishPart(page, input, current);
         await input.press(page.locator(".lesson-next.primary"));
       }
@@ -96,9 +97,11 @@ test("every guided part is won by keyboard, and fits a phone in English", NOT_IN
 
 test("the home page continues the course, whose parts show only their own properties", async (t) => {
   const { open } = await chromium(t);
-  const before = (page) => page.addInitScript(() => (localStorage["bivalent.lesson.consensus"] ??= "log;decide,log,machine;"));
-  const page = await open("", { reducedMotion: "reduce", before });
-  await ready(page);
+  // The reader has skipped parts, and has also looked into a later lesson.
+  const before = (page) => page.addInitScript(() => (localStorage["bivalent.lesson.log"] ??= "copy;elect;"));
+  const page = await open("?lesson=consensus&beat=valid", { reducedMotion: "reduce", before });
+  await beat(page, part("consensus", "valid").title);
+  await page.getByRole("link", { name: "Bivalent" }).click();
   await page.getByRole("link", { name: "Continue: Consensus, 4 of 7" }).click();
   await beat(page, part("consensus", "valid").title);
   assert.deepEqual(await page.locator(".card .lane-title").allTextContents(), ["validity"]);
@@ -106,15 +109,42 @@ test("the home page continues the course, whose parts show only their own proper
   await page.locator(".guided-reason", { hasText: "X and Y differ, so it falls back on 0." }).waitFor();
   await accessible(page);
 
-  await goToPart(page, "consensus", "tie");
+  await goToPart(page, "consensus", "recap");
   await button(page, "Go deeper").click();
   await beat(page, part("consensus", "uniform").title);
+});
+
+test("the numbered parts alone finish the course", async (t) => {
+  const { open } = await chromium(t);
+  const numbered = (lesson) => core(lesson).filter(({ role }) => !role).map(({ name }) => name);
+  const stored = Object.fromEntries(COURSE.map((lesson) => [`bivalent.lesson.${lesson}`, `yours;${numbered(lesson)};`]));
+  const before = (page) => page.addInitScript((stored) => void Object.assign(localStorage, stored), stored);
+  const page = await open("?tab=lessons", { reducedMotion: "reduce", before });
+  await page.locator(".course-path > .is-finished").nth(COURSE.length - 1).waitFor();
+});
+
+test("an opening's diagram follows the language, and a closing's buttons fit 360 px", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lesson=clocks", { viewport: { width: 360, height: 664 }, touch: true, reducedMotion: "reduce" });
+  await page.getByText("Lesson 1 of 10").waitFor();
+  const firstName = () => page.evaluate(async () => (await globalThis.bivalent.view())?.processes[0].name);
+
+  for (const [language, name] of [["en", "Server A"], ["zh-Hans", "服务器 A"]]) {
+    if (language !== "en") await page.getByRole("button", { name: "中文" }).tap();
+    await until(async () => (await firstName()) === name, name);
+    await goToPart(page, "clocks", "recap", language);
+    const { x, width } = await page.locator(".lesson-next").boundingBox();
+    assert.ok(x + width <= 360, `${language}: the button ends at ${x + width}`);
+    await accessible(page);
+    await goToPart(page, "clocks", "problem", language);
+  }
 });
 
 test("a phone's pictures show what the text names", async (t) => {
   const { open } = await chromium(t);
   for (const [address, selector, hasText] of [
     ["log&beat=behind", ".lesson-log", "cmd 7"],
+    ["log&beat=overwrite", ".lesson-log", "cmd 8"],
     ["log&beat=catch-up", ".token .said", "cmd 9"],
     ["paxos&beat=rival", ".token .said", "6"],
     ["liars&beat=confirm", ".glance", "prepared"],
@@ -125,16 +155,18 @@ test("a phone's pictures show what the text names", async (t) => {
   }
 });
 
-test("rules follow the first click, Undo takes back a batch, and a reload keeps the part and its tick", async (t) => {
+test("rules start collapsed, Undo takes back a batch, and a reload keeps the part and its tick", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=liars&beat=confirm", { ...DESK, reducedMotion: "reduce" });
+  const before = (page) => page.addInitScript(() => (localStorage["bivalent.rules"] = "open"));
+  const page = await open("?lesson=liars&beat=confirm", { ...DESK, reducedMotion: "reduce", before });
   const { title } = part("liars", "confirm");
   await beat(page, title);
-  const [batches, rules] = [page.locator(".stage-button"), page.locator(".challenge-task .rule")];
+  const [batches, rules] = [page.locator(".stage-button"), page.locator(".rule")];
   await batches.nth(3).waitFor();
   assert.equal(await rules.count(), 0);
 
   await batches.first().click();
+  await page.locator(".section-rules:not([open]) > summary").click();
   await rules.first().waitFor();
   await button(page, "Undo").click();
   await batches.nth(3).waitFor();

@@ -52,6 +52,6 @@ for (const [lesson, tasks, device] of sample([["failures", {}, PHONE], ["adversa
       await tasks[name](page);
       await until(() => isSolved(page), `the task of "${title}"`);
     }
-    assert.equal(await page.locator(".lesson-turn option", { hasText: "✓" }).count(), parts.length);
+    assert.equal(await page.locator(".lesson-turn option", { hasText: "✓" }).count(), parts.filter(({ role }) => !role).length);
   });
 }

@@ -198,7 +198,7 @@ test("a phone shows the question above the picture, which keeps its size while t
 
 test("a part's card is empty until its own run has opened", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=consensus", { reducedMotion: "reduce" });
+  const page = await open("?lesson=consensus&beat=decide", { reducedMotion: "reduce" });
   await page.locator(".stage").waitFor();
   // The worker receives no further command.
   await page.evaluate(() => void (Worker.prototype.postMessage = () => {}));
@@ -244,8 +244,9 @@ test("the length of a lesson is seen, and what was finished is still finished an
   await page.locator(".course-path [aria-current]", { hasText: /Logical clocks.*1 of 7 done/ }).waitFor();
   await page.locator(".lesson-list .scenario-about", { hasText: /^14 parts$/ }).waitFor();
   await accessible(page);
-  await page.getByRole("button", { name: "Continue: Logical clocks, 1 of 7" }).click();
-  await beat(page, part("clocks", "events").title);
+  await page.getByRole("button", { name: "Continue: Logical clocks, 7 of 7" }).click();
+  await page.locator("dialog").waitFor({ state: "detached" });
+  await beat(page, part("clocks", "total").title);
 });
 
 const digits = (page) => page.locator(".hand-digits b");
@@ -398,7 +399,7 @@ test("tab=lesson opens the algorithm's lesson, but keeps a particular run", asyn
   for (const address of ["?tab=lesson#v1/raft", "?algorithm=raft&tab=lesson"]) {
     const page = await open(address);
     await beat(page, beats("log")[0].title);
-    assert.match(page.url(), /\?lesson=log&beat=elect$/);
+    assert.match(page.url(), /\?lesson=log&beat=problem$/);
     await page.release();
   }
   const page = await open("?tab=lesson#v1/raft?at=7");

@@ -70,7 +70,7 @@ test("natural guesses open the algorithm or its lesson, and an unknown name is e
   for (const [guess, outcome] of [
     ["#raft", /\?tab=play#v1\/raft/],
     ["#v1/2pc", /\?tab=play#v1\/commit/],
-    ["?lesson=pbft", /\?lesson=liars&beat=order$/],
+    ["?lesson=pbft", /\?lesson=liars&beat=problem$/],
     ["?algorithm=nonesuch", "no algorithm named “nonesuch”"],
     ["?lesson=nonesuch", "no lesson named “nonesuch”"],
   ]) {

@@ -4,6 +4,7 @@
 use bivalent::lesson::{ParsedLesson, check, read};
 use bivalent::overlay::open::OverlaySession;
 use bivalent::session::{Condition, ConditionFacts, open};
+use bivalent::wire::SectionRole;
 use bivalent::wire::overlay::OverlayView;
 use bivalent::wire::presentation::ViewKind;
 use bivalent::words::Language;
@@ -502,11 +503,20 @@ fn cores_of_the_course_are_short_and_played_by_hand() {
         let (english, chinese) = (draft(name, "en"), draft(name, "zh-Hans"));
         assert_eq!(english.order, order, "{name}");
 
-        let core = &english.lesson.beats[english.lesson.chapter_of(0)];
+        let chapter = &english.lesson.beats[english.lesson.chapter_of(0)];
+        let [opening, core @ .., closing] = chapter else { panic!("{name} is too short") };
+        for (part, role, limit) in
+            [(opening, SectionRole::Opening, 80), (closing, SectionRole::Closing, 180)]
+        {
+            assert_eq!(part.role, Some(role), "{name}");
+            let words = part.text.split_whitespace().filter(|word| !word.ends_with("<a")).count();
+            assert!(words <= limit, "{name}#{} has {words} words", part.id);
+        }
+
         assert!((6..=10).contains(&core.len()), "{name}");
         assert!(core.iter().filter(|part| part.challenge.is_none()).count() <= 1, "{name}");
 
-        for (part, translation) in core.iter().zip(&chinese.lesson.beats) {
+        for (part, translation) in core.iter().zip(&chinese.lesson.beats[1..]) {
             let place = format!("{name}#{}", part.id);
             assert!(!part.is_hands_on(), "{place} needs the menus");
 
@@ -610,7 +620,7 @@ fn challenge_shows_the_properties_of_its_goal_or_a_selection() {
 
     for (lines, expected) in [
         ("naive-tie", &["termination"][..]),
-        ("history-only-sequential", &["linearizable", "sequential"]),
+        ("history-only-sequential", &["sequential", "linearizable"]),
         ("history-only-sequential\nproperties: sequential", &["sequential"]),
         ("history-only-sequential\nproperties: none", &[]),
     ] {
@@ -629,6 +639,45 @@ fn challenge_excludes_a_run_and_a_task() {
         ("challenge: raft-guide-elect", "run: #v1/raft", 9, "has `rules`"),
     ] {
         let error = read("bad", &GUIDED.replacen(from, to, 1)).expect_err(to);
+        assert!(error.what.contains(what), "{to}: {error}");
+        assert_eq!(error.line, line, "{to}: {error}");
+    }
+}
+
+/// A valid lesson with only an opening.
+const OPENING: &str = "---
+title: A lesson
+about: One thing.
+minutes: 1
+order: 1
+---
+
+## The problem {#problem}
+role: opening
+
+```mermaid
+sequenceDiagram
+A->>B: hello
+```
+
+What now?
+";
+
+#[test]
+fn opening_runs_its_diagram_whose_labels_may_be_translated() {
+    assert_eq!(problems(OPENING, &OPENING.replace("hello", "你好")), "");
+    let opening = read("good", OPENING).expect("it is good").lesson.beats.remove(0);
+    assert_eq!(opening.text, "<p>What now?</p>");
+    assert!(opening.run.is_some_and(|link| link.starts_with("#v1/diagram?")));
+
+    for (from, to, line, what) in [
+        ("```mermaid", "Text.\n```mermaid", 8, "begins with a Mermaid"),
+        ("hello\n```", "hello", 8, "begins with a Mermaid"),
+        ("A->>B: hello", "A ? B", 12, "in this diagram"),
+        ("now?", "now?\n### yours\nGo on.", 8, "`role` excludes"),
+        ("role: opening", "role: middle", 9, "closing"),
+    ] {
+        let error = read("bad", &OPENING.replacen(from, to, 1)).expect_err(to);
         assert!(error.what.contains(what), "{to}: {error}");
         assert_eq!(error.line, line, "{to}: {error}");
     }

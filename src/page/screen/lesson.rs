@@ -16,7 +16,7 @@ use crate::state::{Dialog, Document, LayoutAction, OpenLesson, OpenQuestion, Pag
 use crate::texts;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{InputView, phrase};
+use bivalent_wire::{InputView, SectionRole, phrase};
 use yew::prelude::*;
 
 const MOUSE_GESTURES: Phrase = phrase!(
@@ -78,11 +78,15 @@ pub fn LessonScreen(LayoutProps { state }: &LayoutProps) -> Html {
     let has_room = has_small_picture || reading.is_some_and(OpenLesson::is_in_core);
     let is_asking = reading.is_some_and(OpenLesson::awaits_prediction);
 
+    let role = state.section_role();
+    let is_closing = role == Some(SectionRole::Closing);
     let class = classes!(
         "screen",
         "with-prose",
         "lesson-screen",
         reading.is_none().then_some("exercise-screen"),
+        (role == Some(SectionRole::Opening)).then_some("is-opening"),
+        is_closing.then_some("is-closing"),
         is_turn.then_some("hands-on"),
         reading.is_some_and(|reading| !reading.progress.is_loaded).then_some("is-loading"),
         (is_asking && has_room).then_some("answers-first")
@@ -90,10 +94,12 @@ pub fn LessonScreen(LayoutProps { state }: &LayoutProps) -> Html {
     html! {
         <main {class}>
             <div class="screen-prose">{ text }</div>
-            <div class="lesson-run">
-                <>{ lesson_card(page, state, is_narrow) }</>
-                if is_turn && !has_buttons_in_text { { task_buttons(page, state) } }
-            </div>
+            if !is_closing {
+                <div class="lesson-run">
+                    <>{ lesson_card(page, state, is_narrow) }</>
+                    if is_turn && !has_buttons_in_text { { task_buttons(page, state) } }
+                </div>
+            }
         </main>
     }
 }

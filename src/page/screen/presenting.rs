@@ -21,7 +21,7 @@ use crate::state::{Document, OpenLesson, PageState};
 use crate::texts;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{RunView, phrase, say};
+use bivalent_wire::{RunView, SectionRole, phrase, say};
 use yew::prelude::*;
 
 const STOP: Phrase = phrase!("Stop presenting", "结束演示");
@@ -88,15 +88,20 @@ fn lesson_slide(
         }
         _ => answers(page, reading, marked_answer(state, reading)),
     };
+    let is_opening = section.role == Some(SectionRole::Opening);
+    let has_premise = section.prediction.is_some() || reading.has_challenge() || is_opening;
     Some(Slide {
         // A question may have several paragraphs, which `h1` cannot contain.
         title: html! { <div class="screen-title" role="heading" aria-level="1" tabindex="-1">{ title }</div> },
         premise: html! {
-            if section.prediction.is_some() || reading.has_challenge() { <div class="lecture-premise">{ markup(&section.text) }</div> }
+            if has_premise { <div class="lecture-premise">{ markup(&section.text) }</div> }
         },
         place: say!(language, "{name}, {count}", "{name}，{count}"),
         body: match reading.has_challenge() {
             true => lesson_challenge::card(state, false),
+            false if section.role == Some(SectionRole::Closing) => {
+                html! { <div class="prose lecture-recap" tabindex="0">{ markup(&section.text) }</div> }
+            }
             false => lesson_card(page, state, is_narrow),
         },
         foot,

@@ -1,19 +1,29 @@
 //! The course: the first chapters ("cores") of the first ten lessons, and the reader's place in it.
 
 use super::SessionHandle;
-use super::lesson::{LessonProgress, open_lesson};
+use super::lesson::{LessonProgress, resume_lesson};
 use crate::platform::browser;
-use crate::state::address::LessonAddress;
 use crate::state::{Dialog, LayoutAction};
 use bivalent_wire::catalog::Catalog;
 use bivalent_wire::words::Language;
-use bivalent_wire::{LessonEntry, say};
+use bivalent_wire::{Lesson, LessonEntry, say};
 
 const COURSE_LENGTH: usize = 10;
+
+/// The storage key of the course's lesson that was open last.
+const LAST_LESSON_KEY: &str = "bivalent.course";
 
 /// Returns the lessons of the course, in order.
 pub fn course_lessons(catalog: &Catalog) -> &[LessonEntry] {
     &catalog.lessons[..catalog.lessons.len().min(COURSE_LENGTH)]
+}
+
+/// Makes *Continue* return to a lesson, if it belongs to the course.
+pub(super) fn remember_lesson(lesson: &Lesson) {
+    // The catalog may still be loading, but only the lessons of the course have an opening.
+    if lesson.beats.first().is_some_and(|section| section.role.is_some()) {
+        browser::save_local(LAST_LESSON_KEY, &lesson.id);
+    }
 }
 
 /// The reader's progress in the core of a lesson.
@@ -22,47 +32,48 @@ pub struct Core<'a> {
     /// For each part, whether it is completed.
     pub done: Vec<bool>,
     has_begun: bool,
+    /// The index of the part that was open last, if that is a numbered part of the core.
+    position: Option<usize>,
 }
 
 impl<'a> Core<'a> {
     pub fn load(lesson: &'a LessonEntry) -> Self {
         let progress = LessonProgress::load(&lesson.id);
-        let parts = lesson.names.iter().take(lesson.core as usize);
-        let done = parts.map(|names| progress.is_done(names.iter().map(String::as_str))).collect();
-        Self { lesson, done, has_begun: progress.has_begun() }
+        let parts = || lesson.names.iter().take(lesson.core as usize);
+        let done =
+            parts().map(|names| progress.is_done(names.iter().map(String::as_str))).collect();
+        let position = parts().position(|names| names.contains(&progress.last_beat()));
+        Self { lesson, done, has_begun: progress.has_begun(), position }
     }
 
     pub fn is_finished(&self) -> bool {
         !self.done.contains(&false)
-    }
-
-    /// Returns the index of the first unfinished part. A finished core starts over.
-    fn next_part(&self) -> usize {
-        self.done.iter().position(|is_done| !is_done).unwrap_or(0)
-    }
-
-    /// Opens the first unfinished part.
-    pub fn open(&self, session: &SessionHandle) {
-        browser::close_open_dialog();
-        let name = &self.lesson.names[self.next_part()][0];
-        open_lesson(session, LessonAddress::new(&self.lesson.id, name));
     }
 }
 
 /// The reader's progress in all cores.
 pub struct Course<'a> {
     pub cores: Vec<Core<'a>>,
+    /// The identifier of the lesson that was open last.
+    last_lesson: Option<String>,
 }
 
 impl<'a> Course<'a> {
     pub fn load(catalog: &'a Catalog) -> Self {
-        Self { cores: course_lessons(catalog).iter().map(Core::load).collect() }
+        let cores = course_lessons(catalog).iter().map(Core::load).collect();
+        Self { cores, last_lesson: browser::load_local(LAST_LESSON_KEY) }
     }
 
-    /// Returns the first unfinished core, preferring one that is begun.
+    /// Returns the core of the lesson in which the reader stopped, unless the course is finished.
     pub fn current(&self) -> Option<&Core<'a>> {
         let unfinished = || self.cores.iter().filter(|core| !core.is_finished());
-        unfinished().find(|core| core.has_begun).or_else(|| unfinished().next())
+        let first = unfinished().next()?;
+
+        let last =
+            self.cores.iter().find(|core| Some(&core.lesson.id) == self.last_lesson.as_ref());
+        // Stored progress need not name the last lesson.
+        let farthest = unfinished().rfind(|core| core.has_begun);
+        last.or(farthest).or(Some(first))
     }
 
     /// Names the part at which the reader continues, if the course is begun and unfinished.
@@ -72,7 +83,12 @@ impl<'a> Course<'a> {
         }
 
         let core = self.current()?;
-        let (title, number, total) = (&core.lesson.title, core.next_part() + 1, core.done.len());
+        let title = &core.lesson.title;
+        let Some(position) = core.position else {
+            return Some(say!(language, "Continue: {title}", "继续学习：{title}"));
+        };
+
+        let (number, total) = (position + 1, core.done.len());
         Some(say!(
             language,
             "Continue: {title}, {number} of {total}",
@@ -86,7 +102,7 @@ pub fn continue_course(session: &SessionHandle) {
     session.with_catalog(Box::new(|session, catalog| {
         let course = catalog.map(Course::load);
         match course.as_ref().and_then(Course::current) {
-            Some(core) => core.open(session),
+            Some(core) => resume_lesson(session, &core.lesson.id, None),
             None => session.dispatch(LayoutAction::OpenDialog(Dialog::Lessons)),
         }
     }));
@@ -97,21 +113,28 @@ mod tests {
     use super::*;
 
     #[test]
-    fn course_continues_at_the_first_gap_of_a_begun_core() {
-        let lessons = ["A", "B", "C"]
-            .map(|title| LessonEntry { title: title.to_owned(), ..LessonEntry::default() });
-        let label = |ticks: [&str; 3]| {
-            let cores = lessons.iter().zip(ticks).map(|(lesson, ticks)| Core {
+    fn course_continues_where_the_reader_stopped() {
+        let lessons = ["A", "B", "C"].map(|name| LessonEntry {
+            id: name.to_owned(),
+            title: name.to_owned(),
+            ..LessonEntry::default()
+        });
+        // `x` is a finished part, and `o` the one that was open last.
+        let label = |parts: [&str; 3], last: Option<&str>| {
+            let cores = lessons.iter().zip(parts).map(|(lesson, parts)| Core {
                 lesson,
-                done: ticks.chars().map(|tick| tick == 'x').collect(),
-                has_begun: ticks.contains('x'),
+                done: parts.chars().map(|part| part == 'x').collect(),
+                has_begun: parts.contains(['x', 'o']),
+                position: parts.find('o'),
             });
-            Course { cores: cores.collect() }.continue_label(Language::English)
+            let course = Course { cores: cores.collect(), last_lesson: last.map(str::to_owned) };
+            course.continue_label(Language::English)
         };
 
-        assert_eq!(label(["--", "--", "---"]), None);
-        assert_eq!(label(["xx", "--", "---"]).unwrap(), "Continue: B, 1 of 2");
-        assert_eq!(label(["xx", "--", "x-x"]).unwrap(), "Continue: C, 2 of 3");
-        assert_eq!(label(["xx", "xx", "xxx"]), None);
+        assert_eq!(label(["--", "--", "---"], None), None);
+        assert_eq!(label(["xx", "--", "---"], None).unwrap(), "Continue: B");
+        assert_eq!(label(["-x", "-o", "x-o"], None).unwrap(), "Continue: C, 3 of 3");
+        assert_eq!(label(["-x", "-o", "x-o"], Some("B")).unwrap(), "Continue: B, 2 of 2");
+        assert_eq!(label(["xx", "xx", "xxx"], Some("C")), None);
     }
 }

@@ -2,6 +2,7 @@
 
 use super::SessionHandle;
 use super::catalog::fetch_data;
+use super::course::remember_lesson;
 use crate::platform::browser;
 use crate::state::address::{LessonAddress, TITLE};
 use crate::state::worksheet::import_legacy_progress;
@@ -67,7 +68,7 @@ impl LessonProgress {
     }
 
     /// Returns the section that was open last, as an address names it.
-    fn last_beat(&self) -> String {
+    pub(super) fn last_beat(&self) -> String {
         match self.position.parse::<usize>() {
             Ok(index) => index.saturating_add(1).to_string(),
             Err(_) => self.position.clone(),
@@ -170,10 +171,21 @@ fn fetch(session: &SessionHandle, language: Language, part: LessonAddress, opens
         let lesson = IdentityRc::new(lesson);
         if opens {
             go_to_section(&session, &lesson, lesson.position(&part.beat));
+        } else {
+            translate_run(&session, &lesson);
         }
         let answers = LessonProgress::load(&lesson.id).answers_in(&lesson);
         session.dispatch(CourseAction::LessonLoaded(lesson, answers));
     });
+}
+
+/// Reopens the current section's run if the translation has its own, as an opening's diagram does.
+fn translate_run(session: &SessionHandle, translation: &Lesson) {
+    let Some(reading) = session.state().course.open_lesson.clone() else { return };
+    let sections = reading.section().zip(translation.beats.get(reading.beat));
+    if sections.is_some_and(|(shown, translated)| shown.run != translated.run) {
+        open_section_run(session, translation, reading.beat);
+    }
 }
 
 pub fn fetch_exercise_list(language: Language, then: impl FnOnce(Option<ExerciseList>) + 'static) {
@@ -280,6 +292,7 @@ fn save_position(session: &SessionHandle, lesson: &Lesson, beat: usize) {
     if !is_guest {
         let saved = LessonProgress::load(&lesson.id);
         LessonProgress { position: name.clone(), ..saved }.save(&lesson.id);
+        remember_lesson(lesson);
     }
     session.write_lesson_url(LessonAddress { algorithm, ..LessonAddress::new(&lesson.id, name) });
 }

@@ -3,7 +3,7 @@
 use super::PageState;
 use super::address::LessonAddress;
 use bivalent_wire::catalog::Algorithm;
-use bivalent_wire::{ChallengeView, IdentityRc, Lesson, LessonSection};
+use bivalent_wire::{ChallengeView, IdentityRc, Lesson, LessonSection, SectionRole};
 use std::collections::BTreeMap;
 
 /// The state of the open lesson.
@@ -112,6 +112,11 @@ impl OpenLesson {
 }
 
 impl PageState {
+    /// Returns the role of the lesson's section, if it is an opening or a closing.
+    pub fn section_role(&self) -> Option<SectionRole> {
+        self.course.open_lesson.as_ref()?.section()?.role
+    }
+
     /// Returns the challenge of the lesson's section, once it has replaced the previous section's.
     pub fn section_challenge(&self) -> Option<&ChallengeView> {
         let wanted = self.course.open_lesson.as_ref()?.section()?.challenge.as_ref()?;

@@ -13,7 +13,7 @@ pub struct LessonList {
     pub lessons: Vec<LessonEntry>,
 }
 
-/// An entry of the lesson list.
+/// An entry of the lesson list. It leaves out the opening and the closing, which earn no tick.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LessonEntry {
     /// The lesson's identifier in URLs.
@@ -73,6 +73,14 @@ impl Lesson {
         let start = starts().rfind(|start| *start <= beat).unwrap_or(0);
         start..starts().find(|start| *start > beat).unwrap_or(count)
     }
+
+    /// Returns the number of section `beat` within its chapter, from 1, and the chapter's highest
+    /// number. An opening or a closing does not count.
+    pub fn numbering(&self, beat: usize) -> (usize, usize) {
+        let count = |all: &[LessonSection]| all.iter().filter(|it| it.role.is_none()).count();
+        let chapter = self.chapter_of(beat);
+        (count(&self.beats[chapter.start..beat]) + 1, count(&self.beats[chapter]))
+    }
 }
 
 /// One section of a lesson: a short text shown next to a live run.
@@ -84,6 +92,8 @@ pub struct LessonSection {
     /// The title of the chapter that the section starts.
     #[serde(default)]
     pub chapter: Option<String>,
+    #[serde(default)]
+    pub role: Option<SectionRole>,
     /// The names of deleted sections, whose addresses and ticks lead to this one.
     #[serde(default)]
     pub replaces: Vec<String>,
@@ -190,6 +200,16 @@ impl LessonSection {
 /// Returns the steps that generated HTML links to.
 fn steps_in(html: &str) -> impl Iterator<Item = u32> {
     html.split("data-to=\"").skip(1).filter_map(|rest| rest.split('"').next()?.parse().ok())
+}
+
+/// The role of a section that frames a chapter. Such a section is only read, and has no number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum SectionRole {
+    /// Poses the lesson's problem beside a picture.
+    Opening,
+    /// Answers that problem and sums up the lesson, without a picture.
+    Closing,
 }
 
 /// The challenge of a section, with its place in a ladder.

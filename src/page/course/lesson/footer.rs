@@ -4,13 +4,14 @@ use crate::components::{IconButton, icons};
 use crate::context::PageContext;
 use crate::platform::browser;
 use crate::session::SessionHandle;
-use crate::session::course::{Core, course_lessons};
+use crate::session::course::course_lessons;
 use crate::session::layout::set_presentation_mode;
-use crate::session::lesson::{LessonProgress, go_to_section};
+use crate::session::lesson::{LessonProgress, go_to_section, open_lesson};
+use crate::state::address::LessonAddress;
 use crate::state::{Dialog, IdentityRc, LayoutAction, OpenLesson};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Lesson, phrase, say};
+use bivalent_wire::{Lesson, SectionRole, phrase, say};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -27,9 +28,12 @@ type WayOn = (Phrase, Callback<MouseEvent>);
 
 /// Returns the position of the section with index `beat` in its chapter, as in "3 of 9".
 pub fn section_count(lesson: &Lesson, beat: usize, language: Language) -> String {
-    let chapter = lesson.chapter_of(beat);
-    let (number, total) = (beat - chapter.start + 1, chapter.len());
-    say!(language, "{number} of {total}", "{number} / {total}")
+    let (number, total) = lesson.numbering(beat);
+    match lesson.beats[beat].role {
+        Some(SectionRole::Opening) => say!(language, "Intro", "引子"),
+        Some(SectionRole::Closing) => say!(language, "Recap", "小结"),
+        None => say!(language, "{number} of {total}", "{number} / {total}"),
+    }
 }
 
 /// Renders the footer. With `is_next`, the reader has nothing left to do in the section.
@@ -133,7 +137,7 @@ fn after_core(page: &PageContext, lesson: &Lesson) -> Option<WayOn> {
         return Some(list_of_lessons(session));
     };
     let open = move |_| {
-        Core::load(&next).open(&session);
+        open_lesson(&session, LessonAddress::new(&next.id, ""));
         browser::focus_when_rendered(".lesson-text h1");
     };
     Some((NEXT_LESSON, Callback::from(open)))
@@ -142,9 +146,13 @@ fn after_core(page: &PageContext, lesson: &Lesson) -> Option<WayOn> {
 /// Renders an option for each section, below the title of its chapter if there are several.
 fn contents(lesson: &Lesson, open: usize, is_done: &dyn Fn(usize) -> bool) -> Html {
     let option = |index: usize| {
-        let number = index - lesson.chapter_of(index).start + 1;
+        let section = &lesson.beats[index];
+        let (number, _) = lesson.numbering(index);
         let tick = if is_done(index) { " ✓" } else { "" };
-        let text = format!("{number}. {}{tick}", lesson.beats[index].title);
+        let text = match section.role {
+            Some(_) => section.title.clone(),
+            None => format!("{number}. {}{tick}", section.title),
+        };
         html! { <option value={index.to_string()} selected={index == open}>{ text }</option> }
     };
     let all = 0..lesson.beats.len();

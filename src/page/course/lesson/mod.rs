@@ -14,12 +14,13 @@ use crate::components::AnswerChoices;
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::switcher::{ALL_LESSONS, dialog_link, intercept_click};
 use crate::platform::browser;
+use crate::session::course::course_lessons;
 use crate::session::lesson::{self, LessonProgress};
 use crate::state::{
     CourseAction, Dialog, Document, IdentityRc, OpenLesson, PageState, SelectionAction,
 };
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{AnswerOption, Lesson, LessonSection, phrase};
+use bivalent_wire::{AnswerOption, Lesson, LessonSection, phrase, say};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -103,7 +104,8 @@ fn SectionText(props: &SectionProps) -> Html {
         None => reading.has_played() || saved.is_done(section.names()),
     };
     let is_completed = explains && (section.task.is_none() || progress.is_solved);
-    use_effect_with(is_completed.then(|| (lesson.id.clone(), section.id.clone())), |completed| {
+    let earns_tick = is_completed && section.role.is_none();
+    use_effect_with(earns_tick.then(|| (lesson.id.clone(), section.id.clone())), |completed| {
         if let Some((lesson, section)) = completed {
             LessonProgress::mark_section_completed(lesson, section);
         }
@@ -133,13 +135,11 @@ fn SectionText(props: &SectionProps) -> Html {
     let restart = move |_: MouseEvent| lesson::restart_section(&session);
     let chosen = section.prediction.as_ref().and_then(|asked| asked.options.get(answer?));
     let is_turn = reading.is_readers_turn();
-    let chapter = Some(lesson.chapter_of(reading.beat).start).filter(|start| *start > 0);
-    let chapter = chapter.and_then(|start| lesson.beats[start].chapter.as_ref());
     let is_next = is_completed && !reading.is_playing_out() && !props.has_replay;
     html! {
         <>
             <article class="lesson-beat" tabindex="0" {onclick}>
-                if let Some(chapter) = chapter { <p class="lesson-chapter">{ chapter }</p> }
+                if let Some(place) = place(page, lesson, reading.beat) { <p class="lesson-chapter">{ place }</p> }
                 <h1 tabindex="-1">{ &section.title }</h1>
                 { prose(&section.text) }
                 if let Some(prediction) = &section.prediction {
@@ -165,7 +165,7 @@ fn SectionText(props: &SectionProps) -> Html {
                 }
                 <div>{ props.tools.clone() }</div>
                 // The card of a challenge has its own buttons.
-                if explains && section.challenge.is_none() {
+                if explains && section.challenge.is_none() && section.role.is_none() {
                     <p class="ways-out">
                         <button type="button" class="text-link" onclick={restart}>{ AGAIN.say(language) }</button>
                         if reading.beat + 1 == lesson.beats.len() { { dialog_link(page, ALL_LESSONS, Dialog::Lessons) } }
@@ -175,6 +175,20 @@ fn SectionText(props: &SectionProps) -> Html {
             { footer(page, lesson, reading, &saved, is_next) }
         </>
     }
+}
+
+/// Returns the line above a section's title: the lesson's place in the course for an opening or a
+/// closing, and otherwise the title of a later chapter.
+fn place(page: &PageContext, lesson: &Lesson, beat: usize) -> Option<String> {
+    if lesson.beats[beat].role.is_none() {
+        let start = lesson.chapter_of(beat).start;
+        return lesson.beats[start].chapter.clone().filter(|_| start > 0);
+    }
+
+    let course = course_lessons(page.catalog.as_ref()?);
+    let number = course.iter().position(|entry| entry.id == lesson.id)? + 1;
+    let total = course.len();
+    Some(say!(page.language, "Lesson {number} of {total}", "第 {number} 课，共 {total} 课"))
 }
 
 /// Starts the section when the track's button plays the run, and records when it has played.

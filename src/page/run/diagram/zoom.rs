@@ -17,6 +17,10 @@ const LINE_SPACING: f64 = 48.0;
 /// The smallest legible scale. A run that is too long for it follows the current step.
 const MIN_ZOOM: f64 = 0.8;
 
+/// The scales that [`fill`] tries, and the room that it keeps for the labels between two lines.
+const FILLING_ZOOMS: [f64; 7] = [2.0, 1.8, 1.6, 1.4, 1.2, 1.0, 0.9];
+const LABEL_SPACING: f64 = 130.0;
+
 /// A diagram that is laid out in one direction and at one scale.
 #[derive(Clone)]
 pub struct Arrangement {
@@ -53,4 +57,11 @@ pub fn fit(
     }
     let smallest = (!best.fits && largest > min_zoom).then(|| arrange(min_zoom));
     smallest.filter(|arrangement| arrangement.fits).unwrap_or(best)
+}
+
+/// Returns the arrangement that fills the room best, for a short diagram that will not grow.
+pub fn fill(room: Size, lines: usize, arrange: impl Fn(f64) -> Arrangement) -> Arrangement {
+    let largest = (room.height / (LABEL_SPACING * lines as f64)).max(1.0);
+    let zooms = FILLING_ZOOMS.into_iter().filter(|zoom| *zoom <= largest);
+    zooms.map(&arrange).find(|arrangement| arrangement.fits).unwrap_or_else(|| arrange(MIN_ZOOM))
 }

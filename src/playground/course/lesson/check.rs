@@ -9,7 +9,7 @@ use bivalent_protocols::AnyProtocol;
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Focus, Lesson, LessonSection, ProofFigure, SectionChallenge};
+use bivalent_wire::{Focus, Lesson, LessonSection, ProofFigure, SectionChallenge, SectionRole};
 use std::collections::BTreeSet;
 
 /// The limits of a section with a guided challenge, which teaches one idea and fits a phone.
@@ -31,6 +31,7 @@ pub fn check(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<String> {
                 check_challenge(challenge, beat, chinese.lesson.beats.get(index))
             }
             (None, Some(run)) => check_section(beat, run, shows.as_deref()),
+            (None, None) if beat.role == Some(SectionRole::Closing) => Vec::new(),
             (None, None) => vec!["the section has no run".to_owned()],
         };
         problems.extend(found.into_iter().map(|what| format!("{}: {what}", beat.id)));
@@ -43,6 +44,7 @@ pub fn check(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<String> {
 struct SectionStructure<'a> {
     id: &'a str,
     starts_chapter: bool,
+    role: Option<SectionRole>,
     replaces: &'a [String],
     challenge: Option<&'a SectionChallenge>,
     rules: &'a [String],
@@ -67,11 +69,13 @@ fn structure(beat: &LessonSection) -> SectionStructure<'_> {
     SectionStructure {
         id: &beat.id,
         starts_chapter: beat.chapter.is_some(),
+        role: beat.role,
         replaces: &beat.replaces,
         challenge: beat.challenge.as_ref(),
         rules: &beat.rules,
         properties: &beat.properties,
-        run: beat.run.as_deref(),
+        // The link of an opening contains the translated labels of its diagram.
+        run: beat.run.as_deref().filter(|_| beat.role != Some(SectionRole::Opening)),
         until: beat.until,
         does: beat.does.as_deref(),
         look: beat.look,

@@ -9,6 +9,9 @@ use pulldown_latex::{Parser as Formula, RenderConfig, Storage, push_mathml};
 /// Markdown syntax characters, which must never appear in rendered text.
 const SYNTAX_CHARS: [char; 4] = ['*', '`', '$', '['];
 
+/// The addresses of the cases in each language, and of the editor.
+const OWN_PAGES: [&str; 3] = ["cases/", "cases/zh-Hans.html", "?algorithm=own"];
+
 /// Renders Markdown that starts at line `line` of its file.
 ///
 /// # Errors
@@ -89,7 +92,7 @@ fn link<'a>(to: &str, line: usize) -> Result<Event<'a>, LessonError> {
         if !LADDERS.iter().any(|ladder| ladder.challenges.contains(&name)) {
             return Err(LessonError::at(line, "there is no challenge with this name"));
         }
-    } else if !to.starts_with("https://") {
+    } else if !to.starts_with("https://") && !OWN_PAGES.contains(&to) {
         let what =
             "a link is to a step (@12), a challenge (?exercise=NAME) or a page (https://...)";
         return Err(LessonError::at(line, what));

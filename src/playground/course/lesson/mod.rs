@@ -60,6 +60,7 @@
 //! * `challenge` names a challenge that supplies the run, the task and the verdict instead, and
 //!   `rules` the rules that appear after its first move. `properties` selects the properties to
 //!   show among those of its goal. `chapter` starts a chapter.
+//! * `role` marks an `opening`, whose run may be written as a Mermaid diagram, or a `closing`.
 //! * `replaces`, and `numbered` in the front matter, keep old addresses and progress working after
 //!   sections are deleted or moved.
 //! * The rest is Markdown without HTML. A link points to a step (`@12`), a challenge

@@ -4,15 +4,18 @@ use super::error::LessonError;
 use super::markdown::{inline_html, markdown_to_html};
 use crate::Condition;
 use crate::challenge::history_challenge_at;
+use crate::notation::recognize;
 use bivalent_history::lab;
 use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};
+use bivalent_wire::words::Language;
 use bivalent_wire::{
-    AnswerOption, Lesson, LessonSection, LessonTask, Prediction, SectionChallenge, TaskGoal,
+    AnswerOption, Lesson, LessonSection, LessonTask, Prediction, SectionChallenge, SectionRole,
+    TaskGoal,
 };
 use serde::de::DeserializeOwned;
 
 /// The maximum line width of a lesson file, in columns (a Chinese character takes two). Lines with
-/// a scenario URL, and `numbered`, are exempt.
+/// a URL, and `numbered`, are exempt.
 const MAX_COLUMNS: usize = 100;
 
 /// The last step that `focus` can name.
@@ -77,6 +80,7 @@ pub fn read(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
 
 fn is_too_long(line: &str) -> bool {
     let is_exempt = ["run: ", "solution: ", "numbered: "].iter().any(|name| line.starts_with(name));
+    let is_exempt = is_exempt || line.contains("](https://");
     let columns = |c: char| if c >= '\u{2e80}' { 2 } else { 1 };
     !is_exempt && line.chars().map(columns).sum::<usize>() > MAX_COLUMNS
 }
@@ -130,7 +134,7 @@ fn select_properties(
     }
 }
 
-/// Parses the name of a view or a figure.
+/// Parses the name of a view, a figure or a role.
 fn variant<T: DeserializeOwned>(line: usize, name: &str) -> Result<T, LessonError> {
     serde_json::from_value(name.into()).map_err(|error| LessonError::at(line, format!("{error}")))
 }
@@ -207,6 +211,7 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
     for &(line, name, value) in &fields {
         match name {
             "chapter" => beat.chapter = Some(value.to_owned()),
+            "role" => beat.role = Some(variant(line, value)?),
             "replaces" => beat.replaces = names(value),
             "challenge" => beat.challenge = Some(challenge(line, value)?),
             "rules" => beat.rules = names(value),
@@ -225,7 +230,7 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
             "focus" => beat.focus.steps = steps(line, value)?,
             _ => {
                 let what = "expected run, until, does, look, shows, view, tabs, figure, focus, \
-                            challenge, rules, properties, chapter or replaces";
+                            challenge, rules, properties, chapter, role or replaces";
                 return Err(LessonError::at(line, what));
             }
         }
@@ -233,7 +238,17 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
     let rest = &lines[1 + fields.len()..];
     let sections = split(rest, "### ");
     let first = rest.iter().position(|(_, text)| text.starts_with("### ")).unwrap_or(rest.len());
-    beat.text = html_of(&rest[..first])?;
+
+    let mut introduction = &rest[..first];
+    if beat.role == Some(SectionRole::Opening) && beat.run.is_none() {
+        let (link, after) = diagram(line, introduction)?;
+        (beat.run, introduction) = (Some(link), after);
+    }
+    beat.text = html_of(introduction)?;
+
+    if beat.role.is_some() && (beat.plays() || !sections.is_empty()) {
+        return Err(LessonError::at(line, "`role` excludes until, does and ### headings"));
+    }
     for section in sections {
         let (line, heading) = section[0];
         let body = &section[1..];
@@ -260,6 +275,26 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
         beat.properties = select_properties(line, text, &beat.properties)?;
     }
     Ok((beat, shows))
+}
+
+/// Reads the sequence diagram with which the opening at `line` begins. Returns its link, and the
+/// lines that follow it.
+fn diagram<'a, 'b>(
+    line: usize,
+    lines: &'b [Line<'a>],
+) -> Result<(String, &'b [Line<'a>]), LessonError> {
+    let missing = || {
+        LessonError::at(line, "an opening has a `run`, or begins with a Mermaid sequence diagram")
+    };
+    let start = lines.iter().position(|(_, text)| !text.is_empty());
+    let start = start.filter(|start| lines[*start].1 == "```mermaid").ok_or_else(missing)?;
+    let end = lines.iter().position(|(_, text)| *text == "```").ok_or_else(missing)?;
+
+    let (source, first_line) = text(&lines[start + 1..end]);
+    match recognize(&source, 0, Language::English).ok_or_else(missing)? {
+        Ok(diagram) => Ok((diagram.link, &lines[end + 1..])),
+        Err(error) => Err(LessonError::at(first_line, format!("in this diagram, {error}"))),
+    }
 }
 
 /// Checks that the section at `line` has either a challenge or a run of its own.
