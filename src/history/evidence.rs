@@ -226,7 +226,8 @@ impl RecordedHistory {
                 })
             }
             _ if is_computed() => None,
-            _ => write.or_else(|| failures().find(|it| it.kind == FailureKind::Absent)),
+            Some(write) if write.start <= end => Some(write),
+            _ => failures().find(|it| it.kind == FailureKind::Absent).or(write),
         }
     }
 }

@@ -25,6 +25,9 @@ const LOGGERS: [&str; 2] = ["jepsen.util", "jepsen.print"];
 /// The message with which `jepsen.core` starts a test.
 pub const TEST_START_MESSAGE: &str = "Running test";
 
+/// The maximum length of the text that an error quotes.
+const MAX_QUOTED_CHARS: usize = 40;
+
 /// True if any line of the text is an event.
 pub fn is_log(text: &str) -> bool {
     let is_logged = |line| message(line).is_some_and(|it| EventColumns::of(&it, true).is_some());
@@ -122,12 +125,14 @@ pub fn read_events<'a>(
     events: &mut EventPairer<'a>,
 ) -> Result<(), HistoryError> {
     for (at, text) in text.split_inclusive('\n').enumerate() {
+        let line = at + 1;
         let Some(EventColumns { process, kind, name, is_quoted, rest }) =
             EventColumns::of(text, is_logged)
         else {
+            reject_unread_invocation(text, line)?;
             continue;
         };
-        let line = at + 1;
+
         // If a spreadsheet has quoted every column, the value is inside the quotes.
         let (value, error) = match field(rest) {
             Some((value, rest)) if is_quoted => {
@@ -163,6 +168,22 @@ pub fn read_events<'a>(
     Ok(())
 }
 
+/// Fails if a line that was not understood is an invocation, because skipping a client's operations
+/// could change the verdict.
+fn reject_unread_invocation(text: &str, line: usize) -> Result<(), HistoryError> {
+    match text.split_once("\t:invoke\t:") {
+        Some((process, _)) if !process.starts_with('#') => Err(HistoryError::Line {
+            line,
+            expected: phrase!(
+                "a process number, or a name of one word that begins with a letter",
+                "进程编号，或以字母开头且不含空格的名称"
+            ),
+            found: process.chars().take(MAX_QUOTED_CHARS).collect(),
+        }),
+        _ => Ok(()),
+    }
+}
+
 /// The columns of an event line, with any separator.
 struct EventColumns<'a> {
     process: &'a str,
@@ -186,7 +207,11 @@ impl<'a> EventColumns<'a> {
         let (kind, rest) = field(rest)?;
         let (name, rest) = field(rest)?;
         let is_keyword = |word: &str| word.len() > 1 && word.starts_with(':');
-        let is_process = is_logged || is_keyword(process) || parse_number(process).is_some();
+        // Prose also begins with a word, so a name counts only before a known type of event.
+        let is_name = process.starts_with(|c: char| c.is_alphabetic() || c == '_')
+            && EventType::from_name(kind).is_some();
+        let is_process =
+            is_logged || is_name || is_keyword(process) || parse_number(process).is_some();
         let is_quoted = line.trim_start().starts_with('"');
         let is_event = is_process && is_keyword(kind) && is_keyword(name);
         is_event.then_some(Self { process, kind, name, is_quoted, rest })

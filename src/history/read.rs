@@ -330,7 +330,6 @@ fn build_history<O: FileCodec>(
         let operation = |action| Operation { client, object, start, end, action };
         operations.extend(actions.into_iter().map(operation));
     }
-    record.exclusions = failure::excluded_initial_values(&record.failures);
     record.time_base = match (lines.is_empty(), shares_lines) {
         _ if has_rows => TimeBase::Columns,
         (true, _) => TimeBase::Timed(decimals),
@@ -338,5 +337,6 @@ fn build_history<O: FileCodec>(
         (false, false) => TimeBase::Lines(lines),
     };
     record.operations = O::wrap(History { object, operations });
+    record.exclusions = failure::excluded_initial_values(&record);
     Ok(record)
 }

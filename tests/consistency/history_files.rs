@@ -138,11 +138,16 @@ fn initial_value_is_assumed_only_for_keys_that_need_one() {
 }
 
 #[test]
-fn value_of_a_failed_write_is_never_the_initial_value() {
+fn value_of_a_failed_write_is_the_initial_value_only_if_it_was_read_before() {
     for (operations, expected) in [
         (&["fail write 7", "ok read 7"][..], "client 1 read 7, whose write had failed."),
         (&["fail cas [1 7]", "ok read 7"], "client 1 read 7, whose write had failed."),
-        (&["ok read 7", "fail write 7"], "client 0 read 7, which no client wrote."),
+        (&["ok read 7", "fail write 7"], "if it began with 7."),
+        (&["ok read 7", "fail cas [1 7]", "ok read 7"], "if it began with 7."),
+        (&["ok cas [7 8]", "fail write 7"], "if it began with 7."),
+        (&["ok get \"xy\"", "fail append \"x\""], "if it began with"),
+        (&["fail write 7", "ok read 7", "fail write 7"], "whose write had failed."),
+        (&["ok read [:b 7]", "fail write [:a 7]", "ok read [:a 7]"], "whose write had failed."),
         (&["fail write 7", "ok cas [7 8]"], "client 1's compare-and-set found 7, whose write"),
         (&["fail append \"x\"", "ok append \"y\"", "ok get \"xy\""], "whose write had failed"),
         (&["fail append \"x\"", "fail append \"y\"", "ok get \"xy\""], "whose write had failed"),
@@ -156,6 +161,26 @@ fn value_of_a_failed_write_is_never_the_initial_value() {
     let refused = r#"[{"client": 0, "start": 0, "end": 1, "do": "cas", "value": [1, 7], "was_set": false},
         {"client": 1, "start": 2, "end": 3, "do": "read", "value": 7}]"#;
     assert!(why(refused).starts_with("No order of these"), "{}", why(refused));
+}
+
+#[test]
+fn no_client_of_a_text_history_is_skipped() {
+    let stale_read = |client: &str| {
+        let writes =
+            "0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n0\t:invoke\t:write\t2\n0\t:ok\t:write\t2";
+        format!("{writes}\n{client}\t:invoke\t:read\tnil\n{client}\t:ok\t:read\t1\n")
+    };
+    for client in ["1", ":final", "final", "c-1", "_last", "读者"] {
+        let verdict = record(&stale_read(client)).judge(
+            ConsistencyModel::Linearizable,
+            DEFAULT_LIMIT,
+            ENGLISH,
+        );
+        assert_eq!(verdict.status, VerdictStatus::Violated, "{client}");
+    }
+    for client in ["final reader", "[0 1]", "2b"] {
+        assert!(read(&stale_read(client), None).is_err(), "{client}");
+    }
 }
 
 #[test]

@@ -52,6 +52,11 @@ impl ImportedHistory {
                 "The file has {all} operations. All were checked, and none are drawn.",
                 "文件有 {all} 个操作。全部都已检查，但没有画出。"
             ),
+            ConsistencyVerdict::No(_) if shown == 1 => say!(
+                language,
+                "The file has {all} operations, and all were checked. This one shows the contradiction.",
+                "文件有 {all} 个操作，全部都已检查。这里的 1 个说明了矛盾所在。"
+            ),
             ConsistencyVerdict::No(_) => say!(
                 language,
                 "The file has {all} operations, and all were checked. These {shown} show the contradiction.",
