@@ -1,5 +1,5 @@
-//! Turns the other addresses that the app opens into links: an algorithm's name, and a link at the
-//! end of a sentence.
+//! Turns other addresses into links: the name of a protocol or an algorithm, and a link at the end
+//! of a sentence.
 
 use bivalent_playground::{Document, Link, LinkError, catalog, gallery};
 use bivalent_wire::fragment::without_final_punctuation;
@@ -7,6 +7,10 @@ use bivalent_wire::words::Language::English;
 
 /// Returns the link that an address stands for. Any other text is returned unchanged.
 pub fn link_of_address(address: String) -> String {
+    let name = address.split('?').next().unwrap_or_default();
+    let lacks_version = is_bare_name(name) && names_protocol(&format!("#v1/{name}"));
+    let address = if lacks_version { format!("#v1/{address}") } else { address };
+
     let trimmed = without_final_punctuation(address.trim());
     if let Some(link) = algorithm_name(trimmed).and_then(opening_link) {
         return link;
@@ -20,8 +24,21 @@ pub fn link_of_address(address: String) -> String {
     address
 }
 
-/// Returns the name in `#raft`, `#v1/2pc` or `?algorithm=raft`.
+/// Returns whether an address is a single word, such as `paxos` or `2pc`.
+pub fn is_bare_name(address: &str) -> bool {
+    !address.is_empty() && address.chars().all(|c| c.is_alphanumeric() || c == '-')
+}
+
+fn names_protocol(link: &str) -> bool {
+    !matches!(Link::read(link), Err(LinkError::Protocol { .. } | LinkError::Fragment(_)))
+}
+
+/// Returns the name in `bully`, `#raft`, `#v1/2pc` or `?algorithm=raft`.
 fn algorithm_name(address: &str) -> Option<&str> {
+    if is_bare_name(address) {
+        return Some(address);
+    }
+
     let (page, fragment) = address.split_once('#').unwrap_or((address, ""));
     if fragment.is_empty() {
         let (_, query) = page.split_once('?')?;
@@ -37,9 +54,7 @@ fn algorithm_name(address: &str) -> Option<&str> {
     }
 
     // `#v1/raft` is a link of its own, whose run is not the algorithm's opening.
-    let is_no_link =
-        matches!(Link::read(address), Err(LinkError::Protocol { .. } | LinkError::Fragment(_)));
-    is_no_link.then_some(name)
+    (!names_protocol(address)).then_some(name)
 }
 
 fn opening_link(name: &str) -> Option<String> {

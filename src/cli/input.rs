@@ -1,11 +1,11 @@
 //! Resolves what a command is given: a link, or a file in any format that Bivalent opens.
 
-use super::address::link_of_address;
+use super::address::{is_bare_name, link_of_address};
 use super::program::{self, BlockRun, ProgramText};
-use super::{editor_link, files};
+use super::{editor_link, files, print_notice};
 use bivalent_history::FileKind;
+use bivalent_playground::Document;
 use bivalent_playground::notation::recognize;
-use bivalent_playground::{Document, Link, LinkError};
 use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{RunView, say};
@@ -21,23 +21,10 @@ pub enum Source {
 impl Source {
     pub fn read(argument: &Path) -> Result<Self, String> {
         if !names_file(argument) {
-            return Ok(Self::Link(with_version(&argument.to_string_lossy())));
+            return Ok(Self::Link(argument.to_string_lossy().into_owned()));
         }
         Ok(Self::File { path: argument.to_owned(), text: files::read_text(argument)? })
     }
-}
-
-/// Completes a link that begins with the name of its protocol, such as `paxos?n=3`.
-fn with_version(argument: &str) -> String {
-    let name = argument.split('?').next().unwrap_or_default();
-    let is_word = name.chars().all(|c| c.is_ascii_alphabetic() || c == '-');
-    let is_unknown = || {
-        matches!(
-            Link::read(&format!("#v1/{name}")),
-            Err(LinkError::Protocol { .. } | LinkError::Fragment(_))
-        )
-    };
-    if !is_word || is_unknown() { argument.to_owned() } else { format!("#v1/{argument}") }
 }
 
 /// True if an argument is a file, or is probably a missing one. A link may end in `.py` too.
@@ -87,9 +74,13 @@ pub fn resolve(
     let Options { run, finds_figure, warns, part } = options;
     let (path, text) = match source {
         Source::File { path, text } => (path, text),
-        Source::Link(link) => {
-            let resolved = editor_link::resolve(&link, run, warns, language)?;
-            return Ok(Input::Link(resolved.unwrap_or_else(|| link_of_address(link))));
+        Source::Link(address) => {
+            let resolved = editor_link::resolve(&address, run, warns, language)?;
+            let link = resolved.unwrap_or_else(|| link_of_address(address.clone()));
+            if is_bare_name(&address) && link != address {
+                print_notice(&built_in_notice(&address, language));
+            }
+            return Ok(Input::Link(link));
         }
     };
 
@@ -110,6 +101,31 @@ pub fn resolve(
     }
     let document = Document::import_in(&text, part, language).map_err(|it| it.explain(language))?;
     Ok(Input::Imported(document))
+}
+
+/// Says that a name stands for a built-in example, because the user may have meant a file and
+/// forgotten its extension.
+fn built_in_notice(name: &str, language: Language) -> String {
+    let entries = std::fs::read_dir(".").into_iter().flatten().flatten();
+    let has_name =
+        |path: &PathBuf| path.file_stem().is_some_and(|it| it.eq_ignore_ascii_case(name));
+    let paths = entries.map(|entry| PathBuf::from(entry.file_name())).filter(has_name);
+    let mut files: Vec<String> = paths.map(|path| path.display().to_string()).collect();
+    files.sort();
+
+    if files.is_empty() {
+        return say!(
+            language,
+            "Opened the built-in example `{name}`.",
+            "已打开内置示例 `{name}`。"
+        );
+    }
+    let files = files.join(&say!(language, " or ", " 或 "));
+    say!(
+        language,
+        "Opened the built-in example `{name}`, not {files}. To open a file, give its full name.",
+        "已打开内置示例 `{name}`，而不是 {files}。要打开文件，请写出完整的文件名。"
+    )
 }
 
 impl Input {

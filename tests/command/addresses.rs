@@ -14,7 +14,14 @@ fn run(address: &str) -> Option<String> {
 
 #[test]
 fn name_of_an_algorithm_opens_its_run() {
-    for address in ["#v1/2pc", "#Two-Phase-Commit.", "https://example.org/?lang=en&algorithm=2pc"] {
+    for address in [
+        "commit",
+        "commit?n=4",
+        "2pc",
+        "#v1/2pc",
+        "#Two-Phase-Commit.",
+        "https://example.org/?lang=en&algorithm=2pc",
+    ] {
         assert!(run(address).expect(address).contains("Two-phase commit"), "{address}");
     }
     assert_eq!(run("#v1/4pc"), None);
@@ -31,4 +38,25 @@ fn punctuation_after_a_link_is_ignored() {
         }
     }
     assert_eq!(run("#v1/commit?n=3&do=3:crash."), None, "a truncated link is still refused");
+}
+
+#[test]
+fn bare_name_is_reported_as_built_in_with_the_file_that_it_resembles() {
+    let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("bare-names");
+    std::fs::create_dir_all(&folder).expect("the folder is created");
+    for file in ["history.edn", "commit.py"] {
+        std::fs::write(folder.join(file), "").expect("the file is written");
+    }
+    let notices = |arguments: [&str; 2]| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
+        let output = command.args(arguments).current_dir(&folder).output().expect("it starts");
+        String::from_utf8_lossy(&output.stderr).into_owned()
+    };
+
+    assert!(notices(["check", "history"]).contains("built-in example `history`, not history.edn."));
+    assert!(notices(["run", "commit"]).contains("built-in example `commit`, not commit.py."));
+    assert!(notices(["run", "bully"]).contains("built-in example `bully`."));
+    for address in ["#v1/commit", "nothing"] {
+        assert!(!notices(["run", address]).contains("built-in"), "{address}");
+    }
 }
