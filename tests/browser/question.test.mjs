@@ -73,6 +73,7 @@ test("a task that its author has solved is solved, signed and handed in", async 
   assert.ok(await teacher.getByLabel("agreement: violated").isChecked(), "what was brought about");
   await teacher.getByLabel("only delays, pauses and reordering").click();
   await teacher.getByLabel("Solutions include a name").click();
+  await teacher.getByText("your students cannot open the link").waitFor();
   const link = await teacher.locator(".ask-form .link-field").inputValue();
 
   const student = await open(link.slice(url.length), { viewport: phone, touch: true });

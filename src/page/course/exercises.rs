@@ -9,6 +9,7 @@ use crate::gallery::scenarios::{exercise_button, list_button};
 use crate::gallery::switcher::{ALL_EXERCISES, dialog_link};
 use crate::platform::browser;
 use crate::session::lesson;
+use crate::share::is_app_local;
 use crate::state::worksheet::WorksheetDraft;
 use crate::state::{Dialog, progress};
 use crate::texts;
@@ -28,6 +29,10 @@ const NO_EXERCISES: Phrase =
 const ABOUT_SHEETS: Phrase = phrase!(
     "To make a sheet that you can share or print, open all exercises.",
     "要组成一份可以分享或打印的练习，请打开全部练习。"
+);
+const LOCAL: Phrase = phrase!(
+    "This address is local, so your students cannot open the link. Create it on a published copy of the app.",
+    "这是本地地址，学生打不开这个链接。请在已发布的站点上生成链接。"
 );
 const YOUR_SHEET: Phrase = phrase!("Your sheet", "你的练习卷");
 const NAME: Phrase = phrase!("Title of the sheet", "练习卷的标题");
@@ -228,12 +233,20 @@ fn WorksheetEditor(props: &WorksheetEditorProps) -> Html {
             <ol>{ for composed.tasks.iter().enumerate().map(task) }</ol>
             if let Some(address) = address {
                 <LinkField title={title.to_owned()} address={address.clone()} />
+                <LocalAddressNotice />
                 <Collapsible title={ON_PAPER.say(language)}>
                     <PrintableWorksheet title={title.to_owned()} tasks={composed.tasks.clone()} {address} all={all.clone()} />
                 </Collapsible>
             }
         </section>
     }
+}
+
+/// The warning that students cannot reach this copy of the app, if that is so.
+#[component]
+pub fn LocalAddressNotice() -> Html {
+    let language = use_page_context().language;
+    html! { if is_app_local() { <p class="share-local">{ LOCAL.say(language) }</p> } }
 }
 
 /// Returns the text of the question encoded in a scenario URL.

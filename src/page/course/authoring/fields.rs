@@ -1,7 +1,7 @@
 //! Form fields shared by all kinds of question.
 
 use crate::components::LinkField;
-use crate::course::exercises::AddToWorksheet;
+use crate::course::exercises::{AddToWorksheet, LocalAddressNotice};
 use crate::platform::browser;
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
@@ -97,6 +97,7 @@ pub fn render_question_url(
         Some(link) => html! {
             <>
                 <LinkField title={given.title.clone()} address={browser::page_url() + &link} />
+                <LocalAddressNotice />
                 <AddToWorksheet {link} />
             </>
         },

@@ -69,10 +69,10 @@ pub fn propose_tasks(
     };
     let aim = |(condition, title): (String, String)| {
         let condition = now.substitute_clock(condition);
-        let read: Condition = condition.parse().ok()?;
+        let read = condition.parse::<Condition>().ok().filter(|read| read.holds(&now))?;
         let at_start = holds(&read, &first);
         let by_itself = at_start || holds(&read, &then) || holds(&read, &end);
-        read.holds(&now).then_some(GoalCandidate { condition, title, at_start, by_itself })
+        Some(GoalCandidate { condition, title, at_start, by_itself })
     };
     Ok(TaskSuggestions {
         aims: candidate_goals(opened, language).into_iter().filter_map(aim).collect(),

@@ -78,7 +78,12 @@ fn property_goals<'a>(
 fn run_goals(view: &RunView, language: Language) -> Vec<(String, String)> {
     let properties =
         view.lanes.iter().map(|property| (&*property.name, &*property.title, property.verdict));
-    let mut goals = property_goals(properties, language);
+
+    // This goal comes first, because the form preselects the first one that needs an intervention.
+    let blocked = say!(language, "Some or all processes are blocked", "部分或全部进程阻塞");
+    let mut goals = vec![("outcome is stuck".to_owned(), blocked)];
+    goals.extend(property_goals(properties, language));
+
     let mut offer = |condition: String, title: String| goals.push((condition, title));
     let count =
         |is_so: fn(&ProcessView) -> bool| view.processes.iter().filter(|it| is_so(it)).count();
