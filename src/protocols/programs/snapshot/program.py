@@ -1,4 +1,6 @@
 # A snapshot finds every coin, also those under way (Chandy and Lamport 1985). | 快照能找到每一枚硬币，包括在路上的（Chandy 与 Lamport，1985）。
+links: assume = "reliable"  # it also needs FIFO links, which the run sets | 还需要 FIFO 链路，由运行的设置指定
+crashes: assume = 0
 money = 10
 counted = None            # what it had when the snapshot reached it | 快照到达时它有多少
 closed = set()            # whose channels are done | 哪些通道已记录完毕

@@ -1,4 +1,6 @@
 # Total order: p0 numbers the messages, and everybody delivers them in this order. | 全序广播：p0 给消息编号，大家都按这个顺序交付。
+links: assume = "reliable"
+crashes: assume = "stop"           # a restarted p0 would reuse its numbers | p0 如果重启，会重复使用编号
 last = 0                           # the last number that p0 gave | p0 给出的最后一个编号
 waiting = {}                       # messages by their numbers | 按编号存放的消息
 delivered = 0
