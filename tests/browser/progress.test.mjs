@@ -1,6 +1,7 @@
 // A student's work is not lost: drafts of programs, progress on a sheet, and the link that is handed in.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { append, editorText as text } from "./editor.mjs";
@@ -143,6 +144,32 @@ test("progress stored for a whole sheet is still found after an exercise was rev
         "2\t#v1/attempts?n=3&rule=all-but-one&values=odd-one-out&do=delay.0-2.300&at=9\t";
     });
   await button(await open(SHEET, { before }), "Exercise 3, done").waitFor();
+});
+
+test("work on a superseded edition is kept, and is handed in as that edition", async (t) => {
+  const table = readFileSync(new URL("../../src/playground/course/exercises/superseded.tsv", import.meta.url), "utf8");
+  const [, old] = table.match(/^all-have-to-agree\t(\S+)/m);
+  const step = (digest, byte) => BigInt.asUintN(64, (digest ^ BigInt(byte)) * 0x100000001b3n);
+  const hash = Buffer.from(old).reduce(step, 0xcbf29ce484222325n).toString(16).padStart(16, "0");
+  const stored = {
+    "bivalent.exercise.all-have-to-agree": hash,
+    [`bivalent.draft.${hash}`]: "def on_start():\n    pass  # mine",
+    [`bivalent.solution.${hash}`]: `${old.split("&ask=")[0]}\t`,
+  };
+
+  const { open, url } = await chromium(t);
+  const before = (page) => page.addInitScript((entries) => Object.assign(localStorage, entries), stored);
+  const page = await open("?exercise=always-zero,all-have-to-agree", { before });
+  await button(page, "Exercise 2, done").click();
+  await has(page, "# mine");
+  const handedIn = await page.locator(".hand-in .link-field").inputValue();
+
+  await button(page, "Open the earlier version").click();
+  await page.getByText("the setting against is kept").waitFor();
+  await has(page, "# mine");
+
+  const teacher = await open(handedIn.slice(url.length));
+  await teacher.getByText("the setting against is kept").waitFor();
 });
 
 test("full storage is reported, and work stays while the page is open", async (t) => {

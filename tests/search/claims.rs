@@ -222,7 +222,7 @@ fn wrong_paxos_acceptors_do_not_solve_the_task() {
     ] {
         assert!(right.contains(old), "{old}");
         let solution = link(&right.replace(old, new), "");
-        let faults = FaultBudget { timeouts: 1, ..FaultBudget::default() };
+        let faults = FaultBudget { timeouts: 1, crashes: 1, ..FaultBudget::default() };
         let judged = attempt(&start, &solution, "validity is holds", faults);
         let why = judged.refused.unwrap_or_default();
         assert!(!judged.solved && why.starts_with("Counterexample: agreement"), "{new}: {why}");

@@ -43,13 +43,17 @@ fn raft_elects_at_most_one_leader_per_term_and_reports_its_quorum() {
     }
 }
 
+/// Makes p0 vote no in a program of two-phase commit.
+fn with_veto(source: &str) -> String {
+    source.replace("choice([0, 1]) if may_veto", "0 if me == 0")
+}
+
 #[test]
 fn two_phase_commit_commits_only_if_all_vote_yes() {
     let mut commit = Simulator::new(&example_source("two-phase-commit"), 4, 1);
     commit.run(100);
     assert_eq!(commit.decisions, [1; 4]);
-    let mut abort =
-        Simulator::new(&example_source("two-phase-commit").replace("= 0    ", "= 1    "), 4, 1);
+    let mut abort = Simulator::new(&with_veto(&example_source("two-phase-commit")), 4, 1);
     abort.run(100);
     assert_eq!(abort.decisions, [0; 4]);
 }
@@ -170,9 +174,8 @@ fn exercises_violate_the_properties_that_the_examples_satisfy() {
         !simulator.clock_condition_holds()
     };
     for (name, crashes) in [("two-phase-commit", 0), ("paxos", 10)] {
-        let opposed = |text: String| text.replace("against: setting = 0", "against: setting = 1");
-        assert!(disagrees(&opposed(exercise_source(name)), crashes), "{name}");
-        assert!(!disagrees(&opposed(example_source(name)), crashes), "{name}");
+        assert!(disagrees(&with_veto(&exercise_source(name)), crashes), "{name}");
+        assert!(!disagrees(&with_veto(&example_source(name)), crashes), "{name}");
     }
     assert!(
         two_leaders(&exercise_source("raft-election"))

@@ -221,7 +221,6 @@ pub fn open_exercises(
     fetch_exercise_list(language, move |all| {
         let all = all.unwrap_or_default();
         let chosen: Vec<&ExerciseView> = names.split(',').filter_map(|it| all.named(it)).collect();
-        chosen.iter().copied().for_each(progress::migrate_exercise_progress);
         let tasks: Vec<String> = chosen.iter().map(|it| it.link.clone()).collect();
         let is_complete = tasks.len() == names.split(',').filter(|name| !name.is_empty()).count();
         let default_title = texts::EXERCISES_LABEL.say(language).to_owned();
@@ -232,8 +231,14 @@ pub fn open_exercises(
         if let Some(link) =
             (Worksheet { title: default_title.clone(), tasks: previous.collect() }).link()
         {
-            import_legacy_progress(&link, &tasks);
+            // Such a solution may not solve a stricter edition, so it stays with its own.
+            let solved = chosen.iter().map(|it| match &it.previous_link {
+                Some(first) if it.superseded_links.contains(first) => first.clone(),
+                _ => it.link.clone(),
+            });
+            import_legacy_progress(&link, &solved.collect::<Vec<_>>());
         }
+        chosen.iter().copied().for_each(progress::migrate_exercise_progress);
         let link = match (&tasks[..], browser::query_parameter(TITLE)) {
             ([only], None) => Some(only.clone()),
             (_, title) => Worksheet { title: title.unwrap_or(default_title), tasks }.link(),

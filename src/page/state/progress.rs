@@ -19,7 +19,8 @@ thread_local! {
 /// The solution of a task, or the answer to a question.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TaskSolution {
-    /// The scenario URL of the run that solves the task.
+    /// The scenario URL of the run that solves the task. If the run solves a superseded edition of
+    /// the task, the URL contains that edition.
     pub run_link: String,
     /// The student's answer to the question, or empty for a task.
     pub answer: String,
@@ -68,12 +69,14 @@ fn draft_key(task: &str) -> String {
     format!("bivalent.draft.{}", fnv1a_hex(task))
 }
 
-/// Moves the saved solution and draft of a built-in exercise to its current URL, which depends on
-/// the language and the version.
+/// Brings the saved solution and draft of a built-in exercise to its current URL, which depends on
+/// the language and the edition.
 pub fn migrate_exercise_progress(exercise: &ExerciseView) {
     let key = format!("bivalent.exercise.{}", exercise.name);
     let link = fnv1a_hex(&exercise.link);
-    if let Some(before) = load(&key).filter(|before| *before != link) {
+    let is_superseded =
+        |hash: &str| exercise.superseded_links.iter().any(|it| fnv1a_hex(it) == hash);
+    if let Some(before) = load(&key).filter(|before| *before != link && !is_superseded(before)) {
         for kind in ["solution", "draft", "done"] {
             let [from, to] = [&before, &link].map(|link| format!("bivalent.{kind}.{link}"));
             if load(&to).is_none() && load(&from).is_some_and(|value| save(&to, &value)) {
@@ -82,6 +85,27 @@ pub fn migrate_exercise_progress(exercise: &ExerciseView) {
         }
     }
     save(&key, &link);
+
+    for superseded in &exercise.superseded_links {
+        copy_work(superseded, &exercise.link);
+    }
+}
+
+/// Copies the work on a superseded edition to the current one, unless that has its own. The
+/// original stays, because links to that edition may have been handed out.
+fn copy_work(superseded: &str, current: &str) {
+    if load_program_draft(current).is_none()
+        && let Some(draft) = load_program_draft(superseded)
+    {
+        save_program_draft(current, &draft);
+    }
+
+    if load_solution(current).is_none()
+        && let Some(TaskSolution { run_link, answer }) = load_solution(superseded)
+        && let Some(run_link) = Question::solution(superseded, &run_link, "", &answer)
+    {
+        save_solution(current, &TaskSolution { run_link, answer });
+    }
 }
 
 /// Records that the question with this URL was answered, or the task solved.
@@ -89,11 +113,13 @@ pub fn mark_done(task: &str) {
     browser::save_local(&format!("bivalent.done.{}", fnv1a_hex(task)), "1");
 }
 
-/// Returns true if a built-in exercise was done, alone or on a worksheet, in either language.
+/// Returns true if a built-in exercise was done, alone or on a worksheet, in any language and
+/// edition.
 pub fn is_exercise_done(exercise: &ExerciseView) -> bool {
     let last_opened = load(&format!("bivalent.exercise.{}", exercise.name));
     let has = |kind: &str, link: &str| load(&format!("bivalent.{kind}.{link}")).is_some();
-    let mut links = last_opened.into_iter().chain([fnv1a_hex(&exercise.link)]);
+    let editions = exercise.superseded_links.iter().chain([&exercise.link]);
+    let mut links = editions.map(|link| fnv1a_hex(link)).chain(last_opened);
     links.any(|link| has("done", &link) || has("solution", &link))
 }
 

@@ -105,7 +105,9 @@ impl OpenWorksheet {
     /// `None` if there is no solution yet.
     pub fn submission_url(&self, by: &str) -> Option<String> {
         let solved = |(index, TaskSolution { run_link, answer }): (&usize, &TaskSolution)| {
-            let task = Question::unsolved_link(self.worksheet.tasks.get(*index)?)?;
+            // A solution is graded by the edition that it has solved.
+            let assigned = self.worksheet.tasks.get(*index)?;
+            let task = Question::unsolved_link(run_link).or(Question::unsolved_link(assigned))?;
             Question::solution(&task, run_link, by, answer)
         };
         let tasks = self.solutions.iter().filter_map(solved).collect();

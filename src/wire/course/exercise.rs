@@ -18,7 +18,9 @@ impl ExerciseList {
         let identity = |link: &str| Question::of_link(link).ok()??.identity(link);
         let wanted = identity(link)?;
         let is_same = |link: &String| identity(link).as_ref() == Some(&wanted);
-        self.all().find(|it| is_same(&it.link) || it.previous_link.as_ref().is_some_and(is_same))
+        self.all().find(|it| {
+            is_same(&it.link) || it.previous_link.iter().chain(&it.superseded_links).any(is_same)
+        })
     }
 
     /// Returns the other exercises: first those after the one with this name, then those before it.
@@ -55,4 +57,8 @@ pub struct ExerciseView {
     pub link: String,
     /// The URL of the exercise's first edition, under which browsers may have stored progress.
     pub previous_link: Option<String>,
+    /// The URLs of earlier editions whose solutions may not solve this one, in both languages, the
+    /// newest first.
+    #[serde(default)]
+    pub superseded_links: Vec<String>,
 }

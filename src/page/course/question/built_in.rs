@@ -5,10 +5,16 @@ use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::lesson::{fetch_exercise_list, open_exercise};
 use crate::state::OpenQuestion;
-use crate::state::progress::is_exercise_done;
-use bivalent_wire::words::Language;
-use bivalent_wire::{ExerciseView, Question, say};
+use crate::state::progress::{is_exercise_done, load_program_draft};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ExerciseView, Question, phrase, say};
 use yew::prelude::*;
+
+const REVISED: Phrase = phrase!(
+    "This exercise has changed since you began it. “Restore the original program” shows the new version. A solution to the earlier version still counts.",
+    "这道题在你开始作答后有过修改，点击“恢复原来的程序”可以看到新版。旧版的解答仍然有效。"
+);
+const OPEN_EARLIER: Phrase = phrase!("Open the earlier version", "打开旧版");
 
 #[derive(Default, PartialEq)]
 pub struct BuiltInExercise {
@@ -17,6 +23,8 @@ pub struct BuiltInExercise {
     next: Option<ExerciseView>,
     /// The question in the page's language, if its link is in the other one.
     translation: Option<Question>,
+    /// The link of a superseded edition for which the student has a draft.
+    begun_edition: Option<String>,
 }
 
 /// Looks up the question with this link. The result is empty if it is not a built-in exercise.
@@ -39,8 +47,12 @@ fn look_up(link: String, language: Language, found: UseStateSetter<BuiltInExerci
         let Some(exercise) = list.with_link(&link).cloned() else { return };
         let next = list.after(&exercise.name).find(|it| !is_exercise_done(it)).cloned();
         let title = Some(exercise.title);
+        let mut superseded = exercise.superseded_links.iter();
+        let is_current = !exercise.superseded_links.contains(&link);
+        let begun_edition =
+            superseded.find(|it| is_current && load_program_draft(it).is_some()).cloned();
         if exercise.link == link {
-            return found.set(BuiltInExercise { title, next, translation: None });
+            return found.set(BuiltInExercise { title, next, translation: None, begun_edition });
         }
 
         let other = match language {
@@ -56,6 +68,7 @@ fn look_up(link: String, language: Language, found: UseStateSetter<BuiltInExerci
                 title,
                 next,
                 translation: translation.filter(|_| is_verbatim),
+                begun_edition,
             });
         });
     });
@@ -69,6 +82,19 @@ impl BuiltInExercise {
             (asked.question.text, asked.question.asks) = (text, asks);
         }
         asked
+    }
+
+    /// Renders the notice that the student's draft was written for a superseded edition.
+    pub fn revision_notice(&self, page: &PageContext) -> Option<Html> {
+        let (session, link) = (page.session.clone(), self.begun_edition.clone()?);
+        let onclick = move |_: MouseEvent| session.navigate_to(&link, false);
+        let language = page.language;
+        Some(html! {
+            <p class="quiet">
+                { REVISED.say(language) }{ language.gap() }
+                <button type="button" class="text-link" {onclick}>{ OPEN_EARLIER.say(language) }</button>
+            </p>
+        })
     }
 
     pub fn next_button(&self, page: &PageContext) -> Option<Html> {

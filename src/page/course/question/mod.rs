@@ -99,6 +99,7 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
             if let Some(working) = worksheet.clone() { <WorksheetNav {working} /> }
             <h2>{ glossary::text(page, &asked.question.text) }</h2>
             <div class="question-part">{ value_key(page, &asked.question) }</div>
+            <div class="question-part">{ exercise.revision_notice(page) }</div>
             // Without these wrappers, Yew inserts a part's new elements at the end of the panel.
             <div class="question-part">{ content }</div>
             <div class="question-part">{ next }</div>

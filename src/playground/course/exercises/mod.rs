@@ -71,6 +71,7 @@ fn exercise_view(exercise: &Exercise, language: Language) -> ExerciseView {
         minutes: *minutes,
         is_task: matches!(exercise.kind, ExerciseKind::Task { .. } | ExerciseKind::Program { .. }),
         previous_link: versions::first_edition_link(name, language).map(str::to_owned),
+        superseded_links: versions::superseded_links(name),
         link: link.unwrap_or(opens),
     }
 }

@@ -12,11 +12,26 @@ use std::sync::LazyLock;
 /// browsers stored progress under hashes of these links, and three of them have other conditions.
 const FIRST_EDITION: &str = include_str!("first_edition.tsv");
 
+/// Later editions that a stricter one has replaced, in the same format, the newest first.
+const SUPERSEDED: &str = include_str!("superseded.tsv");
+
+/// Returns the links that a table of editions has for an exercise.
+fn links_in(table: &'static str, name: &str) -> impl Iterator<Item = &'static str> {
+    let rows = table.lines().filter_map(move |line| line.strip_prefix(name)?.strip_prefix('\t'));
+    rows.flat_map(|links| links.split('\t'))
+}
+
 /// Returns the link of an exercise in the first edition, if it was part of it.
 pub(super) fn first_edition_link(name: &str, language: Language) -> Option<&'static str> {
-    let links =
-        FIRST_EDITION.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix('\t'))?;
-    links.split('\t').nth(usize::from(language == Language::Chinese))
+    links_in(FIRST_EDITION, name).nth(usize::from(language == Language::Chinese))
+}
+
+/// Returns the links of all earlier editions of an exercise that has been made stricter.
+pub(super) fn superseded_links(name: &str) -> Vec<String> {
+    if links_in(SUPERSEDED, name).next().is_none() {
+        return Vec::new();
+    }
+    links_in(SUPERSEDED, name).chain(links_in(FIRST_EDITION, name)).map(str::to_owned).collect()
 }
 
 /// All exercises in English and in Chinese.

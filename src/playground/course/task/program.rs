@@ -3,14 +3,14 @@
 //! settings and with the defaults of its starter program.
 
 use super::NO_TASK;
-use crate::{Condition, Document, Link, Session};
+use crate::{Condition, Document, Link, Session, recent_events};
 use bivalent_engine::run::Parameter;
 use bivalent_protocols::own;
 use bivalent_wire::search::schedule::{SEARCHES_PER_TASK_CHECK, SearchPortfolio};
 use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
 use bivalent_wire::{
-    FaultBudget, PropertyResult, PropertyRow, SearchAssumptions, SearchBounds, SearchTarget,
-    TaskAttempt,
+    EventKind, EventView, FaultBudget, PropertyResult, PropertyRow, SearchAssumptions,
+    SearchBounds, SearchTarget, TaskAttempt,
 };
 use bivalent_wire::{phrase, say};
 
@@ -39,6 +39,10 @@ const SETTINGS_REMOVED: Phrase =
     phrase!("The program must keep the task's settings.", "题目中的设置项必须留在程序里。");
 const GOAL_NOT_REACHED: Phrase =
     phrase!("An ordinary run does not reach the goal.", "普通的运行没有达到目标。");
+const STAMPS_MISSING: Phrase = phrase!(
+    "The program must send messages, and call `stamp` for every send and every receive.",
+    "程序必须发送消息，并且在每次发送和接收时都调用 `stamp`。"
+);
 
 /// Grades the program in the URL `solution` against the task whose starting scenario is the URL
 /// `start`.
@@ -76,6 +80,7 @@ pub fn grade_program(
     let given = || begin.scenario.settings.all_values().filter(of_program);
     let set: Vec<_> = given().map(|(it, value)| (it.name, value)).collect();
     let written: Vec<_> = given().map(|(it, _)| (it.name, it.format(it.default))).collect();
+    let needs_stamps = stamps_all_messages(&begin);
     begin.scenario.name = None;
     begin.scenario.set(own::CODE.name, code).map_err(|error| error.explain(language))?;
     begin.checks.clear();
@@ -83,6 +88,12 @@ pub fn grade_program(
         Ok(bounds) => bounds,
         Err(why) => return refused(why),
     };
+
+    // The clock condition compares only stamped events, so leaving out a stamp would satisfy it.
+    if needs_stamps && !stamps_all_messages(&begin) {
+        return refused(STAMPS_MISSING.say(language).to_owned());
+    }
+
     if written != set {
         let others = written.iter().filter(|it| !set.contains(it));
         let others = list(language, others.map(|(name, value)| format!("{name} = {value}")));
@@ -96,6 +107,26 @@ pub fn grade_program(
         }
     }
     Ok(TaskAttempt { solved: true, bounds: Some(bounds), ..TaskAttempt::default() })
+}
+
+/// Returns whether a program's ordinary run has messages, and a timestamp for each send and receive.
+fn stamps_all_messages(link: &Link) -> bool {
+    let Ok(Document::Run(mut run)) = Document::open(&link.write()) else { return false };
+    run.seek(link.scenario.at + STEPS);
+
+    // A handler that calls `choice` takes effect only in the step that makes the choice.
+    let events = recent_events(&run, STEPS, Language::English);
+    let is_complete = |pair: &&[EventView]| pair[1].kind != EventKind::Choose;
+    let complete = events.windows(2).filter(is_complete).map(|pair| &pair[0]);
+
+    let has_message = |event: &&EventView| match event.kind {
+        EventKind::Deliver => true,
+        // This step joins the events of all processes, so it has no single timestamp.
+        EventKind::Start => false,
+        _ => !event.sends.is_empty(),
+    };
+    let mut with_message = complete.filter(has_message).peekable();
+    with_message.peek().is_some() && with_message.all(|event| event.clock.is_some())
 }
 
 /// Checks that the program in `link`, run with `settings`, reaches the goal and has no
@@ -190,10 +221,11 @@ mod tests {
         assert_eq!(refused("", ""), None, "the solution, unchanged");
         for (old, new, why) in [
             ("decide(value)", "if decided is None: decide(0)", "Counterexample"),
-            ("\"outcome\", 1", "\"outcome\", 0", "With against = 0"),
+            ("\"outcome\", 1", "\"outcome\", 0", "Counterexample"),
+            ("if may_veto else 1", "if may_veto else votes[n]", "With may_veto = off"),
             ("\"outcome\", 0", "\"outcome\", 1", "Counterexample"),
             ("== n and all(votes.values())", ">= majority", "Counterexample"),
-            ("against: setting", "against", SETTINGS_REMOVED.en),
+            ("may_veto: setting", "may_veto", SETTINGS_REMOVED.en),
         ] {
             let text = refused(old, new).unwrap_or_default();
             assert!(text.contains(why), "{new}: {text}");

@@ -2,6 +2,7 @@
 proposers: setting = 2             # how many processes propose at once | 有多少个进程一开始就提出值
 accepted: disk = (0, None)         # its last vote: the ballot and the value | 最近一次接受：轮次和值
 ballot: disk = 0                   # the last ballot that it began | 自己最近发起的一轮
+proposing = False                  # not on disk: a restart abandons the ballot | 不写入磁盘：重启后放弃原来的轮次
 promises = {}
 votes = set()
 
@@ -15,6 +16,7 @@ def on_attempt():
     if decided is None:
         propose(me + 1)
         ballot = (ballot // n + 1) * n + me
+        proposing = True
         promises = {}
         votes = set()
         send(everyone, "prepare", ballot)
@@ -24,7 +26,7 @@ def on_prepare(sender, number):
     send(sender, "promise", number, accepted)   # What does this promise for later? | 这对以后承诺了什么？
 
 def on_promise(sender, number, vote):
-    if number == ballot and len(promises) < majority:
+    if proposing and number == ballot and len(promises) < majority:
         promises[sender] = vote
         if len(promises) == majority:
             last, value = max(promises.values())

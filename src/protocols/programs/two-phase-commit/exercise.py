@@ -1,5 +1,5 @@
 # Write this yourself: commit (1) only if everybody votes for it. | 自己动手：全体赞成才能提交（1）。
-against: setting = 0               # how many processes vote against it | 有多少个进程投反对票
+may_veto: setting = False          # each process may vote no | 每个进程都可能投反对票
 votes = {}
 
 def on_start():
@@ -8,7 +8,7 @@ def on_start():
 
 def on_prepare(sender):
     if proposed is None:
-        propose(0 if me < against else 1)
+        propose(choice([0, 1]) if may_veto else 1)
     send(sender, "vote", proposed)
 
 def on_vote(sender, value):
@@ -22,4 +22,5 @@ def on_outcome(sender, value):
     decide(value)
 
 def never_overruled(processes):
-    return against > 0 and any(p.decided == 1 for p in processes)
+    has_veto = any(p.proposed == 0 for p in processes)
+    return has_veto and any(p.decided == 1 for p in processes)
