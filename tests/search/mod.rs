@@ -12,5 +12,6 @@ mod program_problems;
 mod program_results;
 mod proofs;
 mod series;
+mod shipped_programs;
 mod ticks;
 mod valency;

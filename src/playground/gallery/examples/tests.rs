@@ -4,8 +4,7 @@ use super::*;
 use bivalent_wire::SearchTarget;
 use bivalent_wire::search::schedule::SearchPortfolio;
 
-/// The number of search rounds within which every bug is found, and for which the correct programs
-/// are searched.
+/// The number of search rounds within which every bug is found.
 const ROUNDS: u32 = 12;
 
 fn has_counterexample(scenario: Scenario) -> bool {
@@ -69,14 +68,6 @@ fn examples_compile_without_warnings_and_their_ordinary_runs_succeed() {
             assert_eq!(crate::open(&link).expect("a valid link").view(language).title, title);
             assert!(expected.iter().all(|it| it.verdict == VerdictStatus::Holds), "{expected:?}");
         }
-    }
-}
-
-#[test]
-#[ignore = "slow"]
-fn search_clears_each_example() {
-    for ExampleProgram { case, .. } in example_programs() {
-        assert!(!has_counterexample(example(case.name)), "{}", case.name);
     }
 }
 
