@@ -200,7 +200,7 @@ fn an_overlay_ends_with_what_its_picture_shows() {
 fn an_overlay_has_a_verdict_on_its_data_only_if_it_stores_some() {
     for (request, has_verdict) in [("lookup", false), ("put", true)] {
         let link = format!("#v1/chord?n=8&do=ask.1.{request}.54&at=9");
-        let frame = Film::record(&link, English).expect("it plays").frame(0, ColourTheme::Light);
+        let frame = Film::record(&link, English).expect("it plays").frame(9, ColourTheme::Light);
         assert_eq!(frame.svg.contains("Retrievable data"), has_verdict, "{request}");
     }
 }

@@ -249,7 +249,7 @@ fn a_figure_shows_two_pictures_at_both_widths() {
             "#v1/chord?n=6&do=ask.1.lookup.54&at=3&fig-view=tables,network",
             ["Finger table<", "<circle"],
         ),
-        ("#v1/commit?n=3&at=4&fig-view=grid,diagram", [">All voted yes<", ">in doubt<"]),
+        ("#v1/commit?n=3&at=4&fig-view=grid,diagram", [">at p0<", ">in doubt<"]),
     ];
     for (link, texts) in cases {
         let film = Film::record(link, English).expect(link);
@@ -340,12 +340,12 @@ fn untitled_trace_shows_only_its_diagram_and_describes_its_messages() {
 }
 
 #[test]
-fn poster_of_an_outcome_has_no_messages_in_flight() {
+fn poster_of_an_outcome_fades_the_messages_in_flight() {
     let link = "#v1/pbft?n=6&clients=2&do=turn.0.equivocate;turn.0-1.collude&fig-view=network";
-    let has_commit = |step: u32| {
+    let has_faded = |step: u32| {
         let film = Film::record(&format!("{link}&at={step}"), English).expect("a figure");
-        poster(&film).contains(">Commit</text>")
+        poster(&film).contains(" opacity=\"0.16\"")
     };
     let outcome = load(&format!("{link}&at=3"), English).0.outcome.expect("a violation").step;
-    assert_eq!([outcome - 1, outcome].map(has_commit), [true, false]);
+    assert_eq!([outcome - 1, outcome].map(has_faded), [false, true]);
 }

@@ -25,7 +25,7 @@ struct Column<'a> {
 /// Draws the replicas' logs in a given width.
 pub fn draw_log_grid(log: &ReplicatedLogView, options: GridOptions<'_>) -> GridPicture {
     let GridOptions { width, look, language, .. } = options;
-    let has_index_marks = look.has_key() || look.surface == Surface::Lesson;
+    let has_index_marks = look.has_details() || look.surface == Surface::Lesson;
     let is_compact = width < COMPACT_WIDTH || log.holders.len() > MAX_TALL_ROWS;
     let mut grid = GridView {
         title: log.title.clone(),

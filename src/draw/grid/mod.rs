@@ -225,7 +225,7 @@ impl<'a> GridPainter<'a> {
         let reserved = if bottom > rows_end { FOOTER_HEIGHT } else { 0.0 };
         let right = self.groups.last().map(|last| last.left + self.span(last).1);
 
-        let has_key = self.options.look.has_key() && !self.grid.key.is_empty();
+        let has_key = self.options.look.has_details() && !self.grid.key.is_empty();
         let (key, key_end) = has_key.then(|| key::draw_key(self, bottom)).unzip();
         let height = key_end.unwrap_or(bottom);
         let used_width = right.filter(|_| !has_key).unwrap_or(self.options.width);

@@ -270,7 +270,7 @@ impl StageLayout {
         if is_overlay || name_size(&process.name, self.viewport.radius).is_none() {
             lines.push(Line::plain(process.name.clone(), "changed"));
         }
-        let shows_only_role = self.viewport.is_simple
+        let shows_only_role = !self.viewport.look.has_details()
             && self.view.screen.is_wide
             && self.viewport.width * self.viewport.zoom < MIN_WIDTH_FOR_STATE;
         lines.extend(lag_label(self.language, process).map(|text| Line::plain(text, "faulty")));

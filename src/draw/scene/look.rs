@@ -30,8 +30,8 @@ impl Look {
         Self { surface, has_second_picture: shown.len() > 1, has_log_grid }
     }
 
-    /// True if a grid has a key to its symbols.
-    pub(crate) fn has_key(self) -> bool {
+    /// True if a picture must explain itself, as a grid does with its key.
+    pub(crate) fn has_details(self) -> bool {
         let stands_alone = self.surface == Surface::Card && !self.has_second_picture;
         stands_alone || self.surface == Surface::Workbench
     }

@@ -80,7 +80,7 @@ impl PageState {
 impl Demonstration {
     /// Returns the step of the next lettered stop, or else that of the result.
     pub fn next_stop(self, view: &RunView) -> Option<u32> {
-        let stops = lettered_stops(view).map(|stop| stop.step).chain(self.end);
+        let stops = view.script.lettered_stops().map(|stop| stop.step).chain(self.end);
         stops.filter(|step| *step > view.step).min()
     }
 
@@ -126,10 +126,6 @@ fn announcement(state: &PageState, view: &RunView) -> String {
     )
 }
 
-fn lettered_stops(view: &RunView) -> impl Iterator<Item = &Stop> {
-    view.script.stops.iter().filter(|stop| !stop.is_milestone)
-}
-
 /// Returns the captions of the lettered stops. Written ones stay whole. Of the others, only the step
 /// that breaks the rule says more than its title.
 fn brief_captions(view: &RunView, language: Language) -> Vec<StepNote> {
@@ -149,5 +145,5 @@ fn brief_captions(view: &RunView, language: Language) -> Vec<StepNote> {
         }
         StepNote { step: stop.step, text }
     };
-    lettered_stops(view).map(brief).collect()
+    view.script.lettered_stops().map(brief).collect()
 }
