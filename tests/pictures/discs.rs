@@ -198,10 +198,16 @@ fn logs_show_a_conflict_before_their_last_entries() {
 
 #[test]
 fn correct_replicas_show_the_requests_on_which_they_disagree() {
-    let picture = lay_out(&end_of("pbft", "quorum-off-by-one"), PHONE, None);
-    let shown = [1, 2, 3].map(|id| text(&process(&picture, id))[..4].to_owned());
-    assert_eq!(shown, ["p1 X", "p2 X", "p3 Y"]);
-    assert_eq!(count(&process(&picture, 0), "decision"), 0, "p0 is Byzantine");
+    // With an unchecked digest, p3 executes another request than the one that it has committed.
+    for (name, expected) in [
+        ("quorum-off-by-one", ["p1 X", "p2 X", "p3 Y"]),
+        ("unchecked-digest", ["p1 Y", "p2 Y", "p3 X"]),
+    ] {
+        let picture = lay_out(&end_of("pbft", name), PHONE, None);
+        let shown = [1, 2, 3].map(|id| text(&process(&picture, id))[..4].to_owned());
+        assert_eq!(shown, expected);
+        assert_eq!(count(&process(&picture, 0), "decision"), 0, "p0 is Byzantine");
+    }
 }
 
 #[test]

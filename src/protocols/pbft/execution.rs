@@ -44,6 +44,8 @@ impl ReplicaStep<'_> {
         let replica = self.state_mut();
         replica.service = after;
         replica.last_executed = sequence;
+        replica.entry_mut(sequence).executed =
+            Some(request.as_ref().map_or(digest, Digest::of_request));
         replica.tentative = None;
         (replica.view_change_attempts, replica.status_attempts) = (0, 0);
         if !self.config.bug.keeps_timing_first_request() {

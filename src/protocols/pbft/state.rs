@@ -44,6 +44,9 @@ pub struct LogEntry {
     /// view.
     pub pre_prepared: Vec<Arc<PreparedClaim>>,
     pub committed: Option<Digest>,
+    /// The request that the replica executed, for display only. It differs from `committed` only
+    /// with an injected bug or too many Byzantine replicas.
+    pub executed: Option<Digest>,
 }
 
 impl LogEntry {

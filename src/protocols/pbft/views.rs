@@ -153,7 +153,10 @@ fn log_cell(replica: &Replica, sequence: SequenceNumber, language: Language) -> 
         };
     };
     let proposed = entry.pre_prepare.map(|vote| vote.digest);
-    let digest = entry.committed.or(proposed).or(entry.prepared.as_ref().map(|one| one.digest));
+    let pending = proposed.or(entry.prepared.as_ref().map(|one| one.digest));
+    // A state transfer may have overtaken a proposal that never committed.
+    let pending = pending.filter(|_| sequence > state.last_executed);
+    let digest = entry.executed.or(entry.committed).or(pending);
     let lacks =
         digest.is_some_and(|digest| !state.has_request(digest) && sequence > state.last_executed);
     let note = lacks.then(|| say!(language, "the request body is missing", "缺少请求内容"));
