@@ -1,11 +1,14 @@
 //! Measures how the language and the search do on programs that they were not designed for.
 //!
 //! The programs are read from `tests/programs/textbook`. Each gets the declarations that its first
-//! comment describes, and the default search on one core. Arguments select files by name.
+//! comment describes, and the default search on one core. Arguments select files by name, and
+//! `schedule` selects the comparisons of that module.
 #![allow(
     clippy::disallowed_types,
     reason = "a measurement reads the machine's clock; a run never does"
 )]
+
+mod schedule;
 
 use bivalent::protocols::own;
 use bivalent::session::{self, Session, link_of};
@@ -216,5 +219,8 @@ fn main() {
         let ratio = relative_speed([&program, "#v1/raft?n=3"]);
         let figure = "states per second of raft_log.py / of built-in Raft";
         print_row(figure, &format!("{ratio:.2}"), ">= 0.50", ratio >= 0.5);
+    }
+    if is_selected("schedule") {
+        schedule::compare();
     }
 }
