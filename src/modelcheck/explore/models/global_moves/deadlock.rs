@@ -17,6 +17,7 @@ use bivalent_engine::sim::{KeyedRng, ProcessId};
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::own::{self, Wait};
 use bivalent_wire::property::NO_ERRORS;
+use bivalent_wire::search::schedule::tuning::MAX_REQUESTS_PER_PROCESS;
 use std::collections::BTreeSet;
 
 /// The number of moves for which a run is followed beyond the budget, to see a wait end.
@@ -201,7 +202,9 @@ impl WaitGraph<'_> {
         undecided: &[Vec<Waiter>],
         predecessors: &Predecessors,
     ) -> Check<Deadlock> {
-        (self.system.cache.rules.budget.timeouts, self.system.max_presses) = (UNLIMITED, UNLIMITED);
+        self.system.cache.rules.budget.timeouts = UNLIMITED;
+        // Endless presses would only queue ever more tasks behind a deadlock.
+        self.system.max_presses += MAX_REQUESTS_PER_PROCESS;
 
         for waiter in undecided.iter().flatten().collect::<BTreeSet<_>>() {
             let mut may_end: Vec<_> = undecided.iter().map(|it| !it.contains(waiter)).collect();
@@ -228,7 +231,6 @@ impl WaitGraph<'_> {
             }
 
             state.usage.timeouts = 0;
-            state.presses.fill(0);
             self.system.list_moves(&state, &mut moves);
             if moves.is_empty() {
                 break;
