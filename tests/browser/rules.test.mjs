@@ -44,6 +44,34 @@ for (const [viewport, link, name, number] of SIZES) {
   });
 }
 
+test("on a phone, a counterexample is announced and can be skipped, and another switch returns to the opening", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "?algorithm=paxos", { simple: true, viewport: SIZES[2][0] });
+  // A slow machine could reach the result between two calls, so the page presses the button itself.
+  const skipAfter = async (name) => {
+    const skipped = page.waitForFunction(() => {
+      const skip = document.querySelector(".sentence .skip");
+      const said = document.querySelector(".sentence > p").textContent;
+      if (said) skip?.click();
+      return skip && said;
+    }, null, { polling: 10 });
+    await button(page, name).click();
+    return (await skipped).jsonValue();
+  };
+  await toggleRules(page);
+  await clause(page, "ignore-votes").click();
+  await says(page, "Part of rule 2 is off.");
+
+  assert.match(await skipAfter("Find a counterexample"), /with 3 processes instead of 5/);
+  await button(page, "Replay with the rule").waitFor();
+  await skipAfter("Replay with the rule");
+  await page.locator(".struck-clause", { hasText: /If they report votes.*Without it:/s }).waitFor();
+
+  await toggleRules(page);
+  await clause(page, "ignore-promise").click();
+  await says(page, "Part of rule 5 is off.");
+});
+
 test("a paused step names its rule, a rule leads to its next use, and the choice to open or close them stays", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?n=3&at=15", STILL);

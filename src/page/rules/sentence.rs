@@ -23,7 +23,10 @@ pub fn difference_sentence(state: &PageState, view: &RunView) -> Option<Sentence
     // The first sentence names the process that the others are about.
     let event = first_sentence(&view.happened);
     let reasons = sentences_not_in(&view.happened.trim_start()[event.len()..], &difference.other);
-    let happened = join_sentences(&[&[event], &reasons[..]].concat(), language);
+    // A run that ends here has no later step for its verdict.
+    let ending = view.outcome.as_ref().filter(|_| view.quiescent && difference.is_scripted);
+    let verdict = ending.map_or("", |outcome| outcome.headline.as_str());
+    let happened = join_sentences(&[&[event], &reasons[..], &[verdict]].concat(), language);
 
     let (headline, text) = match (difference.step, switch.map(|switch| switch.rule + 1)) {
         (None, _) => (

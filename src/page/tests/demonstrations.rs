@@ -64,7 +64,8 @@ fn try_action(visit: &mut Visit, action: Command) {
     let about = format!("{action:?} in {}", visit.view().link);
     visit.state.search = None;
     if let Err(refusal) = visit.try_send(action) {
-        visit.problems.borrow_mut().push(format!("{about}: {refusal}"));
+        // A run about joins has no route on which a node could crash.
+        check!(visit, refusal.contains("Look up a key first"), "{about}: {refusal}");
         visit.state = before;
         return;
     }
@@ -75,7 +76,14 @@ fn try_action(visit: &mut Visit, action: Command) {
     println!("  {act}, steps {} to {}: {}", view.step, outcome.step, outcome.text(English));
     check!(visit, view.timed && visit.state.is_simple(), "{about}");
     let is_endless = outcome.reason.contains("still waiting after");
-    check!(visit, !is_endless || view.off_rule.is_some(), "{about}: {}", outcome.reason);
+    // An action in the middle of a script takes the place of the moves that would heal its links.
+    let stays_cut = before.is_at_difference() && !view.cuts.is_empty();
+    check!(
+        visit,
+        !is_endless || view.off_rule.is_some() || stays_cut,
+        "{about}: {}",
+        outcome.reason
+    );
 
     visit.send(Command::Undo);
     visit.state = before;
@@ -107,7 +115,7 @@ fn replay_and_act(visit: &mut Visit, switch: &str) {
         outcome.headline.starts_with("With the rule") == is_violated,
         "{switch}: {outcome:?}"
     );
-    check!(visit, !outcome.reason.contains("still waiting after"), "{switch}: {outcome:?}");
+    check!(visit, outcome.kind != OutcomeKind::Stalled, "{switch}: {outcome:?}");
     try_all_actions(visit);
 
     let mut switches = visit.state.rules().unwrap().switches.iter();

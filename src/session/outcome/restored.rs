@@ -35,6 +35,9 @@ impl Replay {
 
         if is_idle_overlay(analysis) {
             outcome.reason = monitor.verdict(now.engine(), language).why;
+        } else if awaits_command(analysis) {
+            outcome.kind = OutcomeKind::Safe;
+            outcome.reason = monitor.verdict(now.engine(), language).why;
         } else if analysis.kind != OutcomeKind::Safe {
             // The headline of a safe run would only repeat the new one.
             outcome.reason = join_sentences(&[&outcome.headline, &outcome.reason], language);
@@ -47,6 +50,14 @@ impl Replay {
             "恢复规则后，没有违反{title}。"
         ));
     }
+}
+
+/// True for a log that has a leader, but commits nothing. Entries of earlier terms wait for a new
+/// command, which a replay does not send.
+fn awaits_command(analysis: &Analysis) -> bool {
+    let end = &analysis.trial.cursor;
+    let has_leader = end.goal.purpose == Purpose::Log && end.leader().is_some();
+    has_leader && analysis.kind == OutcomeKind::Stalled
 }
 
 /// True for an overlay without a lookup, which has no result to wait for.

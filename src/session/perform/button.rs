@@ -176,16 +176,16 @@ impl Draft {
         let awaits_choice = button.moment == Moment::Chosen && !self.run.has_chosen();
         let may_rewind =
             !self.is_replayed && button.kind != ActionKind::Repair && self.run.decides_once();
-        let is_right = |run: &OpenRun| is_ready(run) && is_in_time(run);
         if awaits_choice || !may_rewind {
             self.run.play_until(is_ready);
             return Ok(());
         }
-        if self.run.play_until(is_right) {
+        if self.run.play_until(|run| is_ready(run) && is_in_time(run)) {
             return Ok(());
         }
 
-        if keeps_deliveries && let Some(earlier) = self.back_to_last(is_right)? {
+        // Any earlier than necessary, another value could be chosen than the one on the screen.
+        if keeps_deliveries && let Some(earlier) = self.back_to_last(is_ready)? {
             *self = earlier;
         } else {
             *self = self.replayed(self.run.scenario().clone())?;

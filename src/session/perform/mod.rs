@@ -148,7 +148,9 @@ impl OpenRun {
     /// True if a rewind must stay within the run on the screen, because one that began again would
     /// take another course.
     fn keeps_deliveries(&self, timing: Timing) -> bool {
-        timing == Timing::Rewind && self.has_scripted_order()
+        let has_scripted_requests = self.original_opening().is_none()
+            && self.script.built_in_interventions().iter().any(|it| is_request(&it.action));
+        timing == Timing::Rewind && (self.has_scripted_order() || has_scripted_requests)
     }
 
     /// True between the user's last action and its outcome.

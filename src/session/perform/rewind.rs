@@ -8,7 +8,7 @@ use crate::timely::TIMELY;
 use bivalent_engine::run::{Intervention, RunError, Scenario};
 use bivalent_engine::sim::{Action, GlobalState};
 use bivalent_wire::words::Language;
-use bivalent_wire::{OutcomeKind, ProcessStatus, Proposal};
+use bivalent_wire::{OutcomeKind, ProcessStatus, Proposal, VerdictStatus};
 
 /// The maximum number of messages that a process sends to itself before the first messages leave.
 const MAX_LOCAL_MESSAGES: u32 = 4;
@@ -103,7 +103,7 @@ impl Draft {
         Ok(proposed.filter(|draft| draft.run.harm() >= least).unwrap_or(from_start))
     }
 
-    /// Moves the action that was just applied to the last step before a value is chosen, if it has
+    /// Moves the action that was just applied to the last step before any decision, if it has
     /// come too late to matter.
     pub(super) fn rewound_in_script(self) -> Result<Self, RunError> {
         let outcome = self.run.outcome(Language::English);
@@ -111,10 +111,10 @@ impl Draft {
         if !is_too_late || !self.applied.iter().all(|action| self.run.is_standing(action)) {
             return Ok(self);
         }
-        Ok(self.back_to_last(|run| !run.has_chosen())?.unwrap_or(self))
+        Ok(self.back_to_last(|_| true)?.unwrap_or(self))
     }
 
-    /// Goes back to the last step before any decision at which `is_right` holds, if there is one.
+    /// Goes back to the last step at which `is_right` holds, before any decision or violation.
     /// The earlier steps stay as they are, and the user's standing faults apply from there.
     pub(super) fn back_to_last(
         &self,
@@ -124,7 +124,7 @@ impl Draft {
         let mut found = None;
         for step in 0..self.run.current_step() {
             probe.seek(step);
-            if probe.has_decision() {
+            if probe.has_decision() || probe.failure(VerdictStatus::Violated).is_some() {
                 break;
             }
             if is_right(&probe) {
