@@ -424,8 +424,8 @@ fn an_applied_entry_is_not_called_uncommitted() {
 
 #[test]
 fn a_command_that_commits_at_another_index_is_not_called_uncommitted() {
-    let link = "multi-paxos?n=8&seed=1170596564&crashes=stop.lost.lost.lost&storm=12&backoff=on\
-        &do=ask.4.lead&at=3";
+    // The client repeats its write, and the new leader appends it again.
+    let link = "raft?clients=log&do=28:split.3-4;300:join";
     let text = open(link).outcome(English).expect("an outcome").text(English);
     assert!(text.contains("is overwritten") && !text.contains("never committed"), "{text}");
 }

@@ -78,7 +78,12 @@ impl Wording<'_> {
                 Some(Clause::new(say!(language, "there is no decision yet", "迟迟没有决定")))
             }
             _ if self.makes_no_difference() => {
-                Some(Clause::new(say!(language, "it makes no difference", "没有影响")))
+                let action = self.action_noun();
+                Some(Clause::new(say!(
+                    language,
+                    "the {action} makes no difference",
+                    "这次{action}没有影响"
+                )))
             }
             // These headlines are no whole clauses.
             OutcomeKind::Blocked | OutcomeKind::Stalled | OutcomeKind::TooLate => self.clause(),

@@ -52,7 +52,12 @@ impl Wording<'_> {
                 self.purpose == Purpose::Log && answerer.is_some_and(|p| !self.now.leads(p));
             let achieved = achieved.filter(|_| !is_by_other);
 
-            let reason = [reason.or(achieved), self.grown_timeouts(), self.overwriting()];
+            let reason = [
+                reason.or(achieved),
+                self.lone_correct_replica(),
+                self.grown_timeouts(),
+                self.overwriting(),
+            ];
             return Sentence { headline, reason: self.join(reason) };
         }
         if let Some(overwrite) = self.overwrite() {
@@ -98,7 +103,8 @@ impl Wording<'_> {
     /// Says that a lie has found no two correct replicas to divide, and so has not been defeated.
     fn lone_correct_replica(&self) -> Option<String> {
         let correct = self.now.goal.quorum?.servers.intersection(self.now.running());
-        (correct.len() == 1).then(|| {
+        let has_liar = !self.now.processes(|state| state.behaviour().is_some()).is_empty();
+        (has_liar && correct.len() == 1).then(|| {
             say!(
                 self.language,
                 "Only one correct replica is running, so there is no other to disagree with it.",
@@ -115,9 +121,11 @@ impl Wording<'_> {
 
     /// Says that the new leader has lost nothing, if a property has checked that.
     fn kept_entries(&self) -> Option<String> {
+        // The headline of a forecast ends with a command, which "it" would seem to mean.
+        let leader = if self.scope == Scope::Forecast { "The new leader" } else { "It" };
         let mut monitors = self.now.state.monitors().iter();
         monitors.any(|monitor| monitor.name() == LEADER_COMPLETENESS).then(|| {
-            say!(self.language, "It has every committed entry.", "已提交的条目都没有丢失。")
+            say!(self.language, "{leader} has every committed entry.", "已提交的条目都没有丢失。")
         })
     }
 

@@ -33,7 +33,7 @@ impl Wording<'_> {
         self.analysis.kind == OutcomeKind::Unchanged && self.analysis.side_effects.delays.is_empty()
     }
 
-    fn action_noun(&self) -> String {
+    pub(super) fn action_noun(&self) -> String {
         let language = self.language;
         match self.analysis.action() {
             Some(Action::Drop(_)) => say!(language, "lost message", "消息丢失"),
