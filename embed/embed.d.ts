@@ -1142,6 +1142,8 @@ export interface Explored {
   finding: Finding | null;
   /** The runs that were simulated after the search, to check termination. */
   simulated: SimulatedRuns | null;
+  /** The explanation of `way`, if that is a stuck run of a program and no counterexample. */
+  stuck_cause: StuckCause | null;
 }
 
 /** The result for one protocol under one failure model. */
@@ -1759,6 +1761,8 @@ export interface JudgedFix {
   unreached: string;
   /** The sentence that says that a warning may affect the result. May be empty. */
   difference: string;
+  /** The sentence that names the property which a failing fix breaks. May be empty. */
+  broken: string;
   /** True if the original run fails. */
   has_failure: boolean;
   /** The link of the fixed program at step 0, from which a reader can search again. */
@@ -2804,6 +2808,7 @@ export interface RoleView {
  */
 export type Round =
   | { exhaustive: { faults: Faults; most: number } }
+  | { proof: { faults: Faults; work: number } }
   | { random: { method: Method; limits: Faults; from: number; work: number } }
   | { simulated: { nth: number; limits: Faults; drops_assumptions: boolean } };
 
@@ -3099,6 +3104,10 @@ export interface Searched {
   besides: string;
   /** The user actions that lead to a state that cannot make progress, if the search found one. */
   stuck: string | null;
+  /** The explanation of `stuck`. */
+  stuck_cause: StuckCause | null;
+  /** True if a check of a program has given up before it had an answer. */
+  gave_up: boolean;
   finding: Finding | null;
   /**
    * For a randomized search, or one with a counterexample: its fault budget.
@@ -3253,6 +3262,14 @@ export interface Story {
   outcome: ActionOutcome | null;
   /** What happens if the run goes on, if the story stops before its outcome. */
   forecast: ActionOutcome | null;
+}
+
+/** The reason why a run of a program is stuck, although it breaks nothing that the program promises. */
+export interface StuckCause {
+  /** The run's faults and the property that it misses, or its deadlock, as sentences. */
+  text: string;
+  /** The line at which a task waits for a lock forever; null if a fault is the cause. */
+  deadlock_line: number | null;
 }
 
 /** A topic in the gallery's search index. */
