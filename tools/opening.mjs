@@ -38,7 +38,7 @@ const LAYOUTS = [
   { media: "(max-width:439px)", height: 268, centre: 175.5, top: 35.5, base: 234, bottom: 180.5, radius: 19.3, isPhone: true },
   {
     media: "(max-width:439px) and (max-height:226px)",
-    height: 204, centre: 175.5, top: 27.5, base: 217, bottom: 162.5, radius: 14.7, isPhone: true, hasShortLabels: true,
+    height: 204, centre: 175.5, top: 32, base: 203, bottom: 158.5, radius: 18, isPhone: true, hasShortLabels: true,
   },
 ];
 
