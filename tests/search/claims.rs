@@ -310,8 +310,10 @@ fn program_with_declared_crashes_is_searched_with_reductions() {
     let link = link(&format!("crashes: assume = 1, 'recover'\n{source}"), "");
     let [all, merged] = ["none", "merging"].map(|reductions| {
         let (code, out, _) = explore(&link, &["--crashes", "1", "--reduce", reductions, "--json"]);
-        assert_eq!(code, Some(0), "{out}");
-        serde_json::from_str::<Value>(&out).expect("it is JSON")["distinct_states"].as_u64()
+        let json: Value = serde_json::from_str(&out).expect("it is JSON");
+        // Every run is safe, but the declared crash can block the protocol.
+        assert_eq!((code, json["property"].as_str()), (Some(1), Some("termination")), "{out}");
+        json["distinct_states"].as_u64()
     });
     assert!(merged < all, "{merged:?} of {all:?}");
 }
