@@ -45,7 +45,7 @@ impl ReplicaStep<'_> {
         replica.service = after;
         replica.last_executed = sequence;
         replica.entry_mut(sequence).executed =
-            Some(request.as_ref().map_or(digest, Digest::of_request));
+            Some(request.as_deref().map_or(digest, Digest::of_request));
         replica.tentative = None;
         (replica.view_change_attempts, replica.status_attempts) = (0, 0);
         if !self.config.bug.keeps_timing_first_request() {
