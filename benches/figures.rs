@@ -2,6 +2,8 @@
 //!
 //! Each target is a ratio to a bare event queue in the same run. The best of a few rounds counts,
 //! because other load on the machine can only make a round slower.
+//!
+//! PBFT spends about 40% of its time allocating, copying and freeing, and 12% on SHA-256.
 
 use bivalent::protocols::{AnyProcess, AnyProtocol};
 use bivalent::run::{Protocol, Scenario, TimeMachine};

@@ -3,6 +3,9 @@
 //! The programs are read from `tests/programs/textbook`. Each gets the declarations that its first
 //! comment describes, and the default search on one core. Arguments select files by name, and
 //! `schedule` selects the comparisons of that module.
+//!
+//! Raft as a program should be searched half as fast as the built-in Raft. Interpreting takes 28% of
+//! its time, handling values 19%, and allocation 16%.
 #![allow(
     clippy::disallowed_types,
     reason = "a measurement reads the machine's clock; a run never does"

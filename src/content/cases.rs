@@ -15,25 +15,35 @@ const REQUIRED_FILES: [&str; 3] = ["program.py", "en.md", "zh-Hans.md"];
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Entry {
+    /// A group of `src/protocols/programs/groups.toml`.
     pub group: String,
+    /// The place in the group. Lower positions come first.
     pub position: u32,
+    /// The title of the case's tile.
     pub name: Text,
+    /// One sentence that does not reveal the fix.
     pub symptom: Text,
+    /// Search terms, in both languages. They are also the aliases of a listed algorithm.
     pub terms: Vec<String>,
+    /// True for the four cases of the home page.
     #[serde(default)]
     pub home: bool,
     /// Settings that remove the failure.
     #[serde(default)]
     pub fixes: Vec<String>,
-    /// Settings that only seem to.
+    /// Settings that only seem to remove it. The model checker must refute these, and no others.
     #[serde(default)]
     pub false_fixes: Vec<String>,
     /// True if the figure shows a run that violates no property.
     #[serde(default)]
     pub holds: bool,
     pub algorithm: Option<ListedAlgorithm>,
+    /// Real code for the true fixes. The model checker does not cover it, so run each line or find
+    /// it in the system's documentation.
     #[serde(default)]
     pub code: Vec<RealCode>,
+    /// The runs that *Attack this fix* plays. The article must name the assumption that each
+    /// breaks.
     #[serde(default, rename = "objection")]
     pub objections: Vec<Objection>,
 }
@@ -71,7 +81,9 @@ pub struct Objection {
 #[serde(deny_unknown_fields)]
 pub struct ListedAlgorithm {
     pub about: Text,
+    /// The lesson that treats the algorithm.
     pub lesson: Option<String>,
+    /// The setting that the version with a bug switches off.
     pub rule: String,
 }
 

@@ -13,13 +13,20 @@ use std::path::Path;
 pub struct Entry {
     /// The name of one of the catalog's [`Groups`].
     pub group: String,
+    /// The place in the group. Lower positions come first.
     pub position: u32,
+    /// Replaces the protocol's title in the catalog.
     pub title: Option<Text>,
+    /// Other names, for addresses and for the app's search field.
     #[serde(default)]
     pub aliases: Vec<String>,
+    /// Folders of `www/lessons/`, the most relevant first. `dht#kademlia` starts at the part that
+    /// treats the algorithm. Without any, the algorithm has no *Lesson* tab.
     #[serde(default)]
     pub lessons: Vec<String>,
-    /// Small exhaustive searches, as parameters followed by options. Only the tests read them.
+    /// Small exhaustive searches for the tests: parameters, then options of `bivalent explore`. A
+    /// search with `bug=` must find a counterexample, and any other must not. The list may be empty
+    /// only if no property can be searched.
     #[serde(default)]
     pub searches: Vec<String>,
     /// Required for a protocol. Only the tests, which generate the manual's tables, read it.
@@ -30,6 +37,7 @@ pub struct Entry {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ManualEntry {
+    /// The heading in `docs/parameters.md`.
     pub title: String,
     pub description: String,
     #[serde(default)]

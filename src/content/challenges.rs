@@ -1,4 +1,15 @@
 //! The format of `challenges.toml`: the challenges about an algorithm.
+//!
+//! A *guided* challenge has no `lead`, `hint` or `budget`. Its gestures are `deliver`, `timeout`
+//! and `click`, and it offers only the timers that `moves` names. Each entry of `click.do` is a
+//! batch of deliveries to that process, for which a button stands while all its messages are in
+//! flight. No other message is shown. The hint names the first of `moves` that is still open and
+//! possible, and an `unmet` ends the attempt as soon as it holds.
+//!
+//! A challenge about a *history* needs a `budget`, and its `moves` are edits such as
+//! `set.2.2.r0.4-14`. Each operation that differs from `start` is one move, and is judged at once.
+//! The picture explains the first consistency model that the goal or the `unmet` names. `plays`,
+//! `pictures`, `then`, `stop`, `ring`, `repair`, `guided` and `callout` do not apply.
 
 use crate::file::{Content, Error, LinkText, Text, check_names, read};
 use crate::rust::{included, option, slice};
@@ -20,43 +31,78 @@ pub struct Challenges {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 struct Challenge {
+    /// The name in addresses. Browsers store stars under it, so it must not change.
     name: String,
+    /// The names of deleted challenges. Their addresses and lessons open this challenge, and their
+    /// stars count for it.
     #[serde(default)]
     replaces: Vec<String>,
+    /// The failure model that the first gesture introduces. If all challenges of a ladder have one,
+    /// the page shows them nested, except the first.
     rung: Option<Text>,
+    /// The premise. The default is the algorithm's promise.
     text: Option<Text>,
+    /// The task.
     title: Text,
+    /// The fact on which the challenge rests, in at most 110 characters. It is shown before the
+    /// first move, so it must not give that move away.
     lead: Option<Text>,
 
-    /// The file of the program that the protocol `own` runs, below `src/protocols`.
+    /// The file of the program that the protocol `own` runs, below `src/protocols`. The links of
+    /// attempts contain the program, so a change to it turns them into plain runs.
     program: Option<String>,
+    /// The link at whose `at` time stands still. The picture shows no earlier fault.
     start: LinkText,
+    /// True if `start` is the algorithm's opening, which plays until the visitor acts. As in free
+    /// play, a move may rewind the run, and a service gets a test request after each move.
     #[serde(default)]
     plays: bool,
+    /// True if the visitor runs the algorithm by hand; see the module's comment.
     #[serde(default)]
     guided: bool,
+    /// The views, if they are not those of `screen.toml`. `history` stands below the other view,
+    /// and adds the verdict on sequential consistency.
     #[serde(default)]
     pictures: Vec<View>,
+    /// The views after the moves. On a phone, a win opens the last of them.
     #[serde(default)]
     result_pictures: Vec<View>,
+    /// True if the network shows what each process has done, such as "executed X". The gesture
+    /// `lie` implies it.
     #[serde(default)]
     sketch: bool,
+    /// The gestures that the picture accepts. A run with any other intervention is free play.
     gestures: Vec<Gesture>,
+    /// The effect of the gesture `click`.
     click: Option<Click>,
+    /// The number of moves, between which no time passes. A drag is then only a `lag`. Without a
+    /// budget, the run plays on and is judged after each move.
     budget: Option<u32>,
+    /// The requests that follow the moves of a budget. The page adds no others.
     #[serde(default)]
     then: Vec<String>,
 
+    /// The goal. It is judged 200 steps after the moves, or at the outcome if it contains
+    /// `outcome is`, or at once with `deliver` or `guided`.
     condition: String,
+    /// The condition at which the playback of a win stops. The default is the goal.
     stop: Option<String>,
+    /// A solution, with each move as in a link's `do`. The hint marks the next move, and *Show me*
+    /// plays them all.
     moves: Vec<String>,
     hint: Option<Text>,
 
+    /// The processes that a win marks. The default is `event`.
     #[serde(default)]
     ring: Vec<Ring>,
+    /// The explanation of a win. It must be true of every winning run.
     solved: Solved,
+    /// The reasons for a miss. The page shows the first whose condition holds where the goal is
+    /// judged. Without one, a miss names the side condition that fails, or gives the outcome.
     #[serde(default)]
     unmet: Vec<Unmet>,
+    /// The script for *Replay with the rule*. It applies to a win with the moves of `moves` in any
+    /// order and, with a budget of one move, to every win.
     repair: Option<Repair>,
 }
 
@@ -64,16 +110,21 @@ struct Challenge {
 #[derive(Debug, Deserialize, PartialEq)]
 #[serde(rename_all = "lowercase")]
 enum Gesture {
+    /// Crashes a process. A second click restarts it.
     Crash,
     Drop,
     Drag,
     Lie,
     Deliver,
     Timeout,
+    /// Sends a message in a diagram.
     Send,
+    /// Moves an operation of a history along its line.
     Slide,
+    /// Changes a read of a history between 0 and 1.
     Flip,
     Click,
+    /// Flips a bit in the memory's grid.
     Bit,
 }
 
@@ -81,6 +132,7 @@ enum Gesture {
 #[serde(deny_unknown_fields)]
 struct Click {
     verb: Text,
+    /// The interventions for each process, which count as one move. An empty entry does nothing.
     #[serde(rename = "do")]
     actions: Vec<String>,
 }
@@ -88,9 +140,12 @@ struct Click {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Repair {
+    /// The settings that defeat every win, such as `l=6`. The default removes the bug.
     #[serde(default)]
     settings: Settings,
+    /// The button's label, if the settings restore no rule.
     label: Option<Text>,
+    /// The condition at which the replay pauses. By default it pauses where the goal is judged.
     stop: Option<String>,
     headline: Text,
     text: Text,
@@ -113,8 +168,11 @@ enum Ring {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Solved {
+    /// Says what happened.
     headline: Text,
+    /// Says what that teaches.
     text: Text,
+    /// Stands beside the first marked process, whose name replaces `{process}` in all three texts.
     callout: Option<Text>,
 }
 

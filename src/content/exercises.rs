@@ -16,12 +16,16 @@ pub struct Exercises {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Exercise {
+    /// The name in addresses, which is unique among all exercises.
     name: String,
+    /// A group of `src/playground/course/exercises/groups.toml`.
     group: String,
+    /// The place in the group. Lower positions come first.
     position: u32,
     minutes: u32,
     title: Text,
     text: Text,
+    /// The link at which the exercise opens. With `program`, the name of a scenario of `own`.
     start: LinkText,
     quiz: Option<Quiz>,
     task: Option<Task>,
@@ -31,11 +35,15 @@ struct Exercise {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Quiz {
+    /// True if students type the answer instead of choosing it.
     #[serde(default)]
     typed: bool,
+    /// The step of a run that shows the answer.
     until: Option<u32>,
+    /// The operations that show the answer in a large overlay.
     #[serde(rename = "do")]
     interventions: Option<LinkText>,
+    /// A condition that holds when the answer is shown.
     check: String,
     #[serde(rename = "answer")]
     answers: Vec<Answer>,
@@ -53,14 +61,18 @@ struct Answer {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 struct Task {
+    /// The goal.
     condition: String,
+    /// True if students may only delay, pause and reorder.
     #[serde(default)]
     only_timing: bool,
     max_crashes: Option<u32>,
     max_interventions: Option<u32>,
+    /// True if students may change the settings.
     #[serde(default)]
     setup: bool,
     hint: Text,
+    /// A link that solves the task.
     solution: LinkText,
 }
 
@@ -68,6 +80,8 @@ struct Task {
 #[serde(deny_unknown_fields)]
 struct Program {
     condition: String,
+    /// The number of timeouts that the program must tolerate, along with the crashes and
+    /// duplicates.
     #[serde(default)]
     timeouts: u8,
     #[serde(default)]
@@ -75,6 +89,7 @@ struct Program {
     #[serde(default)]
     duplicates: u8,
     hint: Text,
+    /// The name of a scenario of `own`.
     solution: String,
 }
 

@@ -15,11 +15,14 @@ pub struct Topics {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Topic {
+    /// Search terms in lower case, in both languages.
     names: Vec<String>,
+    /// The runs that the terms find, such as `raft` or `raft/figure-8`.
     #[serde(default)]
     runs: Vec<String>,
     #[serde(default)]
     lessons: Vec<String>,
+    /// The text for a topic that the app does not cover.
     missing: Option<Text>,
 }
 
@@ -57,6 +60,7 @@ pub struct History {
     pub name: String,
     pub title: Text,
     pub about: Text,
+    /// The operations, as in the `ops` of a link.
     pub operations: LinkText,
     pub linearizable: bool,
     pub sequential: bool,

@@ -15,11 +15,17 @@ pub struct Ladders {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Ladder {
+    /// The name of an algorithm, or `home`.
     name: String,
     challenges: Vec<String>,
+    /// The challenges that only lessons open. They have no address, and earn no star.
     #[serde(default)]
     unlisted: Vec<String>,
+    /// The ladder that the page offers after the last win. The default is the next one in the file.
     next: Option<String>,
+    /// Set if the ladder belongs to no built-in algorithm. Its challenges are then in
+    /// `src/protocols/challenges.toml`. They may run any protocol, because only the full engine has
+    /// them.
     page: Option<Page>,
 }
 

@@ -45,10 +45,12 @@ pub struct Omissions {
 #[serde(deny_unknown_fields)]
 pub struct Rule {
     pub key: String,
+    /// The heading, which neighbouring rules with the same role share.
     pub role: Text,
     pub name: Text,
     /// The rule, in which `[clause](name)` marks a clause that a bug or a setting switches off.
     pub text: Text,
+    /// The tooltip of the rule's number.
     pub source: Option<Text>,
     /// The bugs that contradict the rule.
     #[serde(default)]

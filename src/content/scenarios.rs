@@ -20,12 +20,14 @@ pub struct Scenarios {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Scenario {
+    /// The name in links: a-z, 0-9 and hyphens. Published links contain it, so it must not change.
     pub name: String,
     /// A key of [`Scenarios::headings`].
     pub heading: String,
     pub title: Text,
     pub about: Text,
-    /// True if the user is meant to intervene.
+    /// True if the user is meant to intervene. Playback then does not pause at `until`, and
+    /// interventions keep the title.
     #[serde(default)]
     pub invites: bool,
     /// The file of the program that the processes run in the protocol `own`, below `src/protocols`.
@@ -45,7 +47,9 @@ pub struct Scenario {
     /// The verdicts of the properties that are not expected to hold.
     #[serde(default)]
     pub expect: BTreeMap<String, Verdict>,
+    /// The same run without the cause that the title blames. Every property must hold in it.
     pub control: Option<Control>,
+    /// The equivalent scenario of another protocol. It must refer back, and have as many scenes.
     pub counterpart: Option<Counterpart>,
     #[serde(default, rename = "scene")]
     pub scenes: Vec<Scene>,
@@ -123,9 +127,10 @@ pub struct Stop {
     pub text: Text,
     /// The claim of the caption, as a condition. Only the tests read it.
     pub check: NonEmpty,
-    /// The view that opens at this stop.
+    /// The view that opens at this stop. It stays open, unless a later stop names another view of
+    /// its pane or the user has chosen a tab there.
     pub view: Option<View>,
-    /// The steps that are highlighted at this stop.
+    /// The steps, up to the stop's own, that the diagram and the grid highlight.
     #[serde(default)]
     pub focus: Vec<u32>,
 }

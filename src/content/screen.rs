@@ -1,4 +1,23 @@
 //! The format of `screen.toml`: an algorithm's first screen, with its opening run and its buttons.
+//!
+//! A guard (`if`) lists required values, as in `down=2&rule=all`. It can name the protocol's
+//! parameters, the numbers of `servers` and of those that are `down` or `byzantine`, the number of
+//! `requests`, and `partitioned` (0 or 1).
+//!
+//! A button must make sense in every run, so it names targets instead of processes and messages:
+//!
+//! | Target | Value |
+//! |---|---|
+//! | `{leader}` | The running leader, primary, coordinator or proposer with the highest term that is not cut off |
+//! | `{first}`, `{second}`, `{any}` | A running server. `{any}` changes with each action |
+//! | `{follower}`, `{last}` | The first and the last running server that does not lead. `{last}` falls back on the leader |
+//! | `{client}` | A running client |
+//! | `{crashed}`, `{restarted}` | The process that crashed last and can restart; the one that has just restarted |
+//! | `{accomplices}` | The Byzantine servers and one more |
+//! | `{message}`, `{message:KIND}` | The latest message on its way to another running process |
+//! | `{hop}` | A running node on the route of the last lookup, if possible not the key's owner |
+//! | `{newest}`, `{newest-id}`, `{before-newest}` | The node that was added last, its identifier and its predecessor |
+//! | `{value}`, `{letter}`, `{key}`, `{bit}`, `{seed}`, `{free-id}` | Another value, Paxos's letter for one, key, bit of a byte, seed or node identifier |
 
 use crate::file::{Content, LinkText, Text, check_names};
 use crate::rust::slice;
@@ -9,12 +28,17 @@ use serde::Deserialize;
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Screen {
+    /// One view, or `network` and another.
     pub pictures: Vec<View>,
+    /// True if the second picture gets two thirds of the width.
     #[serde(default)]
     pub wide: bool,
+    /// The titles. The first whose guard holds is shown, and the last has no guard.
     #[serde(rename = "promise")]
     pub promises: Vec<Promise>,
     pub opening: Opening,
+    /// The buttons. Of adjacent ones with the same name, the first whose guard holds is shown, and
+    /// the last has no guard.
     #[serde(rename = "button")]
     pub buttons: Vec<Button>,
 }
@@ -36,9 +60,11 @@ pub struct Opening {
     pub settings: Settings,
     #[serde(default, rename = "do")]
     pub requests: LinkText,
+    /// The step at which the run starts again, unless it is endless.
     pub until: u32,
     #[serde(default)]
     pub endless: bool,
+    /// Three or four captions.
     #[serde(rename = "stop")]
     pub stops: Vec<Stop>,
 }
@@ -47,17 +73,25 @@ pub struct Opening {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Button {
+    /// The name for the `perform` command.
     pub name: String,
     /// The name of the next button, whose place this one takes while its guard holds.
     pub instead_of: Option<String>,
     pub label: Text,
+    /// Selects the icon.
     pub kind: Kind,
     #[serde(default, rename = "if")]
     pub guard: Settings,
+    /// The parameters to change, which replays the run. `clients` keeps the number of replicas. In
+    /// an overlay, `add-node={free-id}` adds a node and lets it join, and each request of `do` then
+    /// waits for an empty network.
     #[serde(default)]
     pub settings: Settings,
+    /// The moment to which the run plays on. A protocol that decides once is replayed if it is past
+    /// that moment, except for a repair. If the moment never comes, the button acts when it can.
     #[serde(default)]
     pub when: Moment,
+    /// Interventions without steps. Each waits until its targets exist.
     #[serde(default, rename = "do")]
     pub actions: LinkText,
 }
@@ -81,11 +115,16 @@ pub enum Kind {
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Moment {
+    /// As soon as possible.
     #[default]
     Possible,
+    /// When the first messages are in flight.
     Start,
+    /// When no request waits, and no event of One-Hop spreads.
     Idle,
+    /// When a value is chosen, and no process knows it.
     Chosen,
+    /// Just before a message of this kind arrives.
     Arrives(String),
 }
 

@@ -3,6 +3,8 @@
 //!
 //! [`explore`] presents a protocol as a transition system, [`Driver`] runs searches on it and
 //! describes their results, and [`flp`] is the adversary of the FLP proof.
+//!
+//! `docs/search-method.md` explains how the searches work together.
 
 mod driver;
 pub mod explore;

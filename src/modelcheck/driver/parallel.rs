@@ -2,6 +2,10 @@
 //!
 //! Every process runs this code with the same options and takes the same decisions. The processes
 //! divide the breadth-first passes among themselves, and each repeats everything else.
+//!
+//! Reductions, depth-first passes and the liveness check run on one thread in every process. A
+//! program with reliable links and a liveness property needs its whole state graph to find fair
+//! cycles, so threads share that search, but each process repeats it.
 
 use super::Driver;
 use super::exhaustive::{ExhaustiveSearch, Outcome, Resources, Snapshot};

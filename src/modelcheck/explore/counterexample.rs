@@ -1,5 +1,8 @@
 //! Converts the moves found by a search into actions (deliveries, timeouts and faults) that an
 //! ordinary run can replay.
+//!
+//! Clocks stand still during a search, but advance at every step of an asynchronous run. If a
+//! counterexample needs them to stand still, its first step switches to the timed schedule.
 
 use super::forgery::Forgery;
 use super::moves::{Move, MoveKind};

@@ -2,6 +2,10 @@
 //! delaying each leader (Miller et al., *The Honey Badger of BFT Protocols*, CCS 2016).
 //!
 //! Unlike the adversary of the proof, it needs no bivalent configuration and does not look ahead.
+//!
+//! Ballots and terms grow in such a livelock, so no state repeats. Comparing only their order would
+//! be unsound, because a lagging proposer gains on the others with each retry. The loop is
+//! therefore replayed, and no message or timer may wait longer than one repetition.
 
 use super::DecisionObserver;
 use super::proof::pending_events;

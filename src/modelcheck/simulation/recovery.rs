@@ -1,4 +1,8 @@
 //! Runs within the assumptions: random faults, then healing, then progress.
+//!
+//! A run has stalled only if continuations with negligible latency make no progress either. A
+//! safety violation that turns up soon after a stall is reported instead. Runs that break an
+//! assumption are discarded, and the result counts them.
 
 use super::plan::{Item, shrink};
 use super::proof::prove;

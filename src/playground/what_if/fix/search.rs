@@ -1,4 +1,8 @@
 //! Searches for a counterexample, within a limit on work.
+//!
+//! The limit counts states and the program's operations instead of time, so that every build of a
+//! figure gets the same result. A tick needs an exhaustive search of the property that failed, with
+//! at least as many timeouts, crashes and duplicates as the original's failure has.
 
 use super::{Judgement, OnProgress, describe, failure, handlers};
 use crate::notation::block::has_property;
