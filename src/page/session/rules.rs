@@ -75,10 +75,12 @@ impl SessionHandle {
         let settings = self.state().restoring_settings();
         self.leave_story();
         self.return_to_picture();
-        self.execute_command(Command::Switch { settings, is_on: true });
+        let command = Command::Switch { settings, is_on: true };
+        self.prepare(&command);
 
+        // The replay begins with this very answer, or the run's description would flash by.
         let session = self.clone();
-        self.send_request_then(Command::Look, move |answer| {
+        self.send_request_then(command, move |answer| {
             let Answer::View(view) = answer else { return };
             let difference = view.difference.as_ref().and_then(|difference| difference.step);
             let start = view.challenge.as_ref().map_or(0, |challenge| challenge.start);
