@@ -169,6 +169,10 @@ fn an_offer_changes_the_result_and_says_how() {
     let offers = invite("#v1/commit?n=3", 8).offers;
     let differences: Vec<&str> = offers.iter().map(|offer| offer.difference.as_str()).collect();
     assert!(differences.contains(&"The transaction aborts"), "{offers:?}");
+    assert_eq!(
+        invite("#v1/paxos?name=ignore-votes", 16).offers[0].difference,
+        "X is chosen instead of Y"
+    );
     // No fault breaks the clock condition.
     assert_eq!(invite("#v1/lamport?n=3", 12).offers, []);
 }

@@ -54,7 +54,8 @@ impl OpenRun {
     /// Says how the outcome that the run's reader is told differs from `original`, if it does.
     pub fn difference_from(&self, original: &RunResult, language: Language) -> Option<String> {
         // The outcome may assume a request, which alone must not make the difference.
-        if self.result() == *original {
+        let continuation = self.continuation();
+        if RunResult::of(&continuation) == *original {
             return None;
         }
 
@@ -84,7 +85,10 @@ impl OpenRun {
             None if result.decided.is_none() => return None,
             None if let Some(old) = replaced => {
                 let old = verbatim(self.value_name(old.0, language));
-                summary()?.followed_by(&say!(language, " instead of {old}", "，而不是 {old}"))
+                // The outcome's own headline may already compare two values. A protocol that decides
+                // once gets no request, so its continuation is the same run.
+                let decision = Wording::new(self, &continuation, language).clause()?;
+                decision.followed_by(&say!(language, " instead of {old}", "，而不是 {old}"))
             }
             None => summary()?,
         };
