@@ -197,7 +197,7 @@ fn link_presentation(
     is_story: bool,
     are_views_chosen: bool,
 ) -> Presentation {
-    // The page of a challenge's link judges the win again, so the link need not carry the conclusion.
+    // The page of a challenge's link explains the win itself, so the link need not carry the conclusion.
     if addressed_challenge(state).is_some() {
         return Presentation { captions: None, ..of_figure.clone() };
     }

@@ -46,7 +46,8 @@ impl StoryChallenge {
 /// What the judge of a challenge says about a story's run.
 #[derive(Default, PartialEq)]
 struct Judgement {
-    /// The sentences that explain the win, if the run is one.
+    is_win: bool,
+    /// The reason for the win in a history. The card of a run has a sentence of its own.
     conclusion: Option<String>,
     /// The sentences of the sender's moves, if the run also has steps that set the challenge's scene.
     own_moves: Vec<String>,
@@ -61,9 +62,15 @@ impl Judgement {
         };
 
         let win = challenge.verdict.as_ref().filter(|it| it.is_solved && it.step <= step);
-        let conclusion = win.map(|win| join_sentences(&[&win.headline, &win.text], language));
+        let conclusion = win
+            .filter(|_| matches!(answer, Answer::Lab(_)))
+            .map(|win| join_sentences(&[&win.headline, &win.text], language));
         let listed = if challenge.start > 0 { acted } else { &[] };
-        Self { conclusion, own_moves: listed.iter().map(|action| action.text.clone()).collect() }
+        Self {
+            is_win: win.is_some(),
+            conclusion,
+            own_moves: listed.iter().map(|action| action.text.clone()).collect(),
+        }
     }
 }
 
@@ -106,7 +113,8 @@ pub fn Attribution(challenge: &StoryChallenge) -> Html {
     html! {
         <p class="screen-about">
             { whose }
-            if let Some(conclusion) = &judgement.conclusion { { language.gap() }{ result }{ language.gap() }{ conclusion } }
+            if judgement.is_win { { language.gap() }{ result } }
+            if let Some(conclusion) = &judgement.conclusion { { language.gap() }{ conclusion } }
         </p>
     }
 }
