@@ -193,6 +193,15 @@ test("the workbench shows a lesson's run as a reload does, and keeps what the vi
   assert.equal((await runView(page)).link, link);
 });
 
+test("from a lesson's opening diagram, the workbench opens the algorithm", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lesson=liars&beat=problem", { simple: true, reducedMotion: "reduce" });
+  await page.locator(".top-place", { hasText: "PBFT" }).waitFor();
+  await chooseTab(page, "Workbench");
+  await isCurrent(page, "Workbench");
+  assert.equal((await runView(page)).protocol, "pbft");
+});
+
 test("no tile shows a new visitor more than 32 controls, and each keeps the focus", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "", { simple: true, reducedMotion: "reduce", panels: "" });

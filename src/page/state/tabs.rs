@@ -114,6 +114,17 @@ impl TabState {
         }
     }
 
+    /// Returns the address of the workbench with an algorithm's free run, or else with its opening.
+    fn workbench_of(&self, algorithm: &str) -> Address {
+        match self.free_play.get(algorithm) {
+            Some(run) => Address::of_link(Screen::Workbench, &run.link),
+            None => {
+                let subject = Subject::Algorithm(algorithm.to_owned());
+                Address { subject, ..Address::of_link(Screen::Workbench, "") }
+            }
+        }
+    }
+
     fn borrowed_run(&self) -> Option<&BorrowedRun> {
         match &self.origin {
             Origin::Lesson(_, run) | Origin::Challenge(_, run) => Some(run),
@@ -166,6 +177,7 @@ impl PageState {
         match (tab, &tabs.origin) {
             (Tab::Workbench, _) => match &tabs.workbench {
                 Some(kept) if !is_shown && !is_open(kept) => Route::Reopen(kept.clone()),
+                _ if self.shows_illustration() => Route::Reopen(tabs.workbench_of(algorithm)),
                 _ => Route::Move(Screen::Workbench),
             },
             // The tools of the workbench are no moves of a challenge, so its run does not return.
@@ -179,6 +191,11 @@ impl PageState {
             (Tab::FreePlay, _) => reopen(tabs.free_play.get(algorithm)),
             _ => Route::Begin,
         }
+    }
+
+    /// True if a lesson shows a written diagram, which is no run of its algorithm.
+    fn shows_illustration(&self) -> bool {
+        self.lesson_subject().is_some() && self.run_view().is_some_and(|view| view.trace.is_some())
     }
 
     /// Returns the address of the open run on the simple screen or in the workbench.
@@ -200,7 +217,7 @@ impl PageState {
             }
             TabAction::Switch(tab) => {
                 self.tabs.is_switching = true;
-                if tab == Tab::Workbench {
+                if tab == Tab::Workbench && self.tabs.workbench.is_some() {
                     self.tabs.origin = Origin::Workbench;
                 }
             }
