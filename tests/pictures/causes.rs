@@ -18,6 +18,9 @@ const LINE_WIDTH: f64 = 40.0;
 
 const STORM: &str = "storm=20&loss=150";
 
+/// A run in which a phone has no room for one of the clocks' calculations.
+const CROWDED: &str = "#v1/lamport?n=5&seed=990&do=4:split.1;25:join";
+
 const PARTITION: &str =
     "#v1/raft?do=62:split.3-4;ask.3.command.3;114:ask.2.command.5;145:join&at=190";
 
@@ -109,7 +112,7 @@ fn every_run_has_its_causes_crosses_and_labels() {
             crosses += assert_crosses(&picture, &name);
 
             // No word may cover a cross, and a storm has so many that one text may find no room.
-            if link.ends_with(STORM) {
+            if link.ends_with(STORM) || (link == CROWDED && width < 700.0) {
                 picture.dropped_words.pop();
             }
             faults.extend(word_faults(&picture, &name));
