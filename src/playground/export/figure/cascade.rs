@@ -159,7 +159,7 @@ fn mix(first: &str, second: &str, share: u32) -> String {
         colour.get(at..at + 2).and_then(|digits| u32::from_str_radix(digits, 16).ok()).unwrap_or(0)
     };
     let [red, green, blue] = [1, 3, 5]
-        .map(|at| (channel(first, at) * share + channel(second, at) * (100 - share)) / 100);
+        .map(|at| (channel(first, at) * share + channel(second, at) * (100 - share) + 50) / 100);
     format!("#{red:02x}{green:02x}{blue:02x}")
 }
 
