@@ -203,7 +203,7 @@ fn correct_replicas_show_the_requests_on_which_they_disagree() {
         ("quorum-off-by-one", ["p1 X", "p2 X", "p3 Y"]),
         ("unchecked-digest", ["p1 Y", "p2 Y", "p3 X"]),
     ] {
-        let picture = lay_out(&end_of("pbft", name), PHONE, None);
+        let picture = lay_out(&end_of("pbft", name), SMALL, None);
         let shown = [1, 2, 3].map(|id| text(&process(&picture, id))[..4].to_owned());
         assert_eq!(shown, expected);
         assert_eq!(count(&process(&picture, 0), "decision"), 0, "p0 is Byzantine");

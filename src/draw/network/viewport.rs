@@ -29,6 +29,9 @@ const STRETCH: (f64, f64) = (420.0, 1.4);
 /// On the simple screen, a narrower panel has shorter labels.
 const NARROW_WIDTH: f64 = 440.0;
 
+/// Up to this many processes, the discs of a card take room from its messages to show their values.
+const MAX_TIGHT_PROCESSES: usize = 7;
+
 /// The extra room between a slow process and the others, in process coordinates.
 const SLOW_GAP: i32 = 120;
 
@@ -97,7 +100,10 @@ impl StageViewport {
         let stretch = if is_short { STRETCH.1 } else { 1.0 };
         let scale = Point::new(across.min(vertical * stretch), vertical);
         let room = vertical * f64::from(WORLD_SIZE);
-        let radius = (room * 0.8 / (processes.len().max(1) as f64 + 4.0)).clamp(9.0, most);
+        let share = room / (count.max(1.0) + 4.0);
+        let may_be_tight = look.surface == Surface::Card && processes.len() <= MAX_TIGHT_PROCESSES;
+        let tight = if may_be_tight { (share * 1.25).min(least) } else { 0.0 };
+        let radius = (share * 0.8).max(tight).clamp(9.0, most);
         let left = (width - (east - west) * scale.x) / 2.0 - west * scale.x;
         let top = above + (down - (south - north) * vertical) / 2.0 - north * vertical;
         Self { width, height, zoom, scale, left, top, radius, has_side_space, is_simple, look }

@@ -47,7 +47,7 @@ pub fn render_picture(
         },
         ViewKind::Grid => html! {
             <div class="ledger">
-                if let Some(grid) = view.grid.clone() { <Grid {look} content={GridContent::Own(grid, Vec::new())} /> }
+                if let Some(grid) = view.grid.clone() { <Grid {look} content={GridContent::Own(grid, state.focus().steps)} /> }
             </div>
         },
         ViewKind::Diagram | ViewKind::Phases => html! {

@@ -2,7 +2,7 @@
 
 use super::PageState;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::{Focus, LessonSection, ProofFigure, RunView, StopKind};
+use bivalent_wire::{Focus, LessonSection, ProofFigure, RunView};
 
 /// Returns the view that shows an injected bug better than the algorithm's usual ones, if any.
 fn view_of_bug(view: &RunView) -> Option<ViewKind> {
@@ -48,19 +48,6 @@ impl PageState {
                 view.step == section.until.unwrap_or(view.target) && !view.script.is_changed;
             return if applies { section.focus.clone() } else { Focus::default() };
         }
-        let Some((script, view)) = self.script().zip(self.run_view()) else {
-            return Focus::default();
-        };
-        let is_derived = |kind| matches!(kind, StopKind::Cause | StopKind::Event);
-        if let Some(violation) = script.violation.as_ref().filter(|it| it.step == view.step) {
-            let stops = script.stops.iter().filter(|it| it.step <= violation.step);
-            let steps: Vec<u32> =
-                stops.filter(|it| is_derived(it.kind)).map(|it| it.step).collect();
-            if steps.len() > 1 {
-                return Focus { view: None, steps };
-            }
-        }
-        let shown = script.stops.iter().find(|stop| stop.step == view.step);
-        shown.map(|stop| stop.focus.clone()).unwrap_or_default()
+        self.script().and(self.run_view()).map(|view| view.focus()).unwrap_or_default()
     }
 }

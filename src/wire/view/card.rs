@@ -2,7 +2,7 @@
 
 use crate::property::{RING_INVARIANTS, is_assumption, is_named};
 use crate::words::Language;
-use crate::{PropertyStatus, RunView, VerdictStatus, say};
+use crate::{Focus, PropertyStatus, RunView, Stop, StopKind, VerdictStatus, say};
 
 /// The reason why a picture fades the messages in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,6 +38,19 @@ impl RunView {
 
         let outcome = self.outcome.as_ref().filter(|it| it.is_shown_at(self.step))?;
         (outcome.step == self.step || ends_script).then_some(Emphasis::Outcome)
+    }
+
+    /// Returns what the pictures highlight: the key steps of a violation, or else a stop's focus.
+    pub fn focus(&self) -> Focus {
+        let reached = || self.script.stops.iter().filter(|stop| stop.step <= self.step);
+        let is_derived = |stop: &&Stop| matches!(stop.kind, StopKind::Cause | StopKind::Event);
+        let steps: Vec<u32> = reached().filter(is_derived).map(|stop| stop.step).collect();
+
+        let is_violation = self.script.violation.as_ref().is_some_and(|it| it.step == self.step);
+        if is_violation && steps.len() > 1 {
+            return Focus { view: None, steps };
+        }
+        reached().find(|it| it.step == self.step).map(|it| it.focus.clone()).unwrap_or_default()
     }
 
     /// Returns the properties that a card names: the `chosen` ones, or else the main ones and a

@@ -193,6 +193,7 @@ pub fn draw_step(
     let graph = (view == ViewKind::Game).then(|| session.graph(GRAPH_STATES, language));
     let history = (view == ViewKind::History).then(|| history_of(run, language)).flatten();
     let program = run.program.as_ref();
+    let focus = &run.focus().steps;
     for canvas in &mut picture.canvases {
         let size = canvas.size();
         match view {
@@ -200,8 +201,7 @@ pub fn draw_step(
             ViewKind::Log | ViewKind::Grid | ViewKind::Inspector | ViewKind::Route => {
                 let margin = if size.width < 500.0 { 14.0 } else { 24.0 };
                 let width = size.width - 2.0 * margin;
-                let options =
-                    GridOptions { width, look, values: &run.values, focus: &[], language };
+                let options = GridOptions { width, look, values: &run.values, focus, language };
                 let grid = match view {
                     ViewKind::Log => run.ledger.as_ref().map(|it| draw_log_grid(it, options)),
                     ViewKind::Inspector => draw_routing_table(run, width, language),
