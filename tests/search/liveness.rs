@@ -263,7 +263,7 @@ fn run_that_never_terminates_names_its_own_reason() {
         ("commit?n=3", "may have logged either outcome", false),
         ("paxos?n=3&proposers=0", "needs a proposal", false),
         ("paxos?n=1", "attempt", false),
-        ("paxos?n=3", "'s Accept (", true),
+        ("paxos?n=3", "'s accept (", true),
         (
             "pbft?reads=on&do=cut.0-3;cut.2-4;30:fails.2.stop;crash.2;70:join&at=200",
             "read-only",

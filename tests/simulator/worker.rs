@@ -102,7 +102,7 @@ fn until_stops_at_a_decision_violation_message_or_field_change() {
     view(&mut worker, Command::Seek { step: 0 });
     let kind = "accept".to_owned();
     let (accepted, met) = until(&mut worker, StopCondition::Message { kind }, 1000);
-    assert!(met && accepted.happened.contains("accept"), "{}", accepted.happened);
+    assert!(met && accepted.happened.contains("Accept"), "{}", accepted.happened);
 
     let field = start.processes[1].stable[1].name.clone();
     view(&mut worker, Command::Seek { step: 0 });
