@@ -161,8 +161,9 @@ fn edited_title_is_exported() {
 fn link_may_begin_with_its_protocol() {
     let folder = Folder::new("names");
     for link in ["commit", "commit?n=3&do=3:crash.0"] {
+        let notice = "Opened the built-in example `commit`.\n";
         assert_eq!(
-            folder.run(&format!("run {link}"), 0),
+            folder.run(&format!("run {link}"), 0).replace(notice, ""),
             folder.run(&format!("run #v1/{link}"), 0)
         );
     }
