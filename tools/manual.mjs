@@ -22,6 +22,8 @@ const MENU_BAR = /<div id="mdbook-menu-bar" [^]*?(?=<div id="mdbook-search-wrapp
 const STYLES = ["clear: both", "position: absolute; opacity: 0;"];
 /** Code that consists of an address in the app. */
 const ADDRESS = /<code>((?:#v1z?\/|\?[a-z]+=)[^\s<]+)\n?<\/code>/g;
+/** Text about getting the app, which a reader of the site has already. */
+const ONLY_IN_REPOSITORY = /<!-- only in the repository -->[^]*?<!-- end of the repository's part -->/g;
 /** The parts of an address that the reader has to fill in. */
 const PLACEHOLDER = /\.\.\.|…|[/=][A-Z]{4,}(?:$|&)/;
 
@@ -51,6 +53,7 @@ const relink = (markdown) =>
     .replaceAll("](../SUMMARY.md", "](../index.md")
     .replace(/(?<=\]\((?:\.\.\/)*)\.\.\/embed\/README\.md/g, "element.md")
     .replace(/(?<=\]\((?:\.\.\/)*)\.\.\/CHANGELOG\.md/g, "changelog.md")
+    .replace(/(?<=\]\((?:\.\.\/)*)\.\.\/CONTRIBUTING\.md/g, "contributing.md")
     .replace(/(?<=\]\()(?:\.\.\/)?docs\//g, "")
     .replaceAll("](../README.md", "](../index.md");
 
@@ -124,6 +127,6 @@ function complete(html, name) {
 }
 
 writeFileSync(join(book, "manual.css"), pageStyle("www/manual/manual.css"));
-rewrite(join(book, "src"), ".md", relink);
+rewrite(join(book, "src"), ".md", (markdown) => relink(markdown.replace(ONLY_IN_REPOSITORY, "")));
 execFileSync("mdbook", ["build", book], { stdio: "inherit", env: { ...process.env, MDBOOK_LOG: "warn" } });
 rewrite(join(book, "book"), ".html", complete);

@@ -18,6 +18,7 @@ cp -r docs/pictures "$book/src/"
 # The pages that SUMMARY.md lists outside docs/. tools/manual.mjs corrects the links from and to them.
 cp embed/README.md "$book/src/element.md"
 cp CHANGELOG.md "$book/src/changelog.md"
+cp CONTRIBUTING.md "$book/src/contributing.md"
 node tools/figures.mjs blocks "$book/blocks"
 "$BIVALENT" markdown "$book"/blocks/*.md --force --home ../ --out "$book/src" >/dev/null
 "$BIVALENT" --lang zh-Hans markdown "$book"/blocks/zh-Hans/*.md --force --home ../../ --out "$book/src/zh-Hans" >/dev/null

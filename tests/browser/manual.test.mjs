@@ -19,7 +19,7 @@ const list = (folder, base, extension) =>
   readdirSync(new URL(folder, base), { recursive: true }).filter((name) => name.endsWith(extension)).map((name) => folder + name);
 
 const docs = list("docs/", repository, ".md");
-const sources = [...docs, "README.md", "README.zh-Hans.md", "CHANGELOG.md", "embed/README.md"];
+const sources = [...docs, "README.md", "README.zh-Hans.md", "CHANGELOG.md", "CONTRIBUTING.md", "embed/README.md"];
 const pages = () => list("manual/", site, ".html").filter((name) => !name.includes("/figures/"));
 
 /** True if the file of `url` exists, and in the manual also its anchor. */
@@ -80,7 +80,7 @@ test("every example link opens without a warning", NOT_IN_DRAFT, async (t) => {
 test("the manual has navigation, search, themes and live figures below a sub-path", async (t) => {
   const { open, url } = await chromium(t, { base: "/blog/bivalent/" });
   const page = await open("manual/");
-  await page.getByRole("navigation", { name: "Table of contents" }).getByRole("link", { name: "Tutorial" }).click();
+  await page.getByRole("navigation", { name: "Table of contents" }).getByRole("link", { name: "Embedding a figure" }).click();
   await page.locator("pre", { hasText: `${url}embed.js` }).waitFor();
   await page.getByRole("button", { name: "More" }).click();
   for (const name of ["Theme: system", "Theme: light"]) await page.getByRole("button", { name }).click();
@@ -91,7 +91,7 @@ test("the manual has navigation, search, themes and live figures below a sub-pat
   await figure.frameLocator(".plays .player").getByRole("button", { name: "Try it yourself" }).click();
   await figure.frameLocator(".there .engine").locator("html[data-theme=dark]").waitFor();
 
-  for (const [query, result] of [["packed links", /Packed links/], ["两阶段提交", /破坏一个协议/]]) {
+  for (const [query, result] of [["packed links", /Packed links/], ["两阶段提交", /让事务阻塞/]]) {
     await page.goto(`${url}manual/`);
     await page.getByRole("button", { name: "Search the manual" }).click();
     await page.getByRole("searchbox").fill(query);
@@ -101,6 +101,59 @@ test("the manual has navigation, search, themes and live figures below a sub-pat
   assert.equal(await page.locator("html").getAttribute("lang"), "zh-Hans");
   await page.goto(`${url}manual/?search=线性一致`);
   await page.locator("#mdbook-searchresults").getByRole("link", { name: /Glossary » Consistency/ }).waitFor();
+});
+
+/** What readers search for, and the section that answers them. */
+const ANSWERS = {
+  course: "protocols.html#the-course",
+  legend: "screens.html#legend-colours-and-symbols",
+  "partition network": "screens.html#crash-a-process-or-partition-the-network",
+  "raft figure 8": "faq.html#can-i-replay-figure-8-of-the-raft-paper",
+  "reset progress": "faq.html#where-is-my-progress-saved-and-how-do-i-reset-it",
+  "question mark": "search.html#why-did-i-get-a-question-mark",
+  homework: "courses.html#teaching-homework-and-grading",
+  privacy: "faq.html#what-about-privacy",
+  offline: "faq.html#does-it-work-offline",
+  hugo: "embedding.html#put-a-figure-in-your-post",
+  wordpress: "faq.html#can-i-embed-a-run-in-wordpress",
+  "rename nodes": "faq.html#how-do-i-rename-the-nodes",
+  "run one test": "testing.html#run-one-test",
+  "add challenge": "content.html#challenges",
+  "report bug": "faq.html#how-do-i-report-a-bug",
+};
+
+test("the search answers common questions within three results, in the page's language first", async (t) => {
+  const { open, url } = await chromium(t);
+  const page = await open("manual/?search=bivalent");
+  const firstResults = async (query) => {
+    await page.locator("#mdbook-searchresults a").first().waitFor();
+    await page.getByRole("searchbox").fill(query);
+    await page.locator("#mdbook-searchresults-header", { hasText: query }).waitFor();
+    const links = await page.locator("#mdbook-searchresults a").evaluateAll((all) => all.map((link) => link.pathname + link.hash));
+    return links.slice(0, 3).map((link) => link.replace("/manual/", ""));
+  };
+
+  const unanswered = [];
+  for (const [query, answer] of Object.entries(ANSWERS)) {
+    const results = await firstResults(query);
+    if (!results.includes(answer)) unanswered.push({ query, results });
+  }
+  assert.deepEqual(unanswered, []);
+
+  const names = ["paxos", "hugo", "gif"];
+  for (const name of names) assert.doesNotMatch((await firstResults(name))[0], /^zh-Hans/, name);
+  await page.goto(`${url}manual/zh-Hans/?search=bivalent`);
+  for (const name of names) assert.match((await firstResults(name))[0], /^zh-Hans/, name);
+});
+
+test("the manual lists every lesson with its place, title and duration", () => {
+  for (const [language, page] of [["en", "docs/protocols.md"], ["zh-Hans", "docs/zh-Hans/protocols.md"]]) {
+    const rows = readdirSync(new URL("www/lessons/", repository)).map((name) => {
+      const field = (key) => matches(read(`www/lessons/${name}/${language}.md`), new RegExp(`^${key}: (.+)`, "gm"))[0];
+      return `| ${field("order")} | ${field("title")} | ${field("minutes")} | \`?lesson=${name}\` |`;
+    });
+    assert.deepEqual(matches(read(page), /^(\| \d+ \|.*\?lesson=.*)/gm).sort(), rows.sort());
+  }
 });
 
 test("the sidebar has the language of its page, and former addresses redirect", async (t) => {
@@ -117,10 +170,10 @@ test("the sidebar has the language of its page, and former addresses redirect", 
   const redirects = [...read("www/manual/book.toml").matchAll(/^"\/(.+)" = "(.+)"$/gm)];
   assert.ok(redirects.length > 0);
   for (const [, from, to] of redirects) {
-    assert.ok(resolves(new URL(`manual/${to}`, site)), to);
+    assert.ok(resolves(new URL(to, `${site}manual/${from}`)), to);
     await page.goto("about:blank");
     await page.goto(`${url}manual/${from}`, { waitUntil: "commit" });
-    await until(() => page.url() === `${url}manual/${to}`, `the redirect from ${from}`);
+    await until(() => page.url() === new URL(to, `${url}manual/${from}`).href, `the redirect from ${from}`);
   }
 });
 
@@ -137,35 +190,64 @@ test("the manual fits a phone and is accessible in both themes", NOT_IN_DRAFT, a
 test("the tutorial's steps have the results that it promises", NOT_IN_DRAFT, async (t) => {
   const tutorial = read("docs/tutorial.md");
   const { open } = await chromium(t);
-  const [correct, faulty] = matches(tutorial, /Open `([^`]+)`/g);
+  const [challenge, faulty, faultyAgain, editor] = matches(tutorial, /Open `([^`]+)`/g);
   const still = { simple: true, reducedMotion: "reduce" };
-  const blocked = await opened(open, correct, still);
-  await blocked.locator('.stage [data-message="1-1"]').click();
-  await blocked.locator(".sentence", { hasText: /p0 missed a vote, so it aborted/ }).waitFor();
-  await blocked.getByRole("button", { name: "Try again" }).click();
-  await blocked.locator(".sentence", { hasText: /Time stands still/ }).waitFor();
-  await blocked.locator('.stage [data-process="0"] .body-of').click({ force: true });
-  await blocked.locator(".sentence.is-solved", { hasText: /blocks/ }).waitFor();
-  const split = await opened(open, faulty, still);
-  await split.locator('.stage [data-message="0-4"]').click();
-  await split.locator(".sentence.is-broken").waitFor();
-  await split.getByRole("button", { name: "Rules" }).click();
-  await split.getByRole("switch", { checked: true }).first().click();
-  await split.getByRole("button", { name: "Start over" }).click();
-  await split.getByRole("button", { name: "Show me" }).click();
-  await split.locator(".track-stop").first().waitFor();
-  await split.getByRole("button", { name: "Start over" }).click();
-  await until(() => split.evaluate(async () => /bug=.*name=opening/.test((await bivalent.view()).link)), "the opening with the bug");
-
-  const [program] = matches(tutorial, /```python\n([^`]+)/g);
-  assert.ok(read("docs/zh-Hans/tutorial.md").includes(program));
-  const waiting = program.replace("n - 1", "n");
-  const page = await open("?algorithm=own", { reducedMotion: "reduce" });
-  for (const [source, result] of [[program, /Counterexample in/], [waiting, /No run .*breaks/], [waiting.replace("= 0", "= 1"), /Counterexample in/]]) {
+  const press = (page, name) => page.getByRole("button", { name }).first().click();
+  const write = async (page, source) => {
     await page.locator(".cm-content").click();
     await page.keyboard.press("ControlOrMeta+a");
     await page.keyboard.insertText(source);
     await until(async () => (await page.locator(".editor-text textarea").inputValue()) === source, "the text to change");
+  };
+  const dropCommit = async (address) => {
+    const page = await opened(open, address, still);
+    await page.locator('.stage [data-message="0-4"]').click();
+    await page.locator(".sentence.is-broken").waitFor();
+    return page;
+  };
+
+  const blocked = await opened(open, challenge, still);
+  await blocked.locator('.stage [data-message="1-1"]').click();
+  await blocked.locator(".sentence", { hasText: /p0 missed a vote, so it aborted/ }).waitFor();
+  await press(blocked, "Try again");
+  await blocked.locator(".sentence", { hasText: /Time stands still/ }).waitFor();
+  await blocked.locator('.stage [data-process="0"] .body-of').click({ force: true });
+  await blocked.locator(".sentence.is-solved", { hasText: /blocks/ }).waitFor();
+
+  const shared = await dropCommit(faulty);
+  const [promised] = matches(tutorial, /^ {4}(#v1\S+)/gm);
+  await press(shared, "Share");
+  const link = await dialog(shared).getByRole("textbox", { name: "Link" }).inputValue();
+  assert.ok(link.includes(`${promised}&`), link);
+
+  await press(shared, "Add captions or a question");
+  await press(shared, "Open in the editor");
+  await shared.locator(".cm-content", { hasText: promised }).waitFor();
+  const [linkLine] = matches(await shared.locator(".editor-text textarea").inputValue(), /(.*#v1.*)/g);
+  const captions = matches(tutorial, /```yaml\n([^`]+)/g)[0].replace(/^ {3}/gm, "");
+  assert.ok(tutorial.includes(`<!-- figure\n${promised}\n${captions}-->`));
+  await write(shared, `${linkLine}\n${captions}`);
+  await shared.locator(".figure-preview .what-if", { hasText: "What if Depot asks instead?" }).waitFor();
+  await press(shared, "Share");
+  await dialog(shared).getByRole("tab", { name: "Embed" }).click();
+  await press(dialog(shared), "Files");
+  const code = dialog(shared).getByRole("textbox", { name: "Embed code" });
+  await until(async () => /player=.*Depot gives up.*agreement: violated/s.test(await code.inputValue()), "the figure's code");
+
+  const restored = await dropCommit(faultyAgain);
+  await press(restored, "Rules");
+  await restored.getByRole("switch", { checked: false }).waitFor();
+  await press(restored, "Replay with the rule");
+  await restored.locator(".sentence", { hasText: /p2.* sends Query/ }).waitFor();
+  await restored.locator(".card-play").click();
+  await restored.locator('.stage [data-process="2"][aria-label*="commit"]').waitFor();
+
+  const [program] = matches(tutorial, /```python\n([^`]+)/g);
+  assert.ok(read("docs/zh-Hans/tutorial.md").includes(program));
+  const waiting = program.replace("n - 1", "n");
+  const page = await open(editor, { reducedMotion: "reduce" });
+  for (const [source, result] of [[program, /Counterexample in/], [waiting, /No run .*breaks/], [waiting.replace("= 0", "= 1"), /Counterexample in/]]) {
+    await write(page, source);
     await page.locator(".editor-status:not(.stale, .busy)", { hasText: result }).waitFor();
   }
 });

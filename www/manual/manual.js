@@ -1,5 +1,5 @@
 // @ts-check
-// Additions to mdBook's theme: this copy's address in the recipes, the app's theme, keyboard access, and a search for Chinese.
+// Additions to mdBook's theme: this copy's address in the recipes, the app's theme, keyboard access, and a search in two languages.
 
 (() => {
   const PLACEHOLDER = "https://bivalent.example";
@@ -36,16 +36,18 @@
     toggle.click();
   });
 
-  // mdBook indexes only Latin words, but stores the text of every section. A Chinese query scans those texts.
   /** @typedef {{ id: string, title: string, body: string }} Section */
-  const index = /** @type {any} */ (globalThis).elasticlunr.Index.prototype;
-  const searchWords = index.search;
-  index.search = function (/** @type {string} */ query, /** @type {object} */ options) {
-    if (!/\p{Script=Han}/u.test(query)) return searchWords.call(this, query, options);
+  /** @typedef {{ ref: string, doc: Section }} Result */
+
+  /**
+   * Scans the sections' texts for a Chinese query, because mdBook indexes only Latin words.
+   * @param {Section[]} sections
+   * @param {string} query
+   * @returns {Result[]}
+   */
+  function scan(sections, query) {
     const terms = query.toLowerCase().split(/\s+/);
     const matches = (/** @type {string} */ text) => terms.every((term) => text.toLowerCase().includes(term));
-    /** @type {Section[]} */
-    const sections = Object.values(this.documentStore.docs);
     return sections
       .filter(({ title, body }) => matches(`${title} ${body}`))
       .sort((a, b) => Number(matches(b.title)) - Number(matches(a.title)))
@@ -53,6 +55,22 @@
         const start = Math.max(section.body.toLowerCase().indexOf(terms[0]) - CONTEXT, 0);
         return { ref: section.id, doc: { ...section, body: section.body.slice(start, start + 2 * CONTEXT) } };
       });
+  }
+
+  const mdbook = /** @type {any} */ (globalThis);
+
+  /** @param {Result} result */
+  const isInPageLanguage = ({ ref }) => mdbook.search.doc_urls[ref].startsWith("zh-Hans/") === (root.lang === "zh-Hans");
+
+  const index = mdbook.elasticlunr.Index.prototype;
+  const searchWords = index.search;
+  index.search = function (/** @type {string} */ query, /** @type {object} */ options) {
+    const isChinese = /\p{Script=Han}/u.test(query);
+    /** @type {Result[]} */
+    const results = isChinese ? scan(Object.values(this.documentStore.docs), query) : searchWords.call(this, query, options);
+
+    // Both languages share one index. The sort is stable, so each language keeps its ranking.
+    return results.sort((a, b) => Number(isInPageLanguage(b)) - Number(isInPageLanguage(a)));
   };
 
   // mdBook searches when a key is released, but input methods and pasting need no key.
