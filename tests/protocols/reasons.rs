@@ -347,13 +347,15 @@ fn reason_does_not_attribute_an_entry_to_servers_that_lack_it() {
         let why = ("no running server has reached it now", "没有运行中的服务器执行到这里");
         let down = assert_reason(&format!("{run}&at=152"), "agreement", why, &["Some"]);
         assert_eq!(down.status, VerdictStatus::Pending);
-        let amnesia =
-            format!("{run};recover.0;recover.1;recover.2&crashes=amnesia.lost.lost.lost&at=1200");
-        let why = ("lost from every remaining log", "从剩下的所有日志中丢失");
-        assert_eq!(
-            assert_reason(&amnesia, "agreement", why, &["Some"]).status,
-            VerdictStatus::Impossible
-        );
+
+        let amnesia = format!("{run};recover.0;recover.1;recover.2&crashes=amnesia.lost.lost.lost");
+        let lost = ("lost from every remaining log", "从剩下的所有日志中丢失");
+        let replaced = ("later executed another", "后来却执行了另一个");
+        for (step, why) in [(156, lost), (1200, replaced)] {
+            let link = format!("{amnesia}&at={step}");
+            let verdict = assert_reason(&link, "agreement", why, &["Some"]);
+            assert_eq!(verdict.status, VerdictStatus::Impossible);
+        }
     }
 }
 
