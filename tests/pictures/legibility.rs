@@ -21,7 +21,8 @@ fn lay_out(link: &str, step: u32, panel: Size) -> StageLayout {
     let mut run = open(link).expect("a valid link");
     run.seek(step);
     let view = IdentityRc::new(run.view(English));
-    let viewport = StageViewport::new(panel, &view.processes, Look::new(Surface::Card, &[]), 1.5);
+    let look = Look::new(Surface::Card, &view.screen.pictures);
+    let viewport = StageViewport::new(panel, &view.processes, look, 1.5);
     StageLayout::new(&view, viewport, English, &[], None, None, &PreviousFrame::default())
 }
 

@@ -55,7 +55,7 @@ impl Story {
     /// True for a built-in scenario or an opening to which nothing was done. Its story has the title
     /// and the stops of its screen.
     pub fn is_prepared(run: &RunView) -> bool {
-        run.scenario.is_some() && !Self::has_actions(run)
+        run.scenario.is_some() && run.screen.acted.is_empty() && run.outcome.is_none()
     }
 
     /// Returns the stops of a run whose actions are not narrated.
