@@ -41,7 +41,10 @@ fn search(source: &str, limits: Limits, max_work: u32) -> SearchSummary {
             SearchRound::Proof { faults, work } => {
                 run(SearchRound::Proof { faults, work: work.min(max_work) })
             }
-            SearchRound::Exhaustive { faults, .. } if faults.timeouts <= 1 => run(round),
+            // A larger round would spend most of its time on an attempt to merge states.
+            SearchRound::Exhaustive { faults, .. } if faults.timeouts <= 1 => {
+                run(SearchRound::Exhaustive { faults, most: 100 })
+            }
             _ => RoundResult { scope: driver.scope(English), ..RoundResult::default() },
         };
         portfolio.record_result(nth, result);

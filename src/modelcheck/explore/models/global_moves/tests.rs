@@ -386,7 +386,7 @@ fn temporal_operators_differ_on_an_endless_run() {
 }
 
 #[test]
-fn termination_is_required_on_reliable_links() {
+fn termination_is_required_under_the_declared_crashes() {
     let waiting = "
 seen = set()
 def on_start():
@@ -398,7 +398,8 @@ def on_value(sender):
         decide(0)
 ";
     assert_cleared(&program(&[RELIABLE, NO_CRASH, waiting]));
-    assert_cleared(&program(&[ONE_STOP, waiting]));
+    assert_cleared(&program(&[NO_CRASH, waiting]));
+    assert!(refute(&program(&[ONE_STOP, waiting])).told.contains("termination"));
     assert!(refute(&program(&[RELIABLE, ONE_STOP, waiting])).told.contains("termination"));
 }
 
@@ -406,7 +407,9 @@ def on_value(sender):
 #[ignore = "slow"]
 fn only_a_fair_loop_is_a_counterexample() {
     assert_cleared(&program(&[RELIABLE, NO_CRASH, "STOPS = True", TOKEN]));
-    assert_cleared(&program(&["links: assume = 'lossy'\n", NO_CRASH, "STOPS = False", TOKEN]));
+    let lossy = |stops| program(&["links: assume = 'lossy'\n", NO_CRASH, stops, TOKEN]);
+    assert_cleared(&lossy("STOPS = True"));
+    assert_eq!(refute(&lossy("STOPS = False")).loop_steps, 2, "the loop needs no loss");
     let link = program(&[RELIABLE, NO_CRASH, "STOPS = False", TOKEN]);
     for found in [refute(&link), random(&link).expect("it loops")] {
         let actions: Vec<_> = found.way.split(';').collect();
