@@ -249,7 +249,7 @@ fn claim_of_no_difference_is_checked_against_the_run_without_the_action() {
         (
             "#v1/mutex?n=3&turns=0&do=ask.0.request;ask.1.request;12:drop.0-5",
             12,
-            Some("a new request at p2 fails"),
+            Some("a new request at p0 fails"),
         ),
         ("#v1/paxos?do=drop.0-2", 1, None),
     ] {
