@@ -25,7 +25,7 @@ const WRONG_ON_PURPOSE: [&str; 6] = [
     "def on_news(sender, value):\n    pass",
     "def on_news(sender, value):\n    deliver(value)",
     "def on_claim():",
-    "# Two tabs redeem one coupon",
+    "def never_twice(",
     "# too early",
     "if len(values) == n - 1:",
 ];
