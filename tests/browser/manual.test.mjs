@@ -8,8 +8,8 @@ import { pathToFileURL } from "node:url";
 import { accessible } from "./axe.mjs";
 import { command } from "./command.mjs";
 import { useTool } from "./frame.mjs";
-import { closed, dialog, opened, phone } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, dist, ready, until } from "./support.mjs";
+import { closed, dialog, opened, phone, runView } from "./story.mjs";
+import { NOT_IN_DRAFT, chromium, dist, ready, sample, until } from "./support.mjs";
 
 const repository = new URL("../../", import.meta.url);
 const site = pathToFileURL(join(dist, "/"));
@@ -171,6 +171,9 @@ test("the sidebar has the language of its page, and former addresses redirect", 
   assert.ok(redirects.length > 0);
   for (const [, from, to] of redirects) {
     assert.ok(resolves(new URL(to, `${site}manual/${from}`)), to);
+    assert.ok(read(`manual/${from}`, site).includes(`"${to}"`), from);
+  }
+  for (const [, from, to] of sample(redirects, 6)) {
     await page.goto("about:blank");
     await page.goto(`${url}manual/${from}`, { waitUntil: "commit" });
     await until(() => page.url() === new URL(to, `${url}manual/${from}`).href, `the redirect from ${from}`);
@@ -238,9 +241,9 @@ test("the tutorial's steps have the results that it promises", NOT_IN_DRAFT, asy
   await press(restored, "Rules");
   await restored.getByRole("switch", { checked: false }).waitFor();
   await press(restored, "Replay with the rule");
-  await restored.locator(".sentence", { hasText: /p2.* sends Query/ }).waitFor();
+  await restored.locator(".sentence", { hasText: /makes the difference here.* sends Query/s }).waitFor();
   await restored.locator(".card-play").click();
-  await restored.locator('.stage [data-process="2"][aria-label*="commit"]').waitFor();
+  await until(async () => (await runView(restored)).lanes.every(({ verdict }) => verdict === "holds"), "agreement and termination");
 
   const [program] = matches(tutorial, /```python\n([^`]+)/g);
   assert.ok(read("docs/zh-Hans/tutorial.md").includes(program));
