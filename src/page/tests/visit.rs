@@ -15,12 +15,14 @@ use crate::state::{
 };
 use bivalent_playground::worker::Worker;
 use bivalent_playground::{Link, catalog, gallery, open_at_link_step, plain_link};
+use bivalent_wire::catalog::Catalog;
 use bivalent_wire::rules::Switch;
 use bivalent_wire::search::schedule::SearchPortfolio;
 use bivalent_wire::search::series::{SearchSeries, ShownFinding, SystemKind};
 use bivalent_wire::words::Language::English;
-use bivalent_wire::{Answer, Command, RunView, SearchTarget};
+use bivalent_wire::{Answer, Command, Gallery, RunView, SearchTarget};
 use std::cell::RefCell;
+use std::sync::LazyLock;
 
 /// The time between two frames on a slow device, where one frame often takes several steps.
 const FRAME_MS: u32 = 50;
@@ -44,11 +46,14 @@ pub struct Visit {
 
 impl Visit {
     pub fn new() -> Self {
-        let gallery = gallery(English);
+        // Building the gallery takes longer than most visits.
+        static GALLERY: LazyLock<Gallery> = LazyLock::new(|| gallery(English));
+        static CATALOG: LazyLock<Catalog> =
+            LazyLock::new(|| catalog(&GALLERY, Vec::new(), &[], English));
+
         let mut state = PageState::default();
-        state.navigation.catalog =
-            Some(IdentityRc::new(catalog(&gallery, Vec::new(), &[], English)));
-        state.gallery = Some(IdentityRc::new(gallery));
+        state.navigation.catalog = Some(IdentityRc::new(CATALOG.clone()));
+        state.gallery = Some(IdentityRc::new(GALLERY.clone()));
         Self { worker: Worker::default(), state, problems: RefCell::default() }
     }
 
