@@ -228,6 +228,8 @@ fn commentary<'a>(state: &PageState, view: &'a RunView, captions: &[StepNote]) -
     let is_playing = state.playback.is_playing();
     // The description would only flash before the first caption of an opening.
     let has_description = !(view.screen.is_opening && is_playing) && state.search.is_none();
+    let is_key_step = captions.iter().any(|caption| caption.step == view.step)
+        && view.script.violation.as_ref().is_some_and(|violation| violation.step > view.step);
 
     match (latest, conclusion) {
         // An author's caption keeps its words, and takes the colour of a failure.
@@ -235,6 +237,8 @@ fn commentary<'a>(state: &PageState, view: &'a RunView, captions: &[StepNote]) -
             Line::Remark(remark, conclusion)
         }
         (_, Some(conclusion)) if state.playback.is_passing() => Line::Headline(conclusion),
+        // A key step has the caption that it has in a figure, even if another property has failed.
+        (Some(remark), Some(_)) if is_key_step => Line::Remark(remark, conclusion),
         (_, Some(conclusion)) => Line::Conclusion(conclusion),
         (Some(it), _) if it.step < view.step && is_inspecting(state, view) => {
             Line::Text(&view.happened)
