@@ -56,6 +56,7 @@ pictures:
 	@bash tools/dist.sh
 	@node tools/pictures.mjs $(screens) $(if $(AGAINST),--against $(AGAINST))
 	@$(if $(screens)$(AGAINST),,node tools/screenshots.mjs)
+	@$(if $(screens)$(AGAINST),,node tools/screencast.mjs)
 	@$(if $(screens)$(AGAINST),,$(MAKE) manual)
 
 manual:
