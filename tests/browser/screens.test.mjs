@@ -144,7 +144,7 @@ for (const [device, width, current] of [["a tablet", 820, ".top-tabs [aria-curre
     await visit("Workbench");
     assert.equal(await visit("Free play"), run);
     await visit("Lesson");
-    await page.locator(".lesson-screen .stage").waitFor();
+    await page.locator(".lesson-screen:has(.lesson-beat) .card-picture").first().waitFor();
     assert.equal(await visit("Challenges"), attempt);
     await page.getByText("Make another move").waitFor();
   });
