@@ -156,6 +156,11 @@ test("the manual lists every lesson with its place, title and duration", () => {
   }
 });
 
+test("no heading's ID makes the scripts of mdBook take the browser for Node", () => {
+  // An element's ID is also a global variable.
+  assert.deepEqual(pages().filter((page) => read(page, site).includes('id="exports"')), []);
+});
+
 test("the sidebar has the language of its page, and former addresses redirect", async (t) => {
   const { open, url } = await chromium(t);
   const page = await open("manual/search.html");
