@@ -247,7 +247,7 @@ test("a script can call a block at once, and one that cannot be recorded opens i
   const { open, asked } = await weblog(t, { body, script: true });
   const page = await open("");
   const [first, second] = [0, 1].map((index) => page.locator("bivalent-run").nth(index));
-  await second.waitFor();
+  await second.waitFor({ state: "attached" });
   assert.deepEqual(asked, ["embed.js"]);
   assert.equal(await first.evaluate(async (run) => (await run.view()).step), 4);
   await second.scrollIntoViewIfNeeded();

@@ -65,7 +65,7 @@ test("an ignored message says why it was ignored", async (t) => {
   await page.locator(".event").first().click();
   await showView(page, "Inspector");
   const inspector = page.locator(".inspector");
-  await says(inspector, /ignores .* prepare.*, because it has promised/);
+  await says(inspector, /ignores .* Prepare.*, because it has promised/);
   // The message itself says so too, found from what sent it.
   await inspector.locator(".row.told").first().click();
   await stepIs(page, 0);
