@@ -106,7 +106,7 @@ pub struct Waiting<'a> {
     pub variables: Vec<(&'a str, &'a Value)>,
 }
 
-/// What the check for deadlocks needs to know of a waiting invocation.
+/// A waiting invocation, as the check for deadlocks sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Wait {
     /// The number that tells it from the other waiting invocations of its process.

@@ -1,4 +1,4 @@
-//! What the author changes about a shared figure: its title, views and captions.
+//! The author's changes to a shared figure: its title, views and captions.
 
 use crate::platform::browser;
 use bivalent_wire::StepNote;

@@ -16,7 +16,7 @@ pub(super) struct Overwrite {
     pub step: u32,
     pub process: ProcessId,
     pub index: u32,
-    /// The entry's term, if it keeps that for good.
+    /// The entry's term, if that can never change.
     term: Option<u32>,
     pub command: u32,
     /// True if another entry of the run has a command with the same number.

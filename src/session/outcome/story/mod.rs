@@ -4,7 +4,7 @@
 //! sentence with the clauses of `messages`, `end` chooses the last step, and `picture` how to show it all. `overlay` adds results
 //! that no outcome covers.
 //!
-//! Whatever a link does not set is derived from its interventions and their outcome, in the
+//! Fields that a link does not set are derived from its interventions and their outcome, in the
 //! reader's language. The title and the captions tell only what has happened by the last step. An
 //! unchanged built-in scenario or opening keeps the title and the stops of its screen.
 
