@@ -181,7 +181,7 @@ fn a_run_that_ends_without_its_goal_fails() {
 #[test]
 #[ignore = "slow"]
 fn a_property_that_the_search_does_not_check_gets_no_tick() {
-    let source = OUTBOX.replace("\"reliable\"", "\"lossy\"")
+    let source = OUTBOX.replace("links: assume = \"reliable\"\n", "")
         + "\ndef never_two(processes):\n    return len(processes[1].published) > 1\n";
     let link = judged(&source, "do=crash.0;recover.0&at=2&fig-if=B/0/outbox=on");
     assert_eq!(results(&link), [FixResult::NotProved]);

@@ -111,6 +111,40 @@ fn result_says_what_holds_and_what_is_not_proved() {
 }
 
 #[test]
+fn goal_must_survive_the_declared_loss_of_messages() {
+    const NOTIFY: &str = "processes: assume = 2
+crashes: assume = 0
+heard = False
+def on_start():
+    if me == 0:
+        send(RECEIVER, 'news')
+        set_timer('tick', 100)
+def on_tick():
+    ON_TICK
+def on_news(sender):
+    heard = True
+    send(sender, 'ack')
+def on_ack(sender):
+    cancel_timer('tick')
+def eventually_heard(processes):
+    return processes[RECEIVER].heard
+";
+    for (links, receiver, on_tick, is_refuted) in [
+        ("'lossy'", "1", "pass", true),
+        ("'lossy'", "1", "set_timer('tick', 100)", true),
+        ("'lossy'", "1", "on_start()", false),
+        ("'lossy', 'fifo'", "1", "on_start()", false),
+        ("'lossy'", "0", "pass", false),
+        ("'duplicating'", "1", "pass", false),
+    ] {
+        let body = NOTIFY.replace("RECEIVER", receiver).replace("ON_TICK", on_tick);
+        let source = format!("links: assume = {links}\n{body}");
+        let summary = search(&source, Limits { states: 500, ..Limits::ROUND }, u32::MAX);
+        assert_eq!(summary.conclusion == Conclusion::Refuted, is_refuted, "{source}");
+    }
+}
+
+#[test]
 fn wait_that_ends_beyond_the_budget_keeps_the_tick() {
     let ordered =
         LOCKS.replace("locks[source]", "locks['a']").replace("locks[target]", "locks['b']");

@@ -86,7 +86,7 @@ impl Driver<'_> {
         has_goals && !checks_liveness(self.start()) && self.buttons().is_empty()
     }
 
-    /// Checks that every fair run reaches the goals, if its links lose no message.
+    /// Checks that every fair run reaches the goals, within the faults that the program declares.
     fn check_goals(
         &self,
         query: Query,
@@ -99,10 +99,14 @@ impl Driver<'_> {
         let undeclared_crashes =
             if self.system_model().is_declared() { 0 } else { query.faults.crashes };
 
+        // Losses come last, because a counterexample that needs none says more.
+        let without_loss = (0..=undeclared_crashes).map(|more| (more, false));
+        let with_loss = (self.system_model().loss == Some(true)).then_some((0, true));
+
         let mut obstacle = None;
-        for more in 0..=undeclared_crashes {
+        for (more, is_lossy) in without_loss.chain(with_loss) {
             let budget = FaultCounts { crashes: declared.crashes + more, ..declared };
-            match ModelChecker::check_goals(self.start(), budget, options.limits) {
+            match ModelChecker::check_goals(self.start(), budget, is_lossy, options.limits) {
                 Check::Proved => {}
                 Check::Refuted(run) => {
                     let is_promised = more == 0 && !self.has_past_faults();

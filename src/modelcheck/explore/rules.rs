@@ -165,6 +165,11 @@ impl Rules {
         }
     }
 
+    /// True if a run must reach its goals although it loses finitely many messages.
+    pub fn requires_goals_despite_loss(&self) -> bool {
+        self.checks_liveness && self.is_lossy
+    }
+
     /// False if the crashes that the search injects are permanent.
     pub fn recovers(&self) -> bool {
         self.model.crashes.is_none_or(|it| it.recovers)

@@ -119,7 +119,7 @@ impl FixCheck {
 
     /// The revision of the rules that results depend on. Increase it whenever a change to the
     /// interpreter or to the search can change the result for some program.
-    pub const REVISION: u32 = 4;
+    pub const REVISION: u32 = 5;
 
     /// True if this version would get the same result.
     pub fn is_current(self) -> bool {

@@ -64,7 +64,9 @@ impl<P: Protocol> System<P> {
         // A program that only waits for its first request has not begun.
         let has_begun = state.has_begun || !self.rules().has_buttons;
         let monitor = self.unmet(state).first()?.monitor;
-        (has_begun && self.obligations(state).next().is_none()).then_some(Ending::Stuck { monitor })
+        let may_be_lost =
+            |due| matches!(due, Obligation::Deliver(id) if self.must_survive_loss_of(id));
+        (has_begun && self.obligations(state).all(may_be_lost)).then_some(Ending::Stuck { monitor })
     }
 }
 
@@ -73,7 +75,7 @@ impl<P: Protocol> System<P> {
 pub enum Ending {
     /// The last state is the target of the search, usually a violation.
     Target,
-    /// Nothing is pending, and the property of this monitor does not hold.
+    /// Nothing more has to happen, and the property of this monitor does not hold.
     Stuck { monitor: usize },
     /// The last `length` moves form a fair cycle that violates the property of this monitor.
     Loop { monitor: usize, length: usize },

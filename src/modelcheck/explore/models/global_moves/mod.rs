@@ -133,10 +133,12 @@ impl<P: Protocol> ModelChecker<P> {
         }
     }
 
-    /// Works like [`Self::check_fair_runs`], but with every kind of fault in `budget`.
+    /// Works like [`Self::check_fair_runs`], but with every kind of fault in `budget`. If
+    /// `is_lossy`, a run may also lose messages before it ends or enters its loop.
     pub(crate) fn check_goals(
         start: &RunState<P>,
         budget: FaultCounts,
+        is_lossy: bool,
         limits: Limits,
     ) -> Check<CounterexampleTrace> {
         let Some(search) = Self::with_target(start, budget, TargetKind::Nontermination, false)
@@ -145,6 +147,7 @@ impl<P: Protocol> ModelChecker<P> {
         };
         let mut search = search.with_memory_limit(limits.bytes);
         search.allow_operations(limits.operations);
+        search.rules.iter_mut().for_each(|rules| rules.is_lossy = is_lossy);
 
         while !search.has_reached(limits) {
             match search.advance(STATES_PER_MEMORY_CHECK.min(limits.states)) {

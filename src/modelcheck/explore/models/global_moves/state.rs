@@ -108,7 +108,7 @@ pub enum MoveKind {
     Invent(Id),
     Fire {
         timer: Id,
-        /// True if time passes first.
+        /// True if time passes first, which loses the messages in transit.
         waits: bool,
     },
     Choose(u32),

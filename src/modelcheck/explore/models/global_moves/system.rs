@@ -119,6 +119,13 @@ impl<P: Protocol> System<P> {
         message.is_interrupted || self.is_forgeable(state, message)
     }
 
+    /// True if the goals must be reached even if this message is lost. A message from a process to
+    /// itself does not cross the network.
+    pub fn must_survive_loss_of(&self, message: Id) -> bool {
+        let info = self.cache.message(message);
+        self.rules().requires_goals_despite_loss() && info.from != info.to
+    }
+
     /// True if no message is in transit that a reliable link would have to deliver.
     pub fn is_quiet(&self, state: &State) -> bool {
         state.messages.iter().all(|it| self.is_optional(state, *it))
@@ -280,7 +287,13 @@ impl<P: Protocol> System<P> {
         }
         for info in &local.timers {
             let costs = match state.deadlines.get((p, info.id)) {
-                None => [self.timeout_cost(state, p, info), None],
+                None => {
+                    // A message that merely stayed in transit would make every later loop unfair.
+                    let may_lose =
+                        self.rules().requires_goals_despite_loss() && !self.is_quiet(state);
+                    let cost = self.timeout_cost(state, p, info);
+                    [cost, cost.filter(|_| may_lose)]
+                }
                 Some(deadline) => self.deadline_costs(state, deadline),
             };
             for (cost, waits) in costs.into_iter().zip([false, true]) {
@@ -440,10 +453,15 @@ impl<P: Protocol> System<P> {
         let mut next = State { monitors, ..state.clone() };
         next.has_begun |= !matches!(one.kind, MoveKind::Crash | MoveKind::BecomeByzantine);
         let (lost, repetition) = self.begin_move(&mut next, one);
+        let is_loss = self.rules().requires_goals_despite_loss() && !lost.is_empty();
+        if is_loss && !lost.iter().all(|id| self.must_survive_loss_of(*id)) {
+            return Ok(None);
+        }
+
         self.perform(&mut next, p, first, one.crash == Some(Interruption::WhileSending));
         second.into_iter().for_each(|step| self.perform(&mut next, p, step, false));
         let is_crash = next.usage.crashes > state.usage.crashes;
-        let repetition = if is_crash { Repetition::Never } else { repetition };
+        let repetition = if is_crash || is_loss { Repetition::Never } else { repetition };
         let successor = Successor { state: next, step: step_id, lost, repetition };
         Ok(self.keeps_assumptions(&successor.state, is_crash).then_some(successor))
     }
@@ -497,6 +515,9 @@ impl<P: Protocol> System<P> {
                 (ahead.map(|it| it.id).collect(), Repetition::Never)
             }
             MoveKind::Fire { timer, waits } => match state.deadlines.get((one.process, timer)) {
+                None if waits => {
+                    (state.messages.drain(..).map(|it| it.id).collect(), Repetition::Never)
+                }
                 None if one.cost == Cost::Timeout && !self.is_quiet(state) => {
                     (Vec::new(), Repetition::Never)
                 }

@@ -408,7 +408,7 @@ def on_value(sender):
 fn only_a_fair_loop_is_a_counterexample() {
     assert_cleared(&program(&[RELIABLE, NO_CRASH, "STOPS = True", TOKEN]));
     let lossy = |stops| program(&["links: assume = 'lossy'\n", NO_CRASH, stops, TOKEN]);
-    assert_cleared(&lossy("STOPS = True"));
+    assert!(refute(&lossy("STOPS = True")).way.contains("drop"), "nobody sends `stop` again");
     assert_eq!(refute(&lossy("STOPS = False")).loop_steps, 2, "the loop needs no loss");
     let link = program(&[RELIABLE, NO_CRASH, "STOPS = False", TOKEN]);
     for found in [refute(&link), random(&link).expect("it loops")] {
