@@ -15,13 +15,13 @@ impl Wording<'_> {
         let (language, achievement) = (self.language, self.achievement(false));
         if !self.makes_no_difference() {
             let headline =
-                achievement.followed_by(&say!(language, ", and no later", "，而且没有变慢"));
+                achievement.followed_by(&say!(language, " with no extra delay", "，而且没有变慢"));
             return Sentence { headline, reason: self.join([self.not_awaited(), self.delay()]) };
         }
 
         let action = self.action_noun();
         let headline = say!(language, "the {action} made no difference", "这次{action}没有影响");
-        let on_time = say!(language, ", as early as without it", "，时间也和原来一样");
+        let on_time = say!(language, " with no extra delay", "，时间也和原来一样");
         Sentence {
             headline: Clause::new(headline),
             reason: achievement.followed_by(&on_time).sentence(language),
