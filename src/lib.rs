@@ -101,8 +101,8 @@ pub mod wire {
     pub use crate::deprecated::wire::*;
     pub use bivalent_wire::*;
 
-    // The name `Outcome` stays that of the older type.
-    #[allow(deprecated)]
+    // Both globs export an `Outcome`. In the stable API, that name means `RunOutcomeView`.
+    #[allow(deprecated, reason = "only naming the deprecated alias resolves the ambiguity")]
     pub use crate::deprecated::wire::Outcome;
     pub use bivalent_wire::Outcome as ActionOutcome;
 

@@ -3,6 +3,9 @@
 // the other parts of the site meanwhile.
 //
 //   node tools/play.mjs FOLDER PORT
+//
+// The catalog, the lessons and the search index follow every edit (tools/catalog.mjs). The other
+// parts are built once per start. Only a failure of the first build ends the server.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,6 +1,10 @@
 #!/usr/bin/env bash
 # Functions that the other scripts source. Each `need_*` function installs a tool if it is missing or
 # has the wrong version.
+#
+# Trunk and mdBook come prebuilt from `cargo binstall`, or from conda-forge if micromamba or conda
+# is present. Otherwise they are compiled. wasm-bindgen also comes from `cargo binstall`, or is
+# compiled from the small wrapper in tools/bindgen.
 
 trunk_version=0.21.14
 # www/manual/ and tools/manual.mjs rely on this version's theme.

@@ -91,7 +91,7 @@ jobs:
     steps:
       - name: Publish the release
         run: gh release edit "$TAG" --draft=false --prerelease="$PRERELEASE"
-  # Uses trusted publishing, which names this file and cannot create a package. See docs/publishing.md.
+  # Uses trusted publishing, which names this file and cannot create a package. See docs/development.md.
   npm:
     needs: release
     if: vars.PUBLISH_TO_NPM == 'true'

@@ -7,7 +7,7 @@ use bivalent_consistency::{History, Operation};
 use std::collections::BTreeMap;
 
 impl RecordedHistory {
-    /// Returns the history in Bivalent's JSON format (see `docs/histories.md`), one operation per
+    /// Returns the history in Bivalent's JSON format (see `docs/exports.md`), one operation per
     /// line.
     pub fn json(&self) -> String {
         let initial = self.initial().map(|initial| initial.to_text("null"));

@@ -72,6 +72,8 @@ macro_rules! registry {
 
 // Each protocol, with the storage of its messages and persistent state: types over 40 bytes go
 // behind an `Arc`. The last word is its `SmallEngine`; without one, it needs the full engine.
+// All protocols share one enum, so a large inline message would enlarge every message. The macro
+// does not declare the modules, because `cargo fmt` would then skip them.
 registry! {
     paxos::Paxos Inline Inline Paxos,
     raft::Raft Arc Inline Raft,

@@ -1,5 +1,21 @@
 //! The engines' web worker, which runs the simulations and answers the page's
 //! requests.
+//!
+//! # Small engines
+//!
+//! The engine is the largest download, so a release build also has the small engines of `engines/`.
+//! Each contains a few protocols, or the large overlays. None has the model checker, exports,
+//! imports, tasks or users' programs. The registry of protocols assigns each protocol to an engine,
+//! and `www/engines.js` chooses the engine for a link.
+//!
+//! The libraries are compiled only once. Each entry point sets flags for the parts that it needs,
+//! and link-time optimization removes the rest. A command that only the full engine needs belongs
+//! in `Worker::execute`.
+//!
+//! If a small engine cannot execute a request, another engine takes over without a reload of the
+//! page. To open another algorithm, that is the algorithm's small engine, unless the full one has
+//! been downloaded already. For anything else it is the full engine, which replays the session's
+//! commands so that branches and undo survive.
 
 mod recorder;
 

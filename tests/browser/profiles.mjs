@@ -2,6 +2,9 @@
 //
 // A new profile starts a renderer process and compiles the WebAssembly again, which is a third of the cost of opening
 // the page. A pooled profile keeps both alive in a background tab. Each test still gets a new tab and empty storage.
+//
+// The HTTP cache survives too, so a test of loading passes `{ fresh: true }` to `chromium(t, ...)`.
+// Test many links in one tab, because a new tab costs twelve times as much.
 
 import { readdirSync } from "node:fs";
 

@@ -1,5 +1,8 @@
 // Limits the download until a run can be used, for every built-in protocol. `node tools/loading.mjs` prints
 // sizes and times, and compares two builds.
+//
+// The limits are an alarm. If a feature needs more, raise the limit instead of adding a variant of
+// a program.
 
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";

@@ -4,6 +4,20 @@
 //! over a *problem trait* ([`Consensus`], [`LogicalClock`], [`RegisterProtocol`]), so that
 //! one monitor serves every protocol that solves the problem. This module
 //! is independent of how a run is scheduled or drawn.
+//!
+//! # Choosing a monitor
+//!
+//! A consensus protocol gets its monitors by implementing [`Consensus`]. It only has to report
+//! whether it can still terminate, and what it is waiting for. Other protocols combine these:
+//!
+//! | Monitor | Checks |
+//! |---|---|
+//! | [`always_monitor`] | An invariant over one fact per process, such as "at most one leader" |
+//! | [`invariant_monitor`] | An invariant that depends on earlier states |
+//! | [`eventually_monitor`] | A condition that must hold eventually |
+//! | [`always_eventually_monitor`] | A condition that must hold again and again |
+//!
+//! The monitors of a replicated log are in the module `shared::broadcast` of the protocols.
 
 mod clock_condition;
 mod consensus;

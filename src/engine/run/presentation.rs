@@ -131,6 +131,26 @@ pub enum Voice {
 }
 
 /// The display texts for a protocol's processes, messages, timers, inputs, outputs and reasons.
+///
+/// # Pictures
+///
+/// The diagram and the grid draw what [`Self::labels`], [`Self::arrow_label`] and [`Self::grid`]
+/// return. These methods read the event log, so they change no digest and do not run during model
+/// checking. Write them as functions in the protocol's `picture.rs`, and connect them with the
+/// macro `picture_hooks!`. Faults are labelled already. Among the protocols' shared modules,
+/// `rounds` builds a grid of rounds, and `versions` a grid of replicas.
+///
+/// A picture must state only what the run supports, even with an injected bug. For example, a
+/// decision without a quorum gets a label, but fills no cells of the grid.
+/// `tests/pictures/annotations.rs` compares pictures with verdicts.
+///
+/// # Outcomes
+///
+/// [`Self::goal`] declares what users wait for, the request that tests it, and the quorum. The
+/// outcome of an intervention follows from that goal and from the monitors' `waiting_processes` and
+/// `broken_assumption`. The protocol's own phrases belong in its `outcome.rs`: see
+/// [`Self::goal_text`], [`Self::explain_blocking`], [`Self::explain_decision`] and
+/// [`Self::explain_stall`].
 pub trait ProtocolText: Protocol {
     /// Summarizes one of `n` processes and its stable storage.
     fn process_summary(

@@ -19,6 +19,12 @@
 //! Chord Correct* (IEEE TSE 43(12), 2017). The rules of 2001, as Zave reads them, can break the ring,
 //! and are injected bugs.
 //!
+//! # Model checking
+//!
+//! The model checker tries up to two crashes and four rounds of stabilization, within Zave's
+//! assumptions. The bugs `short-join`, `blind` and `replaces` show only if a node joins, so
+//! injecting one of them adds such a node.
+//!
 //! # Files to read
 //!
 //! The rules are in `src/overlay/chord/node/`, which is [`bivalent_overlay::chord::node`].

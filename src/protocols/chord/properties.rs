@@ -2,6 +2,10 @@
 //!
 //! A member's *best successor* is the first member in its list. The members that reach themselves
 //! by best successors are on a *ring*, and the others are *appendages*.
+//!
+//! The assumptions are checked after each crash, leave, lost leave message, and late timeout of a
+//! restarted node. Zave's *ordered merges* and *valid successor lists* are not invariants, because
+//! stabilization repairs them. They only explain why the ring is not yet ideal.
 
 use super::Cx;
 use crate::peers::monitors::{Departure, Evidence, Facts, Property};

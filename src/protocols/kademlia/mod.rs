@@ -13,6 +13,11 @@
 //!
 //! The rules are in [`bivalent_overlay::kademlia::node`]. This module adds the settings, properties
 //! and texts of a run.
+//!
+//! # Model checking
+//!
+//! The model checker tries one crash or join, and two puts, gets or rounds of maintenance. It makes
+//! no node Byzantine.
 
 mod choice;
 mod properties;

@@ -25,6 +25,12 @@
 //! and Weidenbach (ABZ 2016) proved correct delivery for it, for joins without failures. The earlier
 //! joins are injected bugs.
 //!
+//! # Model checking
+//!
+//! The model checker tries the joins, and one crash with a restart. If no node joins, it also tries
+//! one round of keep-alives. It loses no message and fires no join timeout. With `l=2`, Pastry
+//! tolerates no crash, so none is tried.
+//!
 //! # Files to read
 //!
 //! The rules are in `src/overlay/pastry/node/`. [`bivalent_overlay::pastry::node`] lists them by the

@@ -13,6 +13,21 @@
 //!
 //! A node's number is its process number: the order of `ids`, followed by `joins`. Texts
 //! write nodes as [`name`] and keys as [`key_ref`], which the session converts to the overlay's base.
+//!
+//! # Model checking
+//!
+//! Besides the orders of messages, the model checker tries these events:
+//!
+//! - A node crashes, if the overlay's assumptions still hold afterwards. They also take the
+//!   messages in transit into account.
+//! - A request times out, if its receiver is down or a link between the two nodes is cut.
+//! - A node starts a round of maintenance. Each overlay limits the total over all nodes, and a
+//!   random search may start three times as many.
+//! - A waiting node joins.
+//!
+//! A property that the paper does not promise is checked only on request. The model checker then
+//! also looks up the identifiers of the joining nodes, or of all nodes if none joins. To check
+//! storage, it gets the stored keys, or puts a key if there is none.
 
 pub mod causes;
 mod delivery;

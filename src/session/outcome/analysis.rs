@@ -1,4 +1,12 @@
 //! An outcome as data: its kind, the step that shows it, and the trials behind it.
+//!
+//! A run counts as blocked, wholly or in part, only for a structural reason: nothing more can
+//! happen, the waiting processes reach no quorum, or they need a process that they cannot reach. A
+//! broken assumption is named before any other reason.
+//!
+//! The kind and the step do not depend on the step that the user is looking at, unless the run has
+//! passed the step of an assumed request. That request is then assumed after the step shown. During
+//! playback it stays where it was, and the sentence names its step.
 
 use super::cursor::{Cursor, Tenure};
 use super::disruption::Disruption;

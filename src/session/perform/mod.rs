@@ -2,6 +2,21 @@
 //!
 //! An action may rewind the run, wait for a moment and add requests. All of that happens in a
 //! [`Draft`], which then becomes one branch, so that one undo reverts it.
+//!
+//! The aim is that the user sees the action's effect:
+//!
+//! - The run's planned future is discarded. Only the workbench keeps the later interventions of the
+//!   user's own link.
+//! - A log, store, lock or overlay gets a test request, because it looks healthy while it is idle.
+//! - A protocol that has chosen its value is rewound to the latest step at which the action does
+//!   the most harm. A repair never rewinds. Neither does a click on the way to an outcome, or a
+//!   move in a challenge that waits.
+//! - In a challenge that plays, the user's pace must not decide the result. If the faults would
+//!   have another result from the first messages on, they apply from there.
+//! - A named button waits for its moment, or goes back to it.
+//!
+//! A paused workbench adds only the action's own interventions, so that a scenario can be built
+//! step by step. It does not count as paused if the action's own menu or drag has stopped playback.
 
 mod button;
 mod draft;

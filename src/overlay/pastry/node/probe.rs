@@ -7,6 +7,13 @@
 //! probed before it becomes a leaf. The new node then asks its two ring neighbours for a lease, which
 //! confirms that it is their neighbour on that side. The proof of LuPastry covers joins only, without
 //! failures.
+//!
+//! These rules are this project's own, or could not be checked against the specification:
+//!
+//! - In LuPastry, the admitting node takes the new node as a leaf at once.
+//! - A lease counts only for a side on which its sender knows no node between the two. If the new
+//!   node suspects such a node, both check it again.
+//! - A node refills an empty side of its leaf set by probing the next node that it knows.
 
 use super::join::Stage;
 use super::{Cx, JoinTimer, Message, Out, PastryNode, Purpose, Side, distinct};

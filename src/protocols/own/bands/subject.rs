@@ -1,4 +1,8 @@
 //! Chooses the variables that the bands show, and the families whose values get colours.
+//!
+//! A band shows the variables of `band: show`, or else the badge, or else the variables that the
+//! failed property reads. A process that has none of these shows the mutable variables that its
+//! conditions test.
 
 use super::rows::ChangingFields;
 use super::{Failure, RecordedState, Recording};

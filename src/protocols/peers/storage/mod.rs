@@ -3,6 +3,9 @@
 //! A put or get follows the overlay's routing rule. A node hands a key over when it learns of a
 //! neighbour that is closer to the key, and when it leaves. Each handover between members brings a
 //! key closer to its owner, so stale tables cannot make it circulate.
+//!
+//! If a handover times out, the sender takes the key back. Puts and gets are forwarded from node to
+//! node even with `routing=iterative`. They avoid nodes that do not answer, but repair no table.
 
 mod retrievable;
 mod text;
