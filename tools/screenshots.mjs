@@ -81,9 +81,9 @@ async function lostCommit(page, save) {
 async function sheet(page, save) {
   await page.locator(".switcher-more button").nth(1).click();
   for (const title of [/One late message|一条迟到的消息/, /Paxos with amnesia|健忘的 Paxos/]) await page.getByRole("checkbox", { name: title }).click();
+  await page.locator(".to-sheet button").click();
   const title = page.locator(".your-sheet .ask-text input");
   await title.fill((await title.getAttribute("placeholder")) ?? "");
-  await title.evaluate((field) => field.scrollIntoView({ block: "end" }));
   await save("sheet", "dialog");
 }
 

@@ -16,6 +16,9 @@ const EXERCISES = ["The timestamp of a receive event", "Always zero", "One late 
 async function composed(teacher) {
   await openList(teacher, "Exercises");
   for (const title of EXERCISES) await teacher.getByLabel(`Put on your sheet: ${title}`).click();
+  await teacher.getByRole("button", { name: "Your sheet: 3" }).click();
+  const [header, sheet] = await Promise.all(["dialog .sheet-head", ".your-sheet"].map((part) => teacher.locator(part).boundingBox()));
+  assert.ok(sheet.y >= header.y + header.height, "the button scrolls back to the sheet");
   await teacher.getByLabel("Title of the sheet").fill("Week 3");
   return teacher.locator(".your-sheet .link-field").first().inputValue();
 }

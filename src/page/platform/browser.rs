@@ -457,27 +457,36 @@ pub fn has_element(selector: &str) -> bool {
         .is_some_and(|document| document.query_selector(selector).is_ok_and(|it| it.is_some()))
 }
 
-/// Scrolls the ancestor that matches `holder` down until the elements from `first` to `last` are
-/// visible. `first` never scrolls out of view or under a sticky dialog header.
-pub fn scroll_into_view(first: &Element, last: &Element, holder: &str) {
+/// Returns the distance in pixels by which `holder` must scroll down to show the elements from
+/// `first` to `last`, or a negative one if it must scroll up. If they do not all fit, `first` stays
+/// in view, below any sticky header.
+fn scroll_distance(first: &Element, last: &Element, holder: &Element) -> i32 {
     const MARGIN: f64 = 12.0;
-    let Ok(Some(holder)) = last.closest(holder) else { return };
+    const HEADER: &str = ":scope > .sheet-head, :scope > .sheet-body > .sheet-head";
+
     let room = holder.get_bounding_client_rect();
-    let [first, last] = [first, last].map(Element::get_bounding_client_rect);
-    let head = holder.query_selector(":scope > .sheet-head").ok().flatten();
+    let head = holder.query_selector(HEADER).ok().flatten();
     let top = head.map_or(room.top(), |head| head.get_bounding_client_rect().bottom());
-    let end = last.bottom() - room.bottom();
-    let beginning = first.top() - top;
-    let by = (end + MARGIN).min(beginning - MARGIN).max(0.0);
-    holder.set_scroll_top(holder.scroll_top() + by as i32);
+
+    let [first, last] = [first, last].map(Element::get_bounding_client_rect);
+    let hidden_below = (last.bottom() + MARGIN - room.bottom()).max(0.0);
+    let space_above = first.top() - MARGIN - top;
+    hidden_below.min(space_above) as i32
 }
 
-/// Scrolls to the first element that matches the selector `part`.
+/// Scrolls the ancestor that matches `holder` down, but never up, until the elements from `first`
+/// to `last` are visible.
+pub fn scroll_into_view(first: &Element, last: &Element, holder: &str) {
+    let Ok(Some(holder)) = last.closest(holder) else { return };
+    holder.set_scroll_top(holder.scroll_top() + scroll_distance(first, last, &holder).max(0));
+}
+
+/// Scrolls the ancestor that matches `holder` up or down to the first element that matches `part`.
 pub fn scroll_to_selector(part: &str, holder: &str) {
     let found = document().and_then(|document| document.query_selector(part).ok().flatten());
-    if let Some(part) = found {
-        scroll_into_view(&part, &part, holder);
-    }
+    let Some(part) = found else { return };
+    let Ok(Some(holder)) = part.closest(holder) else { return };
+    holder.set_scroll_top(holder.scroll_top() + scroll_distance(&part, &part, &holder));
 }
 
 /// Scrolls to the target of a toggle event if it is now open. At the bottom edge it would otherwise
