@@ -17,6 +17,7 @@ import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 const TWO_LEADERS =
   "#v1/raft?schedule=async&commands=0&bug=votes-survive&no-op=off&name=votes-survive&do=fire.0-1;next.0-1;next.1-1;fire.0-2;" +
   "next.0-6;next.2-1;fire.4-1;fire.4-2;next.4-6;next.1-2;next.4-8;next.3-1";
+const CHORD = "#v1/chord?n=10&ids=1,8,14,21,32,38,42,48,51,56&name=opening&do=ask.1.lookup.54";
 
 /**
  * The name and the link of each run, and the size of its figure's network. A draft tests the first two.
@@ -30,7 +31,8 @@ const RUNS = [
   ["the crash of Raft's leader", "#v1/raft?name=opening&do=32:crash.3;81:ask.0.command.7&at=103", [290, 290]],
   ["clocks that do not jump", "#v1/lamport?n=3&bug=no-jump&name=no-jump", []],
   ["the opening of Paxos", "#v1/paxos?proposers=1&backoff=on&name=opening", [290, 290]],
-  ["the opening of Chord", "#v1/chord?n=10&ids=1,8,14,21,32,38,42,48,51,56&name=opening&do=ask.1.lookup.54;ask.0.lookup.39", [410, 376]],
+  ["the opening of Chord", CHORD, [410, 376]],
+  ["a second lookup in Chord, shared before its end", `${CHORD};ask.0.lookup.39`, [410, 376]],
 ];
 
 /** The size of a figure's grid beside its network. */

@@ -5,11 +5,14 @@ use crate::state::outcome::halting_step;
 use crate::state::{Dialog, LayoutAction, PageState};
 use bivalent_wire::Command;
 
-/// Returns the step for which the run is playing: the end of a story or of a prepared run, or on the
-/// simple screen an action's outcome.
+/// Returns the end of a story, or the step for which the run is playing: the end of a prepared run,
+/// or on the simple screen an action's outcome.
 fn destination(state: &PageState) -> Option<u32> {
     let view = state.run_view()?;
-    if state.playback.is_paused() {
+
+    // Cut at the reader's step, a derived story would lose its outcome and get another title.
+    let is_derived_story = state.is_story() && view.notes.is_empty();
+    if state.playback.is_paused() && !is_derived_story {
         return None;
     }
 
@@ -30,7 +33,7 @@ fn destination(state: &PageState) -> Option<u32> {
 impl SessionHandle {
     /// Stops the run at the step where its link should end, and opens the share dialog.
     ///
-    /// That is the step that the user sees, unless the run is still playing towards an end.
+    /// That is the step that the user sees, unless the run has a `destination`.
     pub fn open_share_dialog(&self) {
         let state = self.state();
         let stays = !state.is_simple() && destination(&state).is_none();
