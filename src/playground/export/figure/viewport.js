@@ -110,6 +110,10 @@ function createViewport(main, picture) {
       }
       followedFrame = -1;
       fit();
+
+      // A network below a diagram shows the state that the opening caption describes.
+      const opensAtNetwork = !isFollowing && layout.namesHeight > 0 && layout.views.includes("stage");
+      if (opensAtNetwork) picture.scrollTop = picture.scrollHeight;
     },
     /** @param {VisiblePart | null} part null if the whole frame fits on the screen */
     setVisiblePart(part) {
