@@ -58,7 +58,10 @@ const BUGS: [EnumOption<Bug>; 5] = [
     (
         Bug::NoCoin,
         "no-coin",
-        phrase!("no coin flips: each process keeps its value", "不抛硬币，各进程保留原来的值"),
+        phrase!(
+            "a process keeps its value instead of flipping a coin",
+            "不抛硬币，各进程保留原来的值"
+        ),
     ),
     (
         Bug::AlwaysFlips,

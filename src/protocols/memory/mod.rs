@@ -88,7 +88,7 @@ const MAX_BITS: u32 = 24;
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "memory",
-    title: phrase!("Fault, error, failure", "故障、错误、失效"),
+    title: phrase!("Unreliable memory", "不可靠内存"),
     summary: phrase!(
         "A bit flips in memory. How far does the error propagate?",
         "内存中有一位翻转了。错误会传播多远？",

@@ -40,7 +40,7 @@ pub const BUGS: [EnumOption<Option<Bug>>; 16] = [
     (
         Some(Bug::NoWaterMarks),
         "no-water-marks",
-        phrase!("no water marks: the log is unbounded", "没有水位：日志可以无限增长"),
+        phrase!("without water marks, the log is unbounded", "没有水位，日志可以无限增长"),
     ),
     (
         Some(Bug::NoJoin),

@@ -46,7 +46,11 @@ pub struct PhysicalClocks;
 const BUGS: [EnumOption<Bug>; 3] = [
     (Bug::None, "none", labels::NO_BUG),
     (Bug::Silent, "silent", phrase!("clocks are never synchronized", "时钟从不同步")),
-    (Bug::SetBack, "set-back", phrase!("clocks are also set back", "时钟也会往回拨")),
+    (
+        Bug::SetBack,
+        "set-back",
+        phrase!("synchronization can set a clock back", "同步时可能把时钟往回拨"),
+    ),
 ];
 
 const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));

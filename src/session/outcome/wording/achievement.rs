@@ -61,7 +61,7 @@ impl Wording<'_> {
                     "是{term} {number} 唯一的领导者"
                 )
             }
-            _ => say!(language, "commits its log", "提交了日志"),
+            _ => say!(language, "commits every entry in its log", "提交了日志中的所有条目"),
         };
         Clause::about(p, predicate)
     }

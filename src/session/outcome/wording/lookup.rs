@@ -78,8 +78,8 @@ impl Wording<'_> {
             }
             None => say!(
                 language,
-                "It does not reach {missed} in time, and {origin} gets no result.",
-                "它没能及时到达 {missed}，{origin} 得不到结果。"
+                "The lookup does not reach {missed} in time, and {origin} gets no result.",
+                "查找没能及时到达 {missed}，{origin} 得不到结果。"
             ),
         })
     }
