@@ -1,4 +1,11 @@
 //! The format of `rules.toml`: the rules that stand beside an algorithm's picture.
+//!
+//! Every injected bug must be either a switch or a quotation. A switch needs a scenario, and *Show
+//! me* plays the first one that fails. A quotation repeats the English words that the bug
+//! contradicts, as in `bugs.no-raise = "A vote is also a promise"`.
+//!
+//! The tests check the quotations, that each switch causes a failure, and that the replay with the
+//! rule pauses at the step in `tests/courses/first_differences.txt`.
 
 use crate::file::{Content, Error, Text, check_names, read};
 use crate::rust::{option, slice};

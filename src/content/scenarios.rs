@@ -1,4 +1,16 @@
 //! The format of `scenarios.toml`: a protocol's built-in scenarios and their captions.
+//!
+//! The `check` of a caption or a what-if consists of clauses joined by `and`, each optionally after
+//! `not`. A clause is a condition (`docs/conditions.md`), or one of these:
+//!
+//! | Clause | True if |
+//! |---|---|
+//! | `at p0` | The step happens at p0 |
+//! | `says TEXT` | The English description of the step contains the text |
+//! | `all hold` | Every property holds |
+//! | `leader p0` | p0 considers itself the leader of a replicated log |
+//! | `terms p0 1 1 2` | The entries of p0's log have these terms |
+//! | `committed p0 2` | p0 has committed exactly 2 entries |
 
 use crate::file::{Content, LinkText, NonEmpty, Text, check_names};
 use crate::rust::{included, option, slice, with_values};

@@ -3,6 +3,8 @@
 //! The search is a sequence of bounded searches, called rounds. Budgets count states, steps, bytes
 //! or *work*, never time, so results are the same on every machine. One unit of work is one step
 //! whose result is already cached.
+//!
+//! After changing a constant, run the slow tests of `search`, as `docs/testing.md` describes.
 
 use crate::FaultBudget;
 
