@@ -1,5 +1,5 @@
 // @ts-check
-// Records the animation of the READMEs, in which a visitor drops a message, drags a process and crashes a majority of Paxos.
+// Records the animation of the READMEs, in which a visitor drags a process, drops a message and crashes a majority of Paxos.
 //
 //   node tools/screencast.mjs [ROOT [LANGUAGE]]    the built page, dist/ by default; en or zh-Hans, both by default
 //
@@ -147,6 +147,7 @@ class Recording {
 
 /** @param {number} id */
 const disc = (id) => `.stage [data-process="${id}"] .body-of`;
+const UNDO = "role=button[name=/^(Undo|撤销)/]";
 
 const [root = "dist", onlyLanguage] = process.argv.slice(2);
 const server = await serve({ root });
@@ -161,11 +162,15 @@ for (const language of onlyLanguage ? [onlyLanguage] : ["en", "zh-Hans"]) {
   await page.evaluate(drawPointer);
 
   const recording = new Recording(page, await page.context().newCDPSession(page));
-  await recording.click('.stage [data-message="0-3"]');
-  await recording.result();
 
-  await recording.drag(disc(2), { x: 110, y: 0 });
+  // Undo returns to the first messages. Otherwise the next fault would rewind the run, which is hard to follow.
+  await recording.drag(disc(2), { x: 90, y: 40 });
   await recording.result();
+  await recording.click(UNDO);
+
+  await recording.click('.stage [data-message="0-2"]');
+  await recording.result();
+  await recording.click(UNDO);
 
   await recording.click(disc(2));
   await recording.click(disc(3));
