@@ -12,6 +12,7 @@ use crate::diagram::plan::history::{HistoryPlanner, steps};
 use crate::scene::geometry::{Point, Rect, turned_area};
 use crate::scene::styles::shapes::ShapeRole;
 use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::words::Phrase;
 use bivalent_wire::{
     ConsistencyVerdictView, HistoryView, MAX_OBJECTS, ObjectType, ProcessView, RunView,
     VerdictStatus, phrase, say,
@@ -40,6 +41,8 @@ struct Scene<'a> {
     least_rows: usize,
     /// The steps of the operations that contradict each other.
     conflict: Vec<u32>,
+    /// The key's text for the marks on those operations.
+    conflict_meaning: Phrase,
 }
 
 impl<'a> Scene<'a> {
@@ -69,8 +72,15 @@ impl<'a> Scene<'a> {
             axis_end: None,
         };
         let view = RunView { step: steps.len() as u32, ..RunView::default() };
-        let mut scene =
-            Self { planner, options, view, hidden: Vec::new(), least_rows: 0, conflict };
+        let mut scene = Self {
+            planner,
+            options,
+            view,
+            hidden: Vec::new(),
+            least_rows: 0,
+            conflict,
+            conflict_meaning: conflict_meaning(verdict),
+        };
         for client in 0..=operations.iter().map(|it| it.client).max().unwrap_or(0) {
             let name = history.clients.get(client as usize).cloned().unwrap_or(client.to_string());
             let is_number = name.parse::<u64>().is_ok();
@@ -156,7 +166,7 @@ impl<'a> Scene<'a> {
             (ShapeRole::Cursor, phrase!("sets the value", "改变值")),
             (ShapeRole::Observation, phrase!("sees the value", "看到值")),
             (ShapeRole::WaitingBar, phrase!("no response", "没有响应")),
-            (ShapeRole::Witness, phrase!("no valid order explains this", "任何合法顺序都无法解释")),
+            (ShapeRole::Witness, self.conflict_meaning),
         ];
         let marks =
             marks.into_iter().filter(|(role, _)| picture.shapes.iter().any(|it| it.role == *role));
@@ -167,6 +177,15 @@ impl<'a> Scene<'a> {
             (Symbol::Text("CAS".to_owned()), say!(language, "compare-and-set", "比较并交换"))
         });
         marks.chain(swap).collect()
+    }
+}
+
+/// Names the model that a conflict violates, because a weaker model may allow the same operations.
+fn conflict_meaning(verdict: Option<&ConsistencyVerdictView>) -> Phrase {
+    match verdict.map(|it| it.name.as_str()) {
+        Some("linearizable") => phrase!("violates linearizability", "违反线性一致性"),
+        Some("sequential") => phrase!("violates sequential consistency", "违反顺序一致性"),
+        _ => phrase!("no valid order explains this", "任何合法顺序都无法解释"),
     }
 }
 
