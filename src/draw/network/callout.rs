@@ -22,6 +22,9 @@ const CALLOUT_GAP: f64 = 12.0;
 /// The distance from the outline of a process to the ring of a win.
 const WIN_RING_GAP: f64 = 8.0;
 
+/// The further distance at which a callout clears a label of two lines.
+const LABEL_DEPTH: f64 = 28.0;
+
 /// The least distance from a callout to the edge of the stage.
 const MARGIN: f64 = 3.0;
 
@@ -99,7 +102,15 @@ impl StageLayout {
                     |others: &[Rect]| others.iter().filter(|it| it.intersects(area)).count();
                 (count(&placed), count(&messages), count(&self.process_areas))
             };
-            let best = areas_around(self, *at, clearance, text).into_iter().min_by_key(covered);
+
+            // A callout may stand beyond its process's label, unless it would seem to be another's.
+            let is_nearest = |area: &Rect| {
+                self.points.iter().all(|other| area.distance_to(*at) <= area.distance_to(*other))
+            };
+            let near = areas_around(self, *at, clearance, text);
+            let far = areas_around(self, *at, clearance + LABEL_DEPTH, text);
+            let areas = near.into_iter().chain(far.into_iter().filter(is_nearest));
+            let best = areas.min_by_key(covered);
             placed.push(best.unwrap_or_default());
         }
         placed.into_iter().zip(callouts).map(|(area, (_, text))| callout(area, text)).collect()
