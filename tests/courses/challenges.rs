@@ -636,7 +636,8 @@ fn a_local_read_is_only_sequentially_consistent_and_one_through_the_log_is_linea
 
     player.make(Move::Setting);
     assert_eq!(verdicts(&player), [VerdictStatus::Holds; 2]);
-    assert_eq!(player.view.ledger.map(|log| log.rows.len()), Some(3));
+    let log = player.view.ledger.expect("the program shows its log");
+    assert_eq!((log.index_title.as_str(), log.rows.len()), ("entries", 3));
 }
 
 #[test]

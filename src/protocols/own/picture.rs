@@ -132,7 +132,10 @@ pub fn replicated_log(
     if !has_commit {
         view.stages[1] = view.stages[0].clone();
     }
-    let mut words = line.split_once('=')?.1.split(|c: char| !c.is_alphanumeric() && c != '_');
+
+    // A word inside a string does not name the list.
+    let code = line.split_once('=')?.1.split(['"', '\'']).step_by(2);
+    let mut words = code.flat_map(|it| it.split(|c: char| !c.is_alphanumeric() && c != '_'));
     let name = words.find(|word| {
         let index = program.variables.iter().position(|it| it.name == *word);
         index.is_some_and(|index| all.ids().any(|p| process(p).is_mutated(index)))

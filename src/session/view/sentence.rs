@@ -328,6 +328,10 @@ fn sends(log: LogReader<'_, AnyProtocol>, view: &EventView, language: Language) 
         let left_out = log.process_count().saturating_sub(count);
         let is_broadcast = left_out == 0 || left_out == 1 && !processes.contains(&me);
         let words = match processes[..] {
+            // An author's name for a reply, such as "accepted", would read as part of the sentence.
+            [to] if Some(to) == asker && log.protocol().screen().is_none() => {
+                say!(language, "replies with “{what}”", "回复“{what}”")
+            }
             [to] if Some(to) == asker => say!(language, "replies with {what}", "回复“{what}”"),
             [to] if to == me => say!(language, "sends {what} to itself", "向自己发送“{what}”"),
             _ if left_out == 0 => say!(language, "sends {what} to all", "向所有进程发送“{what}”"),
