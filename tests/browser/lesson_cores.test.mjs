@@ -151,6 +151,7 @@ test("a phone's pictures show what the text names", async (t) => {
   ]) {
     const page = await open(`?lesson=${address}`, { ...PHONE, reducedMotion: "reduce" });
     await page.locator(selector, { hasText }).first().waitFor();
+    assert.equal(await page.locator(".log-strip").count(), 0, `${address} repeats its log`);
     await page.release();
   }
 });

@@ -114,6 +114,9 @@ pub struct RunCardProps {
     pub state: PageState,
     pub view: IdentityRc<RunView>,
     pub pictures: Vec<ViewKind>,
+    /// True if the screen shows the grid of the log outside the card.
+    #[prop_or_default]
+    pub has_log_outside: bool,
     pub sentence: Html,
     /// The controls of free play above the picture, such as the number of processes.
     #[prop_or_default]
@@ -156,7 +159,8 @@ pub fn RunCard(props: &RunCardProps) -> Html {
     let has_switches = state.card_has_rules() && state.open_challenge().is_none();
     let shows_clause = has_switches && !shows_rules;
 
-    let look = look(state, pictures, shown);
+    let mut look = look(state, pictures, shown);
+    look.has_log_grid |= props.has_log_outside;
     let renderer =
         PanelRenderer { page, state, latest: view, view, log: &state.log, look, is_narrow };
     let panel = |kind: ViewKind| match history {

@@ -46,7 +46,7 @@ pub fn card(state: &PageState, omits_log: bool) -> Html {
         (Some(Document::Run(view)), Some(_)) => {
             let mut pictures = view.screen.pictures.clone();
             pictures.retain(|kind| !omits_log || *kind != ViewKind::Log);
-            html! { <PlayCard state={state.clone()} {pictures} /> }
+            html! { <PlayCard state={state.clone()} {pictures} has_log_outside={omits_log} /> }
         }
         // The challenge is still loading.
         _ => html! { <div class="card" /> },

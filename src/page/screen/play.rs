@@ -87,11 +87,15 @@ pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
 pub(super) struct PlayCardProps {
     pub state: PageState,
     pub pictures: Vec<ViewKind>,
+    /// True if the screen shows the grid of the log outside the card.
+    #[prop_or_default]
+    pub has_log_outside: bool,
 }
 
 /// The card of a challenge or of free play.
 #[component]
-pub(super) fn PlayCard(PlayCardProps { state, pictures }: &PlayCardProps) -> Html {
+pub(super) fn PlayCard(props: &PlayCardProps) -> Html {
+    let PlayCardProps { state, pictures, has_log_outside } = props;
     let page = &use_page_context();
     let (session, language) = (&page.session, page.language);
     use_figure_playback(session, state, figure_of(state));
@@ -129,7 +133,8 @@ pub(super) fn PlayCard(PlayCardProps { state, pictures }: &PlayCardProps) -> Htm
     };
     html! {
         <>
-            <RunCard state={state.clone()} view={view.clone()} pictures={pictures.clone()} {sentence} {settings} {track} />
+            <RunCard state={state.clone()} view={view.clone()} pictures={pictures.clone()}
+                has_log_outside={*has_log_outside} {sentence} {settings} {track} />
             if state.is_stepped() && !is_guided { <GraphSearch view={view.clone()} game={state.game.clone()} /> }
         </>
     }
