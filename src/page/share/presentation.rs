@@ -50,7 +50,11 @@ pub fn shortened(text: &str, most: usize) -> String {
     if text.chars().count() <= most {
         return text.to_owned();
     }
-    text.chars().take(most - 1).chain(['…']).collect()
+
+    // The cut may fall inside a word, which is then left out unless it is the only one.
+    let start: String = text.chars().take(most - 1).collect();
+    let words = start.trim_end_matches(|it: char| it.is_ascii_alphanumeric()).trim_end();
+    format!("{}…", if words.is_empty() { start.as_str() } else { words })
 }
 
 /// Returns true once the title has stayed the same for a moment. Each recording starts a worker.
@@ -71,4 +75,17 @@ pub fn use_is_settled(title: Option<String>) -> bool {
         move || is_current.set(false)
     });
     is_settled
+}
+
+#[cfg(test)]
+mod tests {
+    use super::shortened;
+
+    #[test]
+    fn a_long_text_is_cut_between_words() {
+        assert_eq!(shortened("two leaders", 11), "two leaders");
+        assert_eq!(shortened("two leaders", 8), "two…");
+        assert_eq!(shortened("leaders", 5), "lead…");
+        assert_eq!(shortened("两个领导者", 3), "两个…");
+    }
 }
