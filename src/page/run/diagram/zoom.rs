@@ -19,7 +19,7 @@ const MIN_ZOOM: f64 = 0.8;
 
 /// The scales that [`fill`] tries, and the room that it keeps for the labels between two lines.
 const FILLING_ZOOMS: [f64; 7] = [2.0, 1.8, 1.6, 1.4, 1.2, 1.0, 0.9];
-const LABEL_SPACING: f64 = 130.0;
+const LABEL_SPACING: f64 = 110.0;
 
 /// A diagram that is laid out in one direction and at one scale.
 #[derive(Clone)]
