@@ -201,7 +201,8 @@ fn replay(run: &Run<'_>, program: &Arc<Program>) -> Option<FlowGraph> {
             before.clock = after.clock;
             let mut state = before.clone();
             let effects = state.react(stimulus.clone()).effects;
-            (state.variables() == after.variables()).then_some((before, effects))
+            let is_match = state.variables() == after.variables() && has_all_sends(step, &effects);
+            (is_match || is_cut_short(run, step, &effects)).then_some((before, effects))
         })?;
         disks.extend(
             effects
@@ -214,6 +215,30 @@ fn replay(run: &Run<'_>, program: &Arc<Program>) -> Option<FlowGraph> {
         }
     }
     Some(graph)
+}
+
+/// False if a replayed restart sends less than `step` did, and so has begun with the wrong disk.
+fn has_all_sends(step: &Step<'_, ScriptProcess>, effects: &[Effect]) -> bool {
+    let sends = effects.iter().filter(|it| matches!(it, Effect::Send { .. }));
+    !matches!(step.trigger, Trigger::Restart) || sends.count() >= step.sent.len()
+}
+
+/// True if the process crashes inside `step`, and its restart undoes the rest of the replayed
+/// `effects`. The run has no state after such a step to compare with.
+fn is_cut_short(run: &Run<'_>, step: &Step<'_, ScriptProcess>, effects: &[Effect]) -> bool {
+    use Effect::{Decide, Deliver, Respond, Stamp};
+
+    // The explanation might quote a call that the crash prevented, or guess a restart's disk.
+    let has_call =
+        effects.iter().any(|it| matches!(it, Decide(_) | Deliver(_) | Respond(_) | Stamp(_)));
+    if has_call || matches!(step.trigger, Trigger::Restart) {
+        return false;
+    }
+
+    // Any other crash is a step of its own.
+    let later = &run.steps[run.steps.partition_point(|it| it.number <= step.number)..];
+    let next = later.iter().find(|it| it.process == step.process);
+    next.is_some_and(|it| matches!(it.trigger, Trigger::Restart))
 }
 
 /// Returns the step that sent or forged a message. Equal messages differ in their addresses.
