@@ -164,3 +164,22 @@ for (const [index, [name, link, network]] of RUNS.entries()) {
     }
   });
 }
+
+test("on a phone, a figure of PBFT opens with the disagreeing replicas in view", NOT_IN_DRAFT, async (t) => {
+  const { open } = await chromium(t);
+  const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const link = "#v1/pbft?n=6&clients=2&bug=quorum-off-by-one&name=quorum-off-by-one&do=turn.0.equivocate&fig-view=stage,phases";
+  const file = join(folder, "figure.html");
+  writeFileSync(file, command("export", link, "--format", "player"));
+
+  const player = await open(pathToFileURL(file).href, { viewport: { width: 390, height: 664 } });
+  /** @type {(picture: Element) => string} */
+  const lettersInView = (picture) => {
+    const { top, bottom } = picture.getBoundingClientRect();
+    const letters = [...picture.querySelectorAll(":scope > svg .decided-letter")];
+    const inView = letters.filter((it) => it.getBoundingClientRect().top >= top && it.getBoundingClientRect().bottom <= bottom);
+    return inView.map((it) => it.textContent).sort().join("");
+  };
+  await until(async () => (await player.locator(".picture").evaluate(lettersInView)) === "XXY", "the executed requests");
+});
