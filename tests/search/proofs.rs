@@ -141,6 +141,12 @@ def eventually_heard(processes):
         let source = format!("links: assume = {links}\n{body}");
         let summary = search(&source, Limits { states: 500, ..Limits::ROUND }, u32::MAX);
         assert_eq!(summary.conclusion == Conclusion::Refuted, is_refuted, "{source}");
+        assert_eq!(
+            summary.text.contains("After a message is lost"),
+            is_refuted,
+            "{}",
+            summary.text
+        );
     }
 }
 

@@ -248,7 +248,11 @@ impl Driver<'_> {
     }
 
     /// Names the crashes and losses of a run, and the property that it misses.
-    fn describe_missed_goal(&self, run: &CounterexampleTrace, language: Language) -> String {
+    pub(super) fn describe_missed_goal(
+        &self,
+        run: &CounterexampleTrace,
+        language: Language,
+    ) -> String {
         let step = self.run.current_step();
         let past = self.run.scenario().interventions.iter().filter(|it| it.step <= step);
         let (mut faults, mut losses) = (Vec::new(), 0);

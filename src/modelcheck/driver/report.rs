@@ -306,7 +306,19 @@ impl Driver<'_> {
             // The verdict has the values, and the rest of the ending is a detail.
             _ => {
                 let ending = self.describe_ending(counterexample, language).unwrap_or_default();
-                why.replace(&ending, first_sentence(&ending))
+                let state = why.replace(&ending, first_sentence(&ending));
+
+                let has_fault = counterexample.trace.iter().any(|it| {
+                    matches!(
+                        it.action,
+                        Action::Crash(_) | Action::CrashDuring(..) | Action::Drop(_)
+                    )
+                });
+                if has_fault && self.program().is_some() {
+                    self.describe_missed_goal(counterexample, language) + language.gap() + &state
+                } else {
+                    state
+                }
             }
         };
         Counterexample {
