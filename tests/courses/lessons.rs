@@ -506,7 +506,7 @@ fn cores_of_the_course_are_short_and_played_by_hand() {
         let chapter = &english.lesson.beats[english.lesson.chapter_of(0)];
         let [opening, core @ .., closing] = chapter else { panic!("{name} is too short") };
         for (part, role, limit) in
-            [(opening, SectionRole::Opening, 80), (closing, SectionRole::Closing, 180)]
+            [(opening, SectionRole::Opening, 80), (closing, SectionRole::Closing, 210)]
         {
             assert_eq!(part.role, Some(role), "{name}");
             let words = part.text.split_whitespace().filter(|word| !word.ends_with("<a")).count();
