@@ -7,7 +7,7 @@ use crate::run::OpenRun;
 use crate::timely::TIMELY;
 use crate::view::rules::rules_at_current_step;
 use bivalent_engine::check::VerdictStatus;
-use bivalent_engine::run::{BranchCause, Protocol, RunError, RunTree, Scenario, TimeMachine};
+use bivalent_engine::run::{Protocol, RunError, RunTree, Scenario, TimeMachine};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::RunDifference;
 use bivalent_wire::rules::Settings;
@@ -157,11 +157,6 @@ impl OpenRun {
             is_scripted,
         });
         Ok(())
-    }
-
-    /// True if the user's last change was to a switch or a setting, and not a move in the run.
-    pub(crate) fn has_just_restarted(&self) -> bool {
-        matches!(self.tree.current_branch().cause, BranchCause::Set { .. }) && !self.has_acted()
     }
 
     fn current_comparison(&self) -> Option<&Comparison> {

@@ -22,10 +22,13 @@ impl Wording<'_> {
         // A forecast looks ahead from a step at which the action is still to come.
         let is_old = self.analysis.was_violated
             && self.analysis.action().is_some()
-            && self.scope != Scope::Forecast
-            && !self.run.has_just_restarted();
-        let earlier = is_old
-            .then(|| say!(language, "That was before this action.", "这发生在本次操作之前。"));
+            && self.scope != Scope::Forecast;
+
+        // The sentence names a step, since a link does not tell what the user has done last.
+        let step = self.analysis.start.step();
+        let earlier = is_old.then(|| {
+            say!(language, "That happened before step {step}.", "这发生在第 {step} 步之前。")
+        });
         Sentence { headline, reason: self.join([Some(reason), earlier]) }
     }
 
