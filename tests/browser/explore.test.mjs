@@ -65,7 +65,7 @@ test("a paused counterexample can be left for a step after its end", async (t) =
 
 test("two-phase commit blocks, and only the livelock of Paxos cites FLP", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
-  for (const [algorithm, text, citations] of [["commit", /Blocks if the coordinator crashes/, 0], ["paxos", /Livelock.*ignores .* accept/, 1]]) {
+  for (const [algorithm, text, citations] of [["commit", /Blocks if the coordinator crashes/, 0], ["paxos", /Livelock.*ignores .* Accept/, 1]]) {
     const page = await open(`?algorithm=${algorithm}`);
     await find(page);
     await click(page, "Show a run that never terminates");
