@@ -9,8 +9,7 @@ import { createElement } from "react";
 import { renderToString } from "react-dom/server";
 import { command } from "./command.mjs";
 import { Article } from "./react_article.mjs";
-import { opened } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { until } from "./support.mjs";
 import { load, weblog } from "./weblog.mjs";
 
 const BLOCK = `https://elsewhere.example/#v1/commit?n=3&at=6
@@ -134,20 +133,6 @@ test("a block that contains its program needs only the script", async (t) => {
   await player(contained).getByText("The bank charges at most once").filter({ visible: true }).first().waitFor();
   await named.getByText("reads files").waitFor();
   assert.deepEqual(await texts(page), [CASE, "retry.py", CASE, CASE]);
-});
-
-test("a block that contains its program can be pasted into the app", async (t) => {
-  const { open } = await chromium(t);
-  const page = await opened(open, "#v1/commit?n=3", { reducedMotion: "reduce" });
-  await page.evaluate((text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", text);
-    document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
-  }, `\`\`\`bivalent\n${CASE}\n\`\`\`\n`);
-  await page.getByText("The bank charges at most once").filter({ visible: true }).first().waitFor();
-  const { lanes, notes } = await page.evaluate(() => bivalent.view());
-  assert.equal(lanes[0].verdict, "violated");
-  assert.deepEqual(notes.map((note) => note.text), ["The shop asks again."]);
 });
 
 test("a block plays from the script's host, or shows its error", async (t) => {

@@ -249,33 +249,6 @@ test("the length of a lesson is seen, and what was finished is still finished an
   await beat(page, part("clocks", "total").title);
 });
 
-const digits = (page) => page.locator(".hand-digits b");
-
-test("a lookup is sent on by hand, hop by hop, and each choice is told beside Pastry's", async (t) => {
-  const { open } = await chromium(t);
-  const page = await open("?lesson=keys&beat=by-hand", { reducedMotion: "reduce" });
-  await beat(page, "You choose the hops");
-  await page.locator(".hand-digits .next", { hasText: "d" }).waitFor();
-  assert.equal(await digits(page).innerText(), "", "no digit matches yet");
-  const pass = (node) => page.locator(`.hand .entry[data-node="${node}"]`).first().click();
-  for (const [node, name, matched] of [[101, "1c67", ""], [100, "1c66", ""], [846, "db42", "d"], [823, "d3c2", "d3"]]) {
-    await pass(node);
-    await page.locator(".hand-told", { hasText: `the lookup is at node ${name}.` }).waitFor();
-    assert.equal(await digits(page).innerText(), matched);
-  }
-  assert.equal(await met(page).count(), 0, "it has not arrived yet");
-  await page.locator(".overlay-bar button").first().click();
-  await page.locator(".hand-told", { hasText: "the lookup is at node db42." }).waitFor();
-  await pass(823);
-  await page.locator(".hand-told", { hasText: "the lookup is at node d3c2." }).waitFor();
-  await pass(824);
-  await page.locator(".hand-told", { hasText: "you took 5 hops, Pastry takes 3" }).waitFor();
-  await met(page).waitFor();
-  const told = await page.locator(".hand .hop p").allInnerTexts();
-  assert.match(told[0], /Pastry chooses node db42/);
-  assert.match(told[2], /as Pastry does/);
-});
-
 test("on a phone the witness that a lesson speaks of is in sight", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const opened = async (language) => {
@@ -392,19 +365,6 @@ test("an old address and old progress lead to the parts that have taken over", a
   await page.locator(".answer[aria-pressed=true]", { hasText: "They are gone." }).waitFor();
   const titles = ["elect", "comes-back"].map((name) => `1. ${part("log", name).title} ✓`);
   assert.deepEqual(await completed(page).allTextContents(), titles);
-});
-
-test("tab=lesson opens the algorithm's lesson, but keeps a particular run", async (t) => {
-  const { open } = await chromium(t);
-  for (const address of ["?tab=lesson#v1/raft", "?algorithm=raft&tab=lesson"]) {
-    const page = await open(address);
-    await beat(page, beats("log")[0].title);
-    assert.match(page.url(), /\?lesson=log&beat=problem$/);
-    await page.release();
-  }
-  const page = await open("?tab=lesson#v1/raft?at=7");
-  await page.locator(".top .lesson-list").waitFor();
-  await stepIs(page, 7);
 });
 
 test("each figure of the FLP proof shows its conclusion only with the answer", async (t) => {

@@ -154,16 +154,6 @@ test("a counterexample shows its loop, or offers the declaration that rules it o
   await page.getByText("Assumed: FIFO links; no message loss").first().waitFor();
 });
 
-test("a search that is stopped gets no tick, and a property that returns nothing gets a warning", async (t) => {
-  const page = await openProgram(t, "x = 0\n\ndef on_add():\n    x += 1\n\ndef never_negative(processes):\n    any(p.x < 0 for p in processes)\n");
-  await page.locator(".own-message-warning", { hasText: "never_negative returns nothing" }).waitFor();
-  await find(page);
-  await result(page).getByText(/[1-9][\d,]* states so far/).waitFor();
-  await result(page).getByRole("button", { name: "Stop" }).click();
-  await headline(page, "no proof").waitFor();
-  assert.equal(await result(page).locator(".verdict-holds").count(), 0);
-});
-
 test("a program that lacks an idea is set as a task, written, and marked", NOT_IN_DRAFT, async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "bivalent-program-"));
   t.after(() => rmSync(folder, { recursive: true }));

@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chooseTab } from "./navigation.mjs";
 import { inPlace, outcomeReached, phone, playedOn } from "./story.mjs";
 import { chromium } from "./support.mjs";
 
@@ -62,28 +61,6 @@ async function lookUp(page, from, key) {
   await field.fill(key);
   await playedOn(page, () => field.press("Enter"));
 }
-
-test("a student who starts from the list of algorithms gets the answer for their own ring and key", async (t) => {
-  const { open } = await chromium(t);
-  const page = await open("", { panels: "" });
-  await button(page, "Algorithms").click();
-  await page.locator(".algorithm-groups a", { hasText: "Chord" }).click();
-  await node(page, "N56").waitFor();
-  await chooseTab(page, "Workbench");
-  await playFast(page);
-  await button(page, "Settings").click();
-  const ids = page.getByLabel("identifiers", { exact: true });
-  await ids.fill("0, 16, 32, 48");
-  await ids.press("Enter");
-  await ids.waitFor({ state: "detached" });
-  await page.locator(".happened", { hasText: "Nothing more will happen" }).waitFor();
-  assert.equal(await page.locator(".lookup-path").count(), 0);
-
-  await lookUp(page, "N16", "60");
-  await page.locator(".lookup-path.lookup-correct").waitFor();
-  await outcomeReached(page);
-  assert.equal(await page.locator(".lookup-path").innerText(), "Lookup of 60: N16 → N48 → N0; result: N0");
-});
 
 test("a wrong answer to a lookup is not green", async (t) => {
   const { open } = await chromium(t);

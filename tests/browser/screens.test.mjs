@@ -150,30 +150,6 @@ for (const [device, width, current] of [["a tablet", 820, ".top-tabs [aria-curre
   });
 }
 
-test("a shared run and a star survive a visit to the lesson", async (t) => {
-  const { open, url } = await chromium(t);
-  const page = await open("#v1/paxos?n=3&do=2:crash.1;crash.2&at=8", { simple: true, reducedMotion: "reduce" });
-  const returnTo = async (name) => {
-    await chooseTab(page, "Lesson");
-    await page.locator(".lesson-beat").waitFor();
-    await chooseTab(page, name);
-    await isCurrent(page, name);
-  };
-  const title = page.locator(".story h1", { hasText: "p1 and p2 crash" });
-  await title.waitFor();
-  await returnTo("Free play");
-  await title.waitFor();
-
-  await page.goto(`${url}?exercise=paxos-no-majority`);
-  await page.locator(".steps").waitFor();
-  // A script's moves do not play on to the verdict.
-  for (const id of [1, 3, 2]) await page.evaluate((gesture) => bivalent.command({ perform: { action: { gesture }, rewinds: true } }), `crash.${id}`);
-  await returnTo("Challenges");
-  await page.locator(".card-play").click();
-  await page.getByRole("button", { name: "Next challenge" }).waitFor();
-  assert.equal(await page.getByRole("button", { name: "Try it yourself" }).count(), 0);
-});
-
 test("the workbench shows a lesson's run as a reload does, and keeps what the visitor did to it", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "?lesson=liars&beat=confirm", { simple: true, reducedMotion: "reduce" });

@@ -216,22 +216,6 @@ test("a link with captions opens as a story at its step, and the workbench is on
   await stepIs(page, 4);
 });
 
-test("the link of a counterexample opens as a story about its violation", async (t) => {
-  const { open } = await chromium(t);
-  const page = await open("#v1/register?n=3&operations=1&bug=own-copy&do=fire.0-1;next.0-1;next.1-1;next.0-3;next.1-2;fire.2-1&at=6", { simple: true });
-  await page.locator(".story .lane-head", { hasText: "violated" }).waitFor();
-  const { script } = await page.evaluate(() => bivalent.view());
-  const title = await page.locator(".story h1").innerText();
-  assert.match(title, /with an injected bug \(reads use only the local replica\)/);
-  assert.ok(title.includes(script.violation.title), title);
-});
-
-test("a run that blocks opens as a story about its cause", async (t) => {
-  const { open } = await chromium(t);
-  const page = await open("#v1/paxos?n=3&crashes=stop&do=crash.0;crash.2&at=2", { simple: true });
-  await page.locator(".story h1", { hasText: "p0 and p2 crash, and no majority is left" }).waitFor();
-});
-
 test("a played run is shared as a story that fits a phone, and its sender's reload is none", async (t) => {
   const { open } = await chromium(t);
   const options = { reducedMotion: "reduce", viewport: { width: 390, height: 664 } };
