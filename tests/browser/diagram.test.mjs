@@ -8,7 +8,7 @@ import { caption, events, fact, inView, isInView, labelled, nodes, opened, place
 import { showView } from "./frame.mjs";
 import { openList } from "./navigation.mjs";
 import { phone } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 /** A run in which a proposer crashes at step 14 and comes back at step 30. */
 const crashed = "#v1/paxos?do=14:crash.0;30:recover.0&at=43";
@@ -47,7 +47,7 @@ test("an event says what led to it, lights up everywhere, and leads to its step"
   await until(async () => (await caption(page)).startsWith("Point at"), "the hint");
 });
 
-test("clocks tell what happened before what, or that they cannot tell", async (t) => {
+test("clocks tell what happened before what, or that they cannot tell", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, crashed, 43);
   await page.locator(".view-menu").click();
@@ -99,7 +99,7 @@ test("a diagram is drawn by hand, and shared without its timestamps", async (t) 
   await page.getByRole("button", { name: "Hide timestamps" }).waitFor();
 });
 
-test("along Lamport time and along virtual time the same events are found", async (t) => {
+test("along Lamport time and along virtual time the same events are found", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, crashed, 43);
   const byStep = await number(page, "unit");
@@ -113,7 +113,7 @@ test("along Lamport time and along virtual time the same events are found", asyn
   await inView(page, 255_300);
 });
 
-test("zoom, pan and fit by wheel, drag, buttons and keys", async (t) => {
+test("zoom, pan and fit by wheel, drag, buttons and keys", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, crashed, 43);
   const unit = await number(page, "unit");
@@ -182,7 +182,7 @@ test("an arrowhead is dragged to another delivery, and one undo takes it back", 
   await until(async () => (await fragment(page)) === before, "the address before");
 });
 
-test("a message is drawn from one process to another, in the diagram and on the stage, and arrives", async (t) => {
+test("a message is drawn from one process to another, in the diagram and on the stage, and arrives", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/lamport?n=3&pattern=quiet", 0);
   const draw = async (from, to) => {
@@ -202,7 +202,7 @@ test("a message is drawn from one process to another, in the diagram and on the 
   assert.match(await fragment(page), /do=ask\.0\.send\.2;next\.0-1;ask\.2\.send\.1/);
 });
 
-test("where an arrow cannot end it snaps back, and the reason is said", async (t) => {
+test("where an arrow cannot end it snaps back, and the reason is said", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, crashed, 43);
   await fitted(page, 43);
@@ -250,7 +250,7 @@ test("all of it by keyboard, and an arrival moved without dragging", async (t) =
   );
 });
 
-test("with a finger: a tap points, a second one goes there, a button moves its arrival", async (t) => {
+test("with a finger: a tap points, a second one goes there, a button moves its arrival", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, crashed, 43, { viewport: phone, touch: true, language: "zh-CN" });
   const tap = async () => {
@@ -269,7 +269,7 @@ test("with a finger: a tap points, a second one goes there, a button moves its a
   await until(async () => (await step(page)) === 41, "the step");
 });
 
-test("while a run plays, however fast, its events are drawn and the present stays in view", async (t) => {
+test("while a run plays, however fast, its events are drawn and the present stays in view", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?learn=off&retry=45&spread=0&jitter=0", 0);
   await page.locator(".speed select").selectOption({ label: "Fastest" });
@@ -284,7 +284,7 @@ test("while a run plays, however fast, its events are drawn and the present stay
   await until(() => placeOf(page, present).catch(() => null), "the present event to be drawn");
 });
 
-test("the fault tolerance table draws its runs in the theme's colours", async (t) => {
+test("the fault tolerance table draws its runs in the theme's colours", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, crashed, 43);
   await openList(page, "Fault tolerance table");
@@ -297,7 +297,7 @@ test("the fault tolerance table draws its runs in the theme's colours", async (t
   await until(async () => (await source()).includes("#1c1f23"), "dark pictures");
 });
 
-test("the diagram draws what matters, and an arrowhead can be dragged there too", async (t) => {
+test("the diagram draws what matters, and an arrowhead can be dragged there too", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await labelled(open, "#v1/lamport?n=3&name=happened-before&at=25", 25);
   const drawn = await nodes(page);

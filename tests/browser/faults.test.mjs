@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openMore } from "./frame.mjs";
 import { runView } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 test("a flipped bit is a fault, an error and a failure, one after the other", async (t) => {
   const { open } = await chromium(t);
@@ -18,7 +18,7 @@ test("a flipped bit is a fault, an error and a failure, one after the other", as
   assert.ok(fault <= error && error < failure, `steps ${fault}, ${error} and ${failure}`);
 });
 
-test("how a process may fail is chosen in its menu, and what is forbidden then says why", async (t) => {
+test("how a process may fail is chosen in its menu, and what is forbidden then says why", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/paxos?n=3&at=4", { reducedMotion: "reduce" });
   const menu = page.locator(".menu");

@@ -6,7 +6,7 @@ import { accessible } from "./axe.mjs";
 import { showView } from "./frame.mjs";
 import { headerTab } from "./navigation.mjs";
 import { goToPart, playPart } from "./lesson.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce", panels: "" };
 const laptop = { ...still, viewport: { width: 1280, height: 720 } };
@@ -48,7 +48,7 @@ test("a lesson part opens its view, and the reader's own tab lasts until the nex
   assert.equal(await page.locator(".program").count(), 0, "the generals are not shown as source code");
 });
 
-test("a stop opens its view, unless the user has chosen a tab in that pane", async (t) => {
+test("a stop opens its view, unless the user has chosen a tab in that pane", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/pbft?requests=3&name=view-change&do=13:crash.0;58:recover.0&at=12", still);
   await openTab(page, "Quorums");

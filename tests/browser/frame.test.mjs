@@ -62,7 +62,7 @@ test("an injected bug stays in the row of actions until it is removed", async (t
   await rewritten(page, /^(?!.*bug=)/);
 });
 
-test("menus, reasons and other tabs neither move nor cover the network", async (t) => {
+test("menus, reasons and other tabs neither move nor cover the network", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const link = "?tab=play#v1/paxos?do=split.0-4;31:crash.3;recover.3.nothing;split.1-2;join;split.1-2&at=52";
   const page = await opened(open, link, FIRST_VISIT);

@@ -108,7 +108,7 @@ test("an acceptor that forgets breaks agreement: by hand", NOT_IN_DRAFT, async (
   await until(async () => (await lane(page, "agreement").innerText()) === "violated", "the proof");
 });
 
-test("two proposers duel: by hand, by keyboard alone", async (t) => {
+test("two proposers duel: by hand, by keyboard alone", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?n=3&schedule=async&learn=off");
   const ballot = async (id, name) => {
@@ -402,7 +402,7 @@ test("every verb on a process, by menu; what is impossible says why", async (t) 
   await written(page, /cut\.1-2/);
 });
 
-test("a click on a timer's arc fires it", async (t) => {
+test("a click on a timer's arc fires it", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?n=3&proposers=1");
   await forward(page);
@@ -416,7 +416,7 @@ test("a click on a timer's arc fires it", async (t) => {
   await written(page, new RegExp(`fire\\.${id}`));
 });
 
-test("of fifty processes on a phone a finger means the nearest", async (t) => {
+test("of fifty processes on a phone a finger means the nearest", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?n=50", phone);
   const middle = (id) =>

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { headerTab, openScenario } from "./navigation.mjs";
 import { PAXOS, dialog, fragment, handle, inPlace, menu, opened, rewritten, step, stepIs, steppedTo } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 /** Presses Tab until what has the focus fits a selector. */
 async function tabTo(page, selector, key = "Tab") {
@@ -141,7 +141,7 @@ test("a view is made alone, and a division moved, by keyboard", async (t) => {
   await until(async () => (await value()) === before, "the line to be put back");
 });
 
-test("the focus is never lost when a sheet closes", async (t) => {
+test("the focus is never lost when a sheet closes", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, PAXOS, { reducedMotion: "reduce" });
   const button = page.locator(".timeline").getByRole("button", { name: "Run until" });
@@ -161,7 +161,7 @@ test("the focus is never lost when a sheet closes", async (t) => {
   await until(isBack, "the focus to be back");
 });
 
-test("the space bar plays the run that was chosen under Scenarios", async (t) => {
+test("the space bar plays the run that was chosen under Scenarios", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, PAXOS, { reducedMotion: "reduce" });
   await openScenario(page, "The shortest run");
@@ -173,7 +173,7 @@ test("the space bar plays the run that was chosen under Scenarios", async (t) =>
   assert.equal(await dialog(page).count(), 0);
 });
 
-test("the keys that a menu prints work while it is open, and not in its fields", async (t) => {
+test("the keys that a menu prints work while it is open, and not in its fields", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 2);
   await handle(page, 1).click();

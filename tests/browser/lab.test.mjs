@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { chooseTab, openList } from "./navigation.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const HISTORY = "#v1/history?name=new-then-old";
 
@@ -121,7 +121,7 @@ const drop = (page, events) =>
     }
   }, events.join("\n"));
 
-test("a file about objects that are not drawn is judged all the same, and names what contradicts itself", async (t) => {
+test("a file about objects that are not drawn is judged all the same, and names what contradicts itself", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/history?name=either");
   await says(page, "yes,yes");
@@ -148,7 +148,7 @@ test("a recorded history opens by dropping its file, with queues as well", async
   await until(async () => (await page.getByRole("button", { name: "Add an unlock" }).count()) === 1, "a lock");
 });
 
-test("what a store answered in a run is opened as bars", async (t) => {
+test("what a store answered in a run is opened as bars", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open(
     "?tab=play#v1/register?n=3&operations=1&bug=own-copy&do=fire.0-1;next.0-1;next.1-1;next.0-3;next.1-2;fire.2-1&at=6",

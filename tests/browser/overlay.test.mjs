@@ -70,7 +70,7 @@ test("a node is chosen and a key pressed on the ring: the route goes to the clos
   assert.match(await lane(page).innerText(), /holds/);
 });
 
-test("the matched prefix of a key is highlighted in the overlay's base", async (t) => {
+test("the matched prefix of a key is highlighted in the overlay's base", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   for (const overlay of ["kademlia?nodes=200", "pastry?nodes=200&b=2"]) {
     const page = await opened(open, `#v1/${overlay}&do=route.3.9f2c`);
@@ -100,7 +100,7 @@ test("the matched prefix of a key is highlighted in the overlay's base", async (
   assert.equal(await panel(page).locator(".digits b").allInnerTexts().then((all) => all.join("")), "", "Chord compares no digits");
 });
 
-test("a key is typed in the overlay's base, and an invalid one is explained", async (t) => {
+test("a key is typed in the overlay's base, and an invalid one is explained", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pastry?nodes=16&b=2&l=4&m=4");
   const key = panel(page).getByRole("textbox", { name: "Key" });
@@ -113,7 +113,7 @@ test("a key is typed in the overlay's base, and an invalid one is explained", as
   await caption(page).filter({ hasText: "delivered at node 3131" }).waitFor();
 });
 
-test("hops are animated unless motion is reduced", async (t) => {
+test("hops are animated unless motion is reduced", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pastry?nodes=400&seed=3&do=route.9.c4", {});
   await until(async () => (await panel(page).locator(".hop").count()) >= 2, "a route of some hops");
@@ -149,7 +149,7 @@ test("crashing adjacent nodes breaks delivery with a witness, and undo restores 
   await until(async () => /All 200 nodes are up/.test(await page.locator(".overlay-told").innerText()), "all to be back");
 });
 
-test("a node is moved in the plane by a drag, and by keys", async (t) => {
+test("a node is moved in the plane by a drag, and by keys", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pastry?nodes=64&seed=7");
   await chosen(page, 1);
@@ -171,7 +171,7 @@ test("a node is moved in the plane by a drag, and by keys", async (t) => {
   await until(async () => (await link(page)) === before, "the drag to be taken back");
 });
 
-test("selecting a node leaves the route, and selecting a hop does not", async (t) => {
+test("selecting a node leaves the route, and selecting a hop does not", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pastry?nodes=400&seed=3&do=route.9.c4");
   await until(async () => /delivered at/i.test(await caption(page).innerText()), "the delivery");
@@ -187,7 +187,7 @@ test("selecting a node leaves the route, and selecting a hop does not", async (t
   assert.equal(await tab(page, "Route").getAttribute("aria-selected"), "true");
 });
 
-test("the shortcuts of runs have no effect, except undo and redo", async (t) => {
+test("the shortcuts of runs have no effect, except undo and redo", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pastry?nodes=64&seed=7&do=kill.3;kill.9");
   await page.evaluate(() => document.activeElement.blur());
@@ -199,7 +199,7 @@ test("the shortcuts of runs have no effect, except undo and redo", async (t) => 
   assert.equal(await page.locator(".toast").count(), 0, "nothing was complained of");
 });
 
-test("on a phone a chosen node has its panel in sight, and a panel that is asked for comes into sight", async (t) => {
+test("on a phone a chosen node has its panel in sight, and a panel that is asked for comes into sight", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pastry?nodes=64&seed=7", { ...still, ...phone, language: "zh-CN" });
   await page.touchscreen.tap(...(await onRing(page, 0x40000000)));
@@ -217,7 +217,7 @@ test("on a phone a chosen node has its panel in sight, and a panel that is asked
   assert.ok(control.y + control.height <= status.y, "the panel's first field is seen without scrolling");
 });
 
-test("a typed number is used exactly, and rejected if out of range", async (t) => {
+test("a typed number is used exactly, and rejected if out of range", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pastry?nodes=64&seed=7");
   await tab(page, "Actions").click();
@@ -233,13 +233,13 @@ test("a typed number is used exactly, and rejected if out of range", async (t) =
   await written(page, /do=lookups\.1234$/);
 });
 
-test("One-Hop counts no lookups before the first action", async (t) => {
+test("One-Hop counts no lookups before the first action", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/one-hop?nodes=64&seed=7&do=kill.20");
   assert.match(await lane(page).innerText(), /no lookups since the last change/i);
 });
 
-test("everything is done by keyboard: select, look up, crash, zoom", async (t) => {
+test("everything is done by keyboard: select, look up, crash, zoom", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/chord?nodes=40&seed=2");
   await chosen(page, 3);
@@ -265,7 +265,7 @@ test("One-Hop's event reaches everybody along its slices and units, and its time
   await until(async () => (await panel(page).locator(".series").count()) >= 2, "the charts");
 });
 
-test("a damaged link opens its readable part with a warning", async (t) => {
+test("a damaged link opens its readable part with a warning", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pastry?nodes=banana&seed=7&do=kill.3");
   assert.match(await page.locator(".overlay-warning").innerText(), /could not be read/);
@@ -316,7 +316,7 @@ test("what is being typed stays while an overlay works", NOT_IN_DRAFT, async (t)
   assert.equal(await nodes.inputValue(), "400");
 });
 
-test("a long job shows its progress and can be cancelled", async (t) => {
+test("a long job shows its progress and can be cancelled", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pastry?nodes=20000&seed=7");
   await tab(page, "Actions").click();

@@ -8,7 +8,7 @@ import { openMore, showView } from "./frame.mjs";
 import { openResult } from "./navigation.mjs";
 import { sharedDigest } from "./sharing.mjs";
 import { act, fragment, handle, inPlace, menu, opened, phone, rewritten, step, stepIs } from "./story.mjs";
-import { chromium, slowly, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, slowly, until } from "./support.mjs";
 
 /** Opens a run, plays it to a step and stops it there. */
 async function stoppedAt(open, least) {
@@ -322,7 +322,7 @@ test("the space bar plays on from where the timeline was pressed", async (t) => 
   await until(async () => (await step(page)) > pressed, "the run to go on");
 });
 
-test("with letters twice as large a phone shows all that is asked for, and nothing covers a process", async (t) => {
+test("with letters twice as large a phone shows all that is asked for, and nothing covers a process", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t, { letters: 32 });
   const page = await open("#v1/pbft?at=12", {
     viewport: phone,

@@ -38,7 +38,7 @@ test("the inspector tells what a step changed, and what was there before", async
   await says(field.first(), /promised\s+before:\s+(–|\d+)\s+→\s+now:\s+\d+/);
 });
 
-test("a message leads to its cause and to its effect", async (t) => {
+test("a message leads to its cause and to its effect", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 20);
   await showView(page, "Next");
@@ -57,7 +57,7 @@ test("a message leads to its cause and to its effect", async (t) => {
   await says(inspector, new RegExp(`step ${sent}[\\s\\S]*What led to it`));
 });
 
-test("an ignored message says why it was ignored", async (t) => {
+test("an ignored message says why it was ignored", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 30);
   await showView(page, "Events");
@@ -113,7 +113,7 @@ test("the list of events is filtered, searched, and walked by keyboard", async (
   assert.equal(await page.locator(".event[aria-selected=true]").getAttribute("data-step"), `${chosen}`);
 });
 
-test("a key in the list leads where it leads, also before the list has gone to the present", async (t) => {
+test("a key in the list leads where it leads, also before the list has gone to the present", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 60, "#v1/paxos?n=9");
   await showView(page, "Events");
@@ -145,7 +145,7 @@ test("a key in the list leads where it leads, also before the list has gone to t
   await page.locator(".event.pointed").waitFor();
 });
 
-test("ten thousand events are listed, and only those in view are in the document", async (t) => {
+test("ten thousand events are listed, and only those in view are in the document", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/lamport?n=5&at=10000", { reducedMotion: "reduce" });
   await until(async () => (await step(page)) === 10_000, "the ten thousandth step");
@@ -183,7 +183,7 @@ test("what may be next is chosen, dropped and held from a list", async (t) => {
   await rewritten(page, /;drop\.\d+-\d+/);
 });
 
-test("what cannot be next says why", async (t) => {
+test("what cannot be next says why", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 20);
   await showView(page, "Next");
@@ -214,7 +214,7 @@ test("the matrix counts what was sent to whom, and agrees with the events", asyn
     || (await step(page)) === 0, "the first step's matrix");
 });
 
-test("the run is taken to a decision, and to a value that changes", async (t) => {
+test("the run is taken to a decision, and to a value that changes", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 1);
   await page.keyboard.press("u");
@@ -236,7 +236,7 @@ test("the run is taken to a decision, and to a value that changes", async (t) =>
   await says(page.locator(".toast p"), /ended before this happened/);
 });
 
-test("two branches are drawn as a tree, and a click switches between them", async (t) => {
+test("two branches are drawn as a tree, and a click switches between them", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 20);
   await page.keyboard.press("Home");
@@ -252,7 +252,7 @@ test("two branches are drawn as a tree, and a click switches between them", asyn
   await page.locator('[data-process="0"].status-up').waitFor();
 });
 
-test("a note is written, read at its step, changed, and removed", async (t) => {
+test("a note is written, read at its step, changed, and removed", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 10);
   await page.keyboard.press("n");
@@ -271,7 +271,7 @@ test("a note is written, read at its step, changed, and removed", async (t) => {
   await page.locator(".notices .note").waitFor();
 });
 
-test("divisions are moved by pointer and by keyboard, put back, and kept", async (t) => {
+test("divisions are moved by pointer and by keyboard, put back, and kept", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 1);
   const line = page.locator(".divider");
@@ -321,7 +321,7 @@ test("a view can be alone, and comes back", async (t) => {
   }
 });
 
-test("verdicts are told in Chinese too, while a run plays fast", async (t) => {
+test("verdicts are told in Chinese too, while a run plays fast", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos", { language: "zh-CN" });
   await page.locator(".speed select").selectOption({ label: "最快" });
@@ -329,7 +329,7 @@ test("verdicts are told in Chinese too, while a run plays fast", async (t) => {
   await says(page.locator(".narration"), /可终止性：成立/);
 });
 
-test("what is read is not drawn anew with every frame while a run plays", async (t) => {
+test("what is read is not drawn anew with every frame while a run plays", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/lamport?n=5&seed=3");
   await page.locator(".speed select").selectOption({ label: "Very fast" });
@@ -355,7 +355,7 @@ test("what is read is not drawn anew with every frame while a run plays", async 
   assert.ok(gaps[Math.floor(gaps.length / 2)] > 60, `${gaps.map(Math.round)}`);
 });
 
-test("single keys can be switched off", async (t) => {
+test("single keys can be switched off", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 1);
   await page.keyboard.press("?");
@@ -480,7 +480,7 @@ test("shares are typed in percent, a bug leads to what provokes it, and an algor
   await says(page.locator(".side .headline"), /^A forgotten vote$/);
 });
 
-test("what is being typed stays while the run plays on", async (t) => {
+test("what is being typed stays while the run plays on", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?n=5");
   const kept = async (field, typed) => {
@@ -507,7 +507,7 @@ test("what is being typed stays while the run plays on", async (t) => {
   assert.equal(await processes.inputValue(), "4");
 });
 
-test("what is refused while a sheet is open is said over that sheet", async (t) => {
+test("what is refused while a sheet is open is said over that sheet", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/pastry?nodes=50&build=joins", { reducedMotion: "reduce" });
   await page.locator(".overlay-places").waitFor();
@@ -538,7 +538,7 @@ test("what is refused while a sheet is open is said over that sheet", async (t) 
   assert.equal(await build.inputValue(), "ideal");
 });
 
-test("a phone that is turned has the stage beside what is read, and controls in one line", async (t) => {
+test("a phone that is turned has the stage beside what is read, and controls in one line", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 20, PAXOS, { viewport: phone, touch: true });
   await page.setViewportSize({ width: 844, height: 390 });
@@ -559,7 +559,7 @@ test("a phone that is turned has the stage beside what is read, and controls in 
   assert.ok(sheet.x >= chosen.x + chosen.width, "what is chosen is still seen");
 });
 
-test("with letters twice as large no line lies on another, and everything can be pressed", async (t) => {
+test("with letters twice as large no line lies on another, and everything can be pressed", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const large = (page) => page.addInitScript(() => {
     const sheet = new CSSStyleSheet();

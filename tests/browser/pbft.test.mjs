@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { explain, showView } from "./frame.mjs";
 import { fragment, handle, inPlace, menu, opened, phone, process, rewritten, stepIs } from "./story.mjs";
-import { chromium, slowly, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, slowly, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce" };
 const lane = (page, name) => page.locator(".lane", { hasText: name }).first();
@@ -82,7 +82,7 @@ test("the row of actions makes a replica Byzantine and explains each behaviour",
   await rewritten(page, /turn\.2\.silent/);
 });
 
-test("what others signed is shown as what it is: to be copied or withheld, never changed", async (t) => {
+test("what others signed is shown as what it is: to be copied or withheld, never changed", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pbft?do=cut.4-0;turn.1.hand&at=7", still);
   await stepIs(page, 7);
@@ -95,7 +95,7 @@ test("what others signed is shown as what it is: to be copied or withheld, never
   await accessible(page);
 });
 
-test("one traitor more than is tolerated: the page says so before it is made, and before anything breaks", async (t) => {
+test("one traitor more than is tolerated: the page says so before it is made, and before anything breaks", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pbft?n=6&clients=2", still);
   await explain(page, "assumptions");
@@ -121,7 +121,7 @@ test("one traitor more than is tolerated: the page says so before it is made, an
   assert.match(await lane(page, "agreement").innerText(), /holds/);
 });
 
-test("the focus stays on a way to misbehave while it is learnt late which of them suit", async (t) => {
+test("the focus stays on a way to misbehave while it is learnt late which of them suit", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pbft?n=6&clients=2", { ...still, before: slowly });
   await page.evaluate(() => (globalThis.late = 1500));
@@ -137,7 +137,7 @@ test("the focus stays on a way to misbehave while it is learnt late which of the
   await rewritten(page, /turn\.0\.collude/);
 });
 
-test("a finger sends an old message again", async (t) => {
+test("a finger sends an old message again", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const hash = "#v1/pbft?requests=2&do=turn.2.hand&at=12";
   const page = await onPhone(open, hash);
@@ -177,7 +177,7 @@ test("the log fills vote by vote, and tells how a view came about", async (t) =>
   await page.locator(".matrix .price", { hasText: "2n² − n + 1 = 29" }).waitFor();
 });
 
-test("on a phone, in Chinese and in the dark the log is shown below the diagram", async (t) => {
+test("on a phone, in Chinese and in the dark the log is shown below the diagram", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/pbft?do=13:crash.0&at=12", {
     ...still, viewport: phone, touch: true, language: "zh-CN", theme: "dark",
@@ -189,7 +189,7 @@ test("on a phone, in Chinese and in the dark the log is shown below the diagram"
   await accessible(page);
 });
 
-test("on a phone what is opened in the menu is in sight, and only who can do something is asked for it", async (t) => {
+test("on a phone what is opened in the menu is in sight, and only who can do something is asked for it", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await onPhone(open, "#v1/pbft?at=3");
   await stepIs(page, 3);
@@ -207,7 +207,7 @@ test("on a phone what is opened in the menu is in sight, and only who can do som
   await menu(page).locator(".offers").getByRole("button").first().waitFor();
 });
 
-test("what committed before the view changed is not told as if too few votes had sufficed", async (t) => {
+test("what committed before the view changed is not told as if too few votes had sufficed", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pbft?requests=3&do=13:crash.0;58:recover.0&at=65", still);
   await stepIs(page, 65);

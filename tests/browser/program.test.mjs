@@ -92,7 +92,7 @@ test("the search judges a program from its start, and gives no tick from a later
   assert.equal(await ticks.count(), 0);
 });
 
-test("a key step of a violation scrolls the editor to its line", async (t) => {
+test("a key step of a violation scrolls the editor to its line", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const link = command("program", join(import.meta.dirname, "../programs/viewstamped-longest_log.py")).trim();
   const page = await open(`${link}&do=fire.1-1;next.1-3;next.1-2;next.1-4;next.2-1;next.1-6;next.1-7;next.2-2;next.1-8;fire.2-1;next.2-3;next.2-5;next.0-1;next.2-6;next.2-7;next.2-9;next.0-2;next.2-10&at=18`);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { inPlace, outcomeReached, phone, playedOn } from "./story.mjs";
-import { chromium } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium } from "./support.mjs";
 
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
 const node = (page, name) => page.locator(".process").filter({ has: page.locator(".process-name", { hasText: new RegExp(`^${name}$`) }) });
@@ -62,7 +62,7 @@ async function lookUp(page, from, key) {
   await playedOn(page, () => field.press("Enter"));
 }
 
-test("a wrong answer to a lookup is not green", async (t) => {
+test("a wrong answer to a lookup is not green", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/chord?ids=0,4,7,12,32,50&joins=45&do=ask.6.join;10:ask.1.lookup.20&at=10", { panels: "" });
   await page.locator(".lookup-path", { hasText: "Lookup of 20: N4; in progress" }).waitFor();
@@ -74,14 +74,14 @@ test("a wrong answer to a lookup is not green", async (t) => {
   assert.deepEqual(colours, Array(3).fill(await style(".id-stripe", "stroke")), "they have the colour of conflicts");
 });
 
-test("a dropped lookup breaks an assumption, and the summary calls it that", async (t) => {
+test("a dropped lookup breaks an assumption, and the summary calls it that", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/chord?ids=8,24,40&do=ask.0.lookup.20;drop.0-1&at=30", { panels: "" });
   assert.match(await page.locator(".premises").innerText(), /^Assumption broken at step 3/);
   assert.match(await page.locator(".verdict-counts").textContent(), /1 broken/);
 });
 
-test("on a phone, the ring, a node's table and the verdicts are on one screen", async (t) => {
+test("on a phone, the ring, a node's table and the verdicts are on one screen", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/chord?ids=0,4,7,12,32,50", { viewport: phone, touch: true, reducedMotion: "reduce", panels: "" });
   await select(page, "N7");
@@ -93,7 +93,7 @@ test("on a phone, the ring, a node's table and the verdicts are on one screen", 
   assert.ok(status.y + status.height <= phone.height);
 });
 
-test("a free identifier is chosen with the keyboard or the pointer, and a node joins there", async (t) => {
+test("a free identifier is chosen with the keyboard or the pointer, and a node joins there", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/chord?ids=8,24,40", { panels: "" });
   await playFast(page);

@@ -60,7 +60,7 @@ test("a process shows its role, its vote, its quorum and its decision", async (t
   await until(async () => (await page.locator(".decision").count()) === 3, "all to decide");
 });
 
-test("messages on one way lie beside each other, and many are one with their number", async (t) => {
+test("messages on one way lie beside each other, and many are one with their number", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await at(open, "#v1/paxos?n=3&proposers=1", 2);
   const token = tokens(page).first();
@@ -144,7 +144,7 @@ test("the words of messages, of links and of parts cover each other nowhere, als
   }
 });
 
-test("a link that loses or is slow shows it, with a word, one way", async (t) => {
+test("a link that loses or is slow shows it, with a word, one way", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await at(open, "#v1/paxos?n=3", 1);
   await page.locator('[data-link="0-1"] [role=button]').focus();

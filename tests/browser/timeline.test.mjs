@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { chromium } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium } from "./support.mjs";
 
 const LEADER_CRASH = "#v1/raft?name=leader-crashes&do=24:crash.3;71:recover.3";
 const LOST_DISK =
@@ -48,7 +48,7 @@ test("an action discards the later faults and captions of a built-in scenario, b
   }
 });
 
-test("a fault that is also a stop has one label", async (t) => {
+test("a fault that is also a stop has one label", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("?tab=play#v1/paxos?do=14:crash.0&at=27");
   await page.locator(".rail-marks .stop .label:not(.crowded)", { hasText: "p0 crashes" }).waitFor();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { point } from "./diagram.mjs";
 import { fragment, handle, menu, opened, phone, rewritten, runView } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 import { shown, weblog } from "./weblog.mjs";
 
 const PHONE = { viewport: phone, touch: true, reducedMotion: "reduce" };
@@ -93,7 +93,7 @@ test("a second finger puts a dragged operation back", async (t) => {
   await until(async () => (await bar.textContent()) === before, "the operation as it was");
 });
 
-test("a second finger cancels the drag of a large overlay's node", async (t) => {
+test("a second finger cancels the drag of a large overlay's node", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/pastry?nodes=16&seed=7&do=move.1.500000.500000", { touch: true, reducedMotion: "reduce" });
   const plane = page.locator("canvas.over:not(.ring)");
