@@ -34,7 +34,7 @@ for (const [nth, screen] of sample([...SCREENS.entries()], 5)) {
 }
 
 // A laptop at 200%, a monitor at 400%, and a phone on its side.
-for (const [width, height] of [[720, 450], [320, 256], [844, 340]]) {
+for (const [width, height] of sample([[720, 450], [320, 256], [844, 340]], 3)) {
   test(`at ${width} × ${height}, no control is covered and no sentence is squeezed`, async (t) => {
     const { open } = await chromium(t);
     const page = await opened(open, "#v1/raft?name=opening&at=14", { simple: true, reducedMotion: "reduce", viewport: { width, height } });

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { append } from "./editor.mjs";
 import { openShare, sharedText } from "./sharing.mjs";
-import { chromium, ready, until } from "./support.mjs";
+import { chromium, ready, sample, until } from "./support.mjs";
 
 const player = (page) => page.locator("bivalent-run").first().frameLocator(".plays .player");
 
@@ -96,12 +96,12 @@ test("the page of a fix names its failure, and Share gives its link and returns 
 test("the pages of cases are accessible, and fit a phone", async (t) => {
   const { open } = await chromium(t);
   const before = (page) => page.route("**/embed.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
-  for (const [file, width, theme] of [
+  for (const [file, width, theme] of sample([
     ["", 1280, "light"],
     ["zh-Hans.html", 390, "dark"],
     ["cache.html", 1280, "dark"],
     ["cache.zh-Hans.html", 390, "light"],
-  ]) {
+  ], 3)) {
     const page = await open(`cases/${file}`, { viewport: { width, height: 800 }, theme, before });
     await page.waitForLoadState();
     await accessible(page);

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { TWO_VALUES } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, inBrowser, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, inBrowser, sample, until } from "./support.mjs";
 import { frames, inFirefox, load, scrollTo, shown, weblog } from "./weblog.mjs";
 
 /** An article with five runs that have no light player. */
@@ -62,7 +62,7 @@ function frame(page, nth) {
   return { inside, outside, fits: async () => Math.abs((await content()) - (await outside())) <= 1 };
 }
 
-for (const [width, height, touch] of [[1440, 900, false], [390, 844, true]]) {
+for (const [width, height, touch] of sample([[1440, 900, false], [390, 844, true]], 2)) {
   test(`an embed is as high as what is in it at ${width} px`, async (t) => {
     const { open } = await article(t);
     const page = await open("", { viewport: { width, height }, touch });

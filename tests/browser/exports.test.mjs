@@ -11,7 +11,7 @@ import { accessible } from "./axe.mjs";
 import { command } from "./command.mjs";
 import { useTool } from "./frame.mjs";
 import { download, openShare, sharedText } from "./sharing.mjs";
-import { NOT_IN_DRAFT, chromium, firefox, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, sample, until } from "./support.mjs";
 
 const folder = mkdtempSync(join(tmpdir(), "bivalent-exports-"));
 
@@ -212,10 +212,10 @@ test("a file comes back as the same run by the picker, by dropping and by pastin
 test("a file that is none is told in words, in both languages, and the run stays", async (t) => {
   const { open } = await chromium(t);
   const bad = join(folder, "bad.json");
-  for (const [language, cases] of [
+  for (const [language, cases] of sample([
     ["en", [["{", /truncated or changed/], ["{}", /not a Bivalent run/], ['{"format":"bivalent-run","version":7}', /version 7/]]],
     ["zh-Hans", [["{", /截断或改动/], ["{}", /不是 Bivalent 的运行文件/], ['{"format":"bivalent-run","version":7}', /版本是 7/]]],
-  ]) {
+  ], 2)) {
     const page = await open(`?lang=${language}&tab=play${RUN}`);
     await page.locator('[data-process="0"]').waitFor();
     await useTool(page, language === "en" ? "Open a file" : "打开文件");

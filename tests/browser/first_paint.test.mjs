@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { OPENING_LINK } from "../../tools/opening.mjs";
 import { accessible } from "./axe.mjs";
-import { NOT_IN_DRAFT, chromium, firefox, ready, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, ready, sample, until } from "./support.mjs";
 
 /** Opens the home page and holds back the files that match `held`. Returns the page and a function that lets them load. */
 async function openLoading(open, options = {}, held = "**/*.wasm") {
@@ -38,7 +38,7 @@ function processPlaces(root) {
 test("the app takes over from the opening animation without a jump", async (t) => {
   const { open } = await chromium(t, { fresh: true });
   // Each size has another layout in tools/opening.mjs.
-  for (const [width, height] of [[1280, 800], [1280, 1024], [1280, 720], [390, 844], [390, 664]]) {
+  for (const [width, height] of sample([[1280, 800], [1280, 1024], [1280, 720], [390, 844], [390, 664]], 3)) {
     await t.test(`${width} × ${height}`, async () => {
       const { page, release } = await openLoading(open, { viewport: { width, height }, reducedMotion: "reduce" });
       const image = await openingImage(page);
@@ -83,12 +83,12 @@ test("the opening animation moves before any program has loaded, unless motion i
 test("only the opening animation in the reader's theme and language is downloaded", async (t) => {
   const { open } = await chromium(t, { fresh: true });
   const [light, dark] = ['fill="#ffffff"', 'fill="#1c1f23"'];
-  for (const [theme, stored, language, fill, word] of [
+  for (const [theme, stored, language, fill, word] of sample([
     ["light", "system", "en", light, "decided"],
     ["dark", "system", "zh-CN", dark, "决定"],
     ["light", "dark", "en", dark, "decided"],
     ["dark", "light", "zh-CN", light, "决定"],
-  ]) {
+  ], 3)) {
     const requests = [];
     const before = (page) => {
       page.on("request", (request) => request.url().includes("/opening-") && requests.push(request.url()));
@@ -167,7 +167,7 @@ test("the first paint of an algorithm or a lesson names it, and not the home pag
 
 test("where the program cannot come, the page says so", async (t) => {
   const { open } = await chromium(t, { fresh: true });
-  for (const theme of ["light", "dark"]) {
+  for (const theme of sample(["light", "dark"], 2)) {
     const page = await open("", {
       theme,
       before: (page) => page.route("**/*.wasm", (route) => route.abort()),

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { beat, beats, goToPart, idle, openTab, part, playPart, step, stepIs, switchScreen } from "./lesson.mjs";
 import { chooseTab, headerTab, openList } from "./navigation.mjs";
-import { NOT_IN_DRAFT, chromium, firefox, patience, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, patience, sample, until } from "./support.mjs";
 
 const completed = (page) => page.locator(".lesson-turn option", { hasText: "✓" });
 const lastStep = (lesson, name) => Number(/^until: (\d+)/m.exec(part(lesson, name).source)[1]);
@@ -125,11 +125,11 @@ const places = (page) =>
     });
   });
 
-for (const [viewport, touch, lesson, language] of [
+for (const [viewport, touch, lesson, language] of sample([
   [{ width: 1440, height: 900 }, false, "snapshot", "en"],
   [{ width: 1440, height: 900 }, false, "time", "zh-Hans"],
   [{ width: 390, height: 844 }, true, "faults", "zh-Hans"],
-]) {
+], 3)) {
   test(`a lesson from beat to beat: nothing that is pressed moves, and each opens as a free run (${lesson}, ${viewport.width} px)`, async (t) => {
     const { open } = await chromium(t);
     const options = { viewport, touch, reducedMotion: "reduce" };

@@ -8,7 +8,7 @@ import { openMore, showView } from "./frame.mjs";
 import { openResult } from "./navigation.mjs";
 import { sharedDigest } from "./sharing.mjs";
 import { act, fragment, handle, inPlace, menu, opened, phone, rewritten, step, stepIs } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, slowly, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, sample, slowly, until } from "./support.mjs";
 
 /** Opens a run, plays it to a step and stops it there. */
 async function stoppedAt(open, least) {
@@ -29,7 +29,7 @@ async function digest(page) {
 
 const title = (page) => page.locator("h1").innerText();
 
-for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, true]]) {
+for (const [viewport, touch] of sample([[phone, true], [{ width: 1440, height: 900 }, false]], 2)) {
   test(`a stranger breaks agreement with two clicks, and is told how (${viewport.width} px)`, async (t) => {
     const { open } = await chromium(t);
     const page = await opened(open, "", { panels: "", viewport, touch });

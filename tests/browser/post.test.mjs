@@ -9,15 +9,15 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { accessible } from "./axe.mjs";
-import { NOT_IN_DRAFT, chromium, dist, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, dist, sample, until } from "./support.mjs";
 import { weblog } from "./weblog.mjs";
 
 const player = (figure) => figure.frameLocator(".plays .player");
 
-for (const [file, width, theme] of [
+for (const [file, width, theme] of sample([
   ["", 1280, "light"],
   ["zh-Hans.html", 390, "dark"],
-]) {
+], 2)) {
   test(`on another site, every figure of the post shows its player without the engine (${width} px)`, async (t) => {
     const { open, asked } = await weblog(t);
     const page = await open(file, { viewport: { width, height: 800 }, theme });
@@ -36,10 +36,10 @@ for (const [file, width, theme] of [
   });
 }
 
-for (const [file, label, violated] of [
+for (const [file, label, violated] of sample([
   ["", "Drop Alice’s message to Carol", "Agreement: violated"],
   ["zh-Hans.html", "丢掉小艾发给小楚的消息", "一致性：不成立"],
-]) {
+], 2)) {
   test(`the first screen of a phone has a playing figure that one tap breaks (post/${file})`, async (t) => {
     const { open } = await chromium(t);
     const viewport = { width: 390, height: 664 };

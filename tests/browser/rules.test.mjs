@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { opened } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { chromium, sample, until } from "./support.mjs";
 
 const STILL = { simple: true, reducedMotion: "reduce" };
 
@@ -20,7 +20,7 @@ const SIZES = [
   [{ width: 390, height: 664 }, "#v1/paxos?name=opening&proposers=1", "ignore-votes", 2],
 ];
 
-for (const [viewport, link, name, number] of SIZES) {
+for (const [viewport, link, name, number] of sample(SIZES, 3)) {
   test(`at ${viewport.width} pixels, a clause is switched off, fails, and makes the difference`, async (t) => {
     const { open } = await chromium(t);
     const page = await opened(open, link, { ...STILL, viewport });
@@ -111,7 +111,7 @@ test("a challenge strikes its bug out without switches, and its win replays with
   await page.locator(".rule-remark", { hasText: "Without it:" }).waitFor();
 });
 
-for (const [device, viewport] of [["a desk", SIZES[0][0]], ["a phone", SIZES[2][0]]]) {
+for (const [device, viewport] of sample([["a phone", SIZES[2][0]], ["a desk", SIZES[0][0]]], 2)) {
   test(`at ${device}, three clicks from the home page switch a clause off, and a challenge leads to the switches`, async (t) => {
     const { open } = await chromium(t);
     const page = await opened(open, "", { ...STILL, viewport });

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { chooseTab } from "./navigation.mjs";
 import { handle, opened, runView } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { chromium, sample, until } from "./support.mjs";
 
 const STILL = { simple: true, reducedMotion: "reduce" };
 const LAPTOP = { width: 1280, height: 720 };
@@ -137,10 +137,10 @@ test("a link opens at its step, in the workbench if only that can show it", asyn
   }
 });
 
-for (const [size, options] of [
-  ["a laptop", { viewport: LAPTOP }],
+for (const [size, options] of sample([
   ["a short phone", { viewport: SHORT_PHONE, touch: true, language: "zh-CN", theme: "dark" }],
-]) {
+  ["a laptop", { viewport: LAPTOP }],
+], 2)) {
   test(`on ${size}, first screens are small, and show the outcome without scrolling`, async (t) => {
     const { open } = await chromium(t);
     for (const name of ["raft", "pbft", "commit", "lamport", "pastry"]) {

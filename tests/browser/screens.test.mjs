@@ -6,7 +6,7 @@ import { accessible } from "./axe.mjs";
 import { useTool } from "./frame.mjs";
 import { chooseTab, headerTab } from "./navigation.mjs";
 import { handle, opened, runView } from "./story.mjs";
-import { chromium, isDraft } from "./support.mjs";
+import { chromium, isDraft, sample } from "./support.mjs";
 import { openTile, tileNames } from "./tiles.mjs";
 
 const story = (title) => `#v1/commit?n=3&bug=impatient&do=5:drop.0-4&at=8&fig-title=${title}`;
@@ -122,7 +122,7 @@ test("an algorithm has the same tabs on every screen, and nothing remembers the 
   await page.locator("main:not(.story) .status-crashed").first().waitFor();
 });
 
-for (const [device, width, current] of [["a tablet", 820, ".top-tabs [aria-current]"], ["a phone", 390, ".top-more"]]) {
+for (const [device, width, current] of sample([["a phone", 390, ".top-more"], ["a tablet", 820, ".top-tabs [aria-current]"]], 2)) {
   test(`on ${device}, the header names the tab, and a visit to another loses neither the challenge nor the run`, async (t) => {
     const { open } = await chromium(t);
     const page = await opened(open, "?exercise=paxos-two-values", { simple: true, reducedMotion: "reduce", viewport: { width, height: 1000 } });

@@ -71,7 +71,7 @@ const areInSight = (page, count) =>
     return bodies.length === count && bodies.every(isSeen);
   }, count);
 
-for (const viewport of SIZES.slice(0, 2)) {
+for (const viewport of sample(SIZES.slice(0, 2), 2)) {
   const options = { viewport, touch: true, reducedMotion: "reduce" };
 
   test(`a prepared run with more processes starts clean, and can be read (${viewport.width} px)`, async (t) => {

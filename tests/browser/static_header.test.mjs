@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { chromium, ready } from "./support.mjs";
+import { chromium, ready, sample } from "./support.mjs";
 
 /** Returns the text, icon, position and style of each visible control of the header, with its menu closed and open. */
 async function controls(page) {
@@ -27,10 +27,10 @@ async function controls(page) {
   return [closed, await header.evaluate(describe)];
 }
 
-for (const [width, theme, home, paths] of [
+for (const [width, theme, home, paths] of sample([
   [1440, "light", "", ["cases/", "post/", "manual/links.html"]],
   [390, "dark", "?lang=zh-Hans", ["cases/zh-Hans.html", "post/zh-Hans.html", "manual/zh-Hans/index.html"]],
-]) {
+], 2)) {
   test(`the cases, the post and the manual have the header of the home page (${width} px)`, async (t) => {
     const { open, url } = await chromium(t);
     const page = await open(home, { viewport: { width, height: 800 }, theme, reducedMotion: "reduce" });
