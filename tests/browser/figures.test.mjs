@@ -29,9 +29,13 @@ async function record(t, links) {
   return files;
 }
 
+/** The recorded figures by link. Several tests share one, and each recording loads the app. */
+const recordings = new Map();
+
 /** Writes an article with `count` copies of a figure under the policy of embed/README.md. */
 async function article(t, link, { count = 1, attributes = "", gap = "", strict = true, ...options } = {}) {
-  const [{ poster, player, size }] = await record(t, [link]);
+  if (!recordings.has(link)) recordings.set(link, await record(t, [link]));
+  const [{ poster, player, size }] = recordings.get(link);
   const site = await weblog(t, options);
   for (const { name, content } of [poster, player]) writeFileSync(join(site.folder, name), content.text);
   const { origin } = new URL(site.home.url);

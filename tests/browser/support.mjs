@@ -66,11 +66,12 @@ if (isTest) after(stop);
 /** Asks `condition` again and again until it gives something true, and gives that back. */
 export async function until(condition, what = "the condition") {
   const deadline = Date.now() + patience;
-  for (;;) {
+  // Each question takes processor time from the page, so a long wait asks less often.
+  for (let interval = 20; ; interval = Math.min(interval * 1.1, 100)) {
     const value = await condition();
     if (value) return value;
     assert.ok(Date.now() < deadline, `${what} did not come true within ${patience} ms`);
-    await pause(20);
+    await pause(interval);
   }
 }
 
