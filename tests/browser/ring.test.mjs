@@ -93,7 +93,7 @@ test("on a phone, the ring, a node's table and the verdicts are on one screen", 
   assert.ok(status.y + status.height <= phone.height);
 });
 
-test("a free identifier is chosen with the keyboard or the pointer, and a node joins there", NOT_IN_DRAFT, async (t) => {
+test("a free identifier is chosen with the keyboard or the pointer, and a node joins there", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/chord?ids=8,24,40", { panels: "" });
   await playFast(page);
