@@ -1,10 +1,13 @@
-//! Numbers the commands that buttons, forms and test requests add to a replicated log.
+//! Numbers the commands that buttons, forms and test requests add to a replicated log, and tells
+//! them from the others.
 
-use bivalent_engine::run::{ProtocolText, RunState, Scenario};
+use crate::OpenRun;
+use bivalent_engine::run::{Intervention, ProtocolText, Purpose, RunState, Scenario};
 use bivalent_engine::sim::Action;
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::service::SUBMIT_COMMAND_INPUT;
 use bivalent_wire::words::Language;
+use bivalent_wire::{ReplicatedLogView, say};
 use std::collections::BTreeSet;
 
 /// The first number in a run whose leaders also generate commands. Theirs count up from 1 with the
@@ -17,13 +20,18 @@ pub(crate) fn submitted_command(action: &Action) -> Option<u32> {
     request.strip_prefix(SUBMIT_COMMAND_INPUT.name)?.strip_prefix('.')?.parse().ok()
 }
 
+fn submitted_commands(interventions: &[Intervention]) -> BTreeSet<u32> {
+    interventions.iter().filter_map(|done| submitted_command(&done.action)).collect()
+}
+
+fn generates_commands(scenario: &Scenario) -> bool {
+    scenario.settings.number("commands") != Some(0)
+}
+
 /// Returns a number that no other command of the run has.
 pub(crate) fn unused_command(scenario: &Scenario, state: &RunState<AnyProtocol>) -> u32 {
-    let actions = scenario.interventions.iter().map(|done| &done.action);
-    let mut used: BTreeSet<u32> = actions.filter_map(submitted_command).collect();
-
-    let generates_commands = scenario.settings.number("commands") != Some(0);
-    let lowest = if generates_commands { FIRST_BESIDE_GENERATED } else { 1 };
+    let mut used = submitted_commands(&scenario.interventions);
+    let lowest = if generates_commands(scenario) { FIRST_BESIDE_GENERATED } else { 1 };
     let next = used.last().map_or(0, |last| last + 1).max(lowest);
 
     // A run can begin with entries in its logs.
@@ -34,4 +42,36 @@ pub(crate) fn unused_command(scenario: &Scenario, state: &RunState<AnyProtocol>)
     let highest = SUBMIT_COMMAND_INPUT.high;
     let mut candidates = (next..=highest).chain((1..next).rev());
     candidates.find(|number| !used.contains(number)).unwrap_or(highest)
+}
+
+impl OpenRun {
+    /// Labels the commands that no user has sent: those of the leaders themselves, and test requests.
+    pub(crate) fn with_sources_of_commands(
+        &self,
+        mut log: ReplicatedLogView,
+        language: Language,
+    ) -> ReplicatedLogView {
+        if self.goal().purpose != Purpose::Log {
+            return log;
+        }
+
+        let submitted = submitted_commands(&self.scenario().interventions);
+        let tests = self.performed().map(|it| submitted_commands(&it.added_requests));
+        let opening = self.script.opening_requests().iter().filter_map(submitted_command);
+        let tests = &tests.unwrap_or_default() - &opening.collect();
+        let generates_commands = generates_commands(self.scenario());
+
+        for entry in log.rows.iter_mut().flat_map(|row| &mut row.cells) {
+            // A client's operation has a label of its own.
+            let is_number = |command: &u32| entry.what == Some(command.to_string());
+            let Some(command) = entry.mark.filter(is_number) else { continue };
+
+            if tests.contains(&command) {
+                entry.what = Some(say!(language, "test {command}", "测试 {command}"));
+            } else if generates_commands && !submitted.contains(&command) {
+                entry.what = Some(say!(language, "auto {command}", "自动 {command}"));
+            }
+        }
+        log
+    }
 }

@@ -58,6 +58,8 @@ pub struct OpenRun {
     pub(crate) comparison: Option<Comparison>,
     /// The latest failure that was replayed with the rules restored.
     pub(crate) blame: Option<Blame>,
+    /// The lag at the edge of the stage, after the branch for which it was computed.
+    pub(crate) known_edge_lag: Option<(u32, u32)>,
 }
 
 impl OpenRun {
@@ -86,6 +88,7 @@ impl OpenRun {
             parts,
             comparison,
             blame: None,
+            known_edge_lag: None,
         }
         .with_whole_trace())
     }
@@ -111,6 +114,7 @@ impl OpenRun {
             parts: Vec::new(),
             comparison: None,
             blame: None,
+            known_edge_lag: None,
         })
     }
 

@@ -104,7 +104,9 @@ pub use view::run::{
     InjectedBug, LinkQualityView, NetworkLinkView, NextStep, OffRule, RunDifference, RunView,
     title_with_bugs,
 };
-pub use view::screen::{ActionButton, ActionKind, Move, ScreenView, UserAction};
+pub use view::screen::{
+    ActionButton, ActionKind, Announcement, Move, ScreenView, UserAction, run_label,
+};
 pub use view::script::{
     DataFlow, FaultKind, KeyLine, ReadVariable, ScriptView, ScriptedFault, Stop, StopKind,
     ViolationView,

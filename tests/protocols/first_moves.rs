@@ -132,7 +132,7 @@ fn nothing_false_is_said_about_first_moves() {
         let sentence = session.outcome(English).expect("an outcome").text(English);
         println!("{number}/{}\t{}\t{sentence}", all.len(), link.write());
 
-        // Different moves can rewind to the same run.
+        // Different moves can start the same new run.
         if checked.insert(link.write())
             && let Err(flaw) = catch_panic(|| check(&link)).flatten()
         {

@@ -135,7 +135,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     (
         "initially-dead?n=3&crashes=stop.lost.lost.lost&do=8:crash.2",
         Stalled,
-        "s. p1 can never decide",
+        "W is decided. p1 can never decide",
     ),
     ("initially-dead?do=crash.1", Blocked, "without hearing from p1"),
     ("primary-backup?operations=0&do=crash.0", Blocked, "no backup takes over"),

@@ -16,16 +16,16 @@ pub fn opening(protocol: &str) -> Box<Session> {
     open(&plain.view(English).screen.opening).expect(protocol)
 }
 
-fn gesture(text: &str) -> Move {
+pub fn gesture(text: &str) -> Move {
     Move::Gesture(text.to_owned())
 }
 
-fn button(name: &str) -> Move {
+pub fn button(name: &str) -> Move {
     Move::Button(name.to_owned())
 }
 
 /// Acts as the simple screen does, and plays on to the outcome.
-fn play(session: &mut Session, action: &Move) -> Outcome {
+pub fn play(session: &mut Session, action: &Move) -> Outcome {
     let place = format!("{action:?} in {}", session.link().write());
     session.perform(action, true, English).expect(&place);
     let outcome = session.view(English).outcome.expect(&place);
@@ -35,7 +35,7 @@ fn play(session: &mut Session, action: &Move) -> Outcome {
     outcome
 }
 
-fn interventions(session: &Session) -> Vec<String> {
+pub fn interventions(session: &Session) -> Vec<String> {
     session.link().scenario.interventions.iter().map(ToString::to_string).collect()
 }
 
@@ -136,7 +136,7 @@ fn scripts_can_perform_the_actions_that_no_screen_lists() {
 }
 
 #[test]
-fn third_late_crash_blocks_paxos_and_the_remedy_does_not_rewind() {
+fn third_late_crash_blocks_paxos_and_the_remedy_applies_in_place() {
     let mut session = opening("paxos");
     session.seek(24);
     for crash in ["crash.3", "crash.4"] {
@@ -145,38 +145,21 @@ fn third_late_crash_blocks_paxos_and_the_remedy_does_not_rewind() {
     assert_eq!(interventions(&session), ["3:crash.3", "4:crash.4"]);
     let blocked = play(&mut session, &button("crash"));
     assert_eq!(blocked.kind, OutcomeKind::Blocked);
-    let acted = session.view(English).screen.acted;
-    let marks: Vec<_> = acted.iter().map(|it| (it.target.as_str(), it.is_replayed)).collect();
-    assert_eq!(marks, [("p3", false), ("p4", false), ("p2", true)]);
-    assert_eq!(play(&mut session, &Move::Remedy).kind, OutcomeKind::Survived);
-    assert_eq!(session.view(English).screen.acted[3].step, blocked.step + 1);
-}
 
-#[test]
-fn gesture_on_the_way_to_an_outcome_never_rewinds() {
-    let after_first_crash = || {
-        let mut session = opening("paxos");
-        session.seek(4);
-        session.perform(&gesture("crash.4"), true, English).expect("p4 is up");
-        session
-    };
-    let first = after_first_crash().view(English);
-    for step in first.step..first.outcome.expect("an outcome").step {
-        let mut session = after_first_crash();
-        session.seek(step);
-        session.perform(&gesture("crash.3"), true, English).expect("p3 is up");
-        assert_eq!(session.at(), step + 1);
-    }
+    assert_eq!(play(&mut session, &Move::Remedy).kind, OutcomeKind::Survived);
+    let screen = session.view(English).screen;
+    assert_eq!((screen.acted[3].step, screen.run_number), (blocked.step + 1, 4));
+    assert!(screen.acted.iter().all(|action| !action.is_replayed));
 }
 
 #[test]
 fn paxos_without_its_only_proposer_waits_for_another_value() {
     let mut session = opening("paxos");
-    session.seek(24);
+    session.seek(7);
     let outcome = play(&mut session, &gesture("crash.0"));
     assert_eq!(interventions(&session), ["8:crash.0"]);
     assert_eq!(outcome.kind, OutcomeKind::Blocked);
-    assert_eq!(outcome.headline, "If p0 crashes earlier, no process has a value to propose.");
+    assert_eq!(outcome.headline, "No process has a value to propose.");
     let outcome = play(&mut session, &button("propose"));
     assert!(outcome.headline.starts_with("Y is chosen"), "{}", outcome.headline);
 }
@@ -203,7 +186,7 @@ fn paxos_survives_a_second_crash_after_that_of_its_proposer() {
 }
 
 /// Opens a first screen with other settings.
-fn opening_with(protocol: &str, settings: &[(String, String)]) -> Box<Session> {
+pub fn opening_with(protocol: &str, settings: &[(String, String)]) -> Box<Session> {
     let mut session = opening(protocol);
     for (parameter, value) in settings {
         session.set(parameter, value).expect(parameter);
@@ -326,7 +309,7 @@ fn pbft_survives_one_liar_but_not_two() {
 }
 
 #[test]
-fn workbench_offers_the_earlier_step_instead_of_rewinding() {
+fn workbench_offers_the_earlier_step_instead_of_a_new_run() {
     let mut session = opening("commit");
     session.seek(6);
     session.perform(&gesture("crash.0"), false, English).expect("it is possible");

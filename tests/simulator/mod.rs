@@ -4,6 +4,7 @@ pub mod actions;
 mod determinism;
 mod failure_models;
 mod memory_budget;
+mod new_runs;
 mod random_user;
 mod time_machine;
 mod view_size;

@@ -245,24 +245,32 @@ fn conflicts(log: &ReplicatedLogView, row: &LogRowView, cell: &LogEntryView) -> 
     is_firm(cell) && row.cells.iter().any(|other| is_firm(other) && other.what != cell.what)
 }
 
-/// Chooses the columns. If more than `capacity` are needed, the common committed prefix is folded.
+/// Chooses the columns. If more than `capacity` are needed, the common committed prefix is folded,
+/// except for the entry in focus.
 fn columns(log: &ReplicatedLogView, capacity: usize) -> Vec<Column<'_>> {
     let mut rows = &log.rows[..];
     // The leader's nextIndex can point one past the end.
     let spare = usize::from(log.parts && !log.is_list);
-    let is_common = |row: &&LogRowView| {
+    let is_common = |row: &LogRowView| {
         row.cells.iter().all(|cell| is_final(log, cell) && !conflicts(log, row, cell))
     };
-    let excess = (rows.len() + spare).saturating_sub(capacity);
-    let folded = rows.iter().take_while(is_common).count().min(excess + 1);
+    let is_foldable = |row: &&LogRowView| is_common(row) && Some(row.place) != log.focus;
+
     let mut columns = Vec::new();
-    if folded > 1 {
-        let row = &rows[folded - 1];
-        columns.push(Column { first: rows[0].place, last: row.place, row: Some(row) });
-        rows = &rows[folded..];
+    while rows.first().is_some_and(is_common) {
+        let excess = (columns.len() + rows.len() + spare).saturating_sub(capacity);
+        if excess == 0 {
+            break;
+        }
+        let count = rows.iter().take_while(is_foldable).count().clamp(1, excess + 1);
+        let last = &rows[count - 1];
+        columns.push(Column { first: rows[0].place, last: last.place, row: Some(last) });
+        rows = &rows[count..];
     }
     if (log.is_list || !log.parts) && columns.len() + rows.len() > capacity {
         // Without terms, a narrow cell says nothing. Show the first conflict or the current entry.
+        let folded = columns.first().filter(|it| it.first < it.last).map_or(0, |it| it.last);
+        rows = &log.rows[log.rows.partition_point(|row| row.place <= folded)..];
         let has_conflict =
             |row: &LogRowView| row.cells.iter().any(|cell| conflicts(log, row, cell));
         let focus = || rows.iter().position(|row| Some(row.place) == log.focus);
@@ -315,5 +323,13 @@ mod tests {
         let mut diverged = log(9, 9);
         diverged.rows[1].cells[1].note = Some("differs".to_owned());
         assert_eq!(ranges(&diverged).len(), 10);
+    }
+
+    #[test]
+    fn entry_in_focus_is_never_folded() {
+        for focus in 1..=9 {
+            let ranges = ranges(&ReplicatedLogView { focus: Some(focus), ..log(9, 9) });
+            assert!(ranges.contains(&(focus, focus)) && ranges.len() == 5, "{ranges:?}");
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! Localized labels for the network drawing and the page around it.
 
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, duration};
 use bivalent_wire::{LogEntryView, ProcessView, RunView};
 use bivalent_wire::{phrase, say};
 
@@ -22,8 +22,8 @@ pub fn byzantine_label(language: Language, process: &ProcessView) -> Option<Stri
 
 /// Returns the label of a slow process. `None` for other processes.
 pub fn lag_label(language: Language, process: &ProcessView) -> Option<String> {
-    let lag = process.lag;
-    (lag > 0).then(|| say!(language, "slow: +{lag} ms", "慢：+{lag} 毫秒"))
+    let lag = duration(u64::from(process.lag) * 1000, language);
+    (process.lag > 0).then(|| say!(language, "slow: +{lag}", "慢：+{lag}"))
 }
 
 /// Returns the label of a message kind, marked as forged if it is.

@@ -54,6 +54,8 @@ pub struct Goal {
     pub leader_change_timeouts: u8,
     /// True if a timeout can determine the decision.
     pub decides_on_timeout: bool,
+    /// True if the algorithm is an attempt that some fault breaks, even without an injected bug.
+    pub is_naive: bool,
     /// The flag that keeps a slow process from deposing leaders.
     pub calming_flag: Option<&'static str>,
     /// True if separate clients make requests of their own accord.

@@ -155,11 +155,6 @@ pub trait GoalText: Sync {
         )
     }
 
-    /// Says that `p` gets the goal's request.
-    fn request(&self, p: ProcessId, language: Language) -> String {
-        say!(language, "{p} gets this request", "{p} 收到这个请求")
-    }
-
     /// Words the goal's request to some processes as an instruction.
     fn retry(&self, who: &str, language: Language) -> String {
         say!(language, "let {who} resend", "让 {who} 重发")

@@ -5,7 +5,7 @@ use crate::sim::{
     Action, CrashRetention, CrashSemantics, HONEST_BEHAVIOUR, MessageId, Process, ProcessId,
     RecoveredState, Recovery, Schedule,
 };
-use bivalent_wire::words::{Language, list, percent};
+use bivalent_wire::words::{Language, agreeing, duration, list, percent};
 use bivalent_wire::{phrase, say};
 
 /// Describes crash semantics in a sentence.
@@ -77,10 +77,12 @@ pub fn describe_action<P: ProtocolText>(
         Action::Drop(_) => say!(language, "{message} is dropped", "丢弃 {message}"),
         Action::Duplicate(_) => say!(language, "{message} is duplicated", "复制 {message}"),
         Action::Delay(_, by) => {
-            say!(language, "{message} is delayed by {by} ms", "{message}推迟 {by} 毫秒送达")
+            let by = duration(by.0, language);
+            say!(language, "{message} is delayed by {by}", "{message}推迟 {by}送达")
         }
         Action::Hurry(_, by) => {
-            say!(language, "{message} arrives {by} ms earlier", "{message}提前 {by} 毫秒送达")
+            let by = duration(by.0, language);
+            say!(language, "{message} arrives {by} earlier", "{message}提前 {by}送达")
         }
         Action::Deliver(_) => say!(language, "{message} arrives next", "让 {message}先送达"),
         Action::Hold(_) => say!(language, "{message} is held", "挂起 {message}"),
@@ -108,8 +110,8 @@ pub fn describe_action<P: ProtocolText>(
             say!(language, "the link from {a} to {b} is healed", "恢复从 {a} 到 {b} 的链路")
         }
         Action::Partition(group) => {
-            let who = list(language, group);
-            say!(language, "{who} partitioned from all others", "网络分区：{who} 与其他进程隔离")
+            let (who, is) = (list(language, group), agreeing(group.len() as u32, "is", "are"));
+            say!(language, "{who} {is} cut off from the others", "{who} 与其他进程被隔离开")
         }
         Action::HealAll => say!(language, "all links are healed", "所有链路恢复"),
         Action::SetLink(link, quality) => {
@@ -123,22 +125,22 @@ pub fn describe_action<P: ProtocolText>(
             )
         }
         Action::Slow(link, by) => {
-            let which = describe_links(*link, language);
+            let (which, by) = (describe_links(*link, language), duration(by.0, language));
             say!(
                 language,
-                "from now on messages take {by} ms longer over {which}",
-                "从现在起，经{which}的消息多用 {by} 毫秒",
+                "from now on messages take {by} longer over {which}",
+                "从现在起，经{which}的消息多用 {by}",
             )
         }
         Action::Lag(p, by) if by.0 == 0 => {
             say!(language, "{p} is no longer slow", "{p} 恢复正常速度")
         }
         Action::Lag(p, by) => {
-            let ms = by.0 / 1000;
+            let by = duration(by.0, language);
             say!(
                 language,
-                "{p} becomes slow: its messages take {ms} ms longer",
-                "{p} 变慢：收发的消息多用 {ms} 毫秒",
+                "{p} becomes slow: its messages take {by} longer",
+                "{p} 变慢：收发的消息多用 {by}",
             )
         }
         Action::SetSchedule(Schedule::Timed) => {
@@ -204,7 +206,8 @@ fn describe_behaviour(
         return say!(language, "{who} {is} set to {behaviour}", "要求 {who} {behaviour}");
     };
     let title = title.say(language);
-    say!(language, "{who} {becomes} Byzantine: {title}", "{who} 成为拜占庭节点：{title}")
+    // A title is a name, which need not agree with the subject.
+    say!(language, "{who} {becomes} Byzantine (“{title}”)", "{who} 成为拜占庭节点（{title}）")
 }
 
 /// Describes a network link, or all links.
@@ -220,10 +223,13 @@ pub fn describe_schedule(schedule: Schedule, language: Language) -> String {
     match schedule {
         Schedule::Timed => say!(language, "timed", "定时"),
         Schedule::Asynchronous => say!(language, "asynchronous", "异步"),
-        Schedule::PartiallySynchronous { gst } => say!(
-            language,
-            "asynchronous until {gst} ms, timed from then on",
-            "{gst} 毫秒之前异步，之后定时",
-        ),
+        Schedule::PartiallySynchronous { gst } => {
+            let gst = duration(gst.0, language);
+            say!(
+                language,
+                "asynchronous until {gst}, timed from then on",
+                "{gst}之前异步，之后定时"
+            )
+        }
     }
 }

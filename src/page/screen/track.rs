@@ -8,7 +8,7 @@ use crate::session::SessionHandle;
 use crate::state::pacing::speed_symbol;
 use crate::texts;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ActionKind, Command, RunView, StepNote, Stop, UserAction, say};
+use bivalent_wire::{ActionKind, Command, RunView, StepNote, Stop, UserAction, run_label, say};
 use std::ops::RangeInclusive;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -22,7 +22,7 @@ const PILL_WIDTH: f64 = 31.0;
 const CHARACTER_WIDTH: f64 = 6.8;
 /// The share of the track that the actions may cover before they are merged into one mark.
 const MAX_COVERED: f64 = 0.6;
-/// The time in which the thumb slides back after a rewind, in milliseconds.
+/// The time in which the thumb slides back to a new run or a replay, in milliseconds.
 const REWIND_MS: f64 = 300.0;
 
 #[derive(PartialEq, Properties)]
@@ -174,7 +174,7 @@ pub fn Track(TrackProps { steps, step, stops, actions, onseek }: &TrackProps) ->
     }
 }
 
-/// Renders the track of a run.
+/// Renders the track of a run, after its number if it is not the first.
 pub fn run_track(
     session: &SessionHandle,
     view: &RunView,
@@ -189,7 +189,13 @@ pub fn run_track(
         || session.state().script().is_none()
         || session.state().current_counterexample().is_some();
     let actions = if is_hidden { Vec::new() } else { view.screen.acted.clone() };
-    html! { <Track {steps} step={view.step} {stops} {actions} onseek={move |step| session.seek(step)} /> }
+    let (number, language) = (view.screen.run_number, session.state().language);
+    html! {
+        <>
+            if number > 1 { <span class="run-label">{ run_label(number, language) }</span> }
+            <Track {steps} step={view.step} {stops} {actions} onseek={move |step| session.seek(step)} />
+        </>
+    }
 }
 
 /// Renders the round button that plays and pauses.

@@ -1,6 +1,6 @@
 //! Shows the user's crashes, drops and deliveries before the engine has answered.
 //!
-//! The answer may rewind the run and replace the whole picture. So it waits until the disc has
+//! The answer may start a new run and replace the whole picture. So it waits until the disc has
 //! greyed or the message has shrunk or arrived, as if the engine were that slow.
 
 use super::SessionHandle;

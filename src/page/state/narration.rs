@@ -161,6 +161,8 @@ fn button<'a>(
         _ if may_leave && !explains_step && state.invites_to_challenge() => {
             Some(Button::FirstChallenge)
         }
+        // On a card, time only moves forward.
+        Line::Outcome(outcome) if outcome.earlier.is_some() && state.is_simple() => None,
         Line::Outcome(outcome) if has_button(view, outcome) => Some(Button::Outcome(outcome)),
         _ if may_leave && state.run_to_show().is_some() => Some(Button::ShowMe),
         _ => None,
@@ -227,7 +229,11 @@ fn commentary<'a>(state: &PageState, view: &'a RunView, captions: &[StepNote]) -
     let conclusion = view.conclusion.as_ref().filter(|it| is_free && !is_outdated(state, view, it));
     let is_playing = state.playback.is_playing();
     // The description would only flash before the first caption of an opening.
-    let has_description = !(view.screen.is_opening && is_playing) && state.search.is_none();
+    let would_flash = view.screen.is_opening && is_playing;
+    // Without a scenario of its own, a run has the description of the correct algorithm.
+    let is_scenario = view.script.is_built_in && !view.screen.is_opening;
+    let is_untrue = view.off_rule.is_some() && !is_scenario;
+    let has_description = !would_flash && !is_untrue && state.search.is_none();
     let is_key_step = captions.iter().any(|caption| caption.step == view.step)
         && view.script.violation.as_ref().is_some_and(|violation| violation.step > view.step);
 
@@ -247,7 +253,9 @@ fn commentary<'a>(state: &PageState, view: &'a RunView, captions: &[StepNote]) -
         _ if view.step > 0 && !is_playing => Line::Text(&view.happened),
         _ if is_free && has_description => Line::Text(&view.about),
         // A run with another size has lost the captions of its opening.
-        _ if is_free && view.script.is_changed => Line::Text(BEGINNING.say(state.language)),
+        _ if is_free && (view.script.is_changed || is_untrue) => {
+            Line::Text(BEGINNING.say(state.language))
+        }
         _ => Line::Text(""),
     }
 }

@@ -150,7 +150,7 @@ impl Narrator {
 
         let latest = latest_remark(view, &stop_captions(view), true);
         if latest != *shown {
-            self.read_at = now + f64::from(TITLE_MS);
+            self.read_at = now + f64::from(latest.as_ref().map_or(TITLE_MS, time_in_passing));
         }
         latest
     }

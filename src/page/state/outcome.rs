@@ -2,7 +2,7 @@
 
 use super::PageState;
 use super::demonstration::DemonstrationKind;
-use super::pacing::{Deadline, PLAY_TO_MS};
+use super::pacing::{Deadline, OUTCOME_MS, PLAY_TO_MS, UNHURRIED_MS};
 use bivalent_wire::{
     Answer, ChallengeVerdict, ChallengeView, Outcome, OutcomeKind, PropertyStatus, RunView, Story,
     VerdictStatus,
@@ -39,6 +39,21 @@ pub fn has_button(view: &RunView, outcome: &Outcome) -> bool {
     }
 }
 
+/// True if the protocol never ends, and has got over the user's last action or lives on in a
+/// partition. A challenge's verdict stays in view.
+pub fn keeps_running(view: &RunView) -> bool {
+    let lives_on = |outcome: &Outcome| match outcome.kind {
+        OutcomeKind::Survived | OutcomeKind::Unchanged => true,
+        // These results hold for as long as the partition does.
+        OutcomeKind::Partial | OutcomeKind::Blocked => !view.cuts.is_empty(),
+        _ => false,
+    };
+    view.screen.is_endless
+        && view.script.is_changed
+        && reached_outcome(view).is_some_and(lives_on)
+        && view.challenge.is_none()
+}
+
 /// Returns the verdict of the run's challenge, which may lie ahead.
 pub fn verdict(view: &RunView) -> Option<&ChallengeVerdict> {
     view.challenge.as_ref()?.verdict.as_ref()
@@ -62,8 +77,8 @@ pub fn halting_step(view: &RunView) -> Option<u32> {
     moment.or(verdict).or(view.outcome.as_ref().map(|outcome| outcome.step))
 }
 
-/// Returns the step of the outcome to which a card in free play plays at the run's own pace, so
-/// that the visitor can act again on the way.
+/// Returns the step of the outcome to which a card in free play plays at the run's own pace at
+/// first, so that the visitor can act again on the way.
 pub fn paced_outcome_step(state: &PageState) -> Option<u32> {
     let view = state.run_view()?;
     let is_free_play = state.is_simple() && state.is_free_play() && view.challenge.is_none();
@@ -76,9 +91,15 @@ pub fn paced_outcome_step(state: &PageState) -> Option<u32> {
 
 /// Returns the deadline for playback to `step`, unless the run keeps its own pace.
 pub fn deadline(state: &PageState, step: u32) -> Option<Deadline> {
-    let scenario = state.demonstration().filter(|it| it.kind == DemonstrationKind::Scenario);
-    let unhurried = scenario.map_or_else(|| paced_outcome_step(state), |scenario| scenario.end);
-    (unhurried != Some(step)).then_some(Deadline { step, within_ms: PLAY_TO_MS })
+    let is_outcome = paced_outcome_step(state) == Some(step);
+    match state.demonstration() {
+        Some(it) if it.kind == DemonstrationKind::Scenario && it.end == Some(step) => None,
+        Some(_) if is_outcome => None,
+        None if is_outcome => {
+            Some(Deadline { step, unhurried_ms: UNHURRIED_MS, within_ms: OUTCOME_MS })
+        }
+        _ => Some(Deadline::new(step, PLAY_TO_MS)),
+    }
 }
 
 /// Returns the step to which *Skip to the result* leads.

@@ -27,8 +27,12 @@ const MAX_FOLLOWABLE_FACTOR: f64 = 10.0;
 pub const PLAY_TO_MS: f64 = 20_000.0;
 
 /// The time within which a challenge or the workbench reaches the outcome of an action, in
-/// milliseconds. Free play takes as long as the run needs.
+/// milliseconds. Free play has this time after [`UNHURRIED_MS`].
 pub const OUTCOME_MS: f64 = 4_500.0;
+
+/// The time for which free play keeps the run's own pace after an action, in milliseconds. Most
+/// outcomes come sooner.
+pub const UNHURRIED_MS: f64 = 8_500.0;
 
 /// The time that is allowed for the rest of a playback that is overdue, in milliseconds.
 const OVERDUE_MS: f64 = 100.0;
@@ -90,8 +94,16 @@ pub struct Pacer {
 #[derive(Clone, Copy, Debug)]
 pub struct Deadline {
     pub step: u32,
-    /// The time that is left at normal speed, in milliseconds.
+    /// The time for which playback does not hurry yet, in milliseconds at normal speed.
+    pub unhurried_ms: f64,
+    /// The time that is left after that.
     pub within_ms: f64,
+}
+
+impl Deadline {
+    pub fn new(step: u32, within_ms: f64) -> Self {
+        Self { step, unhurried_ms: 0.0, within_ms }
+    }
 }
 
 impl Pacer {
@@ -107,6 +119,11 @@ impl Pacer {
     /// Deducts the elapsed time, and returns the factor by which playback must hurry from `step` on.
     fn speedup(&mut self, step: u32, elapsed: f64) -> f64 {
         let Some(deadline) = &mut self.deadline else { return 1.0 };
+        if deadline.unhurried_ms > 0.0 {
+            deadline.unhurried_ms -= elapsed;
+            return 1.0;
+        }
+
         deadline.within_ms = (deadline.within_ms - elapsed).max(OVERDUE_MS);
         let needed = f64::from(deadline.step.saturating_sub(step)) * EVENT_MS;
         (needed / deadline.within_ms).max(1.0)
@@ -283,7 +300,7 @@ mod tests {
     #[test]
     fn distant_target_plays_faster() {
         let mut pacer = Pacer::default();
-        pacer.start(Some(Deadline { step: 400, within_ms: PLAY_TO_MS }));
+        pacer.start(Some(Deadline::new(400, PLAY_TO_MS)));
         pacer.tick(0.0, &view(0), NORMAL_SPEED_INDEX, false);
         assert_eq!(pacer.tick(50.0, &view(0), NORMAL_SPEED_INDEX, false), PacingDecision::Steps(1));
         pacer.start(None);

@@ -15,7 +15,7 @@ pub struct Remark {
 pub enum RemarkKind {
     /// The caption with this index.
     Caption(usize),
-    /// The sentence with which a demonstration begins.
+    /// The sentence with which a demonstration or a new run begins.
     Introduction,
     Action(ActionKind),
     /// A milestone, with a title that can be read in passing: `p0 becomes leader`.
@@ -61,5 +61,12 @@ pub fn latest_remark(view: &RunView, captions: &[StepNote], is_free: bool) -> Op
         kind: RemarkKind::Milestone(stop.title.clone()),
     });
 
-    [milestone, action, caption].into_iter().flatten().max_by_key(|remark| remark.step)
+    let announcement = view.screen.announcement.as_ref().filter(|it| it.step <= view.step);
+    let announcement = announcement.map(|it| Remark {
+        step: it.step,
+        text: it.text.clone(),
+        kind: RemarkKind::Introduction,
+    });
+
+    [milestone, action, caption, announcement].into_iter().flatten().max_by_key(|it| it.step)
 }

@@ -68,8 +68,8 @@ impl PageState {
         self.layout.is_presenting() || self.is_simple_at_desk()
     }
 
-    /// True if an action may go back to the step at which it matters. The engine judges such an
-    /// action by the rules of the run's challenge, so it must not while the challenge is hidden.
+    /// True if an action follows the rules of free play, or those of the run's challenge. The engine
+    /// applies the latter whenever there is a challenge, so this is false while that is hidden.
     pub fn rewinds_actions(&self) -> bool {
         let has_challenge = self.run_view().is_some_and(|view| view.challenge.is_some());
         if has_challenge { self.open_challenge().is_some() } else { self.is_simple() }

@@ -188,7 +188,7 @@ fn seek_outcome(visit: &mut Visit) {
 }
 
 #[test]
-fn a_button_that_rewinds_keeps_the_deliveries_and_the_chosen_value() {
+fn a_late_button_after_a_replay_starts_a_timely_new_run() {
     let visit = &mut visit_without("paxos", "ignore-votes");
     visit.show_me();
     visit.restore_rule();
@@ -196,9 +196,9 @@ fn a_button_that_rewinds_keeps_the_deliveries_and_the_chosen_value() {
     visit.send(press("propose"));
 
     let view = visit.view();
-    assert!(view.link.contains("next.0-7;next.0-8;schedule.timed;ask."), "{}", view.link);
+    assert!(view.timed && !view.link.contains("next."), "{}", view.link);
     let outcome = view.outcome.as_ref().unwrap();
-    assert!(outcome.headline.contains("X is chosen") && outcome.step < 60, "{outcome:?}");
+    assert!(outcome.headline.starts_with("Run 2: X is chosen") && outcome.step < 60, "{outcome:?}");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Tests that span several modules.
 
 mod demonstrations;
+mod free_play;
 mod layers;
 mod modes;
 mod narration;

@@ -48,7 +48,7 @@ fn play_to_outcome(link: &str, act: &str, deadline_ms: Option<f64>) -> Consequen
 
     let mut pacer = Pacer::default();
     pacer.show(&view, false);
-    pacer.start(deadline_ms.map(|within_ms| Deadline { step, within_ms }));
+    pacer.start(deadline_ms.map(|within_ms| Deadline::new(step, within_ms)));
 
     let mut milliseconds = 0;
     let mut departures = BTreeMap::new();

@@ -5,7 +5,7 @@ use super::playback::ask;
 use crate::run::narration::wording;
 use crate::state::narration::{Button, Buttons, Line, Place, narrate};
 use crate::state::narrator::{Narrator, Pause};
-use crate::state::outcome::deadline;
+use crate::state::outcome::{deadline, result_step};
 use crate::state::pacing::{Pacer, PacingDecision};
 use crate::state::playback::{Destination, Position};
 use crate::state::remark::{RemarkKind, stop_captions};
@@ -157,10 +157,10 @@ impl Visit {
         self.state.playback.apply(action, step);
     }
 
-    /// Plays the demonstration to its end, and returns the sentences before that.
+    /// Plays the demonstration or the last move to its result, and returns the sentences before that.
     pub fn watch(&mut self) -> Vec<Said> {
         let view = self.view();
-        let end = self.state.demonstration().and_then(|it| it.end).expect(&view.link);
+        let end = result_step(&self.state).expect(&view.link);
         let (mut narrator, mut pacer, mut log) =
             (Narrator::default(), Pacer::default(), Vec::new());
         if end <= view.step {
@@ -180,7 +180,13 @@ impl Visit {
             let cue = narrator.cue(&self.state, true, f64::from(now));
             self.apply(PlaybackAction::Remark(cue.remark));
             if self.state.playback.is_paused() {
-                return log;
+                if self.state.playback.remark.is_none() {
+                    return log;
+                }
+                // The last remark before the result is still being read.
+                self.record(&mut log, FRAME_MS);
+                now += FRAME_MS;
+                continue;
             }
 
             if let Some(Pause::Timed { milliseconds, .. }) = cue.pause {

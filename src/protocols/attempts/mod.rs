@@ -393,7 +393,7 @@ impl ProtocolText for Attempts {
     consensus_output_text!();
 
     fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::new(Purpose::Decision).with_request("repeat")
+        Goal { is_naive: true, ..Goal::new(Purpose::Decision).with_request("repeat") }
     }
 
     fn explain_blocking(

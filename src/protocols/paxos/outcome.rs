@@ -69,10 +69,6 @@ impl GoalText for Choice {
         Some(phrase!("A ballot", "每一轮"))
     }
 
-    fn request(&self, p: ProcessId, language: Language) -> String {
-        say!(language, "{p} proposes", "{p} 提议")
-    }
-
     fn retry(&self, who: &str, language: Language) -> String {
         say!(language, "let {who} propose", "让 {who} 提议")
     }

@@ -1,7 +1,6 @@
 //! The phrases for the outcome of an election.
 
 use bivalent_engine::run::{Decision, GoalText};
-use bivalent_engine::sim::ProcessId;
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, Language};
 
@@ -31,10 +30,6 @@ impl GoalText for Election {
 
     fn finality(&self, _: &Decision, language: Language) -> String {
         say!(language, "The leader was already elected.", "领导者已经选出。")
-    }
-
-    fn request(&self, p: ProcessId, language: Language) -> String {
-        say!(language, "{p} starts an election", "{p} 发起选举")
     }
 
     fn retry(&self, who: &str, language: Language) -> String {

@@ -340,10 +340,11 @@ impl Analysis {
 
     /// Shows the step by which all are served. If the run ends soon, its last messages arrive first.
     fn show_service(&mut self, step: u32) {
-        let despite_attack = self.first_answer_despite_attack(step);
+        let early =
+            self.first_answer_despite_attack(step).or_else(|| self.all_but_slow_served(step));
         self.shown.seek(step);
         self.served_time = Some(self.shown.now());
-        if let Some(answered) = despite_attack {
+        if let Some(answered) = early {
             self.trial.served = self.start.waiting().without(answered.waiting());
             self.shown = answered;
             return;
@@ -373,6 +374,26 @@ impl Analysis {
         while waiting.without(now.waiting()).is_empty() && now.step() < served_at && now.advance() {
         }
         (now.step() + CLOSING_ROUNDS * self.shown_steps() < served_at).then_some(now)
+    }
+
+    /// Returns the run at the step from which only slow processes wait, if the action has slowed one
+    /// down and a quorum can do without them. Waiting for those would delay the result for nothing.
+    fn all_but_slow_served(&self, served_at: u32) -> Option<Cursor> {
+        let slows = matches!(self.action()?, Action::Lag(_, lag) if lag.0 > 0);
+        let is_last = self.trial.cursor.last_planned_step() <= self.trial.last_progress;
+        let agrees = matches!(self.start.goal.purpose, Purpose::Decision | Purpose::Log);
+        if !slows || !is_last || !agrees || self.start.goal.quorum.is_none() {
+            return None;
+        }
+
+        // A log is served once its leader has committed the request.
+        let mut now = self.shown.clone();
+        now.seek(self.trial.answer.map_or(0, |answer| answer.step));
+        let have_moved_on = |now: &Cursor| {
+            now.running() != now.slow() && now.waiting().without(now.slow()).is_empty()
+        };
+        while !have_moved_on(&now) && now.step() < served_at && now.advance() {}
+        (now.step() < served_at && !now.waiting().is_empty()).then_some(now)
     }
 
     /// Goes on to the step in which a process first deposes a leader, if that is still to come.

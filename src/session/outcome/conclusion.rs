@@ -49,7 +49,7 @@ impl OpenRun {
         }
 
         let Outcome { kind, headline, reason, .. } =
-            Wording::new(self, &analysis, language).outcome(false);
+            Wording::new(self, &analysis, language).outcome();
         let (headline, reason) = (self.with_names(headline), self.with_names(reason));
         Some(Outcome { kind, headline, reason, step: view.step, ..Outcome::default() })
     }

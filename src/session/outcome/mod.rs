@@ -8,14 +8,18 @@
 //!
 //! Until the run has come to its outcome, that is worded as a forecast.
 //!
+//! After its `ending`, a run may be replaced by a new one, which gets an `announcement`.
+//!
 //! A run to which nothing was done has a `conclusion` instead. A `story` tells a whole run.
 
 mod analysis;
+mod announcement;
 mod conclusion;
 mod cursor;
 mod difference;
 mod disruption;
 mod earlier;
+mod ending;
 mod influence;
 mod lookup;
 mod obstacle;
@@ -31,10 +35,12 @@ mod trial;
 mod variant;
 mod wording;
 
+pub(crate) use announcement::NewRun;
 pub use difference::RunResult;
 pub use remedy::{network_repairs, process_repairs};
 pub use request::request_targets;
 pub use story::{figure_end, story};
+pub(crate) use variant::Variant;
 
 use crate::switch::Replay;
 use crate::{Link, OpenRun, open_at_start};
@@ -65,8 +71,8 @@ struct CacheEntry {
     has_acted: bool,
     replay: Option<Replay>,
     analysis: Option<Arc<Analysis>>,
-    /// The outcome, with its language and whether it was worded as rewound and as a test.
-    worded: Option<((Language, bool, bool), Outcome)>,
+    /// The outcome, with the language and the branch for which it was worded.
+    worded: Option<((Language, u32), Outcome)>,
     /// The same outcome as it was last worded for a step of the open run, with that step.
     so_far: Option<(u32, Outcome)>,
     /// The outcome with its assumed request put off until a step, with that step and its language.
@@ -103,16 +109,14 @@ impl OpenRun {
         let analysis = self.analysis()?;
         let mut entry = self.outcomes.entry.borrow_mut();
         let CacheEntry { worded, so_far, .. } = entry.as_mut()?;
-        let performed = self.script.performed.get(&self.tree.current_branch().id);
-        let is_rewound = performed.is_some_and(|performed| performed.is_rewound);
-        let wording = Wording::new(self, &analysis, language);
-        let key = (language, is_rewound, wording.is_test());
+        let key = (language, self.tree.current_branch().id);
 
         if worded.take_if(|(known, _)| *known != key).is_some() {
             *so_far = None;
         }
         let (_, outcome) = worded.get_or_insert_with(|| {
-            let mut outcome = wording.outcome(is_rewound);
+            let wording = Wording::new(self, &analysis, language);
+            let mut outcome = wording.in_new_run(self.new_run_of_branch()).outcome();
             if let Some(replay) = self.current_replay() {
                 replay.word(&mut outcome, &analysis, language);
             }
@@ -151,7 +155,7 @@ impl OpenRun {
         }
 
         let outcome = self.postponed_analysis(&original).map(|analysis| {
-            let mut outcome = Wording::new(self, &analysis, language).outcome(false);
+            let mut outcome = Wording::new(self, &analysis, language).outcome();
             self.names().apply(&mut outcome);
             self.worded_so_far(outcome, &analysis, language)
         });
@@ -252,6 +256,11 @@ impl OpenRun {
                 view.conclusion = self.interim_conclusion(view, language);
             }
             Some(_) => {}
+        }
+
+        let reached = view.outcome.as_ref().filter(|outcome| outcome.step <= view.step);
+        if let Some((log, index)) = view.ledger.as_mut().zip(reached.and_then(|it| it.log_index)) {
+            log.focus = Some(index);
         }
 
         if view.outcome.as_ref().is_some_and(|outcome| self.is_stuck(outcome)) {

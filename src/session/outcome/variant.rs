@@ -5,48 +5,58 @@ use super::earlier;
 use super::request::Request;
 use super::trial::{Trial, budget};
 use crate::OpenRun;
-use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, Process};
-use std::slice;
+
+/// The actions that take the place of a run's last ones.
+pub(crate) struct Variant {
+    /// The step that the actions follow.
+    pub after: u32,
+    pub actions: Vec<Action>,
+}
 
 impl OpenRun {
-    /// Returns a replacement for `action`, the run's last, that violates a property. `None` if the
-    /// algorithm has all its rules, or if the action does so as it is.
-    pub(crate) fn violating_variant(&self, action: &Action) -> Option<Intervention> {
-        let (last, others) = self.scenario().interventions.split_last()?;
-        let has_variants = self.decides_once() || matches!(action, Action::SetBehaviour(..));
-        if !has_variants || !self.lacks_rule() || last.action != *action || action.is_repair() {
+    /// Returns a replacement for `actions`, the run's last, that violates a property. `None` if the
+    /// algorithm has all its rules, or if the actions do so as they are.
+    pub(crate) fn violating_variant(&self, actions: &[Action]) -> Option<Variant> {
+        let all = &self.scenario().interventions;
+        let (others, own) = all.split_at(all.len().checked_sub(actions.len())?);
+        let (first, last) = (own.first()?, actions.last()?);
+        let is_one_gesture = own.iter().map(|done| &done.action).eq(actions)
+            && own.iter().zip(first.step..).all(|(done, step)| done.step == step);
+        let has_variants = self.decides_once() || matches!(last, Action::SetBehaviour(..));
+        if !has_variants || !self.lacks_rule() || !is_one_gesture || last.is_repair() {
             return None;
         }
 
-        let before = Cursor::at(self, last.step - 1);
-        if violates(&before, action) {
+        let before = Cursor::at(self, first.step - 1);
+        if violates(&before, actions) {
             return None;
         }
 
-        if let Action::SetBehaviour(group, _) = action {
+        if let Action::SetBehaviour(group, _) = last {
             let liar = &before.engine().configuration().state_of(*group.first()?).process;
-            let lie = |name: &&str| Action::SetBehaviour(group.clone(), (*name).to_owned());
-            let action = liar.behaviours().iter().map(lie).find(|lie| violates(&before, lie))?;
-            return Some(Intervention { step: last.step, action });
+            let lie = |name: &&str| vec![Action::SetBehaviour(group.clone(), (*name).to_owned())];
+            let actions = liar.behaviours().iter().map(lie).find(|lie| violates(&before, lie))?;
+            return Some(Variant { after: before.step(), actions });
         }
 
         let mut now = Cursor::at(self, others.last().map_or(0, |previous| previous.step));
-        let step = earlier::find(now.clone(), slice::from_ref(action))?;
-        now.seek(step);
-        violates(&now, action).then(|| Intervention { step: step + 1, action: action.clone() })
+        let after = earlier::find(now.clone(), actions)?;
+        now.seek(after);
+        violates(&now, actions).then(|| Variant { after, actions: actions.to_vec() })
     }
 
-    /// True if the run has an injected bug, or quorums that need not overlap.
+    /// True if the algorithm is wrong as it is, has an injected bug, or has quorums that need not
+    /// overlap.
     fn lacks_rule(&self) -> bool {
-        let has_small_quorums =
-            self.goal().quorum.is_some_and(|it| 2 * it.size <= it.servers.len());
-        has_small_quorums || self.scenario().settings.has_bug()
+        let goal = self.goal();
+        let has_small_quorums = goal.quorum.is_some_and(|it| 2 * it.size <= it.servers.len());
+        goal.is_naive || has_small_quorums || self.scenario().settings.has_bug()
     }
 }
 
-fn violates(before: &Cursor, action: &Action) -> bool {
-    let Some(after) = before.after(slice::from_ref(action)) else { return false };
-    let request = Request::testing(action, before, &after);
+fn violates(before: &Cursor, actions: &[Action]) -> bool {
+    let Some((after, last)) = before.after(actions).zip(actions.last()) else { return false };
+    let request = Request::testing(last, before, &after);
     Trial::run(&after, request, budget(after.scenario.processes)).watched().is_violated
 }

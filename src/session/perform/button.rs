@@ -1,7 +1,10 @@
 //! Presses a named button: finds its moment, and applies its actions there.
 
+use super::challenge::Harm;
 use super::draft::Draft;
-use super::{PerformError, is_request, unlisted};
+use super::new_run::Faults;
+use super::{PerformError, Timing, is_request, unlisted};
+use crate::timely::TIMELY;
 use crate::{OpenRun, process_summaries};
 use bivalent_engine::run::{BranchCause, IdSpace, Protocol, RunError, Scenario, ScenarioError};
 use bivalent_engine::sim::Action;
@@ -22,11 +25,110 @@ impl OpenRun {
         shown.copied().or_else(|| unlisted::button(name))
     }
 
+    /// Presses a button in the run on the screen, or in a new one if its moment has passed.
+    pub(super) fn draft_button(
+        &self,
+        button: &ButtonSpec,
+        timing: Timing,
+    ) -> Result<Draft, PerformError> {
+        let mut draft = Draft::at(self, self.after_scripted_requests())?;
+        if timing == Timing::Rewind && self.is_asynchronous_for_script() {
+            draft.try_request(TIMELY);
+        }
+        if let ([(ADD_NODE, id)], Some(space)) = (button.settings, self.id_space()) {
+            draft.add_node(button, &space, id)?;
+            return Ok(draft);
+        }
+        if self.needs_new_run(button, timing) {
+            return self.button_in_new_run(button, timing);
+        }
+
+        // A run that will choose nothing keeps its course, since a new proposal may revive it.
+        let is_reached = draft.go_to_moment(button);
+        if !is_reached && self.can_miss(button) && button.moment != Moment::Chosen {
+            return self.button_in_new_run(button, timing);
+        }
+        draft.press(button)?;
+
+        let variant =
+            (timing == Timing::Rewind).then(|| draft.run.violating_variant(&draft.applied));
+        let Some(variant) = variant.flatten() else { return Ok(draft) };
+        if variant.after >= self.current_step() {
+            return Ok(draft.with_variant(&variant)?);
+        }
+
+        // The step that exposes the missing rule has passed, and a new run may not have it either.
+        let again = self.button_in_new_run(button, timing)?;
+        Ok(if again.run.harm() == Harm::Violation { again } else { draft })
+    }
+
+    /// True if it is clear without looking ahead that the run has no room for the button.
+    fn needs_new_run(&self, button: &ButtonSpec, timing: Timing) -> bool {
+        if !button.settings.is_empty() {
+            return true;
+        }
+        if timing == Timing::Rewind && self.has_violation() && self.ends_violated_run(button) {
+            return true;
+        }
+
+        match button.moment {
+            Moment::Start => {
+                self.tree.current_run().engine().now().0 > 0 || self.has_scripted_order()
+            }
+            _ if !self.can_miss(button) => false,
+            Moment::Possible | Moment::Idle => self.is_finished(),
+            Moment::Chosen => self.has_chosen() && !self.has_just_chosen(),
+            Moment::Arrives(_) => self.has_chosen(),
+        }
+    }
+
+    /// True if the button is a fault or a repair, for which a gesture would also start a new run.
+    fn ends_violated_run(&self, button: &ButtonSpec) -> bool {
+        let verb = button.actions.split('.').next();
+        let heals_overlay = verb == Some("join") && self.id_space().is_some();
+        !matches!(verb, Some("ask" | "drop")) && !heals_overlay && !self.has_own_rules()
+    }
+
+    /// True if the button's moment can pass for good. A repair is welcome at any time.
+    fn can_miss(&self, button: &ButtonSpec) -> bool {
+        self.decides_once() && button.kind != ActionKind::Repair
+    }
+
+    fn button_in_new_run(
+        &self,
+        button: &ButtonSpec,
+        timing: Timing,
+    ) -> Result<Draft, PerformError> {
+        // The point of another setting is to try the same faults against it.
+        let is_free_play = timing == Timing::Rewind;
+        let forgets = is_free_play && button.settings.is_empty() && self.has_violation();
+        let faults = if forgets { Faults::Forgotten } else { Faults::Kept };
+
+        let mut draft = self.new_run(self.with_settings_of(button)?, faults, &[])?;
+        draft.has_new_setting = button.kind == ActionKind::Setting && !button.settings.is_empty();
+        if let Some((parameter, value)) = button.settings.first() {
+            let (parameter, value) = ((*parameter).to_owned(), self.fill(value)?);
+            draft.cause = BranchCause::Set { parameter, value };
+        }
+        // Without the earlier faults, there is nothing to repair.
+        if button.kind == ActionKind::Repair {
+            return Ok(draft);
+        }
+
+        draft.go_to_moment(button);
+        draft.press(button)?;
+        match is_free_play.then(|| draft.run.violating_variant(&draft.applied)).flatten() {
+            Some(variant) => Ok(draft.with_variant(&variant)?),
+            None => Ok(draft),
+        }
+    }
+
     fn is_at(&self, moment: Moment) -> bool {
         match moment {
             Moment::Possible | Moment::Start => true,
             Moment::Idle => self.is_settled() && !self.is_event_spreading(),
             Moment::Chosen => self.has_just_chosen(),
+            Moment::Arrives(_) if self.has_chosen() => false,
             Moment::Arrives(kind) => {
                 let next = self.tree.current_run().preview_next().and_then(|next| next.message);
                 self.messages_in_flight(Some(kind)).any(|(message, _)| Some(message) == next)
@@ -43,13 +145,18 @@ impl OpenRun {
             || news.messages.iter().any(is_in_flight)
     }
 
+    /// True if the protocol decides once, and its value is chosen.
+    pub(super) fn has_chosen(&self) -> bool {
+        self.decides_once() && (self.has_quorum_voted() || self.has_decision() || self.is_settled())
+    }
+
     /// True if a value is chosen, and no process has decided it.
-    pub(super) fn has_just_chosen(&self) -> bool {
+    fn has_just_chosen(&self) -> bool {
         self.has_quorum_voted() && !self.has_decision()
     }
 
     /// True if a quorum has voted for one value. With a rule switched off, that locks no value.
-    pub(super) fn has_quorum_voted(&self) -> bool {
+    fn has_quorum_voted(&self) -> bool {
         let state = self.tree.current_run().state();
         let one_chosen = state.monitors().iter().find(|monitor| monitor.name() == ONE_CHOSEN);
         let votes = one_chosen.map(|it| it.verdict(state.engine(), Language::English).witness);
@@ -57,14 +164,14 @@ impl OpenRun {
     }
 
     /// True if some process has decided.
-    pub(super) fn has_decision(&self) -> bool {
+    fn has_decision(&self) -> bool {
         let all = self.tree.current_run().engine().configuration();
         let summaries = process_summaries(self.protocol(), all, Language::English);
         summaries.iter().any(|summary| summary.decided.is_some())
     }
 
     /// Plays on until `is_reached` holds. If it does not, stays at this step and returns false.
-    pub(super) fn play_until(&mut self, is_reached: impl Fn(&Self) -> bool) -> bool {
+    fn play_until(&mut self, is_reached: impl Fn(&Self) -> bool) -> bool {
         let start = self.current_step();
         for _ in 0..WAITING_STEPS * self.scenario().processes {
             if is_reached(self) {
@@ -97,24 +204,9 @@ impl OpenRun {
 }
 
 impl Draft {
-    pub(super) fn press(
-        &mut self,
-        button: &ButtonSpec,
-        keeps_deliveries: bool,
-    ) -> Result<(), PerformError> {
-        if let ([(ADD_NODE, id)], Some(space)) = (button.settings, self.run.id_space()) {
-            return self.add_node(button, &space, id);
-        }
-        if button.moment == Moment::Start || !button.settings.is_empty() {
-            if let Some((parameter, value)) = button.settings.first() {
-                let value = self.run.fill(value)?;
-                self.cause = BranchCause::Set { parameter: (*parameter).to_owned(), value };
-            }
-            *self = self.replayed(self.run.with_settings_of(button)?)?;
-        }
+    /// Applies the button's actions, each as soon as its targets exist.
+    fn press(&mut self, button: &ButtonSpec) -> Result<(), PerformError> {
         let templates: Vec<&str> = button.actions.split_terminator(';').collect();
-        let Some(first) = templates.first() else { return Ok(()) };
-        self.go_to_moment(button, first, keeps_deliveries)?;
         for (index, template) in templates.iter().enumerate() {
             self.run.play_until(|run| run.fill(template).is_ok());
             let action: Action = self.run.fill(template)?.parse().map_err(RunError::from)?;
@@ -161,36 +253,12 @@ impl Draft {
         Ok(())
     }
 
-    /// Plays on to the button's moment, or rewinds a protocol that decides once if it has passed.
-    /// If the moment never comes, the button acts as soon as it can.
-    fn go_to_moment(
-        &mut self,
-        button: &ButtonSpec,
-        action: &str,
-        keeps_deliveries: bool,
-    ) -> Result<(), RunError> {
-        let is_ready = |run: &OpenRun| run.is_at(button.moment) && run.fill(action).is_ok();
-        let is_in_time = |run: &OpenRun| button.moment == Moment::Chosen || !run.has_chosen();
-
-        // A run that will choose nothing must keep its course, since a new proposal may revive it.
-        let awaits_choice = button.moment == Moment::Chosen && !self.run.has_chosen();
-        let may_rewind =
-            !self.is_replayed && button.kind != ActionKind::Repair && self.run.decides_once();
-        if awaits_choice || !may_rewind {
-            self.run.play_until(is_ready);
-            return Ok(());
+    /// Plays on to the button's moment. If that never comes, stays at this step and returns false.
+    fn go_to_moment(&mut self, button: &ButtonSpec) -> bool {
+        if button.moment == Moment::Start {
+            self.run.deliver_local_messages();
         }
-        if self.run.play_until(|run| is_ready(run) && is_in_time(run)) {
-            return Ok(());
-        }
-
-        // Any earlier than necessary, another value could be chosen than the one on the screen.
-        if keeps_deliveries && let Some(earlier) = self.back_to_last(is_ready)? {
-            *self = earlier;
-        } else {
-            *self = self.replayed(self.run.scenario().clone())?;
-            self.run.play_until(is_ready);
-        }
-        Ok(())
+        let first = button.actions.split(';').next().unwrap_or_default();
+        self.run.play_until(|run| run.is_at(button.moment) && run.fill(first).is_ok())
     }
 }

@@ -1,6 +1,7 @@
 //! A copy of a run in which an action is prepared.
 
 use super::Performed;
+use crate::outcome::{NewRun, Variant};
 use crate::{Link, OpenRun};
 use bivalent_engine::run::{BranchCause, Intervention, RunError, Scenario};
 use bivalent_engine::sim::Action;
@@ -12,7 +13,11 @@ pub(super) struct Draft {
     pub(super) cause: BranchCause,
     /// The interventions that the user's action consists of.
     pub(super) applied: Vec<Action>,
+    /// True if the draft takes back steps of the run that it was made from.
     pub(super) is_replayed: bool,
+    /// The step at which a new run has its standing faults.
+    pub(super) began_at: Option<u32>,
+    pub(super) has_new_setting: bool,
 }
 
 impl Draft {
@@ -25,6 +30,8 @@ impl Draft {
             cause: BranchCause::None,
             applied: Vec::new(),
             is_replayed: false,
+            began_at: None,
+            has_new_setting: false,
         })
     }
 
@@ -46,6 +53,29 @@ impl Draft {
         self.cause = self.run.tree.current_branch().cause.clone();
         self.applied.extend_from_slice(actions);
         Ok(())
+    }
+
+    /// Replaces the actions that were just applied.
+    pub(super) fn with_variant(self, variant: &Variant) -> Result<Self, RunError> {
+        // The variant may come after the actions, which must not happen as well.
+        let before_actions = self.run.current_step() - self.applied.len() as u32;
+        let mut draft = Self::at(&self.run, variant.after.min(before_actions))?;
+        draft.run.seek(variant.after);
+        draft.apply(&variant.actions)?;
+        Ok(Self { run: draft.run, cause: draft.cause, applied: draft.applied, ..self })
+    }
+
+    /// Describes the new run that this draft begins in place of `previous`, if it does.
+    pub(super) fn new_run_after(&self, previous: &OpenRun) -> Option<NewRun> {
+        let (began_at, now) = (self.began_at?, self.run.current_step());
+        let is_action_ahead = now > began_at + self.applied.len() as u32;
+        Some(NewRun {
+            step: if is_action_ahead { began_at } else { now },
+            action: self.applied.last().cloned(),
+            is_action_ahead,
+            has_new_setting: self.has_new_setting,
+            previous_value: previous.decided_value(),
+        })
     }
 
     /// Adds a request or a setting on behalf of the user, unless it is impossible.

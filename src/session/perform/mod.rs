@@ -1,30 +1,30 @@
 //! Performs the page's gestures, buttons and remedies.
 //!
-//! An action may rewind the run, wait for a moment and add requests. All of that happens in a
+//! An action may wait for a moment, start a new run and add requests. All of that happens in a
 //! [`Draft`], which then becomes one branch, so that one undo reverts it.
 //!
-//! The aim is that the user sees the action's effect:
+//! The aim is that the user sees the action's effect, and that time only moves forward:
 //!
-//! - The run's planned future is discarded. Only the workbench keeps the later interventions of the
-//!   user's own link.
+//! - A gesture applies at the step on the screen. The run's planned future is discarded. Only the
+//!   workbench keeps the later interventions of the user's own link.
 //! - A log, store, lock or overlay gets a test request, because it looks healthy while it is idle.
-//! - A protocol that has chosen its value is rewound to the latest step at which the action does
-//!   the most harm. A repair never rewinds. Neither does a click on the way to an outcome, or a
-//!   move in a challenge that waits.
-//! - In a challenge that plays, the user's pace must not decide the result. If the faults would
-//!   have another result from the first messages on, they apply from there.
-//! - A named button waits for its moment, or goes back to it.
+//! - In free play, a fault in a run that has finished starts a `new_run`. So does a fault or a repair
+//!   after a violation.
+//! - A named `button` waits for its moment. If that has passed, it starts a new run.
+//! - In a `challenge` that plays, the user's pace must not decide the result.
 //!
 //! A paused workbench adds only the action's own interventions, so that a scenario can be built
 //! step by step. It does not count as paused if the action's own menu or drag has stopped playback.
 
 mod button;
+mod challenge;
 mod draft;
-mod rewind;
+mod new_run;
 mod targets;
 mod unlisted;
 
 use crate::OpenRun;
+use crate::outcome::NewRun;
 use crate::run::parse_actions;
 use crate::timely::TIMELY;
 use bivalent_engine::run::{BranchCause, Intervention, RunError};
@@ -61,9 +61,9 @@ pub enum PerformError {
 /// The rule by which an action finds its step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timing {
-    /// A run that has decided goes back to where the action matters.
+    /// Free play: a gesture applies at the current step, or starts a new run if this one is over.
     Rewind,
-    /// Like `Rewind`, but the harm that a gesture does is the same at every step.
+    /// A gesture may go back to the first messages, so that its harm is the same at every step.
     Challenge,
     /// A gesture applies at the current step, and the user's own run keeps its later interventions.
     Insert,
@@ -76,10 +76,12 @@ pub enum Timing {
 pub(crate) struct Performed {
     /// The interventions, mostly requests, that were added for the user by this action and earlier ones.
     pub(crate) added_requests: Vec<Intervention>,
-    /// The step of the action, if the run was rewound for it.
+    /// The step of the action, if the same run was replayed for it.
     pub(crate) replayed_at: Option<u32>,
-    /// True if that took back steps which the user had seen.
-    pub(crate) is_rewound: bool,
+    /// The number of runs that new ones have replaced so far.
+    earlier_runs: u32,
+    /// The run that the action has started, if any.
+    new_run: Option<NewRun>,
     /// True if the later interventions of the user's own run were kept.
     pub(crate) keeps_script: bool,
     /// True for a new run with another number of processes.
@@ -104,19 +106,16 @@ impl OpenRun {
             Move::Gesture(text) => self.draft_gesture(&parse_actions(text)?, timing)?,
             Move::Button(name) => {
                 let button = self.button(name).ok_or(PerformError::Unavailable(NO_BUTTON))?;
-                let mut draft = Draft::at(self, self.after_scripted_requests())?;
-                if timing == Timing::Rewind && self.is_asynchronous_for_script() {
-                    draft.try_request(TIMELY);
-                }
-                draft.press(&button, self.keeps_deliveries(timing))?;
-                if timing == Timing::Rewind { draft.exposing_bug()? } else { draft }
+                self.draft_button(&button, timing)?
             }
             Move::Remedy => self.draft_remedy()?,
             Move::Setting => self.draft_setting()?,
             Move::Earlier => {
                 let earlier = self.outcome(Language::English).and_then(|outcome| outcome.earlier);
                 let earlier = earlier.ok_or(PerformError::Unavailable(NO_EARLIER_STEP))?;
-                Draft::earlier(self, &earlier)?
+                let mut draft = Draft::at(self, earlier.step)?;
+                draft.apply(&parse_actions(&earlier.act)?)?;
+                Draft { is_replayed: true, ..draft }
             }
         };
 
@@ -136,12 +135,15 @@ impl OpenRun {
     }
 
     fn draft_gesture(&self, actions: &[Action], timing: Timing) -> Result<Draft, RunError> {
+        if timing == Timing::Rewind
+            && let Some(faults) = self.new_run_for(actions)
+        {
+            return self.gesture_in_new_run(actions, faults);
+        }
+
         let is_immediate = timing == Timing::Exact || actions.iter().any(is_request);
         let step = if is_immediate { self.current_step() } else { self.after_scripted_requests() };
         let mut draft = Draft::at(self, step)?;
-        let rewinds = matches!(timing, Timing::Rewind | Timing::Challenge);
-        // A user who is watching the consequences of an action aims at what is on the screen.
-        let is_late = rewinds && draft.run.has_chosen() && !self.awaits_outcome();
 
         // A lag has no effect on an asynchronous network, so it ends the script on any screen.
         let slows = actions.iter().any(|action| matches!(action, Action::Lag(..)));
@@ -152,30 +154,10 @@ impl OpenRun {
         }
 
         draft.apply(actions)?;
-        if is_late && self.keeps_deliveries(timing) {
-            draft = draft.rewound_in_script()?;
-        } else if is_late {
-            draft = draft.rewound()?;
+        if timing == Timing::Challenge {
+            return draft.independent_of_pace(self.is_late_for_challenge());
         }
-        if timing == Timing::Challenge { draft.independent_of_pace() } else { Ok(draft) }
-    }
-
-    /// True if a rewind must stay within the run on the screen, because one that began again would
-    /// take another course.
-    fn keeps_deliveries(&self, timing: Timing) -> bool {
-        let has_scripted_requests = self.original_opening().is_none()
-            && self.script.built_in_interventions().iter().any(|it| is_request(&it.action));
-        timing == Timing::Rewind && (self.has_scripted_order() || has_scripted_requests)
-    }
-
-    /// True between the user's last action and its outcome.
-    fn awaits_outcome(&self) -> bool {
-        if !self.has_acted() {
-            return false;
-        }
-        let now = self.current_step();
-        let has_passed_action = self.outcome_action_step().is_some_and(|step| step <= now);
-        has_passed_action && self.outcome(Language::English).is_some_and(|it| now < it.step)
+        Ok(draft)
     }
 
     fn draft_remedy(&self) -> Result<Draft, PerformError> {
@@ -198,7 +180,7 @@ impl OpenRun {
         draft.cause = draft.run.tree.current_branch().cause.clone();
         let last = draft.run.scenario().interventions.last();
         draft.applied.extend(last.map(|last| last.action.clone()));
-        Ok(draft)
+        Ok(Draft { began_at: Some(step), has_new_setting: true, ..draft })
     }
 
     /// Returns the step after the built-in scenario's requests that are due now. They take no time,
@@ -215,7 +197,9 @@ impl OpenRun {
 
     /// Makes a draft the current branch, with the requests that its outcome needs and `timing` allows.
     fn adopt(&mut self, draft: Draft, timing: Timing) -> Result<(), RunError> {
-        let Draft { run, mut performed, cause, is_replayed, applied } = draft;
+        // A challenge is one attempt, however often it is replayed.
+        let new_run = draft.new_run_after(self).filter(|_| timing != Timing::Challenge);
+        let Draft { run, mut performed, cause, is_replayed, applied, .. } = draft;
         let mut scenario = run.scenario().clone();
         // Whoever builds a network of their own wants to see its tables, and no lookup that tests them.
         let builds_network = run.is_own_network() && applied.iter().all(is_request);
@@ -224,11 +208,17 @@ impl OpenRun {
             scenario.interventions.extend(requests.iter().cloned());
             performed.added_requests.extend(requests);
         }
-        performed.replayed_at = is_replayed.then(|| run.current_step());
-        let has_started = self.tree.current_run().engine().now().0 > 0;
-        performed.is_rewound =
-            is_replayed && has_started && run.current_step() <= self.current_step();
-        self.tree.branch_to(scenario, cause, run.current_step())?;
+
+        // The workbench shows the action at once. Free play shows the new run on its way there.
+        let opening = new_run.as_ref().filter(|_| timing == Timing::Rewind);
+        let step = opening.map_or(run.current_step(), |new_run| new_run.step);
+        if !performed.is_clean_run {
+            performed.earlier_runs = self.run_number() - 1 + u32::from(new_run.is_some());
+        }
+        performed.replayed_at = (is_replayed && new_run.is_none()).then_some(step);
+        performed.new_run = new_run;
+
+        self.tree.branch_to(scenario, cause, step)?;
         self.script.performed.insert(self.tree.current_branch().id, performed);
         Ok(())
     }
@@ -278,6 +268,17 @@ impl OpenRun {
             .collect()
     }
 
+    /// Returns the number of the current run: 1, until an action starts a new one.
+    pub(crate) fn run_number(&self) -> u32 {
+        let performed = self.script.performed.get(&self.tree.current_branch().id);
+        performed.map_or(0, |performed| performed.earlier_runs) + 1
+    }
+
+    /// Returns the run that the action of the current branch has started, if any.
+    pub(crate) fn new_run_of_branch(&self) -> Option<&NewRun> {
+        self.script.performed.get(&self.tree.current_branch().id)?.new_run.as_ref()
+    }
+
     /// True if an action has created the current branch of a run with properties. It has an outcome
     /// even if it only changes a parameter, or does what the built-in scenario does.
     pub(crate) fn has_acted(&self) -> bool {
@@ -287,6 +288,6 @@ impl OpenRun {
     }
 }
 
-fn is_request(action: &Action) -> bool {
+pub(crate) fn is_request(action: &Action) -> bool {
     matches!(action, Action::Input(..))
 }

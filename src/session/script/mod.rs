@@ -9,7 +9,7 @@ mod what_ifs;
 
 use crate::OpenRun;
 use crate::failure::Failure;
-use crate::perform::Performed;
+use crate::perform::{Performed, is_request};
 use bivalent_engine::run::{
     BranchCause, Caption, Intervention, Protocol, ProtocolText, Scenario, TimeMachine, WhatIfSpec,
 };
@@ -36,6 +36,8 @@ pub(crate) struct Script {
     actions: Vec<Action>,
     /// The built-in scenario that the run started from.
     built_in: Option<Scenario>,
+    /// The requests with which that scenario, or else the opened link, begins.
+    opening_requests: Vec<Action>,
     what_ifs: &'static [WhatIfSpec],
     /// The step up to which the scenario or link plans the run; 0 if it does not.
     length: u32,
@@ -72,6 +74,7 @@ impl Script {
         let milestones = Milestones::default();
         Self {
             actions,
+            opening_requests: opening_requests(built_in.as_ref().unwrap_or(opened)),
             built_in,
             what_ifs,
             length,
@@ -90,6 +93,10 @@ impl Script {
         self.built_in.as_ref().map_or(&[], |scenario| &scenario.interventions)
     }
 
+    pub(crate) fn opening_requests(&self) -> &[Action] {
+        &self.opening_requests
+    }
+
     /// True if the run began as the built-in scenario of an injected bug.
     pub(crate) fn demonstrates_bug(&self) -> bool {
         self.built_in.as_ref().is_some_and(|scenario| scenario.settings.has_bug())
@@ -99,6 +106,14 @@ impl Script {
     pub(crate) fn is_built_in(&self, action: &Action) -> bool {
         self.built_in_interventions().iter().any(|scripted| scripted.action == *action)
     }
+}
+
+/// Returns the requests that a scenario makes before its first event.
+fn opening_requests(scenario: &Scenario) -> Vec<Action> {
+    let numbered = scenario.interventions.iter().zip(1..);
+    let first =
+        numbered.take_while(|(done, step)| done.step == *step && !done.action.is_scheduling());
+    first.map(|(done, _)| done.action.clone()).filter(is_request).collect()
 }
 
 /// Gives a first screen the values that `opened` has for the flags that only cure stalls. Its run

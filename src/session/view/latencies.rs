@@ -1,16 +1,18 @@
 //! The latencies that result from moving a process.
 
-use bivalent_engine::run::{LogReader, LoggedEffect, TimeMachine};
+use crate::OpenRun;
+use crate::timely::TIMELY;
+use bivalent_engine::run::{LogReader, Protocol};
 use bivalent_engine::sim::ProcessId;
 use bivalent_protocols::AnyProtocol;
+use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
-use bivalent_wire::{ProcessView, say};
 
 /// With more links than this, only the range of their latencies is given.
 const MAX_LISTED: usize = 4;
 
-/// The number of recent steps whose timers count as the protocol's timeouts.
-const TIMER_STEPS: u32 = 200;
+/// The number of steps of an undisturbed run whose timers count as the protocol's timeouts.
+const TIMER_STEPS: u32 = 60;
 
 /// The least lag at the edge. It exceeds the default timeouts that a run may not have set yet.
 const MIN_EDGE_LAG_MS: u64 = 600;
@@ -18,26 +20,53 @@ const MIN_EDGE_LAG_MS: u64 = 600;
 /// The longest duration that a link can express.
 const MAX_EDGE_LAG_MS: u64 = 3_600_000;
 
-/// Lags are multiples of this, so that random timeouts do not change them from step to step.
+/// Lags are multiples of this, so that they do not depend on the draw of a random timeout.
 const LAG_UNIT_MS: u64 = 200;
 
-/// Returns the lag of a process at the edge of the stage, in milliseconds: twice the longest timer
-/// that is pending or was recently set.
-pub(super) fn edge_lag(machine: &TimeMachine<AnyProtocol>, processes: &[ProcessView]) -> u32 {
-    let log = machine.log();
-    let pending = processes.iter().flat_map(|process| &process.timers);
-    let mut longest = pending.map(|timer| timer.due.saturating_sub(timer.set)).max().unwrap_or(0);
-    for step in machine.step().saturating_sub(TIMER_STEPS)..=machine.step() {
-        for effect in log.effects(step) {
-            if let LoggedEffect::TimerSet { due, .. } = effect
-                && let Some(record) = log.step_record(step)
+impl OpenRun {
+    /// Returns the lag of a process at the edge of the stage, in milliseconds: twice the configured
+    /// timeout. It is 0 if a lag would have no effect.
+    pub(super) fn edge_lag(&mut self) -> u32 {
+        let is_timed = self.tree.current_run().engine().is_timed();
+        if !(is_timed || self.is_asynchronous_for_script()) || self.trace().is_some() {
+            return 0;
+        }
+
+        let branch = self.tree.current_branch().id;
+        if let Some((_, lag)) = self.known_edge_lag.filter(|(known, _)| *known == branch) {
+            return lag;
+        }
+
+        let lag = (2 * self.configured_timeout_ms()).next_multiple_of(LAG_UNIT_MS);
+        let lag = lag.clamp(MIN_EDGE_LAG_MS, MAX_EDGE_LAG_MS) as u32;
+        self.known_edge_lag = Some((branch, lag));
+        lag
+    }
+
+    /// Returns the longest timer with which the run begins if nothing disturbs it. Many protocols and
+    /// all programs have no parameter for it, and the timers of the open run grow with every backoff.
+    fn configured_timeout_ms(&self) -> u64 {
+        let mut state = self.tree.current_run().nearest_state(0).with_monitors(Vec::new());
+        for action in [TIMELY].iter().chain(self.script.opening_requests()) {
+            if let Ok(action) = action.clone().try_map_input(|it| self.protocol().parse_input(&it))
             {
-                longest = longest.max(due.since(record.time).0);
+                state.intervene(action);
             }
         }
+
+        // A service that has no request sets no timer.
+        let mut longest = self.scenario().settings.number("timeout").map_or(0, u64::from);
+        for _ in 0..TIMER_STEPS {
+            let (all, now) = (state.engine().configuration(), state.engine().now());
+            for timer in all.process_ids().flat_map(|p| all.state_of(p).timers.iter()) {
+                longest = longest.max(timer.due.since(now).0 / 1000);
+            }
+            if !state.step() {
+                break;
+            }
+        }
+        longest
     }
-    let lag = (longest / 1000 * 2).next_multiple_of(LAG_UNIT_MS);
-    lag.clamp(MIN_EDGE_LAG_MS, MAX_EDGE_LAG_MS) as u32
 }
 
 /// Describes a step in which `p` was moved. Returns `None` if there is no other process.

@@ -71,6 +71,7 @@ impl OpenRun {
         let script = self.script_view(stage.grid.as_ref(), language);
         let value_bands = self.value_bands(language);
         let fails_with_rule = self.fails_with_rule();
+        let edge_lag = self.edge_lag();
         let (title, about) = self.title(language);
         let machine = self.tree.current_run();
         let engine = machine.engine();
@@ -88,7 +89,6 @@ impl OpenRun {
         }
         let failed = self.failed_property(VerdictStatus::Violated);
         let failed = failed.or_else(|| self.failed_property(VerdictStatus::Impossible));
-        let can_slow = engine.is_timed() || self.is_asynchronous_for_script();
         let mut view = RunView {
             protocol: self.protocol().info().name.to_owned(),
             algorithm: self.protocol().info().title.say(language).to_owned(),
@@ -114,10 +114,7 @@ impl OpenRun {
             operations: latest_operations(self.protocol(), machine),
             by_hand: self.is_drawn_by_hand(),
             clocks: self.scenario().clocks,
-            edge_lag: match can_slow && self.trace().is_none() {
-                true => latencies::edge_lag(machine, &stage.processes),
-                false => 0,
-            },
+            edge_lag,
             jitter: self.scenario().jitter,
             fifo: self.scenario().fifo,
             happened: happened.map_or_else(String::new, |event| event.text),
@@ -173,7 +170,7 @@ impl OpenRun {
 
     /// True if the user draws the run. An opening, a game or a bug's scenario may also consist only
     /// of requests and deliveries, but is no drawing.
-    fn is_drawn_by_hand(&self) -> bool {
+    pub(crate) fn is_drawn_by_hand(&self) -> bool {
         let name = self.scenario().name.as_deref();
         let is_played = name == Some(OPENING) || has_graph(name) || self.script.demonstrates_bug();
         !is_played && self.tree.is_manual()
@@ -213,7 +210,8 @@ impl OpenRun {
             per_unit: engine.network().per_unit.0,
             kinds: message_kinds(machine, language),
             values: self.drawn_value_names(language),
-            ledger: roles::replicated_log(self.protocol(), engine, language),
+            ledger: roles::replicated_log(self.protocol(), engine, language)
+                .map(|log| self.with_sources_of_commands(log, language)),
             grid: annotations::grid(machine, language),
             phases: annotations::phases(self.protocol(), language),
             timed: engine.is_timed(),

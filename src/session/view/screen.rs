@@ -10,8 +10,8 @@ use bivalent_protocols::shared::screen::{ButtonSpec, OPENING};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase, capitalize, sentence_case};
 use bivalent_wire::{
-    ActionButton, ActionKind, CLIENTS, FLP_LINK, FLP_NAME, RunView, ScreenView, UserAction,
-    has_graph, phrase, say,
+    ActionButton, ActionKind, Announcement, CLIENTS, FLP_LINK, FLP_NAME, RunView, ScreenView,
+    UserAction, has_graph, phrase, say,
 };
 
 /// The number of latest actions that a view lists.
@@ -26,6 +26,9 @@ const FLP_PROMISE: Phrase =
 impl OpenRun {
     pub(super) fn screen_view(&self, language: Language) -> ScreenView {
         let acted = self.user_actions(language);
+        let run_number = self.run_number();
+        let announcement =
+            self.announcement(language).map(|(step, text)| Announcement { step, text });
         let name = self.scenario().name.as_deref();
         let algorithm = if has_graph(name) { FLP_NAME } else { self.protocol().info().name };
         let ladder = LadderSpec::named(algorithm).and_then(|ladder| ladder.view(language));
@@ -40,6 +43,7 @@ impl OpenRun {
                 pictures: vec![ViewKind::Game],
                 opening: FLP_LINK.to_owned(),
                 is_opening: name == Some(FLP_NAME),
+                run_number,
                 ..ScreenView::default()
             };
         }
@@ -48,7 +52,13 @@ impl OpenRun {
                 (ViewKind::Diagram, _) => vec![ViewKind::Diagram],
                 _ => vec![ViewKind::Network, ViewKind::Diagram],
             };
-            return ScreenView { pictures, acted, ..ScreenView::default() };
+            return ScreenView {
+                pictures,
+                acted,
+                run_number,
+                announcement,
+                ..ScreenView::default()
+            };
         };
         let first_offered = |buttons: &[ButtonSpec]| {
             let button = buttons.iter().find(|button| self.satisfies(button.guard))?;
@@ -69,6 +79,8 @@ impl OpenRun {
             is_opening: name == Some(OPENING),
             buttons: variants.filter_map(first_offered).collect(),
             acted,
+            run_number,
+            announcement,
             ..ScreenView::default()
         }
     }

@@ -6,13 +6,13 @@ use super::names::Names;
 use bivalent_wire::identifiers::{IdRegion, IdSpaceView, PeerCell, PeerTable, PeerView};
 use bivalent_wire::routing::{JoinView, RoutedHop, RoutingChoice, SpreadView};
 use bivalent_wire::{
-    ActionButton, ArrowLabel, BandSegment, BandToken, BarChange, BranchView, ComparedBranch,
-    DataFlow, EventLabel, EventMessage, EventView, GridCell, GridGroup, GridQuorum, GridRemark,
-    GridRow, GridView, InjectedBug, KeyLine, Lie, LogEntryView, LogRowView, LossView, MessageLabel,
-    MessageTokens, MessageView, Outcome, ParameterView, ProcessView, PropertyStatus, Proposal,
-    QuorumProgress, ReadVariable, ReplayableMessage, ReplicaView, ReplicatedLogView, RunDifference,
-    RunView, ScreenView, ScriptView, ScriptedFault, StateField, Stop, StopKind, Story,
-    SummaryLineView, SummarySectionView, SummaryView, TimeSeriesView, TimerMark, TimerView,
+    ActionButton, Announcement, ArrowLabel, BandSegment, BandToken, BarChange, BranchView,
+    ComparedBranch, DataFlow, EventLabel, EventMessage, EventView, GridCell, GridGroup, GridQuorum,
+    GridRemark, GridRow, GridView, InjectedBug, KeyLine, Lie, LogEntryView, LogRowView, LossView,
+    MessageLabel, MessageTokens, MessageView, Outcome, ParameterView, ProcessView, PropertyStatus,
+    Proposal, QuorumProgress, ReadVariable, ReplayableMessage, ReplicaView, ReplicatedLogView,
+    RunDifference, RunView, ScreenView, ScriptView, ScriptedFault, StateField, Stop, StopKind,
+    Story, SummaryLineView, SummarySectionView, SummaryView, TimeSeriesView, TimerMark, TimerView,
     UserAction, ValueBands, ViolationView,
 };
 
@@ -119,7 +119,7 @@ texts! {
     TimerMark [name] step is_cancelled changes_variable;
     RunDifference [other] step settings is_scripted;
     InjectedBug [title] parameter restored;
-    Outcome [headline reason remedy earlier] kind step assumed link is_unproved setting is_forecast;
+    Outcome [headline reason remedy earlier] kind step assumed link is_unproved setting is_forecast log_index;
     Proposal [label] act step;
     Story [title about stops outcome forecast] bugs captions view second_view poster end;
     PropertyStatus [why progress] name title verdict verdict_title witness conflicting strip history is_stuck awaits_minority is_unproved;
@@ -144,7 +144,9 @@ texts! {
     SummaryLineView [text mark] who;
     TimeSeriesView [title promised] points bound since series;
     ScriptView [faults stops violation missed_goal] length allow_restarts is_changed is_built_in is_counterexample intervened_at what_ifs;
-    ScreenView [buttons next acted] headline ladder promise challenge pictures is_wide is_endless opening is_opening;
+    ScreenView [buttons next acted announcement]
+        headline ladder promise challenge pictures is_wide is_endless opening is_opening run_number;
+    Announcement [text] step;
     ActionButton [label] name kind;
     UserAction [target text] step kind act is_replayed;
     ScriptedFault [title] step kind;

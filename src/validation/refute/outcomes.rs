@@ -202,8 +202,11 @@ impl Replay {
             ),
             purpose if purpose.decides_once() => {
                 let waiting = waiting_in(self.run.tree().current_run().state());
+                let mut undecided = self.running().filter(|it| waiting.contains(ProcessId(it.id)));
+                // The result need not wait for a slow process, but it must admit that.
+                let is_admitted = self.outcome.reason.contains(" still wait");
                 require(
-                    !self.running().any(|process| waiting.contains(ProcessId(process.id))),
+                    undecided.all(|process| process.lag > 0 && is_admitted),
                     "a running process has not decided",
                 )
             }

@@ -147,6 +147,27 @@ pub fn percent(thousandths: impl Into<u64>) -> String {
     }
 }
 
+/// Formats a duration as people write it: `0.4 ms`, `70 ms`, `1.2 s`, `5 min`. It is rounded down.
+pub fn duration(microseconds: u64, language: Language) -> String {
+    const SECOND: u64 = 1_000_000;
+    const MINUTE: u64 = 60 * SECOND;
+    const HOUR: u64 = 60 * MINUTE;
+
+    let (size, unit) = match microseconds {
+        ..SECOND => (1000, crate::phrase!("ms", "毫秒")),
+        _ if microseconds < 2 * MINUTE => (SECOND, crate::phrase!("s", "秒")),
+        _ if microseconds < 2 * HOUR => (MINUTE, crate::phrase!("min", "分钟")),
+        _ => (HOUR, crate::phrase!("h", "小时")),
+    };
+    let number = match (microseconds / size, microseconds % size * 10 / size) {
+        // A tenth would turn the smallest delays into 0.
+        (0, 0) if microseconds > 0 => format!("0.{microseconds:03}"),
+        (whole @ ..10, tenth @ 1..) => format!("{whole}.{tenth}"),
+        (whole, _) => whole.to_string(),
+    };
+    format!("{number} {}", unit.say(language))
+}
+
 /// Formats an integer with commas as thousands separators.
 pub fn group_digits(value: u64) -> String {
     let digits = value.to_string();
@@ -251,6 +272,15 @@ pub fn property_names(language: Language, titles: impl IntoIterator<Item = Phras
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn durations_read_as_people_write_them() {
+        let microseconds = [0, 20, 1500, 70_000, 1_200_000, 43_900_000, 300_000_000, 9_000_000_000];
+        assert_eq!(
+            microseconds.map(|it| duration(it, Language::English)),
+            ["0 ms", "0.020 ms", "1.5 ms", "70 ms", "1.2 s", "43 s", "5 min", "2.5 h"]
+        );
+    }
 
     #[test]
     fn chinese_property_names_are_quoted_once() {

@@ -59,6 +59,9 @@ pub struct Outcome {
     /// `link` shows it.
     #[serde(default)]
     pub is_forecast: bool,
+    /// The index in a replicated log of the first command that the text names.
+    #[serde(default)]
+    pub log_index: Option<u32>,
 }
 
 impl Outcome {

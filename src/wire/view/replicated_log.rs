@@ -17,7 +17,7 @@ pub struct ReplicatedLogView {
     pub holders: Vec<ReplicaView>,
     /// The entries in order.
     pub rows: Vec<LogRowView>,
-    /// The log index that the replicas are currently working on.
+    /// The log index that the outcome names, or else the one that the replicas are working on.
     pub focus: Option<u32>,
     /// True if the logs can diverge. They are compared by the terms of their entries.
     pub parts: bool,

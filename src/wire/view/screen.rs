@@ -2,6 +2,8 @@
 
 use super::challenge::Ladder;
 use crate::presentation::ViewKind;
+use crate::say;
+use crate::words::Language;
 use serde::{Deserialize, Serialize};
 
 /// The parts of the simple screen that depend on the algorithm.
@@ -34,6 +36,27 @@ pub struct ScreenView {
     pub next: Option<ActionButton>,
     /// The user's actions on this branch, in the order of their steps.
     pub acted: Vec<UserAction>,
+    /// The number of the run: 1, until an action starts a new one. A link does not keep it.
+    #[serde(default)]
+    pub run_number: u32,
+    /// The announcement of the run, if the last action has started it.
+    #[serde(default)]
+    pub announcement: Option<Announcement>,
+}
+
+/// The sentence with which a new run begins.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Announcement {
+    /// The step at which the run opens.
+    pub step: u32,
+    /// The run's number and its faults: `Run 2, with p2 down.`
+    pub text: String,
+}
+
+/// Returns the name of the run with this number: `Run 2`.
+pub fn run_label(number: u32, language: Language) -> String {
+    say!(language, "Run {number}", "第 {number} 次运行")
 }
 
 /// A named action, which chooses its own target and moment.
@@ -59,7 +82,7 @@ pub struct UserAction {
     pub target: String,
     /// A sentence: `p3 crashes.`
     pub text: String,
-    /// True if the run was rewound for this action, and it is the latest.
+    /// True if this action is the latest, and a challenge or `earlier` has replayed the run for it.
     pub is_replayed: bool,
 }
 

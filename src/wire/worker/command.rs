@@ -241,7 +241,8 @@ pub enum Command {
     /// gives a service another request. The run stays at the action, and one `undo` reverts it all.
     Perform {
         action: Move,
-        /// True to rewind a run that has already decided to where the action matters.
+        /// True to act as free play does, where a fault starts a new run if this one has finished
+        /// or has violated a property.
         rewinds: bool,
     },
     /// Acts as a paused workbench does: like `perform`, but a gesture applies at the current step,

@@ -7,7 +7,7 @@ use crate::platform::browser;
 use crate::platform::client::PendingRequest;
 use crate::state::demonstration::DemonstrationKind;
 use crate::state::narrator::Narrator;
-use crate::state::outcome::{deadline, halting_step, reached_outcome, result_step};
+use crate::state::outcome::{deadline, halting_step, keeps_running, result_step};
 use crate::state::pacing::{OUTCOME_MS, Pacer, PacingDecision};
 use crate::state::playback::{Chooser, Destination, Mode, Position, Sequel};
 use crate::state::{
@@ -18,8 +18,7 @@ use crate::texts;
 use bivalent_draw::{Playhead, StageMotion};
 use bivalent_wire::identifiers::LookupStatus;
 use bivalent_wire::{
-    Answer, Command, LogUpdate, Outcome, OutcomeKind, QuestionKind, Response, RunView,
-    StopCondition, VerdictStatus,
+    Answer, Command, LogUpdate, QuestionKind, Response, RunView, StopCondition, VerdictStatus,
 };
 use std::rc::Rc;
 
@@ -36,17 +35,6 @@ pub type PlayheadListener = Rc<dyn Fn(Playhead)>;
 fn has_running_lookup(view: &RunView) -> bool {
     let lookup = view.overlay.as_ref().and_then(|space| space.lookup.as_ref());
     lookup.is_some_and(|lookup| lookup.status == LookupStatus::Running)
-}
-
-/// True if the protocol never ends, and has got over the user's last action. A challenge's verdict
-/// stays in view.
-fn keeps_running(view: &RunView) -> bool {
-    let has_survived =
-        |outcome: &Outcome| matches!(outcome.kind, OutcomeKind::Survived | OutcomeKind::Unchanged);
-    view.screen.is_endless
-        && view.script.is_changed
-        && reached_outcome(view).is_some_and(has_survived)
-        && view.challenge.is_none()
 }
 
 /// True if the user has acted, and none of those actions is still to come.

@@ -90,7 +90,7 @@ fn forecast(run: &OpenRun, view: &RunView, language: Language) -> Option<Outcome
         return None;
     }
 
-    let mut outcome = wording.outcome(false);
+    let mut outcome = wording.outcome();
     run.names().apply(&mut outcome);
     let Sentence { headline, reason } = wording.forecast(&Cursor::at(run, view.step));
     let [headline, reason] =
@@ -240,7 +240,7 @@ impl<'a> Narrator<'a> {
             second_view: views.second,
             poster: self.poster(self.run.scenario().figure.views().unwrap_or(views)),
             end: self.view.step,
-            outcome: wording.map(|wording| wording.outcome(false)),
+            outcome: wording.map(|wording| wording.outcome()),
             ..Story::default()
         };
 

@@ -68,17 +68,32 @@ impl Wording<'_> {
 
     /// Names the command that the trial has followed until it was committed.
     pub(super) fn committed_command(&self) -> Option<String> {
-        let trial = &self.analysis.trial;
-        let answer = trial.answer.filter(|_| !trial.request.is_passive)?;
-        let all = trial.cursor.scenario.interventions.iter();
-        let mut earlier = all.rev().filter(|done| done.step <= answer.step);
-        let command = Value(earlier.find_map(|done| submitted_command(&done.action))?);
-
+        let command = self.followed_command()?;
         Some(if self.is_test() {
             say!(self.language, "test command {command}", "测试命令 {command}")
         } else {
             say!(self.language, "command {command}", "命令 {command}")
         })
+    }
+
+    fn followed_command(&self) -> Option<Value> {
+        let trial = &self.analysis.trial;
+        let answer = trial.answer.filter(|_| !trial.request.is_passive)?;
+        let all = trial.cursor.scenario.interventions.iter();
+        let mut earlier = all.rev().filter(|done| done.step <= answer.step);
+        earlier.find_map(|done| submitted_command(&done.action)).map(Value)
+    }
+
+    /// Returns the index of the command that is overwritten, or else of the one that is committed.
+    pub(super) fn index_of_named_command(&self) -> Option<u32> {
+        if let Some(overwrite) = self.overwrite() {
+            return Some(overwrite.index);
+        }
+
+        let Value(command) = self.followed_command()?;
+        let mut rows = logs(self.now, self.language)?.rows.into_iter();
+        let row = rows.rfind(|row| row.cells.iter().any(|entry| entry.mark == Some(command)))?;
+        Some(row.place)
     }
 
     /// True for a replicated log in which no server knows of a committed entry.

@@ -4,8 +4,6 @@ use super::{Sentence, Wording};
 use crate::outcome::analysis::Analysis;
 use crate::outcome::cursor::Cursor;
 use crate::outcome::obstacle::Obstacle;
-use crate::outcome::request::{Request, affected};
-use crate::outcome::trial::{Trial, budget};
 use bivalent_engine::run::{Protocol, Purpose};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
 use bivalent_wire::words::{Clause, agreeing};
@@ -14,8 +12,23 @@ use bivalent_wire::{OperationKind, OutcomeKind, say};
 impl Wording<'_> {
     /// Puts a broken assumption before all other reasons.
     pub fn with_assumption(&self, Sentence { headline, reason }: Sentence) -> Sentence {
-        let assumption = self.broken_assumption().map(|it| it.sentence(self.language));
+        let assumption = self.broken_assumption().or_else(|| self.newly_broken_assumption());
+        let assumption = assumption.map(|it| it.sentence(self.language));
         Sentence { headline, reason: self.join([assumption, Some(reason)]) }
+    }
+
+    /// Says which assumption of an overlay the action has broken, although its lookup succeeds.
+    fn newly_broken_assumption(&self) -> Option<Clause> {
+        let Analysis { kind, actions, start, side_effects, .. } = self.analysis;
+        let has_succeeded = self.purpose == Purpose::Lookup && *kind == OutcomeKind::Survived;
+        // The headline already tells of a false suspicion.
+        if !has_succeeded || actions.is_empty() || side_effects.suspicion.is_some() {
+            return None;
+        }
+
+        let assumption = self.assumption_at(self.now)?;
+        let before = Cursor::at(self.run, start.step() - actions.len() as u32);
+        self.assumption_at(&before).is_none().then_some(assumption)
     }
 
     /// Says which assumption of the algorithm the run has broken.
@@ -66,84 +79,6 @@ impl Wording<'_> {
             "{who} lost {disk}, and {algorithm} assumes that disks survive",
             "{who} 丢失了磁盘数据，而 {algorithm} 假定磁盘数据不会丢失"
         )))
-    }
-
-    /// Begins a headline with the condition of a rewound run, so that it does not seem to overturn
-    /// the result which the user has just seen.
-    pub(super) fn with_condition(&self, headline: Clause) -> Clause {
-        let language = self.language;
-        let is_undecided = self.purpose.decides_once() && self.now.decided_value().is_none();
-        let result = match self.analysis.kind {
-            OutcomeKind::Stalled if is_undecided => {
-                Some(Clause::new(say!(language, "there is no decision yet", "迟迟没有决定")))
-            }
-            _ if self.makes_no_difference() => {
-                let action = self.action_noun();
-                Some(Clause::new(say!(
-                    language,
-                    "the {action} makes no difference",
-                    "这次{action}没有影响"
-                )))
-            }
-            // These headlines are no whole clauses.
-            OutcomeKind::Blocked | OutcomeKind::Stalled | OutcomeKind::TooLate => self.clause(),
-            _ => None,
-        };
-        let result = result.unwrap_or(headline);
-
-        // Other protocols are replayed only to change a setting, which is no matter of timing.
-        let action = self.analysis.action().filter(|_| self.purpose.decides_once());
-        let action = action.filter(|_| !self.is_due_to_earlier_actions());
-        Clause::new(match action.map(|action| self.condition(action)) {
-            Some(condition) => {
-                say!(
-                    language,
-                    "if {condition} earlier, {result}",
-                    "如果早些时候 {condition}，则 {result}"
-                )
-            }
-            None => say!(language, "in a new run, {result}", "重新运行一次，{result}"),
-        })
-    }
-
-    /// True if the run ends in the same way without the last action, which must then not be blamed.
-    fn is_due_to_earlier_actions(&self) -> bool {
-        let Analysis { kind, actions, start, trial, .. } = self.analysis;
-        let before = Cursor::at(self.run, start.step() - actions.len() as u32);
-        // "X is chosen anyway" blames nothing, unlike "the transaction aborts".
-        let is_success = *kind == OutcomeKind::Survived && self.text.names_value();
-        if is_success || before.scenario.interventions.is_empty() {
-            return false;
-        }
-
-        let baseline = Trial::run(&before, Request::default(), budget(before.scenario.processes));
-        let still_waiting = baseline.waiting().intersection(trial.cursor.running());
-        still_waiting == trial.waiting()
-            && baseline.is_violated == trial.is_violated
-            && baseline.cursor.decided_value() == trial.cursor.decided_value()
-    }
-
-    fn condition(&self, action: &Action) -> String {
-        let (language, group) = (self.language, affected(action));
-        let who = self.names(group);
-        let (is, s) = (agreeing(group.len(), "is", "are"), agreeing(group.len(), "s", ""));
-        match action {
-            _ if action.is_repair() => say!(language, "the fault ends", "故障就已消除"),
-            Action::Crash(_) | Action::CrashDuring(..) => {
-                say!(language, "{who} crashes", "{who} 崩溃")
-            }
-            Action::Pause(_) => say!(language, "{who} pauses", "{who} 暂停"),
-            Action::Partition(_) => say!(language, "{who} {is} cut off", "{who} 被隔离"),
-            Action::Lag(..) => say!(language, "{who} slows down", "{who} 变慢"),
-            Action::Move(..) => say!(language, "{who} moves", "{who} 移动"),
-            Action::SetBehaviour(..) => {
-                say!(language, "{who} turn{s} Byzantine", "{who} 成为拜占庭节点")
-            }
-            Action::Input(p, _) => self.text.request(*p, language),
-            Action::Drop(_) => say!(language, "a message is lost", "有消息丢失"),
-            Action::Slow(..) => say!(language, "messages slow down", "消息变慢"),
-            _ => say!(language, "this happens", "发生这件事"),
-        }
     }
 
     /// Names a request that was added to test a service, unless the headline does.

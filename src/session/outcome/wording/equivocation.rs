@@ -112,12 +112,16 @@ impl Wording<'_> {
         steps.filter(|(_, step)| byzantine.contains(step.process)).find_map(|(at, step)| {
             let (_, first) = step.sent.first()?;
             let (kind, value) = (protocol.kind(first).0, protocol.proposed_value(first)?);
-            let mut told = BTreeMap::new();
+            let (mut told, mut told_both) = (BTreeMap::new(), ProcessSet::default());
             for (to, message) in &step.sent {
-                if protocol.kind(message).0 == kind && is_server(*to) {
-                    told.entry(*to).or_insert(protocol.proposed_value(message));
+                let sent = protocol.proposed_value(message);
+                let is_version = protocol.kind(message).0 == kind && is_server(*to);
+                if is_version && *told.entry(*to).or_insert(sent) != sent {
+                    told_both.insert(*to);
                 }
             }
+            // An accomplice gets both versions, and belongs to neither side.
+            told.retain(|to, _| !told_both.contains(*to));
             for forgery in &forgeries {
                 let is_same_send = (forgery.sent, forgery.from) == (at, step.process);
                 if is_same_send && protocol.kind(forgery.message).0 == kind {

@@ -20,18 +20,16 @@ mod waiting;
 pub(super) use summary::takeover;
 
 use super::analysis::Analysis;
+use super::announcement::NewRun;
 use super::cursor::Cursor;
 use super::overwrite::Overwrite;
 use crate::{OpenRun, link_of};
 use bivalent_engine::run::{GoalText, ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessSet;
 use bivalent_wire::property::describe_difference;
-use bivalent_wire::words::{Clause, Language, join_chinese, list, spell_count};
-use bivalent_wire::{Outcome, OutcomeKind, say};
+use bivalent_wire::words::{Clause, Language, duration, join_chinese, list, spell_count};
+use bivalent_wire::{Outcome, OutcomeKind, run_label, say};
 use std::cell::OnceCell;
-
-/// The duration from which seconds are used, in milliseconds.
-const MIN_SECONDS_MS: u64 = 2000;
 
 /// The lengths of a look-ahead that are given as times: from a millisecond to ten minutes.
 const READABLE_MICROSECONDS: std::ops::Range<u64> = 1000..600_000_000;
@@ -62,6 +60,8 @@ pub(super) struct Wording<'a> {
     text: &'static dyn GoalText,
     language: Language,
     scope: Scope,
+    /// The run that the action has started. Its viewer has not seen it without that action.
+    new_run: Option<&'a NewRun>,
     replay: OnceCell<Option<Box<OpenRun>>>,
     overwrite: OnceCell<Option<Overwrite>>,
 }
@@ -72,11 +72,26 @@ impl<'a> Wording<'a> {
         let (purpose, text) = (now.goal.purpose, run.protocol().goal_text());
         let (replay, overwrite) = Default::default();
         let scope = Scope::LastAction;
-        Self { run, analysis, now, purpose, text, language, scope, replay, overwrite }
+        Self {
+            run,
+            analysis,
+            now,
+            purpose,
+            text,
+            language,
+            scope,
+            new_run: None,
+            replay,
+            overwrite,
+        }
     }
 
     pub fn with_scope(self, scope: Scope) -> Self {
         Self { scope, ..self }
+    }
+
+    pub fn in_new_run(self, new_run: Option<&'a NewRun>) -> Self {
+        Self { new_run, ..self }
     }
 
     /// Returns the wording for another step of the same analysis.
@@ -85,18 +100,23 @@ impl<'a> Wording<'a> {
     }
 
     /// Returns the outcome, without the names of processes and values.
-    pub fn outcome(&self, is_rewound: bool) -> Outcome {
+    pub fn outcome(&self) -> Outcome {
         let Analysis { kind, assumed, .. } = self.analysis;
         let sentence = self.with_interrupted_request(self.with_assumption(self.sentence()));
         let Sentence { headline, reason } = sentence;
-        let headline = if is_rewound { self.with_condition(headline) } else { headline };
+        let mut headline = headline.sentence(self.language);
+        // With reduced motion, the result is the first thing that is said about a new run.
+        if self.new_run.is_some() {
+            let label = run_label(self.run.run_number(), self.language);
+            headline = say!(self.language, "{label}: {headline}", "{label}：{headline}");
+        }
 
         let reason = [Some(reason), self.added_request(), self.doubt()];
 
         let requests: Vec<String> = assumed.iter().map(ToString::to_string).collect();
         Outcome {
             kind: *kind,
-            headline: join_chinese(&headline.sentence(self.language)),
+            headline: join_chinese(&headline),
             reason: join_chinese(&self.join(reason)),
             step: self.analysis.step(),
             remedy: self.remedy(),
@@ -106,6 +126,7 @@ impl<'a> Wording<'a> {
             is_unproved: self.run.is_unproved(),
             setting: self.setting(),
             is_forecast: false,
+            log_index: self.index_of_named_command(),
         }
     }
 
@@ -190,15 +211,12 @@ impl<'a> Wording<'a> {
     fn horizon(&self) -> String {
         let (start, end) = (&self.analysis.start, &self.analysis.trial.cursor);
         let (steps, microseconds) = (end.step() - start.step(), end.now().since(start.now()).0);
-        let (ms, seconds) = (microseconds / 1000, microseconds / 1_000_000);
 
         // Timeouts that keep doubling give times that mean nothing to a reader.
         if !end.engine().is_timed() || !READABLE_MICROSECONDS.contains(&microseconds) {
             say!(self.language, "{steps} steps", "{steps} 步")
-        } else if ms < MIN_SECONDS_MS {
-            say!(self.language, "{ms} ms", "{ms} 毫秒")
         } else {
-            say!(self.language, "{seconds} s", "{seconds} 秒")
+            duration(microseconds, self.language)
         }
     }
 

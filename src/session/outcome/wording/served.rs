@@ -1,6 +1,7 @@
 //! The sentences for runs that serve every running process.
 
 use super::{Scope, Sentence, Wording};
+use crate::outcome::announcement::NewRun;
 use crate::outcome::request::affected;
 use bivalent_engine::run::{Epoch, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::{Action, ProcessStatus};
@@ -83,7 +84,7 @@ impl Wording<'_> {
             .or_else(|| self.route())
             .or_else(|| self.grown_timeouts())
             .or_else(|| self.rival_proposal())
-            .or_else(|| self.now.protocol().explain_decision(self.now.engine(), language))
+            .or_else(|| self.explained_decision())
             .or_else(|| self.repaired())
             .or_else(|| self.other_round())
             .or_else(|| self.participation())
@@ -93,6 +94,12 @@ impl Wording<'_> {
             .or_else(|| (!is_forecast).then(|| self.usual_reason()));
         let reason = [cause, Some(self.side_effects()), self.overwriting(), self.served_later()];
         Sentence { headline, reason: self.join(reason) }
+    }
+
+    /// Returns the protocol's reason for its decision, and mentions a repair that it leaves out.
+    fn explained_decision(&self) -> Option<String> {
+        let reason = self.now.protocol().explain_decision(self.now.engine(), self.language)?;
+        Some(self.join([Some(reason), self.repaired()]))
     }
 
     /// True unless a bug or a setting switches a clause off, which may void any guarantee.
@@ -138,8 +145,21 @@ impl Wording<'_> {
         ]))
     }
 
-    /// Names the clients that still wait at the step of the outcome.
+    /// Names the slow processes that have not decided by the step of the outcome.
+    fn slow_learners(&self) -> Option<String> {
+        let waiting = self.now.waiting().intersection(self.now.slow());
+        let (who, s) = (self.names(waiting), agreeing(waiting.len(), "s", ""));
+        (!waiting.is_empty() && self.scope != Scope::Forecast).then(|| {
+            say!(self.language, "{who} still wait{s} for the news.", "{who} 还没有得知结果。")
+        })
+    }
+
+    /// Names the processes that still wait at the step of the outcome.
     fn served_later(&self) -> Option<String> {
+        if self.purpose.decides_once() {
+            return self.slow_learners();
+        }
+
         let waiting = self.now.waiting().intersection(self.analysis.start.waiting());
         let waiting = waiting.without(self.analysis.trial.served);
         let (who, s) = (self.names(waiting), agreeing(waiting.len(), "s", ""));
@@ -177,6 +197,10 @@ impl Wording<'_> {
 
     /// Returns the headline for a decision that differs from the one without the action.
     pub(super) fn other_value(&self) -> Option<Clause> {
+        if let Some(new_run) = self.new_run {
+            return self.other_value_than_before(new_run);
+        }
+
         let usual = self.analysis.baseline.as_ref()?.cursor.decided_value()?;
         self.now.decided_value().filter(|value| *value != usual && self.purpose.decides_once())?;
 
@@ -191,12 +215,36 @@ impl Wording<'_> {
         })
     }
 
+    /// Returns the headline for a decision that differs from that of the previous run.
+    fn other_value_than_before(&self, new_run: &NewRun) -> Option<Clause> {
+        let value = self.now.decided_value()?;
+        let usual = self.analysis.baseline.as_ref().and_then(|it| it.cursor.decided_value());
+        let previous = new_run.previous_value.or(usual)?;
+
+        let achievement = self.achievement(false);
+        match self.text.names_value() {
+            true => (value != previous).then(|| {
+                Clause::new(say!(self.language, "this time {achievement}", "这一次，{achievement}"))
+            }),
+            // "The transaction aborts anyway" would count an abort as a success.
+            false => (value != previous || Some(value) != usual).then_some(achievement),
+        }
+    }
+
     /// Says that the decision could no longer change when the action came.
     fn already_final(&self) -> Option<String> {
         let start = &self.analysis.start;
         let value = start.decided_value().filter(|_| self.purpose.decides_once());
         if let Some(value) = value {
-            return Some(self.text.finality(&self.decision(value), self.language));
+            // The headline has just named the value.
+            return Some(match self.text.names_value() {
+                true => say!(
+                    self.language,
+                    "The fault came after the decision, which is final.",
+                    "故障发生在做出决定之后，而决定不会再改变。"
+                ),
+                false => self.text.finality(&self.decision(value), self.language),
+            });
         }
 
         let name = self.decision(start.state.locked_value()?).name;
@@ -234,7 +282,7 @@ impl Wording<'_> {
         let (Epoch::Round(round), Epoch::Round(usual)) = (ours.epoch?, usual.epoch?) else {
             return None;
         };
-        (round != usual).then(|| {
+        (round != usual && self.new_run.is_none()).then(|| {
             say!(
                 self.language,
                 "The first decision comes in round {round} instead of {usual}.",

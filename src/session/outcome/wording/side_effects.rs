@@ -4,7 +4,7 @@ use super::{Scope, Sentence, Wording};
 use crate::outcome::side_effects::Suspicion;
 use bivalent_engine::run::Purpose;
 use bivalent_engine::sim::{Action, ProcessSet};
-use bivalent_wire::words::{Clause, agreeing};
+use bivalent_wire::words::{Clause, agreeing, duration};
 use bivalent_wire::{OutcomeKind, say};
 
 /// The maximum number of affected processes that are named.
@@ -29,11 +29,11 @@ impl Wording<'_> {
     }
 
     /// True if the run is unchanged, and not even a process that has moved is served later.
-    pub(super) fn makes_no_difference(&self) -> bool {
+    fn makes_no_difference(&self) -> bool {
         self.analysis.kind == OutcomeKind::Unchanged && self.analysis.side_effects.delays.is_empty()
     }
 
-    pub(super) fn action_noun(&self) -> String {
+    fn action_noun(&self) -> String {
         let language = self.language;
         match self.analysis.action() {
             Some(Action::Drop(_)) => say!(language, "lost message", "消息丢失"),
@@ -87,7 +87,7 @@ impl Wording<'_> {
         // The clock of an asynchronous run only counts events.
         let longest = delays.values().max().filter(|_| self.now.engine().is_timed())?;
 
-        let (action, ms) = (self.action_noun(), longest.0 / 1000);
+        let (action, time) = (self.action_noun(), duration(longest.0, language));
         let late: ProcessSet = delays.keys().copied().collect();
         let who = match late.len() {
             _ if self.purpose == Purpose::Lookup => say!(language, "the lookup", "查找"),
@@ -100,8 +100,8 @@ impl Wording<'_> {
         let up_to = if late.len() > 1 { say!(language, "up to ", "最多") } else { String::new() };
         Some(say!(
             language,
-            "The {action} holds up {who} by {up_to}{ms} ms.",
-            "这次{action}使 {who} {up_to}晚了 {ms} 毫秒。"
+            "The {action} holds up {who} by {up_to}{time}.",
+            "这次{action}使 {who} {up_to}晚了 {time}。"
         ))
     }
 

@@ -7,7 +7,7 @@ use crate::outcome::request::RequestStatus;
 use bivalent_engine::check::{VerdictStatus, link_works};
 use bivalent_engine::run::{Epoch, ProtocolText, Purpose, Quorum};
 use bivalent_engine::sim::ProcessSet;
-use bivalent_wire::words::{Clause, agreeing, capitalize};
+use bivalent_wire::words::{Clause, agreeing, capitalize, duration};
 use bivalent_wire::{RoleKind, phrase, say};
 
 impl Wording<'_> {
@@ -125,12 +125,14 @@ impl Wording<'_> {
             true => self.not_awaited(),
             false => self.slowness(),
         };
-        let cut_off = self.join([self.cut_off_among_waiting(), self.needed_byzantine()]);
+        let cuts = self.cut_off_among_waiting().or_else(|| self.cut_links());
+        let cut_off = self.join([cuts, self.needed_byzantine()]);
         let proof = self.impossibility().or_else(|| self.split_votes());
         let has_hint = slowness.is_some() || !cut_off.is_empty() || proof.is_some();
         let is_open = !has_hint && self.broken_assumption().is_none();
-        // The headline of a forecast already says that the wait goes on.
-        let is_told = is_explained || self.scope == Scope::Forecast;
+        // A proof, or the headline of a forecast, already says that the wait goes on.
+        let is_told =
+            is_explained || self.impossibility().is_some() || self.scope == Scope::Forecast;
         let wait = (!is_told).then(|| self.wait(is_partly_served, is_leaderless, is_open));
 
         let cause = self.disruption().or_else(|| self.grown_timeouts());
@@ -213,6 +215,27 @@ impl Wording<'_> {
         (!cut_off.is_empty()).then(|| self.cut_off(cut_off))
     }
 
+    /// Names the cut links between running processes, which may matter even if they isolate none.
+    fn cut_links(&self) -> Option<String> {
+        let (language, running) = (self.language, self.now.running());
+        let all = self.now.engine().network().cuts.iter();
+        let cuts: Vec<_> =
+            all.filter(|(from, to)| running.contains(*from) && running.contains(*to)).collect();
+
+        Some(match cuts[..] {
+            [] => return None,
+            [(from, to)] => say!(
+                language,
+                "The link from {from} to {to} is cut.",
+                "从 {from} 到 {to} 的链路中断了。"
+            ),
+            _ => {
+                let count = capitalize(&self.number(cuts.len() as u32));
+                say!(language, "{count} links are cut.", "有 {count} 条链路中断了。")
+            }
+        })
+    }
+
     /// Names the Byzantine servers, if the correct ones that can reach each other are no quorum.
     fn needed_byzantine(&self) -> Option<String> {
         let (now, Quorum { servers, size }) = (self.now, self.now.goal.quorum?);
@@ -254,7 +277,7 @@ impl Wording<'_> {
         let (waiting, horizon) = (trial.waiting(), self.horizon());
         let (who, is) = (self.names(waiting), agreeing(waiting.len(), "is", "are"));
         let (count, goals) = self.at(&trial.cursor).goals_with(VerdictStatus::Pending);
-        let late_ms = self.now.engine().network().extra_latency.0 / 1000;
+        let latency = self.now.engine().network().extra_latency.0;
 
         let wait = match self.purpose {
             Purpose::Properties if count > 0 => {
@@ -265,11 +288,12 @@ impl Wording<'_> {
                     "{horizon}之后{goals}仍不成立"
                 ));
             }
-            Purpose::Decision if !is_partly_served && late_ms > 0 => {
+            Purpose::Decision if !is_partly_served && latency > 0 => {
+                let late = duration(latency, language);
                 return self.foreseen(say!(
                     language,
-                    "they still have none after {horizon}, with messages {late_ms} ms late",
-                    "消息都晚到 {late_ms} 毫秒，{horizon}之后仍没有结果"
+                    "they still have none after {horizon}, with messages {late} late",
+                    "消息都晚到 {late}，{horizon}之后仍没有结果"
                 ));
             }
             Purpose::Decision if waiting.len() == self.now.scenario.processes => {

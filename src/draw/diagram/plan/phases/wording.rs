@@ -106,11 +106,16 @@ fn equivocation(
 
     // A receiver acts on the first version that it gets. A later retransmission would blur the lie.
     let first_mark = |to: u32| sent_with(a.from).find(|it| it.receiver == to).map(|it| it.mark);
+    // An accomplice gets both versions, and belongs to neither side.
+    let is_accomplice = |to: u32| {
+        let gets = |mark| sent_with(a.from).any(|it| it.receiver == to && it.mark == mark);
+        run.view.process(to).is_some_and(|it| it.traitor) && gets(a.mark) && gets(b.mark)
+    };
     let receivers = |arrow: &PlanArrow| {
         let same = sent_with(arrow.from).filter(|it| it.mark == arrow.mark);
         let all: BTreeSet<u32> = same.map(|it| it.receiver).collect();
         let mut ids = all.clone();
-        ids.retain(|id| first_mark(*id) == Some(arrow.mark));
+        ids.retain(|id| first_mark(*id) == Some(arrow.mark) && !is_accomplice(*id));
         let ids = if ids.is_empty() { all } else { ids };
         list(language, ids.into_iter().filter_map(|id| Some(&run.view.process(id)?.name)))
     };

@@ -1,0 +1,109 @@
+//! Tests what the card says between a move in free play and its result, and how long that takes.
+//!
+//! With `--nocapture`, the tests print the time to each result.
+
+use super::visit::Visit;
+use crate::state::narration::{Button, Line};
+use crate::state::outcome::keeps_running;
+use crate::state::remark::stop_captions;
+use bivalent_playground::plain_link;
+use bivalent_testing::sample_size;
+use bivalent_wire::{Command, Move, RunView};
+
+/// The time within which a single gesture reaches its result at normal speed, in milliseconds.
+const RESULT_MS: u32 = 15_000;
+
+/// The small sample has one gesture in this many.
+const STRIDE: usize = 41;
+
+fn perform(visit: &mut Visit, act: &str) {
+    visit.send(Command::Perform { action: Move::Gesture(act.to_owned()), rewinds: true });
+}
+
+fn visit_at(algorithm: &str, step: u32) -> Visit {
+    let mut visit = Visit::new();
+    visit.open_opening(algorithm);
+    visit.send(Command::Seek { step });
+    visit
+}
+
+/// Returns the crash, the drag and the partition of each process, and the loss of each message.
+fn gestures(view: &RunView) -> Vec<String> {
+    let of_process = |p: u32| {
+        let drag = format!("move.{p}.1000.877;lag.{p}.{}", view.edge_lag);
+        [format!("crash.{p}"), drag, format!("split.{p}")]
+    };
+    let drops = view.messages.iter().map(|message| format!("drop.{}", message.id));
+    view.processes.iter().flat_map(|process| of_process(process.id)).chain(drops).collect()
+}
+
+#[test]
+#[ignore = "more"]
+fn a_single_gesture_reaches_its_result_within_fifteen_seconds() {
+    let visit = &mut Visit::new();
+    let catalog = visit.state.navigation.catalog.clone().unwrap();
+    let mut number = 0;
+    for algorithm in &catalog.algorithms {
+        // Programs and the editors have no first screen.
+        let plain = visit.try_send(Command::Open { link: plain_link(&algorithm.name) });
+        if plain.is_err() || visit.view().screen.buttons.is_empty() {
+            continue;
+        }
+
+        visit.open_opening(&algorithm.name);
+        for stop in stop_captions(&visit.view()) {
+            visit.send(Command::Seek { step: stop.step });
+            for act in gestures(&visit.view()) {
+                number += 1;
+                if number % sample_size(STRIDE, 1) != 0 {
+                    continue;
+                }
+
+                perform(visit, &act);
+                let milliseconds: u32 = visit.watch().iter().map(|said| said.milliseconds).sum();
+                let line = format!("{milliseconds}\t{}\t{}\t{act}", algorithm.name, stop.step);
+                visit.read(|_, text, _| println!("{line}\t{text}"));
+                if milliseconds > RESULT_MS {
+                    visit.problems.borrow_mut().push(line);
+                }
+                visit.send(Command::Undo);
+            }
+        }
+    }
+    visit.assert_no_problems();
+}
+
+#[test]
+fn a_new_run_is_announced_before_anything_else() {
+    let visit = &mut visit_at("paxos", 24);
+    perform(visit, "crash.2");
+
+    let said = visit.watch();
+    assert_eq!(said[0].text, "Run 2, with p2 down.");
+    assert!(said[0].milliseconds >= 1500, "{said:?}");
+    visit.read(|_, text, _| assert!(text.starts_with("Run 2: X is chosen anyway."), "{text}"));
+}
+
+#[test]
+fn a_card_offers_no_earlier_step() {
+    let visit = &mut visit_at("commit", 6);
+    perform(visit, "drop.2-2");
+    visit.read(|line, text, button| {
+        assert!(matches!(line, Line::Outcome(_)) && text.starts_with("Too late."), "{text}");
+        assert!(!matches!(button, Some(Button::Outcome(_))));
+    });
+}
+
+#[test]
+fn heartbeats_go_on_under_a_partition_while_the_result_stays() {
+    for (algorithm, step, act) in [("raft", 31, "split.3"), ("multi-paxos", 40, "split.4")] {
+        let visit = &mut visit_at(algorithm, step);
+        perform(visit, act);
+        visit.watch();
+        let result = visit.read(|_, text, _| text);
+
+        visit.send(Command::Step { steps: 100 });
+        assert!(keeps_running(&visit.view()) && !visit.view().quiescent, "{algorithm}");
+        assert_eq!(visit.read(|_, text, _| text), result);
+    }
+}

@@ -1,0 +1,79 @@
+//! Tells whether a run is over, and what a new run in its place needs.
+
+use super::analysis::Analysis;
+use super::cursor::Cursor;
+use super::obstacle::connected_groups;
+use crate::OpenRun;
+use bivalent_engine::check::Value;
+use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText};
+use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
+use bivalent_wire::OutcomeKind;
+use std::sync::Arc;
+
+/// The value that is proposed in a run without any proposal.
+const FIRST_VALUE: Value = Value(1);
+
+impl OpenRun {
+    fn now(&self) -> Cursor {
+        Cursor::at(self, self.current_step())
+    }
+
+    /// True if a property that the algorithm promises is violated at the current step, or if the
+    /// outcome on the screen is the failure of another.
+    pub(crate) fn has_violation(&self) -> bool {
+        let now = self.now();
+        let is_shown =
+            |it: Arc<Analysis>| it.kind == OutcomeKind::Violated && it.step() <= now.step();
+        !now.violated().is_empty()
+            || self.id_space().is_some() && self.analysis().is_some_and(is_shown)
+    }
+
+    /// True if a run that decides once has no decision left that a fault could change.
+    pub(crate) fn is_finished(&self) -> bool {
+        let now = self.now();
+        if self.decided_value().is_none() {
+            return false;
+        }
+        let have_all_decided = now.running().iter().all(|p| now.decision(p).is_some());
+
+        // A minority that is slow or cut off may still be waiting when the result is shown.
+        let has_result = || self.analysis().is_some_and(|it| it.step() <= now.step());
+        have_all_decided || now.engine().is_quiescent() || has_result()
+    }
+
+    /// Returns the decision of a running process, in a protocol that decides once.
+    pub(crate) fn decided_value(&self) -> Option<Value> {
+        self.decides_once().then(|| self.now().decided_value()).flatten()
+    }
+
+    /// Returns the request with which a process of the largest connected group proposes the initial
+    /// value, if the protocol needs proposals and that group has none.
+    pub(crate) fn missing_proposal(&self) -> Option<Action> {
+        let verb = self.goal().request.filter(|_| self.decides_once())?.split('.').next()?;
+        let inputs = self.protocol().inputs(&self.scenario().settings);
+        inputs.iter().find(|input| input.name == verb && input.number.is_some())?;
+
+        let (group, proposals) = (largest_group(&self.now()), self.proposals());
+        if proposals.iter().any(|(p, _)| group.contains(*p)) {
+            return None;
+        }
+
+        let Value(value) = proposals.first().map_or(FIRST_VALUE, |(_, value)| *value);
+        Some(Action::Input(group.iter().next()?, format!("{verb}.{value}")))
+    }
+
+    /// Returns the values that processes have proposed up to the current step.
+    fn proposals(&self) -> Vec<(ProcessId, Value)> {
+        let log = self.tree.current_run().log();
+        let proposal = |effect: &LoggedEffect<_>| match effect {
+            LoggedEffect::Output(p, output) => Some((*p, self.protocol().values(output).1?)),
+            _ => None,
+        };
+        (0..=self.current_step()).flat_map(|step| log.effects(step)).filter_map(proposal).collect()
+    }
+}
+
+/// Returns the largest group of connected processes. Of equal ones, that is the first.
+pub(super) fn largest_group(now: &Cursor) -> ProcessSet {
+    connected_groups(now).into_iter().rev().max_by_key(ProcessSet::len).unwrap_or_default()
+}

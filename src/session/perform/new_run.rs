@@ -1,0 +1,226 @@
+//! Starts a new run for an action that the run on the screen has no room for.
+//!
+//! A new run keeps the parameters, the opening requests and the standing faults, which apply from
+//! the first messages on. It forgets interventions in single messages, the visitor's requests and a
+//! script's order of events. After a violation it also forgets the faults, or the same violation
+//! would return.
+
+use super::draft::Draft;
+use crate::OpenRun;
+use crate::script::is_refused;
+use bivalent_engine::run::{Intervention, Purpose, RunError, Scenario};
+use bivalent_engine::sim::{Action, GlobalState, Schedule, Time};
+use bivalent_wire::{ActionKind, ProcessStatus, has_graph};
+
+/// The maximum number of messages that a process sends to itself before the first messages leave.
+const MAX_LOCAL_MESSAGES: u32 = 4;
+
+/// What a new run keeps of the faults that are in force.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Faults {
+    Kept,
+    Forgotten,
+}
+
+/// True if the action harms a process or a link until it is repaired.
+pub(super) fn is_lasting_fault(action: &Action) -> bool {
+    match action.kind() {
+        Some(ActionKind::Crash | ActionKind::Move | ActionKind::Partition) => true,
+        Some(ActionKind::Repair) => false,
+        _ => matches!(
+            action,
+            Action::Slow(..)
+                | Action::SetLink(..)
+                | Action::SetClock(..)
+                | Action::SetBehaviour(..)
+        ),
+    }
+}
+
+/// True if the action changes the model of the system, which is no fault.
+fn changes_model(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::SetFailures(..) | Action::SetSchedule(_) | Action::SetCrashSemantics(_)
+    )
+}
+
+/// True if `later` leaves nothing of the effect of `earlier`.
+fn replaces(later: &Action, earlier: &Action) -> bool {
+    match (later, earlier) {
+        (Action::Move(p, _), Action::Move(q, _))
+        | (Action::Lag(p, _), Action::Lag(q, _))
+        | (Action::SetClock(p, _), Action::SetClock(q, _))
+        | (Action::Recover(p, _), Action::Crash(q) | Action::CrashDuring(q, _))
+        | (Action::Resume(p), Action::Pause(q)) => p == q,
+        (Action::Slow(ours, _), Action::Slow(theirs, _))
+        | (Action::SetLink(ours, _), Action::SetLink(theirs, _)) => ours == theirs,
+        (Action::SetBehaviour(ours, _), Action::SetBehaviour(theirs, _)) => {
+            theirs.iter().all(|p| ours.contains(p))
+        }
+        (Action::HealAll, Action::Heal(..)) => true,
+        (Action::HealAll, _) => earlier.kind() == Some(ActionKind::Partition),
+        _ => false,
+    }
+}
+
+impl OpenRun {
+    /// Says whether a gesture in free play starts a new run, and with which faults.
+    pub(super) fn new_run_for(&self, actions: &[Action]) -> Option<Faults> {
+        // A drag back from the edge both moves a process and repairs it.
+        let is_repair = actions.iter().any(Action::is_repair);
+        let is_fault = !is_repair && actions.iter().any(is_lasting_fault);
+
+        // The visitor wants to see an overlay heal, and a held message is part of this run alone.
+        let stays_in_run = |action: &Action| match action {
+            Action::Lag(_, Time(0)) | Action::HealAll => self.id_space().is_some(),
+            Action::Release(_) | Action::SetSchedule(_) => true,
+            _ => false,
+        };
+        if !(is_fault || is_repair) || actions.iter().any(stays_in_run) || self.has_own_rules() {
+            return None;
+        }
+
+        if self.has_violation() {
+            return Some(Faults::Forgotten);
+        }
+        (is_fault && self.is_finished()).then_some(Faults::Kept)
+    }
+
+    /// True for FLP's game, a drawn diagram and a network that the visitor has built. A new run would
+    /// discard that work.
+    pub(super) fn has_own_rules(&self) -> bool {
+        has_graph(self.scenario().name.as_deref())
+            || self.is_drawn_by_hand()
+            || self.is_own_network()
+    }
+
+    /// Returns the actions up to the current step that still affect the processes or the network.
+    pub(super) fn standing_actions(&self) -> Vec<Action> {
+        let machine = self.tree.current_run();
+        let has_happened = |done: &&Intervention| {
+            done.step <= self.current_step() && !is_refused(machine, done.step)
+        };
+        let past = self.scenario().interventions.iter().filter(has_happened);
+        let past: Vec<&Action> = past.map(|done| &done.action).collect();
+
+        let mut opening = self.script.opening_requests().iter().peekable();
+        let mut standing = Vec::new();
+        for (index, action) in past.iter().copied().enumerate() {
+            let is_opening = opening.next_if_eq(&action).is_some();
+            let is_replaced = past[index + 1..].iter().any(|later| replaces(later, action));
+            if !is_opening && !is_replaced && self.may_stand(action) {
+                standing.push(action.clone());
+            }
+        }
+        standing
+    }
+
+    /// True if an action is still in force, unless a later one has replaced it.
+    fn may_stand(&self, action: &Action) -> bool {
+        let all = self.tree.current_run().engine().configuration();
+        let status = |p| all.get(p).map(|process| process.status);
+        match action {
+            // A random fault may have restarted or crashed the process.
+            Action::Crash(p) | Action::CrashDuring(p, _) => {
+                status(*p).is_some_and(ProcessStatus::is_down)
+            }
+            Action::Pause(p) => status(*p) == Some(ProcessStatus::Paused),
+            // These repairs can end a part of an earlier fault.
+            Action::Heal(..) => true,
+            Action::SetBehaviour(..) if action.is_repair() => {
+                all.process_ids().any(|p| all.state_of(p).behaviour().is_some())
+            }
+            // Without a decision or a service, a request is a fault, such as a flipped bit.
+            Action::Input(..) => self.goal().purpose == Purpose::Properties,
+            _ => is_lasting_fault(action) || changes_model(action),
+        }
+    }
+
+    /// Delivers the messages that processes have sent to themselves, while those come next.
+    pub(super) fn deliver_local_messages(&mut self) {
+        let machine = self.tree.current_run_mut();
+        for _ in 0..MAX_LOCAL_MESSAGES * machine.engine().processes() {
+            let Some(next) = machine.preview_next() else { break };
+            if next.message.is_none_or(|message| Some(message.from) != next.process) {
+                break;
+            }
+            machine.advance();
+        }
+    }
+
+    /// Applies a gesture in a new run.
+    pub(super) fn gesture_in_new_run(
+        &self,
+        actions: &[Action],
+        faults: Faults,
+    ) -> Result<Draft, RunError> {
+        actions.iter().try_for_each(|action| self.tree.check_intervention(action))?;
+
+        // Without the earlier faults, there is nothing to repair.
+        if actions.iter().any(Action::is_repair) {
+            return self.new_run(self.scenario().clone(), faults, &[]);
+        }
+
+        let mut draft = self.new_run(self.scenario().clone(), faults, actions)?;
+        draft.apply(actions)?;
+
+        // In a service, the only other variant would be a lie that the visitor has not chosen.
+        let variant = self.decides_once().then(|| draft.run.violating_variant(actions));
+        match variant.flatten() {
+            Some(variant) => draft.with_variant(&variant),
+            None => Ok(draft),
+        }
+    }
+
+    /// Begins a new run with the parameters of `scenario`, for which the faults `coming` are meant.
+    pub(super) fn new_run(
+        &self,
+        mut scenario: Scenario,
+        faults: Faults,
+        coming: &[Action],
+    ) -> Result<Draft, RunError> {
+        let mut standing = self.standing_actions();
+        standing.retain(|action| faults == Faults::Kept || changes_model(action));
+        standing.retain(|action| !coming.iter().any(|later| replaces(later, action)));
+        if self.has_asynchronous_script() {
+            scenario.schedule = Schedule::Timed;
+            standing.retain(|action| !matches!(action, Action::SetSchedule(_)));
+        }
+
+        let with_all = [&standing, coming].concat();
+        let probe = Draft::restarted(self, scenario.clone(), None, &with_all)?;
+        let mut draft = Draft::restarted(self, scenario, probe.run.missing_proposal(), &standing)?;
+        draft.began_at = Some(draft.run.current_step());
+        Ok(draft)
+    }
+}
+
+impl Draft {
+    /// Starts `scenario` with the opening requests of `run` and a further `request`, and applies the
+    /// `standing` actions as its first messages leave.
+    pub(super) fn restarted(
+        run: &OpenRun,
+        mut scenario: Scenario,
+        request: Option<Action>,
+        standing: &[Action],
+    ) -> Result<Self, RunError> {
+        scenario.interventions.clear();
+        scenario.notes.clear();
+        let mut draft = Self::new(*run.protocol(), scenario)?;
+        for request in run.script.opening_requests().iter().cloned().chain(request) {
+            draft.try_request(request);
+        }
+
+        for action in standing {
+            draft.run.deliver_local_messages();
+            // Other parameters may rule an action out.
+            if draft.run.tree.check_intervention(action).is_ok() {
+                draft.run.tree.intervene(std::slice::from_ref(action))?;
+            }
+        }
+        draft.run.deliver_local_messages();
+
+        Ok(Self { is_replayed: true, ..draft })
+    }
+}
