@@ -4,8 +4,15 @@ use crate::shared::access::{KEY_COUNT, OptionalKey};
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::ProcessId;
 
-/// The persistent state of a replica: one version per key. A single register uses the first.
-pub type Disk = [Version; KEY_COUNT];
+/// The persistent state of a process. Each field has an element per key, and a single register
+/// uses the first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Disk {
+    /// The versions that the local replica holds.
+    pub versions: [Version; KEY_COUNT],
+    /// At a process without a replica: the sequence number of its last write.
+    pub last_written: [u32; KEY_COUNT],
+}
 
 /// A register's value, with the tag of the write that produced it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -13,6 +13,9 @@
 //! than half the replicas block no operation. Reads need the write-back, because otherwise one read
 //! could return a version that few replicas have, and the next read miss it.
 //!
+//! The paper's processes do not restart. Here they do, so a writer persists the number of its write
+//! before it sends the update, and never uses a number twice.
+//!
 //! A key-value store is one register per key. Linearizability composes: if each key is
 //! linearizable, so is the store (M. Herlihy, J. Wing, *Linearizability*, TOPLAS 12(3), 1990).
 //! Sequential consistency does not compose.
@@ -227,10 +230,10 @@ impl ProtocolText for Register {
         _: u32,
         language: Language,
     ) -> ProcessSummary {
-        let values = |replicas: &Disk| match member.config.has_keys {
-            true => access::store_entries(replicas.map(Version::value)),
+        let values = |disk: &Disk| match member.config.has_keys {
+            true => access::store_entries(disk.versions.map(Version::value)),
             false => {
-                let value = replicas[0].value();
+                let value = disk.versions[0].value();
                 vec![
                     StateEntry::new(phrase!("value", "值"), value)
                         .with_name(phrase!("copy", "副本"))
@@ -238,11 +241,18 @@ impl ProtocolText for Register {
                 ]
             }
         };
-        let numbered = |replicas: &Disk| {
-            let count = if member.config.has_keys { replicas.len() } else { 1 };
-            let numbers: Vec<String> = replicas[..count].iter().copied().map(format_tag).collect();
-            StateEntry::new(phrase!("timestamp", "时间戳"), numbers.join(" "))
-                .with_name(phrase!("number", "编号"))
+        let keys = if member.config.has_keys { disk.versions.len() } else { 1 };
+        let numbered = |disk: &Disk| {
+            let tags: Vec<String> = disk.versions[..keys].iter().copied().map(format_tag).collect();
+            let held = StateEntry::new(phrase!("timestamp", "时间戳"), tags.join(" "))
+                .with_name(phrase!("number", "编号"));
+
+            let numbers = &disk.last_written[..keys];
+            let written = numbers.iter().any(|number| *number > 0).then(|| {
+                let numbers: Vec<String> = numbers.iter().map(u32::to_string).collect();
+                StateEntry::new(phrase!("last write number", "上次写入的序号"), numbers.join(" "))
+            });
+            [held].into_iter().chain(written)
         };
         let does = member.operation.iter().map(|operation| {
             StateEntry::new(phrase!("operation", "操作"), describe_operation(operation, language))
@@ -256,11 +266,11 @@ impl ProtocolText for Register {
                 };
                 run::quorum_progress(title, replied.iter(), member.majority(), mark, language)
             });
-        let replicas = &member.versions;
+        let memory = &member.disk;
         ProcessSummary {
-            highlights: values(replicas).into_iter().chain(does.clone()).collect(),
-            state: values(replicas).into_iter().chain([numbered(replicas)]).chain(does).collect(),
-            stable: values(disk).into_iter().chain([numbered(disk)]).collect(),
+            highlights: values(memory).into_iter().chain(does.clone()).collect(),
+            state: values(memory).into_iter().chain(numbered(memory)).chain(does).collect(),
+            stable: values(disk).into_iter().chain(numbered(disk)).collect(),
             quorum,
             ..ProcessSummary::default()
         }

@@ -60,6 +60,8 @@ pub fn labels<'a>(
         _ => None,
     });
     let kept = stored(step).map(|(key, version)| (key, version.value())).or(written);
+    // A writer without a replica persists only the number of its write.
+    let kept = kept.filter(|_| own.is_replica(step.process));
     labels.extend(kept.map(|(key, value)| lane(key, value)));
     if sends(|body| matches!(body, Body::Update(_))) && !is_retry && returned.is_empty() {
         let mut outputs = earlier.filter(|it| it.process == step.process).flat_map(|it| it.outputs);
@@ -101,14 +103,14 @@ pub fn grid<'a>(
         .map(|key| ((Version::default(), key), ids().map(|p| (p, None)).collect()))
         .collect();
     for step in steps() {
-        if let Some((key, version)) = stored(&step) {
+        if let Some((key, version)) = stored(&step).filter(|_| step.process.0 < replicas) {
             let stored = versions.entry((version, key.key_or_default().0)).or_default();
             if stored.iter().all(|(p, _)| *p != step.process) {
                 stored.push((step.process, Some(step.number)));
             }
         }
     }
-    let held = |p: ProcessId, key: u8| all.state_of(p).stable[usize::from(key)];
+    let held = |p: ProcessId, key: u8| all.state_of(p).stable.versions[usize::from(key)];
     for (p, key) in ids().flat_map(|p| (0..keys).map(move |key| (p, key))) {
         versions.entry((held(p, key), key)).or_default();
     }

@@ -59,7 +59,7 @@ pub enum Phase {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct AbdProcess {
     pub config: Config,
-    pub versions: Disk,
+    pub disk: Disk,
     pub operation: Option<PendingOperation>,
     /// The number of operations invoked. It survives crashes, because replies refer to these
     /// numbers.
@@ -68,7 +68,7 @@ pub struct AbdProcess {
 
 impl AbdProcess {
     pub fn new(config: Config) -> Self {
-        Self { config, versions: Disk::default(), operation: None, begun: 0 }
+        Self { config, disk: Disk::default(), operation: None, begun: 0 }
     }
 
     pub fn majority(&self) -> u32 {
@@ -81,7 +81,7 @@ impl AbdProcess {
 
     /// Returns the local replica's version of a key.
     pub fn local_version(&self, of: OptionalKey) -> Version {
-        self.versions[usize::from(of.key_or_default().0)]
+        self.disk.versions[usize::from(of.key_or_default().0)]
     }
 
     fn invoke(&mut self, cx: Context, key: OptionalKey, writes: bool, fx: &mut Effects<Self>) {
@@ -139,12 +139,7 @@ impl AbdProcess {
             }
             (Phase::Query, writes) => {
                 if let Some(value) = writes {
-                    let writer = match self.config.bug {
-                        Bug::NoWriterId => ProcessId(0),
-                        _ => cx.me,
-                    };
-                    let tag = (operation.version.tag.0 + 1, writer);
-                    operation.version = Version { tag, value: value.0 };
+                    self.assign_version(cx, value, fx);
                 }
                 self.start_update(cx, fx);
             }
@@ -155,6 +150,29 @@ impl AbdProcess {
             (Phase::Update, Some(value)) => {
                 self.complete(of, ReadWriteEvent::WriteReturned(value), fx)
             }
+        }
+    }
+
+    /// Gives a write a version that is newer than any that its query has found, and than any that
+    /// this process has sent before.
+    fn assign_version(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
+        let is_replica = self.is_replica(cx.me);
+        let Some(operation) = &mut self.operation else { return };
+        let last_written =
+            &mut self.disk.last_written[usize::from(operation.key.key_or_default().0)];
+
+        let number = operation.version.tag.0.max(*last_written) + 1;
+        let writer = match self.config.bug {
+            Bug::NoWriterId => ProcessId(0),
+            _ => cx.me,
+        };
+        operation.version = Version { tag: (number, writer), value: value.0 };
+
+        // A crash can leave this write at a minority, which the next query may miss. A replica
+        // finds the write in its own copy. Any other writer would give two values the same tag.
+        if !is_replica {
+            *last_written = number;
+            fx.persist(self.disk);
         }
     }
 
@@ -217,8 +235,8 @@ impl AbdProcess {
 
     fn store_if_newer(&mut self, of: OptionalKey, version: Version, fx: &mut Effects<Self>) {
         if version.tag > self.local_version(of).tag {
-            self.versions[usize::from(of.key_or_default().0)] = version;
-            fx.persist(self.versions);
+            self.disk.versions[usize::from(of.key_or_default().0)] = version;
+            fx.persist(self.disk);
         }
     }
 }
@@ -297,7 +315,7 @@ impl Process for AbdProcess {
     }
 
     fn recover(&mut self, _: Context, stable: &Disk, fx: &mut Effects<Self>) {
-        self.versions = *stable;
+        self.disk = *stable;
         self.schedule_next_operation(fx);
     }
 }

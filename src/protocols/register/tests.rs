@@ -1,6 +1,7 @@
 //! Consistency tests of the ABD register under random delays, message loss and duplication.
 
 use super::Register;
+use crate::shared::test_link::{assert_holds, replay};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
 
@@ -50,4 +51,17 @@ fn local_reads_are_sequentially_consistent_but_not_linearizable() {
         late += u32::from(statuses[0] == ("linearizable", VerdictStatus::Violated));
     }
     assert!(late > 10, "{late} of 60 runs are not linearizable");
+}
+
+#[test]
+fn restarted_writer_without_a_replica_does_not_reuse_its_version() {
+    let link = "#v1/register?n=4&copies=3&operations=0&schedule=async&do=ask.3.write;next.3-1;\
+        next.3-2;next.0-1;next.1-1;next.3-4;crash.3;recover.3;ask.3.write;next.3-8;next.3-9;\
+        next.1-2;next.2-1;next.3-10;next.3-11;next.0-3;next.1-3;ask.0.read;next.0-5;next.2-2;\
+        next.0-7;next.2-3;ask.1.read;next.1-5;next.2-4;next.1-7;next.2-5&at=27";
+    let machine = replay(Register, link);
+    assert_holds(&machine, &["linearizable"]);
+
+    let returned = machine.operation_history().into_iter().filter(|it| it.end.is_some());
+    assert_eq!(returned.count(), 3, "the second write and both reads");
 }

@@ -28,5 +28,7 @@ pub mod service;
 pub(crate) mod stale_read;
 pub(crate) mod tally;
 #[cfg(test)]
+pub(crate) mod test_link;
+#[cfg(test)]
 pub(crate) mod test_process;
 pub(crate) mod versions;
