@@ -29,6 +29,17 @@ pub struct PendingRequest {
     pub retries: u32,
 }
 
+impl PendingRequest {
+    /// True if `reply` counts toward a quorum of the replies from `view`.
+    ///
+    /// A tentative reply says that the request has prepared in the reply's view. A view change
+    /// keeps a request that a quorum has prepared in one view, but can lose one that has prepared
+    /// in several, at a few replicas each. All other replies come from committed state.
+    pub fn counts_in_view(&self, reply: &Reply, view: View) -> bool {
+        reply.view == view || !reply.tentative || self.request.read_only
+    }
+}
+
 /// The persistent state of a client.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ClientState {
@@ -193,7 +204,7 @@ impl Client {
     }
 
     /// Handles REPLY. f+1 matching replies include one from a correct replica. Tentative replies
-    /// and reads need 2f+1.
+    /// and reads need 2f+1, and tentative ones must be from one view.
     pub(super) fn on_reply(
         &mut self,
         cx: Context,
@@ -217,7 +228,8 @@ impl Client {
 
     /// Returns the result on which enough replies agree, and the lowest view among them.
     fn agreed_result(&self) -> Option<(u32, View)> {
-        let replies = &self.state.pending.as_ref()?.replies;
+        let pending = self.state.pending.as_ref()?;
+        let replies = &pending.replies;
         let results = replies.iter().filter_map(|reply| match reply.outcome {
             ReplyResult::Full(result) => Some(result),
             ReplyResult::Digest(_) => None,
@@ -230,11 +242,13 @@ impl Client {
             })
         };
         let is_believed = |result: &u32| {
-            let count = |sure: bool| {
-                matching(*result).filter(|reply| !sure || !reply.tentative).count() as u32
+            let committed = matching(*result).filter(|reply| !reply.tentative).count() as u32;
+            let completes_quorum = |reply: &Signed<Reply>| {
+                let others = matching(*result).filter(|it| pending.counts_in_view(it, reply.view));
+                others.count() as u32 >= self.config.quorum
             };
-            count(true) >= self.config.reply_quorum()
-                || count(false) >= self.config.quorum
+            committed >= self.config.reply_quorum()
+                || matching(*result).any(completes_quorum)
                 || !self.config.bug.waits_for_matching_replies()
         };
         let result = results.into_iter().find(is_believed)?;

@@ -112,6 +112,14 @@ impl ReplicaStep<'_> {
         }
     }
 
+    /// Undoes a tentative execution when the replica leaves its view, because the request may not
+    /// survive the view change (section 5.1).
+    pub fn roll_back_tentative_execution(&mut self) {
+        if self.state_mut().tentative.take().is_some() {
+            self.emit_output(Output::RolledBack(self.state.last_executed + 1));
+        }
+    }
+
     /// Removes executed requests from the waiting queue.
     pub fn dequeue_executed_requests(&mut self) {
         let state = Arc::clone(&self.state.service);

@@ -53,9 +53,9 @@
 //! The papers' optimizations are options. `auth=macs` replaces signatures with MAC authenticators,
 //! except on VIEW-CHANGE and NEW-VIEW. MACs prove nothing to third parties, so certificates become
 //! unproven claims, and a new view is decided as in TOCS'02. `tentative=on` executes a request once
-//! it is prepared, which saves a message delay but needs 2f+1 replies. `reads=on` answers read-only
-//! requests in one round trip. With `digests=on`, one replica sends the result and the others only
-//! its digest.
+//! it is prepared, which saves a message delay but needs 2f+1 replies from one view. `reads=on`
+//! answers read-only requests in one round trip. With `digests=on`, one replica sends the result and
+//! the others only its digest.
 //!
 //! Fast reads have a cost. A quorum must then confirm each write, or a read could miss it. A
 //! Byzantine replica that excludes one correct replica can therefore block a client forever

@@ -18,6 +18,7 @@ use super::process::PbftProcess;
 use super::replica::Replica;
 use super::state::ReplicaState;
 use super::view_change::{ViewStart, compute_view_start, is_valid_view_change};
+use crate::shared::test_link::{assert_holds, replay};
 use bivalent_engine::check::{KeyValueOperation, StoreKey, VerdictStatus};
 use bivalent_engine::run::{Protocol, TimeMachine};
 use bivalent_engine::sim::{
@@ -439,6 +440,42 @@ fn client_accepts_f_plus_1_matching_replies_from_any_views() {
     let maybe = |by| reply(by, 0, 7, true);
     assert_eq!(accepts(&[], &[maybe(0), maybe(1)]), Vec::<u32>::new(), "tentative ones take 2f+1");
     assert_eq!(accepts(&[], &[maybe(0), maybe(1), maybe(2)]), [7]);
+    let later = reply(2, 1, 7, true);
+    assert_eq!(accepts(&[], &[maybe(0), maybe(1), later]), Vec::<u32>::new(), "from one view");
+    assert_eq!(accepts(&[], &[maybe(0), maybe(1), sure(2, 1, 7)]), [7], "unless committed");
+}
+
+#[test]
+fn tentative_replies_of_different_views_do_not_add_up_and_the_clients_still_finish() {
+    let link = "#v1/pbft?n=6&clients=2&requests=0&tentative=on&schedule=async&do=ask.4.add-a.1;\
+        ask.5.add-a.10;fire.5-1;next.4-1;next.5-3;next.5-2;next.0-2;next.0-3;next.2-1;next.3-1;\
+        fire.2-1;fire.3-1;next.2-5;next.3-5;next.1-6;next.1-7;next.1-9;next.1-10;next.2-8;\
+        next.3-8;fire.2-3;fire.3-3;next.2-10;next.3-10;next.3-12;next.0-12;next.2-15;next.2-13;\
+        next.0-15;next.3-15;fire.0-4;fire.3-4;next.0-17;next.3-17;next.0-19;next.1-17;next.3-19;\
+        next.3-20;next.0-20;fire.0-5;fire.3-6;next.0-24;next.3-27;next.3-25;next.2-23;next.0-28;\
+        next.0-27;next.2-28;next.0-10;next.2-22;next.3-34;fire.0-7;fire.2-7;next.0-32;next.2-30;\
+        next.1-28;next.1-29;next.0-35;next.2-33;next.0-36;next.2-32;next.0-38;next.2-36;\
+        next.1-31;next.2-35;next.0-39;next.1-32;next.0-41;next.1-34;next.2-38&at=70";
+    assert_holds(&replay(Pbft, link), &["linearizable"]);
+
+    let healed = replay(Pbft, &link.replace("&at=70", ";schedule.timed&at=2000"));
+    assert_holds(&healed, &["linearizable", "termination"]);
+    assert_eq!(healed.operation_history().iter().filter(|it| it.end.is_some()).count(), 2);
+}
+
+#[test]
+fn backup_that_enters_a_view_through_new_view_rolls_back_its_tentative_execution() {
+    let link = "#v1/pbft?n=6&clients=2&requests=0&tentative=on&schedule=async&do=ask.4.add-a.1;\
+        ask.5.add-a.10;fire.5-1;next.4-1;next.5-3;next.0-2;next.0-3;next.2-1;next.3-1;fire.2-1;\
+        fire.3-1;next.2-5;next.3-5;next.1-5&at=14";
+    let mut machine = replay(Pbft, link);
+    let mut view_and_tentative_at = |step| {
+        machine.seek(step);
+        let state = state_of(&machine.engine().configuration().state_of(ProcessId(0)).process);
+        (state.view, state.tentative.is_some())
+    };
+    assert_eq!(view_and_tentative_at(13), (0, true));
+    assert_eq!(view_and_tentative_at(14), (1, false));
 }
 
 #[test]

@@ -53,11 +53,7 @@ impl ReplicaStep<'_> {
         // execute a request.
         replica.view_change_attempts += 1;
 
-        // Section 5.1: a request that was executed only tentatively may not survive.
-        if replica.tentative.take().is_some() {
-            let sequence = replica.last_executed + 1;
-            self.emit_output(Output::RolledBack(sequence));
-        }
+        self.roll_back_tentative_execution();
         self.cancel_view_change_timer();
 
         // The replica's own VIEW-CHANGE counts toward the quorum.
@@ -279,6 +275,9 @@ impl ReplicaStep<'_> {
         self.fx.cancel_timer(Timer::Request);
 
         self.discard_old_votes();
+
+        // A backup that has sent no VIEW-CHANGE leaves its old view only now.
+        self.roll_back_tentative_execution();
         self.emit_output(Output::EnteredView(view));
 
         // The replica continues from min-s, and the requests in O go through the three phases

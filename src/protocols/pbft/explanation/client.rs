@@ -46,11 +46,15 @@ fn count_replies(
     let is_accepted = |it: &&Output| matches!(it, Output::Event(ReplicationEvent::Accepted { .. }));
     let has_accepted = step.outputs.iter().any(is_accepted);
 
-    // A tentative reply counts only toward a whole quorum.
-    let counts = |other: &Reply| has_accepted || reply.tentative || !other.tentative;
+    // A tentative reply counts only toward a whole quorum of one view.
+    let pending = client.state.pending.as_ref()?;
+    let counts = |other: &Reply| match reply.tentative {
+        true => pending.counts_in_view(other, reply.view),
+        false => has_accepted || !other.tentative,
+    };
     let need = if reply.tentative { client.config.quorum } else { client.config.reply_quorum() };
     let mut senders = ProcessSet::from_iter([reply.signer()]);
-    for other in &client.state.pending.as_ref()?.replies {
+    for other in &pending.replies {
         if digest_of(other) == digest_of(reply) && counts(other) {
             senders.insert(other.signer());
         }
