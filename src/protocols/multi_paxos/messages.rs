@@ -172,6 +172,8 @@ pub enum Reason {
     NotLeader(Option<ProcessId>),
     /// The server's client ignored the event.
     Client(ClientIgnoreReason),
+    /// The rejection names the server's own ballot, so it answers a message of an earlier one.
+    EarlierBallotRejected,
 }
 
 #[cfg(test)]

@@ -307,6 +307,13 @@ impl Server {
     /// Starts phase 2 for one slot.
     fn propose(&mut self, cx: Context, index: u32, content: SlotValue, fx: &mut Effects<Self>) {
         let Some(ballot) = self.ballot() else { return };
+
+        // The server may have learned the slot's value during phase 1. It must keep the entry marked
+        // as chosen, because its later ballots skip applied slots, and followers ask it for them.
+        if self.disk.log.get(index).is_some_and(|entry| entry.is_chosen) {
+            return;
+        }
+
         self.disk.log.set(index, Entry { ballot, content, is_chosen: false });
         let chosen = self.applied;
         fx.send_all(cx.others(), &Message::Accept { ballot, index, content, chosen });
@@ -343,6 +350,11 @@ impl Server {
         self.highest_seen = self.highest_seen.max(promised);
         if self.ballot().is_none_or(|ballot| ballot > promised) {
             return fx.ignored(Reason::Stale(promised));
+        }
+
+        // The sender has promised this very ballot, and rejects a message of an earlier one.
+        if self.ballot() == Some(promised) {
+            return fx.ignored(Reason::EarlierBallotRejected);
         }
         if !(self.has_bug(Bug::SkipPrepare) && self.is_leader()) {
             return self.become_follower(cx, fx);

@@ -6,6 +6,7 @@ use super::MultiPaxos;
 use super::durability::{ClusterLogs, Durability};
 use super::messages::{Entry, Message, SlotValue};
 use super::process::Server;
+use crate::shared::test_link::{assert_holds, replay};
 use bivalent_engine::check::Value;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText, TimeMachine};
@@ -116,6 +117,26 @@ fn initial_logs_keep_majority_accepted_entries() {
     let chosen = |(_, it): (u32, Entry)| it.is_chosen.then_some(it.content.command());
     let log: Vec<_> = servers(&machine)[2].disk.log.entries_after(0).map(chosen).collect();
     assert_eq!(log, [Some(Some(Value(401))), Some(None), Some(Some(Value(203)))]);
+}
+
+#[test]
+fn slot_learned_during_phase_1_stays_chosen_and_reaches_every_follower() {
+    let link = "#v1/multi-paxos?n=3&schedule=async&do=ask.2.lead;next.2-2;next.1-1;next.2-4;\
+        next.1-2;fire.2-2;next.2-5;next.0-1;ask.0.lead;next.2-7;next.0-2;next.1-3;drop.0-4;\
+        drop.0-5;drop.2-6;ask.0.lead;schedule.timed&at=600";
+    let machine = replay(MultiPaxos, link);
+    assert_holds(&machine, &["progress"]);
+    assert!(entries_at(&machine, 1).iter().all(|it| matches!(it, Some((_, _, true)))));
+}
+
+#[test]
+fn leader_ignores_a_rejection_that_names_its_own_ballot() {
+    let link = "#v1/multi-paxos?n=3&schedule=async&do=ask.0.lead;ask.0.lead;next.0-3;next.1-1;\
+        next.0-1;next.1-2&at=6";
+    let machine = replay(MultiPaxos, link);
+    let leader = servers(&machine)[0];
+    assert!(leader.is_leader());
+    assert_eq!((leader.ballot(), leader.highest_seen), (Some(4), 4));
 }
 
 const HEAL_ALL: &str = "2500:join;link.all.0.0.0;recover.0;recover.1;recover.2;recover.3;recover.4";

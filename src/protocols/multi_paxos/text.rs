@@ -442,6 +442,9 @@ impl ProtocolText for MultiPaxos {
             Reason::Stale(ballot) => {
                 say!(language, "ballot {ballot} is stale", "轮次 {ballot} 已过期")
             }
+            Reason::EarlierBallotRejected => {
+                say!(language, "the rejection is for an earlier ballot", "被拒绝的是更早的轮次")
+            }
             Reason::QuorumReached => {
                 say!(language, "a quorum has already replied", "多数派已经应答")
             }
