@@ -91,6 +91,12 @@ impl ReplicaStep<'_> {
         let pre_prepares = incomplete.filter_map(|entry| entry.pre_prepare);
         let resumed: Vec<Signed<Vote>> = pre_prepares.filter(|it| it.digest == digest).collect();
         for pre_prepare in resumed {
+            // The replica may have left the view since it asked. Its VIEW-CHANGE would not report
+            // a request that prepared now.
+            if self.check_view(pre_prepare.view).is_err() {
+                continue;
+            }
+
             if self.is_primary() {
                 self.state_mut().entry_mut(pre_prepare.sequence).awaits_body = false;
                 self.check_prepared(pre_prepare.sequence);

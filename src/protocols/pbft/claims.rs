@@ -31,8 +31,13 @@ pub fn view_start_from_claims(
         order.push((sequence, select_request(config, changes, sequence)?));
     }
 
-    // Null requests are needed only to fill gaps.
-    while order.last().is_some_and(|(_, digest)| *digest == Digest::NULL) {
+    // A null request at the end fills no gap, so its number can be used again. That is safe only
+    // under condition B: one that has prepared in an earlier view may also have committed there.
+    let is_unused = |&(sequence, digest): &(SequenceNumber, Digest)| {
+        digest == Digest::NULL
+            && count(changes, |change| claims_nothing(change, sequence)) >= config.quorum
+    };
+    while order.last().is_some_and(is_unused) {
         order.pop();
     }
     Some(ViewStart { stable, state: Some(state), order })

@@ -335,7 +335,7 @@ impl ReplicaStep<'_> {
 /// Checks that all phases share, the request queue, and early votes.
 impl ReplicaStep<'_> {
     /// Checks that the replica accepts normal-case messages of `view` now.
-    fn check_view(&self, view: View) -> Result<(), Reason> {
+    pub fn check_view(&self, view: View) -> Result<(), Reason> {
         let replica = &self.state;
 
         // Section 4.4: a replica that has sent VIEW-CHANGE votes no more until the new view begins.

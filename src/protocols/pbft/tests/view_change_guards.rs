@@ -1,7 +1,7 @@
 //! Tests of each condition under which PBFT rejects a VIEW-CHANGE, a NEW-VIEW or a part of one.
 
 use super::guards::{checkpoint, execute, start, write};
-use super::{certificate, change, claims, config_with, cx, digest, state_of, vote};
+use super::{certificate, change, claims, config_with, cx, digest, request, state_of, vote};
 use crate::pbft::claims::{Claim, claims_nothing};
 use crate::pbft::digest::Digest;
 use crate::pbft::messages::Phase::{Commit, PrePrepare, Prepare};
@@ -237,4 +237,25 @@ fn stable_checkpoint_does_not_make_a_backup_count_its_prepare_twice() {
     }
     assert_eq!(state_of(&backup).low_water_mark, 4);
     assert_eq!(state_of(&backup).log[&5].prepares.len(), 1);
+}
+
+#[test]
+fn fetched_request_gets_no_vote_after_the_replica_has_left_the_view() {
+    let mut backup = start(2, &[]);
+    backup.receive(1, new_view(1, &[prepared()], &[vote(1, PrePrepare, 1, 1, digest(1))]));
+    let body = Message::Body(request(4, 1));
+    let prepare = Message::Vote(vote(2, Prepare, 1, 1, digest(1)));
+    assert!(backup.clone().receive(3, body.clone()).contains(&prepare));
+
+    backup.fire(Timer::Request);
+    assert_eq!(backup.receive(3, body), []);
+}
+
+#[test]
+fn with_macs_a_new_view_keeps_a_last_null_request_that_may_have_committed() {
+    let config = config_with(&[("auth", "macs")]);
+    let null = [(1, Digest::NULL)];
+    let changes = [claims(0, &null, &null), claims(1, &null, &null), claims(2, &[], &[])];
+    let start = compute_view_start(&config, &changes).expect("A1 and A2 hold");
+    assert_eq!(start.order, [(1, Digest::NULL)]);
 }
