@@ -23,6 +23,8 @@
 //! applies.
 
 mod causes;
+#[cfg(test)]
+pub(crate) mod lemmas;
 pub mod messages;
 mod picture;
 pub mod process;

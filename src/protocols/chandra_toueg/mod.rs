@@ -23,6 +23,8 @@
 //! The paper assumes reliable links. Here unanswered messages are retransmitted, and a process that
 //! has missed a round skips ahead to the round of the others.
 
+#[cfg(test)]
+pub(crate) mod lemmas;
 pub mod messages;
 mod picture;
 pub mod process;

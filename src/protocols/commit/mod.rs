@@ -21,6 +21,8 @@
 
 mod causes;
 mod explanation;
+#[cfg(test)]
+pub(crate) mod lemmas;
 pub mod messages;
 mod outcome;
 mod picture;

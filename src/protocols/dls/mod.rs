@@ -19,6 +19,8 @@
 //! messages with its decision.
 
 mod deadline;
+#[cfg(test)]
+pub(crate) mod lemmas;
 pub mod messages;
 mod picture;
 pub mod process;

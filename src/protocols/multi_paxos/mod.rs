@@ -23,6 +23,8 @@
 mod causes;
 mod durability;
 mod initial_logs;
+#[cfg(test)]
+pub(crate) mod lemmas;
 pub mod messages;
 mod picture;
 pub mod process;

@@ -51,6 +51,8 @@ pub mod bugs;
 mod causes;
 mod explanation;
 mod labels;
+#[cfg(test)]
+pub(crate) mod lemmas;
 pub mod messages;
 mod outcome;
 mod outlook;

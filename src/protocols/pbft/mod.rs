@@ -102,6 +102,8 @@ mod execution;
 mod explanation;
 pub mod forgery;
 mod justification;
+#[cfg(test)]
+pub(crate) mod lemmas;
 mod lies;
 pub mod messages;
 pub mod monitors;

@@ -47,6 +47,8 @@ mod explanation;
 mod initial_logs;
 mod leadership;
 mod lease;
+#[cfg(test)]
+pub(crate) mod lemmas;
 mod log;
 mod membership;
 pub mod messages;

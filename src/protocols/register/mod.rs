@@ -33,6 +33,8 @@
 //!   permanently.
 
 mod causes;
+#[cfg(test)]
+pub(crate) mod lemmas;
 pub mod messages;
 mod picture;
 pub mod process;

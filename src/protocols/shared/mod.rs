@@ -26,6 +26,8 @@ pub(crate) mod rounds;
 pub mod screen;
 pub mod service;
 pub(crate) mod stale_read;
+#[cfg(test)]
+pub(crate) mod swarm;
 pub(crate) mod tally;
 #[cfg(test)]
 pub(crate) mod test_link;
