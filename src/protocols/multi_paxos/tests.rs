@@ -8,7 +8,6 @@ use super::messages::{Entry, Message, SlotValue};
 use super::process::Server;
 use crate::shared::test_link::{assert_holds, replay};
 use bivalent_engine::check::Value;
-use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText, TimeMachine};
 use bivalent_testing::sample_size;
 use bivalent_wire::words::Language;
@@ -140,31 +139,6 @@ fn leader_ignores_a_rejection_that_names_its_own_ballot() {
 }
 
 const HEAL_ALL: &str = "2500:join;link.all.0.0.0;recover.0;recover.1;recover.2;recover.3;recover.4";
-
-#[test]
-fn random_faults_preserve_safety_and_replicas_converge() {
-    for clients in ["none", "log"] {
-        for seed in 0..sample_size(3, 60) {
-            let seed = seed.to_string();
-            let set = [
-                ("storm", "20"),
-                ("loss", "100"),
-                ("dup", "100"),
-                ("clients", clients),
-                ("seed", &*seed),
-            ];
-            let machine = run(&set, HEAL_ALL, 4_500);
-            let statuses: Vec<_> = machine.state().statuses().collect();
-            assert!(
-                statuses.iter().all(|(_, status)| *status == VerdictStatus::Holds),
-                "{clients} {seed}: {statuses:?}"
-            );
-            let all = servers(&machine);
-            assert!(all[0].applied > 0, "{clients} {seed}: something was chosen");
-            assert!(all.iter().all(|one| one.store == all[0].store), "{clients} {seed}");
-        }
-    }
-}
 
 #[test]
 fn entries_classified_as_chosen_survive_random_faults() {

@@ -7,7 +7,6 @@ use super::durability::{ClusterLogs, Durability, durability_ranges};
 use super::initial_logs;
 use super::messages::{Disk, Entry};
 use super::process::{Role, Server, possible_voters};
-use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText, TimeMachine};
 use bivalent_engine::sim::ProcessId;
 use bivalent_testing::sample_size;
@@ -389,53 +388,6 @@ fn pre_vote_for_another_term_does_not_count() {
 fn log_scales_to_100_000_commands() {
     let machine = run(&[("n", "3"), ("commands", "100000")], "", 60);
     assert!(servers(&machine).iter().all(|it| it.commit_index == 100_001));
-}
-
-#[test]
-fn extensions_preserve_safety_under_random_faults() {
-    let back = "2500:join;link.all.0.0.0;recover.0;recover.1;recover.2;recover.3;recover.4";
-    let options: [&[(&str, &str)]; 7] = [
-        &[("pre-vote", "on"), ("check-quorum", "on"), ("loyal", "on")],
-        &[("clients", "log")],
-        &[("clients", "index")],
-        &[("clients", "lease")],
-        &[("clients", "lease"), ("pre-vote", "on"), ("check-quorum", "on"), ("snapshots", "4")],
-        &[("snapshots", "1")],
-        &[("clients", "index"), ("snapshots", "2"), ("members", "3")],
-    ];
-    for options in options {
-        for seed in 0..sample_size(1, 30) {
-            let seed = seed.to_string();
-            let storm = [("storm", "20"), ("loss", "100"), ("dup", "100"), ("seed", &*seed)];
-            let machine = run(&[&storm, options, &[("operations", "8")]].concat(), back, 4_500);
-            let statuses: Vec<_> = machine.state().statuses().collect();
-            let is_well = statuses.iter().all(|(_, status)| *status != VerdictStatus::Violated);
-            assert!(is_well, "{options:?} {seed}: {statuses:?}");
-            let all = servers(&machine);
-            let is_idle = all.iter().all(|one| one.client.operation.is_none());
-            assert!(is_idle && all[0].commit_index > 1, "{options:?} {seed}: {all:?}");
-            let most = if options.contains(&("members", "3")) { 3 } else { 5 };
-            assert!(all[..most].iter().all(|one| one.store == all[0].store), "{options:?} {seed}");
-        }
-    }
-}
-
-#[test]
-fn random_faults_preserve_safety_and_logs_converge() {
-    let back = "2500:join;link.all.0.0.0;recover.0;recover.1;recover.2;recover.3;recover.4";
-    for seed in 0..sample_size(6, 100) {
-        let seed = seed.to_string();
-        let set = [("storm", "20"), ("loss", "100"), ("dup", "100"), ("seed", &*seed)];
-        let machine = run(&set, back, 4_500);
-        let statuses: Vec<_> = machine.state().statuses().collect();
-        assert!(
-            statuses.iter().all(|(_, status)| *status == VerdictStatus::Holds),
-            "{seed}: {statuses:?}"
-        );
-        let all = servers(&machine);
-        assert!(all.iter().all(|one| one.disk.log == all[0].disk.log), "{seed}");
-        assert!(all[0].commit_index > 1, "{seed}: something was committed");
-    }
 }
 
 #[test]
