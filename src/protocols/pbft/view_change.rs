@@ -84,7 +84,13 @@ impl ReplicaStep<'_> {
         // C proves the checkpoint. MACs prove nothing, so the replica instead lists its set Q and
         // its checkpoints, with which the claims of others can be confirmed.
         if self.config.macs {
-            for entry in replica.log.values() {
+            // A primary's Q can reach beyond its log's capacity. The others would reject such
+            // claims, so they wait for a VIEW-CHANGE with a later checkpoint.
+            let high = match self.config.bug.checks_high_water_mark() {
+                true => replica.low_water_mark.saturating_add(self.config.log_capacity()),
+                false => SequenceNumber::MAX,
+            };
+            for (_, entry) in replica.log.range(..=high) {
                 change.pre_prepared.extend_from_slice(&entry.pre_prepared);
             }
             for (&sequence, &(digest, _)) in replica.checkpoints.iter() {
@@ -354,7 +360,16 @@ impl ReplicaStep<'_> {
             let Vote { sequence, digest, .. } = *pre_prepare;
             let entry = self.state.log.get(&sequence);
             let is_logged = entry.is_some_and(|entry| entry.pre_prepare.is_some());
-            if is_logged || self.check_water_marks(sequence).is_err() {
+            if is_logged || sequence <= self.state.low_water_mark {
+                continue;
+            }
+
+            // A primary that is behind has proposed the request all the same, and backups may
+            // prepare it. With MACs, later views cannot start unless the primary vouches for it.
+            if self.check_water_marks(sequence).is_err() {
+                if self.is_primary() {
+                    self.record_pre_prepared(pre_prepare);
+                }
                 continue;
             }
 

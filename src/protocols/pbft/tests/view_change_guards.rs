@@ -8,8 +8,9 @@ use crate::pbft::messages::Phase::{Commit, PrePrepare, Prepare};
 use crate::pbft::messages::{
     Checkpoint, Message, NewView, PreparedCertificate, PreparedClaim, Timer, ViewChange, Vote,
 };
+use crate::pbft::state::ReplicaState;
 use crate::pbft::view_change::{compute_view_start, is_valid_view_change};
-use bivalent_engine::sim::Signed;
+use bivalent_engine::sim::{ProcessId, Signed};
 use std::sync::Arc;
 
 type SignedChange = Arc<Signed<ViewChange>>;
@@ -258,4 +259,32 @@ fn with_macs_a_new_view_keeps_a_last_null_request_that_may_have_committed() {
     let changes = [claims(0, &null, &null), claims(1, &null, &null), claims(2, &[], &[])];
     let start = compute_view_start(&config, &changes).expect("A1 and A2 hold");
     assert_eq!(start.order, [(1, Digest::NULL)]);
+}
+
+#[test]
+fn with_macs_a_primary_vouches_for_what_it_has_proposed_beyond_its_water_marks() {
+    let mut primary = start(1, &[("auth", "macs"), ("window", "8")]);
+    let state = Arc::clone(&state_of(&primary).service);
+    let stable = Checkpoint { sequence: 16, digest: Digest::of_state(&state) };
+    let claim =
+        |view| Arc::new(PreparedClaim { view, sequence: 17, digest: digest(1), proof: None });
+    for by in [2, 3] {
+        let ahead = edited(by, |change| {
+            (change.stable, change.checkpoints) = (16, vec![stable]);
+            (change.prepared, change.pre_prepared) = (vec![claim(0)], vec![claim(0)]);
+        });
+        primary.receive(by, Message::ViewChange(ahead));
+    }
+    assert!(state_of(&primary).active && state_of(&primary).last_assigned == 17);
+
+    primary.fire(Timer::Request);
+    let own_change = |state: &ReplicaState| Arc::clone(&state.view_changes[&ProcessId(1)]);
+    assert!(is_valid_view_change(primary.config(), &own_change(state_of(&primary))));
+
+    for by in [2, 3] {
+        primary.receive(by, Message::Checkpoint(cx(by).sign(stable)));
+    }
+    primary.receive(2, Message::State(16, state));
+    primary.fire(Timer::ViewChange);
+    assert_eq!(own_change(state_of(&primary)).pre_prepared, [claim(1)]);
 }
