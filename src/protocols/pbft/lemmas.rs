@@ -126,7 +126,7 @@ impl PbftLemmas {
                 }
                 Message::ViewChange(change) => self.check_view_change(me, change)?,
                 Message::Checkpoint(checkpoint) => self.check_checkpoint(step, **checkpoint)?,
-                Message::Reply(reply) => self.check_reply(me, state, reply)?,
+                Message::Reply(reply) => self.check_reply(step, state, reply)?,
                 _ => {}
             }
         }
@@ -243,14 +243,16 @@ impl PbftLemmas {
                 "a VIEW-CHANGE reports the last request prepared at each number after its checkpoint",
             )?;
 
-            // With MACs, these claims take the place of the certificates (condition A2). A new
-            // primary proposes some requests before its own log has room for them.
-            for (&(view, digest), votes) in all.iter().filter(|_| self.config.macs) {
-                let has_accepted = votes.supporting.contains(me) && self.config.primary(view) != me;
+            // With MACs, these claims take the place of the certificates (condition A2).
+            if !self.config.macs || sequence > change.stable + self.config.log_capacity() {
+                continue;
+            }
+            for (&(view, digest), votes) in all {
+                let has_supported = votes.supporting.contains(me);
                 let mut claims = change.pre_prepared.iter().filter(|it| it.sequence == sequence);
                 require(
-                    !has_accepted || claims.any(|it| it.digest == digest && it.view >= view),
-                    "with MACs, a VIEW-CHANGE reports every request that its sender has accepted",
+                    !has_supported || claims.any(|it| it.digest == digest && it.view >= view),
+                    "with MACs, a VIEW-CHANGE reports every request that its sender has supported",
                 )?;
             }
         }
@@ -262,7 +264,10 @@ impl PbftLemmas {
 impl PbftLemmas {
     fn check_checkpoint(&mut self, step: &Step<'_>, checkpoint: Checkpoint) -> Checked {
         let Checkpoint { sequence, digest } = checkpoint;
-        let executes = |output: &Output| matches!(output, Output::Event(ReplicationEvent::Executed { sequence: it, .. }) if *it == sequence);
+        let executes = |output: &Output| match *output {
+            Output::Event(ReplicationEvent::Executed { sequence: it, .. }) => it == sequence,
+            _ => false,
+        };
         require(
             self.checkpoints.contains_key(&sequence) || step.outputs.iter().any(executes),
             "the first correct replica to reach a checkpoint has executed its requests",
@@ -295,7 +300,7 @@ impl PbftLemmas {
         }
     }
 
-    fn check_reply(&mut self, me: ProcessId, state: &ReplicaState, reply: &Reply) -> Checked {
+    fn check_reply(&mut self, step: &Step<'_>, state: &ReplicaState, reply: &Reply) -> Checked {
         let id = RequestId { client: reply.client, timestamp: reply.timestamp };
         if !reply.tentative {
             let executed = state.service.replies[(id.client.0 - self.config.replicas) as usize];
@@ -304,11 +309,11 @@ impl PbftLemmas {
         }
 
         // A Byzantine client may use one timestamp for a read and a write.
-        let Some(prepared) = self.reads.get(&(id, me)).filter(|_| self.requests.contains_key(&id))
-        else {
+        let is_correct = step.all.state_of(id.client).byzantine.is_none();
+        let Some(prepared) = self.reads.get(&(id, step.me)).filter(|_| is_correct) else {
             return Ok(());
         };
-        self.read_replies.entry(id).or_default().insert(me);
+        self.read_replies.entry(id).or_default().insert(step.me);
 
         // A quorum has executed everything up to a stable checkpoint, even if this replica has not.
         require(

@@ -88,6 +88,7 @@
 //! 7. `claims.rs`: the start of a new view with MACs (TOCS'02).
 //! 8. `bugs.rs`: the rule that each injected bug breaks.
 //! 9. `byzantine.rs`: what faulty replicas do instead.
+//! 10. `lemmas.rs`: an outline of the safety proof, which the tests check in random runs.
 
 pub mod bugs;
 pub mod byzantine;

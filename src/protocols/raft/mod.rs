@@ -37,6 +37,7 @@
 //! 6. `bugs.rs`: the rule that each injected bug breaks.
 //! 7. The extensions: `membership.rs` (section 6), `snapshots.rs` (section 7), `clients.rs`
 //!    (section 8) and `leadership.rs` (PreVote, CheckQuorum and leadership transfer).
+//! 8. `lemmas.rs`: an outline of the safety proof, which the tests check in random runs.
 
 pub mod bugs;
 mod causes;

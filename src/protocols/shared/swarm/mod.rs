@@ -27,14 +27,13 @@ mod tests;
 pub use lemmas::{Checked, Lemmas, Transition, is_majority, require};
 pub use synod::Synod;
 
-use bivalent_engine::run::Scenario;
 use bivalent_engine::sim::{KeyedRng, RngStream};
 use run::{Failure, Run};
 
 /// Makes the random run of `seed`, with some settings `fixed`. Returns it if it fails.
 fn find_failure<L: Lemmas>(seed: u64, fixed: &[(&str, &str)]) -> Option<(Run<L>, Failure)> {
     let mut rng = KeyedRng::keyed(seed, RngStream::Schedule, 0, 0);
-    let scenario: Scenario = options::draw_scenario::<L>(&mut rng, fixed);
+    let scenario = options::draw_scenario::<L>(&mut rng, fixed);
 
     let mut run = Run::new(scenario);
     let result = run.start().and_then(|()| faults::inject(&mut run, rng));

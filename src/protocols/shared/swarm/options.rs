@@ -51,7 +51,8 @@ fn draw_value(rng: &mut KeyedRng, parameter: &Parameter, servers: u32) -> u32 {
 
         // A timeout must stay longer than a round of messages, or nothing makes progress.
         ParameterKind::Number { low, high } if parameter.group == ParameterGroup::Timing => {
-            rng.pick(&[default / 2, default * 2]).to_owned().clamp(low, high)
+            let value = *rng.pick(&[default / 2, default * 2]);
+            value.clamp(low, high)
         }
 
         // Small values reach limits, such as a full log, within a short run.

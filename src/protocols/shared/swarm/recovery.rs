@@ -30,7 +30,7 @@ pub fn check<L: Lemmas>(run: &mut Run<L>, periods: u32) -> Result<(), Failure> {
     for _ in 0..periods {
         let timers: Vec<_> = run.timers().map(|(p, it)| (p, it.nth)).collect();
         for step in 0..PERIOD_STEPS {
-            if step % CHECK_INTERVAL == 0 && has_recovered(run, &guarantee) {
+            if step.is_multiple_of(CHECK_INTERVAL) && has_recovered(run, &guarantee) {
                 return run.check_statuses();
             }
             take_timely_step(run, &mut network, &mut coins)?;

@@ -45,9 +45,9 @@ macro_rules! test_algorithms {
 
 test_algorithms! {
     paxos: PaxosLemmas, 40_000, "ignore-votes";
-    multi_paxos: MultiPaxosLemmas, 10_000, "skip-prepare";
-    raft: RaftLemmas, 10_000, "count-old-terms";
-    pbft: PbftLemmas, 4_000, "commit-on-prepared";
+    multi_paxos: MultiPaxosLemmas, 12_000, "skip-prepare";
+    raft: RaftLemmas, 12_000, "count-old-terms";
+    pbft: PbftLemmas, 7_000, "commit-on-prepared";
     commit: CommitLemmas, 250_000, "impatient";
     register: RegisterLemmas, 20_000, "no-write-back";
     ben_or: BenOrLemmas, 75_000, "one-is-enough";
