@@ -464,6 +464,20 @@ fn tentative_replies_of_different_views_do_not_add_up_and_the_clients_still_fini
 }
 
 #[test]
+fn tentative_execution_that_cannot_commit_leads_to_a_view_change() {
+    let link = "#v1/pbft?seed=680&schedule=async&f=1&quorum=live&requests=3&interval=1&window=3&\
+        timeout=300&retry=300&auth=macs&tentative=on&do=turn.1.reply;next.4-1;next.0-3;next.3-1;\
+        next.0-1;next.1-1;next.1-3;next.3-2;next.1-6;next.0-6;fire.0-2;fire.1-1;next.1-8;\
+        fire.0-3;next.1-9;fire.0-1;next.0-15;next.0-14;next.2-1;next.2-2;next.1-13;fire.0-4;\
+        turn.1.silent;drop.0-4;drop.0-2;drop.1-2;drop.1-4;drop.3-3;drop.3-4;drop.0-5;drop.3-8;\
+        drop.0-7;drop.3-5;drop.3-6;drop.3-7;drop.1-5;drop.3-9;drop.1-7;drop.3-10;drop.0-8;\
+        drop.0-9;drop.0-10;drop.0-11;drop.3-11;drop.1-10;drop.0-12;drop.0-13;drop.1-12;\
+        drop.0-16;drop.1-11;drop.2-3;drop.3-12;drop.3-13;drop.0-17;drop.0-18;drop.0-19;\
+        drop.0-20;drop.0-21;drop.0-22;schedule.timed&at=2000";
+    assert_holds(&replay(Pbft, link), &["linearizable", "termination"]);
+}
+
+#[test]
 fn backup_that_enters_a_view_through_new_view_rolls_back_its_tentative_execution() {
     let link = "#v1/pbft?n=6&clients=2&requests=0&tentative=on&schedule=async&do=ask.4.add-a.1;\
         ask.5.add-a.10;fire.5-1;next.4-1;next.5-3;next.0-2;next.0-3;next.2-1;next.3-1;fire.2-1;\
