@@ -55,6 +55,29 @@ test("three clicks block Paxos, its remedy works, and Undo takes back one action
   await until(async () => (await link(page)) === blocked, "the blocked run");
 });
 
+for (const reducedMotion of ["reduce", "no-preference"]) {
+  test(`a crash after the decision announces a new run, and Undo returns to the first (motion: ${reducedMotion})`, async (t) => {
+    const { open } = await chromium(t);
+    const page = await opened(open, `${PAXOS}&at=2`, { simple: true, reducedMotion });
+    await crash(page, 4);
+    // The announcement passes by itself, so the page keeps what it has said.
+    await page.evaluate(() => {
+      const region = document.querySelector(".card-sentence");
+      globalThis.said = [];
+      new MutationObserver(() => said.push(region.textContent)).observe(region, { subtree: true, childList: true, characterData: true });
+    });
+
+    await handle(page, 3).click();
+    await page.locator(".sentence.is-survived", { hasText: "Run 2: X is chosen anyway." }).waitFor();
+    assert.equal(await page.locator(".run-label").innerText(), "Run 2");
+    const isAnnounced = await page.evaluate(() => said.some((text) => text.includes("Run 2, with p3 and p4 down.")));
+    assert.ok(isAnnounced || reducedMotion === "reduce");
+
+    await button(page, "Undo").click();
+    await page.locator(".run-label").waitFor({ state: "detached" });
+  });
+}
+
 test("an opening plays by itself and repeats, and the visitor can skip from an action to its outcome", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "?algorithm=commit", { simple: true });

@@ -198,7 +198,8 @@ fn a_late_button_after_a_replay_starts_a_timely_new_run() {
     let view = visit.view();
     assert!(view.timed && !view.link.contains("next."), "{}", view.link);
     let outcome = view.outcome.as_ref().unwrap();
-    assert!(outcome.headline.starts_with("Run 2: X is chosen") && outcome.step < 60, "{outcome:?}");
+    assert!(outcome.headline.starts_with("Run 2: ") && outcome.step < 60, "{outcome:?}");
+    assert_eq!(outcome.kind, OutcomeKind::Survived);
 }
 
 #[test]
