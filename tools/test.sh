@@ -12,7 +12,10 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 began=$SECONDS
 current=
-times=()
+# A line for each part that has ended. Background jobs add to it too, so it is a file.
+mkdir -p target
+report=target/times.txt
+: >"$report"
 # The log of the latest background job.
 job_log=
 
@@ -30,20 +33,38 @@ stopped() {
 }
 trap stopped TERM
 
-# check NAME COMMAND...: runs a check and reports its time.
-check() {
+# measure NAME COMMAND...: runs a command, and reports its wall time and its processor time. The subshell keeps
+# other jobs out of the count.
+measure() (
+    trap stop_jobs EXIT
+    name=$1
+    shift
+    start=$SECONDS
+    "$@"
+
+    # The second line of `times` has the user and system time of the child processes, as in "1m2.5s 0m0.3s".
+    usage=$(mktemp)
+    times >"$usage"
+    processor=$(awk -F '[ms ]+' 'NR == 2 { printf "%d", ($1 + $3) * 60 + $2 + $4 }' "$usage")
+    rm "$usage"
+
+    printf '%6d s %8d s  %s\n' "$((SECONDS - start))" "$processor" "$name" >>"$report"
+    say "-- $name took $((SECONDS - start)) s, and $processor s of processor time, until $(date +%T)."
+)
+
+# step NAME COMMAND...: announces a stage and runs it in this shell, where it can start a job or wait for one.
+step() {
     current=$1
     shift
-    local start=$SECONDS
     stage "$current"
     "$@"
-    times+=("$((SECONDS - start)) s  $current")
-    printf -- '-- Stage %s took %s s, until %s\n' "$stage_number" "$((SECONDS - start))" "$(date +%T)"
 }
+
+# check NAME COMMAND...: announces a stage, runs it and reports its times.
+check() { step "$1" measure "$@"; }
 
 # in_background FUNCTION ARGUMENTS...: starts a function in its own process group, with its output in a log.
 in_background() {
-    mkdir -p target
     job_log=target/$1.log
     set -m
     "$@" >"$job_log" 2>&1 </dev/null &
@@ -73,24 +94,28 @@ prepare() {
 }
 
 await_browsers() {
-    check "Installing browsers" await "$installing" need_browsers
+    step "Installing browsers" await "$installing" need_browsers
 }
 
 # Builds
 
-# Builds what `make play` serves when it prints its address.
+# Bundles what `make play` serves when it prints its address.
+bundle_app() { BIVALENT_PLAY=1 quiet_trunk build --dist target/play-test/dist; }
+
 play_build() {
     compile_app
-    say "Bundling the app."
-    BIVALENT_PLAY=1 quiet_trunk build --dist target/play-test/dist
+    bundle_app
 }
+
+# Compiles the tests and the command. Selecting fewer targets, as in `cargo build` or `--test all`, would make Cargo
+# compile every crate again.
+compile_tests() { cargo test --locked --no-run; }
 
 # Builds the release page without the parts that only `all` tests; see tools/staged.sh.
 draft_build() {
     need_mdbook
-    need_command
-    compile_page page --example json --example engine_paxos
-    BIVALENT_DRAFT=1 quiet_trunk build --release --dist target/draft/dist
+    measure "Compiling the draft" compile_page page --example json --example engine_paxos
+    BIVALENT_DRAFT=1 measure "Writing the draft's content" quiet_trunk build --release --dist target/draft/dist
 }
 
 # Native tests
@@ -104,7 +129,7 @@ longer_native_tests() {
     names=$(grep -rh -A 2 --include='*.rs' '^ *#\[ignore = "more"\]' src tests | sed -n 's/^ *fn \([a-z0-9_]*\)(.*/\1/p')
     # Each name is one argument.
     nice cargo test --locked --no-fail-fast --tests -- --ignored $names
-    BIVALENT_SAMPLE=all nice cargo test --locked --test all protocols::sentences
+    BIVALENT_SAMPLE=all nice cargo test --locked --tests protocols::sentences
 }
 
 # LLVM inlines only within a codegen unit, and incremental compilation only costs time in a single build.
@@ -162,8 +187,9 @@ node_test() {
 }
 
 shards() {
+    # There is one shard more than a small machine has cores, because tests also wait for playback.
     # A failed test can leave its server or browser open, which would keep Node running without a report.
-    node_test --test-force-exit --test-concurrency=2 tests/browser/shards/*.test.mjs
+    node_test --test-force-exit --test-concurrency=3 tests/browser/shards/*.test.mjs
 }
 
 # play_tests FILE...: tests the build of `make play`, which has debug assertions.
@@ -175,33 +201,37 @@ play_tests() {
 main_paths() { play_tests tests/browser/play/{main_paths,start}.test.mjs; }
 all_openings() { play_tests tests/browser/play/openings.test.mjs; }
 
+smoke_test() {
+    measure "Bundling the app" bundle_app
+    measure "Testing the app's main paths" main_paths
+}
+
 most_browser_tests() {
     draft_build
-    say "Built the draft after $((SECONDS - began)) s."
-    BIVALENT_DRAFT=1 BIVALENT_DIST=$PWD/target/draft/dist shards
+    BIVALENT_DRAFT=1 BIVALENT_DIST=$PWD/target/draft/dist measure "Testing the draft in a browser" shards
 }
 
 all_browser_tests() {
-    bash tools/dist.sh
-    shards
+    measure "Building the release page" bash tools/dist.sh
+    measure "Testing the release page in browsers" shards
 }
 
 # Each set runs one job in the background, so that no core is idle while a program links or a test waits.
 case ${1:-} in
 main)
     plan_stages 6
-    check "Checking Rust and Node, and downloading the packages" prepare main
-    check "Building the app" play_build
-    check "Compiling the tests" cargo test --locked --no-run
+    step "Checking Rust and Node, and downloading the packages" prepare main
+    check "Compiling the app" compile_app
+    check "Compiling the tests" compile_tests
     if ! (check_browsers main) 2>/dev/null; then
         check "Testing every crate" native_tests
         check "Looking for a browser" check_browsers main
     fi
     await_browsers
-    in_background main_paths
+    in_background smoke_test
     testing=$!
     check "Testing every crate" native_tests
-    check "Testing the app's main paths in a browser" await "$testing" main_paths
+    step "Testing the app's main paths in a browser" await "$testing" smoke_test
     has_chinese_font || say "Found no Chinese font. None of these tests needs one, but \`make test-more\` needs Noto Sans CJK SC."
     ;;
 lints)
@@ -211,21 +241,25 @@ lints)
     lints
     ;;
 more)
-    plan_stages 11
-    check "Checking Rust and Node, and downloading the packages" prepare more
+    plan_stages 13
+    step "Checking Rust and Node, and downloading the packages" prepare more
     quick_lints
-    check "Building the app" play_build
+    check "Compiling the app" compile_app
+    check "Compiling the tests" compile_tests
     await_browsers
+    BIVALENT=$(cargo_output dev)/bivalent
+    export BIVALENT
     in_background most_browser_tests
     testing=$!
     lints
     check "Testing the longer tables of regressions" longer_native_tests
+    check "Bundling the app" bundle_app
     check "Opening every challenge and lesson" all_openings
-    check "Building the release page, and testing it in a browser" await "$testing" most_browser_tests
+    step "Building the release page, and testing it in a browser" await "$testing" most_browser_tests
     ;;
 all)
     plan_stages 14
-    check "Checking Rust and Node, and downloading the packages" prepare all
+    step "Checking Rust and Node, and downloading the packages" prepare all
     quick_lints
     check "Building the app" play_build
     check "Compiling the tests" "${all_tests[@]}" --no-run
@@ -237,7 +271,7 @@ all)
     testing=$!
     check "Testing every crate" run_all_tests
     lints
-    check "Building the release page, and testing it in browsers" await "$testing" all_browser_tests
+    step "Building the release page, and testing it in browsers" await "$testing" all_browser_tests
     check "Testing the app's main paths in a browser" main_paths
     check "Opening every challenge and lesson" all_openings
     # These tests measure time, so they must not share the cores.
@@ -253,5 +287,5 @@ site)
 *) die "name a set of checks: main, lints, more, all or site" ;;
 esac
 
-printf '\nAll checks passed in %s s:\n' "$((SECONDS - began))"
-printf '%s\n' "${times[@]}" | sort -rn
+printf '\nAll checks passed in %s s.\n%8s %10s\n' "$((SECONDS - began))" wall processor
+sort -k 3,3rn "$report"

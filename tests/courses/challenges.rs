@@ -249,6 +249,7 @@ fn attempts(entry: Entry) -> Vec<Vec<String>> {
 }
 
 #[test]
+#[ignore = "more"]
 fn the_solution_wins_but_not_in_its_replay_and_doing_nothing_loses() {
     for entry @ Entry { spec, .. } in all() {
         let name = spec.name;

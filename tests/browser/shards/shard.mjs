@@ -1,4 +1,4 @@
-// Runs half of the test files of the parent folder in one process. They then share their browsers and the pool of
+// Runs a third of the test files of the parent folder in one process. They then share their browsers and the pool of
 // profiles, which saves several seconds for each file.
 
 import { readdirSync } from "node:fs";
@@ -10,11 +10,11 @@ const folder = new URL("..", import.meta.url);
 /** The files that need all engines or another browser, or that load the page many times. */
 const NOT_IN_DRAFT = ["engines", "loading", "offline", "package", "single_file", "site", "sizes", "webkit"].map((name) => `${name}.test.mjs`);
 
-/** Registers the tests of every second file, starting with the file at index `first`. */
+/** Registers the tests of every third file, starting with the file at index `first`. */
 export function importShard(first) {
   const all = readdirSync(folder).filter((name) => name.endsWith(".test.mjs")).sort();
   const files = isDraft ? all.filter((name) => !NOT_IN_DRAFT.includes(name)) : all;
-  const imports = Promise.all(files.filter((_, index) => index % 2 === first).map((name) => import(new URL(name, folder))));
+  const imports = Promise.all(files.filter((_, index) => index % 3 === first).map((name) => import(new URL(name, folder))));
   // Node runs the hook that closes the browsers once, as soon as no test is left. Without this test, that could be
   // right after the skipped tests of the first file, and the browsers of the other files would keep the process alive.
   test("the test files load", () => imports);

@@ -1,0 +1,3 @@
+import { importShard } from "./shard.mjs";
+
+await importShard(2);
