@@ -224,6 +224,8 @@ export interface ActionOutcome {
    * `link` shows it.
    */
   is_forecast: boolean;
+  /** The index in a replicated log of the first command that the text names. */
+  log_index: number | null;
 }
 
 /** A condition that holds in the open run and could be the goal of a task. */
@@ -258,6 +260,14 @@ export interface Alternatives {
   /** The link of the original at its last step. */
   original: string;
   all: Array<Alternative>;
+}
+
+/** The sentence with which a new run begins. */
+export interface Announcement {
+  /** The step at which the run opens. */
+  step: number;
+  /** The run's number and its faults: `Run 2, with p2 down.` */
+  text: string;
 }
 
 /** The answer to a command. */
@@ -866,7 +876,10 @@ export type Command =
   | {
       perform: {
         action: Move;
-        /** True to rewind a run that has already decided to where the action matters. */
+        /**
+         * True to act as free play does, where a fault starts a new run if this one has finished
+         * or has violated a property.
+         */
         rewinds: boolean;
       };
     }
@@ -1925,7 +1938,7 @@ export interface LedgerView {
   holders: Array<HolderView>;
   /** The entries in order. */
   rows: Array<RowView>;
-  /** The log index that the replicas are currently working on. */
+  /** The log index that the outcome names, or else the one that the replicas are working on. */
   focus: number | null;
   /** True if the logs can diverge. They are compared by the terms of their entries. */
   parts: boolean;
@@ -3018,6 +3031,10 @@ export interface Screen {
   next: ActionButton | null;
   /** The user's actions on this branch, in the order of their steps. */
   acted: Array<UserAction>;
+  /** The number of the run: 1, until an action starts a new one. A link does not keep it. */
+  run_number: number;
+  /** The announcement of the run, if the last action has started it. */
+  announcement: Announcement | null;
 }
 
 /** The planned course of a run. It includes steps that have not been played yet. */
@@ -3487,7 +3504,7 @@ export interface UserAction {
   target: string;
   /** A sentence: `p3 crashes.` */
   text: string;
-  /** True if the run was rewound for this action, and it is the latest. */
+  /** True if this action is the latest, and a challenge or `earlier` has replayed the run for it. */
   is_replayed: boolean;
 }
 
