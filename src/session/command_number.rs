@@ -2,9 +2,11 @@
 //! them from the others.
 
 use crate::OpenRun;
+use bivalent_engine::check::Value;
 use bivalent_engine::run::{Intervention, ProtocolText, Purpose, RunState, Scenario};
 use bivalent_engine::sim::Action;
 use bivalent_protocols::AnyProtocol;
+use bivalent_protocols::shared::screen::OPENING;
 use bivalent_protocols::shared::service::SUBMIT_COMMAND_INPUT;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ReplicatedLogView, say};
@@ -51,7 +53,9 @@ impl OpenRun {
         mut log: ReplicatedLogView,
         language: Language,
     ) -> ReplicatedLogView {
-        if self.goal().purpose != Purpose::Log {
+        // The captions of other runs refer to the commands as their authors have seen them.
+        let is_opening = self.scenario().name.as_deref() == Some(OPENING);
+        if !is_opening || self.goal().purpose != Purpose::Log {
             return log;
         }
 
@@ -63,13 +67,14 @@ impl OpenRun {
 
         for entry in log.rows.iter_mut().flat_map(|row| &mut row.cells) {
             // A client's operation has a label of its own.
-            let is_number = |command: &u32| entry.what == Some(command.to_string());
+            let is_number = |command: &u32| entry.what == Some(Value(*command).to_string());
             let Some(command) = entry.mark.filter(is_number) else { continue };
 
+            let name = Value(command);
             if tests.contains(&command) {
-                entry.what = Some(say!(language, "test {command}", "测试 {command}"));
+                entry.what = Some(say!(language, "test {name}", "测试 {name}"));
             } else if generates_commands && !submitted.contains(&command) {
-                entry.what = Some(say!(language, "auto {command}", "自动 {command}"));
+                entry.what = Some(say!(language, "auto {name}", "自动 {name}"));
             }
         }
         log

@@ -275,6 +275,20 @@ fn only_a_request_that_the_app_adds_is_called_a_test() {
 }
 
 #[test]
+fn log_tells_the_visitors_commands_from_the_others() {
+    let mut session = opening("raft");
+    session.seek(31);
+    play(&mut session, &button("command"));
+    play(&mut session, &gesture("crash.0"));
+
+    let log = session.view(English).ledger.expect("a log");
+    let labels: Vec<_> = log.rows.iter().filter_map(|row| row.cells[3].what.as_deref()).collect();
+    assert!(labels.ends_with(&["901", "test 902"]), "{labels:?}");
+    assert!(labels.iter().any(|label| label.starts_with("auto ")), "{labels:?}");
+    assert_eq!(log.focus, Some(labels.len() as u32));
+}
+
+#[test]
 fn lookup_finds_an_added_node() {
     for overlay in ["chord", "pastry", "kademlia"] {
         let mut session = opening(overlay);
