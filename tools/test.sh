@@ -241,10 +241,10 @@ lints)
     lints
     ;;
 more)
-    plan_stages 13
+    plan_stages 12
     step "Checking Rust and Node, and downloading the packages" prepare more
     quick_lints
-    check "Compiling the app" compile_app
+    check "Building the app" play_build
     check "Compiling the tests" compile_tests
     await_browsers
     BIVALENT=$(cargo_output dev)/bivalent
@@ -253,7 +253,6 @@ more)
     testing=$!
     lints
     check "Testing the longer tables of regressions" longer_native_tests
-    check "Bundling the app" bundle_app
     check "Opening every challenge and lesson" all_openings
     step "Building the release page, and testing it in a browser" await "$testing" most_browser_tests
     ;;
