@@ -10,7 +10,13 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
 
+# Prints the seconds for which all cores of a Linux machine have been busy since it started.
+busy_seconds() {
+    [ ! -r /proc/stat ] || awk '$1 == "cpu" { printf "%d", ($2 + $3 + $4) / 100 }' /proc/stat
+}
+
 began=$SECONDS
+busy_before=$(busy_seconds)
 current=
 # A line for each part that has ended. Background jobs add to it too, so it is a file.
 mkdir -p target
@@ -288,3 +294,5 @@ esac
 
 printf '\nAll checks passed in %s s.\n%8s %10s\n' "$((SECONDS - began))" wall processor
 sort -k 3,3rn "$report"
+# No stage counts the processes that outlive their parent, as most of Chromium's do.
+[ -z "$busy_before" ] || say "The whole machine used $(($(busy_seconds) - busy_before)) s of processor time."
