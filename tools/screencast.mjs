@@ -1,5 +1,5 @@
 // @ts-check
-// Records the animation of the READMEs, in which a visitor drags a process, drops a message and crashes a majority of Paxos.
+// Records the animation of the READMEs, in which a visitor drops a message, crashes a majority of Paxos, repairs it and drags a process.
 //
 //   node tools/screencast.mjs [ROOT [LANGUAGE]]    the built page, dist/ by default; en or zh-Hans, both by default
 //
@@ -22,7 +22,7 @@ const MAX_BYTES = 2_000_000;
 /** The speed of the animation, relative to that of the page. */
 const SPEED = 2;
 const FRAME_MS = 100;
-const RESULT_MS = 4000;
+const RESULT_MS = 3000;
 const FRAMES_PER_MOVEMENT = 5;
 const MAX_FRAMES_TO_RESULT = 150;
 
@@ -52,6 +52,7 @@ class Recording {
   /** @type {string[]} The frames and their durations, in the format of FFmpeg's concat demuxer. */
   sequence = [];
   pointer = RESTING_PLACE;
+  milliseconds = 0;
 
   /**
    * @param {import("playwright-core").Page} page
@@ -72,6 +73,7 @@ class Recording {
     const path = join(this.frames, `${this.sequence.length}.png`);
     writeFileSync(path, data, "base64");
     this.sequence.push(`file '${path}'\noption framerate 100\nduration ${duration / 1000}\n`);
+    this.milliseconds += duration;
   }
 
   /** @param {Point} target */
@@ -126,8 +128,8 @@ class Recording {
     // The transitions of the last step must end before the picture stands still.
     await this.frame();
     await this.frame();
+    console.log(`${this.milliseconds / 1000} s: ${await this.page.locator(".sentence p").innerText()}`);
     await this.frame(RESULT_MS);
-    console.log(await this.page.locator(".sentence p").innerText());
   }
 
   /** @param {string} path */
@@ -147,7 +149,6 @@ class Recording {
 
 /** @param {number} id */
 const disc = (id) => `.stage [data-process="${id}"] .body-of`;
-const UNDO = "role=button[name=/^(Undo|撤销)/]";
 
 const [root = "dist", onlyLanguage] = process.argv.slice(2);
 const server = await serve({ root });
@@ -163,20 +164,19 @@ for (const language of onlyLanguage ? [onlyLanguage] : ["en", "zh-Hans"]) {
 
   const recording = new Recording(page, await page.context().newCDPSession(page));
 
-  // Undo returns to the first messages. Otherwise the next fault would rewind the run, which is hard to follow.
-  await recording.drag(disc(2), { x: 90, y: 40 });
-  await recording.result();
-  await recording.click(UNDO);
-
   await recording.click('.stage [data-message="0-2"]');
   await recording.result();
-  await recording.click(UNDO);
 
   await recording.click(disc(2));
   await recording.click(disc(3));
+  await recording.click(disc(4));
   await recording.result();
 
-  await recording.click(disc(4));
+  await recording.click(disc(3));
+  await recording.click(disc(2));
+  await recording.result();
+
+  await recording.drag(disc(2), { x: 90, y: 40 });
   await recording.result();
 
   await page.close();
