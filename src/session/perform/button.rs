@@ -89,7 +89,7 @@ impl OpenRun {
         !matches!(verb, Some("ask" | "drop")) && !heals_overlay && !self.has_own_rules()
     }
 
-    /// True if the button's moment can pass for good. A repair is welcome at any time.
+    /// True if the button's moment may never return. A repair applies at any time.
     fn can_miss(&self, button: &ButtonSpec) -> bool {
         self.decides_once() && button.kind != ActionKind::Repair
     }

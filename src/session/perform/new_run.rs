@@ -15,7 +15,7 @@ use bivalent_wire::{ActionKind, ProcessStatus, has_graph};
 /// The maximum number of messages that a process sends to itself before the first messages leave.
 const MAX_LOCAL_MESSAGES: u32 = 4;
 
-/// What a new run keeps of the faults that are in force.
+/// The treatment of the standing faults in a new run.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Faults {
     Kept,
