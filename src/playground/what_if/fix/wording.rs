@@ -5,7 +5,7 @@ use super::{at_start, failure, handlers};
 use crate::{Link, Session, link_of, open_at_start};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Process, ProcessId, Recovery};
-use bivalent_protocols::own;
+use bivalent_protocols::{own, parts};
 use bivalent_wire::property::{
     as_noun, describe_deadlock, describe_difference, describe_unanswered_call,
     describe_unreached_assertion,
@@ -22,7 +22,9 @@ pub fn describe(
     has_failure: bool,
     language: Language,
 ) -> JudgedFix {
-    let result = check.result;
+    // Only programs have fixes. The flag keeps the model checker out of the small engines.
+    let result = parts::own::PART.require(check.result);
+
     let headline = match result {
         FixResult::HoldsInAllRuns => phrase!("No run breaks it.", "任何运行都不会出错。"),
         FixResult::HoldsWithinBounds => {
