@@ -455,6 +455,45 @@ fn chains_of_moves_are_announced_and_end_as_expected() {
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
+/// Plays `moves` from a step of an opening, and returns the sentence about their outcome.
+fn sentence_after(protocol: &str, step: u32, moves: &[Move]) -> String {
+    let mut session = opening(protocol);
+    session.seek(step);
+    for next in moves {
+        play(&mut session, next);
+    }
+    session.view(English).outcome.expect("an outcome").text(English)
+}
+
+#[test]
+fn sentence_about_a_commit_mentions_a_restart_at_most_once() {
+    let mut mentioned = 0;
+    for step in 0..6 {
+        for p in 0..3 {
+            let moves = [format!("crash.{p}"), format!("recover.{p}")].map(|it| gesture(&it));
+            let text = sentence_after("commit", step, &moves);
+
+            let mentions = [format!("p{p} restarted"), format!("p{p} is back")];
+            let count = mentions.iter().filter(|it| text.contains(*it)).count();
+            assert!(count <= 1, "p{p} at step {step}: {text}");
+            mentioned += count;
+        }
+    }
+    assert!(mentioned > 0);
+}
+
+#[test]
+fn restart_restores_a_quorum_only_if_the_answering_replicas_lacked_one() {
+    let without_majority = ["crash.2", "crash.3", "crash.4", "recover.4"].map(gesture);
+    let text = sentence_after("paxos", 2, &without_majority);
+    assert!(text.contains("With p4 back, there is a majority again."), "{text}");
+
+    // The Byzantine replica has completed the quorum while p2 was down.
+    let with_liar = ["turn.1.collude", "crash.2", "recover.2"].map(gesture);
+    let text = sentence_after("pbft", 1, &with_liar);
+    assert!(text.contains("p2 is back."), "{text}");
+}
+
 fn second_run_of_paxos(action: &Move) -> Box<Session> {
     let mut session = opening("paxos");
     session.seek(24);

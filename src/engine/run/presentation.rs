@@ -602,8 +602,12 @@ pub trait ProtocolText: Protocol {
         None
     }
 
-    /// Says in a sentence why the processes decided as they did, if a fault explains it.
-    fn explain_decision(&self, _: &dyn GlobalState<Self::Process>, _: Language) -> Option<String> {
+    /// Returns a process whose decision a fault explains, and a sentence that says how.
+    fn explain_decision(
+        &self,
+        _: &dyn GlobalState<Self::Process>,
+        _: Language,
+    ) -> Option<(ProcessId, String)> {
         None
     }
 

@@ -425,7 +425,7 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explain_stall(&TypedState(all), language),)* }
             }
 
-            fn explain_decision(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<String> {
+            fn explain_decision(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<(ProcessId, String)> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explain_decision(&TypedState(all), language),)* }
             }
 

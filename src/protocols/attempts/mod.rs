@@ -409,7 +409,7 @@ impl ProtocolText for Attempts {
         &self,
         all: &dyn GlobalState<Self::Process>,
         language: Language,
-    ) -> Option<String> {
+    ) -> Option<(ProcessId, String)> {
         outcome::explain_decision(all, language)
     }
 

@@ -61,7 +61,7 @@ fn describe_split_vote(all: State<'_>, language: Language) -> Option<String> {
 }
 
 /// Names a process that decided without having heard of another's decision.
-pub(super) fn explain_decision(all: State<'_>, language: Language) -> Option<String> {
+pub(super) fn explain_decision(all: State<'_>, language: Language) -> Option<(ProcessId, String)> {
     let disk = |p| &all.state_of(p).process.state;
     all.ids().find_map(|p| {
         all.state_of(p).process.strategy().values_needed(all.processes())?;
@@ -73,10 +73,11 @@ pub(super) fn explain_decision(all: State<'_>, language: Language) -> Option<Str
         };
         let other = all.ids().find_map(|q| disk(q).decided.filter(is_unheard))?;
         let who = list(language, all.ids().filter(|q| disk(*q).decided == Some(other)));
-        Some(say!(
+        let reason = say!(
             language,
             "{who} decided {other}, but {p} decided {own} without having heard of {other}.",
             "{who} 决定了 {other}，而 {p} 还不知道有 {other}，就决定了 {own}。"
-        ))
+        );
+        Some((p, reason))
     })
 }

@@ -427,8 +427,8 @@ impl ProtocolText for TwoPhaseCommit {
         &self,
         all: &dyn GlobalState<Self::Process>,
         language: Language,
-    ) -> Option<String> {
-        outcome::explain_decision(all, language)
+    ) -> Option<(ProcessId, String)> {
+        outcome::explain_decision(all, language).map(|reason| (process::COORDINATOR, reason))
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

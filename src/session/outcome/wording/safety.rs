@@ -42,7 +42,9 @@ impl Wording<'_> {
             monitor.name() == AGREEMENT && self.purpose.decides_once() && self.deciders().len() > 1;
         let decisions = is_disagreement.then(|| {
             let explained = now.protocol().explain_decision(now.engine(), language);
-            explained.or_else(|| Some(self.decisions()?.sentence(language)))
+            explained
+                .map(|(_, reason)| reason)
+                .or_else(|| Some(self.decisions()?.sentence(language)))
         });
 
         // A program's cause has the same values as its verdict. That of an overlay is the broken

@@ -99,12 +99,12 @@ impl Wording<'_> {
 
     /// Returns the protocol's reason for its decision, and mentions a repair that it leaves out.
     fn explained_decision(&self) -> Option<String> {
-        let reason = self.now.protocol().explain_decision(self.now.engine(), self.language)?;
+        let (decider, reason) =
+            self.now.protocol().explain_decision(self.now.engine(), self.language)?;
 
-        // The reason is about the process that has decided, and covers its own restart.
-        let decider = self.analysis.trial.answer.map(|answer| answer.at.process);
+        // The reason covers the decider's own restart.
         let is_covered =
-            matches!(self.analysis.action(), Some(Action::Recover(p, _)) if Some(*p) == decider);
+            matches!(self.analysis.action(), Some(Action::Recover(p, _)) if *p == decider);
         Some(self.join([Some(reason), self.repaired().filter(|_| !is_covered)]))
     }
 
