@@ -6,7 +6,7 @@ use super::saved::SavedTree;
 use super::script::Script;
 use super::view::matrix::count_messages;
 use super::{LoadError, TracePart, describe};
-use crate::outcome::OutcomeCache;
+use crate::outcome::{ChapterCache, OutcomeCache};
 use crate::route::ChoiceCache;
 use crate::switch::{Blame, Comparison};
 use crate::view::requests::RequestCache;
@@ -50,6 +50,7 @@ pub struct OpenRun {
     pub(crate) script: Script,
     pub(crate) choices: ChoiceCache,
     pub(crate) outcomes: OutcomeCache,
+    pub(crate) chapters: ChapterCache,
     pub(crate) bands: BandCache,
     pub(crate) requests: RequestCache,
     /// The diagrams or executions of the imported file, if it has several.
@@ -83,6 +84,7 @@ impl OpenRun {
             script,
             choices,
             outcomes,
+            chapters: ChapterCache::default(),
             bands,
             requests: RequestCache::default(),
             parts,
@@ -108,6 +110,7 @@ impl OpenRun {
             damage: None,
             script,
             choices: ChoiceCache::default(),
+            chapters: ChapterCache::default(),
             outcomes: OutcomeCache::default(),
             bands: BandCache::default(),
             requests: RequestCache::default(),

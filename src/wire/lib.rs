@@ -110,7 +110,7 @@ pub use view::screen::{
     ActionButton, ActionKind, Announcement, Move, ScreenView, UserAction, run_label,
 };
 pub use view::script::{
-    DataFlow, FaultKind, KeyLine, ReadVariable, ScriptView, ScriptedFault, Stop, StopKind,
+    Chapter, DataFlow, FaultKind, KeyLine, ReadVariable, ScriptView, ScriptedFault, Stop, StopKind,
     ViolationView,
 };
 pub use view::settings::{

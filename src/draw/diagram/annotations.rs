@@ -368,7 +368,7 @@ impl<'a> Annotations<'a> {
     /// Draws the letter of a stop beside its event. Returns its position.
     pub fn stop(
         &mut self,
-        nth: usize,
+        letter: char,
         stop: &Stop,
         Point { x, y }: Point,
         tone: ShapeTone,
@@ -384,7 +384,7 @@ impl<'a> Annotations<'a> {
             distances.find_map(|by| self.reserve(&mut [-by, by].into_iter().map(around)))?.centre();
         let role =
             if stop.kind == StopKind::Cause { ShapeRole::Warning } else { ShapeRole::CursorLabel };
-        let letter = Words::line(&Stop::letter(nth).to_string(), SMALL_FONT_SIZE, true);
+        let letter = Words::line(&letter.to_string(), SMALL_FONT_SIZE, true);
         self.add_box(
             Primitive::Circle(at, STOP_RADIUS),
             (&letter, at),

@@ -120,13 +120,14 @@ fn is_in_focus(group: &GridGroup, focus: &[u32]) -> bool {
     cells.chain(group.quorums.iter().map(|quorum| quorum.step)).any(|step| focus.contains(&step))
 }
 
-/// Returns the indexes of the groups that fit `room`. Conflicts come first, then the last group, the
-/// first outcome, the focus and the other groups from the right.
+/// Returns the indexes of the groups that fit `room`. Conflicts come first, then the pinned group,
+/// the last group, the first outcome, the focus and the other groups from the right.
 fn choose_groups(grid: &GridView, room: f64, focus: &[u32]) -> Vec<usize> {
     let has =
         |index: &usize, is: fn(&GridQuorum) -> bool| grid.groups[*index].quorums.iter().any(is);
     let all = || 0..grid.groups.len();
     let wanted = (all().filter(|index| has(index, |quorum| quorum.is_conflict)).take(2))
+        .chain(all().find(|index| grid.pinned == Some(grid.groups[*index].id)))
         .chain(all().next_back())
         .chain(all().find(|index| has(index, |quorum| quorum.outcome.is_some())))
         .chain(all().filter(|index| is_in_focus(&grid.groups[*index], focus)))

@@ -137,7 +137,8 @@ impl StageLayout {
             && links.len() <= MAX_BUNDLED.1
             && !motion.is_some_and(|motion| motion.playing && motion.on_clock);
         let queues = slow_queues(view, &links);
-        let is_crowded = marker_load(view, &links, &queues) > MAX_SEPARATE_MESSAGES && !can_bundle;
+        let load = marker_load(view, &links, &queues, &omissions);
+        let is_crowded = load > MAX_SEPARATE_MESSAGES && !can_bundle;
         let is_near = |it: &StageLayout| {
             it.viewport == viewport && it.view.step.abs_diff(view.step) <= 1 && !it.is_crowded
         };
@@ -240,10 +241,11 @@ impl StageLayout {
         self.executed.iter().find(|request| request.process == id)
     }
 
-    /// True if a message plays no part in the result. One that was tampered with may be its cause.
+    /// True if a message plays no part in the coming chapter or in the result. One that was tampered
+    /// with may be the result's cause.
     pub(super) fn is_faded(&self, message: &MessageView) -> bool {
-        (self.emphasis.is_some() || self.omissions.is_undelivered(message))
-            && !is_tampered_with(message)
+        let is_idle = self.emphasis.is_some() || self.omissions.is_undelivered(message);
+        self.omissions.is_aside(message) || is_idle && !is_tampered_with(message)
     }
 
     /// Returns the processes that contradict each other in the emphasized violation.
@@ -516,10 +518,15 @@ fn slow_queues(view: &RunView, links: &[Vec<usize>]) -> BTreeSet<(u32, u32)> {
 }
 
 /// Returns the number of markers that count towards [`MAX_SEPARATE_MESSAGES`].
-fn marker_load(view: &RunView, links: &[Vec<usize>], queues: &BTreeSet<(u32, u32)>) -> usize {
+fn marker_load(
+    view: &RunView,
+    links: &[Vec<usize>],
+    queues: &BTreeSet<(u32, u32)>,
+    omissions: &Omissions,
+) -> usize {
     let shown = links.iter().flatten().map(|index| &view.messages[*index]);
     let separate = shown.filter(|it| !queues.contains(&(it.from, it.to)));
-    let routine = separate.clone().filter(|message| is_routine(message)).count();
+    let routine = separate.clone().filter(|it| is_routine(it) || omissions.is_aside(it)).count();
     let labelled = separate.count() - routine;
     queues.len() + labelled + routine.div_ceil(ROUTINE_PER_MESSAGE)
 }

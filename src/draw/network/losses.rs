@@ -126,6 +126,7 @@ impl LossMark {
             text_element("loss-label", Point::new(area.centre().x, area.centre().y + 4.2), text)
         });
         group_element("loss")
+            .with_class_if(picture.omissions.fades_loss(&self.loss), "faded")
             .with_attribute("role", "img")
             .with_attribute("aria-label", &about)
             .with_children([

@@ -1,4 +1,4 @@
-//! The processes and messages that the network of a figure hides or fades.
+//! The processes and messages that the network of a card hides or fades.
 
 use crate::scene::look::Surface;
 use bivalent_wire::{LossView, MessageView, RunView};
@@ -11,6 +11,8 @@ pub(super) struct Omissions {
     /// The hidden kinds of message, each with its display name.
     kinds: Vec<(String, String)>,
     undelivered: BTreeSet<String>,
+    /// The messages that the coming chapter is not about, if there is one.
+    aside: Option<BTreeSet<String>>,
     /// True for an overlay, whose ring needs every node.
     keeps_discs: bool,
 }
@@ -32,6 +34,7 @@ impl Omissions {
             processes,
             kinds: view.kinds.iter().filter(|it| view.hidden.contains(&it.0)).cloned().collect(),
             undelivered: view.undelivered.iter().cloned().collect(),
+            aside: view.script.faded.as_ref().map(|ids| ids.iter().cloned().collect()),
             keeps_discs: view.overlay.is_some(),
         }
     }
@@ -52,6 +55,16 @@ impl Omissions {
     pub fn hides_loss(&self, loss: &LossView) -> bool {
         self.hides_link(loss.from, loss.to)
             || self.kinds.iter().any(|(_, title)| *title == loss.title)
+    }
+
+    /// True if the coming chapter is about other messages.
+    pub fn is_aside(&self, message: &MessageView) -> bool {
+        self.aside.as_ref().is_some_and(|ids| ids.contains(&message.id))
+    }
+
+    /// True during a chapter for a loss at a crashed process, which only repeats that it is down.
+    pub fn fades_loss(&self, loss: &LossView) -> bool {
+        self.aside.is_some() && loss.is_at_receiver
     }
 
     pub fn is_undelivered(&self, message: &MessageView) -> bool {

@@ -3,7 +3,8 @@
 //! A named marker slides along its link until it covers nothing. If some marker finds no spot,
 //! messages of one kind on one link are bundled. If that is not enough, the markers shrink to
 //! tokens, then each link gets a single bundle, and finally a bundle shows only its size. A slow
-//! link has a single bundle in any case. Messages that are never delivered give way to the others.
+//! link has a single bundle in any case. Messages that are never delivered, or that a chapter is
+//! not about, give way to the others.
 
 use super::layout::StageLayout;
 use super::motion::Origin;
@@ -113,12 +114,12 @@ impl StageLayout {
         shown.filter(|message| !is_routine(message) && !self.gives_way(message)).count()
     }
 
-    /// True if a message that is never delivered shrinks to a dot, which it shares with the others
-    /// on its link.
+    /// True if a message shrinks to a dot, which it shares with the others on its link.
     pub(super) fn gives_way(&self, message: &MessageView) -> bool {
-        self.view.messages.len() > MAX_DETAILED_MESSAGES
+        let is_needless = self.view.messages.len() > MAX_DETAILED_MESSAGES
             && self.omissions.is_undelivered(message)
-            && !is_tampered_with(message)
+            && !is_tampered_with(message);
+        is_needless || self.omissions.is_aside(message)
     }
 
     fn has_room_for_details(&self) -> bool {
@@ -274,8 +275,13 @@ impl StageLayout {
                 }
             };
             // A marker fades as a whole.
-            let is_undelivered = |it: usize| self.omissions.is_undelivered(&messages[it]);
-            let has_same_fate = |first: usize| is_undelivered(first) == is_undelivered(index);
+            let fate = |it: usize| {
+                (
+                    self.omissions.is_undelivered(&messages[it]),
+                    self.omissions.is_aside(&messages[it]),
+                )
+            };
+            let has_same_fate = |first: usize| fate(first) == fate(index);
             match groups.iter_mut().find(|group| has_same_fate(group[0]) && joins(group[0])) {
                 Some(group) => group.push(index),
                 None => groups.push(vec![index]),

@@ -72,8 +72,9 @@ impl StageLayout {
                 else {
                     continue;
                 };
-                // A label may cover a routine message.
-                if token.count == 1 && is_routine(&self.view.messages[token.message_index]) {
+                // A label may cover a routine message, or one that a chapter is not about.
+                let message = &self.view.messages[token.message_index];
+                if token.count == 1 && is_routine(message) || self.omissions.is_aside(message) {
                     shrunken[token.message_index] = true;
                     continue;
                 }

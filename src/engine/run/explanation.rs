@@ -2,7 +2,7 @@
 
 use super::log::{LogReader, LoggedEffect};
 use super::presentation::ProtocolText;
-use super::step::Trigger;
+use super::step::{Step, Trigger};
 use bivalent_wire::words::Language;
 
 /// What a protocol adds to the event line of a step.
@@ -25,23 +25,26 @@ impl Explanation {
     }
 }
 
-impl<P: ProtocolText> LogReader<'_, P> {
+impl<'a, P: ProtocolText> LogReader<'a, P> {
     /// Explains a step in which one process reacts. The explanation of any other step is empty.
     pub fn explain(self, number: u32, language: Language) -> Explanation {
-        if number == 0 || !self.protocol().explains_steps() {
+        if !self.protocol().explains_steps() {
             return Explanation::default();
         }
-        let Some(step) = self.reactions(number).next() else { return Explanation::default() };
-
-        // The state after a crash does not show what the process was doing.
-        let mut effects = self.effects(number).iter();
-        let is_interrupted = effects.any(|it| matches!(it, LoggedEffect::CrashedMidStep(_)));
-        if is_interrupted || matches!(step.trigger, Trigger::Crash) {
-            return Explanation::default();
-        }
+        let Some(step) = self.completed_reaction(number) else { return Explanation::default() };
 
         self.around_step(number, step.process, |before, after| {
             self.protocol().explain_step(&step, before, after, language)
         })
+    }
+
+    /// Returns the reaction in a step after the start, unless its process crashes in it. The state
+    /// after a crash does not show what the process was doing.
+    pub(super) fn completed_reaction(self, number: u32) -> Option<Step<'a, P::Process>> {
+        let step = self.reactions(number).next().filter(|_| number > 0)?;
+
+        let mut effects = self.effects(number).iter();
+        let is_interrupted = effects.any(|it| matches!(it, LoggedEffect::CrashedMidStep(_)));
+        (!is_interrupted && !matches!(step.trigger, Trigger::Crash)).then_some(step)
     }
 }

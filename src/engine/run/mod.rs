@@ -20,6 +20,7 @@ mod intervention;
 mod limit;
 mod log;
 mod manual;
+mod moment;
 mod parameter;
 mod presentation;
 mod protocol;
@@ -44,6 +45,7 @@ pub use guarantee::{Guarantee, Survivor};
 pub use identifiers::{IdSpace, KeyRef, LookupResult, NODE_COUNTS, OverlayEvent, TypedKey};
 pub use intervention::{describe_action, describe_crashes, describe_schedule};
 pub use log::{LogReader, LoggedEffect, SentMessage, StepRecord};
+pub use moment::{Moment, MomentKind, MomentText};
 pub use parameter::{
     DEFAULT_SEED, EnumOption, FLAG_OPTIONS, Parameter, ParameterKind, ProtocolSettings,
     SettingError, TextError, TextSyntax, localize_options, option_names, seed_parameter_view,

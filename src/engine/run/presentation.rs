@@ -5,6 +5,7 @@ use super::cause::{Cause, Trace};
 use super::explanation::Explanation;
 use super::goal::Goal;
 use super::identifiers::{IdSpace, KeyRef, OverlayEvent};
+use super::moment::Moment;
 use super::parameter::ProtocolSettings;
 use super::protocol::Protocol;
 use super::scenario::Scenario;
@@ -354,6 +355,25 @@ pub trait ProtocolText: Protocol {
         _: Language,
     ) -> Explanation {
         Explanation::default()
+    }
+
+    /// True if the protocol implements [`Self::moments`]. If not, its chapters are the milestones of
+    /// its labels.
+    fn has_moments(&self) -> bool {
+        false
+    }
+
+    /// Returns the moments of a step, in the order in which they happen. `earlier` yields the steps
+    /// before it, the latest first. The states are those of [`Self::explain_step`].
+    fn moments<'a>(
+        &self,
+        _: &Step<'a, Self::Process>,
+        _earlier: impl Iterator<Item = Step<'a, Self::Process>>,
+        _before: &Self::Process,
+        _after: &dyn GlobalState<Self::Process>,
+        _: Language,
+    ) -> Vec<Moment> {
+        Vec::new()
     }
 
     /// Describes a whole step in one clause, if that reads better than its event and its effects.

@@ -73,6 +73,9 @@ pub struct SentenceProps {
     /// True if the text is a second, smaller line.
     #[prop_or_default]
     pub is_stacked: bool,
+    /// True if the headline and the text are a chapter's title and reason.
+    #[prop_or_default]
+    pub is_chapter: bool,
     /// True if playback will replace the sentence, so that it must not resize the picture.
     #[prop_or_default]
     pub is_passing: bool,
@@ -101,8 +104,15 @@ pub fn Sentence(props: &SentenceProps) -> Html {
             <>{ &props.answer }{ gap }<span class={classes!(props.is_failure.then_some("is-failing"))}>{ &props.headline }</span></>
         },
     };
+    let class = classes!(
+        "sentence",
+        props.tone.class(),
+        props.is_stacked.then_some("is-stacked"),
+        props.is_chapter.then_some("is-chapter"),
+        props.is_passing.then_some("is-passing")
+    );
     html! {
-        <div class={classes!("sentence", props.tone.class(), props.is_stacked.then_some("is-stacked"), props.is_passing.then_some("is-passing"))}>
+        <div {class}>
             <span class="sentence-mark" aria-hidden="true">{ mark.unwrap_or_default() }</span>
             <>{ props.chip.clone() }</>
             <p tabindex="0" aria-atomic="true">

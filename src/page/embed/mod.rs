@@ -305,6 +305,7 @@ impl EmbedParts {
             warnings: self.warnings,
             sentence: self.caption,
             track: self.controls,
+            ..Card::default()
         };
         let full = OPEN_FULL_VERSION.say(language);
         html! {

@@ -24,6 +24,11 @@ pub fn use_marked_rules(state: &PageState, document: u32) -> Vec<String> {
     passed.push((view.step, view.rules.clone()));
 
     let told = told_step(state, view);
+    if let Some((_, chapter)) = told.and_then(|step| view.script.chapter_at(step))
+        && let Some(rules) = state.rules().filter(|_| !chapter.rules.is_empty())
+    {
+        return rules.of_chapter(chapter).map(|rule| rule.key.clone()).collect();
+    }
     let found = passed.iter().find(|(step, _)| Some(*step) == told);
     found.map(|(_, rules)| rules.clone()).unwrap_or_default()
 }

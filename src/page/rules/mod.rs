@@ -6,7 +6,7 @@ mod sentence;
 
 pub use self::list::{PlainRules, Rules, some_rules, struck_clause};
 pub use self::sentence::{
-    REPLAY_WITH_RULE, difference_sentence, invitation, rule_chip, show_me_button,
+    REPLAY_WITH_RULE, chapter_chip, difference_sentence, invitation, rule_chip, show_me_button,
 };
 
 use bivalent_wire::phrase;

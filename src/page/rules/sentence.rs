@@ -6,7 +6,7 @@ use crate::gallery::scenarios::open_scenario;
 use crate::session::SessionHandle;
 use crate::state::{PageState, Screen};
 use bivalent_wire::words::{Language, Phrase, first_sentence, join_sentences};
-use bivalent_wire::{ChallengeView, RunDifference, RunView, phrase, say};
+use bivalent_wire::{ChallengeView, Chapter, RunDifference, RunView, phrase, say};
 use yew::prelude::*;
 
 pub const REPLAY_WITH_RULE: Phrase = ChallengeView::REPLAY_WITH_RULE;
@@ -107,4 +107,25 @@ pub fn rule_chip(session: &SessionHandle, state: &PageState, view: &RunView) -> 
     let number = rules.position(view.rules.first()?)? + 1;
     let label = say!(state.language, "Rule {number}", "规则 {number}");
     Some(session_button(session, "rule-chip", label.into(), |session| session.show_rules(true)))
+}
+
+/// Renders the numbers of a chapter's rules. They open the list, if the screen has one.
+pub fn chapter_chip(session: &SessionHandle, state: &PageState, chapter: &Chapter) -> Option<Html> {
+    let language = state.language;
+    let numbers: Vec<String> = chapter.rules.iter().map(u32::to_string).collect();
+    let joined = numbers.join(&say!(language, ", ", "、"));
+    let label = match numbers.len() {
+        0 => return None,
+        _ if chapter.breaks_rule => say!(language, "Breaks rule {joined}", "违反规则 {joined}"),
+        1 => say!(language, "Rule {joined}", "规则 {joined}"),
+        _ => say!(language, "Rules {joined}", "规则 {joined}"),
+    };
+    if state.card_has_rules() {
+        let open = |session: &SessionHandle| session.show_rules(true);
+        return Some(session_button(session, "rule-chip", label.into(), open));
+    }
+
+    let parts = state.rules()?.of_chapter(chapter).flat_map(|rule| &rule.text);
+    let text: String = parts.map(|part| part.text.as_str()).collect();
+    Some(html! { <span class="rule-chip" title={text}>{ label }</span> })
 }

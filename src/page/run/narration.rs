@@ -6,7 +6,7 @@ use crate::components::{icons, outcome_sentence};
 use crate::rules::{difference_sentence, invitation};
 use crate::state::PageState;
 use crate::state::narration::Line;
-use crate::state::remark::RemarkKind;
+use crate::state::remark::{RemarkKind, chapter_headline};
 use bivalent_wire::{RunView, Stop};
 
 /// Returns the sentence of a line, without its button.
@@ -32,11 +32,21 @@ pub fn wording(state: &PageState, view: &RunView, line: &Line<'_>) -> SentencePr
         Line::Remark(remark, conclusion) => {
             let tone = conclusion.map_or(Tone::Watching, |it| outcome_sentence(view, it).tone);
             let mark = match remark.kind {
-                RemarkKind::Caption(index) => Some(Stop::letter(index).into()),
+                RemarkKind::Caption(letter) | RemarkKind::Chapter { letter, .. } => {
+                    letter.map(Into::into)
+                }
                 RemarkKind::Action(kind) => Some(icons::action(kind)),
-                RemarkKind::Introduction | RemarkKind::Milestone(_) => None,
+                RemarkKind::Introduction => None,
             };
-            SentenceProps { tone, mark, ..plain(&remark.text) }
+            let words = match remark.explained_chapter(view) {
+                Some((stop, chapter)) => SentenceProps {
+                    headline: chapter_headline(stop, chapter).to_owned().into(),
+                    is_chapter: true,
+                    ..plain(&chapter.reason)
+                },
+                None => plain(&remark.text),
+            };
+            SentenceProps { tone, mark, ..words }
         }
         Line::Stop(index, text) => {
             SentenceProps { mark: Some(Stop::letter(*index).into()), ..plain(text) }

@@ -115,7 +115,10 @@ pub fn Track(TrackProps { view, end, shows_script }: &TrackProps) -> Html {
         lefts[index] = row.occupy(left, size).then_some(left);
     }
     let stop = |(index, stop): (usize, &Stop)| {
-        let shape = html! { <><circle r="9.5" /><text y="4">{ Stop::letter(index) }</text></> };
+        let shape = match view.script.letter_at(stop.step) {
+            Some(letter) => html! { <><circle r="9.5" /><text y="4">{ letter }</text></> },
+            None => html! { <circle r="4" /> },
+        };
         mark(stop.step, stop_class(view, index), shape, stop.title.clone(), lefts[index], "27")
     };
 

@@ -38,6 +38,8 @@ pub struct Card {
     pub pictures: Html,
     pub warnings: Vec<String>,
     pub sentence: Html,
+    /// The row of chapters under a result.
+    pub chapters: Html,
     pub track: Html,
 }
 
@@ -61,6 +63,7 @@ impl Card {
                 <div class="card-foot">
                     <div class="card-warnings">{ for self.warnings.iter().map(warning) }</div>
                     <div class="card-sentence" aria-live={live}>{ self.sentence }</div>
+                    <>{ self.chapters }</>
                     <div class="card-track">{ self.track }</div>
                 </div>
                 if let Some(rules) = rules { <div class="card-rules">{ rules }</div> }
@@ -123,6 +126,8 @@ pub struct RunCardProps {
     #[prop_or_default]
     pub has_log_outside: bool,
     pub sentence: Html,
+    #[prop_or_default]
+    pub chapters: Html,
     /// The controls of free play above the picture, such as the number of processes.
     #[prop_or_default]
     pub settings: Html,
@@ -203,6 +208,7 @@ pub fn RunCard(props: &RunCardProps) -> Html {
         },
         warnings: view.warnings.clone(),
         sentence: props.sentence.clone(),
+        chapters: props.chapters.clone(),
         track: props.track.clone(),
     };
     html! {

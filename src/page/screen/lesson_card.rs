@@ -19,6 +19,7 @@ use crate::shell::document::document;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::narration::{Place, is_section_end, lettered};
 use crate::state::panes::{PaneTabs, lesson_tabs};
+use crate::state::remark::Mark;
 use crate::state::{Document, IdentityRc, LayoutAction, OpenLesson, PageState, tab_title};
 use crate::texts;
 use bivalent_wire::presentation::ViewKind;
@@ -193,7 +194,7 @@ fn track(page: &PageContext, state: &PageState, view: &RunView) -> Html {
                 <IconButton icon={icons::step_forward()} label={texts::STEP_FORWARD_LABEL.say(language)} key_hint="→"
                     disabled={view.quiescent} onclick={move |()| stepping.execute_command(Command::Step { steps: 1 })} />
             }
-            <Track steps={0..=end} step={view.step} stops={lettered(view, &stops).to_vec()} onseek={move |step| seeking.seek(step)} />
+            <Track steps={0..=end} step={view.step} stops={Mark::lettered(lettered(view, &stops).iter().copied())} onseek={move |step| seeking.seek(step)} />
             // The texts refer to steps by number.
             <p class="lesson-step">{ texts::format_step_number(language, view.step) }</p>
             if view.script.is_changed { { undo_button(&page.session, view, language) } }

@@ -5,6 +5,7 @@
 
 pub mod card;
 mod challenge;
+mod chapters;
 mod history;
 mod home;
 mod lesson;

@@ -2,11 +2,12 @@
 
 use super::card::RunCard;
 use super::challenge::ChallengeBar;
+use super::chapters::chapter_row;
 use super::heading;
 use super::overlay;
 use super::sentence::sentence;
 use super::title_tools::TitleTools;
-use super::track::{play_button, run_track, speed_button, step_buttons, undo_button};
+use super::track::{play_button, run_track, skip_button, speed_button, step_buttons, undo_button};
 use crate::components::{ACTIONS, IconButton, icons, labelled, named_buttons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::figure::playback::use_figure_playback;
@@ -116,7 +117,7 @@ pub(super) fn PlayCard(props: &PlayCardProps) -> Html {
     let track = html! {
         <>
             if !state.is_stepped() { { play_button(session, language) } }
-            if is_free { { step_buttons(session, view, language) } }
+            if is_free { { step_buttons(session, view, language) }{ skip_button(session, state) } }
             { run_track(session, view, first_step(view)..=last_step(view), &captions) }
             if is_free { { speed_button(session, state.playback.speed, language) } }
             { undo_button(session, view, language) }
@@ -131,10 +132,11 @@ pub(super) fn PlayCard(props: &PlayCardProps) -> Html {
         Some(_) if state.search.is_none() => html! { <ChallengeBar state={state.clone()} /> },
         _ => sentence(session, view, place),
     };
+    let chapters = chapter_row(session, view, &captions);
     html! {
         <>
             <RunCard state={state.clone()} view={view.clone()} pictures={pictures.clone()}
-                has_log_outside={*has_log_outside} {sentence} {settings} {track} />
+                has_log_outside={*has_log_outside} {sentence} {chapters} {settings} {track} />
             if state.is_stepped() && !is_guided { <GraphSearch view={view.clone()} game={state.game.clone()} /> }
         </>
     }

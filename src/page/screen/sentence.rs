@@ -5,7 +5,7 @@ use super::lies;
 use crate::components::sentence::{Sentence, SentenceProps, Tone};
 use crate::components::{outcome_button, session_button};
 use crate::figure::what_ifs::what_if_comparison;
-use crate::rules::{REPLAY_WITH_RULE, rule_chip, show_me_button};
+use crate::rules::{REPLAY_WITH_RULE, chapter_chip, rule_chip, show_me_button};
 use crate::run::narration::wording;
 use crate::search::SearchResult;
 use crate::session::SessionHandle;
@@ -14,7 +14,7 @@ use bivalent_wire::words::Phrase;
 use bivalent_wire::{RunView, phrase};
 use yew::prelude::*;
 
-const SKIP: Phrase = phrase!("Skip to the result", "直接看结果");
+pub(super) const SKIP: Phrase = phrase!("Skip to the result", "直接看结果");
 const ALSO_FAILS: Phrase = phrase!("It also fails with the rule.", "即使恢复规则，也同样会出错。");
 
 /// Renders the sentence of a card in the app. Embeds must not call this, or they link the search.
@@ -35,7 +35,11 @@ pub(super) fn sentence(session: &SessionHandle, view: &RunView, place: Place<'_>
     }
 
     let is_plain = sentence.tone == Tone::Watching && sentence.headline.is_empty();
-    if is_plain && button != Some(Button::Skip) {
+    if let Line::Remark(remark, _) = &line
+        && let Some((_, chapter)) = remark.explained_chapter(view)
+    {
+        sentence.chip = chapter_chip(session, state, chapter);
+    } else if is_plain && button != Some(Button::Skip) {
         sentence.chip = rule_chip(session, state, view);
     }
     let is_passing = state.playback.is_passing() && !state.is_exercise();

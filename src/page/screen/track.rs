@@ -1,21 +1,27 @@
 //! The card's track: a slider with lettered stops and the user's actions, between its buttons.
 
+use super::sentence::SKIP;
 use crate::components::{IconButton, format_tenths, icons, speed_select};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::session::SessionHandle;
+use crate::state::PageState;
 use crate::state::pacing::speed_symbol;
+use crate::state::remark::{Mark, marks};
 use crate::texts;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ActionKind, Command, RunView, StepNote, Stop, UserAction, run_label, say};
+use bivalent_wire::{ActionKind, Command, RunView, StepNote, UserAction, run_label, say};
 use std::ops::RangeInclusive;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The radius of a stop, in pixels like the other sizes.
 const RADIUS: f64 = 11.0;
+const DOT_RADIUS: f64 = 5.0;
 const GAP: f64 = 4.0;
+/// The width of a track below which chapters are dots, because their letters would fill it.
+const MIN_LETTERED_WIDTH: f64 = 220.0;
 /// The width of an action's mark without its text.
 const PILL_WIDTH: f64 = 31.0;
 /// The width of a Latin character. Other characters count double.
@@ -29,8 +35,7 @@ const REWIND_MS: f64 = 300.0;
 pub struct TrackProps {
     pub steps: RangeInclusive<u32>,
     pub step: u32,
-    /// The steps that get the letters a, b, c.
-    pub stops: Vec<u32>,
+    pub stops: Vec<Mark>,
     #[prop_or_default]
     pub actions: Vec<UserAction>,
     pub onseek: Callback<u32>,
@@ -104,6 +109,48 @@ fn place(
     pills
 }
 
+/// Places the marks that have room, as (mark, position). The `current` one gets its place first. A
+/// chapter's letter moves aside for an action or another chapter, or else becomes a dot.
+fn place_marks(
+    marks: &[Mark],
+    current: Option<u32>,
+    x: &dyn Fn(u32) -> f64,
+    (width, pills): (f64, &[Pill]),
+) -> Vec<(Mark, f64)> {
+    let covering = |at: f64| pills.iter().find(|pill| pill.covers(at));
+    let radius = |mark: &Mark| if mark.letter.is_some() { RADIUS } else { DOT_RADIUS };
+    let mut placed: Vec<(Mark, f64)> = Vec::new();
+    let mut others = Vec::new();
+
+    let mut free_from = 0.0_f64;
+    for &mark in marks {
+        if !mark.is_chapter || mark.letter.is_none() {
+            others.push(mark);
+            continue;
+        }
+        let mut at = x(mark.step).max(free_from);
+        while let Some(pill) = covering(at) {
+            at = pill.left + pill.width + RADIUS + 1.0;
+        }
+        if width < MIN_LETTERED_WIDTH || at > width {
+            others.push(Mark { letter: None, ..mark });
+        } else {
+            placed.push((mark, at));
+            free_from = at + 2.0 * RADIUS + 1.0;
+        }
+    }
+
+    let first = others.iter().filter(|mark| Some(mark.step) == current);
+    for mark in first.chain(&others) {
+        let at = x(mark.step);
+        let overlaps = |(other, x): &(Mark, f64)| (x - at).abs() < radius(other) + radius(mark);
+        if covering(at).is_none() && !placed.iter().any(overlaps) {
+            placed.push((*mark, at));
+        }
+    }
+    placed
+}
+
 /// Returns true for a moment after an action has moved the run back. A seek does not count, so that
 /// the thumb stays under the pointer.
 #[hook]
@@ -132,28 +179,26 @@ pub fn Track(TrackProps { steps, step, stops, actions, onseek }: &TrackProps) ->
     };
     let pills = place(actions, &x, width, language);
     let acted = actions.iter().rfind(|action| action.step <= *step).map_or(0, |last| last.step);
-    let current = stops.iter().rposition(|stop| (acted..=*step).contains(stop));
-    // The current stop gets its place first.
-    let mut taken: Vec<f64> = Vec::new();
-    let stop = |index: usize| {
-        let (to, at) = (stops[index], x(stops[index]));
-        let is_crowded = taken.iter().any(|other| (other - at).abs() < 2.0 * RADIUS);
-        if is_crowded || !steps.contains(&to) || pills.iter().any(|pill| pill.covers(at)) {
-            return None;
-        }
-        taken.push(at);
+    let stops: Vec<Mark> = stops.iter().copied().filter(|it| steps.contains(&it.step)).collect();
+    let current = stops.iter().map(|it| it.step).filter(|it| (acted..=*step).contains(it)).max();
+    let mark = |(Mark { step: to, letter, .. }, at): (Mark, f64)| {
         let class = classes!(
-            "track-stop",
-            (current == Some(index)).then_some("now"),
+            if letter.is_some() { "track-stop" } else { "track-dot" },
+            (current == Some(to)).then_some("now"),
             (to == *step).then_some("here")
         );
-        Some(html! {
-            <g key={index} {class} transform={format!("translate({})", format_tenths(at))} onclick={onseek.reform(move |_| to)}>
-                <circle r="11" /><text y="4">{ Stop::letter(index) }</text>
+        html! {
+            <g key={to} {class} transform={format!("translate({})", format_tenths(at))} onclick={onseek.reform(move |_| to)}>
+                if let Some(letter) = letter {
+                    <circle r="11" /><text y="4">{ letter }</text>
+                } else {
+                    <circle r="5" />
+                }
             </g>
-        })
+        }
     };
-    let marks: Html = current.into_iter().chain(0..stops.len()).filter_map(stop).collect();
+    let marks: Html =
+        place_marks(&stops, current, &x, (width, &pills)).into_iter().map(mark).collect();
     let thumb = format_tenths(x(*step));
     let oninput = onseek.filter_reform(|event: InputEvent| {
         event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()
@@ -182,7 +227,9 @@ pub fn run_track(
     captions: &[StepNote],
 ) -> Html {
     let session = session.clone();
-    let stops: Vec<u32> = captions.iter().map(|caption| caption.step).collect();
+    let mut stops = marks(view, captions);
+    // The chapters ahead could give away the answer to a question.
+    stops.retain(|mark| !mark.is_chapter || session.state().script().is_some());
     // Captions and key steps already tell the interventions of another's run.
     let is_told = !captions.is_empty() && !view.script.is_changed;
     let is_hidden = is_told
@@ -225,6 +272,19 @@ pub fn step_buttons(session: &SessionHandle, view: &RunView, language: Language)
             <IconButton class="card-step" icon={icons::step_forward()} label={texts::STEP_FORWARD_LABEL.say(language)}
                 disabled={view.quiescent} onclick={on_click(Command::Step { steps: 1 })} />
         </>
+    }
+}
+
+/// Renders the button with which a phone skips from a move to its result.
+pub fn skip_button(session: &SessionHandle, state: &PageState) -> Html {
+    let end = state.demonstration().filter(|it| it.is_aftermath()).and_then(|it| it.end);
+    let is_ahead = end > state.run_view().map(|view| view.step);
+    let session = session.clone();
+    html! {
+        if is_ahead && state.playback.is_passing() {
+            <IconButton class="card-skip" icon={icons::skip_to_end()} label={SKIP.say(state.language)}
+                onclick={move |()| session.skip_to_outcome()} />
+        }
     }
 }
 

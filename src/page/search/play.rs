@@ -138,7 +138,7 @@ fn stop_list(page: &PageContext, view: &RunView, is_violated: bool) -> Html {
         html! {
             <li class={classes!(is_open.then_some("open"), is_current.then_some("current"))}>
                 <button type="button" {onclick} aria-current={is_current.then_some("step")}>
-                    <span class={stop_class(view, index)}>{ Stop::letter(index) }</span>
+                    <span class={stop_class(view, index)}>{ script.letter_at(step).unwrap_or('·') }</span>
                     <span class="stop-title">{ title }</span>
                     <span class="count">{ texts::format_step_number(language, step) }</span>
                     { quoted_lines(script, step, language) }

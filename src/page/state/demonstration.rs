@@ -1,6 +1,8 @@
 //! The runs that the card plays for the visitor, and what it says during them. It uses no browser APIs.
 
-use super::remark::{Remark, RemarkKind, latest_remark};
+use super::narration::BEGINNING;
+use super::outcome::paced_outcome_step;
+use super::remark::{Remark, RemarkKind, latest_move, latest_remark, stop_captions};
 use super::{PageState, Screen};
 use bivalent_wire::words::{Language, first_sentence, join_sentences};
 use bivalent_wire::{RunView, StepNote, Stop, StopKind, say};
@@ -15,6 +17,8 @@ pub enum DemonstrationKind {
     Replay,
     /// The rest of that replay.
     RestOfReplay,
+    /// The steps from the visitor's own move to its result.
+    Aftermath,
 }
 
 /// A run that plays with time to read, until the visitor acts in it.
@@ -34,6 +38,15 @@ impl PageState {
 
     /// Returns the demonstration that would play from `step`.
     pub fn demonstration_at(&self, step: u32) -> Option<Demonstration> {
+        self.prepared_demonstration(step).or_else(|| {
+            let end = Some(paced_outcome_step(self)?);
+            let start = self.run_view()?.screen.acted.last().map_or(0, |action| action.step);
+            Some(Demonstration { kind: DemonstrationKind::Aftermath, start, end })
+        })
+    }
+
+    /// Returns the demonstration of a run that was prepared or found for the visitor.
+    fn prepared_demonstration(&self, step: u32) -> Option<Demonstration> {
         use DemonstrationKind::*;
 
         let view = self.run_view()?;
@@ -68,7 +81,7 @@ impl PageState {
             return false;
         };
         match demonstration.kind {
-            DemonstrationKind::Opening => false,
+            DemonstrationKind::Opening | DemonstrationKind::Aftermath => false,
             DemonstrationKind::Scenario | DemonstrationKind::Counterexample => true,
             DemonstrationKind::Replay | DemonstrationKind::RestOfReplay => {
                 view.difference.as_ref().is_some_and(|difference| difference.is_scripted)
@@ -78,17 +91,57 @@ impl PageState {
 }
 
 impl Demonstration {
-    /// Returns the step of the next lettered stop, or else that of the result.
-    pub fn next_stop(self, view: &RunView) -> Option<u32> {
-        let stops = view.script.lettered_stops().map(|stop| stop.step).chain(self.end);
-        stops.filter(|step| *step > view.step).min()
+    pub fn is_aftermath(self) -> bool {
+        self.kind == DemonstrationKind::Aftermath
     }
 
-    /// Returns the latest stop, action or milestone, in the words that are shown during playback.
-    pub fn latest_remark(self, view: &RunView, language: Language) -> Option<Remark> {
-        let latest = latest_remark(view, &brief_captions(view, language), true)?;
-        // A demonstration that continues a run does not repeat what has been said.
-        (self.start == 0 || latest.step > self.start).then_some(latest)
+    /// Returns the next step whose sentence must not be left out, or else that of the result.
+    pub fn next_stop(self, view: &RunView) -> Option<u32> {
+        let is_ahead = |step: &u32| *step > view.step;
+        let stop = if self.is_aftermath() {
+            let explained = view.script.chapters().filter(|(_, chapter)| chapter.is_explained());
+            explained.map(|(stop, _)| stop.step).chain([self.start]).filter(is_ahead).min()
+        } else {
+            view.script.lettered_stops().map(|stop| stop.step).find(is_ahead)
+        };
+        stop.into_iter().chain(self.end.filter(is_ahead)).min()
+    }
+
+    /// True if a remark is told at its own step, even if the picture must wait for it.
+    pub fn stops_for(self, remark: &Remark, view: &RunView) -> bool {
+        match remark.kind {
+            // After a move, the captions of the opening are old news.
+            RemarkKind::Caption(_) => !self.is_aftermath(),
+            RemarkKind::Action(_) | RemarkKind::Introduction => self.is_aftermath(),
+            RemarkKind::Chapter { .. } => {
+                view.script.chapter_at(remark.step).is_some_and(|(_, it)| it.is_explained())
+            }
+        }
+    }
+
+    /// Returns the latest stop, action or chapter, in the words that are shown during playback.
+    /// `shown` is the remark that it would replace.
+    pub fn latest_remark(
+        self,
+        view: &RunView,
+        shown: Option<&Remark>,
+        language: Language,
+    ) -> Option<Remark> {
+        if !self.is_aftermath() {
+            let latest = latest_remark(view, &brief_captions(view, language), true)?;
+            // A demonstration that continues a run does not repeat what has been said.
+            return (self.start == 0 || latest.step > self.start).then_some(latest);
+        }
+
+        let latest = latest_remark(view, &stop_captions(view), true)?;
+        let shown_here = shown.filter(|shown| shown.step == latest.step);
+        match shown_here {
+            // A chapter keeps its reason until the next one.
+            Some(shown) if shown.is_chapter() => Some(shown.clone()),
+            // A move is acknowledged before the chapter at its step.
+            None => latest_move(view).filter(|own| own.step == latest.step).or(Some(latest)),
+            Some(_) => Some(latest),
+        }
     }
 
     /// Returns the sentence before the first remark.
@@ -102,8 +155,10 @@ impl Demonstration {
                 say!(language, "The same moves, with the rule.", "恢复规则，重放同样的操作。")
             }
             DemonstrationKind::RestOfReplay => say!(language, "The run continues.", "运行继续。"),
+            DemonstrationKind::Aftermath => BEGINNING.say(language).to_owned(),
         };
-        Remark { step: self.start, text, kind: RemarkKind::Introduction }
+        let step = if self.is_aftermath() { 0 } else { self.start };
+        Remark { step, text, kind: RemarkKind::Introduction }
     }
 }
 

@@ -1,6 +1,6 @@
 //! Chooses the sentence below the picture of a run, and its button. It uses no browser APIs.
 //!
-//! During playback the sentence changes only at a stop, an action, a milestone or an outcome. Paused,
+//! During playback the sentence changes only at a stop, an action, a chapter or an outcome. Paused,
 //! it is about the current step.
 
 use super::outcome::{has_button, has_survived, reached_outcome, result_step};
@@ -10,7 +10,7 @@ use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Outcome, RunView, StepNote, Stop, StopKind, Story, phrase};
 
-const BEGINNING: Phrase = phrase!("The run begins.", "运行开始。");
+pub(super) const BEGINNING: Phrase = phrase!("The run begins.", "运行开始。");
 
 /// What only the screen around the sentence knows.
 #[derive(Clone, Copy, Default)]
@@ -122,7 +122,7 @@ fn line<'a>(state: &'a PageState, view: &'a RunView, place: Place<'a>) -> Line<'
         Line::ClauseOff(rule + 1)
     } else if let Some(remark) = &state.playback.remark {
         let failure = view.conclusion.as_ref().filter(|it| it.step <= remark.step);
-        Line::Remark(remark.clone().in_passing(state.language), failure)
+        Line::Remark(remark.clone(), failure)
     } else if state.is_at_difference() {
         Line::Difference
     } else if let Some(outcome) = shown_outcome(state, view) {
@@ -249,6 +249,9 @@ fn commentary<'a>(state: &PageState, view: &'a RunView, captions: &[StepNote]) -
         (Some(it), _) if it.step < view.step && is_inspecting(state, view) => {
             Line::Text(&view.happened)
         }
+        (Some(it), _) if it.step == view.step && state.playback.is_paused() => {
+            Line::Remark(it.in_full(view), None)
+        }
         (Some(remark), _) => Line::Remark(remark, None),
         _ if view.step > 0 && !is_playing => Line::Text(&view.happened),
         _ if is_free && has_description => Line::Text(&view.about),
@@ -264,7 +267,7 @@ fn commentary<'a>(state: &PageState, view: &'a RunView, captions: &[StepNote]) -
 fn is_written(view: &RunView, step: u32) -> bool {
     let is_authors = |stop: &Stop| matches!(stop.kind, StopKind::Caption | StopKind::Note);
     let mut stops = view.script.stops.iter().filter(|stop| stop.step == step);
-    stops.any(|stop| is_authors(stop) || view.program.is_some() && !stop.is_milestone)
+    stops.any(|stop| is_authors(stop) || view.program.is_some())
 }
 
 /// True if the unchanged run of a lesson's section is at its last step, and may tell its result.

@@ -1,21 +1,23 @@
 //! Decides how long each sentence of a playing run stays. It uses no browser APIs.
 //!
-//! A demonstration waits at each lettered stop, and shows short titles in between. A figure pauses
-//! as its author has chosen. After the visitor's own action, the run never waits. In each case, a
-//! title that is overtaken before its turn is left out.
+//! A demonstration waits at each lettered stop, and shows short titles in between. A title that is
+//! overtaken before its turn is left out. After the visitor's own move, it waits only at chapters
+//! that the visit has not explained yet. A figure pauses as its author has chosen.
 
 use super::demonstration::{Demonstration, DemonstrationKind};
-use super::outcome::paced_outcome_step;
 use super::pacing::{EVENT_MS, speed_factor};
 use super::playback::Mode;
-use super::remark::{Remark, RemarkKind, latest_remark, stop_captions};
+use super::remark::{Remark, RemarkKind};
 use super::{PageState, Screen, current_branch_id};
 use bivalent_wire::figure::{CaptionPause, Figure, LOOP_PAUSE_MS};
-use bivalent_wire::{RunView, VerdictStatus};
+use bivalent_wire::{Chapter, RunView, VerdictStatus};
 use std::rc::Rc;
 
 /// The least time for which a sentence stays at normal speed, in milliseconds.
 pub const TITLE_MS: u32 = 1500;
+
+/// The longest hold at a chapter at normal speed, in milliseconds. Its sentence stays after that.
+const CHAPTER_MS: u32 = 5000;
 
 /// The pause of the simple screen before a run repeats, in milliseconds.
 const REST_MS: u32 = 3000;
@@ -28,6 +30,8 @@ pub struct Cue {
     pub pause: Option<Pause>,
     /// The step beyond which the run must not go for now.
     pub limit: Option<u32>,
+    /// The step that playback must reach within one stretch, if the move has chapters.
+    pub waypoint: Option<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,6 +54,8 @@ pub struct Narrator {
     position: (u32, u32),
     /// The time at which the present remark has been read.
     read_at: f64,
+    /// The kinds of chapter that this visit has held at or skipped.
+    explained: Vec<String>,
 }
 
 /// Returns the step at which an author's figure ends; `None` if it ends with its run.
@@ -68,6 +74,24 @@ impl Narrator {
         figure_end(self.figure.as_ref()?, view)
     }
 
+    /// Notes that the visitor has skipped to the result, and so does not want its chapters.
+    pub fn skip(&mut self, view: &RunView) {
+        for (_, chapter) in view.script.chapters().filter(|(_, chapter)| chapter.is_latest) {
+            self.explain(chapter);
+        }
+    }
+
+    /// Notes that a chapter is explained. Returns true if the visit had not yet explained all of it.
+    fn explain(&mut self, chapter: &Chapter) -> bool {
+        let known = self.explained.len();
+        for kind in &chapter.kinds {
+            if !self.explained.contains(kind) {
+                self.explained.push(kind.clone());
+            }
+        }
+        self.explained.len() > known
+    }
+
     /// Returns the cue at the time `now`, in milliseconds. It must be asked for at every new view,
     /// with `was_playing` if playback has led there, and on every frame.
     pub fn cue(&mut self, state: &PageState, was_playing: bool, now: f64) -> Cue {
@@ -81,9 +105,7 @@ impl Narrator {
         }
 
         let of_figure = self.in_figure(state, view, came_from);
-        let Some(demonstration) = state.demonstration() else {
-            return Cue { remark: self.after_action(state, view, now), ..of_figure };
-        };
+        let Some(demonstration) = state.demonstration() else { return of_figure };
 
         // The figure of an opening only says where it ends, and whether it repeats.
         let is_opening = demonstration.kind == DemonstrationKind::Opening;
@@ -108,51 +130,53 @@ impl Narrator {
         }
 
         let shown = state.playback.remark.as_ref().filter(|remark| remark.step <= view.step);
-        let remark = match shown {
+        let mut remark = match shown {
             Some(shown) if now < self.read_at => shown.clone(),
             _ => next_remark(state, view, demonstration, shown),
         };
 
         let mut pause = None;
         if shown != Some(&remark) {
-            let is_stop = match remark.kind {
-                RemarkKind::Caption(_) => true,
-                // The search has replaced the picture, so the visitor needs a moment.
-                RemarkKind::Introduction => demonstration.kind == DemonstrationKind::Counterexample,
-                RemarkKind::Action(_) | RemarkKind::Milestone(_) => false,
-            };
             // A visitor who presses Play at a stop has read it.
             let is_unread = has_arrived || view.step == demonstration.start;
+            let is_here = remark.step == view.step;
+            let chapter =
+                view.script.chapter_at(view.step).filter(|_| is_here && remark.is_chapter());
+            let is_stop = match remark.kind {
+                RemarkKind::Caption(_) => !demonstration.is_aftermath(),
+                // The search has replaced the picture, so the visitor needs a moment.
+                RemarkKind::Introduction => demonstration.kind == DemonstrationKind::Counterexample,
+                RemarkKind::Action(_) | RemarkKind::Chapter { .. } => false,
+            };
 
             self.read_at = now;
-            if is_stop && is_unread && remark.step == view.step {
-                pause = pause_at_stop(state, &remark.text);
-            } else {
-                self.read_at += f64::from(at_speed(state, time_in_passing(&remark)));
+            match chapter {
+                Some(_) if !is_unread => remark = remark.in_full(view),
+                Some((stop, chapter)) if self.explain(chapter) => {
+                    remark = remark.in_full(view);
+                    let milliseconds = at_speed(state, reading_time(&stop.caption).min(CHAPTER_MS));
+                    pause = Some(Pause::Timed { milliseconds, from: None });
+                }
+                _ if is_stop && is_unread && is_here => pause = pause_at_stop(state, &remark.text),
+                _ => self.read_at += f64::from(at_speed(state, time_in_passing(&remark))),
             }
         }
 
         // The next stop would replace a sentence that is still being read.
         let is_being_read = now < self.read_at;
-        let limit = demonstration.next_stop(view).map(|stop| stop - u32::from(is_being_read));
-        Cue { remark: Some(remark), pause, limit }
-    }
+        let next_stop = demonstration.next_stop(view);
+        let has_chapter_to_tell =
+            view.script.chapter_at(view.step).is_some() && !remark.is_chapter();
+        let limit = match is_being_read {
+            true if has_chapter_to_tell && remark.step == view.step => Some(view.step),
+            true => next_stop.map(|stop| stop - 1),
+            false => next_stop,
+        };
 
-    /// Returns the remark while the visitor's action plays towards its outcome.
-    fn after_action(&mut self, state: &PageState, view: &RunView, now: f64) -> Option<Remark> {
-        let shown = &state.playback.remark;
-        if shown.is_some() && now < self.read_at {
-            return shown.clone();
-        }
-        if paced_outcome_step(state)? <= view.step || !state.playback.is_playing() {
-            return None;
-        }
-
-        let latest = latest_remark(view, &stop_captions(view), true);
-        if latest != *shown {
-            self.read_at = now + f64::from(latest.as_ref().map_or(TITLE_MS, time_in_passing));
-        }
-        latest
+        let mut chapters = view.script.chapters();
+        let has_stretches =
+            chapters.any(|(_, chapter)| chapter.is_latest && chapter.is_explained());
+        Cue { remark: Some(remark), pause, limit, waypoint: next_stop.filter(|_| has_stretches) }
     }
 
     /// Returns the cue of the card's figure. Playback has just come from the step `came_from`, if any.
@@ -191,7 +215,7 @@ impl Narrator {
         } else {
             resumes.then_some(Pause::Timed { milliseconds, from: None })
         };
-        Cue { remark: None, pause, limit }
+        Cue { pause, limit, ..Cue::default() }
     }
 }
 
@@ -211,11 +235,11 @@ fn next_remark(
     // The picture would stand still for most of a sentence that begins just before a stop.
     let steps_left = demonstration.next_stop(view).map_or(u32::MAX, |stop| stop - view.step);
     let fits = |remark: &Remark| {
-        let is_stop = matches!(remark.kind, RemarkKind::Caption(_));
-        is_stop || 2.0 * EVENT_MS * f64::from(steps_left) >= f64::from(time_in_passing(remark))
+        demonstration.stops_for(remark, view)
+            || 2.0 * EVENT_MS * f64::from(steps_left) >= f64::from(time_in_passing(remark))
     };
 
-    match (demonstration.latest_remark(view, state.language), shown) {
+    match (demonstration.latest_remark(view, shown, state.language), shown) {
         (Some(latest), Some(shown)) if !fits(&latest) => shown.clone(),
         (Some(latest), _) => latest,
         (None, Some(shown)) => shown.clone(),

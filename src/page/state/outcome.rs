@@ -80,8 +80,8 @@ pub fn halting_step(view: &RunView) -> Option<u32> {
     moment.or(verdict).or(view.outcome.as_ref().map(|outcome| outcome.step))
 }
 
-/// Returns the step of the outcome to which a card in free play plays at the run's own pace at
-/// first, so that the visitor can act again on the way.
+/// Returns the step of the outcome to which a card in free play plays slowly enough that the
+/// visitor can act again on the way.
 pub fn paced_outcome_step(state: &PageState) -> Option<u32> {
     let view = state.run_view()?;
     let is_free_play = state.is_simple() && state.is_free_play() && view.challenge.is_none();
@@ -97,8 +97,8 @@ pub fn deadline(state: &PageState, step: u32) -> Option<Deadline> {
     let is_outcome = paced_outcome_step(state) == Some(step);
     match state.demonstration() {
         Some(it) if it.kind == DemonstrationKind::Scenario && it.end == Some(step) => None,
-        Some(_) if is_outcome => None,
-        None if is_outcome => {
+        Some(it) if is_outcome && !it.is_aftermath() => None,
+        _ if is_outcome => {
             let repair = state.run_view()?.outcome.as_ref()?.repair;
             let has_repair = repair.is_some_and(|result| result != RepairResult::Paused);
             let unhurried_ms = UNHURRIED_MS + if has_repair { REPAIR_MS } else { 0.0 };
@@ -110,10 +110,7 @@ pub fn deadline(state: &PageState, step: u32) -> Option<Deadline> {
 
 /// Returns the step to which *Skip to the result* leads.
 pub fn result_step(state: &PageState) -> Option<u32> {
-    match state.demonstration() {
-        Some(demonstration) => demonstration.end,
-        None => paced_outcome_step(state),
-    }
+    state.demonstration()?.end
 }
 
 /// True if the network may emphasize a result: the run has stopped, and the visitor is neither

@@ -37,6 +37,10 @@ pub const UNHURRIED_MS: f64 = 8_500.0;
 /// The time by which that grows if an overlay also repairs itself, in milliseconds.
 pub const REPAIR_MS: f64 = 5_000.0;
 
+/// The time within which playback gets from one chapter of a recovery to the next, in milliseconds.
+/// The last steps may take some tenths of a second more.
+const STRETCH_MS: f64 = 2_600.0;
+
 /// The time that is allowed for the rest of a playback that is overdue, in milliseconds.
 const OVERDUE_MS: f64 = 100.0;
 
@@ -90,6 +94,8 @@ pub struct Pacer {
     /// The id of the unanswered request for more steps. There is at most one.
     pub pending_request: Option<u32>,
     deadline: Option<Deadline>,
+    /// The deadline of the next chapter, which takes the place of the other.
+    stretch: Option<Deadline>,
     last_tick: Option<f64>,
 }
 
@@ -111,7 +117,14 @@ impl Deadline {
 
 impl Pacer {
     pub fn start(&mut self, deadline: Option<Deadline>) {
-        (self.deadline, self.last_tick) = (deadline, None);
+        (self.deadline, self.stretch, self.last_tick) = (deadline, None, None);
+    }
+
+    /// Begins the stretch to a chapter or a result, unless playback is already on it.
+    pub fn head_for(&mut self, waypoint: Option<u32>) {
+        if self.stretch.map(|stretch| stretch.step) != waypoint {
+            self.stretch = waypoint.map(|step| Deadline::new(step, STRETCH_MS));
+        }
     }
 
     /// Replaces the time that is left until the deadline, if there is one.
@@ -121,7 +134,7 @@ impl Pacer {
 
     /// Deducts the elapsed time, and returns the factor by which playback must hurry from `step` on.
     fn speedup(&mut self, step: u32, elapsed: f64) -> f64 {
-        let Some(deadline) = &mut self.deadline else { return 1.0 };
+        let Some(deadline) = self.stretch.as_mut().or(self.deadline.as_mut()) else { return 1.0 };
         if deadline.unhurried_ms > 0.0 {
             deadline.unhurried_ms -= elapsed;
             return 1.0;

@@ -1,7 +1,7 @@
-//! The remarks that tell a run while it plays: captions, the user's actions and milestones.
+//! The remarks that tell a run while it plays, and their marks on the track: captions, the user's
+//! actions and chapters.
 
-use bivalent_wire::words::Language;
-use bivalent_wire::{ActionKind, RunView, StepNote, Stop, say};
+use bivalent_wire::{ActionKind, Chapter, RunView, StepNote, Stop};
 
 /// A sentence, and the step from which it applies.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -13,20 +13,61 @@ pub struct Remark {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RemarkKind {
-    /// The caption with this index.
-    Caption(usize),
+    /// A caption, with its letter.
+    Caption(Option<char>),
     /// The sentence with which a demonstration or a new run begins.
     Introduction,
     Action(ActionKind),
-    /// A milestone, with a title that can be read in passing: `p0 becomes leader`.
-    Milestone(String),
+    /// A chapter with its letter. If it `is_brief`, it has only its title.
+    Chapter {
+        letter: Option<char>,
+        is_brief: bool,
+    },
 }
 
 impl Remark {
-    /// Shortens a milestone to its title, for a reader whose eyes are on the picture.
-    pub fn in_passing(self, language: Language) -> Self {
-        let RemarkKind::Milestone(title) = &self.kind else { return self };
-        Self { text: say!(language, "{title}.", "{title}。"), ..self }
+    pub fn is_chapter(&self) -> bool {
+        matches!(self.kind, RemarkKind::Chapter { .. })
+    }
+
+    /// Adds the reason to the title of a chapter.
+    pub fn in_full(self, view: &RunView) -> Self {
+        let (RemarkKind::Chapter { letter, .. }, Some((stop, _))) =
+            (&self.kind, view.script.chapter_at(self.step))
+        else {
+            return self;
+        };
+        let kind = RemarkKind::Chapter { letter: *letter, is_brief: false };
+        Self { text: stop.caption.clone(), kind, ..self }
+    }
+
+    /// Returns the chapter of the remark, if it is told with its reason.
+    pub fn explained_chapter<'a>(&self, view: &'a RunView) -> Option<(&'a Stop, &'a Chapter)> {
+        let is_full = matches!(self.kind, RemarkKind::Chapter { is_brief: false, .. });
+        view.script.chapter_at(self.step).filter(|(_, chapter)| is_full && chapter.is_explained())
+    }
+}
+
+/// Returns the title of a chapter as a sentence.
+pub fn chapter_headline<'a>(stop: &'a Stop, chapter: &Chapter) -> &'a str {
+    stop.caption.strip_suffix(&chapter.reason).unwrap_or(&stop.title).trim_end()
+}
+
+/// The mark of a caption or a chapter on the track.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Mark {
+    pub step: u32,
+    /// The letter; `None` for a dot.
+    pub letter: Option<char>,
+    pub is_chapter: bool,
+}
+
+impl Mark {
+    /// Gives steps the letters a, b, c.
+    pub fn lettered(steps: impl IntoIterator<Item = u32>) -> Vec<Self> {
+        let mark =
+            |(index, step)| Self { step, letter: Some(Stop::letter(index)), is_chapter: false };
+        steps.into_iter().enumerate().map(mark).collect()
     }
 }
 
@@ -35,38 +76,81 @@ pub fn stop_captions(view: &RunView) -> Vec<StepNote> {
     view.script.lettered_stops().map(Stop::note).collect()
 }
 
-/// Returns the latest caption so far or, if `is_free`, a later action or milestone.
-pub fn latest_remark(view: &RunView, captions: &[StepNote], is_free: bool) -> Option<Remark> {
-    let caption = captions.iter().rposition(|caption| caption.step <= view.step).map(|index| {
-        let StepNote { step, text } = captions[index].clone();
-        Remark { step, text, kind: RemarkKind::Caption(index) }
+/// True if the chapters of the latest move take the letters from `captions`. The captions of a story
+/// keep theirs, because they include its chapters.
+fn letters_chapters(view: &RunView, captions: &[StepNote]) -> bool {
+    view.script.letters_chapters() && (view.script.is_changed || captions.is_empty())
+}
+
+/// Returns the marks of the captions and of the chapters that have letters or precede those.
+pub fn marks(view: &RunView, captions: &[StepNote]) -> Vec<Mark> {
+    let steps = captions.iter().map(|caption| caption.step);
+    if !letters_chapters(view, captions) {
+        return Mark::lettered(steps);
+    }
+
+    let dots = steps.map(|step| Mark { step, letter: None, is_chapter: false });
+    let chapters = view.script.chapters().map(|(&Stop { step, .. }, _)| Mark {
+        step,
+        letter: view.script.letter_at(step),
+        is_chapter: true,
     });
+    dots.chain(chapters).collect()
+}
+
+/// Returns the latest caption so far or, if `is_free`, a later action or the title of a later chapter.
+pub fn latest_remark(view: &RunView, captions: &[StepNote], is_free: bool) -> Option<Remark> {
+    let caption = latest_caption(view, captions);
     // An author's caption stays until the next one.
     if !is_free || (caption.is_some() && !view.notes.is_empty() && !view.script.is_changed) {
         return caption;
     }
 
-    let action = view.screen.acted.iter().rfind(|action| action.step <= view.step);
-    let action = action.map(|action| Remark {
+    let has_letters = letters_chapters(view, captions);
+    let past = view.script.chapters().filter(|(stop, _)| stop.step <= view.step);
+    let chapter = past.last().map(|(stop, chapter)| Remark {
+        step: stop.step,
+        text: chapter_headline(stop, chapter).to_owned(),
+        kind: RemarkKind::Chapter {
+            letter: view.script.letter_at(stop.step).filter(|_| has_letters),
+            is_brief: true,
+        },
+    });
+    let chapter = chapter.filter(|it| caption.as_ref().is_none_or(|other| other.step != it.step));
+
+    // At one step, a later one in this list wins.
+    let all = [latest_action(view), caption, announcement(view), chapter];
+    all.into_iter().flatten().max_by_key(|it| it.step)
+}
+
+/// Returns the remark that acknowledges the latest move so far.
+pub fn latest_move(view: &RunView) -> Option<Remark> {
+    [latest_action(view), announcement(view)].into_iter().flatten().max_by_key(|it| it.step)
+}
+
+fn latest_caption(view: &RunView, captions: &[StepNote]) -> Option<Remark> {
+    let index = captions.iter().rposition(|caption| caption.step <= view.step)?;
+    let StepNote { step, text } = captions[index].clone();
+    let letter = (!letters_chapters(view, captions)).then(|| Stop::letter(index));
+
+    // A story joins a chapter to an action at its step, and that caption has no single title.
+    let kind = match view.script.chapter_at(step) {
+        Some((stop, _)) if stop.caption == text => RemarkKind::Chapter { letter, is_brief: false },
+        _ => RemarkKind::Caption(letter),
+    };
+    Some(Remark { step, text, kind })
+}
+
+fn latest_action(view: &RunView) -> Option<Remark> {
+    let action = view.screen.acted.iter().rfind(|action| action.step <= view.step)?;
+    Some(Remark {
         step: action.step,
         text: action.text.clone(),
         kind: RemarkKind::Action(action.kind),
-    });
+    })
+}
 
-    let milestone =
-        view.script.stops.iter().rfind(|stop| stop.is_milestone && stop.step <= view.step);
-    let milestone = milestone.map(|stop| Remark {
-        step: stop.step,
-        text: stop.note().text,
-        kind: RemarkKind::Milestone(stop.title.clone()),
-    });
-
-    let announcement = view.screen.announcement.as_ref().filter(|it| it.step <= view.step);
-    let announcement = announcement.map(|it| Remark {
-        step: it.step,
-        text: it.text.clone(),
-        kind: RemarkKind::Introduction,
-    });
-
-    [milestone, action, caption, announcement].into_iter().flatten().max_by_key(|it| it.step)
+fn announcement(view: &RunView) -> Option<Remark> {
+    let it = view.screen.announcement.as_ref().filter(|it| it.step <= view.step)?;
+    Some(Remark { step: it.step, text: it.text.clone(), kind: RemarkKind::Introduction })
 }

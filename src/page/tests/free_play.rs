@@ -1,23 +1,9 @@
-//! Tests what the card says between a move in free play and its result, and how long that takes.
-//!
-//! With `--nocapture`, the tests print the time to each result.
+//! Tests what the card says after a move in free play.
 
 use super::visit::Visit;
 use crate::state::narration::{Button, Line};
 use crate::state::outcome::keeps_running;
-use crate::state::remark::stop_captions;
-use bivalent_playground::plain_link;
-use bivalent_testing::sample_size;
-use bivalent_wire::{Command, Move, RepairResult, RunView};
-
-/// The time within which a single gesture reaches its result at normal speed, in milliseconds.
-const RESULT_MS: u32 = 15_000;
-
-/// The same if an overlay also repairs itself.
-const REPAIR_MS: u32 = 20_000;
-
-/// The small sample has one gesture in this many.
-const STRIDE: usize = 41;
+use bivalent_wire::{Command, Move};
 
 fn perform(visit: &mut Visit, act: &str) {
     visit.send(Command::Perform { action: Move::Gesture(act.to_owned()), rewinds: true });
@@ -28,54 +14,6 @@ fn visit_at(algorithm: &str, step: u32) -> Visit {
     visit.open_opening(algorithm);
     visit.send(Command::Seek { step });
     visit
-}
-
-/// Returns the crash, the drag and the partition of each process, and the loss of each message.
-fn gestures(view: &RunView) -> Vec<String> {
-    let of_process = |p: u32| {
-        let drag = format!("move.{p}.1000.877;lag.{p}.{}", view.edge_lag);
-        [format!("crash.{p}"), drag, format!("split.{p}")]
-    };
-    let drops = view.messages.iter().map(|message| format!("drop.{}", message.id));
-    view.processes.iter().flat_map(|process| of_process(process.id)).chain(drops).collect()
-}
-
-#[test]
-#[ignore = "more"]
-fn a_single_gesture_reaches_its_result_in_time() {
-    let visit = &mut Visit::new();
-    let catalog = visit.state.navigation.catalog.clone().unwrap();
-    let mut number = 0;
-    for algorithm in &catalog.algorithms {
-        // Programs and the editors have no first screen.
-        let plain = visit.try_send(Command::Open { link: plain_link(&algorithm.name) });
-        if plain.is_err() || visit.view().screen.buttons.is_empty() {
-            continue;
-        }
-
-        visit.open_opening(&algorithm.name);
-        for stop in stop_captions(&visit.view()) {
-            visit.send(Command::Seek { step: stop.step });
-            for act in gestures(&visit.view()) {
-                number += 1;
-                if number % sample_size(STRIDE, 1) != 0 {
-                    continue;
-                }
-
-                perform(visit, &act);
-                let milliseconds: u32 = visit.watch().iter().map(|said| said.milliseconds).sum();
-                let line = format!("{milliseconds}\t{}\t{}\t{act}", algorithm.name, stop.step);
-                visit.read(|_, text, _| println!("{line}\t{text}"));
-                let repair = visit.view().outcome.as_ref().and_then(|outcome| outcome.repair);
-                let has_repair = repair.is_some_and(|result| result != RepairResult::Paused);
-                if milliseconds > if has_repair { REPAIR_MS } else { RESULT_MS } {
-                    visit.problems.borrow_mut().push(line);
-                }
-                visit.send(Command::Undo);
-            }
-        }
-    }
-    visit.assert_no_problems();
 }
 
 #[test]

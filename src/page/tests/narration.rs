@@ -136,7 +136,7 @@ fn the_first_line_and_button_that_apply_are_chosen() {
         (OPENING, &[At(9), Playing], "Remark", "FirstChallenge"),
         (OPENING, &[At(9), Playing, AwaitingAction], "Remark", "FirstChallenge"),
         (OPENING, &[At(1), block, Playing], "Remark", "Skip"),
-        (OPENING, &[At(1), block, ReadingRemark, AtOutcome], "Remark", "Skip"),
+        (OPENING, &[At(1), block, ReadingRemark], "Remark", "Skip"),
         (OPENING, &[At(1), block, AtOutcome], "Outcome", "Outcome"),
         (OPENING, &[At(1), block, AtOutcome, Searching], "Search", ""),
         (OPENING, &[At(1), block, AtOutcome, On(Screen::Embed, Buttons::None)], "Outcome", ""),

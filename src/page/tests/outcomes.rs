@@ -4,7 +4,6 @@ use super::playback::{FRAME_MS, ask, open};
 use crate::state::pacing::{Deadline, NORMAL_SPEED_INDEX, OUTCOME_MS, Pacer, PacingDecision};
 use crate::state::remark::{latest_remark, stop_captions};
 use bivalent_playground::worker::Worker;
-use bivalent_wire::words::Language::English;
 use bivalent_wire::{Answer, Command, Move, OutcomeKind, RunView};
 use std::collections::BTreeMap;
 
@@ -82,7 +81,7 @@ fn play_to_outcome(link: &str, act: &str, deadline_ms: Option<f64>) -> Consequen
         milliseconds += FRAME_MS;
 
         let remark = latest_remark(&view, &stop_captions(&view), true);
-        let text = remark.map(|it| it.in_passing(English).text).unwrap_or_default();
+        let text = remark.map(|it| it.text).unwrap_or_default();
         match remarks.last_mut() {
             Some((last, time)) if *last == text => *time += FRAME_MS,
             _ => remarks.push((text, FRAME_MS)),

@@ -31,7 +31,7 @@ const FRAME_MS: u32 = 50;
 #[derive(Debug)]
 pub struct Said {
     pub text: String,
-    /// The step of its lettered stop, if it has one.
+    /// The step of its lettered stop or its chapter, if it has one.
     pub stop: Option<u32>,
     pub milliseconds: u32,
     /// The part of that time for which the picture showed the stop.
@@ -40,6 +40,7 @@ pub struct Said {
 
 pub struct Visit {
     worker: Worker,
+    pub narrator: Narrator,
     pub state: PageState,
     pub problems: RefCell<Vec<String>>,
 }
@@ -54,7 +55,8 @@ impl Visit {
         let mut state = PageState::default();
         state.navigation.catalog = Some(IdentityRc::new(CATALOG.clone()));
         state.gallery = Some(IdentityRc::new(GALLERY.clone()));
-        Self { worker: Worker::default(), state, problems: RefCell::default() }
+        let (worker, narrator) = Default::default();
+        Self { worker, narrator, state, problems: RefCell::default() }
     }
 
     #[track_caller]
@@ -67,8 +69,12 @@ impl Visit {
         self.state.run_view().expect("a run is open").clone()
     }
 
+    pub fn ask(&mut self, command: Command) -> Answer {
+        ask(&mut self.worker, command)
+    }
+
     pub fn try_send(&mut self, command: Command) -> Result<(), String> {
-        match ask(&mut self.worker, command) {
+        match self.ask(command) {
             Answer::View(view) => self.state.document = Some(Document::Run(IdentityRc::new(*view))),
             other => return Err(format!("{other:?}")),
         }
@@ -161,8 +167,7 @@ impl Visit {
     pub fn watch(&mut self) -> Vec<Said> {
         let view = self.view();
         let end = result_step(&self.state).expect(&view.link);
-        let (mut narrator, mut pacer, mut log) =
-            (Narrator::default(), Pacer::default(), Vec::new());
+        let (mut pacer, mut log) = (Pacer::default(), Vec::new());
         if end <= view.step {
             return log;
         }
@@ -177,17 +182,12 @@ impl Visit {
         loop {
             let view = self.view();
             assert!(self.state.is_simple(), "{} leaves the card", view.link);
-            let cue = narrator.cue(&self.state, true, f64::from(now));
+            let cue = self.narrator.cue(&self.state, true, f64::from(now));
             self.apply(PlaybackAction::Remark(cue.remark));
             if self.state.playback.is_paused() {
-                if self.state.playback.remark.is_none() {
-                    return log;
-                }
-                // The last remark before the result is still being read.
-                self.record(&mut log, FRAME_MS);
-                now += FRAME_MS;
-                continue;
+                return log;
             }
+            pacer.head_for(cue.waypoint);
 
             if let Some(Pause::Timed { milliseconds, .. }) = cue.pause {
                 self.apply(PlaybackAction::Hold { timer: 0, repeats: false });
@@ -225,7 +225,9 @@ impl Visit {
         let (text, stop) = self.read(|line, text, button| {
             assert_eq!(button, Some(Button::Skip), "{}", view.link);
             match line {
-                Line::Remark(it, _) if matches!(it.kind, RemarkKind::Caption(_)) => {
+                Line::Remark(it, _)
+                    if it.is_chapter() || matches!(it.kind, RemarkKind::Caption(_)) =>
+                {
                     (text, Some(it.step))
                 }
                 _ => (text, None),

@@ -205,6 +205,28 @@ macro_rules! define_any_protocol {
                 match before { $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).explain_step(&downcast_step(step), &it.process, &TypedState(after), language),)* }
             }
 
+            fn has_moments(&self) -> bool {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).has_moments(),)* }
+            }
+
+            fn moments<'a>(
+                &self,
+                step: &Step<'a, AnyProcess>,
+                earlier: impl Iterator<Item = Step<'a, AnyProcess>>,
+                before: &AnyProcess,
+                after: &dyn GlobalState<AnyProcess>,
+                language: Language,
+            ) -> Vec<bivalent_engine::run::Moment> {
+                match before {
+                    // The constant guard keeps the conversions of the other protocols out of the program.
+                    $(AnyProcess::$Protocol(it) if $module::$Protocol.has_moments() => {
+                        let earlier = earlier.map(|it| downcast_step(&it));
+                        linked!($module, $module::$Protocol).moments(&downcast_step(step), earlier, &it.process, &TypedState(after), language)
+                    })*
+                    _ => Vec::new(),
+                }
+            }
+
             fn describe_step(&self, step: &Step<'_, AnyProcess>, language: Language) -> Option<String> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).describe_step(&downcast_step(step), language),)* }
             }

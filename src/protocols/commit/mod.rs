@@ -24,6 +24,7 @@ mod explanation;
 #[cfg(test)]
 pub(crate) mod lemmas;
 pub mod messages;
+mod moments;
 mod outcome;
 mod picture;
 pub mod process;
@@ -41,7 +42,7 @@ use bivalent_engine::run::{
     ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
     Survivor, Voice, option_names,
 };
-use bivalent_engine::run::{Cause, Explanation, Step, Trace};
+use bivalent_engine::run::{Cause, Explanation, Moment, Step, Trace};
 use bivalent_engine::run::{Goal, GoalText, Purpose, Standing};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::MessageLabel;
@@ -307,6 +308,21 @@ impl ProtocolText for TwoPhaseCommit {
     ) -> Explanation {
         let after = after.state_of(step.process).process;
         Explanation::because(explanation::of_step(step, before, after, language))
+    }
+
+    fn has_moments(&self) -> bool {
+        true
+    }
+
+    fn moments<'a>(
+        &self,
+        step: &Step<'a, CommitProcess>,
+        _: impl Iterator<Item = Step<'a, CommitProcess>>,
+        before: &CommitProcess,
+        _: &dyn GlobalState<CommitProcess>,
+        language: Language,
+    ) -> Vec<Moment> {
+        moments::of_step(step, before, language).into_iter().collect()
     }
 
     fn kind_of(&self, message: &Message) -> usize {

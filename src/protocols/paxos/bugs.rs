@@ -99,6 +99,11 @@ pub const BUGS: [EnumOption<BugSelection>; 12] = [
 pub struct BugSelection(Option<Bug>);
 
 impl BugSelection {
+    /// True if no bug is injected.
+    pub fn is_correct(self) -> bool {
+        self.0.is_none()
+    }
+
     /// Returns the state to persist: all of it, unless a bug omits a field.
     pub fn state_to_persist(self, disk: Disk) -> Disk {
         match self.0 {

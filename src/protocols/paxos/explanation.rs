@@ -161,7 +161,7 @@ fn retry(before: &PaxosProcess, language: Language) -> Option<String> {
     ))
 }
 
-fn recovered(disk: Disk, language: Language) -> String {
+pub(super) fn recovered(disk: Disk, language: Language) -> String {
     let promise = match disk.promised {
         Some(ballot) => say!(language, "a promise for ballot {ballot}", "有第 {ballot} 轮的承诺"),
         None => say!(language, "no promise", "没有承诺"),

@@ -55,6 +55,7 @@ mod labels;
 #[cfg(test)]
 pub(crate) mod lemmas;
 pub mod messages;
+mod moments;
 mod outcome;
 mod outlook;
 mod picture;

@@ -4,12 +4,12 @@ use super::messages::{Disk, Input, Message, Reason, Timer, Vote};
 use super::process::{self, PaxosProcess};
 use super::settings::{PROPOSALS, PROPOSERS, VALUES};
 use super::{
-    Paxos, causes, explanation, labels, outcome, outlook, picture, rules, state, termination,
-    values,
+    Paxos, causes, explanation, labels, moments, outcome, outlook, picture, rules, state,
+    termination, values,
 };
 use bivalent_engine::check::{Consensus, ConsensusEvent, Value};
 use bivalent_engine::run::{
-    Cause, Explanation, Goal, GoalText, ProcessSummary, ProtocolText, Purpose, Scenario,
+    Cause, Explanation, Goal, GoalText, Moment, ProcessSummary, ProtocolText, Purpose, Scenario,
     StateEntry, Step, Trace,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
@@ -107,6 +107,21 @@ impl ProtocolText for Paxos {
     ) -> Explanation {
         let after = after.state_of(step.process).process;
         Explanation::because(explanation::of_step(step, before, after, language))
+    }
+
+    fn has_moments(&self) -> bool {
+        true
+    }
+
+    fn moments<'a>(
+        &self,
+        step: &Step<'a, PaxosProcess>,
+        earlier: impl Iterator<Item = Step<'a, PaxosProcess>>,
+        before: &PaxosProcess,
+        all: &dyn GlobalState<PaxosProcess>,
+        language: Language,
+    ) -> Vec<Moment> {
+        moments::Transition { step, before, all, language }.moments(earlier)
     }
 
     fn kind_of(&self, message: &Message) -> usize {

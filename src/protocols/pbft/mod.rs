@@ -107,6 +107,7 @@ mod justification;
 pub(crate) mod lemmas;
 mod lies;
 pub mod messages;
+mod moments;
 pub mod monitors;
 mod normal;
 mod outcome;

@@ -25,11 +25,11 @@ pub const PHASES: &[&[(&str, Phrase)]] = &[
     ],
 ];
 
-fn slot(view: u32, sequence: u32, language: Language) -> String {
+pub(super) fn slot(view: u32, sequence: u32, language: Language) -> String {
     say!(language, "View {view}, sequence number {sequence}", "视图 {view}，序号 {sequence}")
 }
 
-fn view_change(view: u32, language: Language) -> String {
+pub(super) fn view_change(view: u32, language: Language) -> String {
     say!(language, "View change to view {view}", "切换到视图 {view}")
 }
 
@@ -37,7 +37,7 @@ fn request_name(client: ProcessId, timestamp: u32, language: Language) -> String
     say!(language, "Request {timestamp} of {client}", "{client} 的请求 {timestamp}")
 }
 
-fn name_of(request: &SignedRequest, language: Language) -> String {
+pub(super) fn name_of(request: &SignedRequest, language: Language) -> String {
     request_name(request.signer(), request.timestamp, language)
 }
 

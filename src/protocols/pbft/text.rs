@@ -9,6 +9,7 @@ use super::messages::{
     FetchTarget, Input, Message, Output, Phase, PreparedClaim, Reason, ReplyResult, SignedRequest,
     Timer, ViewChange, Vote,
 };
+use super::moments;
 use super::monitors::{ReplicationEvent, RequestId, RequestedOperation};
 use super::picture;
 use super::process::{Disk, PbftProcess};
@@ -18,7 +19,7 @@ use super::state::{LogEntry as Logged, ReplicaState};
 use super::views::{self, PHASE_LABELS};
 use bivalent_engine::check::{KEY_COUNT, Value};
 use bivalent_engine::run::{self, MessageComplexity, ProcessSummary, ProtocolText, StateEntry};
-use bivalent_engine::run::{Cause, Explanation, Trace};
+use bivalent_engine::run::{Cause, Explanation, Moment, Trace};
 use bivalent_engine::run::{Goal, GoalText, Purpose, Scenario, Sketch, Step};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
@@ -358,6 +359,21 @@ impl ProtocolText for Pbft {
             keeps_message: explanation::keeps_vote(before, after.process),
             ..Explanation::because(explanation::of_step(step, before, after, language))
         }
+    }
+
+    fn has_moments(&self) -> bool {
+        true
+    }
+
+    fn moments<'a>(
+        &self,
+        step: &Step<'a, PbftProcess>,
+        _: impl Iterator<Item = Step<'a, PbftProcess>>,
+        before: &PbftProcess,
+        after: &dyn GlobalState<PbftProcess>,
+        language: Language,
+    ) -> Vec<Moment> {
+        moments::of_step(step, before, after, language)
     }
 
     fn kind_of(&self, message: &Message) -> usize {

@@ -126,7 +126,7 @@ impl Transition<'_> {
         }
     }
 
-    fn recovered(&self) -> String {
+    pub fn recovered(&self) -> String {
         let (disk, language) = (&self.after.disk, self.language);
         let term = disk.current_term;
         let vote = match disk.voted_for {

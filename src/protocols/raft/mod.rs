@@ -53,6 +53,7 @@ pub(crate) mod lemmas;
 mod log;
 mod membership;
 pub mod messages;
+mod moments;
 mod picture;
 pub mod process;
 mod progress;

@@ -132,7 +132,7 @@ fn election(step: &Step<'_, Server>, language: Language) -> Option<EventLabel> {
             "{p} 未能当选，再次竞选"
         )),
         Trigger::Timer(Timer::Election) => label.with_milestone(describe_timeout(p, language)),
-        Trigger::Message(candidate, _) if refuses => label.with_transient_milestone(say!(
+        Trigger::Message(candidate, _) if refuses => label.with_milestone(say!(
             language,
             "{p} refuses to vote for {candidate}",
             "{p} 拒绝投票给 {candidate}"

@@ -10,6 +10,7 @@ use super::messages::{
     AppendResult, Disk, Entry, EntryPayload, Input, LogPosition, Message, Reason, ServerOutput,
     Timer,
 };
+use super::moments;
 use super::picture;
 use super::process::{Role, Server, possible_voters};
 use super::rules;
@@ -22,8 +23,8 @@ use crate::shared::picture::picture_hooks;
 use crate::shared::service;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{
-    self, Goal, ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry,
-    Voice,
+    self, Goal, Moment, ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario,
+    StateEntry, Voice,
 };
 use bivalent_engine::run::{Cause, Explanation, Step, Trace};
 use bivalent_engine::sim::{GlobalState, ProcessId};
@@ -325,6 +326,22 @@ impl ProtocolText for Raft {
     ) -> Explanation {
         let after = after.state_of(step.process).process;
         Transition { step, before, after, language }.explain()
+    }
+
+    fn has_moments(&self) -> bool {
+        true
+    }
+
+    fn moments<'a>(
+        &self,
+        step: &Step<'a, Server>,
+        _: impl Iterator<Item = Step<'a, Server>>,
+        before: &Server,
+        all: &dyn GlobalState<Server>,
+        language: Language,
+    ) -> Vec<Moment> {
+        let after = all.state_of(step.process).process;
+        moments::of_step(&Transition { step, before, after, language }, all)
     }
 
     fn kind_of(&self, message: &Message) -> usize {

@@ -43,6 +43,7 @@ pub(crate) use announcement::NewRun;
 pub use difference::RunResult;
 pub use remedy::{network_repairs, process_repairs};
 pub use request::request_targets;
+pub(crate) use story::ChapterCache;
 pub use story::{figure_end, story};
 pub(crate) use variant::Variant;
 

@@ -125,16 +125,6 @@ impl Overwrite {
         })
     }
 
-    /// True if the replica holds the command at the step of `now`.
-    pub fn is_held(&self, now: &Cursor) -> bool {
-        let entry = || {
-            let logs = logs(now, Language::English)?;
-            let replica = logs.holders.iter().position(|it| it.process == self.process.0)?;
-            logs.rows.iter().find(|row| row.place == self.index)?.cells.get(replica)?.mark
-        };
-        entry() == Some(self.command)
-    }
-
     /// Names the command: `command 7`.
     pub fn name(&self, language: Language) -> String {
         let (command, index) = (Value(self.command), self.index);

@@ -2,7 +2,6 @@
 //!
 //! Stops may lie ahead of the current step, so they come from a second replay of the branch.
 
-mod milestones;
 mod stops;
 mod violation;
 mod what_ifs;
@@ -17,8 +16,7 @@ use bivalent_engine::sim::{Action, CrashSemantics, Recovery};
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::screen::OPENING;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Focus, GridView, ScriptView, Stop, StopKind, say};
-use milestones::Milestones;
+use bivalent_wire::{Focus, ScriptView, Stop, StopKind};
 use std::collections::BTreeMap;
 pub(crate) use stops::is_refused;
 
@@ -47,7 +45,6 @@ pub(crate) struct Script {
     pub(crate) performed: BTreeMap<u32, Performed>,
     /// The last result.
     cached: Option<(CacheKey, ScriptView)>,
-    milestones: Milestones,
 }
 
 impl Script {
@@ -71,7 +68,6 @@ impl Script {
         };
         let later = opened.interventions.iter().filter(|one| one.step > opened.at);
         let actions = original.iter().chain(later).map(|one| one.action.clone()).collect();
-        let milestones = Milestones::default();
         Self {
             actions,
             opening_requests: opening_requests(built_in.as_ref().unwrap_or(opened)),
@@ -81,7 +77,6 @@ impl Script {
             opened_branch: branch,
             performed: BTreeMap::new(),
             cached: None,
-            milestones,
         }
     }
 
@@ -152,12 +147,8 @@ impl OpenRun {
         self.seek(step);
     }
 
-    /// Returns the script of the current branch. `grid` is that of the current step.
-    pub(crate) fn script_view(
-        &mut self,
-        grid: Option<&GridView>,
-        language: Language,
-    ) -> ScriptView {
+    /// Returns the script of the current branch, without its chapters.
+    pub(crate) fn script_view(&mut self, language: Language) -> ScriptView {
         let branch = self.tree.current_branch().id;
         let run = self.tree.current_run();
         let known = self.violation_in(run).or_else(|| Failure::missed_goal(run));
@@ -175,21 +166,6 @@ impl OpenRun {
             view.stops.retain(|stop| stop.step != step);
             stops::insert(&mut view.stops, note);
             view.length = view.length.max(step);
-        }
-        for (step, title) in self.repairs(language) {
-            let caption = say!(language, "{title}.", "{title}。");
-            let stop = Stop { caption, is_milestone: true, ..stops::event(step, title) };
-            stops::insert(&mut view.stops, stop);
-        }
-        // Milestones would distract from written captions and from the key steps of a violation.
-        if view.failure().is_none() {
-            let written = view.stops.iter().rfind(|stop| stop.kind != StopKind::Event);
-            let after = written.map_or(0, |stop| stop.step);
-            let machine = self.tree.current_run();
-            let milestones = self.script.milestones.update(branch, machine, grid, language);
-            for stop in milestones.into_iter().filter(|stop| stop.step > after) {
-                stops::insert(&mut view.stops, stop);
-            }
         }
         view.what_ifs = self.built_in_what_ifs(language);
         view.is_changed = self.tree.can_undo() && self.script.opened_branch != Some(branch);

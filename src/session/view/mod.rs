@@ -61,14 +61,15 @@ impl OpenRun {
     pub fn view(&mut self, language: Language) -> RunView {
         let mut view = self.view_without_outcome(language);
         self.add_outcome(&mut view, language);
+        self.add_chapters(&mut view, language);
         view.screen.headline = self.headline(&view, language);
         view
     }
 
-    /// Returns [`Self::view`] without looking ahead for the outcome.
+    /// Returns [`Self::view`] without looking ahead for the outcome and its chapters.
     pub fn view_without_outcome(&mut self, language: Language) -> RunView {
         let stage = self.unnamed_network_view(language);
-        let script = self.script_view(stage.grid.as_ref(), language);
+        let script = self.script_view(language);
         let value_bands = self.value_bands(language);
         let fails_with_rule = self.fails_with_rule();
         let edge_lag = self.edge_lag();

@@ -8,7 +8,7 @@ use bivalent_wire::routing::{
     JoinView, RepairView, RoutedHop, RoutingChoice, SpreadView, TableChange,
 };
 use bivalent_wire::{
-    ActionButton, Announcement, ArrowLabel, BandSegment, BandToken, BarChange, BranchView,
+    ActionButton, Announcement, ArrowLabel, BandSegment, BandToken, BarChange, BranchView, Chapter,
     ComparedBranch, DataFlow, EventLabel, EventMessage, EventView, GridCell, GridGroup, GridQuorum,
     GridRemark, GridRow, GridView, InjectedBug, KeyLine, Lie, LogEntryView, LogRowView, LossView,
     MessageLabel, MessageTokens, MessageView, Outcome, ParameterView, ProcessView, PropertyStatus,
@@ -84,11 +84,13 @@ impl Texts for ParameterView {
 
 impl Texts for Stop {
     fn rename(&mut self, names: &Names<'_>) {
-        let Self { title, caption, kind, step: _, process: _, focus: _, is_milestone: _ } = self;
+        let Self { title, caption, chapter, kind, step: _, process: _, focus: _, is_milestone: _ } =
+            self;
         // A note is the author's own text.
         if *kind != StopKind::Note {
             names.in_text(title);
             names.in_text(caption);
+            chapter.rename(names);
         }
     }
 }
@@ -146,7 +148,9 @@ texts! {
     SummarySectionView [title answer lines];
     SummaryLineView [text mark] who;
     TimeSeriesView [title promised] points bound since series;
-    ScriptView [faults stops violation missed_goal] length allow_restarts is_changed is_built_in is_counterexample intervened_at what_ifs;
+    ScriptView [faults stops violation missed_goal] length allow_restarts is_changed is_built_in is_counterexample intervened_at what_ifs
+        faded attempt;
+    Chapter [reason] rules breaks_rule kinds is_latest;
     ScreenView [buttons next acted announcement]
         headline ladder promise challenge pictures is_wide is_endless opening is_opening run_number;
     Announcement [text] step;
@@ -174,7 +178,7 @@ texts! {
     EventLabel [sentence text note meaning bar milestone phase mark]
         process tone repeats is_minor is_transient kind;
     ArrowLabel [text instance related] is_minor is_value is_timestamp is_reply;
-    GridView [rows groups] title corner links key placeholder;
+    GridView [rows groups] title corner links key placeholder pinned;
     GridRow [name about] process role status byzantine leads markers;
     GridGroup [title subtitle columns cells quorums footer] id;
     GridRemark [text mark] tone;

@@ -3,6 +3,7 @@
 //! A switch has no state of its own. It reads the run's parameters, so links and undo keep it.
 
 use crate::view::run::{RunDifference, RunView};
+use crate::view::script::Chapter;
 use crate::view::settings::ParameterView;
 use serde::{Deserialize, Serialize};
 
@@ -124,6 +125,12 @@ impl Switch {
 }
 
 impl RuleList {
+    /// Returns the rules that a chapter names.
+    pub fn of_chapter<'a>(&'a self, chapter: &'a Chapter) -> impl Iterator<Item = &'a Rule> {
+        let rule = |number: &u32| self.rules.get(number.checked_sub(1)? as usize);
+        chapter.rules.iter().filter_map(rule)
+    }
+
     pub fn switch(&self, name: &str) -> Option<&Switch> {
         self.switches.iter().find(|switch| switch.name == name)
     }

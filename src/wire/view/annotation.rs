@@ -26,9 +26,10 @@ pub struct EventLabel {
     /// True if the event is left out when space is short, unless a verdict cites it.
     #[serde(default)]
     pub is_minor: bool,
-    /// A title, if the event is worth a stop in free play: `p2 becomes leader`.
+    /// A title, if the event is a milestone: `p2 becomes leader`. A block's caption can name its step
+    /// by it, and a protocol without moments takes its chapters from these.
     pub milestone: Option<String>,
-    /// True if the milestone is a stop only until the next one, because a run has many like it.
+    /// Always false. The field is part of the stable interface.
     #[serde(skip)]
     pub is_transient: bool,
     /// The label's place in a phase figure: (instance, kind of message that it follows). The kind
@@ -81,10 +82,6 @@ impl EventLabel {
 
     pub fn with_milestone(self, title: String) -> Self {
         Self { milestone: Some(title), ..self }
-    }
-
-    pub fn with_transient_milestone(self, title: String) -> Self {
-        Self { is_transient: true, ..self.with_milestone(title) }
     }
 
     /// Places the label in the phase figure of `instance`, after the messages of `kind`.

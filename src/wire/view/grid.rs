@@ -19,6 +19,9 @@ pub struct GridView {
     pub key: Vec<(GridSymbol, String)>,
     /// A sentence that stands in for the groups while there are none.
     pub placeholder: String,
+    /// The `id` of the group that a chapter is about, which is folded last.
+    #[serde(default)]
+    pub pinned: Option<u32>,
 }
 
 /// The row of a process.

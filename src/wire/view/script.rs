@@ -36,6 +36,14 @@ pub struct ScriptView {
     /// The what-ifs of the built-in scenario, unless the run differs from it.
     #[serde(default)]
     pub what_ifs: Vec<crate::what_if::WhatIf>,
+    /// The IDs of the messages in flight that the coming chapter is not about; null if no chapter
+    /// fades any at the current step.
+    #[serde(default)]
+    pub faded: Option<Vec<String>>,
+    /// The ballot, term or view of the coming chapter, named like the `instance` of an arrow. From
+    /// the result on, that of the most important chapter.
+    #[serde(default)]
+    pub attempt: Option<String>,
 }
 
 impl ScriptView {
@@ -56,9 +64,36 @@ impl ScriptView {
         self.is_counterexample && self.violation.as_ref().is_some_and(|it| it.step == step)
     }
 
-    /// Returns the stops that have a letter on the track of a card.
+    /// Returns the stops other than chapters. They have letters, until a move has chapters.
     pub fn lettered_stops(&self) -> impl Iterator<Item = &Stop> {
         self.stops.iter().filter(|stop| !stop.is_milestone)
+    }
+
+    /// Returns the stops that are chapters.
+    pub fn chapters(&self) -> impl Iterator<Item = (&Stop, &Chapter)> {
+        self.stops.iter().filter_map(|stop| Some((stop, stop.chapter.as_ref()?)))
+    }
+
+    /// Returns the chapter at a step.
+    pub fn chapter_at(&self, step: u32) -> Option<(&Stop, &Chapter)> {
+        self.chapters().find(|(stop, _)| stop.step == step)
+    }
+
+    /// True if the letters belong to the chapters of the latest move, and not to the other stops.
+    pub fn letters_chapters(&self) -> bool {
+        let has_other_stops = self.lettered_stops().next().is_some();
+        self.chapters().next().is_some() && (self.is_changed || !has_other_stops)
+    }
+
+    /// Returns the letter of the stop at a step. `None` if that stop is only a dot.
+    pub fn letter_at(&self, step: u32) -> Option<char> {
+        let index = if self.letters_chapters() {
+            let mut latest = self.chapters().filter(|(_, chapter)| chapter.is_latest);
+            latest.position(|(stop, _)| stop.step == step)
+        } else {
+            self.lettered_stops().position(|stop| stop.step == step)
+        };
+        index.map(Stop::letter)
     }
 
     /// Returns the stops with written captions, and those that explain the violation.
@@ -76,7 +111,7 @@ impl ScriptView {
     }
 
     /// Returns the first step after `step` that is the end of the script or a stop other than a
-    /// milestone.
+    /// chapter.
     pub fn next_pause(&self, step: u32) -> Option<u32> {
         let pauses = self.lettered_stops().map(|stop| stop.step).chain([self.length]);
         pauses.filter(|pause| *pause > step).min()
@@ -123,9 +158,35 @@ pub struct Stop {
     /// What the pictures highlight at this stop.
     #[serde(default)]
     pub focus: Focus,
-    /// True for an event that narrates free play, such as a new leader. Playback does not pause at it.
+    /// True if the stop is a chapter.
     #[serde(default)]
     pub is_milestone: bool,
+    #[serde(default)]
+    pub chapter: Option<Chapter>,
+}
+
+/// A stop between a move and its result, such as a timeout or an election. Its caption is its title
+/// and its reason.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Chapter {
+    /// Why it happens. Empty if the algorithm gives no reasons, or if they may be false in this run.
+    pub reason: String,
+    /// The numbers of its rules in the algorithm's list, from 1.
+    pub rules: Vec<u32>,
+    /// True if a Byzantine process breaks those rules.
+    pub breaks_rule: bool,
+    /// Identifiers of what the reason explains, which other chapters may share.
+    pub kinds: Vec<String>,
+    /// True if it follows the latest move.
+    pub is_latest: bool,
+}
+
+impl Chapter {
+    /// True if the chapter has a reason, for which playback holds.
+    pub fn is_explained(&self) -> bool {
+        !self.reason.is_empty()
+    }
 }
 
 impl Stop {

@@ -126,10 +126,10 @@ impl<'a> DiagramPainter<'a> {
         if layout.plan().is_some() {
             words.arrow_labels(arrows, marks.hide_timestamps);
         }
-        let stops =
-            layout.run.view.script.stops.iter().enumerate().filter(|_| marks.show_current_step);
+        let script = &layout.run.view.script;
+        let stops = script.stops.iter().filter(|_| marks.show_current_step);
         let mut titles = Vec::new();
-        for (nth, stop) in stops {
+        for (letter, stop) in stops.filter_map(|stop| Some((script.letter_at(stop.step)?, stop))) {
             let (Some(at), tone) = (self.point_of(stop.step), self.tone(stop.step, stop.step))
             else {
                 continue;
@@ -139,7 +139,7 @@ impl<'a> DiagramPainter<'a> {
                 || layout.plan().is_none() && !has_timestamps;
             titles.extend(
                 words
-                    .stop(nth, stop, at, tone)
+                    .stop(letter, stop, at, tone)
                     .filter(|_| is_titled)
                     .map(|at| (at, &stop.title, tone)),
             );

@@ -12,6 +12,7 @@ use self::frames::{Frames, last_frame, use_frames};
 use self::picture::StoryPicture;
 use self::start::use_original_story;
 use super::card::{self, Card};
+use super::chapters::chapter_row;
 use super::play::action_row;
 use super::sentence::sentence;
 use super::track::{Track, play_toggle, run_track};
@@ -29,6 +30,7 @@ use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::shell::header::use_tab_title;
 use crate::shell::run_layout::LayoutProps;
 use crate::state::narration::{Buttons, Place};
+use crate::state::remark::Mark;
 use crate::state::{Document, PageState};
 use bivalent_draw::capitalized;
 use bivalent_wire::figure::Figure;
@@ -128,9 +130,10 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
         let buttons = if has_button { Buttons::OfRun } else { Buttons::None };
         let place = Place { captions: &captions, buttons, ..Place::default() };
         card.sentence = sentence(session, told, place);
+        card.chapters = chapter_row(session, told, &captions);
         card.track = html! { <>{ play }{ run_track(session, view, steps, &captions) }</> };
     } else {
-        let stops: Vec<u32> = captions.iter().map(|caption| caption.step.min(last)).collect();
+        let stops = Mark::lettered(captions.iter().map(|caption| caption.step.min(last)));
         let onseek = move |to| set_frames.set(Frames::at(to, last, false));
         card.properties = verdicts(state, &figure).into_iter().map(verdict_chip).collect();
         card.sentence =

@@ -21,6 +21,8 @@ impl SessionHandle {
             self.dispatch(PlaybackAction::Remark(cue.remark));
         }
 
+        self.player.borrow_mut().pacer.head_for(cue.waypoint);
+
         match cue.pause {
             Some(Pause::Timed { milliseconds, from }) => self.hold(milliseconds, from),
             Some(Pause::UntilPlay) => self.pause(),

@@ -247,8 +247,8 @@ impl SessionHandle {
         let state = self.state();
         let Some((step, view)) = result_step(&state).zip(state.run_view()) else { return };
 
-        // A run that never ends may have passed its outcome while a remark was being read.
-        self.send_and_wait(Command::Seek { step: step.max(view.step) }, Sequel::Pause, |_| {});
+        self.player.borrow_mut().narrator.skip(view);
+        self.send_and_wait(Command::Seek { step }, Sequel::Pause, |_| {});
     }
 
     /// Plays a run that has just started again on the simple screen, once the worker has answered.
@@ -383,11 +383,6 @@ impl SessionHandle {
     fn tick(&self, now: f64) {
         let limit = self.follow_cue(false);
         let state = self.state();
-        // The last remark before an outcome is still being read.
-        if state.playback.is_paused() && state.playback.remark.is_some() {
-            return self.next_tick();
-        }
-
         let (true, Some(view)) = (state.playback.is_advancing(), state.run_view()) else { return };
         // Steps that are counted from the view before a seek could pass a stop.
         let is_seeking = self.player.borrow().seeking.is_some();

@@ -149,6 +149,10 @@ impl Challenge {
             None => !judged.attempt.is_repaired,
         };
 
+        // Chapters would give away what lies ahead, and fade messages that the visitor needs.
+        view.script.stops.retain(|stop| stop.chapter.is_none());
+        (view.script.faded, view.script.attempt) = (None, None);
+
         let spec = self.spec;
         view.challenge = Some(ChallengeView {
             premise: spec.premise.map_or(&*view.screen.promise, |it| it.say(language)).to_owned(),

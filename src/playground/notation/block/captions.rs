@@ -20,9 +20,30 @@ pub struct Steps {
     own: Vec<EventView>,
     /// The steps in English, if that is not the figure's language.
     english: Vec<EventView>,
-    /// The key steps of a failure, whose words differ from those of the events.
-    key_steps: Vec<Stop>,
+    /// The steps that have a title in other words than their events, such as those of a failure.
+    titles: Vec<(u32, String)>,
     last: u32,
+}
+
+/// Returns the titles of a run's stops, then those of its milestones, and then its chapters.
+fn titles(run: &mut Session, events: &[EventView], language: Language) -> Vec<(u32, String)> {
+    let view = run.view_without_outcome(language);
+    let of_stop = |stop: &Stop| (stop.step, stop.title.clone());
+    let mut titles: Vec<_> = view.script.stops.iter().map(of_stop).collect();
+
+    let groups = view.grid.iter().flat_map(|grid| &grid.groups);
+    let quorums = groups.flat_map(|group| &group.quorums);
+    titles.extend(quorums.filter_map(|quorum| Some((quorum.step, quorum.outcome.clone()?))));
+    for event in events {
+        let milestones = event.labels.iter().filter_map(|label| label.milestone.clone());
+        titles.extend(milestones.map(|title| (event.step, title)));
+    }
+
+    // A program has no chapters, and its outcome can be costly.
+    if view.program.is_none() {
+        titles.extend(run.view(language).script.chapters().map(|(stop, _)| of_stop(stop)));
+    }
+    titles
 }
 
 impl Steps {
@@ -50,9 +71,10 @@ impl Steps {
                 events.unwrap_or_default()
             }
         };
-        let mut key_steps = run.view_without_outcome(language).script.stops;
-        key_steps.retain(|stop| (first..=last).contains(&stop.step));
-        Self { own: describe(run, language), english, key_steps, last }
+        let own = describe(run, language);
+        let mut titles = titles(run, &own, language);
+        titles.retain(|(step, _)| (first..=last).contains(step));
+        Self { own, english, titles, last }
     }
 
     /// Describes the steps of a history's figure, each of which adds the next operation to start.
@@ -63,7 +85,7 @@ impl Steps {
 
         let steps = (1..=last).zip(operations).filter(|(step, _)| Some(*step) >= figure.from);
         let own = steps.map(|(step, it)| EventView { step, text: it.told, ..EventView::default() });
-        Self { own: own.collect(), english: Vec::new(), key_steps: Vec::new(), last }
+        Self { own: own.collect(), english: Vec::new(), titles: Vec::new(), last }
     }
 
     /// Adds a caption to the block's figure. Errors are in `language`.
@@ -95,7 +117,7 @@ impl Steps {
     fn find(&self, words: &str) -> Option<u32> {
         let words = comparable(words);
         let events = self.own.iter().chain(&self.english).map(|it| (it.step, &it.text));
-        let mut all = events.chain(self.key_steps.iter().map(|it| (it.step, &it.title)));
+        let mut all = events.chain(self.titles.iter().map(|(step, title)| (*step, title)));
         all.find(|(_, text)| comparable(text).contains(&words)).map(|(step, _)| step)
     }
 

@@ -1,14 +1,16 @@
 //! Narrates a run: its title, stops, last step, view and sentence.
 //!
-//! `actions` lists what was done, `turns` finds what followed on the way, `title` puts both in one
-//! sentence with the clauses of `messages`, `end` chooses the last step, and `picture` how to show it all. `overlay` adds results
-//! that no outcome covers.
+//! `actions` lists what was done, and `turns` finds what followed on the way. `title` puts both in
+//! one sentence with the clauses of `messages`. `chapters` tells how the algorithm recovered, `end`
+//! chooses the last step, and `picture` how to show it all. `overlay` adds results that no outcome
+//! covers.
 //!
 //! Fields that a link does not set are derived from its interventions and their outcome, in the
 //! reader's language. The title and the captions tell only what has happened by the last step. An
 //! unchanged built-in scenario or opening keeps the title and the stops of its screen.
 
 mod actions;
+mod chapters;
 mod end;
 mod messages;
 mod overlay;
@@ -16,12 +18,13 @@ mod picture;
 mod title;
 mod turns;
 
+pub(crate) use chapters::ChapterCache;
 pub use end::figure_end;
 
 use super::analysis::Analysis;
 use super::cursor::Cursor;
 use super::disruption::Disruption;
-use super::wording::{Scope, Sentence, Wording, takeover};
+use super::wording::{Scope, Sentence, Wording};
 use crate::upkeep::asked_to_maintain;
 use crate::{Link, LoadError, OpenRun, open_at_link_step};
 use actions::ToldAction;
@@ -195,7 +198,7 @@ impl<'a> Narrator<'a> {
         analysis: Option<&'a Analysis>,
         language: Language,
     ) -> Self {
-        let mut script = run.script_view(None, language);
+        let mut script = run.script_view(language);
         script.violation.take_if(|violation| violation.step > view.step);
         script.missed_goal.take_if(|goal| goal.step > view.step);
         let run = &*run;
@@ -268,8 +271,14 @@ impl<'a> Narrator<'a> {
             let caption = join_chinese(&join_sentences(&[&stop.caption, &reason], self.language));
             stops.push(Stop { caption, ..stop });
         }
-        story.stops = self.merged(stops);
+        story.stops = stops;
         self.run.names().apply(&mut story);
+
+        // The view's chapters have their names already.
+        if !has_key_steps {
+            story.stops.extend(self.view.script.chapters().map(|(stop, _)| stop.clone()));
+        }
+        story.stops = self.merged(story.stops);
         story
     }
 
@@ -303,8 +312,10 @@ impl<'a> Narrator<'a> {
         let disturbances: Vec<_> =
             self.actions.iter().filter(|told| !self.is_workload(told)).collect();
         let mut text = self.sentences(&disturbances);
-        if let Some(stop) = self.overwriting() {
-            text.extend([self.language.gap(), &stop.caption]);
+        if let Some(overwrite) = &self.turns.overwrite {
+            let loss = overwrite.clause(self.language).sentence(self.language);
+            let excuse = overwrite.excuse(self.language).unwrap_or_default();
+            text = join_sentences(&[&text, &loss, &excuse], self.language);
         }
         Some(text).filter(|text| !text.is_empty())
     }
@@ -320,9 +331,8 @@ impl<'a> Narrator<'a> {
         self.script.stops.iter().filter(|stop| stop.kind != StopKind::Note).map(shorten).collect()
     }
 
-    /// Returns the stops before the outcome.
+    /// Returns the stops at the actions, and those of the run's script.
     fn course(&self) -> Vec<Stop> {
-        let language = self.language;
         let mut gestures: Vec<_> = self.actions.chunk_by(ToldAction::leads_to).collect();
         let is_wave = |told: &ToldAction| asked_to_maintain(&told.action, self.goal).is_some();
         gestures.retain(|gesture| !self.run.repairs_itself() || !gesture.iter().all(is_wave));
@@ -341,13 +351,6 @@ impl<'a> Narrator<'a> {
         let mut stops: Vec<Stop> = self.script.captioned_stops().filter(is_kept).cloned().collect();
         let captioned =
             stops.iter().rfind(|stop| stop.kind == StopKind::Caption).map(|stop| stop.step);
-        if let Some(leader) = self.turns.leader {
-            let title = takeover(leader.process, language);
-            stops.push(self.stop(leader.step, &title));
-        }
-        for (step, title) in self.run.repairs(language) {
-            stops.push(self.stop(step, &Clause::new(title)));
-        }
         for gesture in gestures {
             let (first, last) = (&gesture[0], &gesture[gesture.len() - 1]);
             if captioned < Some(last.step) {
@@ -357,43 +360,7 @@ impl<'a> Narrator<'a> {
                 stops.push(Stop { title, caption, ..stop });
             }
         }
-        stops.extend(self.divergence());
-        stops.extend(self.first_deposing());
-
-        let is_in_outcome = self.wording.as_ref().is_some_and(|it| it.overwrite().is_some());
-        let is_failure = matches!(self.kind(), Some(OutcomeKind::Violated | OutcomeKind::Blocked));
-        if !is_in_outcome || is_failure {
-            stops.extend(self.overwriting());
-        }
         stops
-    }
-
-    /// Returns the stop that shows a command before a repair lets the leader overwrite it.
-    fn divergence(&self) -> Option<Stop> {
-        let overwrite = self.turns.overwrite.as_ref().filter(|it| it.was_never_committed)?;
-        let repair =
-            self.actions.iter().rfind(|told| told.is_repair() && told.step < overwrite.step)?;
-        let step = repair.step - 1;
-
-        let name = overwrite.name(self.language);
-        let holds =
-            say!(self.language, "holds {name}, which is not committed", "持有{name}，但还没有提交");
-        let clause = Clause::about(overwrite.process, holds);
-        overwrite.is_held(&Cursor::at(self.run, step)).then(|| self.stop(step, &clause))
-    }
-
-    /// Returns the stop at which a slow process first deposes a leader, unless the outcome is there.
-    fn first_deposing(&self) -> Option<Stop> {
-        let (step, clause) = (self.disruption()?.step, self.wording.as_ref()?.deposing()?);
-        let outcome = self.analysis?.step().min(self.view.step);
-        (step < outcome).then(|| self.stop(step, &clause))
-    }
-
-    fn overwriting(&self) -> Option<Stop> {
-        let (language, overwrite) = (self.language, self.turns.overwrite.as_ref()?);
-        let stop = self.stop(overwrite.step, &overwrite.clause(language));
-        let excuse = overwrite.excuse(language).unwrap_or_default();
-        Some(Stop { caption: join_sentences(&[&stop.caption, &excuse], language), ..stop })
     }
 
     fn stop(&self, step: u32, clause: &Clause) -> Stop {

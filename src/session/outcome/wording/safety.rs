@@ -14,8 +14,7 @@ impl Wording<'_> {
         let language = self.language;
         let Some(index) = self.analysis.violated else { return self.misdelivered() };
 
-        let explained =
-            self.now.replay().and_then(|mut run| run.script_view(None, language).violation);
+        let explained = self.now.replay().and_then(|mut run| run.script_view(language).violation);
         let explained = explained.filter(|it| it.step >= self.analysis.start.step());
         let Sentence { headline, reason } = self.violation(index, explained.as_ref());
 

@@ -8,7 +8,7 @@ use crate::diagram::layout::{ArrowEnd, DiagramInput};
 use crate::scene::text::{capitalized, text_width};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::{
-    ActionKind, EventLabel, EventMessage, EventView, LabelTone, PhaseView, ProcessView, RunView,
+    EventLabel, EventMessage, EventView, LabelTone, PhaseView, ProcessView, RunView,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -109,17 +109,11 @@ impl<'a> Instances<'a> {
     }
 }
 
-/// True if a first screen shows the outcome of making a process Byzantine.
-fn is_outcome_of_lie(view: &RunView) -> bool {
-    // A challenge may be won long after the lie, which its picture must still show.
+/// True at the step that wins a challenge. It may come long after a lie, which its picture must
+/// still show.
+fn is_win(view: &RunView) -> bool {
     let verdict = view.challenge.as_ref().and_then(|challenge| challenge.verdict.as_ref());
-    if verdict.is_some_and(|it| it.is_solved && it.step == view.step) {
-        return true;
-    }
-
-    view.screen.is_opening
-        && view.screen.acted.last().is_some_and(|action| action.kind == ActionKind::Byzantine)
-        && view.outcome.as_ref().is_some_and(|outcome| outcome.step == view.step)
+    verdict.is_some_and(|it| it.is_solved && it.step == view.step)
 }
 
 pub fn arrange(
@@ -128,13 +122,13 @@ pub fn arrange(
     options: PlanOptions<'_>,
 ) -> DiagramPlan {
     let instances = Instances::new(&run.view.phases, events);
-    let chosen = instances.all.iter().position(|(name, _)| Some(*name) == options.instance);
+    let named = |wanted: Option<&str>| instances.all.iter().position(|(it, _)| Some(*it) == wanted);
     let focused = options.focus.iter().max().and_then(|step| instances.at(events, *step, false));
-    let equivocated =
-        || is_outcome_of_lie(run.view).then(|| instances.first_equivocated(events)).flatten();
-    let instance = chosen
+    let equivocated = || is_win(run.view).then(|| instances.first_equivocated(events)).flatten();
+    let instance = named(options.instance)
         .or_else(equivocated)
         .or(focused)
+        .or_else(|| named(run.view.script.attempt.as_deref()))
         .or_else(|| instances.at(events, run.view.step, true))
         .unwrap_or(0);
     let (name, figure) = instances.all.get(instance).copied().unwrap_or_default();

@@ -1,0 +1,46 @@
+//! The row under a result, which leads back to the chapters of the latest move.
+
+use crate::session::SessionHandle;
+use crate::state::remark::marks;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{RunView, StepNote, phrase};
+use yew::prelude::*;
+
+const CHAPTERS: Phrase = phrase!("How it came about", "经过");
+const RESULT: Phrase = phrase!("Result", "结果");
+
+/// Renders the chapters' titles as buttons, once the run has been at its result.
+pub(super) fn chapter_row(session: &SessionHandle, view: &RunView, captions: &[StepNote]) -> Html {
+    let state = session.state();
+    let reached = view.outcome.as_ref().filter(|outcome| outcome.step <= view.steps);
+    let Some(result) = reached.filter(|_| state.is_free_play() && state.search.is_none()) else {
+        return Html::default();
+    };
+
+    let button = |step: u32, letter: Option<char>, title: &str| {
+        let session = session.clone();
+        let onclick = move |_| session.seek(step);
+        html! {
+            <button type="button" {onclick} aria-current={(step == view.step).then_some("step")}>
+                if let Some(letter) = letter { <b aria-hidden="true">{ letter }</b> }
+                <span>{ title }</span>
+            </button>
+        }
+    };
+    let chapters: Vec<Html> = marks(view, captions)
+        .into_iter()
+        .filter_map(|mark| {
+            let (stop, chapter) = view.script.chapter_at(mark.step)?;
+            chapter.is_latest.then(|| button(mark.step, mark.letter, &stop.title))
+        })
+        .collect();
+
+    html! {
+        if !chapters.is_empty() {
+            <div class="card-chapters" role="group" aria-label={CHAPTERS.say(state.language)}>
+                { for chapters.into_iter() }
+                { button(result.step, None, RESULT.say(state.language)) }
+            </div>
+        }
+    }
+}
