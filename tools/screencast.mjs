@@ -1,5 +1,5 @@
 // @ts-check
-// Records the animation of the READMEs, in which a visitor drops a message, crashes a majority of Paxos, repairs it and drags a process.
+// Records the animation of the READMEs, in which a visitor crashes the proposer of Paxos and watches the recovery.
 //
 //   node tools/screencast.mjs [ROOT [LANGUAGE]]    the built page, dist/ by default; en or zh-Hans, both by default
 //
@@ -19,12 +19,10 @@ const folder = fileURLToPath(new URL("../docs/pictures/", import.meta.url));
 const VIEWPORT = { width: 1100, height: 680 };
 const MAX_BYTES = 2_000_000;
 
-/** The speed of the animation, relative to that of the page. */
-const SPEED = 2;
 const FRAME_MS = 100;
 const RESULT_MS = 3000;
 const FRAMES_PER_MOVEMENT = 5;
-const MAX_FRAMES_TO_RESULT = 150;
+const MAX_FRAMES_TO_RESULT = 300;
 
 /** A point beside the network, because playback waits while the pointer is on a message. */
 const RESTING_PLACE = { x: 660, y: 400 };
@@ -65,8 +63,7 @@ class Recording {
 
   /** Advances the page by one frame, which the animation shows for `duration` milliseconds. */
   async frame(duration = FRAME_MS) {
-    // The page takes at most 100 ms from one tick of its clock, so a higher speed needs more ticks.
-    for (let tick = 0; tick < SPEED; tick += 1) await this.page.clock.fastForward(FRAME_MS);
+    await this.page.clock.fastForward(FRAME_MS);
 
     // Playwright's own screenshots take longer.
     const { data } = await this.devtools.send("Page.captureScreenshot", { optimizeForSpeed: true });
@@ -104,17 +101,6 @@ class Recording {
   /** @param {string} selector */
   async click(selector) {
     await this.press(selector);
-    await this.release();
-  }
-
-  /**
-   * @param {string} selector
-   * @param {Point} offset
-   */
-  async drag(selector, offset) {
-    await this.press(selector);
-    await this.moveTo({ x: this.pointer.x + offset.x, y: this.pointer.y + offset.y });
-    await this.frame(8 * FRAME_MS);
     await this.release();
   }
 
@@ -157,26 +143,15 @@ const browser = await launch();
 for (const language of onlyLanguage ? [onlyLanguage] : ["en", "zh-Hans"]) {
   const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: "block" });
   await page.clock.install({ time: 0 });
-  await page.goto(`${server.url}?lang=${language}#v1/paxos?proposers=1&backoff=on&name=opening&at=2`);
+  await page.goto(`${server.url}?lang=${language}#v1/paxos?proposers=1&backoff=on&name=opening&at=11`);
   await page.locator(disc(0)).waitFor();
   await page.clock.pauseAt(600_000);
   await page.evaluate(drawPointer);
 
   const recording = new Recording(page, await page.context().newCDPSession(page));
 
-  await recording.click('.stage [data-message="0-2"]');
-  await recording.result();
-
-  await recording.click(disc(2));
-  await recording.click(disc(3));
-  await recording.click(disc(4));
-  await recording.result();
-
-  await recording.click(disc(3));
-  await recording.click(disc(2));
-  await recording.result();
-
-  await recording.drag(disc(2), { x: 90, y: 40 });
+  await recording.frame(10 * FRAME_MS);
+  await recording.click(disc(0));
   await recording.result();
 
   await page.close();

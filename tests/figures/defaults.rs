@@ -226,8 +226,8 @@ fn a_figure_has_its_story_and_shows_the_partition_before_it_heals() {
     assert!(film.stops().eq(story.captions.iter().map(|caption| caption.step as usize)));
     for told in [
         "cuts off p3 and p4",
-        "p2 takes over",
-        "is not committed",
+        "p2 wins term",
+        "cannot commit it",
         "partition heals",
         "is overwritten",
     ] {

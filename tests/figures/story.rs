@@ -383,7 +383,7 @@ fn milestones(view: &RunView) -> Vec<&str> {
 }
 
 #[test]
-fn free_play_is_narrated_without_pauses() {
+fn the_workbench_marks_chapters_without_pausing_at_them() {
     let mut session = open("#v1/raft?at=60").expect("it opens");
     session.seek(60);
     let old = session.view(English).leader().expect("a leader").id;
@@ -392,22 +392,19 @@ fn free_play_is_narrated_without_pauses() {
     let view = session.view(English);
     let new = &view.leader().expect("a new leader").name;
     let told = milestones(&view);
-    let won = told.iter().position(|it| *it == format!("{new} becomes leader")).expect("a stop");
-    assert!(told[..won].contains(&&*format!("{new} times out")), "{told:?}");
+    assert!(told[0].contains("for votes in term"), "{told:?}");
+    assert!(told[told.len() - 1].starts_with(&format!("{new} wins term")), "{told:?}");
     assert_eq!(view.script.next_pause(61), None);
     session.seek(61);
     assert_eq!(milestones(&session.view(English)), told, "going back keeps the later ones");
     session.seek(2000);
-    assert!((1..=8).contains(&milestones(&session.view(English)).len()));
+    assert_eq!(milestones(&session.view(English)), told, "playing on adds none");
 }
 
 #[test]
 fn chosen_value_is_a_stop_before_any_process_decides() {
     let mut session = open("#v1/paxos?n=3&proposers=1").expect("it opens");
-    let view = (1..40).find_map(|step| {
-        session.seek(step);
-        let view = session.view(English);
-        milestones(&view).iter().any(|it| it.ends_with(" is chosen")).then_some(view)
-    });
-    assert!(view.expect("a stop").processes.iter().all(|process| process.decided.is_none()));
+    let stops = session.view(English).script.stops;
+    session.seek(stops.iter().find(|it| it.title.ends_with(" is chosen")).expect("a stop").step);
+    assert!(session.view(English).processes.iter().all(|process| process.decided.is_none()));
 }

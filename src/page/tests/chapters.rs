@@ -321,7 +321,7 @@ const COMMON_MOVES: &[(&str, &[(u32, u32, &str)])] = &[
         "paxos?proposers=1&backoff=on&do=15:ask.4.propose.Y",
         &[
             (15, 1, "p4 wants Y, and starts ballot 10. Before it may propose, it must ask"),
-            (25, 4, "Five processes report their votes for X."),
+            (25, 4, "p0, p1, p2 and p3 report their votes for X."),
         ],
     ),
     (
@@ -349,7 +349,7 @@ const COMMON_MOVES: &[(&str, &[(u32, u32, &str)])] = &[
         "raft?do=32:crash.3;52:ask.0.command.901",
         &[
             (38, 1, "p0 and p1 ask for votes in term 2. They have heard from no leader in time."),
-            (46, 5, "p4 refuses to vote for p1. It has voted for p0."),
+            (46, 5, "p2 and p4 refuse to vote for p1. They have voted for p0."),
             (51, 2, "p0 wins term 2. It has three votes of five."),
         ],
     ),
@@ -431,7 +431,7 @@ fn reasons_are_omitted_where_they_may_be_false() {
         "paxos?proposers=1&backoff=on&bug=vote-amnesia&do=15:crash.0",
         "paxos?proposers=1&backoff=on&q1=2&q2=2&do=12:crash.0",
         "raft?crashes=amnesia&do=32:crash.3;52:ask.0.command.901",
-        "pbft?do=turn.2-3.hand;5:crash.0;26:ask.4.put-a.7",
+        "pbft?n=6&clients=2&do=turn.0-1.collude",
     ] {
         visit.open(&format!("#v1/{link}&name=opening"));
         let view = visit.view();

@@ -142,12 +142,11 @@ fn blocked_run_gets_its_verdict_without_long_retries() {
 }
 
 #[test]
-fn no_remark_stands_for_more_than_ten_seconds() {
+fn no_remark_about_an_overlay_stands_for_more_than_ten_seconds() {
     let pastry = "#v1/pastry?n=12&ids=0010,0210,1020,1300,2001,2130,2210,2302,2320,2331,3110,3300\
         &do=ask.1.lookup.2332&at=1";
     let one_hop = "#v1/one-hop?ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&do=ask.11.join&at=42";
-    let paxos = "#v1/paxos?proposers=1&backoff=on&at=1";
-    for (link, act) in [(paxos, "lag.0.800"), (one_hop, "crash.3"), (pastry, "crash.7")] {
+    for (link, act) in [(one_hop, "crash.3"), (pastry, "crash.7")] {
         let Consequences { remarks, .. } = play_to_outcome(link, act, None);
         assert!(remarks.len() > 1, "{link}: {remarks:?}");
         assert!(remarks.iter().all(|(_, time)| *time <= 10_000), "{link}: {remarks:?}");

@@ -48,6 +48,8 @@ impl Transition<'_> {
         let restart = matches!(self.step.trigger, Trigger::Restart).then(|| self.restart());
         let sent = match self.step.messages().next().copied() {
             Some(Message::Prepare(ballot)) => Some(self.new_ballot(ballot)),
+            // That a proposer knows its own vote is no news.
+            Some(Message::Promise(ballot, _)) if ballot.leader == self.step.process => None,
             Some(Message::Promise(ballot, Some(vote))) => Some(self.report(ballot, vote)),
             Some(Message::Accept(ballot, value)) => self.proposal(ballot, value),
             Some(Message::Accepted(ballot, value)) => self.choice(Vote { ballot, value }, earlier),
