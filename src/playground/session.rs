@@ -218,7 +218,7 @@ impl Session {
         rewinds: bool,
         language: Language,
     ) -> Result<(), String> {
-        let timing = if rewinds { Timing::Rewind } else { Timing::Insert };
+        let timing = if rewinds { Timing::FreePlay } else { Timing::Insert };
         self.perform_with(action, timing, language)
     }
 
@@ -240,7 +240,7 @@ impl Session {
 
         // The workbench allows every action. One that the challenge does not allow ends the attempt.
         let done = match &self.challenge {
-            Some(challenge) if timing == Timing::Rewind && self.is_attempt() => {
+            Some(challenge) if timing == Timing::FreePlay && self.is_attempt() => {
                 challenge.make(&mut self.run, action)
             }
             _ => self.run.perform(action, timing),

@@ -32,7 +32,7 @@ impl OpenRun {
         timing: Timing,
     ) -> Result<Draft, PerformError> {
         let mut draft = Draft::at(self, self.after_scripted_requests())?;
-        if timing == Timing::Rewind && self.is_asynchronous_for_script() {
+        if timing == Timing::FreePlay && self.is_asynchronous_for_script() {
             draft.try_request(TIMELY);
         }
         if let ([(ADD_NODE, id)], Some(space)) = (button.settings, self.id_space()) {
@@ -51,7 +51,7 @@ impl OpenRun {
         draft.press(button)?;
 
         let variant =
-            (timing == Timing::Rewind).then(|| draft.run.violating_variant(&draft.applied));
+            (timing == Timing::FreePlay).then(|| draft.run.violating_variant(&draft.applied));
         let Some(variant) = variant.flatten() else { return Ok(draft) };
         if variant.after >= self.current_step() {
             return Ok(draft.with_variant(&variant)?);
@@ -67,7 +67,7 @@ impl OpenRun {
         if !button.settings.is_empty() {
             return true;
         }
-        if timing == Timing::Rewind && self.has_violation() && self.ends_violated_run(button) {
+        if timing == Timing::FreePlay && self.has_violation() && self.ends_violated_run(button) {
             return true;
         }
 
@@ -100,7 +100,7 @@ impl OpenRun {
         timing: Timing,
     ) -> Result<Draft, PerformError> {
         // The point of another setting is to try the same faults against it.
-        let is_free_play = timing == Timing::Rewind;
+        let is_free_play = timing == Timing::FreePlay;
         let forgets = is_free_play && button.settings.is_empty() && self.has_violation();
         let faults = if forgets { Faults::Forgotten } else { Faults::Kept };
 

@@ -62,8 +62,8 @@ pub enum PerformError {
 /// The rule by which an action finds its step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timing {
-    /// Free play: a gesture applies at the current step, or starts a new run if this one is over.
-    Rewind,
+    /// A gesture applies at the current step, or starts a new run if this one is over.
+    FreePlay,
     /// A gesture may go back to the first messages, so that its harm is the same at every step.
     Challenge,
     /// A gesture applies at the current step, and the user's own run keeps its later interventions.
@@ -138,7 +138,7 @@ impl OpenRun {
     }
 
     fn draft_gesture(&self, actions: &[Action], timing: Timing) -> Result<Draft, RunError> {
-        if timing == Timing::Rewind
+        if timing == Timing::FreePlay
             && let Some(faults) = self.new_run_for(actions)
         {
             return self.gesture_in_new_run(actions, faults);
@@ -151,7 +151,7 @@ impl OpenRun {
         // A lag has no effect on an asynchronous network, so it ends the script on any screen.
         let slows = actions.iter().any(|action| matches!(action, Action::Lag(..)));
         let sets_schedule = actions.iter().any(|action| matches!(action, Action::SetSchedule(_)));
-        let ends_script = (timing == Timing::Rewind || slows) && !sets_schedule;
+        let ends_script = (timing == Timing::FreePlay || slows) && !sets_schedule;
         if ends_script && self.is_asynchronous_for_script() {
             draft.try_request(TIMELY);
         }
@@ -206,15 +206,15 @@ impl OpenRun {
         let mut scenario = run.scenario().clone();
         // Whoever builds a network of their own wants to see its tables, and no lookup that tests them.
         let builds_network = run.is_own_network() && applied.iter().all(is_request);
-        performed.is_manual = timing != Timing::Rewind && !performed.is_clean_run;
+        performed.is_manual = timing != Timing::FreePlay && !performed.is_clean_run;
         if !applied.is_empty() && timing != Timing::Exact && !builds_network {
-            let requests = run.outcome_requests(timing == Timing::Rewind);
+            let requests = run.outcome_requests(timing == Timing::FreePlay);
             scenario.interventions.extend(requests.iter().cloned());
             performed.added_requests.extend(requests);
         }
 
         // The workbench shows the action at once. Free play shows the new run on its way there.
-        let opening = new_run.as_ref().filter(|_| timing == Timing::Rewind);
+        let opening = new_run.as_ref().filter(|_| timing == Timing::FreePlay);
         let step = opening.map_or(run.current_step(), |new_run| new_run.step);
         if !performed.is_clean_run {
             performed.earlier_runs = self.run_number() - 1 + u32::from(new_run.is_some());
