@@ -354,6 +354,12 @@ impl Session {
 
     pub(crate) fn set_challenge(&mut self, challenge: Challenge) {
         self.challenge = Some(challenge);
+        self.withhold_values();
+    }
+
+    /// Keeps the outcome from assuming a proposal that the user has not made.
+    pub(crate) fn withhold_values(&mut self) {
+        self.run.withhold_values();
     }
 
     pub(crate) fn challenge(&self) -> Option<&Challenge> {

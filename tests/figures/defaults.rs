@@ -98,7 +98,10 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
             ": the proposer is slow for a while, p2 is slow, and Y is chosen",
         ),
         ("pbft?do=crash.0", ": the primary crashes, and p1 is the new primary"),
-        ("paxos?proposers=1&do=3:crash.0", "crashes, and no process has a value to propose"),
+        (
+            "paxos?proposers=1&learn=off&do=3:crash.0",
+            "crashes, and no process has a value to propose",
+        ),
         ("paxos?proposers=1&do=4:split.4", ": p4 is cut off, and X is chosen, but not all know it"),
         ("pbft?do=lag.1.2000;lag.2.2000", "PBFT: p1 and p2 are slow, and p3 is the new primary"),
         (

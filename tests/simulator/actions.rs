@@ -153,18 +153,6 @@ fn third_late_crash_blocks_paxos_and_the_remedy_applies_in_place() {
 }
 
 #[test]
-fn paxos_without_its_only_proposer_waits_for_another_value() {
-    let mut session = opening("paxos");
-    session.seek(7);
-    let outcome = play(&mut session, &gesture("crash.0"));
-    assert_eq!(interventions(&session), ["8:crash.0"]);
-    assert_eq!(outcome.kind, OutcomeKind::Blocked);
-    assert_eq!(outcome.headline, "No process has a value to propose.");
-    let outcome = play(&mut session, &button("propose"));
-    assert!(outcome.headline.starts_with("Y is chosen"), "{}", outcome.headline);
-}
-
-#[test]
 fn paxos_survives_its_proposer_whenever_the_button_is_pressed() {
     for step in 0..=24 {
         let mut session = opening("paxos");

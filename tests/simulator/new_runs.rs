@@ -368,7 +368,7 @@ fn moves_in_a_service_apply_in_place_or_announce_a_new_run() {
 type Chain = (&'static str, u32, &'static [&'static str], &'static str, &'static str);
 
 const CHAINS: &[Chain] = &[
-    ("paxos", 1, &["crash.0"], "", "No process has a value to propose."),
+    ("paxos", 1, &["crash.0"], "", "Y is chosen instead of X. p1 finished in place of p0."),
     ("paxos", 14, &["crash.0"], "", "X is chosen anyway. p4 finished in place of p0."),
     ("paxos", 14, &["crash.0", "recover.0"], "", "X is chosen. p0 is back"),
     ("paxos", 19, &["crash.2"], "", "X is chosen anyway. The fault came after the decision"),
@@ -377,7 +377,7 @@ const CHAINS: &[Chain] = &[
         24,
         &["crash.0"],
         "Run 2: p0 crashes after its first messages.",
-        "Run 2: X is chosen anyway. p0 is down",
+        "Run 2: This time Y is chosen.",
     ),
     (
         "paxos",

@@ -636,6 +636,11 @@ pub trait ProtocolText: Protocol {
         &[]
     }
 
+    /// True if a process gives up its ballot for this reason, because it has no value to propose.
+    fn is_lack_of_value(&self, _reason: &<Self::Process as Process>::Reason) -> bool {
+        false
+    }
+
     /// Describes why an event was ignored or a request rejected.
     fn describe_reason(
         &self,

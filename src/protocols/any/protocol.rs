@@ -441,6 +441,10 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).bugs_that_need_restarts(),)* }
             }
 
+            fn is_lack_of_value(&self, reason: &AnyReason) -> bool {
+                match reason { $(AnyReason::$Protocol(it) => linked!($module, $module::$Protocol).is_lack_of_value(it),)* }
+            }
+
             fn describe_reason(&self, reason: &AnyReason, language: Language) -> String {
                 match reason { $(AnyReason::$Protocol(it) => linked!($module, $module::$Protocol).describe_reason(it, language),)* }
             }

@@ -226,6 +226,10 @@ impl ProtocolText for Paxos {
         outlook::describe_votes(all, locked, language)
     }
 
+    fn is_lack_of_value(&self, reason: &Reason) -> bool {
+        matches!(reason, Reason::NothingToPropose)
+    }
+
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
             Reason::AlreadyPromised(ballot) => {

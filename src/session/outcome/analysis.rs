@@ -86,7 +86,9 @@ impl Analysis {
     /// Analyzes the last action with its request after `step`. `None` if none can be made by then.
     pub fn with_request_after(run: &OpenRun, step: u32) -> Option<Self> {
         let attempt = Attempt::new(run, &run.scenario().interventions, Maintenance::Manual, step)?;
-        let has_result = attempt.trial.test.is_some() || attempt.trial.is_violated;
+        // A run that has done without a survivor's value has a result too.
+        let Trial { test, is_violated, request, .. } = &attempt.trial;
+        let has_result = test.is_some() || *is_violated || request.gives_values;
         has_result.then(|| Self::of_attempt(run, attempt))
     }
 
@@ -337,7 +339,9 @@ impl Analysis {
         let slows = matches!(self.action()?, Action::Lag(_, lag) if lag.0 > 0);
         let is_last = self.trial.cursor.last_planned_step() <= self.trial.last_progress;
         let agrees = matches!(self.start.goal.purpose, Purpose::Decision | Purpose::Log);
-        if !slows || !is_last || !agrees || self.start.goal.quorum.is_none() {
+        // If another has taken a slow proposer's place, the fate of its late messages is the point.
+        let is_replaced = !self.trial.own_values.is_empty();
+        if !slows || !is_last || !agrees || is_replaced || self.start.goal.quorum.is_none() {
             return None;
         }
 
@@ -561,7 +565,7 @@ impl Analysis {
             self.assumed.is_empty() || {
                 let mut open = self.start.clone();
                 open.seek(self.step());
-                remedy::works(&open, parts, self.trial.waiting())
+                remedy::works(&open, parts, &self.trial)
             }
         });
     }

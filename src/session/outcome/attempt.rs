@@ -3,6 +3,7 @@
 use super::cursor::Cursor;
 use super::repair::{Maintenance, at_rest, reconnects};
 use super::request::{Request, RequestStatus, is_usual};
+use super::survivor::is_proposal;
 use super::trial::{MAX_REQUESTS, Trial, budget};
 use crate::OpenRun;
 use crate::join::asked_to_join;
@@ -62,7 +63,8 @@ impl Attempt {
         }
 
         let next = recorded.get(interventions.len()).map(|next| &next.action);
-        let request = request.numbered_like(next, &after);
+        let gives_values = !request.is_passive && run.gives_values();
+        let request = request.numbered_like(next, &after).giving_values(gives_values);
         let steps = budget(after.scenario.processes);
         let mut trial = Trial::run(&after, request.postponed(postponed_to), steps);
 
@@ -82,10 +84,14 @@ impl Attempt {
             maintenance != Maintenance::Manual && asked_to_maintain(&done.action, goal).is_some()
         };
 
+        let gives_values = run.gives_values();
+        let is_request =
+            |action: &Action| is_usual(action, goal) || gives_values && is_proposal(action);
+
         let mut requests = 0;
         let may_be_added = |done: &&Intervention| {
             requests += usize::from(!is_wave(done));
-            is_wave(done) || requests <= MAX_REQUESTS && is_usual(&done.action, goal)
+            is_wave(done) || requests <= MAX_REQUESTS && is_request(&done.action)
         };
         let first_end = all.len() - all.iter().rev().take_while(may_be_added).count();
 

@@ -27,6 +27,8 @@ pub(super) struct Effects {
     /// The value that was decided or read.
     pub value: Option<Value>,
     pub proposed: Option<Value>,
+    /// The process that has given up its ballot, because it has no value to propose.
+    pub lacks_value: Option<ProcessId>,
     /// The process that has decided, with its last value. For a replica that has executed a
     /// client's request, that is the sequence number.
     pub decided: Option<(ProcessId, Value)>,
@@ -129,7 +131,10 @@ impl Cursor {
         };
         let mut effects = Effects { is_refused, ..Effects::default() };
         self.state.step_with(take, &mut |effect| match effect {
-            ObservedEffect::Ignored(_, reason) | ObservedEffect::Rejected(_, reason) => {
+            ObservedEffect::Ignored(p, reason) | ObservedEffect::Rejected(p, reason) => {
+                if protocol.is_lack_of_value(reason) {
+                    effects.lacks_value = Some(*p);
+                }
                 effects.ignored = Some((*reason).clone());
             }
             ObservedEffect::Output(p, output) => {

@@ -47,14 +47,21 @@ impl OpenRun {
     }
 
     /// Returns the request with which a process of the largest connected group proposes the initial
-    /// value, if the protocol needs proposals and that group has none.
+    /// value, if the protocol needs proposals, and that group has none and gets none by a timeout.
     pub(crate) fn missing_proposal(&self) -> Option<Action> {
         let verb = self.goal().request.filter(|_| self.decides_once())?.split('.').next()?;
         let inputs = self.protocol().inputs(&self.scenario().settings);
         inputs.iter().find(|input| input.name == verb && input.number.is_some())?;
 
-        let (group, proposals) = (largest_group(&self.now()), self.proposals());
+        let (group, proposals) =
+            (largest_group(&self.now()), self.proposals_up_to(self.current_step()));
         if proposals.iter().any(|(p, _)| group.contains(*p)) {
+            return None;
+        }
+
+        // Without a quorum, a value is needed only after a repair, whose trial gives one.
+        let lacks_quorum = self.goal().quorum.is_some_and(|quorum| group.len() < quorum.size);
+        if lacks_quorum && self.gives_values() || !self.missing_values().is_empty() {
             return None;
         }
 
@@ -62,14 +69,14 @@ impl OpenRun {
         Some(Action::Input(group.iter().next()?, format!("{verb}.{value}")))
     }
 
-    /// Returns the values that processes have proposed up to the current step.
-    fn proposals(&self) -> Vec<(ProcessId, Value)> {
+    /// Returns the values that processes have proposed up to the step `end`.
+    pub(super) fn proposals_up_to(&self, end: u32) -> Vec<(ProcessId, Value)> {
         let log = self.tree.current_run().log();
         let proposal = |effect: &LoggedEffect<_>| match effect {
             LoggedEffect::Output(p, output) => Some((*p, self.protocol().values(output).1?)),
             _ => None,
         };
-        (0..=self.current_step()).flat_map(|step| log.effects(step)).filter_map(proposal).collect()
+        (0..=end).flat_map(|step| log.effects(step)).filter_map(proposal).collect()
     }
 }
 

@@ -6,7 +6,8 @@
 //! too late, it looks for an `earlier` step. `wording` turns the result into a sentence, and gives
 //! only reasons that `influence`, `disruption` and `overwrite` have read from the run.
 //!
-//! In free play, the trial of an overlay also includes its `repair`.
+//! In free play, the trial of an overlay also includes its `repair`. In Paxos, it gives a
+//! `survivor` a value to propose.
 //!
 //! Until the run has come to its outcome, that is worded as a forecast.
 //!
@@ -34,6 +35,7 @@ mod request;
 mod restored;
 mod side_effects;
 mod story;
+mod survivor;
 mod totals;
 mod trial;
 mod variant;
@@ -55,6 +57,7 @@ use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, join_chinese};
 use bivalent_wire::{Outcome, OutcomeKind, RunView, ShownClocks};
 use cursor::Cursor;
+use obstacle::Obstacle;
 use repair::Maintenance;
 use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
@@ -70,6 +73,8 @@ const MAX_EAGER_STEPS: u32 = 1000;
 #[derive(Default)]
 pub(crate) struct OutcomeCache {
     entry: RefCell<Option<CacheEntry>>,
+    /// See [`OpenRun::withhold_values`].
+    withholds_values: bool,
 }
 
 struct CacheEntry {
@@ -211,7 +216,7 @@ impl OpenRun {
     /// Returns the requests that the outcome assumes and the run lacks. In free play, they include
     /// the maintenance of an overlay.
     pub(crate) fn outcome_requests(&self, is_free_play: bool) -> Vec<Intervention> {
-        if !self.goal().purpose.is_service() {
+        if !self.goal().purpose.is_service() && !self.gives_values() {
             return Vec::new();
         }
 
@@ -224,7 +229,8 @@ impl OpenRun {
     pub fn outcome_action_step(&self) -> Option<u32> {
         let (last, goal) = (self.scenario().interventions.last()?, self.goal());
         let is_wave = self.repairs_itself() && asked_to_maintain(&last.action, goal).is_some();
-        let may_be_added = is_wave || request::is_usual(&last.action, goal);
+        let is_own_value = survivor::is_proposal(&last.action) && self.gives_values();
+        let may_be_added = is_wave || is_own_value || request::is_usual(&last.action, goal);
         match may_be_added && self.views_have_outcome() {
             true => Some(self.analysis()?.start.step()),
             false => Some(last.step),
@@ -356,10 +362,18 @@ impl OpenRun {
         self.outcomes.entry.borrow().as_ref()?.analysis.clone()
     }
 
-    /// Returns the analysis of the run as it is, even if the outcome assumes further requests.
+    /// Returns the analysis of the run as it is, even if the outcome assumes further requests. Only
+    /// a run that lacks nothing but a survivor's value keeps its forecast.
     fn analysis_without_requests(&self) -> Option<Arc<Analysis>> {
         let analysis = self.analysis()?;
-        Some(if analysis.assumed.is_empty() { analysis } else { Arc::new(self.continuation()) })
+        if analysis.assumed.is_empty() {
+            return Some(analysis);
+        }
+
+        let continuation = self.continuation();
+        let lacks_value = !analysis.trial.own_values.is_empty()
+            && continuation.obstacle == Some(Obstacle::OfProtocol);
+        Some(if lacks_value { analysis } else { Arc::new(continuation) })
     }
 
     /// True if the run has properties, and an intervention that is the user's.

@@ -65,7 +65,8 @@ pub(super) fn find(now: &Cursor, stuck: &Trial) -> Option<Vec<Action>> {
         candidates.push(repairs.iter().cloned().chain(requests).collect());
     }
     candidates.dedup();
-    let helps = |parts: &[Action]| try_out(now, parts).is_some_and(|trial| serves(&trial, waiting));
+    let helps =
+        |parts: &[Action]| try_out(now, parts, stuck).is_some_and(|trial| serves(&trial, waiting));
     let mut parts =
         candidates.into_iter().find(|parts| parts.len() <= MAX_PARTS && helps(parts))?;
     let without = |parts: &[Action], index: usize| [&parts[..index], &parts[index + 1..]].concat();
@@ -78,26 +79,23 @@ pub(super) fn find(now: &Cursor, stuck: &Trial) -> Option<Vec<Action>> {
             }
         }
         if parts.len() == count {
-            return works(now, &parts, waiting).then_some(parts);
+            return works(now, &parts, stuck).then_some(parts);
         }
     }
 }
 
-/// True if the actions serve all of `waiting`, and no property fails afterwards.
-pub(super) fn works(now: &Cursor, parts: &[Action], waiting: ProcessSet) -> bool {
-    let Some(trial) = try_out(now, parts).map(Trial::watched) else { return false };
-    serves(&trial, waiting) && trial.cursor.unpromised_failure_since(now).is_none()
+/// True if the actions serve all who wait in `stuck`, and no property fails afterwards.
+pub(super) fn works(now: &Cursor, parts: &[Action], stuck: &Trial) -> bool {
+    let Some(trial) = try_out(now, parts, stuck).map(Trial::watched) else { return false };
+    serves(&trial, stuck.waiting()) && trial.cursor.unpromised_failure_since(now).is_none()
 }
 
-fn try_out(now: &Cursor, parts: &[Action]) -> Option<Trial> {
+fn try_out(now: &Cursor, parts: &[Action], stuck: &Trial) -> Option<Trial> {
     let (last, earlier) = parts.split_last()?;
     let before = now.after(earlier)?;
     let after = before.after(std::slice::from_ref(last))?;
-    Some(Trial::run(
-        &after,
-        Request::testing(last, &before, &after),
-        budget(now.scenario.processes),
-    ))
+    let request = Request::testing(last, &before, &after).giving_values(stuck.request.gives_values);
+    Some(Trial::run(&after, request, budget(now.scenario.processes)))
 }
 
 fn serves(trial: &Trial, waiting: ProcessSet) -> bool {

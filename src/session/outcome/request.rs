@@ -71,6 +71,8 @@ pub(super) struct Request {
     pub status: RequestStatus,
     /// True if the run must not change. A log then only has to commit what its leader has.
     pub is_passive: bool,
+    /// True if a process that has nothing to propose gets a value.
+    pub gives_values: bool,
     /// The key of a lookup.
     pub key: u32,
     /// The replica that is asked to read, in place of the usual request.
@@ -157,6 +159,10 @@ impl Request {
             }
             _ => Self::default(),
         }
+    }
+
+    pub fn giving_values(self, gives_values: bool) -> Self {
+        Self { gives_values, ..self }
     }
 
     pub fn postponed(self, step: u32) -> Self {

@@ -3,6 +3,7 @@
 use super::cursor::{Cursor, Tenure};
 use super::lookup::{Lookup, id_space};
 use super::request::{Request, RequestStatus};
+use super::survivor::{self, OwnValue};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{IdSpace, ProtocolText, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet, Time};
@@ -51,6 +52,8 @@ pub(super) struct Trial {
     pub service_steps: Vec<(ProcessId, u32)>,
     /// The last request that the trial has added: its process and its step.
     pub test: Option<(ProcessId, u32)>,
+    /// The values that the trial has given to processes which had nothing to propose.
+    pub own_values: Vec<OwnValue>,
     /// True if a property has failed.
     pub is_violated: bool,
     /// The processes that have waited without interruption.
@@ -74,6 +77,7 @@ impl Trial {
             served: ProcessSet::default(),
             service_steps: Vec::new(),
             test: None,
+            own_values: Vec::new(),
             is_violated: !start.violated().is_empty(),
             unserved: ProcessSet::default(),
             requests_left: MAX_REQUESTS,
@@ -90,6 +94,11 @@ impl Trial {
         trial.is_undecided = now.goal.purpose.decides_once()
             && now.scenario.ids().all(|p| now.decision(p).is_none());
         trial.last_progress = now.step();
+
+        if request.gives_values && !trial.is_violated {
+            (trial.cursor, trial.own_values) = survivor::plan(&trial.cursor, request.postponed_to);
+            trial.last_progress = trial.own_values.last().map_or(trial.last_progress, |it| it.step);
+        }
         if let Some(disturbed) = trial.at_disturbed_goal() {
             trial = disturbed;
         }

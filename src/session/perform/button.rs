@@ -44,7 +44,7 @@ impl OpenRun {
         }
 
         // A run that will choose nothing keeps its course, since a new proposal may revive it.
-        let is_reached = draft.go_to_moment(button);
+        let is_reached = draft.go_to_moment(button, timing);
         if !is_reached && self.can_miss(button) && button.moment != Moment::Chosen {
             return self.button_in_new_run(button, timing);
         }
@@ -104,7 +104,7 @@ impl OpenRun {
         let forgets = is_free_play && button.settings.is_empty() && self.has_violation();
         let faults = if forgets { Faults::Forgotten } else { Faults::Kept };
 
-        let mut draft = self.new_run(self.with_settings_of(button)?, faults, &[])?;
+        let mut draft = self.new_run(self.with_settings_of(button)?, faults, &[], timing)?;
         draft.has_new_setting = button.kind == ActionKind::Setting && !button.settings.is_empty();
         if let Some((parameter, value)) = button.settings.first() {
             let (parameter, value) = ((*parameter).to_owned(), self.fill(value)?);
@@ -115,7 +115,7 @@ impl OpenRun {
             return Ok(draft);
         }
 
-        draft.go_to_moment(button);
+        draft.go_to_moment(button, timing);
         draft.press(button)?;
         match is_free_play.then(|| draft.run.violating_variant(&draft.applied)).flatten() {
             Some(variant) => Ok(draft.with_variant(&variant)?),
@@ -246,7 +246,13 @@ impl Draft {
     }
 
     /// Plays on to the button's moment. If that never comes, stays at this step and returns false.
-    fn go_to_moment(&mut self, button: &ButtonSpec) -> bool {
+    fn go_to_moment(&mut self, button: &ButtonSpec, timing: Timing) -> bool {
+        if button.moment == Moment::Chosen && !timing.withholds_values() {
+            for request in self.run.missing_values() {
+                self.run.seek(request.step - 1);
+                self.try_request(request.action);
+            }
+        }
         if button.moment == Moment::Start {
             self.run.deliver_local_messages();
         }

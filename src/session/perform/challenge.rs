@@ -45,13 +45,16 @@ impl OpenRun {
 impl Draft {
     /// Applies all standing faults from the first messages on, if the last came late or if they do
     /// other harm there.
-    pub(super) fn independent_of_pace(self, is_late: bool) -> Result<Self, RunError> {
+    pub(super) fn independent_of_pace(mut self, is_late: bool) -> Result<Self, RunError> {
         if self.applied.iter().any(Action::is_repair) {
             return Ok(self);
         }
 
         let scenario = self.run.scenario().clone();
-        let from_start = Self::restarted(&self.run, scenario, None, &self.run.standing_actions())?;
+        let mut from_start =
+            Self::restarted(&self.run, scenario, None, &self.run.standing_actions())?;
+        self.run.withhold_values();
+        from_start.run.withhold_values();
         if !is_late && from_start.run.harm() == self.run.harm() {
             return Ok(self);
         }

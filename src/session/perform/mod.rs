@@ -9,6 +9,7 @@
 //!   workbench keeps the later interventions of the user's own link.
 //! - A log, store, lock or overlay gets a test request, because it looks healthy while it is idle.
 //! - In free play, an overlay also gets the maintenance that repairs it.
+//! - Outside challenges, a survivor of Paxos that has nothing to propose gets a value.
 //! - In free play, a fault in a run that has finished starts a `new_run`. So does a fault or a repair
 //!   after a violation.
 //! - A named `button` waits for its moment. If that has passed, it starts a new run.
@@ -72,6 +73,13 @@ pub enum Timing {
     Exact,
 }
 
+impl Timing {
+    /// True if a process that has nothing to propose gets no value.
+    fn withholds_values(self) -> bool {
+        matches!(self, Self::Challenge | Self::Exact)
+    }
+}
+
 /// The facts about a performed action that its branch's scenario does not record.
 #[derive(Clone, Default)]
 pub(crate) struct Performed {
@@ -87,6 +95,8 @@ pub(crate) struct Performed {
     pub(crate) keeps_script: bool,
     /// True if the action was made outside free play, where an overlay gets no maintenance.
     pub(crate) is_manual: bool,
+    /// True if the action's timing leaves all proposals to the user.
+    pub(crate) withholds_values: bool,
     /// True for a new run with another number of processes.
     is_clean_run: bool,
 }
@@ -202,11 +212,15 @@ impl OpenRun {
     fn adopt(&mut self, draft: Draft, timing: Timing) -> Result<(), RunError> {
         // A challenge is one attempt, however often it is replayed.
         let new_run = draft.new_run_after(self).filter(|_| timing != Timing::Challenge);
-        let Draft { run, mut performed, cause, is_replayed, applied, .. } = draft;
+        let Draft { mut run, mut performed, cause, is_replayed, applied, .. } = draft;
         let mut scenario = run.scenario().clone();
         // Whoever builds a network of their own wants to see its tables, and no lookup that tests them.
         let builds_network = run.is_own_network() && applied.iter().all(is_request);
         performed.is_manual = timing != Timing::FreePlay && !performed.is_clean_run;
+        performed.withholds_values = timing.withholds_values() && !performed.is_clean_run;
+        if performed.withholds_values {
+            run.withhold_values();
+        }
         if !applied.is_empty() && timing != Timing::Exact && !builds_network {
             let requests = run.outcome_requests(timing == Timing::FreePlay);
             scenario.interventions.extend(requests.iter().cloned());

@@ -5,6 +5,7 @@
 //! script's order of events. After a violation it also forgets the faults, or the same violation
 //! would return.
 
+use super::Timing;
 use super::draft::Draft;
 use crate::OpenRun;
 use crate::script::is_refused;
@@ -159,10 +160,10 @@ impl OpenRun {
 
         // Without the earlier faults, there is nothing to repair.
         if actions.iter().any(Action::is_repair) {
-            return self.new_run(self.scenario().clone(), faults, &[]);
+            return self.new_run(self.scenario().clone(), faults, &[], Timing::FreePlay);
         }
 
-        let mut draft = self.new_run(self.scenario().clone(), faults, actions)?;
+        let mut draft = self.new_run(self.scenario().clone(), faults, actions, Timing::FreePlay)?;
         draft.apply(actions)?;
 
         // In a service, the only other variant would be a lie that the visitor has not chosen.
@@ -179,6 +180,7 @@ impl OpenRun {
         mut scenario: Scenario,
         faults: Faults,
         coming: &[Action],
+        timing: Timing,
     ) -> Result<Draft, RunError> {
         let mut standing = self.standing_actions();
         standing.retain(|action| faults == Faults::Kept || changes_model(action));
@@ -189,7 +191,10 @@ impl OpenRun {
         }
 
         let with_all = [&standing, coming].concat();
-        let probe = Draft::restarted(self, scenario.clone(), None, &with_all)?;
+        let mut probe = Draft::restarted(self, scenario.clone(), None, &with_all)?;
+        if timing.withholds_values() {
+            probe.run.withhold_values();
+        }
         let mut draft = Draft::restarted(self, scenario, probe.run.missing_proposal(), &standing)?;
         draft.began_at = Some(draft.run.current_step());
         Ok(draft)

@@ -51,6 +51,7 @@ pub(super) fn judge(
 
     let link = Link { scenario: attempt.scenario.clone(), checks: Vec::new() };
     let mut run = open_at_start(link).ok()?;
+    run.withhold_values();
     run.seek(last);
 
     // An outcome takes a look ahead, which most challenges with a budget do not need.

@@ -152,7 +152,9 @@ impl RunFacts {
 
     fn outcome(&self) -> Option<OutcomeKind> {
         *self.outcome.get_or_init(|| {
-            let outcome = self.replay()?.outcome(Language::English)?;
+            let mut run = self.replay()?;
+            run.withhold_values();
+            let outcome = run.outcome(Language::English)?;
             outcome.is_shown_at(self.view.step).then_some(outcome.kind)
         })
     }

@@ -35,7 +35,7 @@ pub(super) fn open_end(run: &OpenRun, view: &RunView) -> u32 {
 
     let analysis = view.outcome.as_ref().and_then(|_| run.analysis_without_requests());
     let shown = analysis.filter(|_| !ends_counterexample(scenario, view));
-    let shown = shown.map_or(0, |analysis| analysis.shown.step());
+    let shown = shown.map_or(0, |analysis| analysis.step());
     let end = shown.max(view.step).max(last_noted(scenario));
     if end > scenario.figure.from.unwrap_or(0) { end } else { scripted_end(scenario, view) }
 }

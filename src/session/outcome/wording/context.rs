@@ -86,6 +86,11 @@ impl Wording<'_> {
         let (language, trial) = (self.language, &self.analysis.trial);
         if !self.analysis.assumed.is_empty() {
             return Some(match self.purpose {
+                _ if let Some(who) = self.owners_of_values() => say!(
+                    language,
+                    "This assumes a proposal by {who}.",
+                    "这里假设 {who} 提议自己的值。"
+                ),
                 Purpose::Lookup => {
                     say!(language, "This assumes a new lookup.", "这里假设再发起一次查找。")
                 }
@@ -99,6 +104,13 @@ impl Wording<'_> {
         (self.is_test() && is_waiting && trial.waiting().contains(p)).then(|| {
             say!(language, "{p}'s request was added as a test.", "{p} 的请求是额外添加的测试请求。")
         })
+    }
+
+    /// Names the processes to which the trial has given a value.
+    pub(super) fn owners_of_values(&self) -> Option<String> {
+        let owners: ProcessSet =
+            self.analysis.trial.own_values.iter().map(|it| it.process).collect();
+        (!owners.is_empty()).then(|| self.names(owners))
     }
 
     /// Adds the fate of a request that the action has interrupted. It comes before the success of a

@@ -144,6 +144,9 @@ impl Wording<'_> {
         }
 
         let request = match self.purpose {
+            _ if let Some(who) = self.owners_of_values() => {
+                say!(language, "with a proposal by {who}", "由 {who} 提议自己的值")
+            }
             Purpose::Lookup => say!(language, "with a new lookup", "发起新的查找"),
             _ => say!(language, "with a new request", "发出新的请求"),
         };

@@ -85,6 +85,7 @@ impl Wording<'_> {
             .or_else(|| self.route())
             .or_else(|| self.grown_timeouts())
             .or_else(|| self.rival_proposal())
+            .or_else(|| Some(self.join([self.other_round(), Some(self.own_value()?)])))
             .or_else(|| self.explained_decision())
             .or_else(|| self.repaired())
             .or_else(|| self.other_round())
@@ -295,6 +296,18 @@ impl Wording<'_> {
                 "首次做出决定是在第 {round} 轮，而不是第 {usual} 轮。"
             )
         })
+    }
+
+    /// Says why the decision is a value that its proposer got only after a timeout.
+    pub(super) fn own_value(&self) -> Option<String> {
+        let decided = self.now.decided_value()?;
+        let p = self.analysis.trial.own_values.iter().find(|it| it.value == decided)?.process;
+        let (quorum, name) = (self.quorum_word(), self.decision(decided).name);
+        Some(say!(
+            self.language,
+            "A {quorum} reported no vote, so {p} proposed its own {name}.",
+            "{quorum}的承诺都没有报告投票，于是 {p} 提议了自己的 {name}。"
+        ))
     }
 
     fn ignored(&self) -> Option<String> {

@@ -45,7 +45,7 @@ impl Wording<'_> {
     pub(super) fn partial(&self) -> Sentence {
         let (language, achievement) = (self.language, self.achievement(false));
         let obstacle = self.out_of_earshot().or_else(|| self.obstacle());
-        let reason = self.join([self.disruption(), obstacle, self.overwriting()]);
+        let reason = self.join([self.own_value(), self.disruption(), obstacle, self.overwriting()]);
         if let Some(headline) = self.deposing() {
             let reason = self.join([Some(reason), self.commit_despite_disruption()]);
             return Sentence { headline, reason };

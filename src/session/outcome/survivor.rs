@@ -1,0 +1,132 @@
+//! Gives a value to a process of Paxos that has timed out, and would find nothing to propose.
+//!
+//! In the consensus problem every process has a value. The first screen gives one only to p0, so
+//! that the first run is simple, and its crash would otherwise stop a majority that could go on.
+//! The others therefore get theirs when they need it, by a request that a link records.
+
+use super::cursor::Cursor;
+use super::trial::{MAX_REQUESTS, budget};
+use crate::OpenRun;
+use bivalent_engine::check::Value;
+use bivalent_engine::run::{Intervention, ProtocolText, Scenario};
+use bivalent_engine::sim::{Action, ProcessId};
+use bivalent_protocols::shared::proposals::{PROPOSE, requested_values};
+use bivalent_protocols::shared::screen::OPENING;
+use bivalent_wire::words::VALUE_LETTERS;
+
+/// A value that a process is asked to propose, in the step after its timeout.
+#[derive(Clone, Copy)]
+pub(super) struct OwnValue {
+    pub process: ProcessId,
+    pub value: Value,
+    pub step: u32,
+}
+
+impl OpenRun {
+    /// Leaves all proposals to the user, as a challenge or a task must. This holds until an action
+    /// is performed, whose timing then decides.
+    pub fn withhold_values(&mut self) {
+        self.outcomes.entry.take();
+        self.outcomes.withholds_values = true;
+    }
+
+    /// True if a process that has nothing to propose gets a value.
+    pub(super) fn gives_values(&self) -> bool {
+        if !self.goal().request.is_some_and(|request| request.starts_with(PROPOSE)) {
+            return false;
+        }
+        let is_withheld =
+            self.performed().map_or(self.outcomes.withholds_values, |it| it.withholds_values);
+
+        // Whoever chooses the order of events, or starts ballots by hand, wants exactly that run.
+        let scenario = self.scenario();
+        let starts_ballot =
+            |action: &Action| matches!(action, Action::Input(..)) && !is_proposal(action);
+        let is_scripted = self.has_scripted_order()
+            || scenario.interventions.iter().any(|done| starts_ballot(&done.action));
+
+        // The author of a scenario, or of a run with rival proposers, has chosen who has a value.
+        let is_like_opening = match scenario.name.as_deref() {
+            Some(name) => name == OPENING,
+            None => self.proposals_up_to(0).len() == 1,
+        };
+        is_like_opening && !is_scripted && !is_withheld
+    }
+
+    /// Returns the requests that give values to processes if the run goes on from the current step.
+    pub(crate) fn missing_values(&self) -> Vec<Intervention> {
+        if !self.gives_values() {
+            return Vec::new();
+        }
+
+        let now = Cursor::at(self, self.current_step());
+        let (planned, _) = plan(&now, 0);
+        planned.scenario.interventions[now.scenario.interventions.len()..].to_vec()
+    }
+}
+
+/// True if the action asks a process to propose a value.
+pub(super) fn is_proposal(action: &Action) -> bool {
+    matches!(action, Action::Input(_, text) if text.split('.').next() == Some(PROPOSE))
+}
+
+/// Returns a copy of `start` whose future has the requests, and their values. No request comes
+/// before the run has reached the step `postponed_to`.
+pub(super) fn plan(start: &Cursor, postponed_to: u32) -> (Cursor, Vec<OwnValue>) {
+    let mut now = start.clone();
+    now.seek(postponed_to.max(start.last_planned_step()));
+
+    let mut values = Vec::new();
+    while values.len() < MAX_REQUESTS
+        && let Some((process, timeout)) = next_empty_ballot(&now)
+    {
+        now.seek(timeout);
+        let request = Action::Input(process, format!("{PROPOSE}.{}", unused_value(&now)));
+        let Some(next) = now.after(&[request]) else { break };
+        let Some(value) = next.effects.proposed else { break };
+
+        values.push(OwnValue { process, value, step: next.step() });
+        now = next;
+    }
+    (start.following(&now), values)
+}
+
+/// Returns the process whose ballot is the next to find nothing to propose, and the step at which
+/// that ballot begins. If it is under way already, that is the step of `start`.
+///
+/// A ballot that reaches no quorum or hears of a vote needs no value, and is passed over.
+fn next_empty_ballot(start: &Cursor) -> Option<(ProcessId, u32)> {
+    let limit = start.step() + budget(start.scenario.processes);
+    let mut now = start.clone();
+    let (p, end) = loop {
+        if now.state.locked_value().is_some() || now.step() >= limit || !now.advance() {
+            return None;
+        }
+        if let Some(p) = now.effects.lacks_value {
+            break (p, now.step());
+        }
+    };
+
+    let mut now = start.clone();
+    let (mut ballot, mut began) = (now.standing(p).epoch, now.step());
+    while now.step() + 1 < end && now.advance() {
+        let current = now.standing(p).epoch;
+        if current != ballot {
+            (ballot, began) = (current, now.step());
+        }
+    }
+    Some((p, began))
+}
+
+/// Writes a value that no process has had. An old one would seem to have survived its proposer.
+fn unused_value(now: &Cursor) -> String {
+    // An author's notes can switch the names off, and those would then not count the values.
+    let scenario = Scenario { notes: Default::default(), ..(*now.scenario).clone() };
+    let named = now.protocol().placeholder_names(&scenario).map_or(0, |names| names.len());
+
+    let mut value = named.max(1);
+    while requested_values(&scenario).any(|text| text.parse() == Ok(value)) {
+        value += 1;
+    }
+    VALUE_LETTERS.chars().nth(value - 1).map_or_else(|| value.to_string(), String::from)
+}
