@@ -215,7 +215,7 @@ export interface ActionOutcome {
   assumed: string | null;
   /** The link that shows the outcome, with those requests. */
   link: string;
-  /** True if the outcome must not get a tick, because of a warning about the program. */
+  /** True if the outcome must not get a tick, because of a warning or an earlier violation. */
   is_unproved: boolean;
   /** The setting with which the same run neither stalls nor keeps losing its leader. */
   setting: OfferedSetting | null;

@@ -4,7 +4,7 @@ use crate::simulator::actions::{button, gesture, interventions, opening, play};
 use bivalent::session::{Session, open};
 use bivalent::words::Language::{Chinese, English};
 use bivalent_testing::sample_size;
-use bivalent_wire::{Move, Outcome, OutcomeKind, RepairResult, RunView, VerdictStatus};
+use bivalent_wire::{ActionKind, Move, Outcome, OutcomeKind, RepairResult, RunView, VerdictStatus};
 
 /// The overlays that converge, each with that property.
 const OVERLAYS: [(&str, &str); 3] =
@@ -92,6 +92,39 @@ fn healed(session: &mut Session, action: &Move) -> Outcome {
     outcome
 }
 
+/// Presses each button in a healed overlay, and requires the result of that button.
+#[track_caller]
+fn press_every_button(session: &mut Session) {
+    let (step, view) = (session.at(), session.view(English));
+    let violated = |view: &RunView| {
+        view.lanes.iter().filter(|it| it.verdict == VerdictStatus::Violated).count()
+    };
+
+    for offered in &view.screen.buttons {
+        let is_lookup = offered.kind == ActionKind::Lookup;
+        // A lookup of one hop has no node on its route.
+        if session.perform(&button(&offered.name), true, English).is_err() {
+            assert_eq!(offered.name, "crash-hop", "{}", view.link);
+            continue;
+        }
+
+        let outcome = session.outcome(English).expect(&view.link);
+        let place = format!("{}: {}\n{}", offered.name, outcome.link, outcome.text(English));
+        assert!(outcome.step > session.at() || is_lookup, "{place}");
+
+        session.seek(outcome.step);
+        let after = session.view(English);
+        let lookup = after.overlay.as_ref().and_then(|it| it.lookup.as_ref()).expect(&place);
+        let owner = &after.processes[lookup.owner.expect(&place) as usize].name;
+        assert_eq!(outcome.kind, OutcomeKind::Survived, "{place}");
+        assert!(outcome.headline.contains(&format!("lookup finds {owner}")), "{place}");
+        assert!(!is_lookup || violated(&after) == violated(&view), "{place}");
+
+        session.undo();
+        session.seek(step);
+    }
+}
+
 fn node_count(protocol: &str) -> u32 {
     opening(protocol).link().scenario.processes
 }
@@ -131,9 +164,23 @@ fn end_of_a_lag_or_a_partition_heals_in_place() {
 
                 healed(&mut session, &gesture(&reversal));
                 assert_eq!(session.view(English).screen.run_number, 1, "{}", outcome.link);
+                if p % sample_size(2, 1) == 0 {
+                    press_every_button(&mut session);
+                }
             }
         }
     }
+}
+
+#[test]
+fn healing_after_a_violation_and_the_next_moves_get_their_own_results() {
+    let mut session = at_rest("pastry");
+    assert_eq!(play(&mut session, &gesture("lag.4.600")).kind, OutcomeKind::Violated);
+
+    let outcome = healed(&mut session, &gesture("lag.4.0"));
+    assert_eq!(outcome.kind, OutcomeKind::Survived, "{}", outcome.text(English));
+    assert!(session.view(English).failed_property.is_some());
+    press_every_button(&mut session);
 }
 
 #[test]

@@ -131,7 +131,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
         "kademlia?n=12&ids=0000,0001,0010,0100,0101,0110,1000,1001,1010,1011,1101,1110\
          &do=ask.4.lookup.1011;7:drop.9-2;13:drop.4-4;ask.4.lookup.1011",
         Survived,
-        "One lookup finds the wrong node, but",
+        "The lookup finds 1011.",
     ),
     (
         "initially-dead?n=3&crashes=stop.lost.lost.lost&do=8:crash.2",
@@ -175,6 +175,12 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ),
     ("pbft?do=2:turn.0.digest;5:split.1", Stalled, "p0 is Byzantine and p1 cannot be reached"),
     ("paxos?proposers=1&q1=2&q2=2&backoff=on&do=15:ask.4.propose.Y", Survived, "X won in this run"),
+    (
+        "primary-backup?n=3&operations=0&bug=own-copy\
+         &do=ask.0.write-a;drop.0-1;ask.1.read-a;ask.2.write-a",
+        Survived,
+        "p2's write completes.",
+    ),
 ];
 
 #[test]

@@ -466,6 +466,31 @@ fn sentence_after(protocol: &str, step: u32, moves: &[Move]) -> String {
 }
 
 #[test]
+fn result_answers_the_latest_move_before_an_older_fault() {
+    for (protocol, step, moves, beginning) in [
+        ("paxos", 2, [gesture("split.0-1"), button("propose")], "p4 wanted Z"),
+        ("paxos", 2, [gesture("crash.1;crash.2;crash.3"), button("propose")], "proposal of Y"),
+        ("raft", 7, [gesture("lag.0.600"), button("command")], "Command 902 is committed."),
+        ("multi-paxos", 40, [button("cut-off-leader"), gesture("crash.2")], "p2 is down, but"),
+    ] {
+        let text = sentence_after(protocol, step, &moves);
+        let first_two: String = text.split_inclusive(". ").take(2).collect();
+        assert!(first_two.contains(beginning), "{text}");
+    }
+}
+
+#[test]
+fn healing_says_that_the_term_of_a_follower_has_deposed_the_leader() {
+    let mut session = opening("raft");
+    session.seek(31);
+    play(&mut session, &gesture("split.1"));
+    session.seek(154);
+
+    let text = play(&mut session, &gesture("join")).text(English);
+    assert!(text.contains("p1 had reached a higher term, which made p3 step down."), "{text}");
+}
+
+#[test]
 fn sentence_about_a_commit_mentions_a_restart_at_most_once() {
     let mut mentioned = 0;
     for step in 0..6 {

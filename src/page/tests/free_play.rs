@@ -90,6 +90,19 @@ fn a_new_run_is_announced_before_anything_else() {
 }
 
 #[test]
+fn a_lookup_in_a_healed_overlay_plays_to_its_own_result() {
+    let visit = &mut visit_at("pastry", 7);
+    for act in ["lag.4.600", "lag.4.0"] {
+        perform(visit, act);
+        visit.watch();
+    }
+
+    visit.send(Command::Perform { action: Move::Button("lookup".to_owned()), rewinds: true });
+    assert!(!visit.watch().is_empty());
+    visit.read(|_, text, _| assert!(text.starts_with("The lookup finds"), "{text}"));
+}
+
+#[test]
 fn a_card_offers_no_earlier_step() {
     let visit = &mut visit_at("commit", 6);
     perform(visit, "drop.2-2");

@@ -63,7 +63,8 @@ pub(super) struct Analysis {
     pub side_effects: SideEffects,
     /// The index of the violated property.
     pub violated: Option<usize>,
-    /// True if that property was violated before the action.
+    /// True if that property was violated before the action. A service is instead judged by its
+    /// next request.
     pub was_violated: bool,
     pub obstacle: Option<Obstacle>,
     pub remedy: Option<Vec<Action>>,

@@ -1,6 +1,6 @@
 //! Finds a process whose timeouts depose leaders, because it is slow or receives nothing.
 
-use super::cursor::Cursor;
+use super::cursor::{Cursor, Tenure};
 use bivalent_engine::check::link_works;
 use bivalent_engine::run::{Epoch, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
@@ -61,6 +61,23 @@ impl Disruption {
         }
         found.into_values().max_by_key(|disruption| disruption.count)
     }
+}
+
+/// Returns the leader at `start`, if it steps down by `end` for the term or ballot of processes that
+/// were ahead of it all along, and those processes.
+pub(super) fn later_rivals(start: &Cursor, end: &Cursor) -> Option<(Tenure, ProcessSet)> {
+    let leader = start.leader().filter(|_| start.goal.purpose == Purpose::Log)?;
+    let is_ahead = |p: &ProcessId| start.standing(*p).epoch > leader.epoch;
+    let ahead: ProcessSet = start.running().iter().filter(is_ahead).collect();
+    if ahead.is_empty() {
+        return None;
+    }
+
+    let mut now = start.following(end);
+    while now.leader() == Some(leader) && now.step() < end.step() && now.advance() {}
+    let adopted = now.standing(leader.process).epoch;
+    let rivals: ProcessSet = ahead.iter().filter(|p| now.standing(*p).epoch >= adopted).collect();
+    (adopted > leader.epoch && !rivals.is_empty()).then_some((leader, rivals))
 }
 
 /// Returns the running processes that can reach another, but that no other can reach.

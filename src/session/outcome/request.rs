@@ -73,6 +73,9 @@ pub(super) struct Request {
     pub is_passive: bool,
     /// True if a process that has nothing to propose gets a value.
     pub gives_values: bool,
+    /// The number of violated properties that are on record from before the action, and that the
+    /// trial therefore plays past.
+    pub old_violations: usize,
     /// The key of a lookup.
     pub key: u32,
     /// The replica that is asked to read, in place of the usual request.
@@ -116,10 +119,18 @@ impl Request {
 
     /// Chooses the request that shows what `action` does, given the run `before` and `after` it.
     pub fn testing(action: &Action, before: &Cursor, after: &Cursor) -> Self {
-        let purpose = after.goal.purpose;
-        if !purpose.is_service() {
+        if !after.goal.purpose.is_service() {
             return Self::default();
         }
+
+        // A service goes on after a violation. A chosen order of events only continues the
+        // counterexample.
+        let old_violations = if action.is_scheduling() { 0 } else { before.violated().len() };
+        Self { old_violations, ..Self::to_service(action, before, after) }
+    }
+
+    fn to_service(action: &Action, before: &Cursor, after: &Cursor) -> Self {
+        let purpose = after.goal.purpose;
         if let Some(space) = id_space(after) {
             return Self::lookup(action, before, after, &space);
         }
@@ -251,6 +262,11 @@ impl Request {
             return false;
         }
         self.make(now).is_some_and(|(_, next)| !untested.is_subset(&false_suspicions(next)))
+    }
+
+    /// True if the run has a violation that ends the request's trial.
+    pub fn is_ended_by_violation(&self, now: &Cursor) -> bool {
+        now.violated().len() > self.old_violations
     }
 
     /// True if the request is postponed, or should wait for the messages of a join or a repair.

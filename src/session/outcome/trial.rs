@@ -54,7 +54,7 @@ pub(super) struct Trial {
     pub test: Option<(ProcessId, u32)>,
     /// The values that the trial has given to processes which had nothing to propose.
     pub own_values: Vec<OwnValue>,
-    /// True if a property has failed.
+    /// True if a property has failed, other than those that the request plays past.
     pub is_violated: bool,
     /// The processes that have waited without interruption.
     unserved: ProcessSet,
@@ -78,7 +78,7 @@ impl Trial {
             service_steps: Vec::new(),
             test: None,
             own_values: Vec::new(),
-            is_violated: !start.violated().is_empty(),
+            is_violated: request.is_ended_by_violation(start),
             unserved: ProcessSet::default(),
             requests_left: MAX_REQUESTS,
             is_undecided: false,
@@ -160,7 +160,7 @@ impl Trial {
 
     fn advance(&mut self) -> bool {
         let has_moved = !self.is_violated && self.cursor.advance();
-        self.is_violated |= has_moved && !self.cursor.violated().is_empty();
+        self.is_violated |= has_moved && self.request.is_ended_by_violation(&self.cursor);
         has_moved
     }
 
@@ -277,7 +277,7 @@ impl Trial {
         self.requests_left -= 1;
         self.test = Some((p, next.step()));
         self.request.status = RequestStatus::Made(next.tenure(p));
-        self.is_violated = !next.violated().is_empty();
+        self.is_violated = self.request.is_ended_by_violation(&next);
         (self.served, self.last_progress) = (ProcessSet::default(), next.step());
         self.cursor = next;
         true

@@ -13,7 +13,9 @@ use bivalent_session::{Link, OpenRun, open_at_link_step};
 use bivalent_wire::identifiers::LookupStatus;
 use bivalent_wire::property::{NO_FAULT, PROGRESS, TERMINATION, is_assumption};
 use bivalent_wire::words::Language::{Chinese, English};
-use bivalent_wire::{Outcome, OutcomeKind, ProcessView, RepairResult, RunView, VerdictStatus};
+use bivalent_wire::{
+    Outcome, OutcomeKind, ProcessView, PropertyStatus, RepairResult, RunView, VerdictStatus,
+};
 
 /// The factor by which a blocked run is continued beyond the look-ahead.
 const LONGER: u32 = 50;
@@ -184,10 +186,15 @@ impl Replay {
                 "nothing is violated",
             );
         }
-        // An unpromised property that failed earlier does not decide the outcomes that follow.
+        // An unpromised property that failed earlier does not decide the outcomes that follow. In a
+        // service, no earlier failure does.
         let state = self.run.tree().current_run().state();
+        let is_old = |property: &PropertyStatus| {
+            let mut earlier = property.strip.iter().filter(|(step, _)| *step < self.action_step);
+            self.goal.purpose.is_service() && earlier.any(|(_, it)| *it == VerdictStatus::Violated)
+        };
         require(
-            !violated.any(|property| state.promises(&property.name)),
+            !violated.any(|property| state.promises(&property.name) && !is_old(property)),
             "a property is violated",
         )?;
         if !matches!(kind, OutcomeKind::Survived | OutcomeKind::Unchanged | OutcomeKind::TooLate) {

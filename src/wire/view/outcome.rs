@@ -62,7 +62,7 @@ pub struct Outcome {
     /// The link that shows the outcome, with those requests.
     #[serde(default)]
     pub link: String,
-    /// True if the outcome must not get a tick, because of a warning about the program.
+    /// True if the outcome must not get a tick, because of a warning or an earlier violation.
     #[serde(default)]
     pub is_unproved: bool,
     /// The setting with which the same run neither stalls nor keeps losing its leader.

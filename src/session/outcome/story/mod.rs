@@ -283,7 +283,7 @@ impl<'a> Narrator<'a> {
 
     fn kind(&self) -> Option<OutcomeKind> {
         let violated = self.script.violation.as_ref().map(|_| OutcomeKind::Violated);
-        self.analysis.map(|analysis| analysis.kind).or(violated)
+        violated.or(self.analysis.map(|analysis| analysis.kind))
     }
 
     fn disruption(&self) -> Option<Disruption> {

@@ -254,7 +254,8 @@ impl Narrator<'_> {
 
     /// Returns the actions up to the title's result. A later action cannot be its cause.
     fn actions_before_result(&self) -> &[ToldAction] {
-        let is_old_violation = self.analysis.is_none_or(|analysis| analysis.was_violated);
+        let is_old_violation =
+            self.analysis.is_none_or(|it| it.was_violated || it.kind != OutcomeKind::Violated);
         let violation = self.script.violation.as_ref().filter(|_| is_old_violation);
         let overwrite = self.overwrite_as_result().map(|overwrite| overwrite.step);
 
@@ -277,6 +278,10 @@ impl Narrator<'_> {
 
         match self.kind() {
             _ if self.is_counterexample() => violation,
+            // The outcome is about the last move alone, but the title is about the whole run.
+            Some(OutcomeKind::Violated) if self.analysis.map(|it| it.kind) != self.kind() => {
+                violation
+            }
             Some(OutcomeKind::Violated | OutcomeKind::Blocked) => outcome().or(violation),
             _ if let Some(overwrite) = self.overwrite_as_result() => {
                 let p = overwrite.process;

@@ -198,7 +198,7 @@ impl Wording<'_> {
 
         let has_answer = analysis.trial.answer.is_some_and(|answer| answer.step <= now.step());
         let is_repaired = analysis.repair_result() == Some(RepairResult::Repaired);
-        if is_repaired && (has_answer || analysis.was_violated) {
+        if is_repaired && (has_answer || self.is_violated_at(now)) {
             return Clause::new(say!(language, "the overlay repairs itself", "覆盖网络自行恢复"));
         }
 

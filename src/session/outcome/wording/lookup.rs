@@ -5,7 +5,6 @@ use crate::outcome::lookup::{DeadEnd, Lookup, id_space};
 use crate::outcome::obstacle::connected_groups;
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::identifiers::LookupStatus;
-use bivalent_wire::property::CORRECT_DELIVERY;
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, list};
 
@@ -19,28 +18,9 @@ impl Wording<'_> {
         }
     }
 
-    /// Says that the lookup has found `p`, without hiding an earlier one that went wrong.
     pub(super) fn successful_lookup(&self, p: ProcessId, anyway: &str) -> Clause {
-        let (language, lookup) = (self.language, self.the_lookup());
-        let mut monitors = self.now.state.monitors().iter();
-        let delivery = monitors.find(|monitor| monitor.name() == CORRECT_DELIVERY);
-        let has_misdelivered = delivery.is_some_and(|it| it.is_violated() == Some(true));
-
-        Clause::new(match (has_misdelivered, self.is_test()) {
-            (false, _) => {
-                say!(language, "{lookup} finds {p}{anyway}", "{lookup}{anyway}到达了 {p}")
-            }
-            (true, true) => say!(
-                language,
-                "an earlier lookup found the wrong node, but a test lookup now finds {p}",
-                "此前有一次查找到达了错误的节点，但这次测试查找到达了 {p}"
-            ),
-            (true, false) => say!(
-                language,
-                "one lookup finds the wrong node, but the last lookup finds {p}",
-                "有一次查找到达了错误的节点，但最后一次查找到达了 {p}"
-            ),
-        })
+        let lookup = self.the_lookup();
+        Clause::new(say!(self.language, "{lookup} finds {p}{anyway}", "{lookup}{anyway}到达了 {p}"))
     }
 
     /// Says that a get has its answer, which is that there is no value.

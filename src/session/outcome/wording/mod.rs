@@ -7,6 +7,7 @@ mod clocks;
 mod context;
 mod equivocation;
 mod forecast;
+mod latest_move;
 mod lookup;
 mod proposal;
 mod quorum;
@@ -124,12 +125,20 @@ impl<'a> Wording<'a> {
             earlier: self.earlier(),
             assumed: (!requests.is_empty()).then(|| requests.join(";")),
             link: link_of(self.now.scenario_here()),
-            is_unproved: self.run.is_unproved(),
+            is_unproved: self.run.is_unproved() || self.may_repeat_violation(),
             setting: self.setting(),
             is_forecast: false,
             log_index: self.index_of_named_command(),
             repair: self.analysis.repair_result(),
         }
+    }
+
+    /// True if the answer may violate a property again, which its monitor would not report. A
+    /// lookup is checked by itself.
+    fn may_repeat_violation(&self) -> bool {
+        let Analysis { kind, trial, .. } = self.analysis;
+        let is_unchecked = trial.request.old_violations > 0 && self.purpose != Purpose::Lookup;
+        is_unchecked && *kind != OutcomeKind::Violated
     }
 
     fn doubt(&self) -> Option<String> {
@@ -169,7 +178,7 @@ impl<'a> Wording<'a> {
             OutcomeKind::Unchanged => self.unchanged(),
             OutcomeKind::Survived => self.survived(),
         };
-        self.with_repair(sentence)
+        self.with_repair(self.with_own_request(sentence))
     }
 
     /// True if the app has added the trial's request. In a link, every request is its author's.

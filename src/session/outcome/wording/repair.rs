@@ -27,14 +27,8 @@ impl Wording<'_> {
             RepairResult::Failed => self.failed_repair(),
         };
         match (repair.result, self.analysis.kind) {
-            (RepairResult::Repaired, OutcomeKind::Violated) => {
-                let headline = say!(
-                    self.language,
-                    "the overlay has healed, but the earlier violation stays on record",
-                    "覆盖网络已经恢复，但此前的违反仍记录在案"
-                );
-                Sentence { headline: Clause::new(headline), reason: news }
-            }
+            // The violation's reason describes tables that have been repaired since.
+            (RepairResult::Repaired, OutcomeKind::Violated) => Sentence { headline, reason: news },
             // The route of the lookup has left the picture, or is an ordinary one.
             (RepairResult::Repaired | RepairResult::Failed, OutcomeKind::Survived) => {
                 Sentence { headline, reason: self.join([self.join_of_newcomer(), Some(news)]) }

@@ -8,7 +8,7 @@ use bivalent_engine::run::{Epoch, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::{Action, ProcessStatus};
 use bivalent_wire::property::LEADER_COMPLETENESS;
 use bivalent_wire::words::{Clause, agreeing, capitalize};
-use bivalent_wire::{ActionKind, RoleKind, say};
+use bivalent_wire::{ActionKind, RoleKind, VerdictStatus, say};
 
 impl Wording<'_> {
     pub(super) fn too_late(&self) -> Sentence {
@@ -41,12 +41,14 @@ impl Wording<'_> {
                 reason: self.join([Some(lie), result, self.served_later(), self.left_behind()]),
             };
         }
-        if let Some(headline) = self.deposing() {
+        if let Some(headline) = self.disrupted() {
             let reason = [self.disruption(), self.overwriting(), self.commit_despite_disruption()];
             return Sentence { headline, reason: self.join(reason) };
         }
         if let Some(headline) = self.takeover() {
-            let reason = self.mistaken_for_crashed().or_else(|| self.kept_entries());
+            let reason = (self.mistaken_for_crashed())
+                .or_else(|| self.later_term())
+                .or_else(|| self.kept_entries());
 
             // A commit by the leader before it would seem to contradict the headline.
             let answerer = self.analysis.trial.answer.map(|answer| answer.at.process);
@@ -87,6 +89,7 @@ impl Wording<'_> {
             .or_else(|| self.rival_proposal())
             .or_else(|| Some(self.join([self.other_round(), Some(self.own_value()?)])))
             .or_else(|| self.explained_decision())
+            .or_else(|| self.later_term())
             .or_else(|| self.repaired())
             .or_else(|| self.other_round())
             .or_else(|| self.participation())
@@ -138,7 +141,8 @@ impl Wording<'_> {
         // The headline of a forecast ends with a command, which "it" would seem to mean.
         let leader = if self.scope == Scope::Forecast { "The new leader" } else { "It" };
         let mut monitors = self.now.state.monitors().iter();
-        monitors.any(|monitor| monitor.name() == LEADER_COMPLETENESS).then(|| {
+        let completeness = monitors.find(|monitor| monitor.name() == LEADER_COMPLETENESS)?;
+        (completeness.status(self.now.engine()) == VerdictStatus::Holds).then(|| {
             say!(self.language, "{leader} has every committed entry.", "已提交的条目都没有丢失。")
         })
     }
@@ -310,7 +314,7 @@ impl Wording<'_> {
         ))
     }
 
-    fn ignored(&self) -> Option<String> {
+    pub(super) fn ignored(&self) -> Option<String> {
         let Action::Input(p, _) = self.analysis.action()? else { return None };
         let reason = self.analysis.start.effects.ignored.as_ref()?;
         let why = self.now.protocol().describe_reason(reason, self.language);
@@ -322,7 +326,7 @@ impl Wording<'_> {
     }
 
     /// Says what became of the value that the user has proposed.
-    fn rival_proposal(&self) -> Option<String> {
+    pub(super) fn rival_proposal(&self) -> Option<String> {
         let Action::Input(p, _) = self.analysis.action()? else { return None };
         let start = &self.analysis.start;
         let (wanted, decided) = (start.effects.proposed?, self.now.decided_value()?);
@@ -349,7 +353,7 @@ impl Wording<'_> {
         )
     }
 
-    fn repaired(&self) -> Option<String> {
+    pub(super) fn repaired(&self) -> Option<String> {
         let action = self.analysis.action().filter(|action| action.is_repair())?;
         let (language, now, group) = (self.language, self.now, affected(action));
         let up = now.processes(|state| state.status == ProcessStatus::Up);

@@ -1,9 +1,10 @@
 //! The sentences about leaders that change because processes are slow or receive nothing.
 
 use super::{Scope, Wording};
-use crate::outcome::disruption::Disruption;
+use crate::outcome::disruption::{Disruption, later_rivals};
 use crate::outcome::request::affected;
-use bivalent_engine::sim::ProcessId;
+use crate::perform::is_request;
+use bivalent_engine::sim::{Action, ProcessId};
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, capitalize};
 
@@ -14,15 +15,65 @@ impl Wording<'_> {
         Some(Clause::about(p, say!(self.language, "deposes the leader", "迫使领导者退位")))
     }
 
+    /// Returns the headline for a run with a disruption. If an earlier move has caused that, the
+    /// result of the latest move comes first.
+    pub(super) fn disrupted(&self) -> Option<Clause> {
+        let deposing = self.deposing()?;
+        let takeover =
+            self.takeover().filter(|_| self.has_hit_leader() && self.is_old_disruption());
+        Some(takeover.or_else(|| self.commit_as_headline()).unwrap_or(deposing))
+    }
+
+    fn commit_as_headline(&self) -> Option<Clause> {
+        let has_takeover = self.has_hit_leader() && self.takeover().is_some();
+        let command =
+            self.committed_command().filter(|_| self.is_old_disruption() && !has_takeover)?;
+        Some(Clause::new(say!(self.language, "{command} is committed", "{command} 已提交")))
+    }
+
+    /// True if the action is a fault of the process that was the leader.
+    fn has_hit_leader(&self) -> bool {
+        let Some((action, leader)) = self.analysis.action().zip(self.analysis.old_leader) else {
+            return false;
+        };
+        !is_request(action) && affected(action).contains(leader.process)
+    }
+
+    /// True if the process that deposes leaders was slow or deaf before the action.
+    fn is_old_disruption(&self) -> bool {
+        let Some((action, disruption)) = self.analysis.action().zip(self.analysis.disruption)
+        else {
+            return false;
+        };
+        let is_cause = match action {
+            Action::Lag(..) => affected(action).contains(disruption.process),
+            Action::Deafen(_) | Action::Cut(..) | Action::SetLink(..) => disruption.is_deaf,
+            _ => false,
+        };
+        !is_cause
+    }
+
+    /// Says that a repair has let a later term reach the leader, which has stepped down for it.
+    pub(super) fn later_term(&self) -> Option<String> {
+        self.analysis.action().filter(|action| action.is_repair())?;
+        let (leader, rivals) = later_rivals(&self.analysis.start, self.now)?;
+
+        let (p, who) = (leader.process, self.names(rivals));
+        let term = leader.epoch?.tenure()?.0.say(self.language);
+        Some(say!(
+            self.language,
+            "{who} had reached a higher {term}, which made {p} step down.",
+            "{who} 的{term}已经更大，迫使 {p} 退位。"
+        ))
+    }
+
     /// Says why a process deposes leaders, and how often.
     pub(super) fn disruption(&self) -> Option<String> {
         let Disruption { process: p, count, is_deaf, .. } = self.analysis.told_disruption()?;
         let (language, horizon) = (self.language, self.horizon());
 
-        // After a move at another process, the viewer must hear that an earlier one is the cause.
-        let target = self.analysis.action().map(affected).unwrap_or_default();
-        let is_earlier_fault =
-            self.scope == Scope::LastAction && !target.is_empty() && !target.contains(p);
+        // After another move, the viewer must hear that an earlier one is the cause.
+        let is_earlier_fault = self.scope == Scope::LastAction && self.is_old_disruption();
 
         let cause = if is_deaf {
             say!(
@@ -55,6 +106,10 @@ impl Wording<'_> {
 
     /// Says that a request is committed, without naming a leader that may since have been deposed.
     pub(super) fn commit_despite_disruption(&self) -> Option<String> {
+        if self.commit_as_headline().is_some() {
+            return None;
+        }
+
         let command = capitalize(&self.committed_command()?);
         Some(say!(self.language, "{command} is committed anyway.", "{command} 仍然提交了。"))
     }

@@ -46,7 +46,7 @@ impl Wording<'_> {
             (OutcomeKind::Blocked, _) => {
                 Clause::new(say!(language, "the system is blocked", "系统陷入阻塞"))
             }
-            (OutcomeKind::Stalled, _) if let Some(deposing) = self.deposing() => deposing,
+            _ if let Some(deposing) = self.deposing() => deposing,
             (OutcomeKind::Stalled, _) if self.is_partly_served() => {
                 let rest = say!(language, ", but others are still waiting", "，但还有进程在等待");
                 self.sentence().headline.followed_by(&rest)

@@ -44,9 +44,14 @@ impl Wording<'_> {
 
     pub(super) fn partial(&self) -> Sentence {
         let (language, achievement) = (self.language, self.achievement(false));
+        let latest = self.latest_move();
         let obstacle = self.out_of_earshot().or_else(|| self.obstacle());
-        let reason = self.join([self.own_value(), self.disruption(), obstacle, self.overwriting()]);
-        if let Some(headline) = self.deposing() {
+        // After a move elsewhere, the old leader is no news.
+        let belief = self.mistaken_leader().filter(|_| latest.is_none());
+
+        let cause = latest.or_else(|| self.own_value());
+        let reason = self.join([cause, self.disruption(), obstacle, belief, self.overwriting()]);
+        if let Some(headline) = self.disrupted() {
             let reason = self.join([Some(reason), self.commit_despite_disruption()]);
             return Sentence { headline, reason };
         }
@@ -105,7 +110,7 @@ impl Wording<'_> {
         let mistake = self.mistaken_for_crashed().filter(|_| takeover.is_some());
         let headline = match self.purpose {
             _ if is_partly_served => {
-                self.deposing().or(takeover).unwrap_or_else(|| self.achievement(false))
+                self.disrupted().or(takeover).unwrap_or_else(|| self.achievement(false))
             }
             Purpose::Decision => Clause::new(say!(language, "no decision yet", "还没有做出决定")),
             Purpose::Log if is_leaderless => {
@@ -136,8 +141,18 @@ impl Wording<'_> {
         let wait = (!is_told).then(|| self.wait(is_partly_served, is_leaderless, is_open));
 
         let cause = self.disruption().or_else(|| self.grown_timeouts());
-        let reason =
-            [mistake, Some(cut_off), slowness, cause, cure, wait, proof, self.overwriting()];
+        let latest = self.latest_move().filter(|_| is_partly_served);
+        let reason = [
+            latest,
+            mistake,
+            Some(cut_off),
+            slowness,
+            cause,
+            cure,
+            wait,
+            proof,
+            self.overwriting(),
+        ];
         Sentence { headline, reason: self.join(reason) }
     }
 
