@@ -227,6 +227,15 @@ fn overlays_say_what_an_action_changes_besides_the_result() {
 }
 
 #[test]
+fn a_remedy_restarts_a_process_that_has_no_other_fault() {
+    for fault in ["lag.0.600", "split.0"] {
+        let link = format!("raft?name=opening&do=8:{fault};40:crash.0;crash.1;crash.2");
+        let remedy = open(&link).outcome(English).and_then(|it| it.remedy).expect(fault);
+        assert_eq!(remedy.label, "Restart p1");
+    }
+}
+
+#[test]
 fn a_false_suspicion_is_a_forecast_until_its_timeout_fires() {
     let mut run = open(&format!("{CHORD};3:drop.6-2"));
     let step = run.outcome(English).expect("an outcome").step;

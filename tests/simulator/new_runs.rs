@@ -405,6 +405,7 @@ const CHAINS: &[Chain] = &[
     ("commit", 4, &["crash.1"], "", "The transaction commits anyway."),
     ("commit", 6, &["crash.1"], "Run 2, with p1 down.", "Run 2: The transaction aborts."),
     ("commit", 6, &["crash.0"], "Run 2: p0 crashes after its first messages.", "Run 2: Blocked."),
+    ("commit", 0, &["split.0", "crash.2"], "Run 2, with p2 down and p0 cut off.", "Run 2: "),
     ("commit", 6, &["drop.2-2"], "", "Too late."),
     (
         "commit impatient",

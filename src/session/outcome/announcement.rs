@@ -1,7 +1,7 @@
 //! Announces a new run: "Run 2, with p2 down."
 
 use super::cursor::Cursor;
-use super::ending::largest_group;
+use super::obstacle::groups_among;
 use crate::OpenRun;
 use crate::describe::message_text_from_id;
 use bivalent_engine::check::Value;
@@ -98,7 +98,10 @@ impl OpenRun {
 
 /// Lists the faults with which a run begins: `p2 down`, `p1 slow`.
 fn conditions(start: &Cursor, down: ProcessSet, run: &NewRun, language: Language) -> Vec<String> {
-    let cut_off = start.running().without(largest_group(start));
+    // A crash on the larger side of a partition does not turn that side into the one that is cut off.
+    let sides = groups_among(start, start.scenario.ids().collect());
+    let larger_side = sides.into_iter().rev().max_by_key(ProcessSet::len).unwrap_or_default();
+    let cut_off = start.running().without(larger_side);
     let faults = [
         (down, phrase!("down", "已崩溃")),
         (start.processes(|it| it.status == ProcessStatus::Paused), phrase!("paused", "已暂停")),

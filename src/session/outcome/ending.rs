@@ -81,6 +81,6 @@ impl OpenRun {
 }
 
 /// Returns the largest group of connected processes. Of equal ones, that is the first.
-pub(super) fn largest_group(now: &Cursor) -> ProcessSet {
+fn largest_group(now: &Cursor) -> ProcessSet {
     connected_groups(now).into_iter().rev().max_by_key(ProcessSet::len).unwrap_or_default()
 }

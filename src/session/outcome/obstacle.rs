@@ -85,7 +85,11 @@ pub(super) fn responsive(now: &Cursor) -> ProcessSet {
 
 /// Returns the groups of responsive processes that can exchange messages, directly or not.
 pub(super) fn connected_groups(now: &Cursor) -> Vec<ProcessSet> {
-    let mut left = responsive(now);
+    groups_among(now, responsive(now))
+}
+
+/// Divides some processes into the groups that working links connect.
+pub(super) fn groups_among(now: &Cursor, mut left: ProcessSet) -> Vec<ProcessSet> {
     let mut groups = Vec::new();
     while let Some(p) = left.iter().next() {
         let reached = closure(p, left, &|from, to| link_works(now.engine(), from, to));

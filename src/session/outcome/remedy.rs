@@ -9,6 +9,7 @@ use bivalent_engine::sim::{
     Schedule, Time,
 };
 use bivalent_protocols::AnyProcess;
+use bivalent_wire::compact::CompactSort;
 
 /// The maximum number of parts of a remedy. Each costs a trial.
 const MAX_PARTS: usize = 16;
@@ -48,7 +49,10 @@ pub(super) fn find(now: &Cursor, stuck: &Trial) -> Option<Vec<Action>> {
     let byzantine = now.processes(|state| state.behaviour().is_some());
     let mut repairs = network_repairs(engine);
     repairs.extend((!engine.is_timed()).then_some(Action::SetSchedule(Schedule::Timed)));
-    repairs.extend(process_repairs(engine, None));
+    // The last parts are the first to be left out, so a process that needs only a restart is kept.
+    let mut restarts = process_repairs(engine, None);
+    restarts.compact_sort_by_key(|repair| other_faults(now, repair));
+    repairs.extend(restarts);
     repairs.extend(
         byzantine.iter().map(|p| Action::SetBehaviour(vec![p], HONEST_BEHAVIOUR.to_owned())),
     );
@@ -82,6 +86,15 @@ pub(super) fn find(now: &Cursor, stuck: &Trial) -> Option<Vec<Action>> {
             return works(now, &parts, stuck).then_some(parts);
         }
     }
+}
+
+/// Counts the faults that a process still has after `repair` has revived it.
+fn other_faults(now: &Cursor, repair: &Action) -> usize {
+    let (Action::Recover(p, _) | Action::Resume(p)) = *repair else { return 0 };
+    let network = now.engine().network();
+    let cuts = network.cuts.iter().filter(|(from, to)| *from == p || *to == p).count();
+    let is_byzantine = now.engine().configuration().state_of(p).behaviour().is_some();
+    cuts + usize::from(network.lags.contains_key(&p)) + usize::from(is_byzantine)
 }
 
 /// True if the actions serve all who wait in `stuck`, and no property fails afterwards.

@@ -315,7 +315,7 @@ impl Replay {
         let (scenario, horizon) = (self.run.scenario(), self.claims.horizon);
         budget.spend(2 * horizon + unchanged::EXTRA_STEPS)?;
 
-        // "X is chosen with no extra delay" does not say when the moved process hears of it.
+        // "X is chosen" does not say when the moved process hears of it.
         let is_about_all = self.outcome.headline.contains("no difference");
         let action = scenario.interventions.iter().find(|done| done.step == self.action_step);
         let excused = match action.map(|done| &done.action) {

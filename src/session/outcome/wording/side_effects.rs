@@ -14,9 +14,8 @@ impl Wording<'_> {
     pub(super) fn unchanged(&self) -> Sentence {
         let (language, achievement) = (self.language, self.achievement(false));
         if !self.makes_no_difference() {
-            let headline =
-                achievement.followed_by(&say!(language, " with no extra delay", "，而且没有变慢"));
-            return Sentence { headline, reason: self.join([self.not_awaited(), self.delay()]) };
+            let reason = self.join([self.not_awaited(), self.delay()]);
+            return Sentence { headline: achievement, reason };
         }
 
         let action = self.action_noun();
