@@ -46,6 +46,9 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
         Blocked,
         "Only p0 has a proposal, and it is cut off from the majority.",
     ),
+    ("paxos?do=3:crash.2;crash.3;crash.4", Blocked, "p0 and p1 cannot tell whether the others"),
+    ("paxos?do=crash.4;split.0-1", Blocked, "No side can tell whether the others have crashed"),
+    ("raft?name=opening&do=32:split.3", Partial, "majority. It still believes that it leads."),
     ("raft?spread=0&do=crash.4", Stalled, "The votes split"),
     (
         "commit?n=3&do=crash.1;5:crash.0",
@@ -232,6 +235,18 @@ fn a_remedy_restarts_a_process_that_has_no_other_fault() {
         let link = format!("raft?name=opening&do=8:{fault};40:crash.0;crash.1;crash.2");
         let remedy = open(&link).outcome(English).and_then(|it| it.remedy).expect(fault);
         assert_eq!(remedy.label, "Restart p1");
+    }
+}
+
+#[test]
+fn no_process_is_said_to_lack_knowledge_that_it_has() {
+    for link in [
+        "raft?name=opening&do=32:split.1",
+        "raft?name=opening&check-quorum=on&do=32:split.3",
+        "paxos?n=3&do=crash.2;cut.0-1",
+    ] {
+        let text = open(link).outcome(English).expect(link).text(English);
+        assert!(!text.contains("believes") && !text.contains("tell whether"), "{link}: {text}");
     }
 }
 

@@ -4,9 +4,10 @@ use super::{Scope, Sentence, Wording};
 use crate::outcome::obstacle::{Obstacle, connected_groups};
 use crate::outcome::remedy::network_repairs;
 use crate::outcome::request::RequestStatus;
+use crate::perform::is_request;
 use bivalent_engine::check::{VerdictStatus, link_works};
 use bivalent_engine::run::{Epoch, ProtocolText, Purpose, Quorum};
-use bivalent_engine::sim::{Process, ProcessSet};
+use bivalent_engine::sim::{Process, ProcessId, ProcessSet};
 use bivalent_wire::words::{Clause, agreeing, capitalize, duration};
 use bivalent_wire::{RoleKind, phrase, say};
 
@@ -27,7 +28,39 @@ impl Wording<'_> {
             }
             _ => say!(language, "blocked", "陷入阻塞"),
         };
-        Sentence { headline: Clause::new(headline), reason: self.obstacle().unwrap_or_default() }
+        let reason = self.join([self.obstacle(), self.uncertainty()]);
+        Sentence { headline: Clause::new(headline), reason }
+    }
+
+    /// Says what the processes that are left without a quorum cannot know about the others.
+    fn uncertainty(&self) -> Option<String> {
+        let (language, now) = (self.language, self.now);
+        // The sentence has no room for this beside an assumption, or the fate of a request.
+        if self.broken_assumption().is_some() || self.analysis.action().is_some_and(is_request) {
+            return None;
+        }
+
+        // Across a link that works one way, a process does hear from the others.
+        let servers = now.goal.quorum?.servers;
+        let survivors = servers.intersection(now.running());
+        let works = |from, to| link_works(now.engine(), from, to);
+        let is_symmetric =
+            survivors.iter().all(|p| survivors.iter().all(|q| works(p, q) == works(q, p)));
+
+        let who = self.names(survivors);
+        match self.analysis.obstacle.as_ref()? {
+            Obstacle::TooFew(up) if !survivors.is_empty() && servers.len() - up > 1 => Some(say!(
+                language,
+                "{who} cannot tell whether the others have crashed or are cut off.",
+                "{who} 无法判断其他进程是崩溃了，还是被隔离了。"
+            )),
+            Obstacle::Fragmented if is_symmetric => Some(say!(
+                language,
+                "No side can tell whether the others have crashed or are cut off.",
+                "哪一侧都无法判断其他进程是崩溃了，还是被隔离了。"
+            )),
+            _ => None,
+        }
     }
 
     /// Returns the protocol's own headline for the obstacle, if it has one.
@@ -78,6 +111,27 @@ impl Wording<'_> {
             )),
             _ => Clause::new(say!(language, "only some get an answer", "只有部分进程得到应答")),
         }
+    }
+
+    /// Says that a leader which is cut off has not noticed its successor, and does not step down.
+    fn mistaken_leader(&self) -> Option<String> {
+        let (now, trial) = (self.now, &self.analysis.trial);
+        let successor = now.leader().filter(|_| self.purpose == Purpose::Log)?;
+        let is_mistaken = |p: &ProcessId| {
+            now.leads(*p) && trial.cursor.leads(*p) && now.standing(*p).epoch < successor.epoch
+        };
+
+        let p = trial.waiting().iter().find(is_mistaken)?;
+        let is_named =
+            trial.waiting().len() == 1 && self.analysis.obstacle == Some(Obstacle::CutOff);
+        Some(match is_named {
+            true => {
+                say!(self.language, "It still believes that it leads.", "它仍以为自己是领导者。")
+            }
+            false => {
+                say!(self.language, "{p} still believes that it leads.", "{p} 仍以为自己是领导者。")
+            }
+        })
     }
 
     /// Says that no process which knows the decision can tell it. Learning it needs no quorum.
