@@ -9,7 +9,7 @@ use bivalent_wire::Outcome;
 const SLOW_RUNS: [&str; 6] = [
     "paxos?proposers=1&do=lag.0.200",
     "paxos?proposers=1&do=lag.0.600",
-    "paxos?proposers=1&do=lag.0.5000",
+    "paxos?proposers=1&learn=off&do=lag.0.5000",
     "paxos?do=slow.all.400",
     "multi-paxos?do=slow.all.400",
     "multi-paxos?do=41:lag.2.600",

@@ -49,6 +49,11 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("paxos?do=3:crash.2;crash.3;crash.4", Blocked, "p0 and p1 cannot tell whether the others"),
     ("paxos?do=crash.4;split.0-1", Blocked, "No side can tell whether the others have crashed"),
     ("raft?name=opening&do=32:split.3", Partial, "majority. It still believes that it leads."),
+    (
+        "multi-paxos?backoff=on&name=opening&do=18:split.1;ask.4.command.901;78:join",
+        Survived,
+        "p1 is the new leader. p1 had reached a higher ballot, which made p4 step down.",
+    ),
     ("raft?spread=0&do=crash.4", Stalled, "The votes split"),
     (
         "commit?n=3&do=crash.1;5:crash.0",
@@ -91,7 +96,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("paxos?proposers=1&do=move.2.1000.1000", Unchanged, "The majority did not wait for p2"),
     ("paxos?proposers=1&do=3:ask.2.propose.Y", Survived, "Y is chosen instead of X"),
     ("paxos?proposers=1&do=14:ask.2.propose.Y", Survived, "p2 wanted Y, but"),
-    ("paxos?proposers=1&do=lag.0.1500", Stalled, "No decision yet"),
+    ("paxos?proposers=1&learn=off&do=lag.0.1500", Stalled, "No decision yet"),
     ("paxos?loss=900&do=crash.3;crash.4", Stalled, "may only be slow"),
     ("raft?do=60:lag.3.600", Survived, "p3 is only slow, but the others took it for crashed"),
     (
@@ -110,7 +115,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("commit?n=3&do=3:crash.0;12:recover.0", Survived, "found no commit in its log"),
     (OVERWRITE, Survived, "command 7 is overwritten. It was never committed."),
     ("register?n=3&operations=0&do=ask.0.write;crash.0", Survived, "p0's write was in progress"),
-    ("paxos?proposers=1&do=5:lag.0.2400&at=25", Stalled, "slow"),
+    ("paxos?proposers=1&learn=off&do=5:lag.0.2400&at=25", Stalled, "slow"),
     ("physical-clocks?n=3&period=1000&apart=0&do=2:crash.2", Safe, "are now 39 ms apart"),
     ("physical-clocks?n=3&period=1000&apart=0&do=10:split.1;lag.1.2000", Safe, "The clocks drift"),
     (
@@ -134,7 +139,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
         "kademlia?n=12&ids=0000,0001,0010,0100,0101,0110,1000,1001,1010,1011,1101,1110\
          &do=ask.4.lookup.1011;7:drop.9-2;13:drop.4-4;ask.4.lookup.1011",
         Survived,
-        "The lookup finds 1011.",
+        "The lookup finds 1011, but 0101 wrongly suspected",
     ),
     (
         "initially-dead?n=3&crashes=stop.lost.lost.lost&do=8:crash.2",
@@ -283,7 +288,7 @@ fn a_forecast_has_its_reason_and_follows_the_authors_own_request() {
 
 #[test]
 fn termination_counts_decisions_until_it_is_stuck() {
-    let mut run = open("paxos?proposers=1&do=4:split.0-1");
+    let mut run = open("paxos?proposers=1&learn=off&do=4:split.0-1");
     let step = run.outcome(English).expect("an outcome").step;
     let [before, after] = [3, step].map(|step| termination(&mut run, step));
     assert_eq!((before.progress.as_deref(), before.is_stuck), (Some("0 of 5 decided"), false));

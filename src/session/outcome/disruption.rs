@@ -74,7 +74,7 @@ pub(super) fn later_rivals(start: &Cursor, end: &Cursor) -> Option<(Tenure, Proc
     }
 
     let mut now = start.following(end);
-    while now.leader() == Some(leader) && now.step() < end.step() && now.advance() {}
+    while now.leads(leader.process) && now.step() < end.step() && now.advance() {}
     let adopted = now.standing(leader.process).epoch;
     let rivals: ProcessSet = ahead.iter().filter(|p| now.standing(*p).epoch >= adopted).collect();
     (adopted > leader.epoch && !rivals.is_empty()).then_some((leader, rivals))

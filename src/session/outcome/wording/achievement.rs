@@ -106,7 +106,11 @@ impl Wording<'_> {
     }
 
     pub(super) fn decision(&self, value: Value) -> Decision {
-        let name = verbatim(self.run.value_name(value.0, self.language));
+        // The open run has no name for the value of a request that is only assumed.
+        let name_in = |names: Vec<String>| names.into_iter().nth(value.0 as usize);
+        let assumed = || name_in(self.now.protocol().placeholder_names(&self.now.scenario)?);
+        let name = name_in(self.run.value_names(self.language)).or_else(assumed);
+        let name = verbatim(name.unwrap_or_else(|| value.0.to_string()));
         Decision { value, name, leader: self.now.scenario.ids().find(|p| self.now.leads(*p)) }
     }
 
