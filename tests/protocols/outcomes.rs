@@ -38,12 +38,21 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("commit?n=3&do=3:crash.0", Blocked, "p1 and p2 voted yes and cannot decide without p0"),
     ("commit?n=3&do=3:crash.0&fig-names=Ann,Bo,Cy", Blocked, "Bo and Cy voted yes"),
     ("commit?n=3&do=3:drop.1-1", Survived, "p0 has no yes from p1"),
-    ("paxos?proposers=1&do=3:crash.0", Blocked, "No process has a value to propose. Only p0 had"),
-    ("paxos?proposers=1&do=3:split.0", Blocked, "Blocked: no process in the majority has a value"),
+    ("paxos?proposers=1&do=3:crash.0", Survived, "reported no vote, so p1 proposed its own Y."),
+    ("paxos?proposers=1&learn=off&do=3:crash.0", Blocked, "has a value to propose. Only p0 had"),
+    ("paxos?proposers=1&learn=off&do=3:split.0", Blocked, "no process in the majority has a value"),
     (
-        "paxos?n=7&proposers=1&backoff=on&do=3:split.0-1-2",
+        "paxos?n=7&proposers=1&learn=off&do=3:split.0-1-2",
         Blocked,
         "Only p0 has a proposal, and it is cut off from the majority.",
+    ),
+    ("paxos?do=3:crash.2;crash.3;crash.4", Blocked, "p0 and p1 cannot tell whether the others"),
+    ("paxos?do=crash.4;split.0-1", Blocked, "No side can tell whether the others have crashed"),
+    ("raft?name=opening&do=32:split.3", Partial, "majority. It still believes that it leads."),
+    (
+        "multi-paxos?backoff=on&name=opening&do=18:split.1;ask.4.command.901;78:join",
+        Survived,
+        "p1 is the new leader. p1 had reached a higher ballot, which made p4 step down.",
     ),
     ("raft?spread=0&do=crash.4", Stalled, "The votes split"),
     (
@@ -87,7 +96,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("paxos?proposers=1&do=move.2.1000.1000", Unchanged, "The majority did not wait for p2"),
     ("paxos?proposers=1&do=3:ask.2.propose.Y", Survived, "Y is chosen instead of X"),
     ("paxos?proposers=1&do=14:ask.2.propose.Y", Survived, "p2 wanted Y, but"),
-    ("paxos?proposers=1&do=lag.0.1500", Stalled, "No decision yet"),
+    ("paxos?proposers=1&learn=off&do=lag.0.1500", Stalled, "No decision yet"),
     ("paxos?loss=900&do=crash.3;crash.4", Stalled, "may only be slow"),
     ("raft?do=60:lag.3.600", Survived, "p3 is only slow, but the others took it for crashed"),
     (
@@ -106,7 +115,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("commit?n=3&do=3:crash.0;12:recover.0", Survived, "found no commit in its log"),
     (OVERWRITE, Survived, "command 7 is overwritten. It was never committed."),
     ("register?n=3&operations=0&do=ask.0.write;crash.0", Survived, "p0's write was in progress"),
-    ("paxos?proposers=1&do=5:lag.0.2400&at=25", Stalled, "slow"),
+    ("paxos?proposers=1&learn=off&do=5:lag.0.2400&at=25", Stalled, "slow"),
     ("physical-clocks?n=3&period=1000&apart=0&do=2:crash.2", Safe, "are now 39 ms apart"),
     ("physical-clocks?n=3&period=1000&apart=0&do=10:split.1;lag.1.2000", Safe, "The clocks drift"),
     (
@@ -130,7 +139,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
         "kademlia?n=12&ids=0000,0001,0010,0100,0101,0110,1000,1001,1010,1011,1101,1110\
          &do=ask.4.lookup.1011;7:drop.9-2;13:drop.4-4;ask.4.lookup.1011",
         Survived,
-        "One lookup finds the wrong node, but",
+        "The lookup finds 1011, but 0101 wrongly suspected",
     ),
     (
         "initially-dead?n=3&crashes=stop.lost.lost.lost&do=8:crash.2",
@@ -174,6 +183,12 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ),
     ("pbft?do=2:turn.0.digest;5:split.1", Stalled, "p0 is Byzantine and p1 cannot be reached"),
     ("paxos?proposers=1&q1=2&q2=2&backoff=on&do=15:ask.4.propose.Y", Survived, "X won in this run"),
+    (
+        "primary-backup?n=3&operations=0&bug=own-copy\
+         &do=ask.0.write-a;drop.0-1;ask.1.read-a;ask.2.write-a",
+        Survived,
+        "p2's write completes.",
+    ),
 ];
 
 #[test]
@@ -220,6 +235,27 @@ fn overlays_say_what_an_action_changes_besides_the_result() {
 }
 
 #[test]
+fn a_remedy_restarts_a_process_that_has_no_other_fault() {
+    for fault in ["lag.0.600", "split.0"] {
+        let link = format!("raft?name=opening&do=8:{fault};40:crash.0;crash.1;crash.2");
+        let remedy = open(&link).outcome(English).and_then(|it| it.remedy).expect(fault);
+        assert_eq!(remedy.label, "Restart p1");
+    }
+}
+
+#[test]
+fn no_process_is_said_to_lack_knowledge_that_it_has() {
+    for link in [
+        "raft?name=opening&do=32:split.1",
+        "raft?name=opening&check-quorum=on&do=32:split.3",
+        "paxos?n=3&do=crash.2;cut.0-1",
+    ] {
+        let text = open(link).outcome(English).expect(link).text(English);
+        assert!(!text.contains("believes") && !text.contains("tell whether"), "{link}: {text}");
+    }
+}
+
+#[test]
 fn a_false_suspicion_is_a_forecast_until_its_timeout_fires() {
     let mut run = open(&format!("{CHORD};3:drop.6-2"));
     let step = run.outcome(English).expect("an outcome").step;
@@ -252,7 +288,7 @@ fn a_forecast_has_its_reason_and_follows_the_authors_own_request() {
 
 #[test]
 fn termination_counts_decisions_until_it_is_stuck() {
-    let mut run = open("paxos?proposers=1&do=4:split.0-1");
+    let mut run = open("paxos?proposers=1&learn=off&do=4:split.0-1");
     let step = run.outcome(English).expect("an outcome").step;
     let [before, after] = [3, step].map(|step| termination(&mut run, step));
     assert_eq!((before.progress.as_deref(), before.is_stuck), (Some("0 of 5 decided"), false));

@@ -368,7 +368,7 @@ fn moves_in_a_service_apply_in_place_or_announce_a_new_run() {
 type Chain = (&'static str, u32, &'static [&'static str], &'static str, &'static str);
 
 const CHAINS: &[Chain] = &[
-    ("paxos", 1, &["crash.0"], "", "No process has a value to propose."),
+    ("paxos", 1, &["crash.0"], "", "Y is chosen instead of X. p1 finished in place of p0."),
     ("paxos", 14, &["crash.0"], "", "X is chosen anyway. p4 finished in place of p0."),
     ("paxos", 14, &["crash.0", "recover.0"], "", "X is chosen. p0 is back"),
     ("paxos", 19, &["crash.2"], "", "X is chosen anyway. The fault came after the decision"),
@@ -377,7 +377,7 @@ const CHAINS: &[Chain] = &[
         24,
         &["crash.0"],
         "Run 2: p0 crashes after its first messages.",
-        "Run 2: X is chosen anyway. p0 is down",
+        "Run 2: This time Y is chosen.",
     ),
     (
         "paxos",
@@ -405,6 +405,7 @@ const CHAINS: &[Chain] = &[
     ("commit", 4, &["crash.1"], "", "The transaction commits anyway."),
     ("commit", 6, &["crash.1"], "Run 2, with p1 down.", "Run 2: The transaction aborts."),
     ("commit", 6, &["crash.0"], "Run 2: p0 crashes after its first messages.", "Run 2: Blocked."),
+    ("commit", 0, &["split.0", "crash.2"], "Run 2, with p2 down and p0 cut off.", "Run 2: "),
     ("commit", 6, &["drop.2-2"], "", "Too late."),
     (
         "commit impatient",
@@ -463,6 +464,31 @@ fn sentence_after(protocol: &str, step: u32, moves: &[Move]) -> String {
         play(&mut session, next);
     }
     session.view(English).outcome.expect("an outcome").text(English)
+}
+
+#[test]
+fn result_answers_the_latest_move_before_an_older_fault() {
+    for (protocol, step, moves, beginning) in [
+        ("paxos", 2, [gesture("split.0-1"), button("propose")], "p4 wanted Z"),
+        ("paxos", 2, [gesture("crash.1;crash.2;crash.3"), button("propose")], "proposal of Y"),
+        ("raft", 7, [gesture("lag.0.600"), button("command")], "Command 902 is committed."),
+        ("multi-paxos", 40, [button("cut-off-leader"), gesture("crash.2")], "p2 is down, but"),
+    ] {
+        let text = sentence_after(protocol, step, &moves);
+        let first_two: String = text.split_inclusive(". ").take(2).collect();
+        assert!(first_two.contains(beginning), "{text}");
+    }
+}
+
+#[test]
+fn healing_says_that_the_term_of_a_follower_has_deposed_the_leader() {
+    let mut session = opening("raft");
+    session.seek(31);
+    play(&mut session, &gesture("split.1"));
+    session.seek(154);
+
+    let text = play(&mut session, &gesture("join")).text(English);
+    assert!(text.contains("p1 had reached a higher term, which made p3 step down."), "{text}");
 }
 
 #[test]

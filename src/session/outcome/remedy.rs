@@ -9,6 +9,7 @@ use bivalent_engine::sim::{
     Schedule, Time,
 };
 use bivalent_protocols::AnyProcess;
+use bivalent_wire::compact::CompactSort;
 
 /// The maximum number of parts of a remedy. Each costs a trial.
 const MAX_PARTS: usize = 16;
@@ -48,7 +49,10 @@ pub(super) fn find(now: &Cursor, stuck: &Trial) -> Option<Vec<Action>> {
     let byzantine = now.processes(|state| state.behaviour().is_some());
     let mut repairs = network_repairs(engine);
     repairs.extend((!engine.is_timed()).then_some(Action::SetSchedule(Schedule::Timed)));
-    repairs.extend(process_repairs(engine, None));
+    // The last parts are the first to be left out, so a process that needs only a restart is kept.
+    let mut restarts = process_repairs(engine, None);
+    restarts.compact_sort_by_key(|repair| other_faults(now, repair));
+    repairs.extend(restarts);
     repairs.extend(
         byzantine.iter().map(|p| Action::SetBehaviour(vec![p], HONEST_BEHAVIOUR.to_owned())),
     );
@@ -65,7 +69,8 @@ pub(super) fn find(now: &Cursor, stuck: &Trial) -> Option<Vec<Action>> {
         candidates.push(repairs.iter().cloned().chain(requests).collect());
     }
     candidates.dedup();
-    let helps = |parts: &[Action]| try_out(now, parts).is_some_and(|trial| serves(&trial, waiting));
+    let helps =
+        |parts: &[Action]| try_out(now, parts, stuck).is_some_and(|trial| serves(&trial, waiting));
     let mut parts =
         candidates.into_iter().find(|parts| parts.len() <= MAX_PARTS && helps(parts))?;
     let without = |parts: &[Action], index: usize| [&parts[..index], &parts[index + 1..]].concat();
@@ -78,26 +83,32 @@ pub(super) fn find(now: &Cursor, stuck: &Trial) -> Option<Vec<Action>> {
             }
         }
         if parts.len() == count {
-            return works(now, &parts, waiting).then_some(parts);
+            return works(now, &parts, stuck).then_some(parts);
         }
     }
 }
 
-/// True if the actions serve all of `waiting`, and no property fails afterwards.
-pub(super) fn works(now: &Cursor, parts: &[Action], waiting: ProcessSet) -> bool {
-    let Some(trial) = try_out(now, parts).map(Trial::watched) else { return false };
-    serves(&trial, waiting) && trial.cursor.unpromised_failure_since(now).is_none()
+/// Counts the faults that a process still has after `repair` has revived it.
+fn other_faults(now: &Cursor, repair: &Action) -> usize {
+    let (Action::Recover(p, _) | Action::Resume(p)) = *repair else { return 0 };
+    let network = now.engine().network();
+    let cuts = network.cuts.iter().filter(|(from, to)| *from == p || *to == p).count();
+    let is_byzantine = now.engine().configuration().state_of(p).behaviour().is_some();
+    cuts + usize::from(network.lags.contains_key(&p)) + usize::from(is_byzantine)
 }
 
-fn try_out(now: &Cursor, parts: &[Action]) -> Option<Trial> {
+/// True if the actions serve all who wait in `stuck`, and no property fails afterwards.
+pub(super) fn works(now: &Cursor, parts: &[Action], stuck: &Trial) -> bool {
+    let Some(trial) = try_out(now, parts, stuck).map(Trial::watched) else { return false };
+    serves(&trial, stuck.waiting()) && trial.cursor.unpromised_failure_since(now).is_none()
+}
+
+fn try_out(now: &Cursor, parts: &[Action], stuck: &Trial) -> Option<Trial> {
     let (last, earlier) = parts.split_last()?;
     let before = now.after(earlier)?;
     let after = before.after(std::slice::from_ref(last))?;
-    Some(Trial::run(
-        &after,
-        Request::testing(last, &before, &after),
-        budget(now.scenario.processes),
-    ))
+    let request = Request::testing(last, &before, &after).giving_values(stuck.request.gives_values);
+    Some(Trial::run(&after, request, budget(now.scenario.processes)))
 }
 
 fn serves(trial: &Trial, waiting: ProcessSet) -> bool {

@@ -3,6 +3,7 @@
 use super::cursor::{Cursor, Tenure};
 use super::lookup::{Lookup, id_space};
 use super::request::{Request, RequestStatus};
+use super::survivor::{self, OwnValue};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{IdSpace, ProtocolText, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet, Time};
@@ -51,7 +52,9 @@ pub(super) struct Trial {
     pub service_steps: Vec<(ProcessId, u32)>,
     /// The last request that the trial has added: its process and its step.
     pub test: Option<(ProcessId, u32)>,
-    /// True if a property has failed.
+    /// The values that the trial has given to processes which had nothing to propose.
+    pub own_values: Vec<OwnValue>,
+    /// True if a property has failed, other than those that the request plays past.
     pub is_violated: bool,
     /// The processes that have waited without interruption.
     unserved: ProcessSet,
@@ -74,7 +77,8 @@ impl Trial {
             served: ProcessSet::default(),
             service_steps: Vec::new(),
             test: None,
-            is_violated: !start.violated().is_empty(),
+            own_values: Vec::new(),
+            is_violated: request.is_ended_by_violation(start),
             unserved: ProcessSet::default(),
             requests_left: MAX_REQUESTS,
             is_undecided: false,
@@ -90,6 +94,11 @@ impl Trial {
         trial.is_undecided = now.goal.purpose.decides_once()
             && now.scenario.ids().all(|p| now.decision(p).is_none());
         trial.last_progress = now.step();
+
+        if request.gives_values && !trial.is_violated {
+            (trial.cursor, trial.own_values) = survivor::plan(&trial.cursor, request.postponed_to);
+            trial.last_progress = trial.own_values.last().map_or(trial.last_progress, |it| it.step);
+        }
         if let Some(disturbed) = trial.at_disturbed_goal() {
             trial = disturbed;
         }
@@ -151,7 +160,7 @@ impl Trial {
 
     fn advance(&mut self) -> bool {
         let has_moved = !self.is_violated && self.cursor.advance();
-        self.is_violated |= has_moved && !self.cursor.violated().is_empty();
+        self.is_violated |= has_moved && self.request.is_ended_by_violation(&self.cursor);
         has_moved
     }
 
@@ -268,7 +277,7 @@ impl Trial {
         self.requests_left -= 1;
         self.test = Some((p, next.step()));
         self.request.status = RequestStatus::Made(next.tenure(p));
-        self.is_violated = !next.violated().is_empty();
+        self.is_violated = self.request.is_ended_by_violation(&next);
         (self.served, self.last_progress) = (ProcessSet::default(), next.step());
         self.cursor = next;
         true

@@ -32,7 +32,7 @@ impl OpenRun {
         timing: Timing,
     ) -> Result<Draft, PerformError> {
         let mut draft = Draft::at(self, self.after_scripted_requests())?;
-        if timing == Timing::Rewind && self.is_asynchronous_for_script() {
+        if timing == Timing::FreePlay && self.is_asynchronous_for_script() {
             draft.try_request(TIMELY);
         }
         if let ([(ADD_NODE, id)], Some(space)) = (button.settings, self.id_space()) {
@@ -44,14 +44,14 @@ impl OpenRun {
         }
 
         // A run that will choose nothing keeps its course, since a new proposal may revive it.
-        let is_reached = draft.go_to_moment(button);
+        let is_reached = draft.go_to_moment(button, timing);
         if !is_reached && self.can_miss(button) && button.moment != Moment::Chosen {
             return self.button_in_new_run(button, timing);
         }
         draft.press(button)?;
 
         let variant =
-            (timing == Timing::Rewind).then(|| draft.run.violating_variant(&draft.applied));
+            (timing == Timing::FreePlay).then(|| draft.run.violating_variant(&draft.applied));
         let Some(variant) = variant.flatten() else { return Ok(draft) };
         if variant.after >= self.current_step() {
             return Ok(draft.with_variant(&variant)?);
@@ -67,7 +67,7 @@ impl OpenRun {
         if !button.settings.is_empty() {
             return true;
         }
-        if timing == Timing::Rewind && self.has_violation() && self.ends_violated_run(button) {
+        if timing == Timing::FreePlay && self.has_violation() && self.ends_violated_run(button) {
             return true;
         }
 
@@ -100,11 +100,11 @@ impl OpenRun {
         timing: Timing,
     ) -> Result<Draft, PerformError> {
         // The point of another setting is to try the same faults against it.
-        let is_free_play = timing == Timing::Rewind;
+        let is_free_play = timing == Timing::FreePlay;
         let forgets = is_free_play && button.settings.is_empty() && self.has_violation();
         let faults = if forgets { Faults::Forgotten } else { Faults::Kept };
 
-        let mut draft = self.new_run(self.with_settings_of(button)?, faults, &[])?;
+        let mut draft = self.new_run(self.with_settings_of(button)?, faults, &[], timing)?;
         draft.has_new_setting = button.kind == ActionKind::Setting && !button.settings.is_empty();
         if let Some((parameter, value)) = button.settings.first() {
             let (parameter, value) = ((*parameter).to_owned(), self.fill(value)?);
@@ -115,7 +115,7 @@ impl OpenRun {
             return Ok(draft);
         }
 
-        draft.go_to_moment(button);
+        draft.go_to_moment(button, timing);
         draft.press(button)?;
         match is_free_play.then(|| draft.run.violating_variant(&draft.applied)).flatten() {
             Some(variant) => Ok(draft.with_variant(&variant)?),
@@ -246,7 +246,13 @@ impl Draft {
     }
 
     /// Plays on to the button's moment. If that never comes, stays at this step and returns false.
-    fn go_to_moment(&mut self, button: &ButtonSpec) -> bool {
+    fn go_to_moment(&mut self, button: &ButtonSpec, timing: Timing) -> bool {
+        if button.moment == Moment::Chosen && !timing.withholds_values() {
+            for request in self.run.missing_values() {
+                self.run.seek(request.step - 1);
+                self.try_request(request.action);
+            }
+        }
         if button.moment == Moment::Start {
             self.run.deliver_local_messages();
         }

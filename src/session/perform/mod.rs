@@ -9,6 +9,7 @@
 //!   workbench keeps the later interventions of the user's own link.
 //! - A log, store, lock or overlay gets a test request, because it looks healthy while it is idle.
 //! - In free play, an overlay also gets the maintenance that repairs it.
+//! - Outside challenges, a survivor of Paxos that has nothing to propose gets a value.
 //! - In free play, a fault in a run that has finished starts a `new_run`. So does a fault or a repair
 //!   after a violation.
 //! - A named `button` waits for its moment. If that has passed, it starts a new run.
@@ -62,14 +63,21 @@ pub enum PerformError {
 /// The rule by which an action finds its step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timing {
-    /// Free play: a gesture applies at the current step, or starts a new run if this one is over.
-    Rewind,
+    /// A gesture applies at the current step, or starts a new run if this one is over.
+    FreePlay,
     /// A gesture may go back to the first messages, so that its harm is the same at every step.
     Challenge,
     /// A gesture applies at the current step, and the user's own run keeps its later interventions.
     Insert,
     /// Like `Insert`, but the run takes no step before the gesture, and gets no request after it.
     Exact,
+}
+
+impl Timing {
+    /// True if a process that has nothing to propose gets no value.
+    fn withholds_values(self) -> bool {
+        matches!(self, Self::Challenge | Self::Exact)
+    }
 }
 
 /// The facts about a performed action that its branch's scenario does not record.
@@ -87,6 +95,8 @@ pub(crate) struct Performed {
     pub(crate) keeps_script: bool,
     /// True if the action was made outside free play, where an overlay gets no maintenance.
     pub(crate) is_manual: bool,
+    /// True if the action's timing leaves all proposals to the user.
+    pub(crate) withholds_values: bool,
     /// True for a new run with another number of processes.
     is_clean_run: bool,
 }
@@ -138,7 +148,7 @@ impl OpenRun {
     }
 
     fn draft_gesture(&self, actions: &[Action], timing: Timing) -> Result<Draft, RunError> {
-        if timing == Timing::Rewind
+        if timing == Timing::FreePlay
             && let Some(faults) = self.new_run_for(actions)
         {
             return self.gesture_in_new_run(actions, faults);
@@ -151,7 +161,7 @@ impl OpenRun {
         // A lag has no effect on an asynchronous network, so it ends the script on any screen.
         let slows = actions.iter().any(|action| matches!(action, Action::Lag(..)));
         let sets_schedule = actions.iter().any(|action| matches!(action, Action::SetSchedule(_)));
-        let ends_script = (timing == Timing::Rewind || slows) && !sets_schedule;
+        let ends_script = (timing == Timing::FreePlay || slows) && !sets_schedule;
         if ends_script && self.is_asynchronous_for_script() {
             draft.try_request(TIMELY);
         }
@@ -202,19 +212,23 @@ impl OpenRun {
     fn adopt(&mut self, draft: Draft, timing: Timing) -> Result<(), RunError> {
         // A challenge is one attempt, however often it is replayed.
         let new_run = draft.new_run_after(self).filter(|_| timing != Timing::Challenge);
-        let Draft { run, mut performed, cause, is_replayed, applied, .. } = draft;
+        let Draft { mut run, mut performed, cause, is_replayed, applied, .. } = draft;
         let mut scenario = run.scenario().clone();
         // Whoever builds a network of their own wants to see its tables, and no lookup that tests them.
         let builds_network = run.is_own_network() && applied.iter().all(is_request);
-        performed.is_manual = timing != Timing::Rewind && !performed.is_clean_run;
+        performed.is_manual = timing != Timing::FreePlay && !performed.is_clean_run;
+        performed.withholds_values = timing.withholds_values() && !performed.is_clean_run;
+        if performed.withholds_values {
+            run.withhold_values();
+        }
         if !applied.is_empty() && timing != Timing::Exact && !builds_network {
-            let requests = run.outcome_requests(timing == Timing::Rewind);
+            let requests = run.outcome_requests(timing == Timing::FreePlay);
             scenario.interventions.extend(requests.iter().cloned());
             performed.added_requests.extend(requests);
         }
 
         // The workbench shows the action at once. Free play shows the new run on its way there.
-        let opening = new_run.as_ref().filter(|_| timing == Timing::Rewind);
+        let opening = new_run.as_ref().filter(|_| timing == Timing::FreePlay);
         let step = opening.map_or(run.current_step(), |new_run| new_run.step);
         if !performed.is_clean_run {
             performed.earlier_runs = self.run_number() - 1 + u32::from(new_run.is_some());

@@ -144,6 +144,9 @@ impl Wording<'_> {
         }
 
         let request = match self.purpose {
+            _ if let Some(who) = self.owners_of_values() => {
+                say!(language, "with a proposal by {who}", "由 {who} 提议自己的值")
+            }
             Purpose::Lookup => say!(language, "with a new lookup", "发起新的查找"),
             _ => say!(language, "with a new request", "发出新的请求"),
         };
@@ -195,7 +198,7 @@ impl Wording<'_> {
 
         let has_answer = analysis.trial.answer.is_some_and(|answer| answer.step <= now.step());
         let is_repaired = analysis.repair_result() == Some(RepairResult::Repaired);
-        if is_repaired && (has_answer || analysis.was_violated) {
+        if is_repaired && (has_answer || self.is_violated_at(now)) {
             return Clause::new(say!(language, "the overlay repairs itself", "覆盖网络自行恢复"));
         }
 
