@@ -77,7 +77,13 @@ pub(super) fn later_rivals(start: &Cursor, end: &Cursor) -> Option<(Tenure, Proc
     while now.leads(leader.process) && now.step() < end.step() && now.advance() {}
     let adopted = now.standing(leader.process).epoch;
     let rivals: ProcessSet = ahead.iter().filter(|p| now.standing(*p).epoch >= adopted).collect();
-    (adopted > leader.epoch && !rivals.is_empty()).then_some((leader, rivals))
+
+    // A leader of Multi-Paxos steps down when it is rejected, before it has promised the new ballot.
+    let is_rejected = matches!(leader.epoch, Some(Epoch::Ballot(_)))
+        && !now.leads(leader.process)
+        && now.running().contains(leader.process);
+    let is_deposed = adopted > leader.epoch || is_rejected;
+    (is_deposed && !rivals.is_empty()).then_some((leader, rivals))
 }
 
 /// Returns the running processes that can reach another, but that no other can reach.
