@@ -9,6 +9,9 @@
 //! 3. A coordinator proposes once, and takes the latest of the estimates of a majority.
 //! 4. A value is decided only after a majority has adopted it in one round. It is then locked: all
 //!    later coordinators propose it.
+//!
+//! A coordinator sends no messages to itself. Its proposal implies its own estimate and ack, which
+//! bind it as any others do.
 
 use super::ChandraToueg;
 use super::messages::{Disk, Estimate, Message, RoundState};
@@ -57,7 +60,6 @@ impl ChandraTouegLemmas {
                 self.synod.promise(me, round);
                 self.synod.report(me, SLOT, (timestamp > 0).then_some((timestamp, value)))
             }
-            // The coordinator counts its own estimate and ack without sending them.
             Message::Proposal(round, value) => {
                 self.synod.promise(me, round);
                 self.synod.propose(SLOT, round, value)?;

@@ -3,11 +3,15 @@
 //! Each slot is an instance of Paxos, so the lemmas of [`Synod`] hold in each. The rest concerns
 //! what Multi-Paxos adds:
 //!
-//! 1. One promise covers many slots, and reports the latest vote or the chosen value of each.
+//! 1. One promise covers many slots, and reports the latest vote or the chosen value of each. It
+//!    omits the first slots, which the leader knows to be chosen and does not propose again.
 //! 2. A leader announces chosen slots by index alone. Its followers then trust the proposals of its
 //!    ballot, so those must have the chosen values.
 //! 3. Only chosen values are marked as chosen, and the mark stays, because later ballots skip them.
 //! 4. A server applies chosen values in order, and a client gets its reply only after that.
+//!
+//! A leader sends no messages to itself. Its own promise and votes are implied, and bind it as any
+//! others do.
 
 use super::MultiPaxos;
 use super::messages::{Ballot, Disk, Entry, Message, SlotValue};
@@ -58,7 +62,7 @@ impl Lemmas for MultiPaxosLemmas {
     }
 }
 
-/// Paxos in each slot. A server sends no messages to itself, so its own promise and vote are implied.
+/// Paxos in each slot.
 impl MultiPaxosLemmas {
     fn check_new_ballot(&mut self, step: &Step<'_>) -> Checked {
         let earlier = step.before.process.ballot();
@@ -94,8 +98,9 @@ impl MultiPaxosLemmas {
         let mut entries = all.iter().peekable();
         for slot in after + 1..=self.synod.last_slot() {
             let entry = entries.next_if(|(index, _)| *index == slot).map(|(_, entry)| entry);
-            if !entry.is_some_and(|it| it.is_chosen) {
-                self.synod.report(step.me, slot, entry.map(|it| (it.ballot, it.content)))?;
+            match entry {
+                Some(chosen) if chosen.is_chosen => self.synod.learn(slot, chosen.content)?,
+                _ => self.synod.report(step.me, slot, entry.map(|it| (it.ballot, it.content)))?,
             }
         }
         Ok(())

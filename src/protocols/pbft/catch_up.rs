@@ -134,6 +134,7 @@ impl ReplicaStep<'_> {
 
         // The replica goes on as if it had taken this checkpoint itself.
         self.dequeue_executed_requests();
+        self.release_reads();
         self.announce_checkpoint(checkpoint);
         self.execute_ready_requests();
     }

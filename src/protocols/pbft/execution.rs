@@ -151,13 +151,15 @@ impl ReplicaStep<'_> {
     /// Handles a read-only request. The reply is delayed until all requests prepared here, in any
     /// view, have executed, because a client may already have seen their results.
     pub fn on_read(&mut self, request: &SignedRequest) {
-        let after = self.state.log.range(self.state.last_executed + 1..);
-        let mut prepared = after.filter(|(_, entry)| entry.prepared.is_some());
-        match prepared.next_back().map(|(sequence, _)| *sequence) {
-            Some(sequence) if self.config.bug.keeps_reads_fresh() => {
-                self.state_mut().reads.push((Arc::clone(request), sequence));
-            }
-            _ => self.read(request),
+        // A NEW-VIEW can make a checkpoint stable that this replica has not reached. The log up to
+        // there is then gone, and any of its requests may have been prepared.
+        let last_prepared = self.state.log.iter().rfind(|(_, entry)| entry.prepared.is_some());
+        let awaited = last_prepared.map_or(self.state.low_water_mark, |(sequence, _)| *sequence);
+
+        if awaited > self.state.last_executed && self.config.bug.keeps_reads_fresh() {
+            self.state_mut().reads.push((Arc::clone(request), awaited));
+        } else {
+            self.read(request);
         }
     }
 
@@ -167,7 +169,8 @@ impl ReplicaStep<'_> {
         self.send_reply(request, result, true);
     }
 
-    fn release_reads(&mut self) {
+    /// Answers the delayed reads whose sequence numbers have executed.
+    pub fn release_reads(&mut self) {
         if self.state.reads.is_empty() {
             return;
         }

@@ -8,8 +8,13 @@
 //! commits a request only if a quorum has prepared it in one view.
 //!
 //! **Across views,** a view starts only after a quorum has left the earlier ones. A replica that has
-//! left a view votes in it no more, and its VIEW-CHANGE reports all that it has prepared. It follows
-//! that no later view supports another request where one has committed or still could.
+//! left a view votes in it no more, and its VIEW-CHANGE reports all that it has prepared after its
+//! stable checkpoint. A new view relies on a report only for the numbers after that checkpoint. It
+//! follows that no later view supports another request where one has committed or still could.
+//!
+//! **With MACs,** a VIEW-CHANGE also reports what its sender has supported, up to the capacity of its
+//! log. Such a report only confirms that another's claim is not invented (condition A2). Omitting one
+//! can therefore delay a view, but cannot make it replace a request.
 //!
 //! **Checkpoints.** Correct replicas announce the same state for a sequence number, which one of
 //! them has reached by execution. A replica discards its log only up to a checkpoint of a quorum.
@@ -19,8 +24,9 @@
 //! view keeps it.
 //!
 //! **Read-only requests.** A replica answers only after executing what it had prepared when the
-//! request arrived, and the client waits for a quorum. That quorum shares a correct replica with the
-//! one that has prepared any completed write.
+//! request first arrived, and the client waits for a quorum. That quorum shares a correct replica
+//! with the one that has prepared any write that completed before the read began. A Byzantine
+//! client's reads are exempt: they change no state, and that client is promised nothing.
 
 use super::Pbft;
 use super::config::Config;
@@ -49,7 +55,7 @@ pub struct PbftLemmas {
     config: Config,
     byzantine: ProcessSet,
     votes: BTreeMap<SequenceNumber, BTreeMap<(View, Digest), Votes>>,
-    /// The latest view that each replica has asked for or entered.
+    /// The latest view that each replica has asked for, entered or voted in.
     views: Vec<View>,
     /// The replicas that have sent a VIEW-CHANGE for each view.
     view_changes: BTreeMap<View, ProcessSet>,
@@ -189,15 +195,11 @@ impl PbftLemmas {
         let votes = self.votes.entry(sequence).or_default().entry((view, digest)).or_default();
         let voters =
             if phase == Phase::Commit { &mut votes.prepared } else { &mut votes.supporting };
-        if !voters.insert(me) {
-            return Ok(());
-        }
-
+        voters.insert(me);
         let supporting = votes.supporting;
-        require(
-            view >= self.views[me.0 as usize],
-            "a replica does not vote in a view that it has left",
-        )?;
+
+        let latest = std::mem::replace(&mut self.views[me.0 as usize], view);
+        require(view >= latest, "a replica does not vote in a view that it has left")?;
 
         if phase == Phase::Commit {
             let is_proposed = supporting.union(self.byzantine).contains(self.config.primary(view));
@@ -217,7 +219,7 @@ impl PbftLemmas {
                 let remaining =
                     self.config.replica_ids().filter(|p| self.views[p.0 as usize] <= other_view);
                 require(
-                    !self.is_quorum(other.prepared.union(remaining.filter(|p| *p != me).collect())),
+                    !self.is_quorum(other.prepared.union(remaining.collect())),
                     "no view replaces a request that a quorum has prepared or still could",
                 )?;
             }
@@ -231,9 +233,7 @@ impl PbftLemmas {
     }
 
     fn check_view_change(&mut self, me: ProcessId, change: &ViewChange) -> Checked {
-        if !self.view_changes.entry(change.view).or_default().insert(me) {
-            return Ok(());
-        }
+        self.view_changes.entry(change.view).or_default().insert(me);
         self.move_to_view(me, change.view)?;
 
         for (&sequence, all) in self.votes.range(change.stable + 1..) {
@@ -315,9 +315,8 @@ impl PbftLemmas {
         };
         self.read_replies.entry(id).or_default().insert(step.me);
 
-        // A quorum has executed everything up to a stable checkpoint, even if this replica has not.
         require(
-            state.last_executed.max(state.low_water_mark) >= *prepared,
+            state.last_executed >= *prepared,
             "a replica answers a read only after executing what it had prepared",
         )
     }

@@ -464,6 +464,33 @@ fn tentative_replies_of_different_views_do_not_add_up_and_the_clients_still_fini
 }
 
 #[test]
+fn fast_read_waits_for_the_state_from_which_a_new_view_starts() {
+    let link = "#v1/pbft?n=4&requests=0&tentative=on&reads=on&interval=1&schedule=async&\
+        do=ask.3.put-a.7;next.3-1;next.0-2;next.2-1;next.0-5;next.2-5;ask.3.get-a;next.3-3;\
+        next.1-1;next.2-3;next.0-1;next.0-3;next.0-6;fire.2-1;next.2-7;next.1-12;next.3-4;\
+        next.2-10&at=18";
+    assert_holds(&replay(Pbft, link), &["linearizable"]);
+
+    // The fetched state releases the delayed read.
+    let healed = replay(Pbft, &link.replace("&at=18", ";schedule.timed&at=200"));
+    assert_holds(&healed, &["linearizable", "termination"]);
+    for replica in (0..3).map(ProcessId) {
+        assert_eq!(state_of(&healed.engine().configuration().state_of(replica).process).reads, []);
+    }
+}
+
+#[test]
+fn byzantine_reply_and_a_replica_that_fetches_its_state_make_no_stale_read() {
+    let link = "#v1/pbft?requests=0&tentative=on&reads=on&interval=1&schedule=async&\
+        do=turn.0.hand;ask.4.put-a.7;next.4-1;next.0-1;next.0-2;next.1-2;next.2-2;next.1-1;\
+        next.2-1;next.0-7;next.1-7;next.2-7;ask.4.get-a;next.4-5;next.3-1;next.0-4;next.2-5;\
+        next.1-4;next.2-4;next.0-3;fire.3-1;fire.2-1;next.0-10;next.1-10;fire.3-2;next.3-15;\
+        next.1-11;next.0-8;next.3-18;next.2-9;next.3-6;next.1-16;next.4-4;next.2-14;next.4-2;\
+        forge.0-11.result.0;next.0-11&at=37";
+    assert_holds(&replay(Pbft, link), &["linearizable"]);
+}
+
+#[test]
 fn tentative_execution_that_cannot_commit_leads_to_a_view_change() {
     let link = "#v1/pbft?seed=680&schedule=async&f=1&quorum=live&requests=3&interval=1&window=3&\
         timeout=300&retry=300&auth=macs&tentative=on&do=turn.1.reply;next.4-1;next.0-3;next.3-1;\

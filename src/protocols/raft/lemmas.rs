@@ -12,7 +12,8 @@
 //! **Commitment.** A leader commits an entry of its own term once a quorum has acknowledged it. A
 //! server acknowledges only entries that it has, and gives one up only if it conflicts with a later
 //! leader's log. Every later leader needs a vote from that quorum, and gets it only with a log that
-//! is at least as up to date. It therefore has the entry (Leader Completeness).
+//! is at least as up to date. It therefore has the entry (Leader Completeness). The leader counts
+//! itself without a message, here and for reads, because it knows its own log and term.
 //!
 //! **Snapshots.** A state machine or a snapshot is the result of a committed prefix of the log
 //! (State Machine Safety), so the argument above can treat a compacted log as complete.
@@ -22,11 +23,14 @@
 //! configurations intersect. Any two quorums in the arguments above therefore intersect.
 //!
 //! **Reads.** A leader that has committed an entry of its term knows all earlier commits. If a
-//! quorum confirms it after a read has arrived, no later leader had committed anything by then.
+//! quorum confirms it after a read has first arrived, no later leader had committed anything by then.
+//! A read that goes through the log is an entry like any other.
 //!
 //! **Leases.** A server that confirms a leader casts no vote for a minimum election timeout, except
-//! in a transfer. A lease ends before a quorum is free to vote, and with the first transfer. Only
-//! the step from here to linearizability assumes punctual timers.
+//! in a transfer. It may repeat a vote that it cast before, which is of that leader's term and so
+//! elects nobody else. A lease's timer is set to expire before a quorum is free to vote, and the
+//! lease also ends with the first transfer. Only the step from here to linearizability assumes that
+//! the timer is punctual.
 
 use super::Raft;
 use super::clients::ReadMode;
@@ -207,7 +211,7 @@ impl RaftLemmas {
                 EntryPayload::Request(request) => _ = next.store.execute(request, false),
                 EntryPayload::Change(change) => {
                     next.members = next.members.with_change(change);
-                    self.check_membership_change(step.after(), next.members)?;
+                    self.check_membership_change(step, next.members)?;
                 }
                 EntryPayload::NoOp | EntryPayload::Command(_) => {}
             }
@@ -216,9 +220,17 @@ impl RaftLemmas {
         Ok(())
     }
 
-    fn check_membership_change(&self, leader: &Server, new: Membership) -> Checked {
+    fn check_membership_change(&self, step: &Step<'_>, new: Membership) -> Checked {
+        let leader = step.after();
         let log = &self.logs[&leader.disk.current_term];
-        let committed = (leader.commit_index as usize).min(log.len() - 1);
+        let (old, all) = (log[log.len() - 1].members, ProcessSet::from_count(self.n));
+
+        // What the leader has committed in this step counts only if the old members sufficed for it.
+        let was_committed = |index: &u32| {
+            *index <= self.committed.index || is_quorum(self.holders(step, *index), old)
+        };
+        let claimed = leader.commit_index.min(log.len() as u32 - 1);
+        let committed = (0..=claimed).rfind(was_committed).unwrap_or_default() as usize;
         require(
             log[committed].entry.term == leader.disk.current_term,
             "a leader changes the membership only after committing an entry of its term",
@@ -230,7 +242,6 @@ impl RaftLemmas {
             "a membership change begins only after the previous one is committed",
         )?;
 
-        let (old, all) = (log[log.len() - 1].members, ProcessSet::from_count(self.n));
         let mut subsets = (0..1u32 << self.n).map(|bits| self.servers(|p| bits >> p.0 & 1 == 1));
         require(
             !subsets.any(|some| is_quorum(some, old) && is_quorum(all.without(some), new)),
@@ -311,6 +322,12 @@ impl RaftLemmas {
         self.acknowledged.get(&(term, p)).copied().unwrap_or_default()
     }
 
+    /// Returns the leader that takes the step, and those who have acknowledged its entry at `index`.
+    fn holders(&self, step: &Step<'_>, index: u32) -> ProcessSet {
+        let term = step.after().disk.current_term;
+        self.servers(|p| p == step.me || self.acknowledged(term, p) >= index)
+    }
+
     fn check_commitment(&mut self, step: &Step<'_>) -> Checked {
         let Server { disk, commit_index: index, .. } = step.after();
         let (term, index) = (disk.current_term, *index);
@@ -322,9 +339,8 @@ impl RaftLemmas {
                 "a leader commits only up to an entry of its own term",
             )?;
 
-            let holders = self.servers(|p| p == step.me || self.acknowledged(term, p) >= index);
             require(
-                self.is_quorum_in(step, holders),
+                self.is_quorum_in(step, self.holders(step, index)),
                 "a quorum has acknowledged a committed entry",
             )?;
 
@@ -453,11 +469,10 @@ impl RaftLemmas {
         (0..self.n).map(ProcessId).filter(|p| filter(*p)).collect()
     }
 
-    /// True if `some` is a quorum of a configuration that a leader has had during the step.
+    /// True if `some` is a quorum of the latest configuration of the server that takes the step.
     fn is_quorum_in(&self, step: &Step<'_>, some: ProcessSet) -> bool {
-        let first = step.before.process.disk.log.length() as usize;
         let log = self.full_log(step.after().disk.log.last()).unwrap_or_default();
-        log.iter().skip(first).any(|it| is_quorum(some, it.members))
+        log.last().is_some_and(|it| is_quorum(some, it.members))
     }
 }
 

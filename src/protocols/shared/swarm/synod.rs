@@ -5,6 +5,9 @@
 //! one of them is from a voter of b. That acceptor voted before it promised (P1a), and has reported
 //! this vote or a later one. By induction, all those later votes are for v. The higher ballot takes
 //! the value of the latest reported vote (P2c), and so proposes v too.
+//!
+//! An acceptor may repeat a vote after a higher promise. That adds no voter, and the network could
+//! have delayed a copy of the first message just as long.
 
 use super::{Checked, require};
 use crate::shared::phase_quorums::PhaseQuorums;
