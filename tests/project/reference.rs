@@ -308,6 +308,17 @@ fn links_to_rules(catalog: &Path) -> String {
     links.join(", ")
 }
 
+/// Returns a link to the outline of the safety proof, with its separator, if the protocol that has
+/// this catalog file has one.
+fn link_to_proof(catalog: &Path) -> String {
+    let name = catalog.parent().and_then(Path::file_name).expect("it is in a folder");
+    let path = format!("src/protocols/{}/lemmas.rs", name.display());
+    match Path::new(&path).is_file() {
+        true => format!("; [proof](../{path})"),
+        false => String::new(),
+    }
+}
+
 /// Formats the table that leads to the main lesson and the challenges of each protocol.
 fn lesson_table(language: Language) -> String {
     let mut rows = Vec::new();
@@ -355,7 +366,7 @@ fn protocol_tables_are_current() {
         let link = plain_link(protocol.info().name);
         let name_in_app = entry.title.as_ref().map_or(protocol.info().title.en, |it| &it.en.0);
         let name = format!("[{name_in_app}](parameters.md#{anchor})");
-        rows.push([name, code(&link), description, source, rules]);
+        rows.push([name, code(&link), description, source, rules + &link_to_proof(&path)]);
     }
     sections += &format!("\n## Shared parameters\n{}", parameters.table());
     sections += &format!("\n## Shared requests\n{}", requests.table());

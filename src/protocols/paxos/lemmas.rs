@@ -27,6 +27,10 @@ impl Lemmas for PaxosLemmas {
     type Process = PaxosProcess;
     type Protocol = Paxos;
 
+    /// A proposer is refused in silence, and so gains only one round in each period. It can be dozens
+    /// of rounds behind.
+    const RECOVERY_PERIODS: u32 = 200;
+
     fn new(process: &PaxosProcess, n: u32) -> Self {
         Self { n, synod: Synod::new(process.config.quorums), started: BTreeSet::new() }
     }

@@ -9,7 +9,8 @@ pub type Checked = Result<(), &'static str>;
 /// The lemmas of an algorithm's proof, with the history of the run that they refer to.
 ///
 /// A lemma compares what a process does with what has really happened in the run. It must not rely
-/// on the process's own bookkeeping, which is what it tests.
+/// on the process's own bookkeeping, which is what it tests. If a check makes an exception, the
+/// outline at the top of its file must say why the proof allows that.
 pub trait Lemmas: Sized {
     type Process: Process;
     type Protocol: Protocol<Process = Self::Process> + ProtocolText + Default;
@@ -17,6 +18,10 @@ pub trait Lemmas: Sized {
     /// The numbers of servers from which a run draws one. Small clusters have the fewest ways to
     /// mask a mistake.
     const CLUSTER_SIZES: &[u32] = &[3, 3, 4, 5];
+
+    /// The number of periods, as `recovery.rs` counts them, within which the algorithm must make
+    /// progress after the faults have ended.
+    const RECOVERY_PERIODS: u32 = 30;
 
     /// Creates the empty history of `n` processes that are configured like `process`.
     fn new(process: &Self::Process, n: u32) -> Self;

@@ -37,6 +37,6 @@ fn find_failure<L: Lemmas>(seed: u64, fixed: &[(&str, &str)]) -> Option<(Run<L>,
 
     let mut run = Run::new(scenario);
     let result = run.start().and_then(|()| faults::inject(&mut run, rng));
-    let failure = result.and_then(|()| recovery::check(&mut run, recovery::PERIODS)).err()?;
+    let failure = result.and_then(|()| recovery::check(&mut run, L::RECOVERY_PERIODS)).err()?;
     (!run.is_excused(failure)).then_some((run, failure))
 }

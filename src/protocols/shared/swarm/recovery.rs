@@ -8,11 +8,8 @@ use bivalent_engine::run::Guarantee;
 use bivalent_engine::sim::{KeyedRng, MessageId, Process};
 use std::collections::VecDeque;
 
-/// A run has stalled if it has not recovered after `PERIODS` periods of `PERIOD_STEPS` steps.
-///
-/// A proposer of Paxos is refused in silence, and so gains only one round in each period. It can be
-/// dozens of rounds behind.
-pub const PERIODS: u32 = 200;
+/// The steps of a period. A run has stalled if it has not recovered after
+/// [`Lemmas::RECOVERY_PERIODS`] of them.
 const PERIOD_STEPS: u32 = 500;
 
 /// The number of steps between two checks of the liveness property.

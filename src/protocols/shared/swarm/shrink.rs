@@ -17,7 +17,7 @@ pub fn shrink<L: Lemmas>(run: Run<L>, failure: Failure) -> Run<L> {
         Some(replayed.causes(failure).to_vec())
     };
     let moves = remove_blocks(run.causes(failure).to_vec(), still_failing);
-    replay(scenario, &moves, recovery::PERIODS, failure).unwrap_or(run)
+    replay(scenario, &moves, L::RECOVERY_PERIODS, failure).unwrap_or(run)
 }
 
 /// Removes ever smaller blocks of moves. `still_failing` returns the moves of a candidate that were

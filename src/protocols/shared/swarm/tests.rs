@@ -1,7 +1,7 @@
 //! Runs the tester on every algorithm that has lemmas.
 //!
-//! `BIVALENT_SEEDS=5000..9000` makes the longer test of each algorithm take those seeds instead of
-//! its own.
+//! The longer test of each algorithm takes fixed seeds in CI, and new ones on each day in the nightly
+//! run. `BIVALENT_SEEDS=5000..9000` makes it take those instead.
 
 use super::run::Failure;
 use super::shrink::shrink;
@@ -11,6 +11,7 @@ use bivalent_engine::sim::Event;
 use bivalent_testing::sample_size;
 use std::ops::Range;
 use std::panic::catch_unwind;
+use std::time::UNIX_EPOCH;
 
 /// Defines the tests of each algorithm, given its lemmas, the number of runs that take about a
 /// minute with optimization, and an injected bug that breaks a lemma.
@@ -30,7 +31,7 @@ macro_rules! test_algorithms {
             #[test]
             #[ignore = "more"]
             fn passes_many_random_runs() {
-                let own = FEW..sample_size($runs / 100, $runs);
+                let own = sample_size(FEW..$runs / 100, seeds_of_today($runs));
                 assert_passes::<$Lemmas>(seeds_from_environment().unwrap_or(own));
             }
 
@@ -53,6 +54,14 @@ test_algorithms! {
     ben_or: BenOrLemmas, 75_000, "one-is-enough";
     chandra_toueg: ChandraTouegLemmas, 90_000, "ignores-nacks";
     dls: DlsLemmas, 55_000, "hasty";
+}
+
+/// Returns `count` seeds that no other date has.
+fn seeds_of_today(count: u64) -> Range<u64> {
+    const SECONDS_PER_DAY: u64 = 24 * 60 * 60;
+
+    let day = UNIX_EPOCH.elapsed().unwrap_or_default().as_secs() / SECONDS_PER_DAY;
+    day * count..(day + 1) * count
 }
 
 fn seeds_from_environment() -> Option<Range<u64>> {
