@@ -217,6 +217,27 @@ fn phase_figure_says_who_was_told_which_request() {
 }
 
 #[test]
+fn replica_that_forwards_two_requests_does_not_equivocate() {
+    let link = "#v1/pbft?n=6&clients=2&do=turn.0-1.collude;lag.0.2400&at=200";
+    let Diagram { view, events, cache, camera, clocks, .. } = english(link, DiagramAxis::Phase);
+
+    let mut accused = Vec::new();
+    for name in &cache.plan.instances {
+        let usual = PlanOptions::new(&camera, &clocks, Language::English);
+        let options = PlanOptions { instance: Some(name.as_str()), ..usual };
+        for node in LayoutCache::new(&view, &events).planned(&view, &events, options).plan.nodes {
+            let note = node.label.and_then(|it| it.note).unwrap_or_default();
+            if note.starts_with("equivocates") {
+                accused.push((node.process, node.position));
+            }
+        }
+    }
+
+    assert!(!accused.is_empty());
+    assert!(accused.iter().all(|(p, position)| *p < 2 && *position > 0.0), "{accused:?}");
+}
+
+#[test]
 fn replies_belong_to_the_slot_that_executed_the_request() {
     let link = "#v1/pbft?n=6&jitter=0&clients=2&do=2:drop.0-1;drop.0-2;drop.0-3;14:crash.0&at=135";
     let plan = english(link, DiagramAxis::Phase).cache.plan;

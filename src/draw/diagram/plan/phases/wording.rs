@@ -33,7 +33,7 @@ pub fn reword(
         let note = say!(options.language, "no quorum for {value}", "{value} 未达法定人数");
         nodes[index].label = Some(EventLabel::new("").with_note(note));
     }
-    if let Some((index, note)) = equivocation(run, arrows, options) {
+    if let Some((index, note)) = equivocation(run, nodes, arrows, options) {
         nodes[index].label.get_or_insert(EventLabel::fault("").with_note(note));
     }
 }
@@ -93,14 +93,18 @@ fn shorten_labels(run: DiagramInput<'_>, nodes: &mut [PlanNode], options: PlanOp
     }
 }
 
-/// Returns the first event that sends different values, and a note that says so.
+/// Returns the first event at which a Byzantine process sends different values, and a note that
+/// says so.
 fn equivocation(
     run: DiagramInput<'_>,
+    nodes: &[PlanNode],
     arrows: &[PlanArrow],
     PlanOptions { language, time, width, .. }: PlanOptions<'_>,
 ) -> Option<(usize, String)> {
     let sent_with = |from: usize| arrows.iter().filter(move |it| it.from == from);
-    let pairs = arrows.iter().filter(|it| it.is_conflicting);
+    // In the first column, a replica only forwards requests, which may be those of two clients.
+    let may_lie = |node: &PlanNode| is_byzantine(run, node) && node.position > 0.0;
+    let pairs = arrows.iter().filter(|it| it.is_conflicting && may_lie(&nodes[it.from]));
     let pairs = pairs.filter_map(|b| Some((sent_with(b.from).find(|a| a.mark != b.mark)?, b)));
     let (a, b) = pairs.min_by_key(|(a, _)| a.from)?;
 
