@@ -57,6 +57,26 @@ for (const [direction, by] of Object.entries(DIRECTIONS)) {
   });
 }
 
+test("a vertical line from a message makes a partition, unless the screen can scroll", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "#v1/paxos?proposers=1&at=0", { ...PHONE, simple: true });
+  // The line passes to the left of p0, which is at the top.
+  const [top, left] = [await centre(handle(page, 0)), await centre(handle(page, 4))];
+  const message = await centre(page.locator('[data-message="0-5"] .body-of'));
+  assert.ok(left.x < message.x && message.x < top.x);
+  await swipe(page, message, [0, 120]);
+  await rewritten(page, /split\./);
+  assert.doesNotMatch(await fragment(page), /drop/);
+
+  const { link } = await runView(page);
+  const screen = page.locator(".screen");
+  await screen.evaluate((it) => (it.lastElementChild.style.marginBottom = "100vh"));
+  const { x, y, height } = await page.locator(".stage-drawing").boundingBox();
+  await swipe(page, { x: x + 6, y: y + height - 6 }, [0, -120]);
+  await until(() => screen.evaluate((it) => it.scrollTop), "the screen to scroll");
+  assert.equal((await runView(page)).link, link);
+});
+
 test("a tap on a process still opens its menu", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?at=3", PHONE);

@@ -13,6 +13,27 @@ pub fn is_second_finger(event: &PointerEvent) -> bool {
     event.pointer_type() == "touch" && !event.is_primary()
 }
 
+/// True if a vertical swipe on `element` may scroll something. An embed cannot see the article
+/// around it, and a magnified page always has more to show.
+pub fn can_scroll(element: Element) -> bool {
+    browser::is_embedded()
+        || browser::has_element(".is-magnified")
+        || std::iter::successors(Some(element), |it| it.parent_element()).any(|it| scrolls(&it))
+}
+
+/// True if the element has more content than its height shows, and lets the user scroll to it.
+fn scrolls(element: &Element) -> bool {
+    // Both heights are rounded.
+    if element.scroll_height() <= element.client_height() + 1 {
+        return false;
+    }
+
+    let style = browser::window().and_then(|window| window.get_computed_style(element).ok()?);
+    let overflow = style.and_then(|style| style.get_property_value("overflow-y").ok());
+    let is_root = element.parent_element().is_none();
+    is_root || matches!(overflow.as_deref(), Some("auto" | "scroll"))
+}
+
 /// Calls `cancel_drag` when a second finger lands anywhere on the page. The closure of the first
 /// render is kept.
 #[hook]

@@ -145,8 +145,8 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let count = props.view.processes.len();
     let groups = use_memo((props.view.cuts.clone(), count), |_| partition_groups(&props.view));
 
-    let held = drag.clone();
-    use_touch_drag(&panel, move || pointer::holds_process(&held));
+    let (held, touched) = (drag.clone(), panel.clone());
+    use_touch_drag(&panel, move || pointer::keeps_finger(&held, &touched));
     let held = drag.clone();
     let back = pull.setter();
     use_effect_with((props.view.clone(), props.toast_id), move |_| {

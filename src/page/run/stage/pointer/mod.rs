@@ -3,7 +3,7 @@
 mod simple;
 
 use crate::platform::browser;
-use crate::platform::touch::is_second_finger;
+use crate::platform::touch::{can_scroll, is_second_finger};
 use crate::run::shortcuts::partition_action;
 use crate::session::SessionHandle;
 use crate::state::{PageAction, Selection, SelectionAction};
@@ -58,7 +58,7 @@ pub enum Attention {
 #[derive(Clone, Copy, Debug)]
 enum DragSource {
     Process(u32),
-    /// An item that cannot be dragged, such as a message.
+    /// An item that cannot be dragged, and from which no line starts.
     Fixed,
     Background,
 }
@@ -96,9 +96,14 @@ pub fn is_dragging(drag: &SharedDragState) -> bool {
     drag.borrow().as_ref().is_some_and(DragState::is_dragging)
 }
 
-/// Returns true if a pointer is down on a process.
-pub fn holds_process(drag: &SharedDragState) -> bool {
-    drag.borrow().as_ref().is_some_and(|drag| matches!(drag.source, DragSource::Process(_)))
+/// Returns true if the finger that is down within `panel` drags instead of scrolling. A line for a
+/// partition gives way only if there is something to scroll.
+pub fn keeps_finger(drag: &SharedDragState, panel: &NodeRef) -> bool {
+    match drag.borrow().as_ref().map(|drag| drag.source) {
+        Some(DragSource::Process(_)) => true,
+        Some(DragSource::Background) => panel.cast::<Element>().is_some_and(|it| !can_scroll(it)),
+        Some(DragSource::Fixed) | None => false,
+    }
 }
 
 /// Setters for the one message and the one network link that the Tab key reaches (a roving

@@ -87,7 +87,7 @@ impl PointerController {
         let source = match item {
             _ if self.is_cut_mode => DragSource::Background,
             Selection::Process(id) if self.offer(&item).drag.is_some() => DragSource::Process(id),
-            Selection::Process(_) | Selection::Message(_) => DragSource::Fixed,
+            Selection::Process(_) => DragSource::Fixed,
             // No challenge has a partition among its gestures.
             _ if self.is_in_challenge() => DragSource::Fixed,
             _ => DragSource::Background,
