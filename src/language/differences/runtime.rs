@@ -54,7 +54,7 @@ impl Difference {
     ];
 
     /// Notes a difference in code that does not know the line, such as the order of values. The
-    /// interpreter collects it after the statement.
+    /// interpreter collects it after the expression or the statement.
     #[cold]
     pub(crate) fn note(self) {
         PENDING.set(Some(self));

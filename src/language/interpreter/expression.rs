@@ -78,7 +78,7 @@ impl<'a> Interpreter<'a> {
     /// Only dispatches, so that its stack frame is small.
     #[inline(never)]
     fn evaluate_compound(&mut self, it: &Expression) -> EvalResult<Value> {
-        match &it.kind {
+        let value = match &it.kind {
             ExpressionKind::Operation(operator) => self.operation(*operator, it),
             ExpressionKind::And => self.short_circuit(&it.parts, false),
             ExpressionKind::Or => self.short_circuit(&it.parts, true),
@@ -102,7 +102,13 @@ impl<'a> Interpreter<'a> {
             ExpressionKind::Method(method) => self.method(*method, it),
             ExpressionKind::Send(kind) => self.send(kind.as_ref(), &it.parts, it.at),
             _ => self.evaluate_rare(it),
+        };
+
+        // An expression need not stand on the line of the statement that began last.
+        if !it.at.is_generated() {
+            self.collect_difference_at(it.at.line);
         }
+        value
     }
 
     #[inline(never)]

@@ -111,6 +111,9 @@ pub struct Interpreter<'a> {
     allows_effects: bool,
     /// The result of `now()`.
     pub clock: i64,
+    pub has_read_clock: bool,
+    /// See [`SuppliedInputs::proposals`](crate::SuppliedInputs::proposals).
+    pub proposals: &'a [u32],
     pub effects: Vec<Effect>,
     /// The line that caused each effect.
     pub effect_lines: Vec<u32>,
@@ -147,6 +150,8 @@ impl<'a> Interpreter<'a> {
             choices,
             allows_effects: true,
             clock: 0,
+            has_read_clock: false,
+            proposals: &[],
             effects: Vec::new(),
             effect_lines: Vec::new(),
             line: 0,
@@ -236,8 +241,13 @@ impl<'a> Interpreter<'a> {
     /// Records a difference from Python that the current line has met.
     #[inline]
     fn collect_difference(&self) {
+        self.collect_difference_at(self.line);
+    }
+
+    #[inline]
+    fn collect_difference_at(&self, line: u32) {
         if let Some(difference) = Difference::take_noted() {
-            self.note_difference(self.line, difference);
+            self.note_difference(line, difference);
         }
     }
 
@@ -329,7 +339,8 @@ impl<'a> Interpreter<'a> {
     ) -> EvalResult<Flow> {
         while self.test(condition)? {
             match self.block(body)? {
-                Flow::Next | Flow::Continue => {}
+                // The condition would otherwise take the warning of the body's last statement.
+                Flow::Next | Flow::Continue => self.collect_difference(),
                 Flow::Break => return Ok(Flow::Next),
                 other => return Ok(other),
             }

@@ -192,6 +192,29 @@ fn dict_that_gets_objects_after_losing_its_order_has_a_warning() {
 }
 
 #[test]
+fn runtime_warning_names_the_line_of_its_expression() {
+    // `MET` meets a difference, and is true. The handler's body begins on line 4.
+    for (body, line) in [
+        ("if a > b: ; > pass ; elif MET: ; > pass", 6),
+        ("if a > b: ; > pass ; elif not MET: ; > pass", 6),
+        ("b -= 1 ; while not MET: ; > b += 1 ; > log(b)", 5),
+        ("while b < 1001: ; > b += 1 ; > seen = {1: a} ; > seen[True] = b", 7),
+        ("log([a, ; > MET])", 5),
+        ("if a > b: ; > await sleep(1) ; elif MET: ; > pass", 6),
+        ("b -= 1 ; asyncio.create_task(grow()) ; await wait_until(lambda: MET)", 6),
+    ] {
+        let body = body.replace("MET", "(a is b)").replace(" ; ", " ; > ");
+        let head = if body.contains("await") { "async def" } else { "def" };
+        let grow = "async def grow(): ; > b += 1";
+        let text = format!("a = 1000 ; b = 1000 ; {head} on_start(): ; > {body} ; {grow}");
+
+        let warnings = start(&text).runtime_warnings;
+        assert!(warnings.starts_with(&format!("line {line},")), "{body}: {warnings}");
+        assert_eq!(warnings.matches("line ").count(), 1, "{body}: {warnings}");
+    }
+}
+
+#[test]
 fn shipped_programs_do_not_differ_from_python() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../protocols/programs");
     let folders = std::fs::read_dir(root).expect("a folder").flatten();
