@@ -1485,6 +1485,11 @@ export interface GridCell {
   term: number | null;
   /** True if the cell contradicts another one. */
   is_conflict: boolean;
+  /**
+   * True if the cell is a reply that its receiver has not counted. It is faint, without a
+   * background.
+   */
+  is_faint: boolean;
   /** A description, for tooltips and screen readers. */
   about: string;
   /** The move that a click on the cell makes in a challenge. */
@@ -1555,7 +1560,16 @@ export interface GridRow {
 }
 
 /** A symbol of a grid. */
-export type GridSymbol = { cell: CellForm } | "quorum" | "link" | "conflict" | "number" | "bar" | "triangle" | "dot";
+export type GridSymbol =
+  | { cell: CellForm }
+  | "quorum"
+  | "link"
+  | "conflict"
+  | "number"
+  | "bar"
+  | "triangle"
+  | "dot"
+  | "faint";
 
 /** The data of a grid. */
 export interface GridView {
@@ -1914,6 +1928,8 @@ export interface Lane {
   is_stuck: boolean;
   /** True if it is stuck only for processes that are cut off from a quorum, which goes on. */
   awaits_minority: boolean;
+  /** True if the running processes are done, and the verdict is pending only for crashed ones. */
+  awaits_only_crashed: boolean;
   /** True if the verdict `holds` must not get a tick, because of a warning about the program. */
   is_unproved: boolean;
 }
@@ -2233,8 +2249,10 @@ export interface Observations {
   warnings: Array<RunWarning>;
   /** The assertions that no run has evaluated. */
   unreached_assertions: Array<UnreachedAssertion>;
-  /** True if a run has evaluated one of the other assertions. */
+  /** True if the program has other assertions. An `assert False` need not be evaluated. */
   has_checked_assertion: boolean;
+  /** The titles of all assertions, in source order. */
+  assertion_titles: Array<string>;
   /** The indexes of the variables that a run has changed, in ascending order. */
   changed_variables: Array<number>;
   /** A line at which the handler of a call can wait forever, even without faults. */

@@ -54,6 +54,7 @@
 //! | `class`, `show`, `band` | enums and records, `NAME: show = ...`, and the variables for a diagram's bands |
 //! | `assertions` | the `assert` statements that are checked like properties |
 //! | `observations` | the warnings, assertions and changes that the steps of a process have met |
+//! | `supplied` | the proposals and the clock that a grader supplies |
 //! | `excerpt` | the lines that a setting affects |
 //! | `bilingual` | comments and strings in two languages |
 //! | `flow` | the data flow of a replayed run, which explains a violation |
@@ -86,6 +87,7 @@ mod program;
 mod property_cache;
 mod references;
 mod show;
+mod supplied;
 mod value;
 mod variables;
 mod warnings;
@@ -94,6 +96,7 @@ pub use assertions::Assertion;
 pub use bilingual::{in_language, translation};
 pub use calls::{
     AwaitTimer, DUPLICATE, HeldLock, ResultUse, TOO_LATE, Wait, Waiting, answered_kind,
+    deadlocked_waits,
 };
 pub use class::Class;
 pub use declarations::{Count, CrashModel, DECLARATION_SUBJECTS, Declarations, Problem};
@@ -110,6 +113,7 @@ pub use parse::{Storage, Variable};
 pub use process::{Message, Process, Quorum, Reaction, Stimulus};
 pub use program::{Handler, Program, ProgramProperty, TemporalOperator, TruthValues, compile};
 pub use show::Shown;
+pub use supplied::{Clock, SuppliedInputs};
 pub use value::{Items, Value};
 
 /// The language version, as written in URLs.

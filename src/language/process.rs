@@ -9,6 +9,7 @@ use crate::lexer::MAX_DIAGNOSTICS;
 use crate::observations::Observations;
 use crate::program::{Program, ProgramProperty, TemporalOperator, TruthValues};
 use crate::property_cache::{self, PropertyCall};
+use crate::supplied::{CLOCK_JUMP_MILLIS, Clock, SuppliedInputs};
 use crate::value::{Sharing, Value};
 use bivalent_wire::words::Phrase;
 use std::hash::{Hash, Hasher};
@@ -101,9 +102,11 @@ pub struct Process {
     pending: Vec<(Stimulus, Vec<u32>)>,
     failure: Option<Arc<Diagnostic>>,
     origin: Arc<Origin>,
-    /// The result of `now()`, in milliseconds. The caller sets it before each event. It is no part
+    /// The simulator's clock, in milliseconds. The caller sets it before each event. It is no part
     /// of the state.
     pub clock: i64,
+    /// The number of steps that have read a [`Clock::Racing`]. It survives every crash.
+    clock_jumps: u32,
 }
 
 /// The program of a process, and its state after the top level has run for the first time.
@@ -111,13 +114,15 @@ struct Origin {
     program: Arc<Program>,
     /// The values of the predefined variables and of the settings.
     given: GivenValues,
+    supplied: SuppliedInputs,
     state: BootState,
     observations: Observations,
 }
 
 impl PartialEq for Origin {
     fn eq(&self, other: &Self) -> bool {
-        (&self.program, &self.given, &self.state) == (&other.program, &other.given, &other.state)
+        (&self.program, &self.given, &self.supplied, &self.state)
+            == (&other.program, &other.given, &other.supplied, &other.state)
     }
 }
 
@@ -133,6 +138,7 @@ impl PartialEq for Process {
     fn eq(&self, other: &Self) -> bool {
         (&self.variables, &self.sharing, &self.pending, &self.failure, &self.origin)
             == (&other.variables, &other.sharing, &other.pending, &other.failure, &other.origin)
+            && self.clock_jumps == other.clock_jumps
     }
 }
 
@@ -143,6 +149,9 @@ impl Hash for Process {
         if !self.sharing.is_empty() {
             self.sharing.hash(hasher);
         }
+        if self.clock_jumps > 0 {
+            self.clock_jumps.hash(hasher);
+        }
     }
 }
 
@@ -150,6 +159,17 @@ impl Process {
     /// Creates process `me` of `n`, not yet started. `settings` are in declaration order; missing
     /// ones keep their initial values.
     pub fn new(program: &Arc<Program>, me: u32, n: u32, settings: &[Value]) -> Self {
+        Self::with_inputs(program, me, n, settings, SuppliedInputs::default())
+    }
+
+    /// Like [`Self::new`], with inputs from a grader.
+    pub fn with_inputs(
+        program: &Arc<Program>,
+        me: u32,
+        n: u32,
+        settings: &[Value],
+        supplied: SuppliedInputs,
+    ) -> Self {
         let number = |number: u32| Value::Int(number.into());
         let all = |but: u32| Value::list((0..n).filter(|p| *p != but).map(number).collect());
         let predefined = [number(me), number(n), all(n), all(me), number(n / 2 + 1)];
@@ -161,7 +181,8 @@ impl Process {
 
         let observations = Observations::new(program);
         let state = boot(program, &given, &observations);
-        let origin = Arc::new(Origin { program: program.clone(), given, state, observations });
+        let origin =
+            Arc::new(Origin { program: program.clone(), given, supplied, state, observations });
         Self::booted(&origin, &origin.state)
     }
 
@@ -173,6 +194,7 @@ impl Process {
             failure: state.failure.clone(),
             origin: origin.clone(),
             clock: 0,
+            clock_jumps: 0,
         }
     }
 
@@ -187,13 +209,19 @@ impl Process {
             process = Self::booted(&self.origin, &state);
             self.observations().note_changes(self.initial_variables(), &process.variables);
         }
-        process.keep_call_numbers(self);
+        process.keep_counters(self);
         process
+    }
+
+    /// Takes over the parts of `other`'s state that outlast a crash without a disk.
+    pub fn keep_counters(&mut self, other: &Self) {
+        self.clock_jumps = self.clock_jumps.max(other.clock_jumps);
+        self.keep_call_numbers(other);
     }
 
     /// Takes over the numbers of the calls that `other` has made, so that their replies never answer
     /// another call. A real system gets this from its connections, so it needs no disk.
-    pub fn keep_call_numbers(&mut self, other: &Self) {
+    fn keep_call_numbers(&mut self, other: &Self) {
         let Some(tables) = self.program().calls.tables else { return };
         let index = usize::from(tables.taken);
         if let (Value::Dict(own), Value::Dict(more)) =
@@ -212,6 +240,19 @@ impl Process {
 
     pub fn program(&self) -> &Arc<Program> {
         &self.origin.program
+    }
+
+    pub fn supplied_inputs(&self) -> &SuppliedInputs {
+        &self.origin.supplied
+    }
+
+    /// Returns the result of `now()` in the next step.
+    pub(crate) fn now(&self) -> i64 {
+        match self.origin.supplied.clock {
+            Clock::Real => self.clock,
+            Clock::Stopped => 0,
+            Clock::Racing => (i64::from(self.clock_jumps) + 1) * CLOCK_JUMP_MILLIS,
+        }
     }
 
     /// Returns the record of the steps that this process and its clones have taken.
@@ -312,7 +353,8 @@ impl Process {
         let program = &*self.origin.program;
         let Some(call) = handler(program, stimulus) else { return Reaction::default() };
         let mut interpreter = Interpreter::with_effects(program, self.variables.clone(), &choices);
-        interpreter.clock = self.clock;
+        interpreter.clock = self.now();
+        interpreter.proposals = &self.origin.supplied.proposals;
         interpreter.observations = Some(&self.origin.observations);
         let arguments = call.numbers.iter().flatten().chain(call.fields).cloned();
         let (done, last_line) = call.run(program, &mut interpreter, arguments);
@@ -322,7 +364,8 @@ impl Process {
         interpreter.count_operations();
         // A loop can lead from an `await` to an earlier line.
         let lines = Some((call.line.min(last_line), call.line.max(last_line)));
-        let Interpreter { variables, effects, effect_lines, line, .. } = interpreter;
+        let Interpreter { variables, effects, effect_lines, line, has_read_clock, .. } =
+            interpreter;
         match done {
             Err(EvalStop::Choice(options)) => {
                 // The step is rerun once the choice has been made.
@@ -335,6 +378,9 @@ impl Process {
             Ok(()) => {}
         }
 
+        if has_read_clock && self.origin.supplied.clock == Clock::Racing {
+            self.clock_jumps += 1;
+        }
         if !Arc::ptr_eq(&self.variables, &variables) {
             self.observations().note_changes(&self.variables, &variables);
             self.sharing = Sharing::of(&variables);

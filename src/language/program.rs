@@ -457,9 +457,9 @@ impl Program {
         strip_comments(lines.map(|(_, line)| line))
     }
 
-    /// Returns the sources, without comments, of the properties and of all functions that they
-    /// call.
-    pub fn property_sources(&self) -> BTreeSet<String> {
+    /// Returns the name and the source, without comments, of each property and of each function that
+    /// they call.
+    pub fn property_sources(&self) -> BTreeSet<(String, String)> {
         let text = |function: &Function| {
             let mut lines = self.source.lines().skip(function.at.line as usize - 1);
             let is_within = |line: &&str| line.is_empty() || line.starts_with([' ', '\t', '#']);
@@ -472,7 +472,7 @@ impl Program {
         let mut found = BTreeSet::new();
         while let Some(name) = wanted.pop() {
             let Some((_, text)) = texts.iter().find(|(of, _)| *of == name) else { continue };
-            if found.insert(text.clone()) {
+            if found.insert((name.to_owned(), text.clone())) {
                 let is_called = |name: &&str| text.contains(&format!("{name}("));
                 wanted.extend(texts.iter().map(|(name, _)| *name).filter(is_called));
             }

@@ -9,9 +9,12 @@ const BREAKER: &str = include_str!("../programs/verdicts/breaker.py");
 const CANCEL: &str = include_str!("../programs/verdicts/cancel.py");
 const CLOSE: &str = include_str!("../programs/verdicts/close-under-lock.py");
 const DEADLOCK: &str = include_str!("../programs/verdicts/deadlock.py");
+const DEFENSIVE: &str = include_str!("../programs/verdicts/defensive.py");
 const EPOCH: &str = include_str!("../programs/verdicts/epoch.py");
+const GROWING_LIST: &str = include_str!("../programs/verdicts/growing-list.py");
 const INVOICE: &str = include_str!("../programs/verdicts/send-then-save.py");
 const OVERDRAFT: &str = include_str!("../programs/verdicts/overdraft.py");
+const REBUILD: &str = include_str!("../programs/verdicts/rebuild.py");
 
 const EXPLORE: &str = "explore a.py --workers 1 --seconds 600";
 
@@ -46,6 +49,66 @@ fn deadlock_gets_no_tick_from_any_command() {
         assert!(!printed.contains('✓'), "{printed}");
     }
     assert_has(&folder.run("run a.py", 0), &["waits for the lock on line 16"]);
+}
+
+#[test]
+fn cycle_of_waits_counts_after_a_restart() {
+    let subscribe = "await call(ORIGIN, \"subscribe\")";
+    let invalidate = "await call(sender, \"invalidate\")";
+    let impatient = "try:\n            await call(sender, \"invalidate\", timeout=100)\n        \
+        except TimeoutError:\n            pass";
+    let helper = format!("async def subscribe():\n    return {subscribe}\n");
+
+    for (old, new, deadlocks) in [
+        ("", "", true),
+        (subscribe, "await subscribe()", true),
+        (subscribe, "(await asyncio.gather(subscribe()))[0]", true),
+        (invalidate, "await asyncio.gather(call(sender, \"invalidate\"))", true),
+        ("\"reliable\"", "\"duplicating\"", true),
+        (invalidate, impatient, false),
+        (invalidate, "send(sender, \"invalidate\")", false),
+    ] {
+        assert!(REBUILD.contains(old), "{old}");
+        let folder = folder_with("cycle", &(REBUILD.replace(old, new) + &helper));
+        let line = "explore a.py --crashes 1 --timeouts 2 --require-proof";
+        let (code, expected) = if deadlocks { (4, "It can deadlock.") } else { (0, "✓") };
+        assert_has(&folder.run(line, code), &[expected]);
+    }
+}
+
+#[test]
+fn call_whose_callee_has_crashed_is_no_deadlock() {
+    // The origin forgets the call, while the cache holds the lock that the invalidation needs.
+    let program = REBUILD
+        .replace("correct: assume = 0", "correct: assume = 1")
+        .replace("if sender in subscribers:", "if True:")
+        .replace(
+            "await call(sender, \"invalidate\")",
+            "send(sender, \"invalidate\"); await sleep(1)",
+        );
+    let line = "explore a.py --crashes 1 --timeouts 2 --require-proof";
+    assert_has(&folder_with("orphan", &program).run(line, 0), &["✓"]);
+}
+
+#[test]
+fn tick_names_only_the_assertions_that_were_checked() {
+    let reached = DEFENSIVE.replace("assert False,", "pass\n    assert mode,");
+    for program in [DEFENSIVE, &reached] {
+        let folder = folder_with("defensive", program);
+        for line in ["explore a.py --timeouts 0 --details", &format!("{EXPLORE} --json")] {
+            let printed = folder.run(line, 0);
+            assert_has(&printed, &["“Upgrades are not supported”", "“One writer at a time”"]);
+            assert!(!printed.contains("every assertion"), "{printed}");
+        }
+        let headline = "breaks “Upgrades are not supported”.";
+        assert_has(&folder.run(EXPLORE, 0), &[headline, "Not checked: “One writer at a time”"]);
+    }
+}
+
+#[test]
+fn depth_first_search_requests_no_reduction() {
+    let printed = folder_with("deep", GROWING_LIST).run("explore a.py --depth-first", 0);
+    assert!(printed.contains('✓') && !printed.contains("reduction"), "{printed}");
 }
 
 #[test]

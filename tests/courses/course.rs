@@ -100,7 +100,7 @@ fn superseded_editions_are_recognised() {
     }
 }
 
-fn grade(exercise: &str, source: &str) -> TaskAttempt {
+pub fn grade(exercise: &str, source: &str) -> TaskAttempt {
     let all = exercises(Language::English);
     let task = &all.named(exercise).expect(exercise).link;
     let mut opened = Document::open(&program_link(source)).expect("a valid link");
@@ -109,7 +109,7 @@ fn grade(exercise: &str, source: &str) -> TaskAttempt {
 
 /// Checks that a program is refused because of a property whose title the reason names, and that
 /// the link of the refusal replays its failure.
-fn assert_refused(exercise: &str, source: &str, reason: &str) {
+pub fn assert_refused(exercise: &str, source: &str, reason: &str) {
     let TaskAttempt { solved, refused, failure, .. } = grade(exercise, source);
     let why = refused.unwrap_or_default();
     assert!(!solved && why.contains(reason), "{source}\n{why}");
@@ -145,20 +145,20 @@ fn starters_are_refused_with_their_failing_run() {
     }
 }
 
-#[test]
-#[ignore = "more"]
-fn wrong_solutions_are_refused_with_their_failing_run() {
+/// Returns wrong solutions, as (exercise, source, part of the reason for the refusal).
+pub fn wrong_solutions() -> Vec<(&'static str, String, &'static str)> {
     let commit_if =
         |rule| wrong_solution("2pc-own").replace("len(votes) >= majority and proposed == 1", rule);
     let stamps_only_receives = wrong_solution("clock-nostamp").replace("    stamp(clock)\n", "")
         + "    clock += 1\n    stamp(clock)\n";
     let waits_a_minute = wrong_solution("order-timer").replace("500", "60000");
 
-    for (exercise, source, reason) in [
+    vec![
+        ("write-the-acceptor", wrong_solution("paxos-strict"), "An ordinary run"),
         ("write-the-acceptor", wrong_solution("paxos-volatile"), "agreement"),
         ("write-the-acceptor", wrong_solution("paxos-promises-once"), "no message was slow"),
         ("all-have-to-agree", wrong_solution("2pc-own"), "An ordinary run"),
-        ("all-have-to-agree", wrong_solution("commit-no-veto"), "With the task's `propose("),
+        ("all-have-to-agree", wrong_solution("commit-no-veto"), "With the task's proposals"),
         // Each of these ignores one process's vote.
         ("all-have-to-agree", commit_if("votes.get(0) and votes.get(1)"), "Counterexample"),
         ("all-have-to-agree", commit_if("votes.get(1) and votes.get(2)"), "Counterexample"),
@@ -169,9 +169,36 @@ fn wrong_solutions_are_refused_with_their_failing_run() {
         ("one-leader-a-term", wrong_solution("raft-never-resets"), "eventually a leader"),
         ("same-order-for-everybody", wrong_solution("order-timer"), "a message takes 600 ms"),
         ("same-order-for-everybody", waits_a_minute, "It fails if"),
-    ] {
+    ]
+}
+
+#[test]
+#[ignore = "more"]
+fn wrong_solutions_are_refused_with_their_failing_run() {
+    for (exercise, source, reason) in wrong_solutions() {
         assert_refused(exercise, &source, reason);
     }
+}
+
+#[test]
+#[ignore = "more"]
+fn solution_with_one_proposer_is_told_who_does_not_propose() {
+    let right = include_str!("../../src/protocols/programs/paxos/program.py");
+    let source = right.replace("if decided is None:", "if decided is None and me == 0:");
+    let why = grade("write-the-acceptor", &source).refused.unwrap_or_default();
+    assert!(why.contains("p1 did not reach a call of `propose`"), "{why}");
+}
+
+#[test]
+fn supplied_proposals_keep_the_text_and_end_with_its_next_edit() {
+    let source = wrong_solution("commit-no-veto");
+    let failure = grade("all-have-to-agree", &source).failure.expect("a failing run");
+    assert_eq!(starter_program(&failure.link), source);
+    assert!(failure.link.contains("task-proposals=0.1/0.1/0.1"), "{}", failure.link);
+
+    let mut run = open_at_link_step(Link::read(&failure.link).expect("a link")).expect("it opens");
+    run.program(&source.replace(">= majority", "== n")).expect("a valid program");
+    assert!(!run.link().text().contains("task-proposals"));
 }
 
 #[test]
@@ -200,16 +227,36 @@ fn total_order_solution_must_deliver_the_requested_messages() {
 fn right_commit_protocol_counts_with_fixed_votes_or_with_a_timeout() {
     let right = include_str!("../../src/protocols/programs/two-phase-commit/program.py");
     let fixed_votes = right.replace("choice([0, 1]) if may_veto else 1", "1");
+    let named_vote = fixed_votes.replace("propose(1)", "vote = 1\n        propose(vote)");
     let impatient = right.replace(
         "        send(everyone, \"prepare\")\n",
         "        send(everyone, \"prepare\")\n        set_timer(\"give_up\", 1000)\n",
     ) + "\ndef on_give_up():\n    if len(votes) < n:\n        on_vote(n, 0)\n";
 
-    for source in [fixed_votes, impatient.replace("len(votes) == n", "len(votes) >= n")] {
+    for source in [fixed_votes, named_vote, impatient.replace("len(votes) == n", "len(votes) >= n")]
+    {
         assert_ne!(source, right);
         let attempt = grade("all-have-to-agree", &source);
         assert!(attempt.solved, "{source}\n{:?}", attempt.refused);
     }
+}
+
+#[test]
+#[ignore = "more"]
+fn hybrid_clock_counts_as_a_lamport_clock() {
+    let right = include_str!("../../src/protocols/programs/lamport-clocks/program.py");
+    let source = right.replace("max(clock, number) + 1", "max(clock + 1, number + 1, now())");
+    assert_ne!(source, right);
+    assert_eq!(grade("follow-the-message", &source).refused, None);
+}
+
+#[test]
+#[ignore = "slow"]
+fn total_order_solution_may_deliver_texts() {
+    let right = include_str!("../../src/protocols/programs/lamport-order/program.py");
+    let source = right.replace("deliver(first[2])", "deliver(f\"p{first[1]} says {first[2]}\")");
+    assert_ne!(source, right);
+    assert_eq!(grade("same-order-for-everybody", &source).refused, None);
 }
 
 #[test]

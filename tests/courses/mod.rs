@@ -3,6 +3,7 @@
 mod challenges;
 pub mod content;
 mod course;
+mod harmless_edits;
 mod history_challenges;
 mod lessons;
 mod mark;

@@ -40,6 +40,9 @@ pub struct Arguments {
     /// Time limit of the automatic search, in seconds
     #[arg(long, value_name = "N", default_value_t = DEFAULT_TIME_LIMIT_SECONDS)]
     seconds: u32,
+    /// Limits the automatic search to N rounds. Tests give it the editor's budget with this
+    #[arg(long, value_name = "N", hide = true)]
+    rounds: Option<u32>,
     /// Checks only this property. With `termination`, also tries runs that break the algorithm's
     /// liveness assumptions
     #[arg(long, value_name = "NAME", conflicts_with = "other_than")]
@@ -278,9 +281,12 @@ fn search(
     let is_settled = matches!(target, SearchTarget::DecisionOtherThan(value)
         if run.is_final(value) || run.already_reached(target, language).is_some());
     if !arguments.is_manual() && !is_settled {
-        let portfolio = SearchPortfolio::new(target, None)
+        let mut portfolio = SearchPortfolio::new(target, None)
             .with_simulated_rounds()
             .with_early_proof(run.early_proof());
+        if let Some(rounds) = arguments.rounds {
+            portfolio = portfolio.with_max_searches(rounds);
+        }
         let mut report = explore_automatically(start, portfolio, target, arguments, language)?;
         if arguments.shortest {
             report = shorten(report, run, start, arguments, language)?;
@@ -351,7 +357,7 @@ fn explore_exhaustively(
 ) -> Result<SearchReport, Box<dyn Error>> {
     let target = arguments.target(run, language)?;
     let strategy = (arguments.depth_first || arguments.reduce.is_some()).then(|| SearchStrategy {
-        reductions: arguments.reduce.unwrap_or(Reductions::MERGING),
+        reductions: arguments.reduce.unwrap_or(Reductions::NONE),
         is_deep: arguments.depth_first,
     });
     let max_bytes = arguments.memory.unwrap_or(DEFAULT_MEMORY_BYTES);

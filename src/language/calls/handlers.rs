@@ -24,6 +24,9 @@ pub const DUPLICATE: &str = "duplicate | 重复的回复";
 pub const SENDER: u16 = 0;
 const CALL: u16 = 1;
 
+/// The index, in an entry of the table `waiting`, of the caller or of the place in a `gather`.
+pub const SENDER_IN_ENTRY: usize = 2;
+
 /// The index, in an entry of the table `waiting`, of the call that the invocation must answer. It
 /// holds `None` if no call has started the invocation.
 pub const CALL_IN_ENTRY: usize = 3;

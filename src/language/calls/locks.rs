@@ -1,6 +1,5 @@
 //! Inspects the locks of a process, and the invocations that wait for them.
 
-use super::Wait;
 use crate::process::Process;
 use crate::program::Program;
 use crate::value::Value;
@@ -41,32 +40,6 @@ impl Process {
         Some(calls.site(number as u32)?.at.line)
     }
 
-    /// Returns the waits of the invocations that wait for locks which only they can release.
-    ///
-    /// Only `async with` takes a lock, so its holder is an invocation of this process that has the
-    /// lock among its saved values. No message can therefore end these waits.
-    pub fn deadlocked_waits(&self) -> Vec<Wait> {
-        let mut blocked: Vec<_> = self.lock_waiters().collect();
-        let tables = self.program().calls.tables.filter(|_| !blocked.is_empty());
-        let table = tables.map(|tables| &self.variables()[usize::from(tables.waiting)]);
-        let Some(Value::Dict(waiting)) = table else { return Vec::new() };
-
-        loop {
-            let is_blocked = |key: &Value| blocked.iter().any(|it| *key == Value::Int(it.0));
-            let free = waiting.iter().filter(|(key, _)| !is_blocked(key));
-            let may_release: Vec<_> = free.flat_map(|(_, frames)| held_locks_in(frames)).collect();
-
-            let count = blocked.len();
-            blocked.retain(|(_, lock)| {
-                may_release.iter().all(|(_, held)| held.identity() != lock.identity())
-            });
-            if blocked.len() == count {
-                let is_blocked = |wait: &Wait| blocked.iter().any(|it| it.0 as u32 == wait.number);
-                return self.waits().into_iter().filter(is_blocked).collect();
-            }
-        }
-    }
-
     /// Returns the held locks in the variable with this index.
     pub fn held_locks(&self, variable: usize) -> Vec<HeldLock> {
         let count_waiters = |(path, lock): (Vec<Value>, &Value)| {
@@ -100,7 +73,7 @@ impl Process {
 }
 
 /// Returns each occurrence of a held lock in a value, with the path to it.
-fn held_locks_in(value: &Value) -> Vec<(Vec<Value>, &Value)> {
+pub(super) fn held_locks_in(value: &Value) -> Vec<(Vec<Value>, &Value)> {
     let parts: Vec<(Value, &Value)> = match (value, value.as_record()) {
         (_, Some((class, [is_locked]))) if class.is_lock() => {
             return Vec::from_iter(is_locked.is_true().then_some((Vec::new(), value)));

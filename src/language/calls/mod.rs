@@ -16,6 +16,7 @@
 
 mod builder;
 mod check;
+mod cycles;
 mod graph;
 mod handlers;
 mod liveness;
@@ -35,6 +36,7 @@ use std::sync::Arc;
 use tasks::Scheduler;
 
 pub use check::check_awaits;
+pub use cycles::deadlocked_waits;
 pub use handlers::{DUPLICATE, TOO_LATE};
 pub use locks::HeldLock;
 pub use tasks::Routine;

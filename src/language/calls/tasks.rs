@@ -23,7 +23,7 @@ use crate::program::Program;
 use crate::value::Value;
 
 /// The positions in a group.
-const NUMBER: usize = 0;
+pub const NUMBER: usize = 0;
 const LEFT: usize = 1;
 const RESULTS: usize = 2;
 

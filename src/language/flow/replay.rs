@@ -93,7 +93,8 @@ impl FlowGraph {
             .unzip();
         let mut interpreter =
             Interpreter::with_effects(program, before.variables().into(), &choices);
-        interpreter.clock = before.clock;
+        interpreter.clock = before.now();
+        interpreter.proposals = &before.supplied_inputs().proposals;
         interpreter.recorder = Some(Box::new(Recorder::new(self, variables, &nodes)));
         let (result, _) = call.run(program, &mut interpreter, values.into_iter());
         let variables = interpreter.recorder.map(|it| it.variables).unwrap_or_default();

@@ -89,7 +89,9 @@ impl Interpreter<'_> {
             Builtin::Propose | Builtin::Decide => {
                 let value =
                     consensus_value(first).ok_or_else(|| invalid_consensus_value(first, at))?;
-                self.propose_or_decide(value, builtin == Builtin::Decide, at)
+                let is_decision = builtin == Builtin::Decide;
+                let value = if is_decision { value } else { self.proposal(value, at)? };
+                self.propose_or_decide(value, is_decision, at)
             }
             Builtin::Deliver | Builtin::Submit | Builtin::Respond => {
                 self.spend(first.size().values, at)?;
@@ -115,7 +117,7 @@ impl Interpreter<'_> {
     }
 
     /// Implements `now`.
-    pub(super) fn now(&self, at: SourceLocation) -> EvalResult<Value> {
+    pub(super) fn now(&mut self, at: SourceLocation) -> EvalResult<Value> {
         if !self.allows_effects {
             return fail!(
                 at,
@@ -123,6 +125,7 @@ impl Interpreter<'_> {
                 "只有处理函数才能调用 `now()`。请在处理函数里把结果存入变量，再在这里读取该变量。"
             );
         }
+        self.has_read_clock = true;
         Ok(Value::Int(self.clock))
     }
 
@@ -163,6 +166,18 @@ impl Interpreter<'_> {
         self.effects.push(effect);
         self.effect_lines.push(at.line);
         Ok(Value::None)
+    }
+
+    /// Returns the value that a call of `propose` with this argument proposes.
+    fn proposal(&mut self, argument: u32, at: SourceLocation) -> EvalResult<u32> {
+        let supplied = self.proposals;
+        if supplied.is_empty() {
+            return Ok(argument);
+        }
+        match consensus_value(&self.variables[PROPOSED]) {
+            Some(earlier) => Ok(earlier),
+            None => Ok(supplied[self.choose(supplied.len(), at)?]),
+        }
     }
 
     /// Persists a proposal or decision and emits it. Repeating the same value has no effect.

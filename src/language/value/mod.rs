@@ -259,20 +259,6 @@ impl Value {
         }
     }
 
-    /// True if the value is `part`, or has it as an item or a field at any depth.
-    pub fn includes(&self, part: &Self) -> bool {
-        match self {
-            _ if self == part => true,
-            Self::Tuple(items) | Self::List(items) | Self::Set(items) | Self::Record(items) => {
-                items.all.iter().any(|item| item.includes(part))
-            }
-            Self::Dict(entries) => {
-                entries.all.iter().any(|(key, value)| key.includes(part) || value.includes(part))
-            }
-            _ => false,
-        }
-    }
-
     /// Formats the value for a message, truncated to 40 characters.
     pub fn to_short_string(&self) -> String {
         let mut text = LimitedWriter { text: String::new(), left: 40 };

@@ -231,7 +231,7 @@ impl Driver<'_> {
         doubt_deadlock_freedom(result, note, language);
     }
 
-    /// Checks that no tasks wait for each other's locks in the runs with the declared restarts.
+    /// Checks that no tasks wait for each other in the runs with the declared restarts.
     fn check_restarts(&self, query: Query, max_presses: u8) -> Check<Deadlock> {
         let budget = FaultCounts { byzantine: 0, ..self.declared_part(query) };
         if budget.crashes == 0 || !self.system_model().crashes.is_some_and(|it| it.recovers) {

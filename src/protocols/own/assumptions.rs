@@ -5,7 +5,7 @@ use super::program::load_program;
 use super::{ABOUT, CODE};
 use bivalent_engine::run::{DeclaredDefaults, Scenario, ScenarioError};
 use bivalent_engine::sim::{CrashModel, Process, ProcessId, Recovery, SystemModel, Timing};
-use bivalent_language::{self as language, Count, Declarations, Program};
+use bivalent_language::{self as language, Clock, Count, Declarations, Program};
 use bivalent_wire::fragment::pack;
 use bivalent_wire::words::Language;
 use bivalent_wire::{DiagnosticView, say};
@@ -21,6 +21,8 @@ pub fn system_model(process: &language::Process) -> SystemModel {
     let recovers = declared.crash_model.is_some_and(|model| model != language::CrashModel::Stop);
     let unlimited = if recovers { u8::MAX } else { process.process_count() as u8 };
     let max = declared.crashes.as_ref().map_or(unlimited, resolve);
+    // A stopped clock behaves in a search as it does in any run.
+    let is_clock_stopped = process.supplied_inputs().clock == Clock::Stopped;
     SystemModel {
         fifo: declared.fifo == Some(true),
         loss: declared.lossy,
@@ -28,7 +30,7 @@ pub fn system_model(process: &language::Process) -> SystemModel {
         crashes: is_declared.then_some(CrashModel { max, recovers }),
         timing: if declared.on_time == Some(true) { Timing::OnTime } else { Timing::Undeclared },
         byzantine: declared.byzantine.as_ref().map_or(0, resolve),
-        reads_clocks: process.program().reads_clock,
+        reads_clocks: process.program().reads_clock && !is_clock_stopped,
         ..SystemModel::default()
     }
 }
@@ -77,23 +79,31 @@ pub fn scenario_of(source: &str) -> Result<Scenario, ScenarioError> {
     Ok(scenario)
 }
 
-/// True if the program in `code` assumes the same as that of `scenario`, with the same settings.
-/// Otherwise a solution could pass a task by assuming its faults away.
-pub fn has_same_assumptions(scenario: &Scenario, code: &str) -> bool {
+/// Returns the subject of an `assume` line in which the program in `code` differs from that of
+/// `scenario`, with the same settings. Otherwise a solution could assume its task's faults away.
+pub fn changed_assumption(scenario: &Scenario, code: &str) -> Option<&'static str> {
     let assumptions = |code: &str| {
         let mut settings = scenario.settings.clone();
         settings.set(CODE.name, code).ok()?;
         let script =
             ScriptProcess::new(&load_program(code), ProcessId(0), scenario.processes, &settings);
-        let declared = &script.program().declarations;
-        Some((
-            script.system_model(),
-            declared_defaults(declared),
-            declared.correct.clone(),
-            declared.problem,
-        ))
+        Some((script.system_model(), script.program().declarations.clone()))
     };
-    assumptions(scenario.settings.text_value(&CODE)) == assumptions(code)
+    let (old_model, old) = assumptions(scenario.settings.text_value(&CODE))?;
+    let (new_model, new) = assumptions(code)?;
+
+    let links = |it: &Declarations| (it.fifo, it.lossy, it.duplicating);
+    let processes = |it: &Declarations| it.processes.unwrap_or(scenario.processes);
+    let changes = [
+        ("processes", processes(&old) != processes(&new)),
+        ("links", links(&old) != links(&new)),
+        ("crashes", (old_model.crashes, old.crash_model) != (new_model.crashes, new.crash_model)),
+        ("timers", old_model.timing != new_model.timing),
+        ("byzantine", old_model.byzantine != new_model.byzantine),
+        ("correct", old.correct != new.correct),
+        ("problem", old.problem != new.problem),
+    ];
+    changes.into_iter().find_map(|(subject, is_changed)| is_changed.then_some(subject))
 }
 
 /// Warns about safety properties from which Byzantine processes cannot be left out.

@@ -36,8 +36,10 @@ pub mod process;
 mod program;
 mod programs;
 mod properties;
+mod task_inputs;
 #[cfg(test)]
 mod tests;
+mod waits;
 
 use bivalent_engine::check::{
     ClockCondition, Monitor, ReadWriteEvent, Value, consistency_monitors,
@@ -63,7 +65,7 @@ use program::{identifier_title, kind_title, load_program, setting_warnings, titl
 use properties::{UserProperty, describe_diagnostic};
 use std::collections::BTreeSet;
 
-pub use assumptions::{has_same_assumptions, scenario_of};
+pub use assumptions::{changed_assumption, scenario_of};
 pub use bivalent_language::{
     Value as ProgramValue, Wait, in_language as source_in_language, operation_count,
 };
@@ -72,6 +74,8 @@ pub use late_start::LATE_START;
 pub use observations::{observe, run_warning, scripts, warning_line};
 pub use program::is_changeable_setting;
 pub use programs::{exercise_on, in_language, with_equivalent_program};
+pub use task_inputs::{RACING_CLOCK, STOPPED_CLOCK, TASK_CLOCK, TASK_PROPOSALS, format_proposals};
+pub use waits::deadlocked_waits;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Own;
@@ -105,7 +109,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         "编写进程的事件处理函数，并检查它的性质。",
     ),
     paper: "",
-    parameters: &[LANGUAGE, CODE, LATE_START],
+    parameters: &[LANGUAGE, CODE, LATE_START, TASK_PROPOSALS, TASK_CLOCK],
     inputs: &[],
     kinds: &[],
     is_store: false,
@@ -134,7 +138,7 @@ impl Protocol for Own {
 
     fn settle(&self, scenario: &mut Scenario, given: &[&str]) -> Result<(), SettingError> {
         assumptions::apply_defaults(scenario, given);
-        Ok(())
+        task_inputs::reset_after_edit(scenario, given)
     }
 
     fn kinds(&self, settings: &ProtocolSettings) -> &'static [(&'static str, Phrase)] {
@@ -262,9 +266,9 @@ pub fn first_comment(scenario: &Scenario, language: Language) -> Option<String> 
 const MAX_HEADING_LINES: usize = 6;
 const MAX_HEADING_CHARS: usize = 160;
 
-/// Returns the source of the functions that define the program's properties, or `None` if it has
-/// errors.
-pub fn property_sources(code: &str) -> Option<BTreeSet<String>> {
+/// Returns the name and the source of each function that defines the program's properties, or `None`
+/// if it has errors.
+pub fn property_sources(code: &str) -> Option<BTreeSet<(String, String)>> {
     load_program(code).program.as_ref().ok().map(|program| program.property_sources())
 }
 

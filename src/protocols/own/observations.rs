@@ -29,11 +29,10 @@ pub fn observe(scripts: &[&ScriptProcess], language: Language) -> Observations {
     };
     let checked = program.assertions.iter().enumerate().filter(is_checked);
     let checked: BTreeSet<&str> = checked.map(|(_, it)| it.title.as_str()).collect();
+    let quoted = |title: &str| quoted_title(title).say(language).to_owned();
     let unreached = program.assertions.iter().filter(|it| !checked.contains(it.title.as_str()));
-    let unreached = unreached.map(|it| UnreachedAssertion {
-        line: it.at.line,
-        title: quoted_title(&it.title).say(language).to_owned(),
-    });
+    let unreached =
+        unreached.map(|it| UnreachedAssertion { line: it.at.line, title: quoted(&it.title) });
 
     let variables = 0..program.variables.len();
     let changed = variables.filter(|index| records().any(|record| record.has_changed(*index)));
@@ -42,6 +41,7 @@ pub fn observe(scripts: &[&ScriptProcess], language: Language) -> Observations {
         warnings: run_warnings(scripts, language),
         unreached_assertions: unreached.collect(),
         has_checked_assertion: !checked.is_empty(),
+        assertion_titles: program.assertions.iter().map(|it| quoted(&it.title)).collect(),
         changed_variables: changed.map(|index| index as u32).collect(),
         unanswered_call_line: None,
     }

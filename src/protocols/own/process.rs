@@ -2,7 +2,7 @@
 
 use super::messages::{Message, Output, Reason, ScriptInput, Timer};
 use super::program::LoadedProgram;
-use super::{LATE_START, assumptions, forgery, invention, message_syntax};
+use super::{LATE_START, assumptions, forgery, invention, message_syntax, task_inputs};
 use bivalent_engine::check::{
     Ballot, ClockEventKind, Consensus, ConsensusEvent, DecisionProspect, LogicalClock,
     ProgressObstacle, ReadWriteEvent, RegisterEvent, RegisterProtocol, StampedEvent, StoreKey,
@@ -13,7 +13,7 @@ use bivalent_engine::sim::{
     Context, Digest, EffectSource, Effects, ForgeError, GlobalState, LocalState, MessageField,
     Process, ProcessId, ProcessSet, StateSize, SystemModel, Time,
 };
-use bivalent_language::{self as language, Effect, Program, Reaction, Stimulus};
+use bivalent_language::{self as language, AwaitTimer, Effect, Program, Reaction, Stimulus};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use std::hash::{Hash, Hasher};
@@ -99,7 +99,9 @@ impl ScriptProcess {
             }
         };
         let values: Vec<language::Value> = program.settings().map(value).collect();
-        let script = Self::from(language::Process::new(&program, p.0, n, &values));
+        let supplied = task_inputs::supplied_inputs(settings, p);
+        let script =
+            Self::from(language::Process::with_inputs(&program, p.0, n, &values, supplied));
         let starts_late =
             settings.is_on(&LATE_START) && script.may_fail() && script.has_lasting_start();
         Self { starts_late, ..script }
@@ -209,6 +211,15 @@ impl ScriptProcess {
             Ok(_) => {}
         }
         Ok(())
+    }
+
+    /// True if the call with this number has a pending timeout.
+    pub(super) fn has_call_timeout(&self, number: u32) -> bool {
+        self.keyed_timers.iter().any(|timer| {
+            let is_of_call =
+                matches!(AwaitTimer::from_name(timer.name.0), Some(AwaitTimer::Call(_)));
+            is_of_call && timer.keys()[0] == Some(number)
+        })
     }
 
     /// Ends the client's operation with the argument of `respond`.
@@ -350,7 +361,7 @@ impl Process for ScriptProcess {
     }
 
     fn interrupted(&mut self, after: &Self) {
-        self.inner.keep_call_numbers(&after.inner);
+        self.inner.keep_counters(&after.inner);
     }
 
     fn rebooted(&self) -> Self {

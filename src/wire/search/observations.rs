@@ -2,7 +2,7 @@
 
 use crate::compact::CompactSort;
 use crate::property::NO_ERRORS;
-use crate::words::{Language, Phrase, join_sentences};
+use crate::words::{Language, Phrase, join_sentences, one_of};
 use crate::{DiagnosticView, PropertyResult, PropertyRow, phrase, say};
 use serde::{Deserialize, Serialize};
 
@@ -24,8 +24,11 @@ pub struct Observations {
     pub warnings: Vec<RunWarning>,
     /// The assertions that no run has evaluated.
     pub unreached_assertions: Vec<UnreachedAssertion>,
-    /// True if a run has evaluated one of the other assertions.
+    /// True if the program has other assertions. An `assert False` need not be evaluated.
     pub has_checked_assertion: bool,
+    /// The titles of all assertions, in source order.
+    #[serde(default)]
+    pub assertion_titles: Vec<String>,
     /// The indexes of the variables that a run has changed, in ascending order.
     pub changed_variables: Vec<u32>,
     /// A line at which the handler of a call can wait forever, even without faults.
@@ -92,6 +95,18 @@ impl Observations {
         self
     }
 
+    /// Returns the distinct titles of the assertions that were checked.
+    fn checked_titles(&self) -> Vec<&String> {
+        let mut checked = Vec::new();
+        for title in &self.assertion_titles {
+            let is_unreached = self.unreached_assertions.iter().any(|it| it.title == *title);
+            if !is_unreached && !checked.contains(&title) {
+                checked.push(title);
+            }
+        }
+        checked
+    }
+
     /// Corrects the results of a search by what it has observed. A warning leaves nothing proved,
     /// and an assertion that no run reaches gets a row of its own.
     pub fn qualify(&self, rows: &mut Vec<PropertyRow>, language: Language) {
@@ -108,9 +123,11 @@ impl Observations {
 
         let of_errors = rows.iter_mut().filter(is_passed).find(|row| row.name == NO_ERRORS);
         let Some(of_errors) = of_errors else { return };
+        // This row otherwise has the title of all assertions.
         if !self.has_checked_assertion {
-            // This row otherwise has the title of the assertions.
             of_errors.title = say!(language, "“no errors”", "“程序无错误”");
+        } else if !self.unreached_assertions.is_empty() {
+            of_errors.title = one_of(language, self.checked_titles());
         }
         for UnreachedAssertion { line, title } in &self.unreached_assertions {
             if rows.iter().any(|row| row.is_unreached_assertion() && row.title == *title) {

@@ -8,17 +8,13 @@ use bivalent_engine::run::LoggedEffect;
 use bivalent_engine::sim::{Action, ProcessId};
 use bivalent_protocols::AnyOutput;
 use bivalent_protocols::own::{self, ProgramValue, messages::Output};
-use bivalent_wire::fragment::{pack, unpack};
 use std::collections::BTreeSet;
-use std::ops::Range;
 
 /// The number of random runs that show the proposals of a task. A solution gets more, because it may
 /// ask for a proposal less often.
 const RUNS_OF_TASK: u64 = 16;
 const RUNS_OF_SOLUTION: u64 = 200;
 const STEPS: u32 = 60;
-
-const CALL: &str = "propose(";
 
 /// The proposals that a program can make, as (process, value).
 #[derive(Default)]
@@ -29,15 +25,40 @@ impl Proposals {
         Self::collect(link, RUNS_OF_TASK, &|_| false)
     }
 
-    /// True if the program in `link` has the variety of these proposals: every value that a process
-    /// picks at random, and two different values if there are two.
+    /// True if the program in `link` has the variety of these proposals.
     pub fn are_made_by(&self, link: &Link) -> bool {
-        let is_random = |(p, _): &&(u32, u32)| self.0.iter().filter(|it| it.0 == *p).count() > 1;
-        let is_enough = |made: &Self| {
-            let has_random_ones = self.0.iter().filter(is_random).all(|it| made.0.contains(it));
-            has_random_ones && (made.has_conflict() || !self.has_conflict())
-        };
-        is_enough(&Self::collect(link, RUNS_OF_SOLUTION, &is_enough))
+        self.is_matched_by(&self.made_by(link))
+    }
+
+    /// Returns `link` with these proposals in place of the arguments of its program's `propose`.
+    pub fn supplied_to(&self, link: &Link) -> Option<Link> {
+        let all: Vec<_> = (0..link.scenario.processes).map(|p| self.of_process(p)).collect();
+        let mut link = link.clone();
+        link.scenario.set(own::TASK_PROPOSALS.name, &own::format_proposals(&all)).ok()?;
+        Some(link)
+    }
+
+    /// Returns a process that never proposes in `link`, and its proposal in the task, if the others
+    /// lack the variety of these proposals.
+    pub fn silent_process(&self, link: &Link) -> Option<(ProcessId, u32)> {
+        let made = self.made_by(link);
+        let (p, value) = self.0.iter().find(|(p, _)| made.of_process(*p).is_empty())?;
+        (!self.is_matched_by(&made)).then_some((ProcessId(*p), *value))
+    }
+
+    fn made_by(&self, link: &Link) -> Self {
+        Self::collect(link, RUNS_OF_SOLUTION, &|made| self.is_matched_by(made))
+    }
+
+    /// True if `made` has every value that a process picks at random, and two different values if
+    /// there are two.
+    fn is_matched_by(&self, made: &Self) -> bool {
+        let mut random = self.0.iter().filter(|(p, _)| self.of_process(*p).len() > 1);
+        random.all(|it| made.0.contains(it)) && (made.has_conflict() || !self.has_conflict())
+    }
+
+    fn of_process(&self, p: u32) -> Vec<u32> {
+        self.0.iter().filter(|it| it.0 == p).map(|it| it.1).collect()
     }
 
     fn has_conflict(&self) -> bool {
@@ -64,7 +85,7 @@ impl Proposals {
 }
 
 /// Returns a process and the argument of a request that it delivers in `starter`, but not in
-/// `solution`. The solution may deliver more with it, such as its sender.
+/// `solution`. The solution may deliver more with it, such as its sender, in a collection or a text.
 pub fn missing_delivery(starter: &Session, solution: &Session) -> Option<(ProcessId, String)> {
     let interventions = starter.link().scenario.interventions;
     let arguments = interventions.iter().flat_map(|it| match &it.action {
@@ -75,10 +96,14 @@ pub fn missing_delivery(starter: &Session, solution: &Session) -> Option<(Proces
 
     let delivered = deliveries(solution);
     deliveries(starter).into_iter().find_map(|(p, value)| {
-        let text = value.to_short_string();
-        let is_delivered = delivered.iter().any(|(q, it)| *q == p && it.includes(&value));
-        (arguments.contains(text.as_str()) && !is_delivered).then_some((p, text))
+        let number = value.to_short_string();
+        let is_delivered = delivered.iter().any(|(q, it)| *q == p && contains_number(it, &number));
+        (arguments.contains(number.as_str()) && !is_delivered).then_some((p, number))
     })
+}
+
+fn contains_number(value: &ProgramValue, number: &str) -> bool {
+    value.to_string().split(|c: char| !c.is_ascii_digit()).any(|digits| digits == number)
 }
 
 /// Returns the deliveries of a run up to its current step.
@@ -94,47 +119,10 @@ fn deliveries(run: &Session) -> Vec<(ProcessId, ProgramValue)> {
     all.collect()
 }
 
-/// Returns the argument of `propose` in a program, if all its calls have the same.
-pub fn proposal_of(code: &str) -> Option<String> {
-    let source = unpack(code).ok()?;
-    let arguments: BTreeSet<_> = arguments(&source).into_iter().map(|it| &source[it]).collect();
-    arguments.first().filter(|_| arguments.len() == 1).map(|it| (*it).to_owned())
-}
-
-/// Returns a program in which every call of `propose` has this argument.
-pub fn with_proposal(code: &str, argument: &str) -> Option<String> {
-    let mut source = unpack(code).ok()?;
-    for range in arguments(&source).into_iter().rev() {
-        source.replace_range(range, argument);
-    }
-    Some(pack(&source))
-}
-
-/// Returns the place of the argument of each call of `propose`.
-fn arguments(source: &str) -> Vec<Range<usize>> {
-    let mut all: Vec<Range<usize>> = Vec::new();
-    for (at, _) in source.match_indices(CALL) {
-        let before = source[..at].rsplit('\n').next().unwrap_or_default();
-        let is_longer_name = before.ends_with(|c: char| c.is_alphanumeric() || c == '_');
-        let is_nested = all.last().is_some_and(|last| at < last.end);
-        if is_longer_name || is_nested || before.contains('#') {
-            continue;
-        }
-
-        let start = at + CALL.len();
-        let mut depth = 1;
-        let length = source[start..].find(|c| {
-            depth += i32::from(c == '(') - i32::from(c == ')');
-            depth == 0
-        });
-        all.extend(length.map(|length| start..start + length));
-    }
-    all
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use bivalent_wire::fragment::pack;
 
     #[test]
     fn solution_may_deliver_more_than_the_argument_of_a_request() {
@@ -146,17 +134,10 @@ mod tests {
         let missing = |starter, solution| missing_delivery(&run(starter), &run(solution));
 
         assert_eq!(missing("deliver(value)", "deliver((me, [value]))"), None);
-        assert_eq!(missing("deliver(value)", "deliver(me)"), Some((ProcessId(1), "7".to_owned())));
+        assert_eq!(missing("deliver(value)", "deliver(f'p{me} says {value}')"), None);
+        for other in ["deliver(me)", "deliver(f'{me}{value}')"] {
+            assert_eq!(missing("deliver(value)", other), Some((ProcessId(1), "7".to_owned())));
+        }
         assert_eq!(missing("deliver(None)", "deliver(value)"), None, "a placeholder is no input");
-    }
-
-    #[test]
-    fn only_the_arguments_of_calls_are_replaced() {
-        let source =
-            "# propose(it\nif a: propose(f(1, (2)))  # propose(3)\nmy_propose(4)\npropose(5)\n";
-        let expected = "# propose(it\nif a: propose(x)  # propose(3)\nmy_propose(4)\npropose(x)\n";
-        assert_eq!(with_proposal(&pack(source), "x"), Some(pack(expected)));
-        assert_eq!(proposal_of(&pack(source)), None);
-        assert_eq!(proposal_of(&pack(expected)).as_deref(), Some("x"));
     }
 }

@@ -2,12 +2,14 @@
 
 mod authoring;
 mod checklist;
+mod clocks;
 mod goals;
 mod inputs;
 mod interventions;
 mod outcome;
 mod program;
 mod refusal;
+mod rules;
 
 pub use authoring::propose_tasks;
 pub use checklist::checklist;

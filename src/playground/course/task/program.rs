@@ -6,6 +6,7 @@
 use super::NO_TASK;
 use super::inputs::{self, Proposals};
 use super::refusal::Refusal;
+use super::rules::broken_rule;
 use crate::{Condition, ConditionFacts, Link, Session, open_at_link_step, recent_events};
 use bivalent_engine::run::Parameter;
 use bivalent_protocols::own;
@@ -28,21 +29,6 @@ type Settings = Vec<(&'static str, String)>;
 const CLOCK_CONDITION: &str = "clock-condition";
 const TOTAL_ORDER: &str = "total-order";
 
-const NO_PROGRAM: Phrase = phrase!(
-    "The task requires a program, but this is not one.",
-    "题目要求写程序，而这里不是程序。"
-);
-const HAS_ERRORS: Phrase = phrase!("The program has errors.", "程序有错误。");
-const PROPERTIES_CHANGED: Phrase = phrase!(
-    "The functions that define the task's properties must not be changed.",
-    "定义题目性质的函数不能改动。"
-);
-const ASSUMPTIONS_CHANGED: Phrase = phrase!(
-    "The program must make the same assumptions as the task's program. Undo the changes to its `assume` lines.",
-    "程序的假设必须与题目给出的程序相同。请撤销对 `assume` 各行的改动。"
-);
-const SETTINGS_REMOVED: Phrase =
-    phrase!("The program must keep the task's settings.", "题目中的设置项必须留在程序里。");
 const STAMPS_MISSING: Phrase = phrase!(
     "The clock condition needs timestamps: the program must send messages, and call `stamp` for every send and every receive.",
     "检查时钟条件需要时间戳：程序必须发送消息，并且在每次发送和接收时都调用 `stamp`。"
@@ -62,8 +48,8 @@ pub fn grade_program(
     if !own::is_user_program(&start.scenario) {
         return Err(NO_TASK.say(language).to_owned());
     }
-    if let Some(rule) = broken_rule(&start, &solution) {
-        return Ok(Refusal::of_rule(rule, language).into());
+    if let Some(why) = broken_rule(&start, &solution, language) {
+        return Ok(Refusal::without_run(why).into());
     }
 
     let task = ProgramTask { start, condition, faults, language };
@@ -83,26 +69,12 @@ pub fn ordinary_run(start: &Link, solution: &Link) -> Option<Box<Session>> {
     Some(run)
 }
 
-fn code_of(link: &Link) -> &str {
+pub(super) fn code_of(link: &Link) -> &str {
     link.scenario.settings.text_value(&own::CODE)
 }
 
-/// Returns a rule of all programming tasks that the text of a solution breaks.
-fn broken_rule(start: &Link, solution: &Link) -> Option<Phrase> {
-    if !own::is_user_program(&solution.scenario) {
-        return Some(NO_PROGRAM);
-    }
-    let Some(properties) = own::property_sources(code_of(solution)) else {
-        return Some(HAS_ERRORS);
-    };
-    if !own::property_sources(code_of(start)).unwrap_or_default().is_subset(&properties) {
-        return Some(PROPERTIES_CHANGED);
-    }
-    (!own::has_same_assumptions(&start.scenario, code_of(solution))).then_some(ASSUMPTIONS_CHANGED)
-}
-
 /// Returns the settings of the program in `link`. `choose` gets each with its value there.
-fn settings_of(link: &Link, choose: fn(&Parameter, String) -> String) -> Settings {
+pub(super) fn settings_of(link: &Link, choose: fn(&Parameter, String) -> String) -> Settings {
     let all = link.scenario.settings.all_values();
     let of_program = all.filter(|(parameter, _)| !own::ABOUT.parameters.contains(parameter));
     of_program.map(|(parameter, value)| (parameter.name, choose(parameter, value))).collect()
@@ -115,15 +87,17 @@ fn with_program(start: &Link, code: &str, settings: &Settings) -> Option<Link> {
     scenario.set(own::CODE.name, code).ok()?;
     settings.iter().try_for_each(|(name, value)| scenario.set(name, value)).ok()?;
 
-    // Reading the link applies the declarations of the program.
-    Link::read(&Link { scenario, checks: Vec::new() }.write()).ok()
+    // Reading the link applies the declarations of the program, and any of them implies a size.
+    let mut link = Link::read(&Link { scenario, checks: Vec::new() }.write()).ok()?;
+    link.scenario.processes = start.scenario.processes;
+    Some(link)
 }
 
-struct ProgramTask<'a> {
+pub(super) struct ProgramTask<'a> {
     start: Link,
     condition: &'a Condition,
-    faults: FaultBudget,
-    language: Language,
+    pub faults: FaultBudget,
+    pub language: Language,
 }
 
 impl ProgramTask<'_> {
@@ -157,67 +131,81 @@ impl ProgramTask<'_> {
     fn check_with_inputs(&self, code: &str, settings: &Settings) -> Result<Checked, String> {
         let language = self.language;
         let link_of = |code: &str| with_program(&self.start, code, settings);
-        let Some((starter, link)) = link_of(code_of(&self.start)).zip(link_of(code)) else {
-            return Ok(Err(Refusal::of_rule(SETTINGS_REMOVED, language)));
-        };
-        let checked = self.check_runs(&link, &starter)?;
-
-        let Some(proposal) = inputs::proposal_of(code_of(&starter)).filter(|_| checked.is_ok())
-        else {
-            return Ok(checked);
-        };
-        let wanted = Proposals::of_task(&starter);
-        if wanted.are_made_by(&link) {
-            return Ok(checked);
+        let no_task = || NO_TASK.say(language).to_owned();
+        let (starter, link) =
+            link_of(code_of(&self.start)).zip(link_of(code)).ok_or_else(no_task)?;
+        if let Some(refusal) = self.check_ordinary_run(&link, &starter)? {
+            return Ok(Err(refusal));
         }
 
-        let supplied = inputs::with_proposal(code, &proposal).and_then(|code| link_of(&code));
-        let Some(supplied) = supplied.filter(|link| wanted.are_made_by(link)) else {
+        let wanted = Proposals::of_task(&starter);
+        if wanted.are_made_by(&link) {
+            return self.check_other_runs(&link);
+        }
+
+        let supplied = wanted.supplied_to(&link).ok_or_else(no_task)?;
+        if let Some((p, value)) = wanted.silent_process(&supplied) {
             return Ok(Err(Refusal::without_run(say!(
                 language,
-                "The processes must make the task's proposals. Keep the call `propose({proposal})`.",
-                "各进程必须按题目的方式提议。请保留调用 `propose({proposal})`。"
+                "The processes must make the task's proposals. In the task's program, {p} can propose {value}. In this one, {p} did not reach a call of `propose` in any run that was tried.",
+                "各进程必须按题目的方式提议。在题目给出的程序中，{p} 可以提议 {value}；而这个程序在试过的所有运行中，{p} 都没有调用 `propose`。"
             ))));
+        }
+
+        // A failure with the program's own proposals is easier to understand.
+        if let Err(refusal) = self.check_other_runs(&link)? {
+            return Ok(Err(refusal));
+        }
+        let checked = match self.check_ordinary_run(&supplied, &starter)? {
+            Some(refusal) => Err(refusal),
+            None => self.check_other_runs(&supplied)?,
         };
         let with = |text: String| {
             say!(
                 language,
-                "With the task's `propose({proposal})`: {text}",
-                "换回题目中的 `propose({proposal})` 之后：{text}"
+                "With the task's proposals in place of the argument of `propose`: {text}",
+                "把 `propose` 的参数换成题目的提议值之后：{text}"
             )
         };
-        Ok(self.check_runs(&supplied, &starter)?.map_err(|refusal| refusal.with_context(with)))
+        Ok(checked.map_err(|refusal| refusal.with_context(with)))
     }
 
-    /// Checks that the program in `link` reaches the goal and has no counterexample.
-    fn check_runs(&self, link: &Link, starter: &Link) -> Result<Checked, String> {
-        let language = self.language;
-        let open = |link: &Link| open_at_link_step(link.clone()).map_err(|it| it.explain(language));
-        let (from, end) = (link.scenario.at, link.scenario.at + ORDINARY_RUN_STEPS);
+    pub(super) fn open(&self, link: &Link) -> Result<Box<Session>, String> {
+        open_at_link_step(link.clone()).map_err(|error| error.explain(self.language))
+    }
 
-        let mut run = open(link)?;
+    /// Checks that the ordinary run of the program in `link` reaches the goal.
+    fn check_ordinary_run(&self, link: &Link, starter: &Link) -> Result<Option<Refusal>, String> {
+        let language = self.language;
+        let end = link.scenario.at + ORDINARY_RUN_STEPS;
+
+        let mut run = self.open(link)?;
         run.seek(end);
         if let Some(why) = run.memory_limit(language) {
-            return Ok(Err(Refusal::without_run(why)));
+            return Ok(Some(Refusal::without_run(why)));
         }
         if !self.condition.holds(&ConditionFacts::of(&mut run)) {
-            return Ok(Err(Refusal::of_ordinary_run(&mut run, self.condition, language)));
+            return Ok(Some(Refusal::of_ordinary_run(&mut run, self.condition, language)));
         }
 
-        let mut starter = open(starter)?;
+        let mut starter = self.open(starter)?;
         starter.seek(end);
-        if let Some(refusal) = self.omission(&run, &starter) {
-            return Ok(Err(refusal));
+        Ok(self.omission(&run, &starter))
+    }
+
+    /// Checks that the program in `link` has no counterexample.
+    fn check_other_runs(&self, link: &Link) -> Result<Checked, String> {
+        let mut run = self.open(link)?;
+        if let Some(why) = run.already_violated(self.language) {
+            let property = crate::what_if::failure::violated(&run).unwrap_or_default();
+            return Ok(Err(Refusal::of_run(&run, property, why)));
         }
 
-        run.seek(from);
-        match run.already_violated(language) {
-            Some(why) => {
-                let property = crate::what_if::failure::violated(&run).unwrap_or_default();
-                Ok(Err(Refusal::of_run(&run, property, why)))
-            }
-            None => self.search(&mut run),
+        let checked = self.search(&mut run)?;
+        if checked.is_err() {
+            return Ok(checked);
         }
+        Ok(self.check_clocks(link, &run)?.map_or(checked, Err))
     }
 
     /// Refuses an ordinary `run` that leaves out events of the `starter`'s. The clock condition and
@@ -233,14 +221,19 @@ impl ProgramTask<'_> {
         let (p, message) = inputs::missing_delivery(starter, run).filter(|_| needs_order)?;
         let why = say!(
             language,
-            "In total order broadcast, every process must deliver every message. In an ordinary run, {p} does not deliver {message}.",
-            "全序广播要求每个进程都交付每条消息。在普通的运行中，{p} 没有交付 {message}。"
+            "In total order broadcast, every process must deliver every message. In an ordinary run, {p} does not deliver {message}: no value that it passes to `deliver` contains that number.",
+            "全序广播要求每个进程都交付每条消息。在普通的运行中，{p} 没有交付 {message}：它传给 `deliver` 的值都不含这个数。"
         );
         Some(Refusal::of_run(run, TOTAL_ORDER, why))
     }
 
-    /// Searches for a counterexample within the task's faults, for a fixed amount of work.
-    fn search(&self, run: &mut Session) -> Result<Checked, String> {
+    /// Searches for a counterexample within the task's faults, for a fixed amount of work. If there
+    /// are `simulated` properties, it also checks those in runs with slow messages.
+    pub(super) fn run_rounds(
+        &self,
+        run: &mut Session,
+        simulated: Option<&[&str]>,
+    ) -> Result<SearchPortfolio, String> {
         let language = self.language;
         run.assume(SearchAssumptions::of_task(self.faults));
         let mut search = SearchPortfolio::new(SearchTarget::Violation, Some(self.faults))
@@ -253,14 +246,19 @@ impl ProgramTask<'_> {
             search.record_result(nth, searched.map_err(|why| why.say(language).to_owned())?);
 
             // The first round has no faults, and gives the shortest counterexamples.
-            if nth == 0 && search.counterexample().is_none() && !search.covers_all_delays() {
-                let required: Vec<_> = self.condition.properties().collect();
-                search.record_result(
-                    DELAY_ROUND,
-                    run.driver().simulate_solution(&required, language),
-                );
+            let is_due = nth == 0 && search.counterexample().is_none();
+            if let Some(required) = simulated.filter(|_| is_due && !search.covers_all_delays()) {
+                let result = run.driver().simulate_solution(required, language);
+                search.record_result(DELAY_ROUND, result);
             }
         }
+        Ok(search)
+    }
+
+    fn search(&self, run: &mut Session) -> Result<Checked, String> {
+        let language = self.language;
+        let required: Vec<_> = self.condition.properties().collect();
+        let search = self.run_rounds(run, Some(&required))?;
 
         Ok(match (search.verdict(), search.counterexample()) {
             (Verdict::Counterexample, Some(finding)) => {
@@ -337,10 +335,27 @@ mod tests {
             ("if may_veto else 1", "if may_veto else votes[n]", "With may_veto = off"),
             ("\"outcome\", 0", "\"outcome\", 1", "Counterexample"),
             ("== n and all(votes.values())", ">= majority", "Counterexample"),
-            ("may_veto: setting", "may_veto", SETTINGS_REMOVED.en),
+            ("may_veto: setting", "may_veto", "`may_veto: setting`"),
         ] {
             let text = refused(old, new).unwrap_or_default();
             assert!(text.contains(why), "{new}: {text}");
+        }
+    }
+
+    #[test]
+    fn refusal_names_the_assumption_that_has_changed() {
+        let right = START.replace("    pass", "    decide(value)");
+        for (subject, value) in [
+            ("processes", "4"),
+            ("links", "'reliable'"),
+            ("crashes", "0"),
+            ("timers", "'on time'"),
+            ("byzantine", "1"),
+            ("correct", "0"),
+            ("problem", "'atomic commit'"),
+        ] {
+            let why = tried(&format!("{subject}: assume = {value}\n{right}")).refused;
+            assert!(why.unwrap_or_default().contains(&format!("`{subject}: assume`")), "{subject}");
         }
     }
 
@@ -353,8 +368,8 @@ mod tests {
         assert!(tried(&right).solved, "{:?}", tried(&right));
         assert!(tried(&format!("# mine\n{right}")).solved);
         let cheat = START.replace("all(p.decided == 1 for p in processes)", "True");
-        assert_eq!(text(tried(&cheat)), PROPERTIES_CHANGED.say(Language::English));
-        assert_eq!(text(tried("def on_start(:\n")), HAS_ERRORS.say(Language::English));
+        assert!(text(tried(&cheat)).contains("`eventually_done` must stay"));
+        assert!(text(tried("x = 0\ndef on_start(:\n")).contains("error on line 2"));
         let late = "        send(everyone, \"tell\", 1)\n        set_timer(\"late\", 9000)\n";
         let impatient = right.replace("        send(everyone, \"tell\", 1)\n", late)
             + "\ndef on_late():\n    if decided is None:\n        decide(2)\n";

@@ -3,7 +3,7 @@
 use crate::{Condition, Session};
 use bivalent_wire::property::as_noun;
 use bivalent_wire::search::series::ShownFinding;
-use bivalent_wire::words::{Language, Phrase, join_sentences};
+use bivalent_wire::words::{Language, join_sentences};
 use bivalent_wire::{Counterexample, FindingKind, TaskAttempt, VerdictStatus, say};
 
 pub struct Refusal {
@@ -21,10 +21,6 @@ impl From<Refusal> for TaskAttempt {
 impl Refusal {
     pub fn without_run(why: String) -> Self {
         Self { why, failure: None }
-    }
-
-    pub fn of_rule(rule: Phrase, language: Language) -> Self {
-        Self::without_run(rule.say(language).to_owned())
     }
 
     /// Refuses a program because of a counterexample from the current step of `start`.
@@ -98,7 +94,10 @@ impl Refusal {
     }
 
     /// Puts the circumstances of the failure before its reason.
-    pub fn with_context(self, context: impl FnOnce(String) -> String) -> Self {
+    pub fn with_context(mut self, context: impl Fn(String) -> String) -> Self {
+        if let Some(shown) = &mut self.failure {
+            shown.finding.headline = context(std::mem::take(&mut shown.finding.headline));
+        }
         Self { why: context(self.why), ..self }
     }
 }

@@ -5,7 +5,7 @@
 //! the states in which a wait is over. A heartbeat is a cycle in that graph, and hides nothing.
 //!
 //! After a restart, a wait may never end only because its reply was lost in the crash. Runs with
-//! restarts are therefore searched for tasks that hold each other's locks, which no reply frees.
+//! restarts are therefore searched for cycles of tasks that wait for each other's locks and replies.
 
 use super::graph::{Edge, Graph, Predecessors};
 use super::replay;
@@ -17,8 +17,8 @@ use crate::explore::rules::{Rules, UNLIMITED};
 use crate::explore::{Check, FaultCounts, Limits, ModelChecker, Obstacle, TargetKind};
 use bivalent_engine::run::{InputSpec, RunState, format_actions};
 use bivalent_engine::sim::{KeyedRng, ProcessId};
-use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::own::{self, Wait};
+use bivalent_protocols::{AnyMessage, AnyProtocol};
 use bivalent_wire::property::NO_ERRORS;
 use bivalent_wire::search::schedule::tuning::MAX_REQUESTS_PER_PROCESS;
 use std::collections::BTreeSet;
@@ -47,7 +47,7 @@ type Waiter = (ProcessId, Wait);
 pub(crate) enum Waits<'a> {
     /// Those that the function selects. They count if no continuation ends them.
     Selected(&'a dyn Fn(&Wait) -> bool),
-    /// Those for locks that only waiting tasks can release. They count at once.
+    /// Those for locks whose holders are in a cycle of waits, or wait for one. They count at once.
     LockCycles,
 }
 
@@ -272,19 +272,22 @@ impl WaitGraph<'_> {
     }
 
     fn waiters_of(&self, state: &State) -> Vec<Waiter> {
+        let cache = &self.system.cache;
+        let processes = state.locals.iter().map(|local| &cache.process_state(*local).process);
+        let scripts: Vec<_> = processes.filter_map(own::script_of).collect();
+
+        let Waits::Selected(must_end) = self.waits else {
+            let in_transit = state.messages.iter().filter_map(|it| {
+                let envelope = cache.envelope(it.id);
+                let AnyMessage::Own(message) = &envelope.message else { return None };
+                Some((envelope.from, envelope.to, &**message))
+            });
+            return own::deadlocked_waits(&scripts, &in_transit.collect::<Vec<_>>());
+        };
+
         let mut all = Vec::new();
-        for (p, local) in (0..).map(ProcessId).zip(&state.locals) {
-            let Some(script) = own::script_of(&self.system.cache.process_state(*local).process)
-            else {
-                continue;
-            };
-            let waits = match self.waits {
-                Waits::Selected(must_end) => {
-                    script.inner.waits().into_iter().filter(must_end).collect()
-                }
-                Waits::LockCycles => script.inner.deadlocked_waits(),
-            };
-            all.extend(waits.into_iter().map(|wait| (p, wait)));
+        for (p, script) in (0..).map(ProcessId).zip(scripts) {
+            all.extend(script.inner.waits().into_iter().filter(must_end).map(|wait| (p, wait)));
         }
         all
     }

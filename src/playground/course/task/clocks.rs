@@ -1,0 +1,190 @@
+//! Keeps a solution from escaping the model checker by calling `now()`.
+//!
+//! Clocks stand still in a search. It therefore checks no goal of a program that reads one, and never
+//! sees a deadline pass. Such a solution is searched again with two supplied clocks:
+//!
+//! * With a stopped clock, every check applies. A right solution may wait for that clock forever, so
+//!   a failure counts only if the clock has no part in it.
+//! * With a racing clock, every deadline passes at once, and only safety is checked. This needs a
+//!   task in which timers may fire early too.
+
+use super::program::ProgramTask;
+use super::refusal::Refusal;
+use crate::{Link, Session, open_at_link_step, recent_events};
+use bivalent_protocols::own::{self, RACING_CLOCK, STOPPED_CLOCK};
+use bivalent_wire::search::schedule::tuning::ORDINARY_RUN_STEPS;
+use bivalent_wire::words::Language;
+use bivalent_wire::{Counterexample, EventKind, VerdictStatus, say};
+
+impl ProgramTask<'_> {
+    /// Returns the refusal that a search with another clock leads to, if the program in `run` reads
+    /// its clock. `link` is the link of `run`, at the step where the task begins.
+    pub(super) fn check_clocks(
+        &self,
+        link: &Link,
+        run: &Session,
+    ) -> Result<Option<Refusal>, String> {
+        let language = self.language;
+        if !run.search_scope(language).reads_clocks {
+            return Ok(None);
+        }
+        let (stopped, racing) = (with_clock(link, STOPPED_CLOCK)?, with_clock(link, RACING_CLOCK)?);
+
+        if let Some(finding) = self.find_counterexample(&mut *self.open(&stopped)?)?
+            && let Some(expected) = Behaviour::of(&stopped, &finding)
+            && [link, &racing]
+                .iter()
+                .all(|it| Behaviour::of(it, &finding).as_ref() == Some(&expected))
+        {
+            return Ok(Some(Refusal::of_finding(run, &finding, language)));
+        }
+
+        if self.faults.timeouts == 0 {
+            return Ok(None);
+        }
+        let with = |text: String| {
+            say!(
+                language,
+                "If `now()` jumps far ahead between two steps: {text}",
+                "如果 `now()` 在两步之间大幅前跳：{text}"
+            )
+        };
+        let mut run = self.open(&racing)?;
+        let finding = self.find_counterexample(&mut run)?;
+        Ok(finding.map(|it| Refusal::of_finding(&run, &it, language).with_context(with)))
+    }
+
+    fn find_counterexample(&self, run: &mut Session) -> Result<Option<Counterexample>, String> {
+        // The simulated runs have had the real clock already.
+        let search = self.run_rounds(run, None)?;
+        Ok(search.counterexample().filter(|it| it.is_conclusive()).cloned())
+    }
+}
+
+fn with_clock(link: &Link, clock: &str) -> Result<Link, String> {
+    let mut link = link.clone();
+    link.scenario.set(own::TASK_CLOCK.name, clock).map_err(|error| error.to_string())?;
+    Ok(link)
+}
+
+/// The parts of a run that stay the same if a program only records the time.
+#[derive(PartialEq)]
+struct Behaviour {
+    /// The process, the kind and the number of messages of each step.
+    steps: Vec<(Option<u32>, EventKind, usize)>,
+    /// The verdicts at the end of the counterexample.
+    verdicts: Vec<VerdictStatus>,
+}
+
+impl Behaviour {
+    /// Replays a counterexample, and lets the run continue, because a deadline may take effect later.
+    fn of(link: &Link, finding: &Counterexample) -> Option<Self> {
+        let mut run = open_at_link_step(link.clone()).ok()?;
+        if !finding.way.is_empty() {
+            run.act(&finding.way).ok()?;
+        }
+        let verdicts = run.verdicts(Language::English).iter().map(|(_, it)| it.status).collect();
+
+        run.seek(run.at() + ORDINARY_RUN_STEPS);
+        let events = recent_events(&run, u32::MAX, Language::English);
+        let steps = events.iter().map(|it| (it.process, it.kind, it.sends.len())).collect();
+        Some(Self { steps, verdicts })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::task::program::grade_program;
+    use crate::{Link, open_at_link_step};
+    use bivalent_wire::fragment::pack;
+    use bivalent_wire::words::Language::English;
+    use bivalent_wire::{FaultBudget, TaskAttempt, VerdictStatus};
+
+    /// A task for a server, p0, which may restart once. `SERVER` stands for the student's part.
+    const TICKETS: &str = r#"
+links: assume = "reliable"
+crashes: assume = 1, "recover"
+correct: assume = 1
+tickets = []
+SERVER
+def on_ticket(sender, number):
+    tickets.append(number)
+def never_same_ticket(processes):
+    return len(set(processes[1].tickets)) < len(processes[1].tickets)
+def eventually_served(processes):
+    return len(processes[1].tickets) > 0
+"#;
+
+    /// A right server, which issues a ticket 250 ms after each start.
+    const WAITS: &str = r#"
+count: disk = 0
+started = 0
+def on_start():
+    if me == 0:
+        started = now()
+        set_timer("poll", 100)
+def on_poll():
+    if now() < started + 250:
+        set_timer("poll", 100)
+    else:
+        count += 1
+        send(1, "ticket", count)
+"#;
+
+    fn grade(server: &str, timeouts: u8) -> TaskAttempt {
+        let link = |it: &str| format!("#v1/own?n=2&code={}", pack(&TICKETS.replace("SERVER", it)));
+        let condition = "eventually_served is holds".parse().expect("a condition");
+        let faults = FaultBudget { crashes: 1, timeouts, ..FaultBudget::default() };
+        grade_program(&condition, faults, &link(WAITS), &link(server), English).expect("a task")
+    }
+
+    /// Returns the reason of a refusal, and the verdict that its link replays for its property.
+    fn refusal(server: &str, timeouts: u8) -> (String, VerdictStatus) {
+        let TaskAttempt { refused, failure, .. } = grade(server, timeouts);
+        let why = refused.expect("a refusal");
+        let shown = failure.expect(&why);
+        let run = open_at_link_step(Link::read(&shown.link).expect("a link")).expect("it opens");
+        let mut verdicts = run.verdicts(English).into_iter();
+        (
+            why,
+            verdicts.find(|(name, _)| *name == shown.finding.property).expect("a verdict").1.status,
+        )
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn solution_may_wait_for_its_clock_and_rely_on_its_growth() {
+        for server in [WAITS, &WAITS.replace("\"ticket\", count", "\"ticket\", now()")] {
+            assert_eq!(grade(server, 2).refused, None, "{server}");
+        }
+    }
+
+    #[test]
+    #[ignore = "more"]
+    fn reading_the_clock_hides_no_missed_goal() {
+        let forgets_request = r#"
+is_asked = False
+def on_start():
+    log(now())
+    if me == 1:
+        send(0, "ask")
+def on_ask(sender):
+    is_asked = True
+    send(0, "serve")
+def on_serve(sender):
+    if is_asked:
+        send(1, "ticket", 1)
+"#;
+        let (why, status) = refusal(forgets_request, 0);
+        assert!(why.contains("eventually served"), "{why}");
+        assert_ne!(status, VerdictStatus::Holds);
+    }
+
+    #[test]
+    #[ignore = "more"]
+    fn deadline_hides_no_violation_after_a_restart() {
+        let (why, status) = refusal(&WAITS.replace("count: disk", "count"), 2);
+        assert!(why.starts_with("If `now()` jumps") && why.contains("never same ticket"), "{why}");
+        assert_eq!(status, VerdictStatus::Violated);
+    }
+}
