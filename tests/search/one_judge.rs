@@ -8,18 +8,19 @@ use bivalent::wire::VerdictStatus::{self, Holds, Unknown, Violated};
 use bivalent::wire::block::FixComment;
 use bivalent::wire::check::CheckResult;
 use bivalent::wire::figure::Figure;
+use bivalent::wire::search::schedule::tuning::SEARCHES_PER_FIX_CHECK;
 use bivalent::wire::what_if::{FixCheck, FixResult, WhatIf};
 use bivalent::wire::{Answer, Command, Request};
 use bivalent::words::Language::English;
 use bivalent::worker::Worker;
 use bivalent_content::cases::Entry;
-use bivalent_testing::sample;
+use bivalent_testing::{is_full_sample, sample};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU32, Ordering};
 
-/// The time limits of the command, in seconds. It uses all its time unless it exhausts the search,
-/// so the next limit is tried only while it lacks the editor's verdict.
+/// The time limits of the command in a small sample, in seconds. It uses all its time unless it
+/// exhausts the search, so the next limit is tried only while it lacks the editor's verdict.
 const TIME_LIMITS: [&str; 5] = ["1", "4", "16", "64", "256"];
 
 /// The values of the settings that a fix changes, as in Python.
@@ -53,7 +54,7 @@ fn editor_mark(source: &str) -> Option<VerdictStatus> {
     }
 }
 
-fn command_mark(source: &str, seconds: &str) -> VerdictStatus {
+fn command_mark(source: &str, limits: &[&str]) -> VerdictStatus {
     static FILES: AtomicU32 = AtomicU32::new(0);
     let name =
         format!("bivalent-{}-{}.py", std::process::id(), FILES.fetch_add(1, Ordering::Relaxed));
@@ -61,13 +62,7 @@ fn command_mark(source: &str, seconds: &str) -> VerdictStatus {
     fs::write(&file, source).expect("the file can be written");
 
     let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_bivalent"));
-    command.arg("explore").arg(&file).args([
-        "--require-proof",
-        "--workers",
-        "1",
-        "--seconds",
-        seconds,
-    ]);
+    command.arg("explore").arg(&file).args(["--require-proof", "--workers", "1"]).args(limits);
     let output = command.output().expect("the command starts");
     fs::remove_file(file).expect("the file can be removed");
     match output.status.code() {
@@ -81,8 +76,14 @@ fn command_mark(source: &str, seconds: &str) -> VerdictStatus {
 /// Returns the mark of a program, after checking that the editor and the command agree on it.
 fn mark(name: &str, source: &str) -> VerdictStatus {
     let Some(in_editor) = editor_mark(source) else { return Unknown };
-    let mut marks = TIME_LIMITS.iter().map(|seconds| command_mark(source, seconds));
-    let from_command = marks.find(|mark| *mark != Unknown || in_editor == Unknown);
+    let from_command = if is_full_sample() {
+        // The editor limits its rounds, and not its time.
+        let (rounds, seconds) = (SEARCHES_PER_FIX_CHECK.to_string(), u32::MAX.to_string());
+        Some(command_mark(source, &["--rounds", &rounds, "--seconds", &seconds]))
+    } else {
+        let mut marks = TIME_LIMITS.iter().map(|it| command_mark(source, &["--seconds", it]));
+        marks.find(|mark| *mark != Unknown || in_editor == Unknown)
+    };
     assert_eq!(from_command, Some(in_editor), "{name}");
     in_editor
 }
