@@ -193,7 +193,7 @@ def never_forgotten(processes):
   const student = await open(task.slice(url.length));
   await student.locator(".cm-content").waitFor();
   await find(student);
-  await result(student).locator(".sentence", { hasText: "“eventually all heard” does not hold" }).waitFor();
+  await result(student).locator(".sentence", { hasText: "An ordinary run does not satisfy “eventually all heard”" }).waitFor();
   await type(student, right);
   await until(async () => !(await student.evaluate(() => globalThis.bivalent.link())).includes(task.slice(url.length, -200)), "the program to run");
   await find(student);

@@ -1,7 +1,6 @@
 //! The result of the search for counterexamples, and the Play tab of a run.
 
 mod details;
-mod grade;
 mod limits;
 mod notes;
 mod play;

@@ -1,14 +1,13 @@
 //! The progress or the result of a search, in two lines.
 
 use super::details::{Details, other_searches};
-use super::grade::{Grade, use_grade};
 use super::play::button;
 use crate::components::icons;
 use crate::components::sentence::{Sentence, SentenceProps, Tone};
 use crate::context::{PageContext, use_page_context};
 use crate::rules::{REPLAY_WITH_RULE, show_me_button};
 use crate::session::SessionHandle;
-use crate::session::search::{resume_search, stop_search, watch_stuck_run};
+use crate::session::search::{NOT_SOLVED, resume_search, stop_search, watch_stuck_run};
 use crate::state::{PageState, SearchGoal, SearchState, SearchStatus};
 use crate::texts;
 use bivalent_wire::property::{as_noun, describe_difference};
@@ -24,6 +23,7 @@ const SHOW: Phrase = phrase!("Show it", "查看");
 const DETAILS: Phrase = phrase!("Details", "详情");
 const WATCH_STUCK: Phrase = phrase!("Watch it get stuck", "看看它怎样卡住");
 const FAILED: Phrase = phrase!("The search failed.", "搜索失败。");
+const SOLVED: Phrase = phrase!("The task is solved.", "这道题已完成。");
 
 #[derive(PartialEq, Properties)]
 pub struct SearchResultProps {
@@ -36,8 +36,6 @@ pub fn SearchResult(SearchResultProps { state }: &SearchResultProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let opened_for = use_state_eq(|| None);
-    let passed = state.search.as_ref().filter(|search| has_passed(search));
-    let grade = use_grade(passed.map(|search| search.request.clone()));
     let Some(search) = &state.search else { return Html::default() };
 
     let has_details = matches!(search.status, SearchStatus::Ended | SearchStatus::Shown { .. });
@@ -55,8 +53,7 @@ pub fn SearchResult(SearchResultProps { state }: &SearchResultProps) -> Html {
             { main_button(page, state, search) }
         </>
     };
-    let mut sentence =
-        SentenceProps { children, is_stacked: true, ..describe(search, grade, language) };
+    let mut sentence = SentenceProps { children, is_stacked: true, ..describe(search, language) };
     let is_shown = state.current_counterexample().is_some();
     let program = state.run_view().and_then(|view| view.program.as_ref());
     if is_shown && let Some(line) = program.and_then(|program| program.difference_line) {
@@ -94,11 +91,14 @@ fn lines(tone: Tone, headline: String, text: String) -> SentenceProps {
     SentenceProps { tone, headline: headline.into(), text: text.into(), ..SentenceProps::default() }
 }
 
-fn describe(search: &SearchState, grade: Option<Grade>, language: Language) -> SentenceProps {
+fn describe(search: &SearchState, language: Language) -> SentenceProps {
     let SearchSummary { conclusion, headline, text } = match &search.status {
         SearchStatus::Running { .. } => return describe_progress(search, language),
         SearchStatus::Failed(why) => {
             return lines(Tone::Open, FAILED.say(language).to_owned(), why.clone());
+        }
+        SearchStatus::Refused(why) => {
+            return lines(Tone::Open, NOT_SOLVED.say(language).to_owned(), why.clone());
         }
         SearchStatus::Shown { finding, .. } => SearchSummary::of_finding(finding),
         SearchStatus::Ended => summarize(search, language),
@@ -109,16 +109,13 @@ fn describe(search: &SearchState, grade: Option<Grade>, language: Language) -> S
         Conclusion::Verified => Tone::Survived,
         Conclusion::Unproved => Tone::Open,
     };
-    match grade {
-        None => lines(tone, headline, text),
-        Some(Grade::Solved) => lines(
-            tone,
-            Grade::Solved.describe(language),
-            join_sentences(&[&headline, &text], language),
-        ),
-        // A program that does nothing violates no safety property, but does not solve its task.
-        Some(grade) => lines(Tone::Open, grade.describe(language), String::new()),
+
+    // The grader has accepted every program of a task that is searched.
+    if search.request.task.is_some() && has_passed(search) {
+        let text = join_sentences(&[&headline, &text], language);
+        return lines(tone, SOLVED.say(language).to_owned(), text);
     }
+    lines(tone, headline, text)
 }
 
 /// Summarizes a search that has ended without showing a counterexample.
@@ -147,6 +144,17 @@ fn summarize(search: &SearchState, language: Language) -> SearchSummary {
 }
 
 fn describe_progress(search: &SearchState, language: Language) -> SentenceProps {
+    let watching = |headline, text| SentenceProps {
+        mark: Some(icons::explore()),
+        ..lines(Tone::Watching, headline, text)
+    };
+    if search.request.task.is_some() && search.series.is_none() {
+        return watching(
+            say!(language, "Checking your solution…", "正在检查你的解答……"),
+            String::new(),
+        );
+    }
+
     let headline = match (search.request.goal, search.request.step) {
         (SearchGoal::Violation, 0) => {
             say!(language, "Searching for a counterexample…", "正在寻找反例……")
@@ -169,7 +177,7 @@ fn describe_progress(search: &SearchState, language: Language) -> SentenceProps 
     };
     let text = say!(language, "{states} states so far.", "已检查 {states} 个状态。")
         + activity.say(language);
-    SentenceProps { mark: Some(icons::explore()), ..lines(Tone::Watching, headline, text) }
+    watching(headline, text)
 }
 
 /// Renders the next thing to do, if there is one.
@@ -180,6 +188,7 @@ fn main_button(page: &PageContext, state: &PageState, search: &SearchState) -> H
     match (&search.status, search.series.as_deref()) {
         (SearchStatus::Running { .. }, _) => plain(STOP, stop_search),
         (SearchStatus::Failed(_), _) => plain(AGAIN, resume_search),
+        (SearchStatus::Refused(_), _) => Html::default(),
         (SearchStatus::Shown { .. }, _) if state.restoring_settings().is_empty() => Html::default(),
         (SearchStatus::Shown { .. }, _) => {
             let replay = Box::new(SessionHandle::replay_with_rule);

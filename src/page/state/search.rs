@@ -37,6 +37,8 @@ pub enum SearchStatus {
     },
     Ended,
     Failed(String),
+    /// The program does not solve its task for this reason, which no run shows.
+    Refused(String),
     /// The branch with this id replays a counterexample.
     Shown {
         branch: u32,

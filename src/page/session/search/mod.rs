@@ -1,6 +1,9 @@
 //! Starts and stops the search for a counterexample, and opens what it finds.
 
+mod grade;
 mod pool;
+
+pub use grade::NOT_SOLVED;
 
 use super::SessionHandle;
 use crate::platform::browser;
@@ -10,7 +13,7 @@ use crate::state::{
 };
 use bivalent_wire::intervention::parse_continuation;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::search::series::{ShownFinding, SystemKind};
+use bivalent_wire::search::series::{SearchSeries, ShownFinding, SystemKind};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Answer, Command, FaultBudget, RunView, phrase};
 
@@ -81,11 +84,15 @@ fn search_view(
     let step = step.or(task.as_ref().map(|task| task.step)).unwrap_or(last_own);
     session.dispatch(LayoutAction::Close);
     let view = IdentityRc::new(view.clone());
-    pool::start(
-        session,
-        SearchRequest { view, step, goal, limits, task, seconds: FIRST_SECONDS },
-        None,
-    );
+    start(session, SearchRequest { view, step, goal, limits, task, seconds: FIRST_SECONDS }, None);
+}
+
+/// Starts a search, or continues its `series`. That of a task begins only once the task is solved.
+fn start(session: &SessionHandle, request: SearchRequest, series: Option<SearchSeries>) {
+    match request.task.clone() {
+        Some(task) if series.is_none() => grade::start(session, request, task.link),
+        _ => pool::start(session, request, series),
+    }
 }
 
 /// Stops the search, and keeps its results so far.
@@ -103,19 +110,11 @@ pub fn resume_search(session: &SessionHandle) {
     };
     let seconds = if status == SearchStatus::Ended { LONGER_SECONDS } else { request.seconds };
     session.pause();
-    pool::start(
+    start(
         session,
         SearchRequest { seconds, ..(*request).clone() },
         series.map(|series| (*series).clone()),
     );
-}
-
-/// Opens the run because of which a program does not solve its task, as the result of the search.
-pub fn show_refusal(session: &SessionHandle, shown: ShownFinding) {
-    let search = session.state().search.clone();
-    if let Some(search) = search {
-        show_finding(session, search, shown, false);
-    }
 }
 
 /// Opens a counterexample as a new branch. `is_own` is true if it continues the user's run.

@@ -23,7 +23,7 @@ use std::rc::{Rc, Weak};
 const MAX_WORKERS: u32 = 3;
 const MAX_WORKERS_ON_PHONE: u32 = 1;
 
-const TICK_MS: u32 = 250;
+pub const TICK_MS: u32 = 250;
 
 /// The time without an answer after which the workers count as killed. The browser reports no error
 /// then.
