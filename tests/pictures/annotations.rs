@@ -98,6 +98,49 @@ fn a_final_quorum_is_a_majority_of_votes_at_the_step_of_a_decision() {
 }
 
 #[test]
+fn paxos_fades_exactly_the_promises_outside_a_ballots_quorum() {
+    let (mut faint, mut counted) = (0, 0);
+    for (link, mut session) in runs("paxos", 100) {
+        // With this bug, a quorum may hold an earlier promise than the cell does.
+        if link.contains("stale-replies") {
+            continue;
+        }
+
+        for group in grid(&mut session).groups {
+            let (promises, votes): (Vec<_>, Vec<_>) =
+                group.cells.iter().partition(|it| it.column == 0);
+            assert!(votes.iter().all(|it| !it.is_faint), "{link}");
+
+            let Some(quorum) = group.quorums.iter().find(|it| it.column == 0) else { continue };
+            for cell in promises {
+                assert_eq!(cell.is_faint, !quorum.members.contains(&cell.process), "{link}");
+                *(if cell.is_faint { &mut faint } else { &mut counted }) += 1;
+            }
+        }
+    }
+    assert!(faint > 5 && counted > 5, "{faint} and {counted}");
+}
+
+#[test]
+fn paxos_ballot_without_a_value_has_nothing_to_propose() {
+    let link = "#v1/paxos?n=3&schedule=async&proposers=0&do=fire.0-1;next.0-1;next.0-2;next.0-3;\
+        next.0-4;next.1-1;next.2-1";
+    let mut session = open(link).expect(link);
+    for (step, footer, faint) in [
+        (4, "has 0 of 2 promises", &[0, 1, 2][..]),
+        (5, "has 1 of 2 promises", &[1, 2]),
+        (6, "nothing to propose", &[2]),
+        (7, "nothing to propose", &[2]),
+    ] {
+        session.seek(step);
+        let ballot = grid(&mut session).groups.remove(0);
+        let faded: Vec<_> =
+            ballot.cells.iter().filter(|it| it.is_faint).map(|it| it.process).collect();
+        assert_eq!((ballot.footer[0].text.as_str(), &faded[..]), (footer, faint), "step {step}");
+    }
+}
+
+#[test]
 fn a_link_joins_two_cells_of_the_same_value() {
     for protocol in ["ben-or", "chandra-toueg"] {
         let mut count = 0;

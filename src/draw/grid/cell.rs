@@ -31,15 +31,13 @@ impl GridPainter<'_> {
         };
         let is_focused = cell.step.is_some_and(|step| self.options.focus.contains(&step));
         let ring = |class| rect_element(class, area.grown_by(2.0), corner + 2.0);
+        let background =
+            rect_element(if is_coloured { "entry-box" } else { "no-entry" }, area, corner);
         with_role(group_element("log-entry"), "cell", about.trim())
             .with_class(&colour)
             .with_class_if(cell.form == CellForm::Final, "committed")
-            .with_children([tooltip_element(about)])
-            .with_children([rect_element(
-                if is_coloured { "entry-box" } else { "no-entry" },
-                area,
-                corner,
-            )])
+            .with_class_if(cell.is_faint, "faint")
+            .with_children([tooltip_element(about), background])
             .with_children(cell.is_conflict.then(|| ring("conflict")))
             .with_children(is_focused.then(|| rect_element("in-focus", area, corner)))
             .with_children(self.content(cell, &text, area))

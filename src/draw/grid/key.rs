@@ -30,6 +30,7 @@ pub(super) fn marker(symbol: GridSymbol, height: f64) -> SvgElement {
         GridSymbol::Number => text_element("key-number", Point::new(0.0, 4.2), "1"),
         GridSymbol::Bar => tile("commit-bar", 1.5),
         GridSymbol::Triangle => path_element("next-index", "M0-3.5l4 6.5h-8z"),
+        GridSymbol::Faint => path_element("check faint", CHECK_PATH),
         GridSymbol::Dot => circle_element("match-index", 2.8),
     }
 }

@@ -3,7 +3,7 @@
 use super::messages::{Disk, Message, Vote};
 use super::process::{PaxosProcess, quorums};
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
-use bivalent_engine::run::Step;
+use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::Language;
 use bivalent_wire::{
@@ -23,6 +23,8 @@ struct Attempt {
     promises: Vec<(ProcessId, u32, Option<Vote>)>,
     /// The promises that the proposer counted.
     counted: Vec<(ProcessId, Option<Vote>)>,
+    /// The step in which the proposer gave up, because it had enough promises but no value.
+    abandoned: Option<u32>,
     /// The value that the proposer asked to accept, and the step in which it did.
     proposal: Option<(Value, u32)>,
     /// The acceptors that voted, each with its step.
@@ -32,6 +34,21 @@ struct Attempt {
 impl Attempt {
     fn vote(&self) -> Option<Vote> {
         self.proposal.map(|(value, _)| Vote { ballot: self.ballot, value })
+    }
+
+    /// Records the promise that the proposer has counted in a step, if any.
+    fn count_promise(&mut self, step: &Step<'_, PaxosProcess>) {
+        let Trigger::Message(from, &Message::Promise(_, vote)) = step.trigger else { return };
+
+        // The promise that completes a ballot without a value is logged as ignored. Unlike a late or
+        // a repeated one, it ends the ballot.
+        let abandons = step.is_ignored && step.change.is_some();
+        if abandons {
+            self.abandoned = Some(step.number);
+        }
+        if abandons || !step.is_ignored {
+            self.counted.push((from, vote));
+        }
     }
 
     /// Returns the vote of the highest ballot among the counted promises.
@@ -47,8 +64,8 @@ fn attempts(steps: &[Step<'_, PaxosProcess>], all: &dyn GlobalState<PaxosProcess
     for step in steps {
         let (p, number) = (step.process, step.number);
         let latest = attempts.iter().rposition(|attempt| attempt.ballot.leader == p);
-        if let (Some((from, Message::Promise(_, vote))), Some(latest)) = (step.received(), latest) {
-            attempts[latest].counted.push((from, *vote));
+        if let Some(latest) = latest {
+            attempts[latest].count_promise(step);
         }
         for output in &step.outputs {
             match **output {
@@ -75,6 +92,7 @@ fn attempts(steps: &[Step<'_, PaxosProcess>], all: &dyn GlobalState<PaxosProcess
                 own_value: own_values.get(&p).copied(),
                 promises: Vec::new(),
                 counted: Vec::new(),
+                abandoned: None,
                 proposal: None,
                 votes: Vec::new(),
             }),
@@ -124,6 +142,7 @@ pub fn grid(
             GridSymbol::Cell(CellForm::Badge),
             say!(language, "Promise that reports a vote", "报告了投票的承诺"),
         ),
+        (GridSymbol::Faint, say!(language, "Sent, but not counted", "已发出，但未计入")),
         (
             GridSymbol::Quorum,
             match sizes.are_majorities(all.processes()) {
@@ -155,9 +174,10 @@ fn add_promises(group: &mut GridGroup, attempt: &Attempt, needed: usize, languag
         let promised = attempt.ballot;
         let cell =
             GridCell { process: p.0, column: PROMISE, step: Some(step), ..GridCell::default() };
-        group.cells.push(match vote {
+        let mut cell = match vote {
             None => {
-                let about = say!(language, "{p} promised ballot {promised}", "{p} 承诺了第 {promised} 轮");
+                let about =
+                    say!(language, "{p} promised ballot {promised}", "{p} 承诺了第 {promised} 轮");
                 GridCell { form: CellForm::Check, about, ..cell }
             }
             Some(Vote { ballot, value }) => {
@@ -170,9 +190,16 @@ fn add_promises(group: &mut GridGroup, attempt: &Attempt, needed: usize, languag
                 let (mark, short_note) = (Some(value.0), Some(ballot.to_string()));
                 GridCell { form: CellForm::Badge, mark, note, short_note, about, ..cell }
             }
-        });
+        };
+        if !attempt.counted.contains(&(p, vote)) {
+            let GridCell { about, .. } = &cell;
+            cell.about = say!(language, "{about} (not counted)", "{about}（未计入）");
+            cell.is_faint = true;
+        }
+        group.cells.push(cell);
     }
-    let Some((value, step)) = attempt.proposal else {
+
+    let Some(step) = attempt.proposal.map(|(_, step)| step).or(attempt.abandoned) else {
         let have = attempt.counted.len();
         let text =
             say!(language, "has {have} of {needed} promises", "已收到 {have}/{needed} 个承诺");
@@ -180,6 +207,11 @@ fn add_promises(group: &mut GridGroup, attempt: &Attempt, needed: usize, languag
     };
     let members = attempt.counted.iter().map(|(p, _)| p.0).collect();
     group.quorums.push(GridQuorum { column: PROMISE, members, step, ..GridQuorum::default() });
+
+    let Some((value, _)) = attempt.proposal else {
+        let text = say!(language, "nothing to propose", "没有值可提议");
+        return group.footer.push(GridRemark::new(text, None));
+    };
     let (text, tone) = match attempt.highest_report() {
         None => (say!(language, "proposes", "提议"), LabelTone::Plain),
         Some(vote) if vote.value == value => {

@@ -558,6 +558,7 @@ pub(super) fn property_statuses(
         progress: None,
         is_stuck: false,
         awaits_minority: false,
+        awaits_only_crashed: false,
         is_unproved: false,
         name: property.name.to_owned(),
         title: property.title.say(language).to_owned(),

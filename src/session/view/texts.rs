@@ -125,7 +125,7 @@ texts! {
     Outcome [headline reason remedy earlier] kind step assumed link is_unproved setting is_forecast log_index repair;
     Proposal [label] act step;
     Story [title about stops outcome forecast] bugs captions view second_view poster end;
-    PropertyStatus [why progress] name title verdict verdict_title witness conflicting strip history is_stuck awaits_minority is_unproved;
+    PropertyStatus [why progress] name title verdict verdict_title witness conflicting strip history is_stuck awaits_minority awaits_only_crashed is_unproved;
     ProcessView [name glance caption state stable timers choices seen gathering]
         id status status_title role x y clock clock_offset clock_drift decided doomed
         fails traitor conduct lag;
@@ -178,7 +178,7 @@ texts! {
     GridRow [name about] process role status byzantine leads markers;
     GridGroup [title subtitle columns cells quorums footer] id;
     GridRemark [text mark] tone;
-    GridCell [text short note short_note about mark] process column step form term is_conflict click;
+    GridCell [text short note short_note about mark] process column step form term is_conflict is_faint click;
     GridQuorum [outcome about mark] column members step is_conflict;
     EventMessage [text label mark] id from to kind sent_step lost is_receiver_down forged;
 }

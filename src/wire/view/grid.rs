@@ -100,6 +100,10 @@ pub struct GridCell {
     pub term: Option<u32>,
     /// True if the cell contradicts another one.
     pub is_conflict: bool,
+    /// True if the cell is a reply that its receiver has not counted. It is faint, without a
+    /// background.
+    #[serde(default)]
+    pub is_faint: bool,
     /// A description, for tooltips and screen readers.
     pub about: String,
     /// The move that a click on the cell makes in a challenge.
@@ -172,6 +176,8 @@ pub enum GridSymbol {
     Triangle,
     /// A dot below a cell.
     Dot,
+    /// A faint check mark, which stands for all faint cells.
+    Faint,
 }
 
 impl GridView {

@@ -270,6 +270,9 @@ pub struct PropertyStatus {
     /// True if it is stuck only for processes that are cut off from a quorum, which goes on.
     #[serde(default)]
     pub awaits_minority: bool,
+    /// True if the running processes are done, and the verdict is pending only for crashed ones.
+    #[serde(default)]
+    pub awaits_only_crashed: bool,
     /// True if the verdict `holds` must not get a tick, because of a warning about the program.
     #[serde(default)]
     pub is_unproved: bool,
@@ -284,6 +287,11 @@ impl PropertyStatus {
     /// True if the property is shown as a failure. To go on without a minority is none.
     pub fn is_shown_as_stuck(&self) -> bool {
         self.is_stuck && !self.awaits_minority
+    }
+
+    /// True if the property gets a tick although it is pending, since a crashed process may restart.
+    pub fn holds_for_running(&self) -> bool {
+        self.verdict == VerdictStatus::Pending && self.awaits_only_crashed && !self.is_unproved
     }
 
     /// Returns the verdict that selects the property's icon and colour.
