@@ -44,6 +44,7 @@ test("three clicks block Paxos, its remedy works, and Undo takes back one action
   const page = await opened(open, PAXOS, STILL);
   for (const id of [3, 4]) await crash(page, id);
   await page.locator(".sentence.is-survived").waitFor();
+  await page.locator(".verdict-word.verdict-holds", { hasText: "for survivors" }).waitFor();
   await crash(page, 2);
   await page.locator(".sentence.is-stuck", { hasText: /majority/ }).waitFor();
   await page.locator(".lane-head", { hasText: "stuck" }).waitFor();

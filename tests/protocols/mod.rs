@@ -17,4 +17,5 @@ mod refute;
 mod scenarios;
 mod sentences;
 mod snapshots;
+mod survivors;
 pub mod verdicts;

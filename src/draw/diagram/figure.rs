@@ -122,6 +122,9 @@ fn verdicts_of(view: &RunView, language: Language) -> Vec<(String, String)> {
     let shown = view.lanes.iter().filter(is_shown);
     let verdict = |property: &PropertyStatus| match &property.progress {
         Some(word) if property.is_shown_as_stuck() => word.clone(),
+        _ if property.holds_for_running() => {
+            say!(language, "holds for running processes", "对运行中的进程成立")
+        }
         _ => property.verdict_title.clone(),
     };
     let mut all: Vec<_> = shown.map(|it| (it.title.clone(), verdict(it))).collect();

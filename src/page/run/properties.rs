@@ -187,6 +187,7 @@ fn entry(
     // The icon for "holds" suffices, and that for "pending" where all properties share a row.
     let needs_label = match property.verdict {
         VerdictStatus::Holds => false,
+        VerdictStatus::Pending if property.holds_for_running() => true,
         VerdictStatus::Pending => class.is_some() || property.progress.is_some(),
         _ => true,
     };

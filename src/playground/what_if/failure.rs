@@ -67,6 +67,11 @@ pub fn mark_missed_goals(run: &Session, view: &mut RunView, language: Language) 
 
     let monitors = run.machine().state().monitors();
     for property in view.lanes.iter_mut().filter(|it| missed.contains(&it.name.as_str())) {
+        // A process that stays down need not decide, so the model checker accepts this run too.
+        if property.awaits_only_crashed {
+            continue;
+        }
+
         property.verdict = VerdictStatus::Violated;
         property.is_stuck = false;
         view.failed_property.get_or_insert_with(|| property.name.clone());

@@ -281,6 +281,7 @@ impl OpenRun {
         if view.outcome.as_ref().is_some_and(|outcome| self.is_stuck(outcome)) {
             self.mark_stuck(view, language);
         }
+        self.mark_survivors_done(view);
     }
 
     /// True if processes are blocked at the current step. That can be before the outcome's step,

@@ -1,13 +1,15 @@
-//! The words beside a property's name: `3 of 5 decided`, `waits for p3` or `stuck`.
+//! The words beside a property's name: `3 of 5 decided`, `waits for p3` or `stuck`. Also decides
+//! whether a goal that waits only for crashed processes gets a tick.
 
 use super::cursor::is_goal;
 use super::obstacle::Obstacle;
 use crate::OpenRun;
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{ProtocolText, Purpose};
+use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_protocols::{AnyProcess, AnyProtocol, own, parts};
 use bivalent_wire::words::{Language, list};
-use bivalent_wire::{OutcomeKind, RunView, say};
+use bivalent_wire::{OutcomeKind, ProcessStatus, RunView, say};
 
 /// The maximum number of waiting processes that are named.
 const MAX_NAMED: u32 = 2;
@@ -72,6 +74,77 @@ impl OpenRun {
                 };
             }
         }
+    }
+
+    /// Marks the pending goals that wait only for crashed processes, if the others are done.
+    pub(super) fn mark_survivors_done(&self, view: &mut RunView) {
+        let state = self.tree.current_run().state();
+        let all = state.engine().configuration();
+        let purpose = self.goal().purpose;
+
+        for (index, monitor) in state.monitors().iter().enumerate() {
+            let property = &view.lanes[index];
+            let is_open = property.verdict == VerdictStatus::Pending && !property.is_stuck;
+            if !is_open || !is_goal(monitor.as_ref(), purpose) {
+                continue;
+            }
+
+            let waiting = monitor.waiting_processes();
+            let are_crashed = waiting.iter().all(|p| all.state_of(p).status.is_down());
+            view.lanes[index].awaits_only_crashed = !waiting.is_empty()
+                && are_crashed
+                && self.have_survivors_finished(view)
+                && !self.is_blocked(view);
+        }
+    }
+
+    /// Returns the processes that are up and have never been Byzantine.
+    fn survivors(&self) -> ProcessSet {
+        let all = self.tree.current_run().engine().configuration();
+        let survives = |p: &ProcessId| {
+            let state = all.state_of(*p);
+            state.status == ProcessStatus::Up && state.byzantine.is_none()
+        };
+        all.process_ids().filter(survives).collect()
+    }
+
+    /// True if a running process has a result. To have nothing to wait for is not enough.
+    fn have_survivors_finished(&self, view: &RunView) -> bool {
+        let survivors = self.survivors();
+        let survives = |p: u32| survivors.contains(ProcessId(p));
+
+        match self.goal().purpose {
+            Purpose::Decision => {
+                view.processes.iter().any(|it| survives(it.id) && it.decided.is_some())
+            }
+            Purpose::Log => {
+                let mut replicas = view.ledger.iter().flat_map(|log| &log.holders);
+                replicas.any(|it| survives(it.process) && it.commit_index > 0)
+            }
+            // In the step of an answer, a client does not count as waiting for its next request yet.
+            Purpose::Requests => {
+                let mut operations = self.history();
+                operations.retain(|it| survives(it.client));
+                !operations.is_empty() && operations.iter().all(|it| it.end.is_some())
+            }
+            Purpose::Properties | Purpose::Lookup => false,
+        }
+    }
+
+    /// True if the result is that the run is blocked, or if a service has too few processes left for
+    /// another request. A built-in scenario has no outcome that would say so.
+    fn is_blocked(&self, view: &RunView) -> bool {
+        let (goal, survivors) = (self.goal(), self.survivors());
+        let lacks_quorum =
+            goal.quorum.is_some_and(|it| survivors.intersection(it.servers).len() < it.size);
+        if goal.purpose.is_service() && (goal.needs_everyone || lacks_quorum) {
+            return true;
+        }
+
+        // An outcome says nothing about the steps before its action.
+        let has_acted = || self.outcome_action_step().is_none_or(|step| step <= view.step);
+        let outcome = view.outcome.as_ref().filter(|_| has_acted());
+        outcome.or(view.conclusion.as_ref()).is_some_and(|it| it.kind == OutcomeKind::Blocked)
     }
 
     fn answered_operations(&self, language: Language) -> Option<String> {

@@ -115,24 +115,31 @@ pub(crate) fn select_properties<'a>(
 }
 
 impl PropertyStatus {
-    /// Returns the verdict whose icon the property gets. A goal that is stuck looks impossible.
+    /// Returns the verdict whose icon the property gets. A goal that is stuck looks impossible, and
+    /// one that all running processes have reached looks as if it held.
     pub fn icon(&self) -> VerdictStatus {
         match self.shown_verdict() {
             VerdictStatus::Pending if self.is_shown_as_stuck() => VerdictStatus::Impossible,
+            VerdictStatus::Pending if self.holds_for_running() => VerdictStatus::Holds,
             verdict => verdict,
         }
     }
 
-    /// Returns the words beside the property's title: its progress, or else its verdict.
+    /// Returns the words beside the property's title: the limit of its tick, its progress, or else
+    /// its verdict.
     pub fn remark(&self, language: Language) -> String {
+        if self.holds_for_running() {
+            return say!(language, "for survivors", "对运行中的进程成立");
+        }
         self.progress.clone().unwrap_or_else(|| self.shown_verdict_title(language))
     }
 
     /// Returns the icon and the title, with the remark unless the icon says as much.
     pub fn label(&self, language: Language) -> (VerdictStatus, String) {
         let (title, remark) = (&self.title, self.remark(language));
+        let is_qualified = self.progress.is_some() || self.holds_for_running();
         let text = match self.icon() {
-            VerdictStatus::Pending if self.progress.is_some() => {
+            VerdictStatus::Holds | VerdictStatus::Pending if is_qualified => {
                 say!(language, "{title} ({remark})", "{title}（{remark}）")
             }
             VerdictStatus::Holds | VerdictStatus::Pending => title.clone(),
