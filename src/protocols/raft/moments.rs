@@ -159,7 +159,7 @@ fn victory(&Transition { step, before, after, language }: &Transition<'_>) -> Op
     let reason = say!(
         language,
         "{count} A server votes only for a candidate whose log is not behind its own.",
-        "{count}只有候选者的日志不比自己的旧，服务器才会投票给它。"
+        "{count}只有候选人的日志不比自己的旧，服务器才会投票给它。"
     );
 
     let term = after.disk.current_term;
