@@ -79,6 +79,24 @@ for (const reducedMotion of ["reduce", "no-preference"]) {
   });
 }
 
+for (const viewport of sample([SHORT_PHONE, LAPTOP], 2)) {
+  test(`the row under a result leads to a chapter and back (${viewport.width} px)`, async (t) => {
+    const { open } = await chromium(t);
+    const page = await opened(open, "?algorithm=pbft", { ...STILL, viewport });
+    await button(page, "Crash the primary").click();
+    const row = page.getByRole("group", { name: "How it came about" });
+    await row.getByRole("button", { name: /takes over/ }).click();
+
+    await page.locator(".sentence.is-chapter", { hasText: "p1 takes over" }).locator(".rule-chip").waitFor();
+    await page.locator(".stage .faded").first().waitFor({ state: "attached" });
+    await accessible(page);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+
+    await row.getByRole("button", { name: "Result" }).click();
+    await page.locator(".sentence.is-survived").waitFor();
+  });
+}
+
 test("an opening plays by itself and repeats, and the visitor can skip from an action to its outcome", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "?algorithm=commit", { simple: true });
