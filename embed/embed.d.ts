@@ -570,6 +570,23 @@ export interface ChallengeVerdict {
   also_solved: [];
 }
 
+/**
+ * A stop between a move and its result, such as a timeout or an election. Its caption is its title
+ * and its reason.
+ */
+export interface Chapter {
+  /** Why it happens. Empty if the algorithm gives no reasons, or if they may be false in this run. */
+  reason: string;
+  /** The numbers of its rules in the algorithm's list, from 1. */
+  rules: Array<number>;
+  /** True if a Byzantine process breaks those rules. */
+  breaks_rule: boolean;
+  /** Identifiers of what the reason explains, which other chapters may share. */
+  kinds: Array<string>;
+  /** True if it follows the latest move. */
+  is_latest: boolean;
+}
+
 /** A section of a progress summary. */
 export interface ChapterView {
   title: string;
@@ -1063,7 +1080,10 @@ export interface EventLabel {
   repeats: boolean;
   /** True if the event is left out when space is short, unless a verdict cites it. */
   is_minor: boolean;
-  /** A title, if the event is worth a stop in free play: `p2 becomes leader`. */
+  /**
+   * A title, if the event is a milestone: `p2 becomes leader`. A block's caption can name its step
+   * by it, and a protocol without moments takes its chapters from these.
+   */
   milestone: string | null;
   /**
    * The label's place in a phase figure: (instance, kind of message that it follows). The kind
@@ -1585,6 +1605,8 @@ export interface GridView {
   key: Array<[GridSymbol, string]>;
   /** A sentence that stands in for the groups while there are none. */
   placeholder: string;
+  /** The `id` of the group that a chapter is about, which is folded last. */
+  pinned: number | null;
 }
 
 /** A lookup that the user forwards hop by hop. */
@@ -3136,6 +3158,16 @@ export interface Script {
   intervened_at: number;
   /** The what-ifs of the built-in scenario, unless the run differs from it. */
   what_ifs: Array<WhatIf>;
+  /**
+   * The IDs of the messages in flight that the coming chapter is not about; null if no chapter
+   * fades any at the current step.
+   */
+  faded: Array<string> | null;
+  /**
+   * The ballot, term or view of the coming chapter, named like the `instance` of an arrow. From
+   * the result on, that of the most important chapter.
+   */
+  attempt: string | null;
 }
 
 /** An injected fault, or the repair of one. */
@@ -3303,8 +3335,9 @@ export interface Stop {
   caption: string;
   /** What the pictures highlight at this stop. */
   focus: Focus;
-  /** True for an event that narrates free play, such as a new leader. Playback does not pause at it. */
+  /** True if the stop is a chapter. */
   is_milestone: boolean;
+  chapter: Chapter | null;
 }
 
 /** The origin of a [`Stop`]. */

@@ -393,7 +393,8 @@ fn the_workbench_marks_chapters_without_pausing_at_them() {
     let new = &view.leader().expect("a new leader").name;
     let told = milestones(&view);
     assert!(told[0].contains("for votes in term"), "{told:?}");
-    assert!(told[told.len() - 1].starts_with(&format!("{new} wins term")), "{told:?}");
+    let result = &view.outcome.as_ref().expect("a result").headline;
+    assert!(result.starts_with(&format!("{new} is the new leader")), "{result}");
     assert_eq!(view.script.next_pause(61), None);
     session.seek(61);
     assert_eq!(milestones(&session.view(English)), told, "going back keeps the later ones");

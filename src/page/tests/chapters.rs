@@ -21,7 +21,7 @@ const REPAIR_MS: u32 = 20_000;
 const CHAPTERS_MS: u32 = 30_000;
 
 /// The small sample has one first gesture in this many.
-const STRIDE: usize = 41;
+const STRIDE: usize = 19;
 
 /// One second gesture in this many is tried, in the small and in the full sample.
 const SECOND_STRIDES: (usize, usize) = (211, 101);

@@ -42,7 +42,8 @@ impl OpenRun {
         let latest = explained().filter(|told| told.is_latest());
         let main = latest.min_by_key(|told| told.kind.map(|kind| kind.rank));
 
-        let shown = coming.or(main.filter(|_| step >= result));
+        // After the result, the pictures follow the run's other requests again.
+        let shown = coming.or(main.filter(|_| step == result));
         view.script.attempt =
             shown.and_then(|told| told.attempt.clone()).map(|it| self.with_names(it));
         if let Some((grid, told)) = view.grid.as_mut().zip(shown) {
