@@ -3164,8 +3164,8 @@ export interface Script {
    */
   faded: Array<string> | null;
   /**
-   * The ballot, term or view of the coming chapter, named like the `instance` of an arrow. From
-   * the result on, that of the most important chapter.
+   * The ballot, term or view of the coming chapter, named like the `instance` of an arrow. At
+   * the result, that of the most important chapter.
    */
   attempt: string | null;
 }

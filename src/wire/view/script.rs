@@ -40,8 +40,8 @@ pub struct ScriptView {
     /// fades any at the current step.
     #[serde(default)]
     pub faded: Option<Vec<String>>,
-    /// The ballot, term or view of the coming chapter, named like the `instance` of an arrow. From
-    /// the result on, that of the most important chapter.
+    /// The ballot, term or view of the coming chapter, named like the `instance` of an arrow. At
+    /// the result, that of the most important chapter.
     #[serde(default)]
     pub attempt: Option<String>,
 }
