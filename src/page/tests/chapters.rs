@@ -258,7 +258,7 @@ fn a_gesture_reaches_its_result_in_time_through_its_chapters() {
             visit.send(Command::Seek { step: stop.step });
             for act in gestures(&visit.view()) {
                 firsts += 1;
-                if firsts % sample_size(STRIDE, 1) != 0 {
+                if !firsts.is_multiple_of(sample_size(STRIDE, 1)) {
                     continue;
                 }
 
@@ -282,7 +282,7 @@ fn try_second_gestures(visit: &mut Visit, steps: &[u32], first: &str, count: &mu
         visit.send(Command::Seek { step });
         for act in gestures(&visit.view()) {
             *count += 1;
-            let is_sampled = *count % sample_size(SECOND_STRIDES.0, SECOND_STRIDES.1) == 0;
+            let is_sampled = count.is_multiple_of(sample_size(SECOND_STRIDES.0, SECOND_STRIDES.1));
             let action = Move::Gesture(act.clone());
             if !is_sampled || visit.try_send(Command::Perform { action, rewinds: true }).is_err() {
                 continue;
@@ -295,8 +295,11 @@ fn try_second_gestures(visit: &mut Visit, steps: &[u32], first: &str, count: &mu
     }
 }
 
-/// Links, and the step, the first rule and the beginning of each chapter.
-const COMMON_MOVES: &[(&str, &[(u32, u32, &str)])] = &[
+/// The step, the first rule and the beginning of a chapter.
+type ExpectedChapter = (u32, u32, &'static str);
+
+/// Links, and their chapters.
+const COMMON_MOVES: &[(&str, &[ExpectedChapter])] = &[
     (
         "paxos?proposers=1&backoff=on&do=3:crash.0;13:ask.1.propose.Y",
         &[
