@@ -245,7 +245,7 @@ impl<'a> Check<'a> {
 fn a_gesture_reaches_its_result_in_time_through_its_chapters() {
     let visit = &mut Visit::new();
     let catalog = visit.state.navigation.catalog.clone().unwrap();
-    let (mut firsts, mut seconds) = (0, 0);
+    let (mut firsts, mut seconds) = (0_usize, 0);
     for algorithm in &catalog.algorithms {
         // Programs and the editors have no first screen.
         let plain = visit.try_send(Command::Open { link: plain_link(&algorithm.name) });

@@ -51,6 +51,9 @@ impl Grading {
         browser::set_timeout(TICK_MS as i32, move || {
             if self.is_wanted() {
                 self.keep_while_wanted(worker);
+            } else {
+                // This ends the worker.
+                drop(worker);
             }
         });
     }
