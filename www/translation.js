@@ -1,86 +1,107 @@
 // @ts-check
-// Keeps the page current while a browser translates it. A translator replaces each text node by a <font> element, but Yew
-// goes on using the node that it made. So that node is put back just before it is used, and is then translated again.
+// Keeps the page current while a browser translates it. Each translator rearranges an element's text nodes in its own way,
+// but Yew goes on using the nodes that it made. So whatever others did to an element's children is undone just before
+// Yew uses one of them, and the browser then translates the new text.
 //
 // Only Bivalent's own documents load this file. The page around an embed is never changed.
 
-/** @type {WeakMap<Node, ChildNode>} The element that stands in the place of a text node. */
-const standIns = new WeakMap();
-/** @type {WeakMap<Node, Node[]>} The text nodes that an element stands for, since a translator may join neighbours. */
-const originals = new WeakMap();
+/** @type {WeakMap<Node, { parent: Element, text: string }>} Where the app put each text node, and what it wrote there. */
+const written = new WeakMap();
+/** @type {WeakMap<Node, MutationRecord[]>} What others have done to an element's children, oldest first. */
+const foreignChanges = new WeakMap();
+const observer = new MutationObserver(noteForeignChanges);
 
 /**
- * Notes the text nodes that a translator has replaced. It may insert an element and remove the text in two steps.
+ * Notes the changes to each element in which a text of the app was touched.
  * @param {MutationRecord[]} changes
  */
-function noteReplacements(changes) {
-  /** @type {Set<Node | null>} */
-  const fonts = new Set();
-  for (const { addedNodes } of changes) for (const node of addedNodes) if (node.nodeName === "FONT") fonts.add(node);
-  if (fonts.size === 0) return;
+function noteForeignChanges(changes) {
+  for (const { target, removedNodes } of changes) {
+    for (const node of [target, ...removedNodes]) {
+      const parent = written.get(node)?.parent;
+      // Typing changes the editor's text, and must stay.
+      const isNew = parent && !foreignChanges.has(parent) && !parent.closest("[contenteditable]");
+      if (isNew) foreignChanges.set(parent, []);
+    }
+  }
 
-  interceptUses();
-  for (const { addedNodes, removedNodes, previousSibling, nextSibling } of changes) {
-    const font = [addedNodes[0], previousSibling, nextSibling].find((node) => fonts.has(node));
-    if (!(font instanceof Element)) continue;
+  // A translator may insert a replacement before it removes the text, so this needs a pass of its own.
+  for (const change of changes) foreignChanges.get(change.target)?.push(change);
+}
 
-    const texts = [...removedNodes].filter((node) => node instanceof Text);
-    for (const text of texts) standIns.set(text, font);
-    originals.set(font, [...(originals.get(font) ?? []), ...texts]);
+/**
+ * Gives an element the children and the texts that the app gave it.
+ * @param {Node | null} parent
+ */
+function restore(parent) {
+  const changes = parent && foreignChanges.get(parent);
+  if (!changes || !(parent instanceof Element)) return;
+  foreignChanges.delete(parent);
+
+  for (const { addedNodes, removedNodes, nextSibling } of changes.reverse()) {
+    for (const node of addedNodes) /** @type {ChildNode} */ (node).remove();
+    if (nextSibling?.parentNode === parent) /** @type {ChildNode} */ (nextSibling).before(...removedNodes);
+    else parent.append(...removedNodes);
+  }
+
+  for (const node of parent.childNodes) {
+    if (node instanceof Text) node.data = written.get(node)?.text ?? node.data;
   }
 }
 
 /**
- * Puts a node back into the page, if a translator has replaced it.
- * @param {Node | null} node
+ * Runs one of the app's operations on the children of `parent`. Its changes are not noted as foreign.
+ * @template T
+ * @param {Node | null} parent
+ * @param {() => T} operation
  */
-function restore(node) {
-  const font = node && !node.parentNode && standIns.get(node);
-  if (font) font.replaceWith(...(originals.get(font) ?? []));
+function asApp(parent, operation) {
+  noteForeignChanges(observer.takeRecords());
+  restore(parent);
+  const result = operation();
+  observer.takeRecords();
+  return result;
 }
 
-let isIntercepting = false;
+/** @param {Node} node */
+const parentOf = (node) => written.get(node)?.parent ?? node.parentNode;
 
-/** Wraps the four operations with which Yew uses a text node. A page that is not translated does not pay for them. */
-function interceptUses() {
-  if (isIntercepting) return;
-  isIntercepting = true;
-
+/** Wraps the four operations with which Yew uses a text node. A translator does not see the page's prototypes. */
+export function watchTranslation() {
   const { insertBefore, removeChild } = Node.prototype;
   const { nodeValue, nextSibling } = Object.getOwnPropertyDescriptors(Node.prototype);
   Object.defineProperties(Node.prototype, {
     insertBefore: {
       /** @type {(this: Node, node: Node, next: Node | null) => Node} */
       value(node, next) {
-        restore(node);
-        restore(next);
-        return insertBefore.call(this, node, next);
+        const inserted = asApp(this, () => insertBefore.call(this, node, next));
+        if (node instanceof Text && this instanceof Element) {
+          written.set(node, { parent: this, text: written.get(node)?.text ?? node.data });
+        }
+        return inserted;
       },
     },
     removeChild: {
       /** @type {(this: Node, node: Node) => Node} */
       value(node) {
-        restore(node);
-        return removeChild.call(this, node);
+        return asApp(this, () => removeChild.call(this, node));
       },
     },
     nodeValue: {
       /** @type {(this: Node, text: string | null) => void} */
       set(text) {
-        restore(this);
-        nodeValue.set?.call(this, text);
+        asApp(parentOf(this), () => nodeValue.set?.call(this, text));
+        const entry = written.get(this);
+        if (entry) entry.text = text ?? "";
       },
     },
     nextSibling: {
       /** @type {(this: Node) => ChildNode | null | undefined} */
       get() {
-        restore(this);
-        return nextSibling.get?.call(this);
+        return asApp(parentOf(this), () => nextSibling.get?.call(this));
       },
     },
   });
-}
 
-export function watchTranslation() {
-  new MutationObserver(noteReplacements).observe(document, { childList: true, subtree: true });
+  observer.observe(document, { childList: true, characterData: true, subtree: true });
 }

@@ -14,25 +14,50 @@ import { chromium, until } from "./support.mjs";
 const RAFT = "#v1/raft?name=opening&do=32:crash.3;81:ask.0.command.7&at=103";
 const TABLE = "title: A table\nview: grid\nA: p1 a1X\nB: p1 a1X\nC:\n";
 
-/**
- * Does what Chrome's translation does, but keeps the words: it replaces text nodes by <font> elements. It runs in the page.
- * Every other node is replaced in two steps.
- */
-function translate() {
+/** Changes the page as a browser's translation does, but keeps the words. It runs in the page, and returns the number of texts it has taken. */
+function translate(browser) {
+  const done = (globalThis.translatedNodes ??= new WeakSet());
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-  const texts = [];
-  while (walker.nextNode()) texts.push(walker.currentNode);
-  for (const [index, text] of texts.entries()) {
-    if (!/\p{L}{2}/u.test(text.data) || text.parentElement.closest("font, svg, script, style, code, textarea, [contenteditable], [translate=no]")) continue;
-    const font = Object.assign(document.createElement("font"), { textContent: text.data });
-    if (index % 2) text.replaceWith(font);
-    else {
+  const all = [];
+  while (walker.nextNode()) all.push(walker.currentNode);
+  const isLeftAlone = (text) => text.parentElement.closest("font, svg, script, style, code, textarea, [contenteditable], [translate=no]");
+  const texts = all.filter((text) => !done.has(text) && /\p{L}{2}/u.test(text.data) && !isLeftAlone(text));
+
+  const methods = {
+    // Each text gives way to a <font> element, every other one in two steps.
+    Chrome(text, index) {
+      const font = Object.assign(document.createElement("font"), { textContent: text.data });
+      if (index % 2) return text.replaceWith(font);
       text.before(font);
       text.remove();
-    }
-  }
-  return document.querySelectorAll("font").length;
+    },
+    // Each text gives way to a new text node, as in WebKit's TextManipulationController::replace.
+    Safari(text) {
+      const copy = new Text(text.data);
+      done.add(copy);
+      text.replaceWith(copy);
+    },
+    // Neighbouring texts come back as one. They are written into the old nodes in order, and the nodes that are left
+    // are dropped, as in updateElement of Firefox's translations-document.sys.mjs.
+    Firefox({ parentElement: element }) {
+      const children = [...(element?.childNodes ?? [])];
+      const parts = [];
+      for (const node of children) {
+        if (!(node instanceof Text)) parts.push(node);
+        else if (typeof parts.at(-1) === "string") parts[parts.length - 1] += node.data;
+        else if (node.data) parts.push(node.data);
+      }
+      if (parts.length === children.length) return;
+
+      const nodes = children.filter((node) => node instanceof Text);
+      element.replaceChildren(...parts.map((part) => (typeof part === "string" ? Object.assign(nodes.shift(), { data: part }) : part)));
+    },
+  };
+  for (const [index, text] of texts.entries()) methods[browser](text, index);
+  return texts.length;
 }
+
+const BROWSERS = ["Chrome", "Safari", "Firefox"];
 
 const readText = (page) => page.locator("#app, body > main").evaluate((root) => root.textContent);
 
@@ -54,27 +79,32 @@ const PATHS = {
   "the editor": ["?algorithm=own", ".editor-status", [(page) => type(page, "def (").then(() => says(page, "rror")), (page) => type(page, TABLE).then(() => says(page, "Paxos"))]],
 };
 
-/** Does each action on both pages, and waits until their texts agree. One page is translated before each action. */
-async function compare([plain, translated], actions) {
+/** Does each action on all pages, and waits until their texts agree. All but the first are translated before each action. */
+async function compare([plain, ...translated], actions) {
   for (const action of actions) {
-    assert.ok((await translated.evaluate(translate)) > 0);
-    await Promise.all([plain, translated].map(action));
-    const agree = async () => (await readText(translated)) === (await readText(plain));
-    await until(agree).catch(async () => assert.equal(await readText(translated), await readText(plain)));
+    const counts = await Promise.all(translated.map((page, index) => page.evaluate(translate, BROWSERS[index])));
+    if (action === actions[0]) assert.ok(counts.every((count) => count > 0));
+    await Promise.all([plain, ...translated].map(action));
+
+    for (const [index, page] of translated.entries()) {
+      const agree = async () => (await readText(page)) === (await readText(plain));
+      await until(agree).catch(async () => assert.equal(`${BROWSERS[index]}: ${await readText(page)}`, `${BROWSERS[index]}: ${await readText(plain)}`));
+    }
   }
 }
 
-async function openTwice(t, address, sign) {
+/** Opens a page that stays as it is, and one for each browser's translation. */
+async function openAll(t, address, sign) {
   const { open } = await chromium(t);
   const pages = [];
-  while (pages.length < 2) pages.push(await open(address, { simple: true, reducedMotion: "reduce" }));
+  while (pages.length <= BROWSERS.length) pages.push(await open(address, { simple: true, reducedMotion: "reduce" }));
   for (const page of pages) await page.locator(sign).first().waitFor();
   return pages;
 }
 
 for (const [name, [address, sign, actions]] of Object.entries(PATHS)) {
   test(`${name} stays current while it is translated`, async (t) => {
-    const pages = await openTwice(t, address, `#app ${sign}:not(#skeleton *)`);
+    const pages = await openAll(t, address, `#app ${sign}:not(#skeleton *)`);
     // The texts must not be compared before the action has had its effect.
     const answered = (action) => (page) => action(page).then(() => name === "the editor" || idle(page));
     await compare(pages, actions.map(answered));
@@ -87,6 +117,6 @@ test("a player stays current while it is translated", async (t) => {
   const file = join(folder, "figure.html");
   writeFileSync(file, command("export", "#v1/commit?n=3&at=8&fig-view=network&notes=6:Six", "--format", "player"));
 
-  const pages = await openTwice(t, pathToFileURL(file).href, ".play");
+  const pages = await openAll(t, pathToFileURL(file).href, ".play");
   await compare(pages, ["1", "4", "7"].map((step) => (page) => page.getByRole("slider").fill(step)));
 });
