@@ -63,9 +63,13 @@ impl ProcessDrag {
 
 /// Returns the unit step towards the edge at which a slow process is drawn; zero for any other.
 pub(super) fn slow_side(process: &ProcessView) -> CanvasPosition {
+    if process.lag == 0 { CanvasPosition::default() } else { nearest_side(process) }
+}
+
+/// Returns the unit step towards the edge that is nearest to a process.
+fn nearest_side(process: &ProcessView) -> CanvasPosition {
     let [x, y] = [process.x, process.y].map(|coordinate| coordinate - CanvasPosition::SIZE / 2);
     match x.abs() >= y.abs() {
-        _ if process.lag == 0 => CanvasPosition::default(),
         true => CanvasPosition { x: x.signum(), y: 0 },
         false => CanvasPosition { x: 0, y: y.signum() },
     }
@@ -171,6 +175,13 @@ impl StageLayout {
         let process = self.view.process(id)?;
         let target = CanvasPosition { x: process.x + offset.x, y: process.y + offset.y };
         self.drag_near(id, self.viewport.world_to_pixels(target.x, target.y), is_on_border(target))
+    }
+
+    /// Returns the result of moving a process to its nearest edge, where it is slow.
+    pub fn drag_to_edge(&self, id: u32) -> Option<ProcessDrag> {
+        let side = nearest_side(self.view.process(id)?);
+        let far = CanvasPosition::SIZE;
+        self.drag_by(id, CanvasPosition { x: side.x * far, y: side.y * far })
     }
 
     fn drag_near(&self, id: u32, target: Point, is_at_edge: bool) -> Option<ProcessDrag> {

@@ -10,7 +10,6 @@ mod disc;
 mod drag;
 mod drag_marks;
 mod executed;
-mod key_hints;
 mod layout;
 mod links;
 mod log_strip;

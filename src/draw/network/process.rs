@@ -3,7 +3,6 @@
 use super::StageScene;
 use super::disc::{Disc, role_kind};
 use super::executed::Executed;
-use super::key_hints::PROCESS_KEYS;
 use super::process_label::ProcessLabel;
 use super::small_overlay::NodeLook;
 use crate::scene::element::{
@@ -14,18 +13,8 @@ use crate::scene::labels::{
     self, byzantine_label, decision_label, describe_quorum_progress, scheduled_crash_label,
 };
 use crate::scene::path::{arc_path, round_to_tenths};
-use bivalent_wire::words::Phrase;
+use bivalent_wire::say;
 use bivalent_wire::{ProcessView, QuorumProgress, RoleKind, RunView};
-use bivalent_wire::{phrase, say};
-
-const MENU_HINT: Phrase = phrase!(
-    "Enter opens the menu; the arrow keys move it; ? lists the keys.",
-    "回车键打开菜单；方向键移动它；? 键列出全部按键。"
-);
-const DIRECT_HINT: Phrase = phrase!(
-    "Space crashes or restarts it; the arrow keys move it, and at the edge it is slow; Enter opens the menu.",
-    "空格键使它崩溃或重启；方向键移动它，移到边缘就会变慢；回车键打开菜单。"
-);
 
 /// The minimum radius of a process's click target. A finger needs a target twice as wide as this.
 const MIN_HIT_RADIUS: f64 = 22.0;
@@ -33,10 +22,14 @@ const MIN_HIT_RADIUS: f64 = 22.0;
 /// The distance from a disc to the ring of a witness. Labels keep further away.
 const WITNESS_GAP: f64 = 5.0;
 
-/// Draws a process: its disc, surrounded by a summary of its state.
+/// Draws a process: its disc, surrounded by a summary of its state. `keys` ends its accessible name.
 ///
 /// The parts have keys, so that the page keeps the element under the pointer when others change.
-pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<SvgElement> {
+pub fn draw_process(
+    scene: &StageScene<'_>,
+    process: &ProcessView,
+    keys: &str,
+) -> Option<SvgElement> {
     let picture = scene.picture;
     let (view, id) = (&picture.view, process.id);
     let at = picture.position_of_process(id).filter(|_| !picture.omissions.hides_process(id))?;
@@ -80,7 +73,7 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
         .with_class(side)
         .with_attribute("data-process", id)
         .translated_to(at)
-        .with_children([button(scene, &disc, is_down)])
+        .with_children([button(scene, &disc, is_down, keys)])
         .with_children(value)
         .with_children([around])
         .with_children(name.map(|name| name.with_key("name").aria_hidden()));
@@ -88,7 +81,7 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
 }
 
 /// Draws the disc and its halo, which respond to the pointer together.
-fn button(scene: &StageScene<'_>, disc: &Disc<'_>, is_down: bool) -> SvgElement {
+fn button(scene: &StageScene<'_>, disc: &Disc<'_>, is_down: bool, keys: &str) -> SvgElement {
     let (picture, process) = (scene.picture, disc.process);
     let radius = picture.viewport.radius;
 
@@ -118,7 +111,7 @@ fn button(scene: &StageScene<'_>, disc: &Disc<'_>, is_down: bool) -> SvgElement 
         .with_attribute("tabindex", 0)
         .with_attribute("role", "button")
         .with_attribute("aria-haspopup", "dialog")
-        .with_attribute("aria-label", aria_label(scene, process))
+        .with_attribute("aria-label", aria_label(scene, process, keys))
         .with_children(parts)
 }
 
@@ -170,7 +163,7 @@ pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> 
         }
 }
 
-fn aria_label(scene: &StageScene<'_>, process: &ProcessView) -> String {
+fn aria_label(scene: &StageScene<'_>, process: &ProcessView, keys: &str) -> String {
     let (view, language) = (&scene.picture.view, scene.language);
     let mut parts = vec![process.name.clone(), process.status_title.clone()];
     // The term of a Raft candidate already ends with its role.
@@ -201,9 +194,7 @@ fn aria_label(scene: &StageScene<'_>, process: &ProcessView) -> String {
     parts.extend(process.doomed.map(|effects| scheduled_crash_label(language, effects)));
     parts.dedup();
     let summary = parts.join(&say!(language, ", ", "，"));
-    let hint = if scene.picture.viewport.is_simple { DIRECT_HINT } else { MENU_HINT }.say(language);
-    let hint = scene.picture.challenge_keys(PROCESS_KEYS).unwrap_or_else(|| hint.to_owned());
-    say!(language, "{summary}. {hint}", "{summary}。{hint}")
+    say!(language, "{summary}. {keys}", "{summary}。{keys}")
 }
 
 /// Draws quorum progress: a ring with one segment per process, filled for those that replied.

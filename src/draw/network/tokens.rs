@@ -2,7 +2,6 @@
 
 use super::StageScene;
 use super::batch::{draw_single_marker, draw_single_track};
-use super::key_hints::MESSAGE_KEYS;
 use super::layout::{ChannelLayout, MessageToken, StageLayout};
 use super::losses::draw_drop_cross;
 use super::pill::{Pill, PillForm, is_routine};
@@ -15,22 +14,9 @@ use crate::scene::element::{
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::{describe_sender_and_receiver, message_kind_label};
 use crate::scene::path::line_path;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 use bivalent_wire::{MessageView, RunView};
-use bivalent_wire::{phrase, say};
-
-const MENU_HINT: Phrase = phrase!(
-    "Enter opens the menu; the arrow keys go to the other messages; ? lists the keys.",
-    "回车键打开菜单；方向键选择其他消息；? 键列出全部按键。"
-);
-const DIRECT_HINT: Phrase = phrase!(
-    "Space drops it; the arrow keys go to the other messages; Enter opens the menu.",
-    "空格键丢弃它；方向键选择其他消息；回车键打开菜单。"
-);
-const LIE_HINT: Phrase = phrase!(
-    "Space changes what it says; the arrow keys go to the other messages.",
-    "空格键改变它的内容；方向键选择其他消息。"
-);
 
 /// With more links in use than this, all arrows are drawn lightly.
 const MAX_BOLD_TRACKS: usize = 8;
@@ -78,12 +64,14 @@ pub fn draw_tracks(picture: &StageLayout) -> Vec<SvgElement> {
     picture.channels.iter().filter_map(track).collect()
 }
 
-/// Draws a message with its label. `entry` is true if it is in the keyboard's tab order.
+/// Draws a message with its label. `entry` is true if it is in the keyboard's tab order, and `keys`
+/// ends its accessible name.
 pub fn draw_message(
     scene: &StageScene<'_>,
     token: &MessageToken,
     at: Point,
     entry: bool,
+    keys: &str,
 ) -> SvgElement {
     let picture = scene.picture;
     let language = scene.language;
@@ -103,13 +91,7 @@ pub fn draw_message(
         }
         Some(LieChoice::AsSent) | None => description,
     };
-    let hint = if choice.is_some() {
-        LIE_HINT.say(language).to_owned()
-    } else {
-        let usual = if picture.viewport.is_simple { DIRECT_HINT } else { MENU_HINT };
-        picture.challenge_keys(MESSAGE_KEYS).unwrap_or_else(|| usual.say(language).to_owned())
-    };
-    let label = say!(language, "{description}. {hint}", "{description}。{hint}");
+    let label = say!(language, "{description}. {keys}", "{description}。{keys}");
 
     let pill = match &token.pill {
         Some(pill) if other.is_some() => Pill::new(view, message, 1, pill.form, language),

@@ -38,6 +38,8 @@ pub struct Card {
     pub pictures: Html,
     pub warnings: Vec<String>,
     pub sentence: Html,
+    /// True if screen readers are not told when the sentence changes.
+    pub is_silent: bool,
     /// The row of chapters under a result.
     pub chapters: Html,
     pub track: Html,
@@ -52,7 +54,7 @@ impl Card {
     fn render_beside(self, rules: Option<Html>) -> Html {
         let warning = |warning: &String| html! { <p class="warning">{ warning }</p> };
         // An embed may play in a loop, which would keep interrupting the article around it.
-        let live = (!browser::is_embedded()).then_some("polite");
+        let live = (!self.is_silent && !browser::is_embedded()).then_some("polite");
         html! {
             <div class={classes!("card", self.class)}>
                 <div class="card-head">
@@ -208,6 +210,7 @@ pub fn RunCard(props: &RunCardProps) -> Html {
         },
         warnings: view.warnings.clone(),
         sentence: props.sentence.clone(),
+        is_silent: false,
         chapters: props.chapters.clone(),
         track: props.track.clone(),
     };

@@ -60,6 +60,8 @@ pub fn HomePage(LayoutProps { state }: &LayoutProps) -> Html {
                 sentence(&page.session, view, Place { buttons: Buttons::OfRun, ..Place::default() })
             }
         },
+        // The demonstration loops, and would keep interrupting the rest of the page.
+        is_silent: introduction(state).is_some(),
         ..Card::default()
     };
     let session = page.session.clone();

@@ -149,7 +149,7 @@ impl StageRecorder {
                 is_process_unchanged(&before.scene(self.language), &scene, one.id)
             });
             let known = self.parts.get(&name).copied().filter(|_| is_alike);
-            let drawn = || draw_process(&scene, one);
+            let drawn = || draw_process(&scene, one, "");
             let node = known.or_else(|| drawn().map(|element| self.intern(element)));
             now.extend(node.map(|node| (name, node)));
             if let Some(timers) = draw_still_timers(&shot.picture, one) {
@@ -181,7 +181,7 @@ impl StageRecorder {
             let small = |(lane, one)| draw_bare_message(scene, lane, one, Point::ZERO);
             return shown.map(|(lane, one)| (id(one.message_index), small((lane, one)))).collect();
         }
-        let whole = |one| draw_message(scene, one, Point::ZERO, false);
+        let whole = |one| draw_message(scene, one, Point::ZERO, false, "");
         shown.map(|(_, one)| (id(one.message_index), whole(one))).collect()
     }
 

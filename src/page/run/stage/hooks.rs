@@ -1,12 +1,12 @@
 //! Yew hooks of the network view: its layout, the motion of messages, and the keyboard focus.
 
-use super::pointer::{self, DragPreview};
+use super::pointer::{self, Attention, DragPreview};
 use super::{NetworkViewProps, motion};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::{IdentityRc, Selection};
 use bivalent_draw::{Point, PreviousFrame, Rect, StageLayout, StageViewport};
-use bivalent_wire::RunView;
+use bivalent_wire::{ChallengeView, RunView};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::Element;
@@ -96,13 +96,29 @@ pub fn use_aimed_message(view: &IdentityRc<RunView>) -> UseStateHandle<Option<St
     aimed
 }
 
+/// Holds the clock of the simple screen while a message has the keyboard's focus, so that a key acts
+/// on the message that was announced.
+#[hook]
+pub fn use_focus_hold(picture: &StageLayout, attention: Option<&Attention>) {
+    let session = use_page_context().session;
+    let is_on_message = match attention {
+        Some(Attention::Focus(Selection::Message(id))) => picture.view.message(id).is_some(),
+        _ => false,
+    };
+    use_effect_with(is_on_message && picture.viewport.is_simple, move |&is_held| {
+        let holder = is_held.then_some(session);
+        holder.iter().for_each(|session| session.hold_clock(true));
+        move || holder.iter().for_each(|session| session.hold_clock(false))
+    });
+}
+
 /// Keeps the keyboard focus in the network view while messages come and go.
 ///
 /// Returns a flag that makes the next `roving` message (the one that the Tab key reaches) take the
 /// focus, and the `focusin` handler.
 #[hook]
 pub fn use_focus_retention(
-    view: &IdentityRc<RunView>,
+    picture: &StageLayout,
     roving: Option<String>,
 ) -> (Rc<Cell<bool>>, Callback<FocusEvent>) {
     let focused = use_mut_ref(|| None::<Selection>);
@@ -115,9 +131,12 @@ pub fn use_focus_retention(
             }
         }
     });
-    use_effect_with(view.clone(), {
+    // Another message with the focus would hold the clock again, unless the user takes every step.
+    let is_stepped = picture.view.challenge.as_ref().is_some_and(ChallengeView::is_stepped);
+    let prefers_message = is_stepped || !picture.viewport.is_simple;
+    use_effect_with(picture.view.clone(), {
         let focused = focused.clone();
-        move |view| keep_focus(view, &focused)
+        move |view| keep_focus(view, &focused, prefers_message)
     });
     let onfocusin = Callback::from(move |event: FocusEvent| {
         *focused.borrow_mut() = pointer::selection_from_event(&event);
@@ -125,16 +144,18 @@ pub fn use_focus_retention(
     (takes_focus, onfocusin)
 }
 
-/// If the focused message has disappeared, focuses another message or else its sender, so that the
-/// focus does not jump to the top of the page.
-fn keep_focus(view: &RunView, focused: &RefCell<Option<Selection>>) {
+/// If the focused message has disappeared, focuses its sender, or another message if that is
+/// preferred, so that the focus does not jump to the top of the page.
+fn keep_focus(view: &RunView, focused: &RefCell<Option<Selection>>, prefers_message: bool) {
     let Some(Selection::Message(id)) = focused.borrow().clone() else { return };
     if view.message(&id).is_some() || !browser::is_focus_lost() {
         return;
     }
     focused.take();
     let sender = id.split('-').next().and_then(|id| id.parse().ok()).unwrap_or(0);
-    browser::focus(".token [role=button][tabindex=\"0\"]");
+    if prefers_message {
+        browser::focus(".token [role=button][tabindex=\"0\"]");
+    }
     if browser::is_focus_lost() {
         browser::focus(&Selection::Process(sender).focus_selector());
     }

@@ -16,9 +16,10 @@ mod pointer;
 use self::arrivals::Arrivals;
 use self::challenge::challenge_marks;
 use self::hooks::{
-    use_aimed_message, use_focus_retention, use_message_animation, use_network_layout,
+    use_aimed_message, use_focus_hold, use_focus_retention, use_message_animation,
+    use_network_layout,
 };
-use self::offer::Offer;
+use self::offer::{Offer, key_hint};
 use self::parts::{InFlightMessages, ProcessNode};
 use self::pointer::{
     Attention, DragPreview, PointerController, RovingFocus, split_processes_by_line,
@@ -127,6 +128,7 @@ pub struct NetworkViewProps {
 #[component]
 pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let page = &use_page_context();
+    let state = page.session.state();
     let panel = use_node_ref();
     let drawing_ref = use_node_ref();
     let crowd_layer = use_node_ref();
@@ -155,7 +157,8 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         }
     });
     use_message_animation(&picture, (*roving).clone(), &drawing_ref, &crowd_layer, &drawn);
-    let (takes_focus, retain_focus) = use_focus_retention(&props.view, (*roving).clone());
+    use_focus_hold(&picture, (*attention).as_ref());
+    let (takes_focus, retain_focus) = use_focus_retention(&picture, (*roving).clone());
 
     let controller = PointerController {
         session: page.session.clone(),
@@ -238,7 +241,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                         <g>
                             { for props.view.processes.iter().map(|process| html! {
                                 <ProcessNode key={process.id} id={process.id} picture={picture.clone()}
-                                    marks={marks.clone()} />
+                                    marks={marks.clone()} keys={key_hint(&state, &picture, &Selection::Process(process.id))} />
                             }) }
                         </g>
                         <g>{ renderer.invitation() }</g>
@@ -253,7 +256,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                 if props.menu { { renderer.menu(&drawn.borrow().positions) } }
             </div>
             if !frame.is_simple && props.view.trace.is_none() && props.view.opens.0 != ViewKind::Game
-                && !page.session.state().is_simple() {
+                && !state.is_simple() {
                 { super::gestures::workbench_hints(&props.view, page.language) }
             }
         </section>
@@ -362,10 +365,6 @@ impl StageRenderer<'_> {
 
         let item = match (self.aimed, self.attention) {
             (_, Some(Attention::Hover(id))) => Selection::Process(*id),
-            // A callout would lag behind a message that moves.
-            (_, Some(Attention::Focus(Selection::Message(_)))) if self.props.playing => {
-                return None;
-            }
             (_, Some(Attention::Focus(item))) => item.clone(),
             (Some(id), None) => Selection::Message(id.to_owned()),
             _ => return None,

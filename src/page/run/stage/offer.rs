@@ -1,11 +1,20 @@
 //! The gestures that a process or a message accepts on the simple screen, and the callout that names
-//! them. The pointer, the keyboard and the callout all ask here, so they cannot disagree.
+//! them. The pointer, the keyboard, the callout and the accessible names all ask here, so they cannot
+//! disagree.
 
 use crate::state::{PageState, Selection, direct_action, other_claim};
-use bivalent_draw::LieChoice;
+use bivalent_draw::{LieChoice, StageLayout};
 use bivalent_wire::intervention::{Action, MessageId, TimerId};
-use bivalent_wire::words::Language;
-use bivalent_wire::{ChallengeView, FailureModel, Gesture, ProcessStatus, RunView, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ChallengeView, FailureModel, Gesture, ProcessStatus, RunView, phrase, say};
+
+const MENU_KEY: Phrase = phrase!("Enter opens the menu.", "回车键打开菜单。");
+const MOVE_KEYS: Phrase = phrase!("The arrow keys move it.", "方向键移动它。");
+const SLOW_KEYS: Phrase =
+    phrase!("The arrow keys move it away, which slows it.", "方向键把它移远，使它变慢。");
+const MESSAGE_KEYS: Phrase =
+    phrase!("The arrow keys go to the other messages.", "方向键选择其他消息。");
+const ALL_KEYS: Phrase = phrase!("? lists the keys.", "? 键列出全部按键。");
 
 /// The effect of a click, a tap or the space bar.
 pub enum Click {
@@ -23,6 +32,8 @@ pub enum Click {
         next: LieChoice,
         claim: Option<String>,
     },
+    /// Moves a process to the edge, as a drag would.
+    Slow(u32),
     /// Says that the chosen lies leave no move for this one.
     OverBudget,
     /// Says what to click in a guided challenge.
@@ -117,17 +128,24 @@ impl Offer {
             }
         });
 
-        let is_running = match item {
-            Selection::Process(id) => view.process(*id).is_some_and(|it| !it.status.is_down()),
-            _ => false,
+        let running = match item {
+            Selection::Process(id) => view.process(*id).filter(|it| !it.status.is_down()),
+            _ => None,
         };
-        Self { click, drag: (is_running && accepts(Gesture::Drag)).then_some(Drag::Slow) }
+        let dragged = running.filter(|_| accepts(Gesture::Drag));
+        // Not everybody can drag, so a click that has no other meaning does the same.
+        let slow =
+            dragged.filter(|process| process.lag == 0).map(|process| Click::Slow(process.id));
+        Self { click: click.or(slow), drag: dragged.map(|_| Drag::Slow) }
     }
 
     /// Returns the callout for the item under the mouse.
     pub fn for_pointer(&self, language: Language) -> Option<String> {
         let effect = self.click.as_ref().and_then(|click| click.effect(language));
         match (effect, self.drag) {
+            _ if matches!(self.click, Some(Click::Slow(_))) => {
+                Some(say!(language, "Click or drag to slow", "点击或拖动使其变慢"))
+            }
             (Some(effect), Some(Drag::Slow)) => {
                 Some(say!(language, "Click {effect}, drag to slow", "点击{effect}，拖动使其变慢"))
             }
@@ -149,6 +167,30 @@ impl Offer {
     }
 }
 
+/// Returns the sentences about the keys, with which the accessible name of a process or a message ends.
+pub fn key_hint(state: &PageState, picture: &StageLayout, item: &Selection) -> String {
+    let language = state.language;
+    let is_message = matches!(item, Selection::Message(_));
+    if !picture.viewport.is_simple {
+        let arrows = if is_message { MESSAGE_KEYS } else { MOVE_KEYS };
+        return [MENU_KEY, arrows, ALL_KEYS].map(|it| it.say(language)).join(language.gap());
+    }
+
+    let offer = Offer::of(state, &picture.view, item);
+    let effect = offer.click.as_ref().and_then(|click| click.effect(language));
+    let space = effect.map(|effect| say!(language, "Press Space {effect}.", "按空格键{effect}。"));
+    let arrows = match offer.drag {
+        Some(Drag::Slow) => Some(SLOW_KEYS),
+        Some(Drag::Move) => Some(MOVE_KEYS),
+        None => is_message.then_some(MESSAGE_KEYS),
+    };
+    let has_menu = state.open_challenge().is_none();
+    let menu = (has_menu && !matches!(offer.click, Some(Click::OpenMenu))).then_some(MENU_KEY);
+
+    let others = arrows.into_iter().chain(menu).map(|it| it.say(language).to_owned());
+    Vec::from_iter(space.into_iter().chain(others)).join(language.gap())
+}
+
 impl Click {
     fn effect(&self, language: Language) -> Option<String> {
         Some(match self {
@@ -158,6 +200,7 @@ impl Click {
             Self::Apply(Action::Drop(_)) => say!(language, "to drop", "丢弃这条消息"),
             Self::Apply(Action::Deliver(_)) => say!(language, "to deliver", "送达这条消息"),
             Self::Apply(Action::Fire(_)) => say!(language, "to time out", "使其超时"),
+            Self::Slow(_) => say!(language, "to slow", "使其变慢"),
             Self::Defined { verb, .. } => say!(language, "to {verb}", "{verb}"),
             Self::OpenMenu => say!(language, "for actions", "打开菜单"),
             Self::Lie { next: LieChoice::OtherVersion, claim: Some(claim), .. } => {

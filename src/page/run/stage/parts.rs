@@ -1,5 +1,6 @@
 //! The components of the network view that change with every step: processes and messages.
 
+use super::offer::key_hint;
 use crate::components::render_svg_element;
 use crate::context::use_page_context;
 use bivalent_draw::{
@@ -16,6 +17,8 @@ pub struct ProcessNodeProps {
     pub id: u32,
     pub picture: Rc<StageLayout>,
     pub marks: Rc<StageHighlights>,
+    /// The sentences about the keys.
+    pub keys: String,
 }
 
 impl ProcessNodeProps {
@@ -29,7 +32,7 @@ impl PartialEq for ProcessNodeProps {
     /// re-rendered.
     fn eq(&self, other: &Self) -> bool {
         let [a, b] = [self, other].map(|props| props.scene(Language::default()));
-        self.id == other.id && is_process_unchanged(&a, &b, self.id)
+        self.id == other.id && self.keys == other.keys && is_process_unchanged(&a, &b, self.id)
     }
 }
 
@@ -38,7 +41,8 @@ impl PartialEq for ProcessNodeProps {
 pub fn ProcessNode(props: &ProcessNodeProps) -> Html {
     let scene = props.scene(use_page_context().language);
     let Some(process) = props.picture.view.process(props.id) else { return Html::default() };
-    let parts = [draw_process(&scene, process), draw_timer_buttons(&props.picture, process)];
+    let parts =
+        [draw_process(&scene, process, &props.keys), draw_timer_buttons(&props.picture, process)];
     html! { <g>{ for parts.iter().flatten().map(render_svg_element) }</g> }
 }
 
@@ -56,7 +60,8 @@ pub struct InFlightMessagesProps {
 /// that the Tab key reaches.
 #[component]
 pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
-    let language = use_page_context().language;
+    let page = use_page_context();
+    let (language, state) = (page.language, page.session.state());
     let InFlightMessagesProps { picture, marks: highlights, roving, aimed } = props;
     let scene = StageScene { picture, language, highlights };
     let messages = &picture.view.messages;
@@ -80,7 +85,8 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
         let is_entry =
             has_moves && entry.is_some_and(|entry| entry.message_index == one.message_index);
         let MessageView { id, to, .. } = &messages[one.message_index];
-        let is_struck = highlights.struck.contains(&Selection::Message(id.clone()));
+        let item = Selection::Message(id.clone());
+        let is_struck = highlights.struck.contains(&item);
         let (is_delivered, is_dropped) = (is_struck && delivers, is_struck && !delivers);
         let at = match is_delivered {
             true => picture.position_of_process(*to),
@@ -92,7 +98,8 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
             _ if is_dropped => Some(draw_drop_cross()),
             _ => draw_other_form(picture, one),
         };
-        let token = draw_message(&scene, one, at.unwrap_or_default(), is_entry)
+        let keys = key_hint(&state, picture, &item);
+        let token = draw_message(&scene, one, at.unwrap_or_default(), is_entry, &keys)
             .with_class_if(aimed.as_ref() == Some(id), "aimed")
             .with_class_if(is_dropped, "is-dropped")
             .with_class_if(is_delivered, "is-delivered")

@@ -119,7 +119,7 @@ impl PointerController {
         let is_repeated = event.detail() > 1 && matches!(item, Selection::Process(_));
         match self.offer(&item).click {
             _ if state.selection.is_menu_open => self.session.dispatch(SelectionAction::Deselect),
-            Some(Click::Apply(_)) if is_repeated => {}
+            Some(Click::Apply(_) | Click::Slow(_)) if is_repeated => {}
             Some(click) => {
                 // The message stays under the mouse, so its callout names the next version.
                 if let Click::Lie { id, .. } = &click
@@ -138,6 +138,7 @@ impl PointerController {
             Click::Apply(action) | Click::Explain(action) => self.session.apply_actions(&[action]),
             Click::Defined { act, .. } => self.session.apply_action_text(act),
             Click::Lie { id, next, .. } => self.session.choose_lie(id, next),
+            Click::Slow(id) => self.slow(id),
             Click::OverBudget => {
                 let text = OVER_BUDGET.say(self.session.state().language);
                 self.session.dispatch(PageAction::ShowToast(text.to_owned()));
@@ -150,13 +151,20 @@ impl PointerController {
         }
     }
 
+    fn slow(&self, id: u32) {
+        if let Some(drag) = self.picture.drag_to_edge(id) {
+            self.session.apply_actions(&self.picture.drag_actions(drag));
+        }
+    }
+
     pub fn on_context_menu(&self) -> Callback<MouseEvent> {
         let controller = self.clone();
         Callback::from(move |event: MouseEvent| {
             event.prevent_default();
             let phase = controller.drag.borrow().as_ref().map(|drag| drag.phase);
+            let is_menu_open = controller.session.state().selection.is_menu_open;
             let is_handled = phase == Some(DragPhase::Released)
-                && controller.session.state().selection.is_menu_open;
+                && (is_menu_open || controller.is_in_challenge());
             if !is_handled && phase != Some(DragPhase::Dragging) {
                 controller.open_menu(controller.aimed_item(&event, controller.point_of(&event)));
             }
@@ -168,14 +176,21 @@ impl PointerController {
         self.session.state().open_challenge().is_some()
     }
 
+    /// Opens the menu of an item. A challenge has no menus, but where a click crashes a process, this
+    /// is the way to slow it without a drag.
     fn open_menu(&self, item: Selection) {
-        if self.is_in_challenge() {
+        let is_in_challenge = self.is_in_challenge();
+        if is_in_challenge && self.offer(&item).drag.is_none() {
             return;
         }
+
         if let Some(drag) = self.drag.borrow_mut().as_mut() {
             drag.phase = DragPhase::Released;
         }
         self.let_go();
-        self.session.select_and_pause(item);
+        match item {
+            Selection::Process(id) if is_in_challenge => self.slow(id),
+            _ => self.session.select_and_pause(item),
+        }
     }
 }
