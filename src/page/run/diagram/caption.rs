@@ -109,8 +109,9 @@ pub fn Caption(props: &CaptionProps) -> Html {
     };
     html! {
         <div class={if shows_details(&state) { "diagram-caption" } else { "hidden" }}>
-            <p id="diagram-caption" aria-live="polite">
+            <p id="diagram-caption" aria-live="polite" aria-atomic="true">
                 { event_label(page, props, cone) }
+                <span class="hidden">{ event_text(page, props, cone) }</span>
                 <span class="past">{ past_count(language, props.counts.past) }</span>{ comma(language) }
                 <span class="future">{ future_count(language, props.counts.future) }</span>{ comma(language) }
                 <span class="quiet">{ concurrent_count(language, props.counts.concurrent, &props.view) }</span>
@@ -137,6 +138,16 @@ fn event_label(page: &PageContext, props: &CaptionProps, cone: &CausalCone) -> S
     match process.map(|process| props.view.name(process)) {
         Some(p) => say!(page.language, "Step {step} at {p}: ", "第 {step} 步（{p}）："),
         None => say!(page.language, "Step {step}: ", "第 {step} 步："),
+    }
+}
+
+/// Returns what the picture shows of the hovered event: what happened, and its timestamps.
+fn event_text(page: &PageContext, props: &CaptionProps, cone: &CausalCone) -> String {
+    let Some(event) = props.events.get(&cone.step) else { return String::new() };
+    let (language, text) = (page.language, &event.text);
+    match props.timestamps.format_label(event) {
+        Some(stamp) => say!(language, "{text} Timestamp: {stamp}. ", "{text}时间戳：{stamp}。"),
+        None => format!("{text}{}", language.gap()),
     }
 }
 

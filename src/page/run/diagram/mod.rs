@@ -27,11 +27,12 @@ use bivalent_draw::{
     Camera, CausalCone, CrossingMessages, Cut, DiagramInput, DiagramPlan, EventCache, LayoutCache,
     MovableDelivery, PlanOptions, RunExtent, Timestamps, directions,
 };
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::figure::{Figure, TimeDirection};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Command, DiagramAxis, InputView, RunView, ShownClocks};
+use bivalent_wire::{Command, DiagramAxis, Gesture, InputView, RunView, ShownClocks};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -90,11 +91,20 @@ const ABOUT_SHOW_ALL: Phrase = phrase!(
 const PREVIOUS: Phrase = phrase!("Previous figure", "上一张图");
 const NEXT: Phrase = phrase!("Next figure", "下一张图");
 const KEY_HELP: Phrase = phrase!(
-    "Arrow keys move from event to event, Enter goes to its step, M changes when its message arrives, X places the cut after it, plus, minus and 0 zoom. In a hand-drawn diagram, D followed by two process numbers draws a message from the first to the second; the same number twice draws an internal event.",
-    "方向键在事件之间移动，回车键转到该步，M 键改变其消息的到达时间，X 键让割线从它之后穿过，加号、减号和 0 缩放。在手绘时空图中，按 D 键再按两个进程的编号，就画出一条从前者到后者的消息；两次按同一编号则画出内部事件。"
+    "Arrow keys move from event to event, Enter goes to its step, M changes when its message arrives, X places the cut after it, plus, minus and 0 zoom.",
+    "方向键在事件之间移动，回车键转到该步，M 键改变其消息的到达时间，X 键让割线从它之后穿过，加号、减号和 0 缩放。"
 );
+const SEND_HELP: Phrase = phrase!(
+    "To send a message, press D and two process numbers, as in D 0 1.",
+    "要发送消息，请按 D 键，再按两个进程的编号，例如 D 0 1。"
+);
+const EVENT_HELP: Phrase =
+    phrase!(" The same number twice draws an internal event.", "两次按同一编号则画出内部事件。");
 const DROP_HELP: Phrase =
     phrase!(" Space drops the message that the event receives.", "空格键丢弃该事件收到的消息。");
+
+/// The maximum number of events that are listed for screen readers.
+const MAX_LISTED: usize = 30;
 
 /// The zoom factor of one button press.
 const ZOOM_STEP: f64 = 1.4;
@@ -279,13 +289,17 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         let word = if is_bent { BACK } else { STRAIGHTEN };
         can_bend.then_some((word, onclick))
     };
+    // The workbench has a panel that lists the events.
+    let listed = state.is_simple().then(|| event_list(run, shown_axis, props.is_figure, language));
     let acts_at_once = state.is_simple() && !state.is_exercise();
+    let is_direct = acts_at_once && props.view.trace.is_none() && !props.view.by_hand;
+    let can_drop = is_direct && state.open_challenge().is_none_or(|it| it.accepts(Gesture::Drop));
     let shown = DiagramData {
         language,
         shade,
         size: size.scaled_by(1.0 / zoom),
         zoom,
-        is_direct: acts_at_once && props.view.trace.is_none() && !props.view.by_hand,
+        is_direct,
         time,
         fork: props.fork,
         keeps_frame: props.keeps_frame && props.view.trace.is_none() && !time.is_down(),
@@ -327,6 +341,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         .then(|| in_menu.into_iter().flatten().collect::<Html>());
     let can_scroll = !state.is_simple() || !fits || shown_axis.shows_all();
     let summary = summary(language, &props.view, events.len());
+    let can_send = props.view.inputs.iter().any(InputView::is_send);
     html! {
         <section class={classes!("panel", "diagram", state.is_simple().then_some("fitted"), clocks.any().then_some("with-clocks"))} aria-label={texts::DIAGRAM_TITLE.say(language)}>
             if shows_details(&state) {
@@ -336,15 +351,21 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     { choice }{ toggles }{ zooms }
                 </header>
             }
+            <>{ listed }</>
             <div ref={room} class="diagram-room" tabindex="0" role="application"
-                aria-label={texts::DIAGRAM_TITLE.say(language)} aria-describedby="diagram-how diagram-caption"
+                aria-label={texts::DIAGRAM_TITLE.say(language)} aria-describedby={if can_send { "diagram-send diagram-how diagram-caption" } else { "diagram-how diagram-caption" }}
                 onkeydown={scene.on_keydown()}>
-                <p id="diagram-how" class="hidden">{ KEY_HELP.say(language) }if acts_at_once { { DROP_HELP.say(language) } }</p>
+                <p id="diagram-how" class="hidden">{ KEY_HELP.say(language) }if can_drop { { DROP_HELP.say(language) } }</p>
                 <canvas ref={canvas} class="diagram-drawing" role="img" aria-label={summary}
                     onpointerdown={scene.on_pointer(DiagramCanvas::handle_pointer_down)} onpointermove={scene.on_pointer(DiagramCanvas::handle_pointer_move)}
                     onpointerup={scene.on_pointer(DiagramCanvas::handle_pointer_up)} onpointercancel={scene.on_pointer(DiagramCanvas::handle_pointer_cancel)}
                     onpointerleave={scene.on_pointer(DiagramCanvas::handle_pointer_leave)} onwheel={can_scroll.then(|| scene.on_wheel())}
                     oncontextmenu={scene.on_context_menu()} />
+                if can_send {
+                    <p id="diagram-send" class="diagram-send">
+                        { SEND_HELP.say(language) }if props.view.by_hand { { EVENT_HELP.say(language) } }
+                    </p>
+                }
                 if let Some(delivery) = delivery {
                     <ArrowMenu node={menu} {delivery} view={props.view.clone()}
                         onclose={scene.on_close_menu()} />
@@ -391,9 +412,30 @@ fn summary(language: Language, view: &RunView, events: usize) -> String {
     let step = view.step;
     say!(
         language,
-        "Space-time diagram of {events} events at {processes} processes, at step {step}; the event list gives the same as text",
-        "时空图：{processes} 个进程，{events} 个事件，当前为第 {step} 步；事件列表以文字给出相同内容"
+        "Space-time diagram of {events} events at {processes} processes, at step {step}",
+        "时空图：{processes} 个进程，{events} 个事件，当前为第 {step} 步"
     )
+}
+
+/// Lists the latest drawn events for screen readers. Only a figure shows what has yet to happen.
+fn event_list(
+    run: DiagramInput<'_>,
+    axis: DiagramAxis,
+    is_figure: bool,
+    language: Language,
+) -> Html {
+    let mut steps = run.drawn_steps(axis);
+    steps.retain(|step| is_figure || *step <= run.view.step);
+    steps.compact_sort_by_key(|step| *step);
+    steps.dedup();
+
+    let latest = &steps[steps.len().saturating_sub(MAX_LISTED)..];
+    let events = latest.iter().filter_map(|step| run.events.get(step));
+    html! {
+        <ul class="hidden" aria-label={say!(language, "Events in the diagram", "时空图中的事件")}>
+            { for events.map(|event| html! { <li>{ &event.text }</li> }) }
+        </ul>
+    }
 }
 
 /// Renders the name of the instance that a phase figure shows, between buttons for its neighbours.

@@ -87,6 +87,8 @@ struct CanvasState {
     selected: Option<u32>,
     /// The state of the key sequence that draws a message: `Some(None)` after `D`, then the sender.
     typed: Option<Option<u32>>,
+    /// The process and the x coordinate at which the click before this press began a message.
+    clicked_sender: Option<(u32, f64)>,
     pointers: Vec<(i32, Point)>,
     gesture: PointerMode,
     /// The time of the latest press, in milliseconds.
@@ -127,6 +129,7 @@ impl DiagramCanvas {
             camera: None,
             selected: None,
             typed: None,
+            clicked_sender: None,
             pointers: Vec::new(),
             gesture: PointerMode::None,
             pressed_at: 0.0,

@@ -10,7 +10,7 @@ use bivalent_draw::{
 };
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use bivalent_wire::{DiagramAxis, InputView, RunView};
+use bivalent_wire::{DiagramAxis, Gesture, InputView, RunView};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -19,6 +19,9 @@ const DRAG_THRESHOLD: (f64, f64) = (4.0, 9.0);
 
 /// The hit-test tolerance in pixels: (mouse, touch).
 pub(super) const HIT_RADIUS: (f64, f64) = (12.0, 22.0);
+
+/// The length of the arrow of a message that has no receiver yet, in pixels.
+const STUB_LENGTH: f64 = 24.0;
 
 /// The zoom change per pixel of wheel movement.
 const WHEEL_ZOOM_RATE: f64 = 0.002;
@@ -133,6 +136,9 @@ impl DiagramCanvas {
             PointerMode::Press { is_touch: true, .. } if self.is_long_press() => {
                 self.open_menu(event)
             }
+            PointerMode::Press { start, is_touch, .. } if self.aim_at_receiver(start, is_touch) => {
+                self.send()
+            }
             PointerMode::Press { start, .. } if let Some(id) = self.named_process(start) => {
                 let session = self.0.borrow().session.clone();
                 click_process(&session, id, event);
@@ -203,9 +209,19 @@ impl DiagramCanvas {
         }
     }
 
-    /// Clears the selection. In a hand-drawn diagram, a click on a line adds an internal event.
+    /// Completes the message that the previous click began, if this click is on another line.
+    fn aim_at_receiver(&self, at: Point, is_touch: bool) -> bool {
+        let mut state = self.0.borrow_mut();
+        let sender = state.clicked_sender.filter(|_| state.line_at(at, is_touch).is_some());
+        state.ghost = sender.and_then(|sender| state.message_to(sender, at));
+        state.ghost.is_some()
+    }
+
+    /// Clears the selection. A click on a line adds an internal event in a hand-drawn diagram, and
+    /// begins a message in a challenge, which has no menu for that.
     fn click_background(&self, at: Point, is_touch: bool) {
         self.clear_selection();
+        self.0.borrow_mut().begin_message(at, is_touch);
         let (session, process, step) = {
             let state = self.0.borrow();
             let process = state.line_at(at, is_touch).filter(|_| state.can_draw_events());
@@ -336,7 +352,9 @@ impl CanvasState {
             // If the capture fails, a drag merely ends at the canvas's edge.
             let _ = canvas.set_pointer_capture(event.pointer_id());
         }
-        self.ghost = None;
+        let begun =
+            self.ghost.take().filter(|ghost| ghost.from == ghost.to && ghost.message.is_empty());
+        self.clicked_sender = begun.map(|ghost| (ghost.from, ghost.tail));
         self.pressed_at = browser::now_ms();
         self.hold_clock(true);
         self.pointers.push((event.pointer_id(), at));
@@ -513,6 +531,22 @@ impl CanvasState {
             is_blocked: false,
             label: texts::describe_message_send(data.language, &a, &b),
         })
+    }
+
+    /// Draws the beginning of a message on the clicked line, if a challenge asks for one.
+    fn begin_message(&mut self, at: Point, is_touch: bool) {
+        let state = self.session.state();
+        let sends = state.open_challenge().is_some_and(|it| it.accepts(Gesture::Send));
+        let Some(from) = self.line_at(at, is_touch).filter(|_| sends) else { return };
+        self.ghost = Some(DragPreview {
+            message: String::new(),
+            tail: at.x,
+            from,
+            to: from,
+            x: at.x + STUB_LENGTH,
+            is_blocked: false,
+            label: say!(state.language, "Now click the receiver's line", "再点击接收方的线"),
+        });
     }
 
     fn pinch(&mut self, was: f64, from: Point) {
