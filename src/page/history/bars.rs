@@ -8,7 +8,8 @@ use crate::platform::touch::is_second_finger;
 use crate::session::SessionHandle;
 use bivalent_draw::Point;
 use bivalent_wire::figure::TimeDirection;
-use bivalent_wire::{ConsistencyVerdictView, HistoryValue, MAX_CLIENTS, OperationView};
+use bivalent_wire::words::Language;
+use bivalent_wire::{ConsistencyVerdictView, HistoryValue, MAX_CLIENTS, OperationView, say};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::Element;
@@ -96,12 +97,13 @@ impl BarContext<'_> {
 
     /// Renders an operation's description, its number in the order, and the results that it may have.
     pub fn render_marks(&self, place: usize, operation: &OperationView) -> Html {
+        let language = self.page.language;
         let nth = self.position_in_order(place);
         let may_return =
             self.check.filter(|_| self.proposed.is_none()).map(|_| &operation.may_return);
         html! {
             <>
-                <span class="hidden">{ &operation.told }</span>
+                <span class="hidden">{ &operation.told }{ say!(language, ", ", "，") }{ interval(operation, language) }</span>
                 <span class="unsaid" aria-hidden="true">
                     if let Some(nth) = nth { <span class="lab-nth">{ nth + 1 }</span> }
                     if let Some(values) = may_return.filter(|values| !values.is_empty()) {
@@ -232,6 +234,17 @@ impl BarContext<'_> {
                 session.apply_action_text(now.edit_at(place));
             }
         })
+    }
+}
+
+/// Says when an operation starts and ends, which the picture shows only by the place of its bar.
+pub fn interval(operation: &OperationView, language: Language) -> String {
+    let start = operation.start;
+    match operation.end {
+        Some(end) => say!(language, "from time {start} to {end}", "从时刻 {start} 到 {end}"),
+        None => {
+            say!(language, "from time {start}, without an answer", "从时刻 {start} 开始，没有返回")
+        }
     }
 }
 

@@ -3,16 +3,18 @@
 //! The engine judges every move that it gets. So an operation that is being slid stays in the page
 //! until the user lets go of it.
 
-use super::bars::{BarContext, bar_of, position};
+use super::bars::{BarContext, bar_of, interval, position};
 use crate::platform::touch::is_second_finger;
 use crate::state::PageState;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{ChallengeView, Gesture, Move, OperationView, phrase};
+use bivalent_wire::{ChallengeView, Gesture, Move, OperationView, phrase, say};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
+const SLIDE: Phrase = phrase!("Arrow keys slide it", "按方向键移动");
 const PLACE: Phrase = phrase!("Enter places it", "按回车放下");
+const CLICK_PLACE: Phrase = phrase!("Click its new place", "点击它的新位置");
 
 /// The time by which an arrow key slides an operation.
 const KEY_STRIDE: i32 = 2;
@@ -22,13 +24,22 @@ const KEY_STRIDE: i32 = 2;
 pub struct Held {
     pub place: usize,
     pub operation: OperationView,
-    is_by_keys: bool,
+    by: SlideInput,
+}
+
+/// The way in which an operation is being slid.
+#[derive(Clone, Copy, PartialEq)]
+enum SlideInput {
+    Drag,
+    Keys,
+    /// One click has picked it up, and another places it.
+    Clicks,
 }
 
 /// The state of the slide in a challenge.
 pub struct Slide {
     pub held: UseStateHandle<Option<Held>>,
-    /// The pointer's position along the time axis when it was pressed.
+    /// The pointer's position along the time axis when it took hold of an operation.
     pub pressed_at: Rc<RefCell<Option<f64>>>,
 }
 
@@ -67,25 +78,51 @@ impl MoveBar<'_> {
         );
 
         let held = self.slide.held.as_ref().filter(|held| held.place == place);
-        let held_by_keys = held.filter(|held| held.is_by_keys).map(|held| held.operation.clone());
-        let awaits_enter = held_by_keys.is_some();
-        let onclick = flipped
-            .or(held_by_keys)
-            .map(|next| self.make().reform(move |_: MouseEvent| next.clone()));
+        let input = held.map(|held| held.by);
+        let awaits_enter = input == Some(SlideInput::Keys);
+        let placed = held.filter(|_| awaits_enter).map(|held| held.operation.clone());
 
         let (release, pressed_at) = (self.slide.held.setter(), self.slide.pressed_at.clone());
         let cancel = Callback::from(move |()| {
             pressed_at.take();
             release.set(None);
         });
+        let onpointercancel = cancel.reform(|_: PointerEvent| ());
+        let onclick =
+            flipped.or(placed).map(|next| self.make().reform(move |_: MouseEvent| next.clone()));
+        let marks = context.render_marks(place, shown);
+        if !slides {
+            return html! {
+                <button type="button" key={place} data-place={place.to_string()} {class}
+                    aria-disabled={is_fixed.to_string()} {onclick}>{ marks }</button>
+            };
+        }
+
+        let language = context.page.language;
+        let hint = match input {
+            Some(SlideInput::Keys) => PLACE,
+            Some(SlideInput::Clicks) => CLICK_PLACE,
+            Some(SlideInput::Drag) | None => SLIDE,
+        };
+        let (times, hint) = (interval(shown, language), hint.say(language));
+        let is_waiting = awaits_enter || input == Some(SlideInput::Clicks);
+        // Screen readers pass the arrow keys on to a slider, and announce its new value.
         html! {
-            <button type="button" key={place} data-place={place.to_string()} {class} aria-disabled={is_fixed.to_string()} {onclick}
-                onkeydown={slides.then(|| self.onkey(held))} onblur={awaits_enter.then(|| cancel.reform(|_: FocusEvent| ()))}
-                onpointerdown={slides.then(|| self.ondown())} onpointermove={slides.then(|| self.onmove())}
-                onpointerup={slides.then(|| self.onup())} onpointercancel={cancel.reform(|_: PointerEvent| ())}>
-                { context.render_marks(place, shown) }
-                if awaits_enter { <span class="lab-place" role="status">{ PLACE.say(context.page.language) }</span> }
-            </button>
+            <key={place}>
+                <button type="button" role="slider" data-place={place.to_string()} {class} aria-label={shown.told.clone()}
+                    aria-valuemax={context.axis_end.now.to_string()} aria-valuenow={shown.start.to_string()}
+                    aria-valuetext={say!(language, "{times}. {hint}", "{times}。{hint}")}
+                    {onclick} onkeydown={self.onkey(held)} onblur={awaits_enter.then(|| cancel.reform(|_: FocusEvent| ()))}
+                    onpointerdown={self.ondown()} onpointermove={self.onmove(SlideInput::Drag)}
+                    onpointerup={self.onup(SlideInput::Drag)} onpointercancel={onpointercancel.clone()}>
+                    { marks }
+                    <span class={classes!("lab-place", is_waiting.then_some("is-waiting"))} aria-hidden="true">{ hint }</span>
+                </button>
+                if input == Some(SlideInput::Clicks) {
+                    <div class="lab-target" onpointermove={self.onmove(SlideInput::Clicks)}
+                        onpointerup={self.onup(SlideInput::Clicks)} {onpointercancel} />
+                }
+            </>
         }
     }
 
@@ -103,7 +140,7 @@ impl MoveBar<'_> {
         move |by| operation.starting_at(operation.start.saturating_add_signed(by).min(latest))
     }
 
-    /// Returns a function that gives the operation under the pointer, while that is pressed.
+    /// Returns a function that gives the operation under the pointer, while that holds it.
     fn follower(&self) -> impl Fn(&PointerEvent) -> Option<OperationView> + use<> {
         let (slid, pressed_at) = (self.slider(), self.slide.pressed_at.clone());
         let BarContext { time, unit, .. } = *self.context;
@@ -123,27 +160,32 @@ impl MoveBar<'_> {
         })
     }
 
-    fn onmove(&self) -> Callback<PointerEvent> {
+    fn onmove(&self, by: SlideInput) -> Callback<PointerEvent> {
         let (follow, hold, place) = (self.follower(), self.slide.held.setter(), self.place);
         Callback::from(move |event: PointerEvent| {
-            if let Some(operation) = follow(&event) {
-                hold.set(Some(Held { place, operation, is_by_keys: false }));
+            let is_hovering = by == SlideInput::Drag && event.buttons() == 0;
+            if let Some(operation) = follow(&event).filter(|_| !is_hovering) {
+                hold.set(Some(Held { place, operation, by }));
             }
         })
     }
 
-    fn onup(&self) -> Callback<PointerEvent> {
-        let (follow, make, start) = (self.follower(), self.make(), self.operation.start);
-        let (release, pressed_at) = (self.slide.held.setter(), self.slide.pressed_at.clone());
+    fn onup(&self, by: SlideInput) -> Callback<PointerEvent> {
+        let (follow, make) = (self.follower(), self.make());
+        let (hold, pressed_at) = (self.slide.held.setter(), self.slide.pressed_at.clone());
+        let (place, operation) = (self.place, self.operation.clone());
         Callback::from(move |event: PointerEvent| {
-            let slid = follow(&event);
-            pressed_at.take();
+            let Some(slid) = follow(&event) else { return };
 
             // A finger that taps also slips a little, which must not spend the move.
-            match slid {
-                Some(slid) if slid.start.abs_diff(start) > 1 => make.emit(slid),
-                _ => release.set(None),
+            let has_moved = slid.start.abs_diff(operation.start) > 1;
+            if !has_moved && by == SlideInput::Drag {
+                let picked = Held { place, operation: operation.clone(), by: SlideInput::Clicks };
+                return hold.set(Some(picked));
             }
+
+            pressed_at.take();
+            if has_moved { make.emit(slid) } else { hold.set(None) }
         })
     }
 
@@ -159,7 +201,7 @@ impl MoveBar<'_> {
                 _ => return,
             };
             event.prevent_default();
-            hold.set(Some(Held { place, operation: slid(offset + by), is_by_keys: true }));
+            hold.set(Some(Held { place, operation: slid(offset + by), by: SlideInput::Keys }));
         })
     }
 }
