@@ -46,7 +46,8 @@ pub use moves::{labelled, named_buttons, outcome_button, outcome_sentence, sessi
 pub use panes::{PaneView, Panes};
 pub use popover::Popover;
 pub use quiz::{
-    AnswerChoices, done_label, render_goal, render_success_status, use_condition_results,
+    AnswerChoices, correction, done_label, render_goal, render_success_status,
+    use_condition_results,
 };
 pub use stop::stop_class;
 pub use strip::VerdictStrip;

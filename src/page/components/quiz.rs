@@ -4,13 +4,24 @@ use super::icons;
 use crate::context::use_page_context;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Answer, Command, ConditionResult, VerdictStatus};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{Answer, AnswerOption, Command, ConditionResult, VerdictStatus};
 use yew::prelude::*;
 
 const RIGHT: Phrase = phrase!("Correct", "正确");
 const WRONG: Phrase = phrase!("Not quite", "不太对");
 const MET: Phrase = phrase!("Done!", "做到了！");
+
+/// Returns what follows the feedback on a wrong answer: a sentence that names the right answers,
+/// and the reasons for them.
+pub fn correction(options: &[AnswerOption], language: Language) -> (String, String) {
+    let right = || options.iter().filter(|option| option.right);
+    let texts = list(language, right().map(|option| option.text.trim_end_matches(['.', '。'])));
+    let reasons = right().map(|option| option.reveal.as_str()).filter(|reveal| !reveal.is_empty());
+
+    let sentence = say!(language, "Correct answer: {texts}. ", "正确答案：{texts}。");
+    (sentence, Vec::from_iter(reasons).join(language.gap()))
+}
 
 #[derive(PartialEq, Properties)]
 pub struct AnswerChoicesProps {

@@ -10,7 +10,7 @@ pub use footer::section_count;
 pub use task::SectionTask;
 
 use self::footer::footer;
-use crate::components::AnswerChoices;
+use crate::components::{AnswerChoices, correction};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::switcher::{ALL_LESSONS, dialog_link, intercept_click};
 use crate::platform::browser;
@@ -152,7 +152,7 @@ fn SectionText(props: &SectionProps) -> Html {
                     </fieldset>
                 }
                 <div ref={explanation} role="status">
-                    if let Some(option) = chosen { { feedback(option, language) } }
+                    if let Some((option, asked)) = chosen.zip(section.prediction.as_ref()) { { feedback(option, &asked.options, language) } }
                     if !then.is_empty() { { prose(then) } }
                 </div>
                 if !reading.has_played() && !reading.awaits_prediction() {
@@ -280,9 +280,13 @@ pub fn answers(page: &PageContext, reading: &OpenLesson, chosen: Option<usize>) 
     html! { <AnswerChoices {answers} {chosen} {onchoose} /> }
 }
 
-fn feedback(option: &AnswerOption, language: Language) -> Html {
+fn feedback(option: &AnswerOption, options: &[AnswerOption], language: Language) -> Html {
     let verdict = if option.right { RIGHT } else { WRONG }.say(language);
-    let text = option.reveal.replacen("<p>", &format!("<p><b>{verdict}</b>"), 1);
+    let mut text = option.reveal.replacen("<p>", &format!("<p><b>{verdict}</b>"), 1);
+    if !option.right {
+        let (correct, why) = correction(options, language);
+        text += &why.replacen("<p>", &format!("<p>{correct}"), 1);
+    }
     html! { <div class={classes!("reveal", option.right.then_some("right"))}>{ prose(&text) }</div> }
 }
 

@@ -1,14 +1,14 @@
 //! The answer controls of a question. Once it is answered, they show the feedback and the run
 //! continues.
 
-use crate::components::{AnswerChoices as OneOf, icons};
+use crate::components::{AnswerChoices as OneOf, correction, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::state::{CourseAction, OpenQuestion};
-use bivalent_wire::words::{Phrase, list};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use bivalent_wire::{AnswerKey, AnswerOption, VerdictStatus};
-use bivalent_wire::{phrase, say};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -108,10 +108,7 @@ fn feedback(page: &PageContext, answers: &AnswerKey, chosen: &[usize], typed: &s
     let reveals = reveals.collect::<Vec<_>>().join(" ");
     let said = if is_right { RIGHT } else { WRONG }.say(language);
     let verdict = if is_right { VerdictStatus::Holds } else { VerdictStatus::Violated };
-    let right = || answers.options.iter().filter(|option| option.right);
-    let why: Vec<&str> = right().map(|it| it.reveal.as_str()).filter(|it| !it.is_empty()).collect();
-    let why = why.join(" ");
-    let texts = list(language, right().map(|AnswerOption { text, .. }| text));
+    let (correct, why) = correction(&answers.options, language);
     html! {
         <div role="status" class="question-remark">
             <p class={classes!("answer-mark", format!("verdict-{verdict}"))}>
@@ -122,7 +119,7 @@ fn feedback(page: &PageContext, answers: &AnswerKey, chosen: &[usize], typed: &s
                 </span>
             </p>
             if !is_right {
-                <p>{ say!(language, "Correct answer: {texts}. {why}", "正确答案：{texts}。{why}") }</p>
+                <p>{ correct }{ why }</p>
             }
         </div>
     }
