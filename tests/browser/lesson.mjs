@@ -8,6 +8,8 @@ const folder = new URL("../../www/lessons/", import.meta.url);
 
 export const LESSONS = readdirSync(folder);
 
+export const COURSE = ["clocks", "registers", "failures", "consensus", "paxos", "adversary", "log", "liars", "keys", "slices"];
+
 /** Returns the parts of a lesson: name, title, role, run or challenge, and Markdown source. */
 export function beats(lesson, language = "en") {
   const sources = readFileSync(new URL(`${lesson}/${language}.md`, folder), "utf8").split(/^## /m).slice(1);
@@ -17,6 +19,12 @@ export function beats(lesson, language = "en") {
     const [, title, name] = /^(.*) \{#(.*)\}/.exec(source);
     return { name, title, run, role: /^role: (.*)$/m.exec(source)?.[1], challenge: /^challenge: (.*)$/m.exec(source)?.[1], source };
   });
+}
+
+/** Returns the parts of a lesson's first chapter. */
+export function core(lesson, language = "en") {
+  const parts = beats(lesson, language);
+  return parts.slice(0, parts.findIndex(({ source }, index) => index > 0 && /^chapter: /m.test(source)));
 }
 
 /** Returns the part with this name. */

@@ -3,14 +3,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { beat, beats, goToPart, part, playPart } from "./lesson.mjs";
+import { COURSE, beat, core, goToPart, part, playPart } from "./lesson.mjs";
 import { FINGER, MOUSE, challengeOf, makeMove, settle, win } from "./moves.mjs";
 import { NOT_IN_DRAFT, chromium, sample, until } from "./support.mjs";
 
 const DESK = { viewport: { width: 1440, height: 900 } };
 const PHONE = { viewport: { width: 390, height: 664 }, touch: true };
-
-const COURSE = ["clocks", "registers", "failures", "consensus", "paxos", "adversary", "log", "liars", "keys", "slices"];
 
 /** Losing moves, by challenge. */
 const MISTAKES = {
@@ -27,12 +25,6 @@ const MISTAKES = {
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const ticks = (page) => page.locator(".lesson-turn option", { hasText: "✓" }).count();
-
-/** Returns the parts of a lesson's first chapter. */
-function core(lesson, language = "en") {
-  const parts = beats(lesson, language);
-  return parts.slice(0, parts.findIndex(({ source }, index) => index > 0 && /^chapter: /m.test(source)));
-}
 
 /** Returns the classes of the boxes that would have to be scrolled. */
 const overflowing = (page) =>
