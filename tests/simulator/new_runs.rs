@@ -488,7 +488,10 @@ fn healing_says_that_the_term_of_a_follower_has_deposed_the_leader() {
     session.seek(154);
 
     let text = play(&mut session, &gesture("join")).text(English);
-    assert!(text.contains("p1 had reached a higher term, which made p3 step down."), "{text}");
+    assert!(
+        text.contains("p1 had reached a higher term, so p3 had to be elected again."),
+        "{text}"
+    );
 }
 
 #[test]

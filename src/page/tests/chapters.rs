@@ -304,7 +304,7 @@ const COMMON_MOVES: &[(&str, &[ExpectedChapter])] = &[
         "paxos?proposers=1&backoff=on&do=3:crash.0;13:ask.1.propose.Y",
         &[
             (12, 3, "p1 times out, and starts ballot 7. It has heard no result"),
-            (21, 2, "p1 may propose its own Y. A majority has promised, and reports no vote."),
+            (21, 2, "p1 may propose its own Y. A majority has promised, and had not voted"),
             (27, 7, "Y is chosen. Three of five have voted for it in ballot 7"),
         ],
     ),
@@ -313,7 +313,7 @@ const COMMON_MOVES: &[(&str, &[ExpectedChapter])] = &[
         &[
             (15, 7, "X is chosen. Three of five have voted for it in ballot 1"),
             (22, 3, "p4 times out, and starts ballot 10."),
-            (30, 2, "p4 must propose X. It asked a majority for their votes, and X in ballot 1 is"),
+            (30, 2, "p4 must propose X. Of the votes that a majority reports, X has the"),
         ],
     ),
     (
@@ -382,7 +382,7 @@ const COMMON_MOVES: &[(&str, &[ExpectedChapter])] = &[
         "pbft?do=5:crash.0;26:ask.4.put-a.7",
         &[
             (29, 1, "The client sends Y to all replicas. It has no answer in time"),
-            (51, 7, "p1, p2 and p3 ask for view 1. Y has waited too long."),
+            (51, 7, "p1, p2 and p3 ask for view 1. A request has waited too long."),
             (55, 8, "p1 takes over, and keeps X as number 1. Three View-changes report X"),
         ],
     ),

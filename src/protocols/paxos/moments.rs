@@ -87,7 +87,7 @@ impl Transition<'_> {
             let reason = say!(
                 language,
                 "It has heard no result, and cannot tell a crashed proposer from a slow one.",
-                "它一直没有收到结果，也分不清提案者是崩溃了，还是只是慢。"
+                "它一直没有收到结果，也无法判断提案者是已经崩溃，还是响应缓慢。"
             );
             return Moment::new(&TIMES_OUT, predicate, reason).in_attempt(ballot);
         }
@@ -173,10 +173,11 @@ impl Transition<'_> {
 
         let highest = highest_vote.max(*last_report);
         let Some(Vote { ballot: earlier, value: reported }) = highest else {
-            let predicate = say!(language, "may propose its own {value}", "可以提议自己的 {value}");
+            let predicate =
+                say!(language, "may propose its own {value}", "可以提议自己的值 {value}");
             let reason = say!(
                 language,
-                "A {quorum} has promised, and reports no vote. So no earlier ballot can choose a value.",
+                "A {quorum} has promised, and had not voted before. So no earlier ballot can choose a value.",
                 "{quorum}已经承诺，而且都没有投过票，所以更早的轮次不可能再选定任何值。"
             );
             return Some(Moment::new(&IS_FREE, predicate, reason).in_attempt(ballot));
@@ -198,7 +199,7 @@ impl Transition<'_> {
         };
         let reason = say!(
             language,
-            "It asked a {quorum} for their votes, and {value} in ballot {earlier} is the highest. {value} may already be chosen.",
+            "Of the votes that a {quorum} reports, {value} has the highest ballot, {earlier}. {value} may already be chosen.",
             "{quorum}报告的投票中，轮次最高的是第 {earlier} 轮的 {value}，而 {value} 可能已经被选定。"
         );
         Some(Moment::new(&ADOPTS, predicate, reason).in_attempt(ballot))

@@ -177,6 +177,7 @@ impl Transition<'_> {
     fn suspicion(&self, view: View) -> Moment {
         let (language, state) = (self.language, &self.before.state);
         let timed = state.waiting.iter().find(|(id, _)| Some(*id) == state.timed_request);
+        let unnamed = say!(language, "A request has waited too long.", "有请求超时仍未执行。");
         let cause = match (&self.step.trigger, timed) {
             (Trigger::Timer(_), _) if !state.active => {
                 let last = state.view;
@@ -184,11 +185,9 @@ impl Transition<'_> {
             }
             (Trigger::Timer(_), Some((_, digest))) => {
                 let name = request_name(*digest);
-                say!(language, "{name} has waited too long.", "{name} 等得太久了。")
+                say!(language, "{name} has waited too long.", "请求 {name} 超时仍未执行。")
             }
-            (Trigger::Timer(_), None) => {
-                say!(language, "A request has waited too long.", "有请求等得太久了。")
-            }
+            (Trigger::Timer(_), None) => unnamed.clone(),
             _ => say!(language, "Enough others want a new view.", "已有足够多的副本要求切换视图。"),
         };
 
@@ -199,6 +198,9 @@ impl Transition<'_> {
             "{cause} It stops voting in earlier views, and reports what it has prepared.",
             "{cause}它不再在旧视图中投票，并报告自己已准备的请求。"
         );
+        // The replicas of one chapter may be waiting for different requests.
+        let is_waiting = matches!(self.step.trigger, Trigger::Timer(_)) && state.active;
+        let cause = if is_waiting { unnamed } else { cause };
         let plural_reason = say!(
             language,
             "{cause} Each stops voting in earlier views, and reports what it has prepared.",
@@ -240,7 +242,7 @@ impl Transition<'_> {
                     say!(
                         language,
                         "takes over, and keeps {name} as number {sequence}",
-                        "接任主节点，把 {name} 保留在序号 {sequence}"
+                        "接任主节点，{name} 的序号仍为 {sequence}"
                     ),
                     capitalize(&say!(
                         language,

@@ -213,12 +213,12 @@ fn stranded_command(
         say!(
             language,
             "stores command {command}, but cannot commit it",
-            "存下命令 {command}，却无法提交"
+            "追加了命令 {command}，却无法提交"
         ),
         say!(
             language,
             "It still acts as leader, but no majority can answer it.",
-            "它仍以领导者自居，但能应答它的服务器不到多数派。"
+            "它仍认为自己是领导者，但得不到多数派的应答。"
         ),
     );
     Some(moment.in_attempt(after.disk.current_term))
@@ -268,8 +268,8 @@ fn overwrite(&Transition { before, after, language, .. }: &Transition<'_>) -> Op
     };
     let reason = say!(
         language,
-        "The leader has another entry at index {index}. The old one was never committed.",
-        "领导者在索引 {index} 处是另一个条目，被覆盖的条目从未提交。"
+        "The leader has another entry at index {index}. The overwritten one was never committed.",
+        "该条目与领导者索引 {index} 处的条目冲突，且从未被提交。"
     );
     Some(Moment::new(&OVERWRITES, predicate, reason).in_attempt(after.disk.current_term))
 }
@@ -288,7 +288,7 @@ fn catching_up(
     let reason = say!(
         language,
         "The leader keeps sending what a follower lacks, here {entries}.",
-        "跟随者缺什么，领导者就一直发什么，这次是{entries}。"
+        "领导者持续发送跟随者缺少的条目，这里是{entries}。"
     );
     let moment = Moment::new(&CATCHES_UP, say!(language, "catches up", "追上进度"), reason);
     Some(moment.in_attempt(after.disk.current_term))

@@ -271,7 +271,10 @@ impl Wording<'_> {
         let (ours, usual) =
             (self.analysis.trial.answer?.at, self.analysis.baseline.as_ref()?.answer?.at);
         let (p, q) = (ours.process, usual.process);
+        // A process that would have got a value only later has begun nothing for another to finish.
+        let mut later_proposers = self.analysis.baseline.iter().flat_map(|it| &it.own_values);
         let is_replaced = self.purpose.decides_once()
+            && !later_proposers.any(|it| it.process == q)
             && self.now.goal.quorum.is_some()
             && self.now.standing(q).role.is_some()
             && p != q;

@@ -60,6 +60,13 @@ impl Wording<'_> {
 
         let (p, who) = (leader.process, self.names(rivals));
         let term = leader.epoch?.tenure()?.0.say(self.language);
+        if self.now.leader().is_some_and(|now| now.process == p && now.epoch > leader.epoch) {
+            return Some(say!(
+                self.language,
+                "{who} had reached a higher {term}, so {p} had to be elected again.",
+                "{who} 的{term}已经更大，所以 {p} 重新当选了一次。"
+            ));
+        }
         Some(say!(
             self.language,
             "{who} had reached a higher {term}, which made {p} step down.",
