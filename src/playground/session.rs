@@ -443,6 +443,7 @@ impl Session {
             let interim = || self.run.interim_conclusion(&view, language);
             view.conclusion = if outcome.is_forecast { interim() } else { None };
         }
+        view.outcome.take_if(|outcome| outcome.is_forecast && self.run.is_within_script());
         view
     }
 

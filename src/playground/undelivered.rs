@@ -2,14 +2,12 @@
 
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, MessageId};
+use bivalent_session::chosen_steps;
 use bivalent_wire::RunView;
 use bivalent_wire::presentation::ViewKind;
 use std::collections::BTreeSet;
 
 /// Returns the IDs of the messages in `view` that no later step of its script touches.
-///
-/// A run counts as scripted if interventions choose every step of its second half, and deliver
-/// messages there.
 pub fn undelivered(view: &RunView, interventions: &[Intervention]) -> Vec<String> {
     // A visitor who makes the moves may deliver any message next.
     let is_played =
@@ -19,14 +17,10 @@ pub fn undelivered(view: &RunView, interventions: &[Intervention]) -> Vec<String
         return Vec::new();
     }
 
-    let steps = interventions.iter().rev().zip((1..=end).rev());
-    let count = steps.take_while(|(intervention, step)| intervention.step == *step).count();
-    let chosen = &interventions[interventions.len() - count..];
-    let delivers = chosen.iter().any(|it| matches!(it.action, Action::Deliver(_)));
-    let is_scripted = delivers && 2 * count as u32 >= end;
+    let Some(chosen) = chosen_steps(interventions, end) else { return Vec::new() };
 
     // Before the chosen steps, messages arrive by themselves.
-    if !is_scripted || view.step < end - count as u32 {
+    if view.step < end - chosen.len() as u32 {
         return Vec::new();
     }
 

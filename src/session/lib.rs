@@ -41,6 +41,7 @@ pub use rounds::fair_rounds;
 pub use run::OpenRun;
 pub use salvage::open_readable_part;
 pub use saved::SavedTreeError;
+pub use script::chosen_steps;
 pub use trace::TracePart;
 pub use view::{describe, process_summaries};
 

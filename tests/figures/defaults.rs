@@ -26,10 +26,13 @@ fn story(run: &str, end: Option<u32>) -> Story {
 
 #[test]
 fn a_story_that_stops_before_its_outcome_has_a_forecast() {
-    const TABLE: &str = "paxos?n=3&schedule=async&proposers=0&learn=off\
-        &do=ask.0.propose.X.r1;next.0-1;next.0-2;next.0-4;next.1-1;next.0-5";
     for (link, end, ending, forecast) in [
-        (TABLE, 6, ", and no value is chosen yet", Some("If the run goes on, X is chosen.")),
+        (
+            "paxos?proposers=1&do=3:crash.4",
+            3,
+            ", and no value is chosen yet",
+            Some("If the run goes on, X is chosen."),
+        ),
         (
             "commit?n=3&do=5:drop.0-4;7:crash.0",
             7,
@@ -145,7 +148,35 @@ fn a_title_says_what_the_votes_have_chosen_by_its_last_step() {
         &do=ask.0.propose.X.r1;next.0-1;next.0-2;next.0-4;next.1-1;next.0-5;next.0-6";
     for (end, result) in [(6, "no value is chosen yet"), (7, "X is chosen")] {
         let title = story(TABLE, Some(end)).title;
-        assert_eq!(title, format!("Paxos: p0 is asked to propose X, and {result}"));
+        assert_eq!(title, format!("Paxos: {result}"));
+    }
+}
+
+#[test]
+fn a_run_whose_steps_were_all_chosen_has_no_forecast() {
+    const SCRIPT: &str = "commit?n=3&schedule=async&do=next.0-1;next.0-2;crash.1&at=3";
+    for end in [2, 3] {
+        assert_eq!(story(SCRIPT, Some(end)).forecast, None, "{end}");
+    }
+}
+
+#[test]
+fn a_title_omits_the_values_that_the_app_gave_to_survivors() {
+    for (actions, title) in [
+        ("3:crash.0;13:ask.1.propose.Y", "the proposer crashes, and Y is chosen"),
+        ("ask.1.propose.1;5:crash.0", "p0 crashes, and X is chosen"),
+        (
+            "3:crash.0;13:ask.1.propose.Y;28:ask.4.propose.Z",
+            "the proposer crashes, p4 is asked to propose Z, and Y is chosen",
+        ),
+        // The visitor has asked before any timeout.
+        (
+            "3:crash.0;ask.1.propose.Y",
+            "the proposer crashes, p1 is asked to propose Y, and Y is chosen",
+        ),
+    ] {
+        let link = format!("paxos?proposers=1&backoff=on&name=opening&do={actions}");
+        assert_eq!(story(&link, None).title, format!("Paxos: {title}"));
     }
 }
 

@@ -452,3 +452,11 @@ fn last_step_of_a_deadlock_marks_the_line_that_waits() {
     let check = check(&program);
     assert_eq!(figure(&check).tracks[0].steps.last().and_then(|it| it.lines), Some((15, 15)));
 }
+
+#[test]
+fn the_title_of_a_disagreement_names_each_decision_once() {
+    let source = "def on_start():\n    propose(me)\n    send(me, \"go\")\n\n\
+                  def on_go(sender):\n    decide(me)\n";
+    let title = check(source).figure.expect("a figure").title;
+    assert_eq!(title.matches("p0 decides 0").count(), 1, "{title}");
+}

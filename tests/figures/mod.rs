@@ -12,6 +12,7 @@ mod notations;
 mod program_blocks;
 mod sample_post;
 pub mod story;
+mod tables;
 mod ticks;
 mod undelivered;
 mod value_names;

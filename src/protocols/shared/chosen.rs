@@ -7,7 +7,7 @@ use super::phase_quorums::PhaseQuorums;
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::sim::{GlobalState, LocalState, MessageId, Process, ProcessId, digest_of};
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::words::{Clause, Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -231,6 +231,24 @@ impl<P: Acceptor> Monitor<P> for OneValueChosen<P> {
         witness.compact_sort();
         witness.dedup();
         PropertyVerdict { status, why, witness }
+    }
+
+    /// Says what is chosen. Unlike the acceptors' state, this is right even with an injected bug.
+    fn summary(&self, all: &dyn GlobalState<P>, language: Language) -> Option<(Clause, String)> {
+        if P::HAS_SLOTS || self.conflict.is_some() {
+            return None;
+        }
+        let Some(choice @ ((_, value, _), _)) = self.chosen.values().next() else {
+            let none = say!(language, "no value is chosen yet", "还没有值被选定");
+            return Some((Clause::new(none), String::new()));
+        };
+
+        let n = all.processes();
+        let quorum = all.state_of(ProcessId(0)).process.quorums(n).noun(n).say(language);
+        let how = Clause::new(describe::<P>(choice, quorum, language)).sentence(language);
+        let value = P::describe_value(*value, language);
+        let chosen = say!(language, "{value} is chosen", "{value} 已被选定");
+        Some((Clause::starting_with_name(chosen), how))
     }
 
     fn fingerprint(&self) -> u128 {

@@ -22,6 +22,10 @@ impl OpenRun {
 
     /// Returns the conclusion that a view shows. It spares the look ahead before the run's end.
     pub(super) fn conclusion_of_view(&self, view: &RunView, language: Language) -> Option<Outcome> {
+        if self.is_table() && view.step == self.last_intervention_step() {
+            return self.interim_conclusion(view, language);
+        }
+
         let script = &view.script;
         let is_written = |kind| matches!(kind, StopKind::Caption | StopKind::Note);
         let is_captioned = script.stops.iter().any(|stop| is_written(stop.kind));
@@ -101,7 +105,8 @@ impl OpenRun {
         }
 
         let analysis = Analysis::of_step(Cursor::at(self, self.current_step()));
-        let decisions = Wording::new(self, &analysis, language).decisions()?;
+        let wording = Wording::new(self, &analysis, language);
+        let Some(decisions) = wording.decisions() else { return wording.summary_of_property() };
         let headline = Clause::new(say!(language, "{decisions} so far", "目前 {decisions}"));
         Some(Sentence { headline, reason: String::new() })
     }

@@ -115,8 +115,8 @@ pub fn blocked_reason(scenario: &Scenario, language: Language) -> Option<String>
 }
 
 impl OpenRun {
-    /// Returns the outcome of the last intervention, unless that belongs to a built-in scenario. It
-    /// is worded for the step that shows it.
+    /// Returns the outcome of the last intervention, unless that belongs to a built-in scenario or a
+    /// table. It is worded for the step that shows it.
     pub fn outcome(&self, language: Language) -> Option<Outcome> {
         let analysis = self.analysis()?;
         let mut entry = self.outcomes.entry.borrow_mut();
@@ -326,7 +326,7 @@ impl OpenRun {
         self.protocol().goal(self.scenario(), self.tree.current_run().engine())
     }
 
-    fn last_intervention_step(&self) -> u32 {
+    pub(crate) fn last_intervention_step(&self) -> u32 {
         self.scenario().interventions.last().map_or(0, |last| last.step)
     }
 
@@ -343,6 +343,8 @@ impl OpenRun {
             let replay = self.current_replay();
             let analysis = if let Some(replay) = replay {
                 Some(replay.analyze(self))
+            } else if self.is_table() {
+                None
             } else if self.has_own_action() {
                 Analysis::of_last_action(self)
             } else {

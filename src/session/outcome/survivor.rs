@@ -14,6 +14,9 @@ use bivalent_protocols::shared::proposals::{PROPOSE, requested_values};
 use bivalent_protocols::shared::screen::OPENING;
 use bivalent_wire::words::VALUE_LETTERS;
 
+/// The number of a link's proposals that are compared with a plan, which takes a look ahead for each.
+const MAX_RECOGNIZED: usize = 16;
+
 /// A value that a process is asked to propose, in the step after its timeout.
 #[derive(Clone, Copy)]
 pub(super) struct OwnValue {
@@ -62,6 +65,27 @@ impl OpenRun {
         let now = Cursor::at(self, self.current_step());
         let (planned, _) = plan(&now, 0);
         planned.scenario.interventions[now.scenario.interventions.len()..].to_vec()
+    }
+
+    /// Returns the steps of the requests that have given values to processes. A link does not mark
+    /// them, but they are the ones that would be planned after the intervention before.
+    pub(super) fn given_values(&self) -> Vec<u32> {
+        if !self.gives_values() {
+            return Vec::new();
+        }
+
+        let all = &self.scenario().interventions;
+        let is_planned = |pair: &&[Intervention]| {
+            let (planned, _) = plan(&Cursor::at(self, pair[0].step), 0);
+            planned.scenario.interventions.contains(&pair[1])
+        };
+        let proposals = all.windows(2).filter(|pair| is_proposal(&pair[1].action));
+        let planned = proposals.take(MAX_RECOGNIZED).filter(is_planned).map(|pair| pair[1].step);
+
+        // A new run may instead begin by giving the first value to a second process.
+        let is_repeated =
+            matches!(self.proposals_up_to(1)[..], [(_, first), (_, second)] if first == second);
+        planned.chain(is_repeated.then_some(1)).collect()
     }
 }
 

@@ -2,6 +2,7 @@
 //!
 //! Stops may lie ahead of the current step, so they come from a second replay of the branch.
 
+mod chosen;
 mod stops;
 mod violation;
 mod what_ifs;
@@ -17,6 +18,7 @@ use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::screen::OPENING;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Focus, ScriptView, Stop, StopKind};
+pub use chosen::chosen_steps;
 use std::collections::BTreeMap;
 pub(crate) use stops::is_refused;
 
@@ -168,9 +170,14 @@ impl OpenRun {
             view.length = view.length.max(step);
         }
         view.what_ifs = self.built_in_what_ifs(language);
-        view.is_changed = self.tree.can_undo() && self.script.opened_branch != Some(branch);
+        view.is_changed = self.is_changed();
         view.intervened_at = self.intervened_at();
         view
+    }
+
+    /// True if the user has changed the run since it was opened.
+    fn is_changed(&self) -> bool {
+        self.tree.can_undo() && self.script.opened_branch != Some(self.tree.current_branch().id)
     }
 
     /// Returns the step of the user's last intervention so far, or 0. Those made before the program

@@ -36,7 +36,7 @@ use bivalent_protocols::{AnyProcess, AnyProtocol, own};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::fragment::{self, FragmentError};
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::property::{MAX_MAIN, NO_ERRORS, RETRIEVABLE, main_properties};
+use bivalent_wire::property::{MAX_MAIN, NO_ERRORS, RETRIEVABLE, TERMINATION, main_properties};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, verbatim};
 use bivalent_wire::{FLP_LESSON, FLP_TITLE, has_graph};
@@ -84,6 +84,9 @@ impl OpenRun {
         let mut main_properties = main_properties(&properties, preferred);
         if stage.overlay.as_ref().is_some_and(|space| space.keys.is_empty()) {
             main_properties.retain(|name| name != RETRIEVABLE);
+        }
+        if self.is_table() {
+            main_properties.retain(|name| name != TERMINATION);
         }
         if machine.state().has_assertions() && main_properties.len() < MAX_MAIN {
             main_properties.push(NO_ERRORS.to_owned());

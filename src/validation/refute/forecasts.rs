@@ -40,7 +40,8 @@ pub fn check(run: &mut OpenRun, story: &Story, goal: Goal) -> Result<(), FalseCl
     if starts_in_past && !text.contains(&format!("from step {}", outcome.step)) {
         return fail("it assumes a request in the past, and does not say so");
     }
-    let is_open = story.outcome.is_none() && view.failed_property.is_none();
+    let is_open =
+        story.outcome.is_none() && view.failed_property.is_none() && !run.is_within_script();
     if outcome.is_forecast && is_open && Story::has_actions(&view) && story.forecast.is_none() {
         return fail("the story lacks it");
     }

@@ -16,10 +16,10 @@ mod syntax;
 
 use super::bugs::BUGS;
 use super::messages::Input;
-use super::{MAX_ROUND, Paxos, values};
+use super::{ABOUT, MAX_ROUND, Paxos, values};
 use bivalent_engine::check::{Ballot, Value};
 use bivalent_engine::run::{Intervention, Protocol, Scenario};
-use bivalent_engine::sim::{Action, ProcessId};
+use bivalent_engine::sim::{Action, ProcessId, Schedule};
 use bivalent_wire::figure::{MAX_NAME_CHARS, MAX_NAMED_VALUE};
 use bivalent_wire::notation::{self, Row, SyntaxError};
 use bivalent_wire::say;
@@ -27,6 +27,9 @@ use bivalent_wire::words::{Language, LocalizedError};
 use replay::Replay;
 use std::convert::Infallible;
 use std::fmt;
+
+/// The key of the line that injects a bug.
+pub const BUG: &str = "bug";
 
 const MAX_ACCEPTORS: u32 = 9;
 const MAX_ENTRIES: usize = 200;
@@ -149,6 +152,28 @@ pub fn read(text: &str) -> Result<Scenario, TableError> {
         true => Ok(table.scenario(replay.actions)),
         false => Err(refusal::explain(&replay)),
     }
+}
+
+/// True if a run has only the steps with which [`read`] replays a table.
+pub fn is_replay(scenario: &Scenario) -> bool {
+    let is_supplied = |(done, step): (&Intervention, u32)| {
+        let is_entry = matches!(
+            done.action,
+            Action::Deliver(_) | Action::Duplicate(_) | Action::Crash(_) | Action::Recover(..)
+        );
+        done.step == step && (is_entry || is_own_request(scenario, &done.action))
+    };
+    let all = &scenario.interventions;
+    all.iter().zip(1..).all(is_supplied)
+        && all.iter().any(|done| is_own_request(scenario, &done.action))
+}
+
+/// True for a request with which [`read`] starts a ballot. The table's author has not written it.
+pub fn is_own_request(scenario: &Scenario, action: &Action) -> bool {
+    let Action::Input(_, text) = action else { return false };
+    scenario.protocol == ABOUT.name
+        && scenario.schedule == Schedule::Asynchronous
+        && matches!(Paxos.parse_input(text), Ok(Input::StartRound(..)))
 }
 
 impl Table {

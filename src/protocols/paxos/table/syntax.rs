@@ -232,7 +232,7 @@ fn parse_ballot(text: &str, n: u32, has_pairs: bool) -> Option<Ballot> {
 
 /// Parses a text that [`notation::normalize`] has returned.
 pub fn parse(text: &str) -> Result<Table, SyntaxError> {
-    let is_bug = |row: &Row| row.name.eq_ignore_ascii_case("bug");
+    let is_bug = |row: &Row| row.name.eq_ignore_ascii_case(super::BUG);
     let mut table = Table::default();
     if let Some(Row { entries, .. }) = notation::lines(text, is_entry).find(is_bug) {
         let bug =

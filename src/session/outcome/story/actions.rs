@@ -7,6 +7,7 @@ use crate::view::describe::describe_intervention;
 use crate::view::screen::{ActionKinds, is_one_drag};
 use bivalent_engine::run::{Intervention, ProtocolText, Trigger};
 use bivalent_engine::sim::{Action, Event};
+use bivalent_protocols::paxos::table;
 use bivalent_wire::words::{Language, list as join_names};
 use bivalent_wire::{ActionKind, say};
 
@@ -24,6 +25,8 @@ pub(super) struct ToldAction {
     pub message: Option<ToldMessage>,
     /// True if it fires a timer by which a process gives up waiting, such as an election timeout.
     pub is_timeout: bool,
+    /// True if the app has added this request, so that a process has a value to propose.
+    pub is_added: bool,
 }
 
 impl ToldAction {
@@ -56,10 +59,12 @@ impl ToldAction {
 }
 
 /// Returns the faults and repairs up to the current step, and the requests and fired timers that the
-/// built-in scenario lacks. Refused interventions, and those that only order events, are left out.
+/// built-in scenario lacks. It leaves out refused interventions, those that only order events, and
+/// the requests that replay a table.
 pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
     let (log, all) = (run.tree.current_run().log(), &run.scenario().interventions);
     let kinds = ActionKinds::of(all);
+    let given_values = run.given_values();
     let mut is_partitioned = false;
     let tell = |(index, done): (usize, &Intervention)| {
         let (step, kind) = (done.step, kinds.get(done)?);
@@ -68,8 +73,9 @@ pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
         }
 
         let Event::Intervention(typed) = &log.step_record(step)?.event else { return None };
-        let is_scripted =
-            kind == ActionKind::Request && run.script.built_in_interventions().contains(done);
+        let is_scripted = kind == ActionKind::Request
+            && run.script.built_in_interventions().contains(done)
+            || table::is_own_request(run.scenario(), &done.action);
         let is_preparation =
             matches!(done.action, Action::SetFailures(..) | Action::SetCrashSemantics(_))
                 || all.get(index + 1).is_some_and(|next| is_one_drag(done, next));
@@ -112,6 +118,7 @@ pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
             clause,
             message,
             is_timeout: false,
+            is_added: given_values.contains(&step),
         })
     };
     all.iter().enumerate().filter_map(tell).collect()
@@ -138,5 +145,13 @@ fn fired_timer(
         say!(language, "{p}'s timer “{title}” fires", "{p} 的定时器“{title}”触发")
     };
     let action = done.action.clone();
-    Some(ToldAction { step: done.step, action, kind, clause, message: None, is_timeout })
+    Some(ToldAction {
+        step: done.step,
+        action,
+        kind,
+        clause,
+        message: None,
+        is_timeout,
+        is_added: false,
+    })
 }

@@ -51,6 +51,7 @@ pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result
     let at = end.unwrap_or(scenario.at.max(last_action));
     let mut run = open(Scenario { at, ..scenario.clone() })?;
     let mut view = run.view(language);
+    let is_scripted = run.is_within_script();
 
     let mut later = None;
     if at < last_action && Story::has_actions(&view) {
@@ -74,8 +75,11 @@ pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result
         scripted_story(&run, &view, language)
     };
     let has_result = story.outcome.is_some() || end::ends_counterexample(&scenario, &view);
-    story.forecast =
-        if at < last_action || has_result { later } else { forecast(&run, &view, language) };
+    story.forecast = match at < last_action || has_result {
+        _ if is_scripted && story.end <= last_action => None,
+        true => later,
+        false => forecast(&run, &view, language),
+    };
 
     defer_to_author(&mut story, &scenario, &view);
     Ok(story)

@@ -9,8 +9,9 @@ use crate::outcome::request::is_usual;
 use crate::outcome::wording::{Sentence, Wording, takeover};
 use crate::view::roles::role;
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
+use bivalent_wire::property::AGREEMENT;
 use bivalent_wire::words::{Clause, Language, agreeing, list, verbatim};
-use bivalent_wire::{ActionKind, CLIENTS, OutcomeKind, RoleKind, Story, say};
+use bivalent_wire::{ActionKind, CLIENTS, OutcomeKind, RoleKind, Story, ViolationView, say};
 
 /// The maximum number of clauses about actions. With more, the title has only the result.
 const MAX_CLAUSES: usize = 4;
@@ -175,7 +176,7 @@ impl Narrator<'_> {
         let groups = self.groups().len();
         let later = &self.actions[self.actions_before_result().len()..];
         groups > MAX_CLAUSES
-            || later.iter().any(|told| !self.is_workload(told))
+            || later.iter().any(|told| self.is_move(told))
             || groups > 0 && self.actions.iter().any(is_omitted)
             || self.broken_assumption().is_some()
     }
@@ -211,7 +212,8 @@ impl Narrator<'_> {
     fn causes(&self) -> Vec<Clause> {
         let language = self.language;
         if self.is_counterexample() {
-            let cause = self.script.violation.as_ref().and_then(|it| it.cause.as_deref());
+            let violation = self.script.violation.as_ref().filter(|it| !self.lists_decisions(it));
+            let cause = violation.and_then(|it| it.cause.as_deref());
             let cause = cause.filter(|_| self.view.broken_rules.is_empty());
             return cause.map(from_heading).into_iter().collect();
         }
@@ -234,6 +236,12 @@ impl Narrator<'_> {
             // To single out one action would suggest that it is the cause.
             _ => Vec::new(),
         }
+    }
+
+    /// True if the cause of a program's violation is only the two decisions that its result names.
+    fn lists_decisions(&self, violation: &ViolationView) -> bool {
+        let is_built_in = violation.data_flow.as_ref().is_some_and(|flow| flow.check.is_none());
+        is_built_in && self.view.failed_property.as_deref() == Some(AGREEMENT)
     }
 
     fn clauses(&self, groups: &[Group<'_>]) -> Vec<Clause> {
@@ -300,7 +308,8 @@ impl Narrator<'_> {
 
     /// Says what is chosen or decided at the last step, if the story ends before its outcome.
     pub(super) fn decisions(&self) -> Option<Sentence> {
-        if self.kind().is_some() || self.actions.is_empty() {
+        let has_events = !self.actions.is_empty() || self.run.is_table();
+        if self.kind().is_some() || !has_events {
             return None;
         }
         self.run.decisions_so_far(self.language)
@@ -309,6 +318,11 @@ impl Narrator<'_> {
     /// True for an ordinary request to a service.
     pub(super) fn is_workload(&self, told: &ToldAction) -> bool {
         is_usual(&told.action, self.goal) || self.has_overlay_event && told.is_routine()
+    }
+
+    /// True for an action that a title names among the causes.
+    fn is_move(&self, told: &ToldAction) -> bool {
+        !self.is_workload(told) && !told.is_added
     }
 
     fn group_of<'a>(&self, told: &'a ToldAction) -> Option<Group<'a>> {
@@ -322,8 +336,7 @@ impl Narrator<'_> {
 
     fn grouped(&self, is_detailed: bool) -> Vec<Group<'_>> {
         let mut groups: Vec<Group<'_>> = Vec::new();
-        let disturbances =
-            self.actions_before_result().iter().filter(|told| !self.is_workload(told));
+        let disturbances = self.actions_before_result().iter().filter(|told| self.is_move(told));
         for new in disturbances.filter_map(|told| self.group_of(told)) {
             // A forgery implies that its sender has turned Byzantine.
             if new.verb == Verb::Tamper(Fate::Forged) {

@@ -107,7 +107,7 @@ impl Wording<'_> {
     }
 
     /// Returns the sentence of a property that has more to say than that it holds.
-    pub(super) fn summary_of_property(&self) -> Option<Sentence> {
+    pub fn summary_of_property(&self) -> Option<Sentence> {
         let mut monitors = self.now.state.monitors().iter();
         let (headline, reason) =
             monitors.find_map(|monitor| monitor.summary(self.now.engine(), self.language))?;
