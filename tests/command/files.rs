@@ -128,7 +128,7 @@ fn skipped_sequence_diagrams_are_named_by_line() {
     folder.write("post.md", &parts.join("\n"));
 
     let printed = folder.run("markdown post.md --mermaid --out site", 0);
-    let warnings = printed.lines().filter_map(|line| line.strip_prefix("warning: post.md:"));
+    let warnings = printed.lines().filter_map(|line| line.strip_prefix("Warning: post.md:"));
     let lines: Vec<_> = warnings.filter_map(|warning| warning.split(':').next()).collect();
     assert_eq!(lines, ["2", "7"], "{printed}");
 }

@@ -186,7 +186,7 @@ fn figures_without_a_public_host_bring_their_script() {
     let site = Site::new("standalone");
     for address in ["", "http://127.0.0.1:8080/"] {
         site.write("a.md", fenced(&format!("{address}{LINK}")));
-        assert!(!site.run("a.md --out out", 0).contains("warning"));
+        assert!(!site.run("a.md --out out", 0).contains("Warning"));
 
         let page = site.read("out/a.md");
         assert!(page.starts_with("<div><script src=\"./figures/embed.js\""), "{page}");
@@ -246,7 +246,7 @@ fn errors_name_their_file_and_line() {
         "a.md:1: ",
         "a.md:4: this block has no closing",
         "b.md: it is not UTF-8",
-        "warning: c.md:4: ",
+        "Warning: c.md:4: ",
     ] {
         assert!(message.contains(part), "{message}");
     }
@@ -419,7 +419,7 @@ fn skipped_blocks_are_reported_but_quoted_ones_are_not() {
                 message.contains(&format!("a.md:{line}: this block is skipped")),
                 "{source}"
             ),
-            None => assert!(!message.contains("warning"), "{source}"),
+            None => assert!(!message.contains("Warning"), "{source}"),
         }
     }
 }
@@ -439,9 +439,9 @@ fn warnings_of_runs_are_repeated_by_markdown_and_export() {
         site.write("a.md", fenced(&lines));
         for figures in ["1 made", "1 unchanged"] {
             let message = site.run("a.md --out out --home /", 0);
-            let parts = [figures, reason, &format!("warning: a.md:{line}: ")];
+            let parts = [figures, reason, &format!("Warning: a.md:{line}: ")];
             assert!(parts.iter().all(|part| message.contains(part)), "{message}");
-            assert_eq!(message.matches("warning").count(), 1, "{message}");
+            assert_eq!(message.matches("Warning").count(), 1, "{message}");
         }
         for format in formats {
             let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
@@ -462,7 +462,7 @@ fn mermaid_option_takes_only_readable_sequence_diagrams() {
     site.run("a.md --out out --home /", 0);
     assert_eq!(site.read("out/a.md"), source);
     let printed = site.run("a.md --out out --home / --mermaid", 0);
-    assert!(printed.contains("warning: a.md:7: unsupported syntax"), "{printed}");
+    assert!(printed.contains("Warning: a.md:7: unsupported syntax"), "{printed}");
     let converted = site.read("out/a.md");
     let figure = converted.strip_prefix(kept).expect("the other blocks are unchanged");
     assert!(figure.starts_with("<div>") && figure.contains("Hello"), "{figure}");

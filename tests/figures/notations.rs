@@ -11,6 +11,8 @@ use bivalent::words::Language::English;
 use std::process::Command;
 
 const TABLE: &str = "A: p1 a1X\nB: p1 a1X p2 a2X\nC:        p2 a2X\n";
+const HISTORY: &str = "P1: W(x)1\nP2: R(x)1\n";
+const LOG: &str = include_str!("../samples/09-vector-clocks.log");
 const PROGRAM: &str =
     "# Ping\ndef on_start():\n    send(0, \"ping\")\n\ndef on_ping(sender):\n    pass\n";
 const EDN: &str = "{:type :invoke, :process 0, :f :write, :value 4}\n\
@@ -26,10 +28,10 @@ fn notations() -> Vec<(String, &'static str)> {
         (PROGRAM.to_owned(), "network"),
         (format!("program:\n{PROGRAM}"), "network"),
         ("sequenceDiagram\n  A->>B: ping\n".to_owned(), "network"),
-        (include_str!("../samples/09-vector-clocks.log").to_owned(), "network"),
+        (LOG.to_owned(), "network"),
         (TABLE.to_owned(), "network"),
         ("1: p1 a1X\n2: p1 a1X\n3:\n".to_owned(), "grid"),
-        ("P1: W(x)1\nP2: R(x)1\n".to_owned(), "history"),
+        (HISTORY.to_owned(), "history"),
         (EDN.to_owned(), "history"),
     ]
 }
@@ -86,6 +88,43 @@ fn errors_name_the_line_of_the_block() {
     ] {
         let error = resolve(&text).expect_err(&text);
         assert!(error.line == line && error.message.contains(words), "{text}: {error:?}");
+    }
+}
+
+/// Returns the lines of a block's warnings, which the editor must show too.
+fn warned_lines(text: &str) -> Vec<usize> {
+    let warnings = resolve_block(text, English, &|_| Err(String::new())).expect(text).warnings;
+    let shown = check(text).warnings.into_iter();
+    let shown = shown.map(|it| BlockError { line: it.line as usize, message: it.text });
+    assert_eq!(shown.collect::<Vec<_>>(), warnings, "{text}");
+    assert!(warnings.iter().all(|it| it.message.contains("title, ")), "{warnings:?}");
+    warnings.into_iter().map(|warning| warning.line).collect()
+}
+
+#[test]
+fn an_unknown_setting_above_the_first_row_gets_a_warning() {
+    for notation in [TABLE, HISTORY, LOG] {
+        assert_eq!(warned_lines(&format!("titel: T\n{notation}")), [1]);
+        assert_eq!(warned_lines(&format!("title: T\n\nveiw: grid\nseed: 3\n{notation}")), [3, 4]);
+        assert_eq!(warned_lines(&format!("title: T\nNote: it is prose\n{notation}")), [0; 0]);
+    }
+}
+
+#[test]
+fn lines_that_a_notation_reads_get_no_warning() {
+    for text in [
+        "ann: p1 a1X\nbob: p1\ncy:\n".to_owned(),
+        "a:\nb: p1 a1X\nc: p1\n".to_owned(),
+        "ann: W(x)1\nbob: R(x)1\n".to_owned(),
+        format!("bug: none\n{TABLE}"),
+        format!("{TABLE}answer: only X\n"),
+        format!("init: x = 0\n{HISTORY}"),
+        format!("initially: 0\n{HISTORY}"),
+        format!("default: x = 5\n{HISTORY}"),
+        format!("time: ---->\n{HISTORY}"),
+        "send: ping\na {\"a\":1}\nreceive: ping\nb {\"a\":1, \"b\":1}\n".to_owned(),
+    ] {
+        assert_eq!(warned_lines(&format!("title: T\n{text}")), [0; 0], "{text}");
     }
 }
 

@@ -364,7 +364,8 @@ impl Conversion<'_> {
     }
 
     fn warn(&mut self, message: &str) {
-        self.report.notices.push(format!("warning: {}", text::replace_controls(message)));
+        let message = text::replace_controls(message);
+        self.report.notices.push(say!(self.language, "Warning: {message}", "警告：{message}"));
     }
 
     fn fail(&mut self, message: &str) {

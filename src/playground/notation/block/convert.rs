@@ -1,5 +1,6 @@
 //! Converts what is pasted into the editor to the text of a block.
 
+use super::imported::ImportedBlock;
 use crate::Document;
 use crate::notation::{fences, markdown};
 use bivalent_protocols::own;
@@ -56,9 +57,15 @@ fn convert(text: &str, language: Language) -> Option<String> {
             None => Document::open(link),
         },
         None if Subject::of(text).is_some() || starts_with_settings(text) => return None,
+        // A conversion would drop a misspelt setting without its warning.
+        None if has_unknown_settings(text, language) => return None,
         None => Document::import_in(text, 0, language),
     };
     block_of(document.ok()?, language)
+}
+
+fn has_unknown_settings(text: &str, language: Language) -> bool {
+    ImportedBlock::split(text).is_some_and(|block| !block.unknown_settings(language).is_empty())
 }
 
 /// Returns the block that shows a document, with its program or trace as plain text.

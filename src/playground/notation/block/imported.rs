@@ -5,11 +5,15 @@ use crate::Document;
 use crate::notation::{head, markdown, recognize, traces};
 use bivalent_protocols::paxos::table;
 use bivalent_wire::block::{
-    BlockError, Subject, is_numbered, is_setting, key_and_value, leading_settings, mark_items,
+    BlockError, Subject, is_key, is_numbered, is_setting, key_and_value, leading_settings,
+    mark_items, unknown_setting,
 };
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};
+
+/// The number of lines that are checked for an unknown setting. Each check reads the notation again.
+const MAX_UNKNOWN_SETTINGS: usize = 8;
 
 /// A block, split into its own lines and its notation. Lines are counted from 1.
 pub struct ImportedBlock<'a> {
@@ -60,6 +64,49 @@ impl<'a> ImportedBlock<'a> {
         })?;
         Ok(document.link(LinkEncoding::Readable))
     }
+
+    /// Warns about each line above the first row that looks like a setting, but that the notation's
+    /// reader skips as prose. It is no error, because such a block has a figure.
+    pub fn unknown_settings(&self, language: Language) -> Vec<BlockError> {
+        let own_keys: &[&str] = if table::is_table(&self.notation) { &[table::BUG] } else { &[] };
+        let above_rows = (1..).zip(self.notation.lines()).take_while(|(_, line)| !has_events(line));
+        let keys = above_rows.filter_map(|(number, line)| Some((number, unknown_key(line)?)));
+        let keys = keys.filter(|(_, key)| !own_keys.contains(key)).take(MAX_UNKNOWN_SETTINGS);
+
+        let warning = |(line, key)| {
+            let why = unknown_setting(key, own_keys, language);
+            let message = say!(language, "this line is ignored: {why}", "这一行被忽略：{why}");
+            BlockError { line, message }
+        };
+        keys.filter(|(line, _)| self.skips(*line, language)).map(warning).collect()
+    }
+
+    /// True if the notation has the same link without a line.
+    fn skips(&self, line: usize, language: Language) -> bool {
+        let lines = (1..).zip(self.notation.split_inclusive('\n'));
+        let notation = lines.map(|(number, text)| if number == line { "\n" } else { text });
+        let without = Self { items: Vec::new(), line: self.line, notation: notation.collect() };
+        self.link(language).is_ok_and(|link| without.link(language) == Ok(link))
+    }
+}
+
+/// True for a row of a table or a history, and for a line that may have a clock or an event.
+fn has_events(line: &str) -> bool {
+    !line.trim().is_empty() && (is_row(line) || line.contains('{'))
+}
+
+fn is_row(line: &str) -> bool {
+    table::is_row(line) || bivalent_history::is_history(line)
+}
+
+/// Returns the key of a line such as `titel: TEXT`: one lower-case word that no block knows.
+fn unknown_key(line: &str) -> Option<&str> {
+    let (key, value) = key_and_value(line)?;
+    let is_word = key.starts_with(|c: char| c.is_ascii_lowercase())
+        && key.chars().all(|c| c.is_ascii_lowercase() || "-_".contains(c));
+    // An initial value is meant for the reader, even if it is the one that would be assumed.
+    let is_initial = key.starts_with("init");
+    (is_word && !is_initial && !value.is_empty() && !is_key(key)).then_some(key)
 }
 
 /// Returns each line with its line break, and whether it is one of the block's own.
@@ -71,7 +118,6 @@ fn marked_lines(text: &str) -> Vec<(&str, bool)> {
         return own.chain(rest.split_inclusive('\n').map(|line| (line, false))).collect();
     }
 
-    let is_row = |line: &str| table::is_row(line) || bivalent_history::is_history(line);
     let has_numbered_rows = head(text).lines().any(|line| is_numbered(line) && is_row(line));
     let is_table = table::is_table(text);
     let is_item = |line: &str| {

@@ -34,7 +34,7 @@ pub struct ResolvedBlock {
     pub link: String,
     /// The language of the figure.
     pub language: Language,
-    /// The warnings about the program.
+    /// The warnings about the program or the notation.
     pub warnings: Vec<BlockError>,
 }
 

@@ -253,7 +253,8 @@ impl Resolver {
         errors.map(|error| self.source.locate(error)).collect()
     }
 
-    /// Returns the warnings about the program: those of the compiler, and those of its runs so far.
+    /// Returns the warnings about the program or the notation: those of its compiler or reader, and
+    /// those of its runs so far.
     pub fn program_warnings(&self) -> Vec<BlockError> {
         let mut of_runs: Vec<DiagnosticView> = Vec::new();
         for warning in self.run_warnings.iter().map(RunWarning::view) {
@@ -264,7 +265,8 @@ impl Resolver {
             Some(program) => program.warnings(self.figure_language, &of_runs, self.language),
             None => link_warnings(&self.block.link(), self.run_line(), &of_runs, self.language),
         };
-        warnings.into_iter().map(|warning| self.source.locate(warning)).collect()
+        let located = warnings.into_iter().map(|warning| self.source.locate(warning));
+        self.source.warnings.iter().cloned().chain(located).collect()
     }
 
     /// Adds the warnings that the searches of judged fixes have met.

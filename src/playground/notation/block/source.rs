@@ -21,6 +21,8 @@ pub struct Source {
     pub text: String,
     /// The lines that were put before a bare program; otherwise empty.
     pub header: String,
+    /// The warnings about lines that an imported notation has skipped.
+    pub warnings: Vec<BlockError>,
     origins: Vec<usize>,
 }
 
@@ -42,9 +44,12 @@ impl Source {
         }
 
         let source = joined(&body);
-        let mut header = Vec::new();
+        let (mut header, mut warnings) = (Vec::new(), Vec::new());
         if let Some(imported) = ImportedBlock::split(&source) {
             let link = imported.link(language).map_err(|error| relocate(error, &body))?;
+            let unknown = imported.unknown_settings(language);
+            warnings.extend(unknown.into_iter().map(|warning| relocate(warning, &body)));
+
             let lines = imported.items.into_iter().chain([(link.as_str(), imported.line)]);
             body = lines.map(|(text, line)| (text.to_owned(), origin(line, &body))).collect();
         } else if is_bare_program(&source) {
@@ -58,7 +63,7 @@ impl Source {
 
         let all = [&before[..], &header, &body].concat();
         let origins = all.iter().map(|(_, origin)| *origin).collect();
-        Ok(Self { text: joined(&all), header: joined(&header), origins })
+        Ok(Self { text: joined(&all), header: joined(&header), warnings, origins })
     }
 
     pub fn is_bare(&self) -> bool {

@@ -23,7 +23,8 @@ pub use bare::{FixComment, Subject, first_comment, is_bare_program, starts_funct
 pub use parse::unknown_setting;
 pub use pending::{CaptionLine, FieldLine, Pending, ProgramLine, ProgramSource, StepName};
 pub use settings::{
-    is_numbered, is_setting, key_and_value, leading_settings, mark_items, starts_with_settings,
+    is_key, is_numbered, is_setting, key_and_value, leading_settings, mark_items,
+    starts_with_settings,
 };
 pub use write::{fenced, what_if_lines};
 

@@ -18,8 +18,13 @@ pub fn is_setting(line: &str) -> bool {
     match key.to_ascii_lowercase().replace('-', " ").as_str() {
         // A history may label its axis with this word.
         "time" => ["across", "down"].iter().any(|it| value.eq_ignore_ascii_case(it)),
-        key => own_keys().any(|own| own == key) || quoted_item(line.trim()).is_some(),
+        key => is_key(key) || quoted_item(line.trim()).is_some(),
     }
+}
+
+/// True for a key that every block has, such as `view`.
+pub fn is_key(key: &str) -> bool {
+    own_keys().any(|own| own == key)
 }
 
 /// True for a line such as `4: TEXT`. A log may number its lines too, but they have clocks in braces.
