@@ -144,6 +144,15 @@ fn exports_have_a_line_per_event_and_escape_notes() {
 }
 
 #[test]
+fn a_plantuml_diagram_is_refused_by_name() {
+    let exported = file(run("#v1/commit", 2).as_mut(), ExportFormat::Plantuml, Language::English);
+    for text in ["@startuml\nA -> B: ping\n@enduml\n", &exported] {
+        let error = bivalent::session::Document::import(text).err().expect("an error");
+        assert!(error.to_string().contains("exports but does not import"), "{error}");
+    }
+}
+
+#[test]
 fn notes_are_escaped_for_mermaid_and_plantuml() {
     let link = "#v1/paxos?n=3&notes=2:style%3Ax%23%20and%20%23y%3B%20rate--limit--end";
     let diagram = |format| file(run(link, 3).as_mut(), format, Language::English);

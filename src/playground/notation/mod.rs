@@ -18,7 +18,7 @@ use bivalent_session::{RunFileError, TracePart};
 use bivalent_wire::fragment::{self, LinkEncoding};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, LocalizedError};
+use bivalent_wire::words::{Language, LocalizedError, Phrase};
 
 /// A reader of one notation. It returns `None` for a text in another notation.
 type Reader = fn(&str) -> Option<Result<String, NotationError>>;
@@ -35,6 +35,11 @@ fn paxos_table(text: &str) -> Option<Result<String, NotationError>> {
 
 /// The maximum size of a text that is searched for diagrams and clocks.
 const MAX_BYTES: usize = 32 * 1024 * 1024;
+
+const PLANTUML: Phrase = phrase!(
+    "this is a PlantUML diagram, which Bivalent exports but does not import. Rewrite it as a Mermaid `sequenceDiagram`, with lines such as `A->>B: text`",
+    "这是 PlantUML 图，Bivalent 只能导出这种格式，不能导入。请把它改写成 Mermaid 的 `sequenceDiagram`，每条消息写成 `A->>B: 文字`"
+);
 
 /// A text that was converted to a link.
 pub struct Recognized {
@@ -66,6 +71,11 @@ pub fn recognize(
 
 /// Replaces an error about JSON syntax by the list of notations, unless the text begins like JSON.
 pub(crate) fn unrecognized(text: &str, error: OpenError) -> OpenError {
+    // An exported diagram quotes its link, so its error can be of any kind.
+    if head(text).lines().any(|line| line.trim_start().starts_with("@startuml")) {
+        return NotationError::new(None, |language| PLANTUML.say(language).to_owned()).into();
+    }
+
     let is_object = text.trim_start_matches('\u{feff}').trim_start().starts_with('{');
     if is_object || !matches!(error, OpenError::File(RunFileError::NotJson { .. })) {
         return error;
