@@ -167,6 +167,7 @@ function reserveHeight() {
   if (parent !== window) document.documentElement.style.setProperty("--reserved", reserved);
 }
 reserveHeight();
+document.documentElement.classList.toggle("plain-frame", !isFrame && parent !== window);
 document.documentElement.classList.toggle("invited", isFrame && new URLSearchParams(location.search).has("invited"));
 
 // A slide deck around the embed keeps its keys: the page keys always, and the arrows unless the

@@ -461,6 +461,21 @@ test("an exercise opens in an embed; a lesson or an address without a run raises
   Object.values(refused).forEach((expected, i) => assert.match(errors[i], expected));
 });
 
+test("on a phone, a plain frame shows its whole title and its controls", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("embed.html#v1/paxos", { simple: true, viewport: { width: 358, height: 664 }, touch: true });
+  await page.locator(".embed-title").waitFor();
+  await page.evaluate(() => {
+    const src = "embed.html?#v1/commit?name=opening&do=lag.2.800&at=20";
+    document.body.replaceChildren(Object.assign(document.createElement("iframe"), { src, width: 358, height: 540, frameBorder: 0 }));
+  });
+  const inside = page.frameLocator("iframe");
+  await inside.locator(".embed-head .tab-row").waitFor();
+  const title = inside.locator(".embed-title", { hasText: "the transaction aborts" });
+  assert.equal(await title.evaluate((text) => text.scrollHeight - text.clientHeight), 0);
+  assert.ok((await inside.locator("main.embed").boundingBox()).height <= 540);
+});
+
 test("a plain frame follows its fragment, and shows no other run in place of a bad link", async (t) => {
   const { open } = await chromium(t);
   const page = await open("embed.html#v1/raft?n=3&fig-view=stage");

@@ -45,6 +45,24 @@ test("a figure plays without Bivalent, and offers nothing that needs it", async 
   assert.deepEqual(ofApp(), ["/bivalent/embed.html"]);
 });
 
+test("a figure fills its column, also in a parent that shrinks to fit, and never widens it", async (t) => {
+  const { page } = await publish(t);
+  await page.setViewportSize({ width: 1000, height: 700 });
+  const styles = ["display: flex; flex-direction: column; align-items: center", "display: inline-block", "display: table", "display: grid"];
+  for (const style of styles) {
+    const width = await page.evaluate((style) => {
+      const run = document.querySelector("bivalent-run");
+      const parent = document.createElement("div");
+      parent.style.cssText = style;
+      parent.append(run);
+      document.body.style.width = "600px";
+      document.body.replaceChildren(parent);
+      return run.offsetWidth;
+    }, style);
+    assert.equal(width, 600, style);
+  }
+});
+
 for (const [site, head] of [["a site", ""], ["a site that forbids requests", STRICT]]) {
   test(`on ${site}, a figure finds the copy at /bivalent/ before the first click`, async (t) => {
     const { page, player, ofApp } = await publish(t, { app: dist, head });

@@ -84,20 +84,24 @@
   const PAGE_KEYS = /^(Page(Up|Down)|Arrow(Left|Right|Up|Down))$/;
 
   const STYLE = `
-    :host { display: block; container-type: inline-size; }
+    :host { display: block; }
+    .column { container-type: inline-size; }
+    /* A container has no width of its own. In a parent that shrinks to fit, this asks for one without forcing it. */
+    :host::before { content: ""; display: grid; grid-template-columns: minmax(0, 700px); }
     /* A figure from Markdown is spaced like a paragraph. */
     :host([data-markdown]) { margin-block: 1em; }
     /* The page's styles for code must not reach the figure of a block. */
     :host([data-block]) {
-      all: unset !important; display: block !important; container-type: inline-size !important;
+      all: unset !important; display: block !important;
       width: 100% !important; max-width: var(--width) !important; margin-block: 16px !important;
       font: 16px/1.5 system-ui, sans-serif !important; white-space: normal !important;
     }
     /* Until a block is recorded, its element takes no room, so that the height changes only once. It stays in
        the flow, because a browser stops anchoring the scroll position when an element enters the flow. */
     :host([data-block][data-pending]) {
-      height: 0 !important; margin: 0 !important; overflow: hidden !important; container-type: normal !important;
+      height: 0 !important; margin: 0 !important; overflow: hidden !important;
     }
+    :host([data-block][data-pending]) .column { container-type: normal; }
     /* The progress bar lies over the page's code. */
     :host([data-pending]) .place { position: static; }
     :host([data-pending]) progress { top: 20px; }
@@ -382,7 +386,9 @@
       this.#slot.addEventListener("slotchange", () => this.#adoptFallback());
       this.#probe.addEventListener("transitionend", () => this.#sendSettings());
       this.#place.append(this.#slot, this.#probe, this.#progress);
-      root.append(this.#place);
+      const column = Object.assign(document.createElement("div"), { className: "column" });
+      column.append(this.#place);
+      root.append(column);
       this.#adoptProperties();
       this.#adoptFallback();
     }
