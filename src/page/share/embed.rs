@@ -13,12 +13,29 @@ use crate::manual::ManualPage;
 use crate::platform::browser;
 use bivalent_wire::block::fenced;
 use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
 
 const WHERE: Phrase = phrase!("Where to publish", "发布到哪里");
 const CODE: Phrase = phrase!("Embed code", "嵌入代码");
 const COPY: Phrase = phrase!("Copy the code", "复制代码");
+const GENERATORS: Phrase = phrase!("Hexo, Hugo and VitePress", "Hexo、Hugo 和 VitePress");
+
+/// The settings without which these generators break a figure's files.
+const GENERATOR_ADVICE: [Phrase; 3] = [
+    phrase!(
+        "Hexo: use `source/`, and set `skip_render: [figures/**, bivalent/**]`.",
+        "Hexo：放入 `source/`，并设置 `skip_render: [figures/**, bivalent/**]`。"
+    ),
+    phrase!(
+        "Hugo: use `static/`, and set `markup.goldmark.renderer.unsafe = true`.",
+        "Hugo：放入 `static/`，并设置 `markup.goldmark.renderer.unsafe = true`。"
+    ),
+    phrase!(
+        "VitePress: delete the script tag, and follow the guide.",
+        "VitePress：删去 script 标签，再按指南配置。"
+    ),
+];
 
 #[derive(Clone, Copy, PartialEq)]
 enum Place {
@@ -77,8 +94,8 @@ impl Place {
                 "把这段代码粘贴到文章里。每个页面只需要一行脚本。"
             ),
             Self::Files => phrase!(
-                "Unpack the download among your site's static files, and paste these lines into the post. Hexo: use `source/`, and set `skip_render: [figures/**, bivalent/**]`. Hugo: use `static/`, and set `markup.goldmark.renderer.unsafe = true`. VitePress: delete the script tag, and follow the guide.",
-                "把下载的文件解压到网站的静态文件目录，再把这几行粘贴到文章里。Hexo：放入 `source/`，并设置 `skip_render: [figures/**, bivalent/**]`。Hugo：放入 `static/`，并设置 `markup.goldmark.renderer.unsafe = true`。VitePress：删去 script 标签，再按指南配置。"
+                "Unpack the download among your site's static files, and paste these lines into the post.",
+                "把下载的文件解压到网站的静态文件目录，再把这几行粘贴到文章里。"
             ),
         }
     }
@@ -189,7 +206,10 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
                         <a href={guide.path(language)} target="_blank">{ guide.title().say(language) }</a>
                     }
                 </p>
-                if is_files { { folder_field(&typed_folder, language) } }
+                if is_files {
+                    { generator_advice(language) }
+                    { folder_field(&typed_folder, language) }
+                }
                 { copy.field.clone() }
                 <>{ choice.clone() }</>
                 if let Some(error) = error { <p class="warning" role="alert">{ error }</p> }
@@ -202,5 +222,15 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
                 </div>
             </div>
         </>
+    }
+}
+
+fn generator_advice(language: Language) -> Html {
+    let line = |advice: &Phrase| html! { <p>{ with_code(advice.say(language)) }</p> };
+    html! {
+        <details class="share-steps">
+            <summary>{ GENERATORS.say(language) }</summary>
+            { for GENERATOR_ADVICE.iter().map(line) }
+        </details>
     }
 }
