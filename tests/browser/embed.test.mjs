@@ -462,16 +462,14 @@ test("an exercise opens in an embed; a lesson or an address without a run raises
 });
 
 test("on a phone, a plain frame shows its whole title and its controls", async (t) => {
-  const { open } = await chromium(t);
-  const page = await open("embed.html#v1/paxos", { simple: true, viewport: { width: 358, height: 664 }, touch: true });
-  await page.locator(".embed-title").waitFor();
-  await page.evaluate(() => {
-    const src = "embed.html?#v1/commit?name=opening&do=lag.2.800&at=20";
-    document.body.replaceChildren(Object.assign(document.createElement("iframe"), { src, width: 358, height: 540, frameBorder: 0 }));
-  });
+  const { home, open, folder } = await weblog(t);
+  const src = `${home.url}embed.html#v1/commit?n=3&do=3:crash.0&at=3&fig-view=diagram`;
+  const frame = `<iframe src="${src}" width="358" height="540" frameborder="0"></iframe>`;
+  writeFileSync(join(folder, "frame.html"), `<!doctype html><link rel="icon" href="data:,">${frame}`);
+  const page = await open("frame.html", { viewport: { width: 390, height: 664 }, touch: true });
   const inside = page.frameLocator("iframe");
   await inside.locator(".embed-head .tab-row").waitFor();
-  const title = inside.locator(".embed-title", { hasText: "the transaction aborts" });
+  const title = inside.locator(".embed-title", { hasText: "p1 and p2 are blocked" });
   assert.equal(await title.evaluate((text) => text.scrollHeight - text.clientHeight), 0);
   assert.ok((await inside.locator("main.embed").boundingBox()).height <= 540);
 });
