@@ -46,7 +46,8 @@ pub struct ManualEntry {
 
 impl Content for Entry {
     fn validate(&self) -> Result<(), String> {
-        check_names(&self.aliases)?;
+        // A Chinese alias serves only the search field, and need not suit a link.
+        check_names(self.aliases.iter().filter(|alias| alias.is_ascii()))?;
 
         // An entry may name a section after `#`.
         let id = |entry: &String| entry.split('#').next().unwrap_or_default().to_owned();

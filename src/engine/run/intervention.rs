@@ -111,7 +111,7 @@ pub fn describe_action<P: ProtocolText>(
         }
         Action::Partition(group) => {
             let (who, is) = (list(language, group), agreeing(group.len() as u32, "is", "are"));
-            say!(language, "{who} {is} cut off from the others", "{who} 与其他进程被隔离开")
+            say!(language, "{who} {is} cut off from the others", "{who} 与其他进程失去联系")
         }
         Action::HealAll => say!(language, "all links are healed", "所有链路恢复"),
         Action::SetLink(link, quality) => {

@@ -330,6 +330,7 @@ mod tests {
             ("raft", "Algorithm raft"),
             ("2PC", "Algorithm commit"),
             ("两阶段提交", "Algorithm commit"),
+            ("Lamport 时钟", "Algorithm lamport"),
             ("AppendEntries", "Term appendentries"),
             ("健忘", "Term amnesia"),
             ("membership change", "Term membership change"),

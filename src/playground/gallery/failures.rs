@@ -139,7 +139,10 @@ const MODELS: [FailureMode; 8] = [
     },
     FailureMode {
         title: phrase!("Restarts with an empty disk", "重启后磁盘为空"),
-        about: phrase!("The process comes back with amnesia.", "进程恢复运行，但已经健忘。"),
+        about: phrase!(
+            "The process comes back with amnesia.",
+            "健忘：进程恢复运行，但状态全部丢失。"
+        ),
         needed: phrase!("", ""),
         crashes: "amnesia",
         fail: |p, _| Action::Crash(p),

@@ -140,7 +140,7 @@ pub fn replicated_log(
         let index = program.variables.iter().position(|it| it.name == *word);
         index.is_some_and(|index| all.ids().any(|p| process(p).is_mutated(index)))
     });
-    let index_title = truncated(name.unwrap_or_default(), MAX_ENTRY_CHARS);
+    let index_title = truncated(program.label(name.unwrap_or_default(), language), MAX_ENTRY_CHARS);
     (!logs.is_empty()).then_some(ReplicatedLogView { index_title, is_list: true, ..view })
 }
 

@@ -44,4 +44,4 @@ leader: show = me == 0
 badge: show = f"x = {x}"
 log: show = ["x = ?" if value is None else f"x = {value}" for value, _ in entries]
 commit: show = executed
-chinese: show = {"request": "请求", "accept": "接受", "accepted": "已接受", "chosen": "已选定", "read": "读"}
+chinese: show = {"request": "请求", "accept": "接受", "accepted": "已接受", "chosen": "已选定", "read": "读", "entries": "日志"}
