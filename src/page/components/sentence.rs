@@ -7,6 +7,9 @@ use bivalent_wire::VerdictStatus;
 use bivalent_wire::words::Language;
 use yew::prelude::*;
 
+/// The width of a text, in letters, that fills six lines beside a button on a phone.
+const MAX_WIDTH_BESIDE_BUTTON: usize = 125;
+
 /// The colour and the default icon of a [`Sentence`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tone {
@@ -104,10 +107,15 @@ pub fn Sentence(props: &SentenceProps) -> Html {
             <>{ &props.answer }{ gap }<span class={classes!(props.is_failure.then_some("is-failing"))}>{ &props.headline }</span></>
         },
     };
+    // A Chinese character is as wide as two letters.
+    let letters = props.headline.chars().chain(props.text.chars());
+    let width: usize = letters.map(|it| if it.is_ascii() { 1 } else { 2 }).sum();
+    let is_result = !matches!(props.tone, Tone::Watching | Tone::Missed | Tone::Solved);
     let class = classes!(
         "sentence",
         props.tone.class(),
         props.is_stacked.then_some("is-stacked"),
+        (is_result && width > MAX_WIDTH_BESIDE_BUTTON).then_some("is-long"),
         props.is_chapter.then_some("is-chapter"),
         props.is_passing.then_some("is-passing")
     );
