@@ -2,7 +2,7 @@
 
 use super::challenge::Harm;
 use super::draft::Draft;
-use super::new_run::Faults;
+use super::new_run::{Faults, is_lasting_fault};
 use super::{PerformError, Timing, is_request, unlisted};
 use crate::timely::TIMELY;
 use crate::{OpenRun, process_summaries};
@@ -243,6 +243,22 @@ impl Draft {
             node += &format!("&{}", contact.0);
         }
         Ok(self.join_new_node(space, &node)?)
+    }
+
+    /// Lets the join of an opening spread before the first fault, which is among `actions`. The
+    /// overlay assumes that no other event overlaps with a join.
+    pub(super) fn finish_opening_join(&mut self, actions: &[Action]) {
+        let is_fault = |it: &Action| is_lasting_fault(it) && !matches!(it, Action::Move(..));
+        let run = &mut self.run;
+        let has_fault = run
+            .scenario()
+            .interventions
+            .iter()
+            .any(|done| !is_request(&done.action) && !matches!(done.action, Action::Move(..)));
+
+        if run.is_overlay_opening() && !has_fault && actions.iter().any(is_fault) {
+            run.play_until(|run| !run.is_event_spreading());
+        }
     }
 
     /// Plays on to the button's moment. If that never comes, stays at this step and returns false.

@@ -7,6 +7,7 @@
 //!
 //! - A gesture applies at the step on the screen. The run's planned future is discarded. Only the
 //!   workbench keeps the later interventions of the user's own link.
+//! - In free play, a fault in One-Hop first lets the opening's join finish.
 //! - A log, store, lock or overlay gets a test request, because it looks healthy while it is idle.
 //! - In free play, an overlay also gets the maintenance that repairs it.
 //! - Outside challenges, a survivor of Paxos that has nothing to propose gets a value.
@@ -157,6 +158,10 @@ impl OpenRun {
         let is_immediate = timing == Timing::Exact || actions.iter().any(is_request);
         let step = if is_immediate { self.current_step() } else { self.after_scripted_requests() };
         let mut draft = Draft::at(self, step)?;
+
+        if timing == Timing::FreePlay {
+            draft.finish_opening_join(actions);
+        }
 
         // A lag has no effect on an asynchronous network, so it ends the script on any screen.
         let slows = actions.iter().any(|action| matches!(action, Action::Lag(..)));

@@ -3,13 +3,14 @@
 //! A new run keeps the parameters, the opening requests and the standing faults, which apply from
 //! the first messages on. It forgets interventions in single messages, the visitor's requests and a
 //! script's order of events. After a violation it also forgets the faults, or the same violation
-//! would return.
+//! would return. The nodes that the visitor has added to an overlay become initial members.
 
 use super::Timing;
 use super::draft::Draft;
 use crate::OpenRun;
+use crate::join::asked_to_join;
 use crate::script::is_refused;
-use bivalent_engine::run::{Intervention, Purpose, RunError, Scenario};
+use bivalent_engine::run::{IdSpace, Intervention, Purpose, RunError, Scenario};
 use bivalent_engine::sim::{Action, GlobalState, Schedule, Time};
 use bivalent_wire::{ActionKind, ProcessStatus, has_graph};
 
@@ -190,14 +191,38 @@ impl OpenRun {
             standing.retain(|action| !matches!(action, Action::SetSchedule(_)));
         }
 
+        self.keep_added_nodes(&mut scenario)?;
+
         let with_all = [&standing, coming].concat();
         let mut probe = Draft::restarted(self, scenario.clone(), None, &with_all)?;
         if timing.withholds_values() {
             probe.run.withhold_values();
         }
         let mut draft = Draft::restarted(self, scenario, probe.run.missing_proposal(), &standing)?;
+        draft.finish_opening_join(coming);
         draft.began_at = Some(draft.run.current_step());
         Ok(draft)
+    }
+
+    /// Makes the nodes that the visitor has added to an overlay initial members of `scenario`.
+    fn keep_added_nodes(&self, scenario: &mut Scenario) -> Result<(), RunError> {
+        let Some(mut space) = self.id_space_in(scenario) else { return Ok(()) };
+        let is_visitors = |done: &&Intervention| {
+            done.step <= self.current_step()
+                && !self.script.is_built_in(&done.action)
+                && !self.script.opening_requests().contains(&done.action)
+        };
+        let requests = self.scenario().interventions.iter().filter(is_visitors);
+        let last = requests.filter_map(|done| asked_to_join(&done.action)).max();
+
+        // Members come first, so every node keeps its number only if those before it are members too.
+        let added = space.members..scenario.processes;
+        let Some(last) = last.filter(|p| added.contains(&p.0)) else { return Ok(()) };
+        space.members = last.0 + 1;
+
+        let [members, joins, _] = space.lists();
+        scenario.set(IdSpace::IDS.name, &members)?;
+        Ok(scenario.set(IdSpace::JOINS.name, &joins)?)
     }
 }
 
@@ -213,7 +238,11 @@ impl Draft {
         scenario.interventions.clear();
         scenario.notes.clear();
         let mut draft = Self::new(*run.protocol(), scenario)?;
-        for request in run.script.opening_requests().iter().cloned().chain(request) {
+        let members = draft.run.id_space().map_or(0, |space| space.members);
+        let is_needed = |it: &Action| asked_to_join(it).is_none_or(|p| p.0 >= members);
+        for request in
+            run.script.opening_requests().iter().cloned().chain(request).filter(is_needed)
+        {
             draft.try_request(request);
         }
 
