@@ -29,7 +29,7 @@ impl OpenRun {
     }
 
     /// True if an action is a request that neither names a key nor changes the membership.
-    fn is_maintenance(&self, space: &IdSpace, action: &Action) -> bool {
+    pub(crate) fn is_maintenance(&self, space: &IdSpace, action: &Action) -> bool {
         let Action::Input(_, request) = action else { return false };
         let changes_membership = request == "leave" || asked_to_join(action).is_some();
         !changes_membership && self.requested_key(space, action).is_none()

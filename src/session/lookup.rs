@@ -17,6 +17,25 @@ pub(crate) struct KeyRequest {
     pub step: u32,
     pub origin: ProcessId,
     pub key: u32,
+    pub kind: RequestKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum RequestKind {
+    Lookup,
+    Put,
+    Get,
+}
+
+impl RequestKind {
+    /// Returns the kind of a request that names a key.
+    pub fn of(action: &Action) -> Self {
+        match action {
+            Action::Input(_, request) if request.starts_with("put.") => Self::Put,
+            Action::Input(_, request) if request.starts_with("get.") => Self::Get,
+            _ => Self::Lookup,
+        }
+    }
 }
 
 /// A change of a node's membership.
@@ -44,8 +63,8 @@ impl OpenRun {
         let past = self.scenario().interventions.iter().rev().skip_while(|it| it.step > now);
         past.take_while(|it| now - it.step < MAX_LOOKUP_STEPS).find_map(|intervention| {
             let (origin, key) = self.requested_key(space, &intervention.action)?;
-            let step = intervention.step;
-            self.is_accepted(step).then_some(KeyRequest { step, origin, key })
+            let (step, kind) = (intervention.step, RequestKind::of(&intervention.action));
+            self.is_accepted(step).then_some(KeyRequest { step, origin, key, kind })
         })
     }
 
@@ -70,15 +89,16 @@ impl OpenRun {
             && self.protocol().lookup_origin(message).unwrap_or(sender) == request.origin
     }
 
-    /// Returns the progress of a request. `overlay` is that of the current step.
+    /// Returns the progress of a request, and the step of its answer if it has one. `overlay` is that
+    /// of the current step.
     pub(crate) fn trace_lookup(
         &self,
         space: &IdSpace,
         request: KeyRequest,
         overlay: &IdSpaceView,
-    ) -> Option<LookupTrace> {
+    ) -> Option<(LookupTrace, Option<u32>)> {
         let (protocol, run) = (self.protocol(), self.tree.current_run());
-        let KeyRequest { step: start, origin, key } = request;
+        let KeyRequest { step: start, origin, key, .. } = request;
         let (log, sought) = (run.log(), space.key_ref(key));
         let mut lookup = LookupTrace { key, origin: origin.0, ..LookupTrace::default() };
         for step in start..=self.current_step() {
@@ -107,11 +127,11 @@ impl OpenRun {
             // A get that misses a stored value has failed, whatever it was told.
             let is_stored = overlay.keys.iter().any(|it| it.key == key && !it.is_lost());
             if is_absent && is_stored || !is_absent && found.is_none() {
-                return Some(LookupTrace { status: LookupStatus::Failed, ..lookup });
+                return Some((LookupTrace { status: LookupStatus::Failed, ..lookup }, Some(step)));
             }
             lookup.is_absent = is_absent;
             let Some(found) = found else {
-                return Some(LookupTrace { status: LookupStatus::Correct, ..lookup });
+                return Some((LookupTrace { status: LookupStatus::Correct, ..lookup }, Some(step)));
             };
 
             let owners = self.owners_during(space, request, step, &overlay.nodes);
@@ -120,12 +140,13 @@ impl OpenRun {
                 true => (LookupStatus::Correct, None),
                 false => (LookupStatus::Misdelivered, owners.last().map(|owner| owner.0)),
             };
-            return Some(LookupTrace { owner: Some(found.0), status, true_owner, ..lookup });
+            let answered = LookupTrace { owner: Some(found.0), status, true_owner, ..lookup };
+            return Some((answered, Some(step)));
         }
         if !protocol.is_lookup_active(space, run.engine(), key) {
             lookup.status = LookupStatus::Failed;
         }
-        Some(lookup)
+        Some((lookup, None))
     }
 
     /// Returns the successive owners of a key from its request to the step `end`. A lookup that

@@ -39,7 +39,8 @@ impl OpenRun {
             node.is_named =
                 space.is_named(p) || self.scenario().figure.name(p.0 as usize).is_some();
         }
-        let lookup = request.and_then(|request| self.trace_lookup(space, request, &view));
+        let traced = request.and_then(|request| self.trace_lookup(space, request, &view));
+        let (lookup, lookup_end) = traced.unzip();
         self.complete_keys(space, &mut view);
         if let (Some(request), Some(lookup)) = (request, &lookup) {
             view.route = self.explain_route(space, request, lookup, language);
@@ -48,11 +49,12 @@ impl OpenRun {
         self.mark_eviction(space, &mut view);
         view.newcomer = self.newcomer(space, request);
         if view.cited.is_empty() {
-            view.repair = self.repair_view(space, &view, language);
+            view.repair = self.repair_view(space, &view, lookup_end.flatten(), language);
         }
-        if view.repair.is_some() {
+        if view.repair.as_ref().is_some_and(|repair| repair.hides_lookup) {
             view.route.clear();
-        } else if view.cited.is_empty() && view.digit_bits.is_some() {
+        }
+        if view.repair.is_none() && view.cited.is_empty() && view.digit_bits.is_some() {
             // A lookup that misses the new node matters more than its join.
             let missed = lookup.as_ref().filter(|lookup| {
                 matches!(lookup.status, LookupStatus::Misdelivered | LookupStatus::Failed)
@@ -64,6 +66,17 @@ impl OpenRun {
         view.spread = self.spread(language);
         view.large_link = self.large_link(space, &view);
         IdSpaceView { format: space.format, is_tree: space.is_tree, lookup, ..view }
+    }
+
+    /// Returns the step of the latest fault, join or lookup in an overlay, or else 0. The timeouts of
+    /// earlier moves would crowd its ring.
+    pub(crate) fn latest_overlay_move(&self) -> u32 {
+        let Some(space) = self.id_space() else { return 0 };
+        let is_move =
+            |action: &Action| !action.is_scheduling() && !self.is_maintenance(&space, action);
+        let mut past =
+            self.scenario().interventions.iter().filter(|it| it.step <= self.current_step());
+        past.rfind(|done| is_move(&done.action)).map_or(0, |done| done.step)
     }
 
     /// Returns the protocol's warnings about the settings. Some bugs of overlays need joining

@@ -1,8 +1,9 @@
 //! The keys of a small overlay that its nodes cannot report, because they are lost.
 
 use crate::OpenRun;
-use bivalent_engine::run::{IdSpace, ProtocolText};
-use bivalent_engine::sim::{Action, GlobalState, ProcessId, ProcessSet};
+use crate::lookup::RequestKind;
+use bivalent_engine::run::{IdSpace, Intervention, ProtocolText};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::identifiers::{IdSpaceView, StoredKey};
 
 impl OpenRun {
@@ -12,11 +13,23 @@ impl OpenRun {
         let past =
             self.scenario().interventions.iter().take_while(|it| it.step <= self.current_step());
         let puts = past
-            .filter(|it| matches!(&it.action, Action::Input(_, text) if text.starts_with("put.")))
+            .clone()
+            .filter(|it| RequestKind::of(&it.action) == RequestKind::Put)
             .filter_map(|it| Some((self.requested_key(space, &it.action)?.1, Some(it.step))));
         for (key, put) in space.keys.iter().map(|key| (*key, None)).chain(puts) {
-            let has_ended =
-                |step| self.is_accepted(step) && !protocol.is_lookup_active(space, engine, key);
+            // A later request for the key would make the put seem to be in progress again.
+            let was_idle_before = |later: &Intervention| {
+                !protocol.is_lookup_active(
+                    space,
+                    &self.tree.current_run().engine_at(later.step - 1),
+                    key,
+                )
+            };
+            let has_ended = |step| {
+                let mut later = past.clone().filter(|it| it.step > step);
+                let is_idle = !protocol.is_lookup_active(space, engine, key);
+                self.is_accepted(step) && (is_idle || later.any(was_idle_before))
+            };
             if let Err(index) = view.keys.binary_search_by_key(&key, |it| it.key)
                 && put.is_none_or(has_ended)
             {

@@ -5,8 +5,7 @@
 use crate::OpenRun;
 use crate::join::asked_to_join;
 use bivalent_engine::run::{Goal, IdSpace, Intervention, ProtocolText};
-use bivalent_engine::sim::{Action, Engine, ProcessId, ProcessSet};
-use bivalent_protocols::AnyProcess;
+use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
 use bivalent_protocols::shared::screen::OPENING;
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::routing::{RepairView, TableChange};
@@ -65,31 +64,36 @@ impl OpenRun {
         groups.take_while(|it| it[0].step <= self.current_step()).filter_map(describe).collect()
     }
 
-    /// Describes the maintenance since the latest lookup or join. `view` has the current nodes.
+    /// Describes the maintenance since the latest lookup or join, once it has changed an entry. `view`
+    /// has the current nodes, and that lookup has ended in the step `lookup_end`.
     pub(crate) fn repair_view(
         &self,
         space: &IdSpace,
         view: &IdSpaceView,
+        lookup_end: Option<u32>,
         language: Language,
     ) -> Option<RepairView> {
-        let table = self.goal().upkeep?.table.say(language);
-        let machine = self.tree.current_run();
-        let (before, now) = (machine.engine_at(self.step_before_damage(space)?), machine.engine());
+        let (damage, machine) = (self.repaired_damage(space)?, self.tree.current_run());
+        let (before, now) = (machine.engine_at(damage.step - 1), machine.engine());
 
-        let change = |p: ProcessId| {
-            let (old, new) = (self.neighbours(&before, p)?, self.neighbours(now, p)?);
-            let text = describe_change(p, old.without(new), new.without(old), language)?;
-            Some(TableChange { node: p.0, text: join_chinese(&text) })
+        let of_node = |node: u32| {
+            let lines = self.protocol().changed_entries(ProcessId(node), &before, now, language);
+            lines.into_iter().map(move |text| TableChange { node, text: join_chinese(&text) })
         };
-        Some(RepairView {
-            title: say!(language, "Repair of the {table}s", "修复{table}"),
-            changes: view.order().into_iter().map(ProcessId).filter_map(change).collect(),
+        let changes: Vec<TableChange> = view.order().into_iter().flat_map(of_node).collect();
+
+        // A node that is back or new is looked up only after the repair.
+        let adds_node = damage.action.is_repair() || asked_to_join(&damage.action).is_some();
+        (!changes.is_empty()).then(|| RepairView {
+            title: say!(language, "Repair of the ring", "环的修复"),
+            changes,
+            hides_lookup: adds_node && lookup_end.is_some_and(|end| end < damage.step),
         })
     }
 
-    /// Returns the step before the fault or join that the latest maintenance answers. `None` if a
-    /// lookup or a join has come since, or if the run has its own story to show.
-    fn step_before_damage(&self, space: &IdSpace) -> Option<u32> {
+    /// Returns the fault or join that the latest maintenance answers. `None` if a lookup or a join
+    /// has come since, or if the run has its own story to show.
+    fn repaired_damage(&self, space: &IdSpace) -> Option<&Intervention> {
         let (goal, all) = (self.goal(), &self.scenario().interventions);
         let past = &all[..all.partition_point(|done| done.step <= self.current_step())];
 
@@ -108,30 +112,6 @@ impl OpenRun {
         }
 
         let damage = past[..first].iter().rfind(|done| !is_upkeep(done) && !is_lookup(done));
-        Some(damage.unwrap_or(&past[first]).step - 1)
+        Some(damage.unwrap_or(&past[first]))
     }
-
-    /// Returns the neighbours that a node knows, unless it is down or has not joined.
-    fn neighbours(&self, engine: &Engine<AnyProcess>, p: ProcessId) -> Option<ProcessSet> {
-        let state = engine.configuration().state_of(p);
-        let known = self.protocol().neighbours(&state.process);
-        (!state.status.is_down() && !known.is_empty()).then(|| known.into_iter().collect())
-    }
-}
-
-fn describe_change(
-    p: ProcessId,
-    removed: ProcessSet,
-    added: ProcessSet,
-    language: Language,
-) -> Option<String> {
-    let [old, new] = [removed, added].map(|nodes| some_nodes(nodes, language));
-    Some(match (removed.is_empty(), added.is_empty()) {
-        (true, true) => return None,
-        (false, true) => say!(language, "{p} drops {old}", "{p} 删除 {old}"),
-        (true, false) => say!(language, "{p} adds {new}", "{p} 添加 {new}"),
-        (false, false) => {
-            say!(language, "{p} replaces {old} with {new}", "{p} 把 {old} 换成 {new}")
-        }
-    })
 }

@@ -11,4 +11,5 @@ mod pictures;
 mod repair;
 mod session;
 mod sizes;
+mod stories;
 mod verdicts;

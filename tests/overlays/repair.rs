@@ -117,7 +117,11 @@ fn press_every_button(session: &mut Session) {
         let lookup = after.overlay.as_ref().and_then(|it| it.lookup.as_ref()).expect(&place);
         let owner = &after.processes[lookup.owner.expect(&place) as usize].name;
         assert_eq!(outcome.kind, OutcomeKind::Survived, "{place}");
-        assert!(outcome.headline.contains(&format!("lookup finds {owner}")), "{place}");
+        let result = match after.overlay.as_ref().and_then(|it| it.join.as_ref()) {
+            Some(_) => format!("{owner} has joined"),
+            None => format!("lookup finds {owner}"),
+        };
+        assert!(outcome.headline.contains(&result), "{place}");
         assert!(!is_lookup || violated(&after) == violated(&view), "{place}");
 
         session.undo();
@@ -268,9 +272,9 @@ const SENTENCES: &[(&str, &[&str], &str)] = &[
     ("chord", &["crash.6"], "that N42 is silent, and every successor list is right again."),
     ("one-hop", &["crash.0"], "that N1 is silent, and every membership table is right again."),
     ("kademlia", &["crash.7"], "1001, and the others will drop it when they next try it."),
-    ("one-hop", &["lag.4.4000"], "Maintenance is paused here until N22 is back."),
+    ("chord", &["lag.6.600", "crash.8"], "Maintenance is paused here until N42 is back."),
     ("one-hop", &["lag.4.4000", "lag.4.0"], "and every membership table is right again."),
-    ("chord", &["split.6"], "paused here, because each side would forget the other."),
+    ("chord", &["split.6", "crash.8"], "paused here, because each side would forget the other."),
     ("chord", &["split.6", "join"], "Maintenance during a partition can break the ring."),
     ("pastry", &["lag.4.600", "lag.4.0"], "sent keep-alives, and every leaf set is right again."),
 ];
@@ -300,30 +304,35 @@ fn offered_step_brings_a_slow_node_back_to_its_place() {
 }
 
 #[test]
-fn repair_replaces_the_route_and_lists_the_changes() {
-    let mut session = at_rest("pastry");
-    let end = play(&mut session, &gesture("crash.7")).step;
-    let overlay = |session: &mut Session, step| {
-        session.seek(step);
-        session.view_without_outcome(English).overlay.expect("an overlay")
-    };
+fn repair_names_each_entry_that_has_changed() {
+    let pastry = [
+        "2130's leaf 2302 is now 2320",
+        "2210's leaf 2302 is now 2331",
+        "2320's leaf 2302 is now 2130",
+        "2331's leaf 2302 is now 2210",
+    ];
+    let chord = [
+        "N42's successor list is now N48 and N56",
+        "N48's successor is now N56",
+        "N56's predecessor is now N48",
+    ];
 
-    let first_wave = waves(&session, 0)[0];
-    let before = overlay(&mut session, first_wave - 1);
-    assert!(before.repair.is_none() && !before.shown_route().is_empty());
+    for (protocol, crash, lines) in
+        [("pastry", "crash.7", &pastry[..]), ("chord", "crash.8", &chord)]
+    {
+        let mut session = at_rest(protocol);
+        let start = session.at();
+        let end = play(&mut session, &gesture(crash)).step;
 
-    let after = overlay(&mut session, end);
-    assert!(after.shown_route().is_empty() && after.shown_lookup().is_none());
-    let changes = after.repair.expect("a repair").changes;
-    assert_eq!(
-        changes.iter().map(|change| change.text.as_str()).collect::<Vec<_>>(),
-        [
-            "2130 replaces 2302 with 2320",
-            "2210 replaces 2302 with 2331",
-            "2320 replaces 2302 with 2130",
-            "2331 replaces 2302 with 2210",
-        ]
-    );
+        let mut changes = Vec::new();
+        for step in start..=end {
+            session.seek(step);
+            let repair = session.view_without_outcome(English).overlay.and_then(|it| it.repair);
+            assert!(repair.as_ref().is_none_or(|it| !it.changes.is_empty()), "{protocol} {step}");
+            changes = repair.map(|it| it.changes).unwrap_or_default();
+        }
+        assert_eq!(Vec::from_iter(changes.iter().map(|change| change.text.as_str())), lines);
+    }
 }
 
 #[test]

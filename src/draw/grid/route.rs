@@ -4,24 +4,22 @@
 use super::GridPicture;
 use super::routing_table::{TablePainter, draw_routing_table};
 use bivalent_wire::identifiers::{IdSpaceView, PeerCell};
-use bivalent_wire::routing::{RepairView, RoutedHop, SpreadView, TableChange, Transit};
+use bivalent_wire::routing::{RoutedHop, SpreadView, TableChange, Transit};
 use bivalent_wire::words::Language;
 use bivalent_wire::{RunView, say};
 
 /// The number of latest hops that are listed.
 const MAX_HOPS: usize = 8;
 
-/// Draws the view *Route* for a figure's files. Without a lookup or an event, that is a routing table.
+/// Draws the view *Route* for a figure's files. Without a lookup, an event or a repair, that is a
+/// routing table.
 pub fn draw_route(run: &RunView, width: f64, language: Language) -> Option<GridPicture> {
     let space = run.overlay.as_ref()?;
-    if let Some(repair) = space.shown_repair() {
-        return Some(draw_repair(run, repair, width));
-    }
-
+    let repair = space.shown_repair();
     let is_about_table = space.join.is_some() || space.eviction().is_some();
     let lookup = space.lookup.as_ref().filter(|_| !is_about_table && !space.route.is_empty());
     let spread = space.spread.as_ref().zip(space.hierarchy());
-    if lookup.is_none() && spread.is_none() {
+    if lookup.is_none() && spread.is_none() && repair.is_none() {
         return draw_routing_table(run, width, language);
     }
 
@@ -45,21 +43,17 @@ pub fn draw_route(run: &RunView, width: f64, language: Language) -> Option<GridP
             "“{event}”：{count} 个节点已得知"
         ));
         painter.rows(&unit_rows(run, space, spread, hierarchy, language));
+    } else if let Some(repair) = repair {
+        painter.title(&repair.title);
+        painter.rows(&repair.changes.iter().map(change_row).collect::<Vec<_>>());
     } else if let Some(hop) = explained {
         painter.table_of(hop.from, &hop.choice.table, language);
     }
     Some(painter.finish())
 }
 
-fn draw_repair(run: &RunView, repair: &RepairView, width: f64) -> GridPicture {
-    let row = |change: &TableChange| {
-        vec![PeerCell { node: Some(change.node), ..PeerCell::text(&change.text) }]
-    };
-
-    let mut painter = TablePainter::new(run, width);
-    painter.title(&repair.title);
-    painter.rows(&repair.changes.iter().map(row).collect::<Vec<_>>());
-    painter.finish()
+fn change_row(change: &TableChange) -> Vec<PeerCell> {
+    vec![PeerCell { node: Some(change.node), ..PeerCell::text(&change.text) }]
 }
 
 fn hop_row(run: &RunView, number: u32, hop: &RoutedHop, language: Language) -> Vec<PeerCell> {

@@ -503,6 +503,17 @@ pub trait ProtocolText: Protocol {
         Vec::new()
     }
 
+    /// Names each entry among the neighbours of `p` that differs between two states, and its new value.
+    fn changed_entries(
+        &self,
+        _p: ProcessId,
+        _before: &dyn GlobalState<Self::Process>,
+        _now: &dyn GlobalState<Self::Process>,
+        _: Language,
+    ) -> Vec<String> {
+        Vec::new()
+    }
+
     /// Returns the one of an overlay's `members` that should own a key.
     fn key_owner(&self, _: &IdSpace, _key: u32, _members: ProcessSet) -> Option<ProcessId> {
         None

@@ -15,7 +15,6 @@ use yew::prelude::*;
 
 const NO_LOOKUP: Phrase =
     phrase!("Choose Look up to follow a key hop by hop.", "点击“查找”，即可逐跳跟踪一个键。");
-const NO_CHANGE: Phrase = phrase!("No entry has changed yet.", "还没有表项发生变化。");
 const LOCATIONS: Phrase = phrase!(
     "Here a node's location is its place on the ring. In a large network, locations are random, so the distances differ.",
     "这里节点的位置就是它在环上的位置。大规模网络中节点的位置是随机的，各跳的距离因而不同。"
@@ -132,7 +131,6 @@ impl RouteRenderer<'_> {
             <>
                 <section class="repair">
                     <div class="route-title"><h3>{ &repair.title }</h3></div>
-                    if repair.changes.is_empty() { <p class="quiet">{ NO_CHANGE.say(self.page.language) }</p> }
                     <ul class="plain">{ for repair.changes.iter().map(|change| html! { <li>{ &change.text }</li> }) }</ul>
                 </section>
                 if !self.is_simple { { self.node_tables() } }
@@ -177,7 +175,8 @@ impl RouteRenderer<'_> {
     /// True if a hop of the lookup shows its table at first.
     fn is_unfolded(&self, index: usize) -> bool {
         let route = &self.space.route;
-        if self.space.spread.is_some() || !self.space.cited.is_empty() && !self.space.is_tree {
+        let has_list_below = self.space.spread.is_some() || self.space.repair.is_some();
+        if has_list_below || !self.space.cited.is_empty() && !self.space.is_tree {
             return false;
         }
         if self.is_simple || self.is_narrow {

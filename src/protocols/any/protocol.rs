@@ -367,6 +367,10 @@ macro_rules! define_any_protocol {
                 match process { $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).neighbours(&it.process),)* }
             }
 
+            fn changed_entries(&self, p: ProcessId, before: &dyn GlobalState<AnyProcess>, now: &dyn GlobalState<AnyProcess>, language: Language) -> Vec<String> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).changed_entries(p, &TypedState(before), &TypedState(now), language),)* }
+            }
+
             fn key_owner(&self, space: &IdSpace, key: u32, members: ProcessSet) -> Option<ProcessId> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).key_owner(space, key, members),)* }
             }

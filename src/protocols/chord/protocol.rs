@@ -31,7 +31,7 @@ impl Overlay for ChordNode {
         request: STABILIZE.name,
         property: properties::IDEAL_RING.name,
         table: phrase!("successor list", "后继列表"),
-        done: phrase!("ran stabilization", "运行了稳定化"),
+        done: phrase!("ran stabilization", "执行了一轮稳定化"),
         risk: phrase!("break the ring", "使环断开"),
     });
     const TASKS: &'static [(Task, InputSpec)] = &[
@@ -79,6 +79,10 @@ impl Overlay for ChordNode {
 
     fn neighbours(&self, _: Cx<'_>) -> Vec<Node> {
         self.successors().iter().copied().chain(self.predecessor()).collect()
+    }
+
+    fn changed_entries(&self, before: &Self, cx: Cx<'_>, language: Language) -> Vec<String> {
+        view::changed_entries(cx.me, before, self, language)
     }
 
     fn system_model(_: &peers::Setup<Self>) -> SystemModel {

@@ -1,24 +1,55 @@
 //! The tables and pointers of Chord's nodes.
 
 use super::Cx;
-use crate::peers::{World, names, to_number};
+use crate::peers::{World, name, names, to_number};
 use bivalent_engine::run::{ProcessSummary, StateEntry};
 use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{ChordNode, finger_start};
 use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::{NextHop, Peer};
 use bivalent_wire::identifiers::{PeerCell, PeerPointer, PeerTable, PeerView, PointerKind};
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
 const PREDECESSOR: Phrase = phrase!("predecessor", "前驱");
 
 pub fn summary(node: &ChordNode) -> ProcessSummary {
-    let list = names(node.successors().iter().copied());
-    let successors = StateEntry::new(phrase!("successors", "后继列表"), list);
+    let all = names(node.successors().iter().copied());
+    let successors = StateEntry::new(phrase!("successors", "后继列表"), all);
     let predecessor = StateEntry::new(PREDECESSOR, names(node.predecessor()));
     let state = vec![successors.clone(), predecessor];
     ProcessSummary { highlights: vec![successors], state, ..ProcessSummary::default() }
+}
+
+/// Describes the changes of a node's successors and of its predecessor.
+pub fn changed_entries(
+    node: Node,
+    before: &ChordNode,
+    now: &ChordNode,
+    language: Language,
+) -> Vec<String> {
+    let p = name(node);
+    let describe = |entry: Phrase, nodes: &[Node]| {
+        let (entry, value) = (entry.say(language), list(language, nodes.iter().copied().map(name)));
+        match nodes {
+            [] => say!(language, "{p} has no {entry} now", "{p} 暂时没有{entry}"),
+            _ => say!(language, "{p}'s {entry} is now {value}", "{p} 的{entry}变为 {value}"),
+        }
+    };
+
+    // The ring shows only the first successor, so the rest of the list matters less.
+    let (old, new) = (before.successors(), now.successors());
+    let mut lines = Vec::new();
+    if old.first() != new.first() {
+        lines.push(describe(phrase!("successor", "后继"), &new[..new.len().min(1)]));
+    } else if old != new {
+        lines.push(describe(phrase!("successor list", "后继列表"), new));
+    }
+
+    if before.predecessor() != now.predecessor() {
+        lines.push(describe(PREDECESSOR, now.predecessor().as_slice()));
+    }
+    lines
 }
 
 /// Creates the cell of an entry, with a correction if it is not the `correct` one.

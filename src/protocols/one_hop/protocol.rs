@@ -2,7 +2,7 @@
 
 use super::settings::{ABOUT, BUG, BUGS, KEEP_ALIVE, SLICES, UNITS};
 use super::{Cx, causes, choice, explanation, properties, rules, spread, text, view};
-use crate::peers::{self, ACK, Overlay, PERIOD, PeerProcess, Setup, World, to_id};
+use crate::peers::{self, ACK, EntryName, Overlay, PERIOD, PeerProcess, Setup, World, to_id};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
     Cause, IdSpace, InputSpec, News, ProcessSummary, ProtocolInfo, ProtocolSettings, Role,
@@ -51,6 +51,11 @@ impl Overlay for OneHopNode {
 
     fn neighbours(&self, cx: Cx<'_>) -> Vec<Node> {
         cx.config.after(cx.me).filter(|node| self.believes(*node)).collect()
+    }
+
+    fn changed_entries(&self, before: &Self, cx: Cx<'_>, language: Language) -> Vec<String> {
+        let entry = EntryName { singular: phrase!("member", "成员"), plural: "members" };
+        peers::changed_set(before, self, cx, entry, language)
     }
 
     fn find_cause<'a>(

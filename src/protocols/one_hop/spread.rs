@@ -1,11 +1,12 @@
 //! Follows one membership event through the hierarchy.
 
 use super::text::describe_change;
-use crate::peers::{self, PeerProcess, World};
+use crate::peers::{self, PeerProcess, World, name};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_overlay::Node;
 use bivalent_overlay::one_hop::node::{Change, Message, OneHopNode, Output, Route};
 use bivalent_wire::routing::{InformedNode, SpreadView, TrailMessage, TrailStage, Transit};
+use bivalent_wire::say;
 use bivalent_wire::words::Language;
 
 type OneHopStep<'a> = Step<'a, PeerProcess<OneHopNode>>;
@@ -34,6 +35,16 @@ fn start(steps: &[OneHopStep<'_>], event: Change) -> Option<u32> {
     };
     let departure = steps.iter().rfind(departs).filter(|_| !event.is_join());
     departure.or_else(|| steps.iter().find(|step| learns(step, event))).map(|step| step.number)
+}
+
+/// Names an event. The end of a false suspicion spreads as a join, although the node never left.
+fn title(steps: &[OneHopStep<'_>], event: Change, language: Language) -> String {
+    let departure = Change { version: event.version - 1, ..event };
+    if event.is_join() && steps.iter().any(|step| learns(step, departure)) {
+        let node = name(event.node);
+        return say!(language, "{node} is back", "{node} 已恢复联系");
+    }
+    describe_change(event, language)
 }
 
 fn stage(message: &Message, event: Change) -> Option<TrailStage> {
@@ -76,7 +87,7 @@ pub fn view<'a>(
         Some(TrailMessage { from: from.0, to: to.0, stage, transit })
     });
     Some(SpreadView {
-        title: describe_change(event, language),
+        title: title(&steps, event, language),
         subject: event.node,
         informed: informed.collect(),
         trail: trail.collect(),

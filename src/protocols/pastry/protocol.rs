@@ -4,7 +4,7 @@ use super::settings::{
     self, ABOUT, B, BUG, BUGS, KEEP_ALIVE, L, M, REFRESH, align_bits, join_count, joins_needed,
 };
 use super::{causes, choice, explanation, join, properties, rules, text, view};
-use crate::peers::{self, Overlay, PERIOD, PeerProcess, TIMEOUT, World};
+use crate::peers::{self, EntryName, Overlay, PERIOD, PeerProcess, TIMEOUT, World};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
     Cause, IdSpace, InputSpec, ProcessSummary, ProtocolInfo, ProtocolSettings, Scenario,
@@ -90,6 +90,11 @@ impl Overlay for PastryNode {
 
     fn neighbours(&self, _: Cx<'_>) -> Vec<Node> {
         self.tables().leaves().collect()
+    }
+
+    fn changed_entries(&self, before: &Self, cx: Cx<'_>, language: Language) -> Vec<String> {
+        let entry = EntryName { singular: phrase!("leaf", "叶节点"), plural: "leaves" };
+        peers::changed_set(before, self, cx, entry, language)
     }
 
     fn contact_rank(cx: Cx<'_>, contact: Node) -> u128 {

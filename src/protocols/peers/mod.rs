@@ -31,6 +31,7 @@
 
 pub mod causes;
 mod delivery;
+mod entries;
 mod messages;
 pub mod monitors;
 mod process;
@@ -44,6 +45,7 @@ mod text;
 mod world;
 
 pub use delivery::correct_delivery;
+pub use entries::{EntryName, changed_set};
 pub use messages::{Argument, Body, Input, Message, Output, Reason, Timer};
 pub use process::PeerProcess;
 pub use protocol::OverlayProtocol;
@@ -237,6 +239,11 @@ pub trait Overlay: Peer {
 
     /// Returns the nodes that maintenance keeps current, and to which this one may hand keys over.
     fn neighbours(&self, _: Context<'_, Self>) -> Vec<Node> {
+        Vec::new()
+    }
+
+    /// Names each entry among those neighbours that has changed since `before`, and its new value.
+    fn changed_entries(&self, _before: &Self, _: Context<'_, Self>, _: Language) -> Vec<String> {
         Vec::new()
     }
 

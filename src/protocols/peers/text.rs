@@ -377,6 +377,24 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
         member.into_iter().flat_map(|peer| peer.neighbours(process.context())).map(name).collect()
     }
 
+    fn changed_entries(
+        &self,
+        p: ProcessId,
+        before: &dyn GlobalState<PeerProcess<P>>,
+        now: &dyn GlobalState<PeerProcess<P>>,
+        language: Language,
+    ) -> Vec<String> {
+        let (before, now) = (before.state_of(p), now.state_of(p));
+        let is_member =
+            [&before, &now].iter().all(|it| !it.status.is_down() && it.process.is_member());
+        match (before.process.peer(), now.process.peer()) {
+            (Some(old), Some(new)) if is_member => {
+                new.changed_entries(old, now.process.context(), language)
+            }
+            _ => Vec::new(),
+        }
+    }
+
     fn key_owner(&self, space: &IdSpace, key: u32, members: ProcessSet) -> Option<ProcessId> {
         members.iter().min_by_key(|p| P::owner_rank(to_id(space, key), to_id(space, space.id(*p))))
     }

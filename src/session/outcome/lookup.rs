@@ -2,6 +2,7 @@
 
 use super::cursor::Cursor;
 use crate::OpenRun;
+use crate::lookup::RequestKind;
 use bivalent_engine::run::{IdSpace, LoggedEffect, OverlayEvent, Protocol, ProtocolText, Trigger};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_protocols::parts::ID_SPACES;
@@ -13,8 +14,13 @@ use bivalent_wire::words::Language;
 #[derive(Clone)]
 pub(super) struct Lookup {
     pub trace: LookupTrace,
+    pub kind: RequestKind,
     /// The step of its request.
     pub started: u32,
+    /// The step of its answer.
+    pub ended: Option<u32>,
+    /// True for a get that has found no value, because no live node has it any more.
+    pub is_value_lost: bool,
     /// The nodes to which it was sent, but which it has not reached.
     pub missed: ProcessSet,
     /// The sender and the receiver of the last hop that was sent on a timeout.
@@ -26,8 +32,13 @@ impl Lookup {
         let space = run.id_space()?;
         let request = run.latest_key_request(&space)?;
         let (protocol, machine) = (run.protocol(), run.tree.current_run());
-        let overlay = protocol.overlay(&space, machine.engine(), None, Language::English);
-        let trace = run.trace_lookup(&space, request, &overlay)?;
+        let mut overlay = protocol.overlay(&space, machine.engine(), None, Language::English);
+        let (trace, ended) = run.trace_lookup(&space, request, &overlay)?;
+
+        run.complete_keys(&space, &mut overlay);
+        let is_value_lost =
+            trace.is_absent && overlay.keys.iter().any(|it| it.key == trace.key && it.is_lost());
+
         let steps = (request.step..=machine.step()).flat_map(|step| machine.log().reactions(step));
         let mut asked = ProcessSet::default();
         let mut retry = None;
@@ -43,7 +54,15 @@ impl Lookup {
             }
         }
         let missed = asked.without(trace.hops.iter().map(|(_, to)| ProcessId(*to)).collect());
-        Some(Self { trace, started: request.step, missed, retry })
+        Some(Self {
+            trace,
+            kind: request.kind,
+            started: request.step,
+            ended,
+            is_value_lost,
+            missed,
+            retry,
+        })
     }
 
     pub fn at(cursor: &Cursor) -> Option<Self> {

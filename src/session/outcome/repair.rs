@@ -141,6 +141,11 @@ fn status(now: &Cursor) -> Option<VerdictStatus> {
     Some(convergence(now)?.status(now.engine()))
 }
 
+/// True if maintenance has nothing left to repair.
+pub(super) fn is_repaired(now: &Cursor) -> bool {
+    status(now) == Some(VerdictStatus::Holds)
+}
+
 fn is_paused(now: &Cursor) -> bool {
     !resumption(now).is_empty()
 }

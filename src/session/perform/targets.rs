@@ -220,7 +220,7 @@ impl OpenRun {
         let request = self.latest_key_request(&space)?;
         let engine = self.tree.current_run().engine();
         let overlay = self.protocol().overlay(&space, engine, None, Language::English);
-        let lookup = self.trace_lookup(&space, request, &overlay)?;
+        let (lookup, _) = self.trace_lookup(&space, request, &overlay)?;
         (lookup.status != LookupStatus::Running).then_some(lookup)
     }
 

@@ -204,7 +204,7 @@ impl OpenRun {
                 traffic::with_late_replies(self.messages(language)),
                 engine.network(),
             ),
-            losses: traffic::losses(machine, language),
+            losses: traffic::losses(machine, self.latest_overlay_move(), language),
             under_way: engine.configuration().buffer.len() as u32,
             topology: topology(self.protocol(), engine.configuration()),
             cuts: engine.network().cuts.iter().map(|(a, b)| (a.0, b.0)).collect(),

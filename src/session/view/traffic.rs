@@ -14,8 +14,12 @@ const LOSS_STEPS: u32 = 2000;
 const MAX_LINKS: usize = 24;
 
 /// Returns the recent losses by link. A loss is forgotten when its receiver restarts, or when the
-/// crash or the cut that caused it ends.
-pub(super) fn losses(machine: &TimeMachine<AnyProtocol>, language: Language) -> Vec<LossView> {
+/// crash or the cut that caused it ends. One at a crashed receiver counts only from the step `since` on.
+pub(super) fn losses(
+    machine: &TimeMachine<AnyProtocol>,
+    since: u32,
+    language: Language,
+) -> Vec<LossView> {
     let (log, network) = (machine.log(), machine.engine().network());
     let mut losses: Vec<LossView> = Vec::new();
     if machine.engine().intervention_count() == 0 && network.quality.loss == 0 {
@@ -29,7 +33,8 @@ pub(super) fn losses(machine: &TimeMachine<AnyProtocol>, language: Language) -> 
                 LossReason::Forged => false,
                 LossReason::Cut => network.is_cut(id.from, *to),
                 LossReason::SenderCrashed => !restarted.contains(&id.from),
-                LossReason::Link | LossReason::Dropped | LossReason::ReceiverDown => true,
+                LossReason::ReceiverDown => step >= since,
+                LossReason::Link | LossReason::Dropped => true,
             };
             let is_dropped = *why == LossReason::Dropped;
             if !is_shown || restarted.contains(to) || id.from == *to && !is_dropped {

@@ -122,7 +122,7 @@ pub struct IdSpaceView {
     /// The membership event that is spreading, or that spread last.
     #[serde(default)]
     pub spread: Option<SpreadView>,
-    /// The maintenance that has run since the latest lookup or join. `route` is then empty.
+    /// The maintenance that has run since the latest lookup or join, if it has changed an entry.
     #[serde(default)]
     pub repair: Option<RepairView>,
 }

@@ -80,10 +80,14 @@ pub struct JoinSupplier {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RepairView {
-    /// The heading, such as `Repair of the leaf sets`.
+    /// The heading, such as `Repair of the ring`.
     pub title: String,
-    /// The changes since that fault or join, in the order of the nodes' identifiers.
+    /// The changes since that fault or join, in the order of the nodes' identifiers. There is at
+    /// least one.
     pub changes: Vec<TableChange>,
+    /// True if the latest lookup belongs to an earlier move, so that the pictures leave it out.
+    #[serde(default)]
+    pub hides_lookup: bool,
 }
 
 impl RepairView {
@@ -92,12 +96,12 @@ impl RepairView {
     }
 }
 
-/// A change of the neighbours that a node knows.
+/// A change of an entry among the neighbours that a node knows.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TableChange {
     pub node: u32,
-    /// The change in a few words, such as `2331 replaces 2302 with 2210`.
+    /// The change in a few words, such as `N48's successor is now N56`.
     pub text: String,
 }
 
@@ -187,7 +191,8 @@ impl IdSpaceView {
 
     /// Returns the latest lookup, unless a join or a repair has taken its place in the pictures.
     pub fn shown_lookup(&self) -> Option<&LookupTrace> {
-        self.lookup.as_ref().filter(|_| self.join.is_none() && self.repair.is_none())
+        let is_hidden = self.repair.as_ref().is_some_and(|repair| repair.hides_lookup);
+        self.lookup.as_ref().filter(|_| self.join.is_none() && !is_hidden)
     }
 
     /// Returns the repair, unless the spread of an event shows it better.

@@ -155,11 +155,9 @@ impl<'a> Painter<'a> {
 
     /// Shades the range of the leaf set that chose the last hop, unless a node's keys are shaded.
     pub(super) fn leaf_set(&mut self) {
-        let Some(hop) = self
-            .space
-            .route
-            .last()
-            .filter(|_| self.selected.is_none() && self.space.join.is_none())
+        // A repair has changed that leaf set.
+        let is_current = self.space.join.is_none() && self.space.repair.is_none();
+        let Some(hop) = self.space.route.last().filter(|_| self.selected.is_none() && is_current)
         else {
             return;
         };

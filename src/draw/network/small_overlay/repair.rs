@@ -8,24 +8,24 @@ use bivalent_wire::say;
 impl Painter<'_> {
     pub(super) fn repair(&mut self, repair: &RepairView) {
         let language = self.language;
-        if !repair.changes.is_empty() {
-            self.pen.explain(Symbol::Disc("id-informed"), &say!(language, "Changed", "已更新"));
-        }
+        self.pen.explain(Symbol::Disc("id-informed"), &say!(language, "Changed", "已更新"));
         if self.picture.viewport.look.has_route {
             return;
         }
 
-        // A small ring has room only for the first changes.
-        let all = repair.changes.len();
-        for count in (0..=all).rev() {
-            let listed = repair.changes[..count].iter().map(|change| change.text.clone());
-            let others = all - count;
-            let rest = say!(language, "and {others} more", "另有 {others} 个节点");
-            let lines: Vec<String> =
-                listed.chain((0 < count && count < all).then_some(rest)).collect();
-            if self.pen.centred_list(&repair.title, &lines) {
+        // A small ring has room only for a few changes, and for no long line.
+        let mut listed: Vec<&str> = repair.changes.iter().map(|it| it.text.as_str()).collect();
+        let arrows = self.arrow_areas();
+        while !listed.is_empty() {
+            let others = repair.changes.len() - listed.len();
+            let rest = say!(language, "and {others} more", "另有 {others} 处变化");
+            let lines = listed.iter().map(ToString::to_string).chain((others > 0).then_some(rest));
+            if self.pen.centred_list(&repair.title, &Vec::from_iter(lines), &arrows) {
                 return;
             }
+
+            let longest = (0..listed.len()).max_by_key(|index| listed[*index].chars().count());
+            listed.remove(longest.unwrap_or(0));
         }
     }
 }

@@ -75,6 +75,15 @@ impl RingPainter {
         Some(area)
     }
 
+    /// Like [`Self::reserve`], but prefers an area that none of the `arrows` crosses.
+    fn reserve_clear_of(&mut self, arrows: &[Rect], half: Size, centres: &[Point]) -> Option<Rect> {
+        let (clear, crossed): (Vec<Point>, Vec<Point>) = centres.iter().partition(|at| {
+            let area = Rect::from_centre(**at, half.width, half.height);
+            !arrows.iter().any(|arrow| arrow.intersects(&area))
+        });
+        self.reserve(half, &[clear, crossed].concat())
+    }
+
     /// Returns the centre of a label whose edge is `gap` pixels from a point: away from the centre
     /// of the ring, or towards it if `gap` is negative.
     pub fn beside(&self, at: Point, gap: f64, half: Size) -> Point {
@@ -163,11 +172,7 @@ impl RingPainter {
         );
         let outside = [4.0, 28.0, 52.0].map(|gap| self.rim + gap);
         centres.extend(anchor.into_iter().flat_map(|at| self.near(at, &outside, half)));
-        let (clear, crossed): (Vec<Point>, Vec<Point>) = centres.iter().partition(|at| {
-            let area = Rect::from_centre(**at, half.width, half.height);
-            !arrows.iter().any(|arrow| arrow.intersects(&area))
-        });
-        let Some(area) = self.reserve(half, &[clear, crossed].concat()) else { return };
+        let Some(area) = self.reserve_clear_of(arrows, half, &centres) else { return };
         let texts = (0..).zip(lines).map(|(row, line)| {
             let baseline = area.min.y + f64::from(row) * LINE_HEIGHT + 15.5;
             text_element("", Point::new(area.centre().x, baseline), line)
@@ -177,14 +182,15 @@ impl RingPainter {
         self.labels.push(callout.with_children(texts));
     }
 
-    /// Writes a heading and lines in the middle of the ring. Returns false if there is no room.
-    pub fn centred_list(&mut self, title: &str, lines: &[String]) -> bool {
+    /// Writes a heading and lines inside the ring, if possible clear of the `arrows`. Returns false
+    /// if there is no room.
+    pub fn centred_list(&mut self, title: &str, lines: &[String], arrows: &[Rect]) -> bool {
         let widths = lines.iter().map(|line| text_width(line, FONT_SIZE));
         let width = widths.fold(bold_width(title, FONT_SIZE), f64::max);
         let half = Size::new(width / 2.0 + 1.0, (lines.len() + 1) as f64 * LINE_HEIGHT / 2.0);
-        let shifts = [0.0, 0.2, -0.2].map(|down| down * self.radius);
+        let shifts = [0.0, 0.2, -0.2, 0.4, -0.4].map(|down| down * self.radius);
         let centres = shifts.map(|down| Point::new(self.centre.x, self.centre.y + down));
-        let Some(area) = self.reserve(half, &centres) else { return false };
+        let Some(area) = self.reserve_clear_of(arrows, half, &centres) else { return false };
 
         let rows = [title].into_iter().chain(lines.iter().map(String::as_str));
         for (row, line) in (0..).zip(rows) {

@@ -2,12 +2,11 @@
 //! join or a crash alone has none, and neither has a run with many nodes.
 
 use super::Narrator;
-use crate::outcome::cursor::Cursor;
 use crate::outcome::lookup::Lookup;
 use crate::outcome::request::affected;
-use crate::outcome::wording::Wording;
+use crate::outcome::wording::{Wording, copied_tables, lookup_result};
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::identifiers::{IdSpaceView, LookupStatus};
+use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, list};
 
@@ -23,19 +22,16 @@ impl Narrator<'_> {
         self.finished_lookup(space)
             .or_else(|| self.finished_spread(space))
             .or_else(|| self.finished_join(space))
-            .map(Clause::new)
     }
 
     /// Tells of a lookup that ended after the last action.
-    fn finished_lookup(&self, space: &IdSpaceView) -> Option<String> {
-        let lookup = space.shown_lookup().filter(|it| it.status == LookupStatus::Correct)?;
-        let (owner, last) = (ProcessId(lookup.owner?), self.actions.last()?);
-        Lookup::at(&Cursor::at(self.run, last.step))?
-            .is_running()
-            .then(|| say!(self.language, "the lookup finds {owner}", "查找到达节点 {owner}"))
+    fn finished_lookup(&self, space: &IdSpaceView) -> Option<Clause> {
+        let lookup = space.shown_lookup().and_then(|_| Lookup::of_run(self.run))?;
+        let is_last = lookup.ended? > self.actions.last()?.step;
+        lookup_result(&lookup, false, "", self.language).filter(|_| is_last)
     }
 
-    fn finished_spread(&self, space: &IdSpaceView) -> Option<String> {
+    fn finished_spread(&self, space: &IdSpaceView) -> Option<Clause> {
         let spread = space.spread.as_ref()?;
         let subject = ProcessId(spread.subject);
         let is_caused = self.actions.iter().any(|told| affected(&told.action).contains(subject));
@@ -44,19 +40,19 @@ impl Narrator<'_> {
         });
         let event = &spread.title;
         (is_caused && members.all(|member| spread.of(member.id).is_some())).then(|| {
-            say!(self.language, "every node learns that {event}", "所有节点都得知 {event}")
+            Clause::new(say!(
+                self.language,
+                "every node learns that {event}",
+                "所有节点都得知 {event}"
+            ))
         })
     }
 
-    fn finished_join(&self, space: &IdSpaceView) -> Option<String> {
+    fn finished_join(&self, space: &IdSpaceView) -> Option<Clause> {
         let join = space.join.as_ref().filter(|join| {
             space.nodes[join.node as usize].is_member && !join.suppliers.is_empty()
         })?;
         let suppliers = list(self.language, join.suppliers.iter().map(|it| ProcessId(it.node)));
-        Some(say!(
-            self.language,
-            "the new node copies its tables from {suppliers}",
-            "新节点从 {suppliers} 复制路由状态"
-        ))
+        Some(copied_tables(&suppliers, self.language))
     }
 }

@@ -49,6 +49,8 @@ impl Narrator<'_> {
         let has_fired_timer = self.actions.iter().any(|told| told.fires_timer());
         match &run.overlay {
             Some(space) if space.eviction().is_some() => with_network(ViewKind::Inspector),
+            // Inside the ring, the list of changes would cover the route.
+            Some(space) if space.shown_repair().is_some() => with_network(ViewKind::Route),
             Some(space)
                 if (space.destination().is_some() || space.newcomer.is_some()) && !has_fault =>
             {

@@ -6,7 +6,7 @@ use crate::outcome::lookup::Lookup;
 use crate::outcome::overwrite::logs;
 use bivalent_engine::check::{Value, VerdictStatus};
 use bivalent_engine::run::{Answer, Decision, Protocol, ProtocolText, Purpose};
-use bivalent_engine::sim::{ProcessId, ProcessSet};
+use bivalent_engine::sim::ProcessSet;
 use bivalent_wire::property::as_noun;
 use bivalent_wire::words::{Clause, agreeing, list, verbatim};
 use bivalent_wire::{OutcomeKind, say};
@@ -21,11 +21,8 @@ impl Wording<'_> {
             && self.broken_assumption().is_none();
         let anyway = if says_anyway { say!(language, " anyway", "仍然") } else { String::new() };
 
-        if let Some(clause) = trial.lookup.as_ref().and_then(|lookup| self.empty_get(lookup)) {
+        if let Some(clause) = self.successful_lookup(&anyway) {
             return clause;
-        }
-        if let Some(owner) = trial.lookup.as_ref().and_then(|lookup| lookup.trace.owner) {
-            return self.successful_lookup(ProcessId(owner), &anyway);
         }
         let answer = trial.answer.map(|answer| Answer {
             process: answer.at.process,

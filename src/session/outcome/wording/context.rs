@@ -17,6 +17,11 @@ impl Wording<'_> {
         Sentence { headline, reason: self.join([assumption, Some(reason)]) }
     }
 
+    /// True if the reason begins with an assumption, which leaves a phone no room for details.
+    pub(super) fn states_assumption(&self) -> bool {
+        self.broken_assumption().is_some() || self.newly_broken_assumption().is_some()
+    }
+
     /// Says which assumption of an overlay the action has broken, although its lookup succeeds.
     fn newly_broken_assumption(&self) -> Option<Clause> {
         let Analysis { kind, actions, start, side_effects, .. } = self.analysis;

@@ -1,47 +1,110 @@
 //! The sentences about a lookup in an overlay.
 
-use super::{Sentence, Wording};
+use super::{Scope, Sentence, Wording};
+use crate::lookup::RequestKind;
 use crate::outcome::lookup::{DeadEnd, Lookup, id_space};
 use crate::outcome::obstacle::connected_groups;
+use crate::outcome::trial::Trial;
+use crate::upkeep::some_nodes;
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::identifiers::LookupStatus;
+use bivalent_wire::routing::JoinView;
 use bivalent_wire::say;
-use bivalent_wire::words::{Clause, list};
+use bivalent_wire::words::{Clause, Language, list};
+
+/// Says what a request has achieved that has found the right node. `anyway` is that word, or empty.
+pub fn lookup_result(
+    lookup: &Lookup,
+    is_test: bool,
+    anyway: &str,
+    language: Language,
+) -> Option<Clause> {
+    let trace = Some(&lookup.trace).filter(|trace| trace.status == LookupStatus::Correct)?;
+    if trace.is_absent {
+        return Some(empty_get(lookup, language));
+    }
+
+    let (p, request) = (ProcessId(trace.owner?), the_request(lookup.kind, is_test, language));
+    Some(Clause::new(match lookup.kind {
+        RequestKind::Lookup => {
+            say!(language, "{request} finds {p}{anyway}", "{request}{anyway}到达了 {p}")
+        }
+        RequestKind::Put => {
+            say!(language, "{request} stores the value at {p}{anyway}", "值{anyway}存入了 {p}")
+        }
+        RequestKind::Get => {
+            say!(language, "{request} reads the value from {p}{anyway}", "{anyway}从 {p} 读到了值")
+        }
+    }))
+}
+
+/// Says where a new node has its tables from.
+pub fn copied_tables(suppliers: &str, language: Language) -> Clause {
+    Clause::new(say!(
+        language,
+        "the new node copies its tables from {suppliers}",
+        "新节点从 {suppliers} 复制路由状态"
+    ))
+}
+
+fn the_request(kind: RequestKind, is_test: bool, language: Language) -> String {
+    match kind {
+        RequestKind::Put => say!(language, "the put", "写入"),
+        RequestKind::Get => say!(language, "the get", "读取"),
+        RequestKind::Lookup if is_test => say!(language, "a test lookup", "测试查找"),
+        RequestKind::Lookup => say!(language, "the lookup", "查找"),
+    }
+}
+
+/// Says that a get has its answer, which is that there is no value.
+fn empty_get(lookup: &Lookup, language: Language) -> Clause {
+    Clause::new(match (lookup.trace.owner.map(ProcessId), lookup.is_value_lost) {
+        (Some(owner), true) => say!(
+            language,
+            "the get reaches {owner}, but the value is lost",
+            "读取到达了 {owner}，但值已经丢失"
+        ),
+        (None, true) => {
+            say!(
+                language,
+                "the get finds nothing, because the value is lost",
+                "值已经丢失，读不到了"
+            )
+        }
+        (Some(owner), false) => say!(
+            language,
+            "the get reaches {owner}, which has no value for the key",
+            "读取到达了 {owner}，但这个键没有值"
+        ),
+        (None, false) => say!(
+            language,
+            "the nodes closest to the key have no value for it",
+            "离这个键最近的节点都没有它的值"
+        ),
+    })
+}
 
 impl Wording<'_> {
-    /// Names the lookup, and says if it was added as a test.
+    /// Names the lookup, put or get, and says if it was added as a test.
     pub(super) fn the_lookup(&self) -> String {
-        if self.is_test() {
-            say!(self.language, "a test lookup", "测试查找")
-        } else {
-            say!(self.language, "the lookup", "查找")
-        }
+        let kind = self.analysis.trial.lookup.as_ref().map_or(RequestKind::Lookup, |it| it.kind);
+        the_request(kind, self.is_test(), self.language)
     }
 
-    pub(super) fn successful_lookup(&self, p: ProcessId, anyway: &str) -> Clause {
-        let lookup = self.the_lookup();
-        Clause::new(say!(self.language, "{lookup} finds {p}{anyway}", "{lookup}{anyway}到达了 {p}"))
-    }
+    pub(super) fn successful_lookup(&self, anyway: &str) -> Option<Clause> {
+        let lookup = self.analysis.trial.lookup.as_ref()?;
 
-    /// Says that a get has its answer, which is that there is no value.
-    pub(super) fn empty_get(&self, Lookup { trace, .. }: &Lookup) -> Option<Clause> {
-        let language = self.language;
-        if !trace.is_absent || trace.status != LookupStatus::Correct {
-            return None;
+        // In Chinese, "still reaches" would say that the node has owned the key all along.
+        let has_new_owner = lookup.kind == RequestKind::Lookup && self.change_of_owner().is_some();
+        if let Some(p) = lookup.trace.owner.map(ProcessId).filter(|_| has_new_owner) {
+            let request = self.the_lookup();
+            return Some(Clause::new(say!(
+                self.language,
+                "{request} finds {p}{anyway}",
+                "{request}到达了新的负责节点 {p}"
+            )));
         }
-
-        Some(Clause::new(match trace.owner.map(ProcessId) {
-            Some(owner) => say!(
-                language,
-                "the get reaches {owner}, which has no value for the key",
-                "读取到达了 {owner}，但这个键没有值"
-            ),
-            None => say!(
-                language,
-                "the nodes closest to the key have no value for it",
-                "离这个键最近的节点都没有它的值"
-            ),
-        }))
+        lookup_result(lookup, self.is_test(), anyway, self.language)
     }
 
     pub(super) fn misdelivered(&self) -> Sentence {
@@ -61,7 +124,7 @@ impl Wording<'_> {
     /// Says why the lookup has ended without a result.
     pub(super) fn failed_lookup(&self) -> Option<String> {
         let (language, lookup) = (self.language, self.analysis.trial.lookup.as_ref()?);
-        let (origin, missed) = (lookup.origin(), self.names(lookup.missed));
+        let (origin, missed) = (lookup.origin(), some_nodes(lookup.missed, language));
 
         Some(match self.replay().and_then(DeadEnd::find) {
             Some(DeadEnd::LostAnswer(p)) => say!(
@@ -85,41 +148,71 @@ impl Wording<'_> {
         })
     }
 
-    /// Says that the node which the picture shows as new has joined.
-    pub(super) fn join_of_newcomer(&self) -> Option<String> {
+    /// Returns the node that the picture shows as new. If the picture has the route of its join in
+    /// place of the lookup, also lists the nodes from which it has copied its tables.
+    fn newcomer(&self) -> Option<(ProcessId, Option<String>)> {
         let (space, language) = (id_space(self.now)?, self.language);
         let view = self.replay()?.overlay_view(&space, language);
-        let p = ProcessId(view.newcomer.filter(|p| view.nodes[*p as usize].is_member)?);
+        let p = view.newcomer.filter(|p| view.nodes[*p as usize].is_member)?;
 
-        let Some(join) = view.join.filter(|join| join.node == p.0) else {
-            return Some(say!(language, "{p} has joined.", "{p} 已加入。"));
+        let join = view.join.filter(|join| join.node == p && !join.suppliers.is_empty());
+        let suppliers =
+            |join: JoinView| list(language, join.suppliers.iter().map(|it| ProcessId(it.node)));
+        Some((ProcessId(p), join.map(suppliers)))
+    }
+
+    pub(super) fn join_of_newcomer(&self) -> Option<String> {
+        let (p, _) = self.newcomer()?;
+        Some(say!(self.language, "{p} has joined.", "{p} 已加入。"))
+    }
+
+    /// Tells of a join whose route the picture shows in place of the lookup that has tested it.
+    pub(super) fn routed_join(&self) -> Option<Sentence> {
+        let (p, suppliers) = self.newcomer()?;
+        let (language, suppliers) = (self.language, suppliers?);
+
+        // The headline of a forecast is about the lookup.
+        let it = match self.scope {
+            Scope::Forecast => say!(language, "{p}", "{p} "),
+            _ => say!(language, "It", "它"),
         };
-        let suppliers = list(language, join.suppliers.iter().map(|it| ProcessId(it.node)));
-        Some(say!(
-            language,
-            "{p} has joined, and copied its tables from {suppliers}.",
-            "{p} 已加入，它的路由状态复制自 {suppliers}。"
-        ))
+        Some(Sentence {
+            headline: Clause::about(p, say!(language, "has joined", "已加入")),
+            reason: say!(
+                language,
+                "{it} copied its tables from {suppliers}.",
+                "{it}的路由状态复制自 {suppliers}。"
+            ),
+        })
+    }
+
+    /// Tells of that join in a title, which has named the node already.
+    pub(super) fn result_of_routed_join(&self) -> Option<Clause> {
+        Some(copied_tables(&self.newcomer()?.1?, self.language))
+    }
+
+    /// Says that the key has a new owner, because the action has taken the former one away.
+    pub(super) fn change_of_owner(&self) -> Option<String> {
+        let owner = |trial: &Trial| trial.lookup.as_ref()?.trace.owner.map(ProcessId);
+        let (former, new) =
+            (owner(self.analysis.baseline.as_ref()?)?, owner(&self.analysis.trial)?);
+        (former != new && !self.now.running().contains(former)).then(|| {
+            say!(
+                self.language,
+                "{new} now owns the key in place of {former}.",
+                "{new} 接替 {former} 负责这个键。"
+            )
+        })
     }
 
     pub(super) fn route(&self) -> Option<String> {
-        let lookup @ Lookup { trace, .. } = self.analysis.trial.lookup.as_ref()?;
-        let language = self.language;
-
-        let baseline = self.analysis.baseline.as_ref().and_then(|it| it.lookup.as_ref());
-        let former = baseline.and_then(|it| it.trace.owner).filter(|it| Some(*it) != trace.owner);
-        if let Some(p) = former.map(ProcessId).filter(|p| !self.now.running().contains(*p)) {
-            let owner = ProcessId(trace.owner?);
-            let succession = say!(
-                language,
-                "{owner} answers for the key in place of {p}.",
-                "{owner} 接替 {p} 负责这个键。"
-            );
-            return Some(self.join([self.unanswered_hops(), Some(succession)]));
-        }
-
-        let text = self.join([self.way(lookup), self.unanswered_hops()]);
-        (!text.is_empty()).then_some(text)
+        let lookup = self.analysis.trial.lookup.as_ref()?;
+        // The node that has not answered is then the former owner.
+        self.change_of_owner().or_else(|| {
+            let way = self.way(lookup).filter(|_| !self.states_assumption());
+            let text = self.join([way, self.unanswered_hops()]);
+            (!text.is_empty()).then_some(text)
+        })
     }
 
     /// Says which nodes the lookup has reached.
@@ -174,8 +267,8 @@ impl Wording<'_> {
 
     /// Describes a lookup that has found the right node.
     pub(super) fn finished_lookup(&self, lookup: &Lookup) -> Option<Clause> {
-        if let Some(clause) = self.empty_get(lookup) {
-            return Some(clause);
+        if lookup.kind != RequestKind::Lookup {
+            return lookup_result(lookup, false, "", self.language);
         }
 
         let trace = &lookup.trace;

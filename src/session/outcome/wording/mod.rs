@@ -19,6 +19,7 @@ mod slowness;
 mod summary;
 mod waiting;
 
+pub(super) use lookup::{copied_tables, lookup_result};
 pub(super) use summary::takeover;
 
 use super::analysis::Analysis;
@@ -125,7 +126,9 @@ impl<'a> Wording<'a> {
             earlier: self.earlier(),
             assumed: (!requests.is_empty()).then(|| requests.join(";")),
             link: link_of(self.now.scenario_here()),
-            is_unproved: self.run.is_unproved() || self.may_repeat_violation(),
+            is_unproved: self.run.is_unproved()
+                || self.may_repeat_violation()
+                || self.is_value_lost(),
             setting: self.setting(),
             is_forecast: false,
             log_index: self.index_of_named_command(),
@@ -139,6 +142,11 @@ impl<'a> Wording<'a> {
         let Analysis { kind, trial, .. } = self.analysis;
         let is_unchecked = trial.request.old_violations > 0 && self.purpose != Purpose::Lookup;
         is_unchecked && *kind != OutcomeKind::Violated
+    }
+
+    /// True if a get has found the right node, but too late for its value.
+    fn is_value_lost(&self) -> bool {
+        self.analysis.trial.lookup.as_ref().is_some_and(|lookup| lookup.is_value_lost)
     }
 
     fn doubt(&self) -> Option<String> {
@@ -159,7 +167,7 @@ impl<'a> Wording<'a> {
             headline: join_chinese(&headline.sentence(self.language)),
             reason: join_chinese(&reason),
             step: start.step(),
-            is_unproved: self.run.is_unproved(),
+            is_unproved: self.run.is_unproved() || self.is_value_lost(),
             ..Outcome::default()
         })
     }

@@ -23,15 +23,23 @@ impl Wording<'_> {
 
         let news = match repair.result {
             RepairResult::Repaired => self.successful_repair(repair, upkeep),
+            // The sentence's button already offers to end the fault.
+            RepairResult::Paused if self.states_assumption() => String::new(),
             RepairResult::Paused => self.paused_repair(),
             RepairResult::Failed => self.failed_repair(),
         };
         match (repair.result, self.analysis.kind) {
-            // The violation's reason describes tables that have been repaired since.
+            // The failure's reason describes tables that have been repaired since.
             (RepairResult::Repaired, OutcomeKind::Violated) => Sentence { headline, reason: news },
-            // The route of the lookup has left the picture, or is an ordinary one.
-            (RepairResult::Repaired | RepairResult::Failed, OutcomeKind::Survived) => {
-                Sentence { headline, reason: self.join([self.join_of_newcomer(), Some(news)]) }
+            (RepairResult::Repaired, OutcomeKind::Blocked) if self.states_assumption() => {
+                Sentence { headline, reason: news }
+            }
+            // The picture shows the route, so the sentence keeps only what became of the key.
+            (RepairResult::Repaired | RepairResult::Failed, OutcomeKind::Survived)
+                if self.routed_join().is_none() =>
+            {
+                let key = self.join_of_newcomer().or_else(|| self.change_of_owner());
+                Sentence { headline, reason: self.join([key, Some(news)]) }
             }
             _ => Sentence { headline, reason: self.join([Some(reason), Some(news)]) },
         }
@@ -52,7 +60,8 @@ impl Wording<'_> {
 
         // The partition has done so little harm only because maintenance was paused.
         let risk = upkeep.risk.say(language);
-        let caveat = (self.analysis.action() == Some(&Action::HealAll)).then(|| {
+        let has_healed = self.analysis.action() == Some(&Action::HealAll);
+        let caveat = (has_healed && !self.states_assumption()).then(|| {
             say!(
                 language,
                 "Maintenance during a partition can {risk}.",

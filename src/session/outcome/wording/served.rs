@@ -74,6 +74,10 @@ impl Wording<'_> {
             return Sentence { headline, reason };
         }
 
+        if let Some(sentence) = self.routed_join() {
+            return sentence;
+        }
+
         let kind = self.analysis.action().and_then(Action::kind);
         let is_plain_move = matches!(self.analysis.action(), Some(Action::Move(..)));
         let is_fault = !matches!(kind, None | Some(ActionKind::Repair | ActionKind::Request));

@@ -60,6 +60,7 @@ impl Wording<'_> {
             (OutcomeKind::TooLate, _) if is_only_action => {
                 Clause::new(say!(language, "the decision is already made", "决定已经做出"))
             }
+            (OutcomeKind::Survived, _) if let Some(result) = self.result_of_routed_join() => result,
             (OutcomeKind::TooLate | OutcomeKind::Unchanged, _) => self.achievement(true),
             _ => self.sentence().headline,
         })

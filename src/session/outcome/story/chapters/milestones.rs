@@ -9,17 +9,13 @@ use bivalent_wire::{LabelTone, RoleKind};
 use std::ops::Range;
 
 /// Returns the chapters of the move whose aftermath is `steps`: the first distinct milestones,
-/// unless a new leader or, with `has_repairs`, an overlay's repair needs the place.
+/// unless a new leader or the chapters that are `major` need the place.
 pub(super) fn chapters(
     replay: &OpenRun,
     steps: Range<u32>,
-    has_repairs: bool,
+    mut major: Vec<Told>,
     language: Language,
 ) -> Vec<Told> {
-    let repairs = if has_repairs { replay.repairs(language) } else { Vec::new() };
-    let repairs = repairs.into_iter().filter(|(step, _)| steps.contains(step));
-    let mut major: Vec<Told> =
-        repairs.map(|(step, title)| Told::new(step, None, &title, language)).collect();
     let mut minor = Vec::new();
 
     let log = replay.tree.current_run().log();

@@ -3,11 +3,13 @@
 //!
 //! They lie ahead of the current step, so they come from a second replay. `moves` divides the run,
 //! `choice` chooses among the protocol's moments, and `spotlight` says which messages a chapter is
-//! about. A protocol without moments has only the titles of its `milestones`.
+//! about. A protocol without moments has only the titles of its `milestones`, to which an `overlay`
+//! adds its lookup and its repair.
 
 mod choice;
 mod milestones;
 mod moves;
+mod overlay;
 mod spotlight;
 
 use crate::outcome::MAX_EAGER_PROCESSES;
@@ -134,7 +136,14 @@ impl OpenRun {
             let mut of_move = match self.protocol().has_moments() {
                 true => choice::chapters(&replay, steps.clone(), language),
                 false => {
-                    milestones::chapters(&replay, steps.clone(), self.repairs_itself(), language)
+                    let major =
+                        self.repairs_itself().then(|| overlay::chapters(&replay, steps, language));
+                    milestones::chapters(
+                        &replay,
+                        steps.clone(),
+                        major.unwrap_or_default(),
+                        language,
+                    )
                 }
             };
             for told in &mut of_move {
