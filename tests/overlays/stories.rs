@@ -119,7 +119,7 @@ fn sentence_names_the_new_owner_of_the_key() {
     ] {
         let mut session = at_rest(protocol);
         let reason = play(&mut session, &gesture(crash)).reason;
-        assert!(reason.starts_with(words), "{reason}");
+        assert!(reason.contains(words), "{reason}");
 
         let headline = session.outcome(Chinese).expect("an outcome").headline;
         assert!(headline.contains("新的负责节点"), "{headline}");

@@ -207,12 +207,11 @@ impl Wording<'_> {
 
     pub(super) fn route(&self) -> Option<String> {
         let lookup = self.analysis.trial.lookup.as_ref()?;
-        // The node that has not answered is then the former owner.
-        self.change_of_owner().or_else(|| {
-            let way = self.way(lookup).filter(|_| !self.states_assumption());
-            let text = self.join([way, self.unanswered_hops()]);
-            (!text.is_empty()).then_some(text)
-        })
+        let new_owner = self.change_of_owner();
+        let way = self.way(lookup).filter(|_| new_owner.is_none() && !self.states_assumption());
+
+        let text = self.join([way, self.unanswered_hops(), new_owner]);
+        (!text.is_empty()).then_some(text)
     }
 
     /// Says which nodes the lookup has reached.
