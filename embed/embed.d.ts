@@ -1739,7 +1739,7 @@ export interface IdSpaceView {
   cited: Array<number>;
   /** The membership event that is spreading, or that spread last. */
   spread: SpreadView | null;
-  /** The maintenance that has run since the latest lookup or join. `route` is then empty. */
+  /** The maintenance that has run since the latest lookup or join, if it has changed an entry. */
   repair: RepairView | null;
 }
 
@@ -2859,10 +2859,15 @@ export type RepairResult = "repaired" | "paused" | "failed";
 
 /** The progress of the maintenance after a fault or a join. */
 export interface RepairView {
-  /** The heading, such as `Repair of the leaf sets`. */
+  /** The heading, such as `Repair of the ring`. */
   title: string;
-  /** The changes since that fault or join, in the order of the nodes' identifiers. */
+  /**
+   * The changes since that fault or join, in the order of the nodes' identifiers. There is at
+   * least one.
+   */
   changes: Array<TableChange>;
+  /** True if the latest lookup belongs to an earlier move, so that the pictures leave it out. */
+  hides_lookup: boolean;
 }
 
 /** The result of a search. */
@@ -3419,10 +3424,10 @@ export interface SuggestedAssumption {
 /** The relation of a searched system to the open run. */
 export type SystemKind = "own" | "smallest" | "scenario";
 
-/** A change of the neighbours that a node knows. */
+/** A change of an entry among the neighbours that a node knows. */
 export interface TableChange {
   node: number;
-  /** The change in a few words, such as `2331 replaces 2302 with 2210`. */
+  /** The change in a few words, such as `N48's successor is now N56`. */
   text: string;
 }
 
