@@ -186,7 +186,8 @@ fn added_node_is_a_member_in_the_next_run() {
         let names = |view: RunView| Vec::from_iter(view.processes.into_iter().map(|it| it.name));
         let before = names(session.view(English));
 
-        play(&mut session, &gesture("split.0"));
+        // A lookup of the node that is cut off goes wrong, so the next fault starts a new run.
+        play(&mut session, &gesture(&format!("split.{}", before.len() - 1)));
         play(&mut session, &gesture("crash.2"));
         let view = session.view(English);
         assert_eq!(view.screen.run_number, 2, "{}", view.link);
