@@ -4,7 +4,7 @@ use super::call::Arguments;
 use super::operation::number;
 use super::{EvalResult, EvalStop, Interpreter};
 use crate::ast::{Collection, Expression};
-use crate::calls::CALL_KEYWORD;
+use crate::calls::{AwaitTimer, CALL_KEYWORD};
 use crate::diagnostic::{SourceLocation, diagnostic};
 use crate::library::Builtin;
 use crate::process::{DECIDED, Message, N, PROPOSED, consensus_value};
@@ -231,15 +231,15 @@ impl Interpreter<'_> {
     }
 
     fn set_timer(&mut self, all: &[Value], at: SourceLocation) -> EvalResult<Value> {
+        let (name, keys) = timer(&all[0], at)?;
         let (Some(from @ 1..), Some(to @ 1..=MAX_TIMER_MILLIS)) =
             (number(&all[1]), number(&all[all.len() - 1]))
         else {
-            return Err(invalid_duration(at));
+            return Err(invalid_duration(&name, at));
         };
         if from > to {
-            return Err(invalid_duration(at));
+            return Err(invalid_duration(&name, at));
         }
-        let (name, keys) = timer(&all[0], at)?;
         self.emit(Effect::SetTimer { name, keys, from: from as u32, to: to as u32 }, at)
     }
 
@@ -317,13 +317,20 @@ pub(super) fn nothing_to_choose_error(at: SourceLocation) -> EvalStop {
     diagnostic!(at, "There is nothing here to choose from.", "这里没有可供选择的值。").into()
 }
 
-fn invalid_duration(at: SourceLocation) -> EvalStop {
-    diagnostic!(
-                at,
-                "A timer or a wait lasts 1 to 1,000,000 milliseconds: `set_timer(\"retry\", 100)`, or within a range: `set_timer(\"retry\", 100, 200)`.",
-                "定时或等待的时长是 1 到 1,000,000 毫秒：`set_timer(\"retry\", 100)`，或者在两个时间之间：`set_timer(\"retry\", 100, 200)`。"
-            )
-.into()
+fn invalid_duration(timer: &str, at: SourceLocation) -> EvalStop {
+    let error = match AwaitTimer::from_name(timer) {
+        Some(AwaitTimer::Sleep) => diagnostic!(
+            at,
+            "`sleep` takes a whole number of milliseconds, up to 1,000,000 (about 17 minutes). To model a longer time, divide all durations by the same factor.",
+            "`sleep` 的参数是整数毫秒，最大为 1,000,000（约 17 分钟）。要模拟更长的时间，请把所有时长按同一比例缩小。"
+        ),
+        _ => diagnostic!(
+            at,
+            "A timer or a wait lasts 1 to 1,000,000 milliseconds: `set_timer(\"retry\", 100)`, or within a range: `set_timer(\"retry\", 100, 200)`.",
+            "定时或等待的时长是 1 到 1,000,000 毫秒：`set_timer(\"retry\", 100)`，或者在两个时间之间：`set_timer(\"retry\", 100, 200)`。"
+        ),
+    };
+    error.into()
 }
 
 /// Splits `"retry"` or `("retry", peer)` into a timer's name and keys.
