@@ -1,5 +1,6 @@
 //! Facts about one process's steps that no state shows: the differences from Python that
-//! they met, the assertions that they evaluated, and the variables that they changed.
+//! they met, the assertions that they evaluated, the variables that they changed, and whether they
+//! read the clock.
 //!
 //! A process shares its record with its clones, which are its states in other orders of events. A
 //! process with other settings, or in another run, has its own. The record is no part of any state,
@@ -20,6 +21,7 @@ pub struct Observations {
     assertions: Box<[AtomicBool]>,
     /// A flag for each of [`Program::variables`].
     variables: Box<[AtomicBool]>,
+    has_read_clock: AtomicBool,
 }
 
 impl Observations {
@@ -29,12 +31,18 @@ impl Observations {
             differences: Mutex::default(),
             assertions: flags(program.assertions.len()),
             variables: flags(program.variables.len()),
+            has_read_clock: AtomicBool::new(false),
         }
     }
 
     /// Creates a record for one call of a property, in which only differences count.
     pub(crate) fn of_property() -> Self {
-        Self { differences: Mutex::default(), assertions: [].into(), variables: [].into() }
+        Self {
+            differences: Mutex::default(),
+            assertions: [].into(),
+            variables: [].into(),
+            has_read_clock: AtomicBool::new(false),
+        }
     }
 
     #[cold]
@@ -59,6 +67,17 @@ impl Observations {
                 is_changed.store(true, Ordering::Relaxed);
             }
         }
+    }
+
+    /// Records that a step has called `now()`.
+    pub fn note_clock_reading(&self) {
+        if !self.has_read_clock() {
+            self.has_read_clock.store(true, Ordering::Relaxed);
+        }
+    }
+
+    pub fn has_read_clock(&self) -> bool {
+        self.has_read_clock.load(Ordering::Relaxed)
     }
 
     pub(crate) fn differences(&self) -> BTreeSet<(u32, Difference)> {

@@ -366,6 +366,9 @@ impl Process {
         let lines = Some((call.line.min(last_line), call.line.max(last_line)));
         let Interpreter { variables, effects, effect_lines, line, has_read_clock, .. } =
             interpreter;
+        if has_read_clock {
+            self.observations().note_clock_reading();
+        }
         match done {
             Err(EvalStop::Choice(options)) => {
                 // The step is rerun once the choice has been made.

@@ -26,8 +26,8 @@ pub struct SystemModel {
     /// The maximum number of periodic rounds in an exhaustive search, over all processes. Random
     /// searches take up to three times as many. See [`TimerRole::Round`].
     pub rounds: u8,
-    /// True if handlers read their clocks. Those stand still in a search, which then proves nothing
-    /// and does not check liveness.
+    /// True if handlers may read their clocks. Those stand still in a search, which therefore leaves
+    /// liveness to a separate check, and proves nothing once a handler has read one.
     pub reads_clocks: bool,
 }
 

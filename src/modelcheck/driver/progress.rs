@@ -40,14 +40,30 @@ impl Driver<'_> {
         result: &mut RoundResult,
         language: Language,
     ) {
-        if self.can_judge_progress(query) && self.has_unsearched_goals() {
-            self.check_goals(query, options, result, language);
-        }
-        if result.finding.is_none() {
-            self.check_locks(query, options, result, language);
-        }
-        if result.finding.is_none() && result.stuck.is_none() {
-            self.check_calls(query, options, result, language);
+        self.unless_clock_is_read(result, |result| {
+            if self.can_judge_progress(query) && self.has_unsearched_goals() {
+                self.check_goals(query, options, result, language);
+            }
+            if result.finding.is_none() {
+                self.check_locks(query, options, result, language);
+            }
+            if result.finding.is_none() && result.stuck.is_none() {
+                self.check_calls(query, options, result, language);
+            }
+        });
+    }
+
+    /// Runs a check, and discards what it has entered if the program has read its clock by then.
+    /// The check may be the first to fire the timer that leads to `now()`.
+    pub(super) fn unless_clock_is_read(
+        &self,
+        result: &mut RoundResult,
+        check: impl FnOnce(&mut RoundResult),
+    ) {
+        let mut checked = result.clone();
+        check(&mut checked);
+        if !self.has_read_clock() {
+            *result = checked;
         }
     }
 
@@ -71,6 +87,10 @@ impl Driver<'_> {
         self.check_progress(query, options, &mut result, language);
 
         table.properties = result.outcomes;
+        if self.has_read_clock() {
+            table.observed.has_read_clock = true;
+            table.observed.qualify(&mut table.properties, language);
+        }
         table.observed.unanswered_call_line =
             result.observed.and_then(|it| it.unanswered_call_line);
         table.record(None, result.finding.as_ref(), language);
@@ -80,13 +100,13 @@ impl Driver<'_> {
         (status.finding, status.stuck_cause) = (result.finding.map(Box::new), result.stuck_cause);
     }
 
-    /// False for a program that reads its clock: it may seem to wait forever, and gets no tick anyway.
+    /// False once a program has read its clock: it may seem to wait forever, and gets no tick anyway.
     fn can_judge_progress(&self, query: Query) -> bool {
-        query.sought == SearchTarget::Violation && !self.system_model().reads_clocks
+        query.sought == SearchTarget::Violation && !self.has_read_clock()
     }
 
     /// True if the program has a goal that the search for violations ignores, because its links may
-    /// lose messages. A program with buttons may rightly wait for one.
+    /// lose messages or it may read its clock. A program with buttons may rightly wait for one.
     fn has_unsearched_goals(&self) -> bool {
         let has_goals = self.start().monitors().iter().any(|it| it.must_hold_eventually());
         has_goals && !checks_liveness(self.start()) && self.buttons().is_empty()
@@ -144,7 +164,7 @@ impl Driver<'_> {
         }
     }
 
-    /// Enters the proof of the goals on lossy links.
+    /// Enters the proof of the goals that the search for violations ignores.
     fn enter_proved_goals(&self, result: &mut RoundResult, language: Language) {
         // Whatever keeps the search from proving safety, such as a warning, applies to the goals too.
         let of_errors = result.outcomes.iter().find(|row| row.name == NO_ERRORS);

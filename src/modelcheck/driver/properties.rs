@@ -27,8 +27,8 @@ const NEEDS_DECLARED_LINKS: Phrase = phrase!(
     "只有程序把链路声明为 \"reliable\" 或 \"lossy\"、且没有链路被切断时才检查。"
 );
 const NEEDS_DECLARED_CRASHES: Phrase = phrase!(
-    "On lossy links, it is checked only if the program also declares its crashes, as in `crashes: assume = 0`.",
-    "链路可能丢失消息时，程序还要声明崩溃次数才会检查它，例如 `crashes: assume = 0`。"
+    "With lossy links or `now()`, it is checked only if the program also declares its crashes, as in `crashes: assume = 0`.",
+    "链路可能丢失消息或程序用到 `now()` 时，程序还要声明崩溃次数才会检查它，例如 `crashes: assume = 0`。"
 );
 const AWAITS_BUTTONS: Phrase = phrase!(
     "A program with buttons may rightly wait for one.",
@@ -54,10 +54,6 @@ const DORMANT_BUG: Phrase =
 const STATIC_OVERLAY: Phrase = phrase!(
     "No node could join or crash. Add a joining node.",
     "没有节点可以加入或崩溃。请添加一个待加入的节点。"
-);
-const STILL_CLOCKS: Phrase = phrase!(
-    "The program reads its clock, and clocks stand still in a search.",
-    "程序读取了时钟，而搜索过程中时钟是静止的。"
 );
 const NO_REQUEST: Phrase =
     phrase!("The exhaustive search made no request.", "穷举搜索没有发出任何请求。");
@@ -88,7 +84,6 @@ impl Driver<'_> {
     pub(super) fn property_rows(&self, evidence: Evidence, language: Language) -> Vec<PropertyRow> {
         let monitors = self.run.tree().current_run().state().monitors().iter();
         let dormant = self.dormant_bug_warnings(language).join(language.gap());
-        let reads_clocks = self.system_model().reads_clocks;
         let vacuous = self.vacuous_conclusion(evidence);
         let doubt = match evidence {
             Evidence::Exhausted(search, _) => self.describe_doubt(search.query().faults, language),
@@ -106,9 +101,8 @@ impl Driver<'_> {
         let row = |(name, title, conclusion): (&str, Phrase, Conclusion)| {
             let capacity = describe_exceeded_capacity(evidence, name, language);
             let (result, note) = match conclusion {
-                (Holds | NotProved, _) | (Refuted, Some(UNREACHED)) if reads_clocks => {
-                    (NotProved, Some(STILL_CLOCKS))
-                }
+                // The goal may be reached once time passes.
+                (Refuted, Some(UNREACHED)) if self.has_read_clock() => (NotProved, None),
                 (Holds, _) if !dormant.is_empty() => (NotProved, Some(DORMANT_BUG)),
                 (Holds, _) if self.is_static_overlay() => (NotChecked, Some(STATIC_OVERLAY)),
                 (Holds, _) if capacity.is_some() => (NotProved, Some(FULL_MONITOR)),
@@ -214,8 +208,6 @@ impl Driver<'_> {
             return Some((NotChecked, None));
         } else if is_liveness && !monitor.must_hold_eventually() {
             if self.buttons().is_empty() { UNSUPPORTED } else { AWAITS_BUTTONS }
-        } else if is_liveness && model.reads_clocks {
-            STILL_CLOCKS
         } else if is_liveness && let Some(reason) = self.why_goals_are_unchecked() {
             reason
         } else if !is_liveness && monitor.is_violated() != Some(false) {
@@ -236,7 +228,7 @@ impl Driver<'_> {
         let is_cut = !self.start().engine().network().cuts.is_empty();
         if checks_liveness(self.start()) {
             None
-        } else if model.loss != Some(true) || is_cut || self.program().is_none() {
+        } else if model.loss.is_none() || is_cut || self.program().is_none() {
             Some(NEEDS_DECLARED_LINKS)
         } else if !self.buttons().is_empty() {
             Some(AWAITS_BUTTONS)
@@ -256,7 +248,7 @@ impl Driver<'_> {
         match evidence {
             Evidence::None | Evidence::Sampled(..) => (NotProved, None),
             Evidence::Exhausted(..) if !monitor.must_hold_eventually() => (Holds, None),
-            // The checks of progress prove the goals on lossy links.
+            // The checks of progress prove the goals that this search has left out.
             Evidence::Exhausted(..) if !checks_liveness(self.start()) => (NotProved, None),
             Evidence::Exhausted(search, _) => match search.current().liveness() {
                 Check::Proved => (Holds, Some(FAIR)),

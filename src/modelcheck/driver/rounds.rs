@@ -162,7 +162,7 @@ impl Driver<'_> {
         result.gave_up = true;
         let limits = self.limits.with_max_states(EXHAUSTIVE_SEARCH_LIMITS[0].1 as usize);
         let options = ProgressOptions { limits, max_presses: 0, needs_whole_runs: true };
-        self.check_locks(query, options, result, language);
+        self.unless_clock_is_read(result, |it| self.check_locks(query, options, it, language));
     }
 
     /// Returns the result of the search for violations.

@@ -32,6 +32,11 @@ impl Driver<'_> {
         own::observe(&own::scripts(self.start().engine()), language)
     }
 
+    /// True if the run's program has called `now()`, in the run or in a search from it.
+    pub(super) fn has_read_clock(&self) -> bool {
+        own::has_read_clock(&own::scripts(self.start().engine()))
+    }
+
     /// The source of the user's program as encoded in the URL, if the run has one.
     pub(super) fn program(&self) -> Option<&str> {
         let scenario = &self.run.tree().current_branch().scenario;

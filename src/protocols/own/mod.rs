@@ -71,7 +71,7 @@ pub use bivalent_language::{
 };
 pub use labels::label_of_ignored;
 pub use late_start::LATE_START;
-pub use observations::{observe, run_warning, scripts, warning_line};
+pub use observations::{has_read_clock, observe, run_warning, scripts, warning_line};
 pub use program::is_changeable_setting;
 pub use programs::{exercise_on, in_language, with_equivalent_program};
 pub use task_inputs::{RACING_CLOCK, STOPPED_CLOCK, TASK_CLOCK, TASK_PROPOSALS, format_proposals};

@@ -4,7 +4,7 @@ use super::process::ScriptProcess;
 use super::properties::quoted_title;
 use super::script_of;
 use crate::AnyProcess;
-use bivalent_engine::sim::Engine;
+use bivalent_engine::sim::{Engine, Process};
 use bivalent_language::{Assertion, Difference};
 use bivalent_wire::words::Language;
 use bivalent_wire::{Observations, RunWarning, UnreachedAssertion};
@@ -44,7 +44,15 @@ pub fn observe(scripts: &[&ScriptProcess], language: Language) -> Observations {
         assertion_titles: program.assertions.iter().map(|it| quoted(&it.title)).collect(),
         changed_variables: changed.map(|index| index as u32).collect(),
         unanswered_call_line: None,
+        has_read_clock: has_read_clock(scripts),
     }
+}
+
+/// True if a process has called `now()`, unless a task has stopped its clock.
+pub fn has_read_clock(scripts: &[&ScriptProcess]) -> bool {
+    scripts
+        .iter()
+        .any(|it| it.inner.observations().has_read_clock() && it.system_model().reads_clocks)
 }
 
 fn differences(scripts: &[&ScriptProcess]) -> BTreeSet<(u32, Difference)> {

@@ -123,7 +123,7 @@ pub struct SearchScope {
     /// True if the program has `assert` statements, which `no-errors` then stands for.
     #[serde(default)]
     pub has_assertions: bool,
-    /// True if the program calls `now()`. Only simulated runs advance its clocks.
+    /// True if the program contains a call of `now()`. Only simulated runs advance its clocks.
     #[serde(default)]
     pub reads_clocks: bool,
 }

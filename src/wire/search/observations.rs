@@ -11,6 +11,11 @@ const HAS_WARNING: Phrase = phrase!(
     "程序的实际行为可能与本意不符。请先消除警告。"
 );
 
+const STILL_CLOCKS: Phrase = phrase!(
+    "The program reads its clock, and clocks stand still in a search.",
+    "程序读取了时钟，而搜索过程中时钟是静止的。"
+);
+
 /// The start of the name of an unreached assertion's row. No property of a program has a hyphen.
 const ASSERTION_PREFIX: &str = "assertion-";
 
@@ -33,6 +38,9 @@ pub struct Observations {
     pub changed_variables: Vec<u32>,
     /// A line at which the handler of a call can wait forever, even without faults.
     pub unanswered_call_line: Option<u32>,
+    /// True if a run has called `now()`.
+    #[serde(default)]
+    pub has_read_clock: bool,
 }
 
 /// A warning that a step of a program has met.
@@ -90,6 +98,7 @@ impl Observations {
 
         self.unreached_assertions.retain(|it| other.unreached_assertions.contains(it));
         self.has_checked_assertion |= other.has_checked_assertion;
+        self.has_read_clock |= other.has_read_clock;
         self.unanswered_call_line =
             self.unanswered_call_line.into_iter().chain(other.unanswered_call_line).min();
         self
@@ -107,9 +116,19 @@ impl Observations {
         checked
     }
 
-    /// Corrects the results of a search by what it has observed. A warning leaves nothing proved,
-    /// and an assertion that no run reaches gets a row of its own.
+    /// Corrects the results of a search by what it has observed. A warning or a reading of the
+    /// clock leaves nothing proved, and an assertion that no run reaches gets a row of its own.
     pub fn qualify(&self, rows: &mut Vec<PropertyRow>, language: Language) {
+        if self.has_read_clock {
+            let needs_all_runs = |row: &&mut PropertyRow| {
+                matches!(row.result, PropertyResult::Holds | PropertyResult::NotProved)
+            };
+            for row in rows.iter_mut().filter(needs_all_runs) {
+                row.result = PropertyResult::NotProved;
+                STILL_CLOCKS.say(language).clone_into(&mut row.note);
+            }
+        }
+
         let is_passed = |row: &&mut PropertyRow| {
             matches!(row.result, PropertyResult::Holds | PropertyResult::Reached)
         };

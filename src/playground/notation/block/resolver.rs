@@ -154,7 +154,7 @@ impl Resolver {
                 Ok(Finding::Stuck(cause))
             }
             SearchEnd::NoFailure(result) if self.is_lenient || self.source.is_bare() => {
-                // No search proves a program that reads its clock, so its fixes may still matter.
+                // No search proves a program that has read its clock, so its fixes may still matter.
                 let keeps_fixes = run.search_scope(language).reads_clocks;
                 self.show_possible_run(result.status == VerdictStatus::Holds, keeps_fixes);
                 Ok(Finding::NoFailure(result))

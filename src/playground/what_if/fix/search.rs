@@ -107,7 +107,7 @@ impl Searched {
             Verdict::Unproved(Doubt::UnreachedAssertion { .. }) => {
                 of_result(FixResult::SkipsAssertion)
             }
-            Verdict::Unproved(Doubt::Property { row }) => {
+            Verdict::Unproved(Doubt::Property { row }) if self.has_reason(&table, row) => {
                 FixCheck { open_property: row as u32 + 1, ..self.random_bounds(&table) }
             }
             Verdict::Unproved(_) => self.random_bounds(&table),
@@ -123,6 +123,13 @@ impl Searched {
             warning_kind: warnings.first().map_or(0, |it| it.kind),
             ..check
         }
+    }
+
+    /// False if a link that names this row would blame a clock which no run has read.
+    fn has_reason(&self, table: &ResultTable, row: usize) -> bool {
+        let scope = self.portfolio.scope();
+        let is_explained = scope.properties.get(row).is_some_and(|it| !it.note.is_empty());
+        is_explained || !scope.reads_clocks || table.observed.has_read_clock
     }
 
     fn random_bounds(&self, table: &ResultTable) -> FixCheck {

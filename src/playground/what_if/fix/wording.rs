@@ -206,14 +206,15 @@ fn describe_doubt(check: FixCheck, run: &Session, language: Language) -> Option<
     let row = check.open_property.checked_sub(1)? as usize;
     let start = Link { scenario: at_start(&run.link().scenario), checks: Vec::new() };
     let scope = open_at_start(start).ok()?.search_scope(language);
-    if scope.reads_clocks {
-        return Some(say!(
+    let reason = scope.properties.get(row).map(|it| it.explain(language));
+    let of_clock = || {
+        say!(
             language,
             "The program reads its clock, so only simulated runs can test it. None of them failed.",
             "程序读取了时钟，所以只能用模拟运行来检验。这些运行都没有出错。"
-        ));
-    }
-    Some(scope.properties.get(row)?.explain(language)).filter(|reason| !reason.is_empty())
+        )
+    };
+    reason.filter(|it| !it.is_empty()).or_else(|| scope.reads_clocks.then(of_clock))
 }
 
 /// Names the handlers that the search never reached; empty if there are none.

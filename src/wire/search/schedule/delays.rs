@@ -46,8 +46,13 @@ impl SearchPortfolio {
     /// True if every property is proved for any number of timeouts.
     pub fn covers_all_delays(&self) -> bool {
         let is_passed = |result| matches!(result, PropertyResult::Holds | PropertyResult::Reached);
-        self.verified.iter().any(|faults| faults.timeouts == UNLIMITED)
+        !self.has_read_clock()
+            && self.verified.iter().any(|faults| faults.timeouts == UNLIMITED)
             && self.outcomes.iter().all(|(_, row)| is_passed(row.result) || !row.is_asked())
+    }
+
+    fn has_read_clock(&self) -> bool {
+        self.observed.as_ref().is_some_and(|it| it.has_read_clock)
     }
 
     fn has_early_counterexample(&self) -> bool {
