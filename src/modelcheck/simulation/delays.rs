@@ -3,20 +3,18 @@
 //! Time passes in these runs, unlike in those of the model checker. They have no other fault, so
 //! they keep to every assumption but `"on time"`, under which only the random choices vary.
 
+use super::changes::{Change, FAST_MS, Generator, Plan, set_latencies};
 use crate::explore::{CounterexampleKind, CounterexampleTrace, Replay, system_model};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::RunState;
 use bivalent_engine::sim::{
-    Action, KeyedRng, MessageId, Process, ProcessId, ProcessStatus, Schedule, Time, Timing,
+    Action, KeyedRng, Process, ProcessId, ProcessStatus, Schedule, Time, Timing,
 };
 use bivalent_protocols::{AnyProtocol, own};
 use bivalent_wire::search::schedule::tuning::{
     MAX_SIMULATED_DELAY_MS, MAX_SIMULATED_OPERATIONS, ORDINARY_RUN_STEPS, STEPS_TO_RECOVER,
 };
 use std::collections::BTreeSet;
-
-/// The latency of a message that overtakes the others, in milliseconds.
-const FAST_MS: u32 = 1;
 
 /// The shortest latency that is slower than an ordinary message, and the longest that a link stores.
 const MIN_SLOW_MS: u32 = 50;
@@ -25,8 +23,7 @@ const MAX_SLOW_MS: u32 = 3_000_000;
 /// The probabilities, in thousandths, that a message gets another latency. Each run draws one.
 const CHANCES: [u16; 4] = [60, 200, 400, 700];
 
-/// The maximum number of messages with another latency in a run, and the steps in which they are sent.
-const MAX_SLOW_MESSAGES: usize = 12;
+/// The first steps of a run, after which it is left alone.
 const DISTURBED_STEPS: u32 = 150;
 
 /// The steps for which a task's run is still watched after it has recovered.
@@ -54,68 +51,6 @@ enum Failure {
     Stuck { monitor: usize },
     Stall { monitor: usize },
     Deadlock { line: u32 },
-}
-
-/// A difference from the ordinary run.
-#[derive(Clone, Copy)]
-enum Change {
-    /// The message takes this many milliseconds.
-    Latency(MessageId, u32),
-    /// The run's `nth` random choice picks this option.
-    Choice { nth: u32, option: u32 },
-}
-
-/// The changes of one run. With a generator, they are drawn as the run needs them.
-#[derive(Default)]
-struct Plan {
-    changes: Vec<Change>,
-    generator: Option<Generator>,
-}
-
-struct Generator {
-    rng: KeyedRng,
-    /// The longest latency, in milliseconds; `None` if latencies stay as they are.
-    max_latency: Option<u32>,
-    chance: u16,
-}
-
-impl Plan {
-    fn of(changes: Vec<Change>) -> Self {
-        Self { changes, generator: None }
-    }
-
-    fn latencies(&self) -> impl Iterator<Item = (MessageId, u32)> {
-        self.changes.iter().filter_map(|change| match *change {
-            Change::Latency(id, millis) => Some((id, millis)),
-            Change::Choice { .. } => None,
-        })
-    }
-
-    fn latency(&mut self, message: MessageId) -> Option<u32> {
-        let is_full = self.latencies().count() >= MAX_SLOW_MESSAGES;
-        let Some(Generator { rng, max_latency, chance }) = &mut self.generator else {
-            return self.latencies().find(|(id, _)| *id == message).map(|(_, millis)| millis);
-        };
-        let max = max_latency.filter(|_| !is_full && rng.chance(*chance))?;
-
-        // Equal delays keep the order of messages, and different ones change it.
-        let tenths = if rng.chance(500) { 10 } else { 1 + rng.below(10) };
-        let millis = (max / 10 * tenths).max(FAST_MS);
-        self.changes.push(Change::Latency(message, millis));
-        Some(millis)
-    }
-
-    fn choice(&mut self, wanted: u32, options: u32) -> Option<u32> {
-        let Some(Generator { rng, .. }) = &mut self.generator else {
-            return self.changes.iter().find_map(|change| match *change {
-                Change::Choice { nth, option } if nth == wanted => Some(option % options),
-                _ => None,
-            });
-        };
-        let option = rng.below(options);
-        self.changes.push(Change::Choice { nth: wanted, option });
-        Some(option)
-    }
 }
 
 /// A run that fails.
@@ -406,37 +341,6 @@ impl Recovery {
 /// Returns the numbers from 10 to a few millions that have one of `digits` and then zeros.
 fn round_numbers(digits: &[u32]) -> impl Iterator<Item = u32> {
     (1..=6).flat_map(move |zeros| digits.iter().map(move |digit| digit * 10_u32.pow(zeros)))
-}
-
-/// Gives each message that is not `seen` yet its latency in `plan`. Returns the last arrival among
-/// those that it has changed.
-fn set_latencies(
-    run: &mut Replay<AnyProtocol>,
-    plan: &mut Plan,
-    seen: &mut BTreeSet<MessageId>,
-) -> Option<Time> {
-    let engine = run.run.engine();
-    // A message from a process to itself does not cross the network.
-    let remote = engine.configuration().buffer.iter().filter(|(_, it)| it.id.from != it.to);
-    let new = remote.filter(|(_, it)| seen.insert(it.id));
-    let new: Vec<_> = new.map(|(key, it)| (it.id, engine.delivery_state(key))).collect();
-
-    let mut last = None;
-    for (id, delivery) in new {
-        let Some(millis) = plan.latency(id) else { continue };
-        let arrival = delivery.sent + Time::millis(millis.into());
-
-        // A link stores whole milliseconds.
-        let later = Time::millis(arrival.since(delivery.due).0.div_ceil(1000));
-        let earlier = Time::millis(delivery.due.since(arrival).0 / 1000);
-        let action = match millis {
-            FAST_MS if earlier > Time(0) => Action::Hurry(id, earlier),
-            _ if later > Time(0) => Action::Delay(id, later),
-            _ => continue,
-        };
-        last = last.max(run.apply(action).map(|()| arrival));
-    }
-    last
 }
 
 /// Returns a process that waits for a random choice, and its number of options.

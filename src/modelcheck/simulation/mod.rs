@@ -13,9 +13,11 @@
 //! | `proof` | runs that certainly never terminate |
 //! | `nontermination` | runs outside the assumptions |
 //! | `delays` | the runs of a program with slow messages |
+//! | `changes` | the delays, choices and faults of one such run |
 //! | `report` | results as text |
 
 mod assumptions;
+mod changes;
 pub(crate) mod delays;
 mod nontermination;
 mod plan;
