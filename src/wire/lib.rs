@@ -59,7 +59,7 @@ pub use search::observations::{Observations, RunWarning, UnreachedAssertion};
 pub use search::result_table::{
     Coverage, FaultRow, LossBound, PropertyResult, PropertyRow, ResultTable,
 };
-pub use search::simulation::{FindingKind, SimulatedRuns, TimingCause};
+pub use search::simulation::{FindingKind, SimulatedRuns, TimingCause, describe_latency};
 pub use search::summary::{Conclusion, SearchSummary};
 pub use search::valence::{AdversaryResult, ContinuationView, ValenceView};
 pub use support::compact;

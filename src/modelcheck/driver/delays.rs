@@ -1,20 +1,47 @@
-//! The round that simulates a program with slow messages, and the timing that a failure depends on.
+//! The rounds that simulate a program with slow messages.
 
 use super::Driver;
 use crate::explore::checks_liveness;
-use crate::simulation::delays::{DelayOptions, DelaySearch};
-use bivalent_engine::run::{RunState, TimeMachine};
-use bivalent_engine::sim::{Action, ProcessStatus, Time, TimerId, Timing};
+use crate::simulation::delays::{DelayEffort, DelayOptions, DelaySearch};
+use bivalent_engine::run::RunState;
+use bivalent_engine::sim::Timing;
 use bivalent_protocols::{AnyProtocol, own};
 use bivalent_wire::property::{NO_ERRORS, describe_deadlock};
 use bivalent_wire::search::schedule::tuning::{
-    DELAYED_RUNS, DELAYED_RUNS_OF_TASK, DELAYED_RUNS_WITH_CLOCKS,
+    DELAYED_RUNS, DELAYED_RUNS_OF_TASK, DELAYED_RUNS_WITH_CLOCKS, DISTURBED_STEPS,
+    MAX_SIMULATED_DELAY_MS,
 };
 use bivalent_wire::words::Language;
-use bivalent_wire::{RoundResult, SearchTarget, StuckCause, TimingCause};
+use bivalent_wire::{RoundResult, SearchTarget, StuckCause, describe_latency, say};
 
 impl Driver<'_> {
+    /// Runs the first simulation, which is all that tests the clocks of a program that reads them.
     pub(super) fn delay_round(&self, language: Language) -> RoundResult {
+        if !self.system_model().reads_clocks {
+            return self.simulate_program(DelayEffort::Brief, language);
+        }
+
+        let mut result = self.simulate_program(DelayEffort::Thorough, language);
+        if result.stuck.is_none() {
+            result.besides = self.describe_delay_limits(language);
+        }
+        result
+    }
+
+    /// Says how slow the messages of a thorough simulation are; empty if none is slow.
+    pub fn describe_delay_limits(&self, language: Language) -> String {
+        if self.system_model().timing == Timing::OnTime {
+            return String::new();
+        }
+        let longest = describe_latency(MAX_SIMULATED_DELAY_MS, language);
+        say!(
+            language,
+            "Simulated runs delay messages only in their first {DISTURBED_STEPS} steps, by at most {longest}.",
+            "模拟运行只在前 {DISTURBED_STEPS} 步延迟消息，最长延迟 {longest}。"
+        )
+    }
+
+    pub(super) fn simulate_program(&self, effort: DelayEffort, language: Language) -> RoundResult {
         let (runs, steps) = match self.system_model().reads_clocks {
             true => DELAYED_RUNS_WITH_CLOCKS,
             false => DELAYED_RUNS,
@@ -30,7 +57,7 @@ impl Driver<'_> {
             steps,
             requires_goals: is_undisturbed && !may_await_button,
             requires_locks: is_undisturbed && !has_buttons,
-            is_task: false,
+            effort,
         };
         self.simulate_delays(self.start(), options, language)
     }
@@ -57,7 +84,7 @@ impl Driver<'_> {
             steps,
             requires_goals: is_undisturbed,
             requires_locks: false,
-            is_task: true,
+            effort: DelayEffort::Task,
         };
         self.completed(self.simulate_delays(&start, options, language), language)
     }
@@ -84,57 +111,5 @@ impl Driver<'_> {
             result.stuck_cause = Some(StuckCause { text, deadlock_line: Some(line) });
         }
         result
-    }
-
-    /// Returns the timing that a program's run up to the current step depends on, if it has any.
-    pub fn timing_cause(&self) -> Option<TimingCause> {
-        self.program()?;
-        let scenario = self.past_scenario();
-        let is_timed = |action: &Action| matches!(action, Action::Delay(..) | Action::Fire(_));
-        if !scenario.interventions.iter().any(|it| is_timed(&it.action)) {
-            return None;
-        }
-
-        let mut machine = TimeMachine::new(*self.run.protocol(), &scenario).ok()?;
-        let (mut count, mut slowest, mut has_other_fault) = (0, Time(0), false);
-        for intervention in &scenario.interventions {
-            machine.seek(intervention.step.saturating_sub(1));
-            let engine = machine.engine();
-            match intervention.action {
-                Action::Fire(id) if self.overtakes_shorter_timer(&machine, id) => {
-                    return Some(TimingCause::TimersOutOfOrder);
-                }
-                Action::Delay(id, by) => {
-                    let delivery = engine.delivery_state(engine.configuration().buffer.find(id)?);
-                    count += 1;
-                    slowest = slowest.max((delivery.due + by).since(delivery.sent));
-                }
-                Action::Hurry(..) | Action::Choose(..) | Action::Input(..) => {}
-                Action::SetSchedule(_) => {}
-                _ => has_other_fault = true,
-            }
-        }
-        let millis = (slowest.0 / 1000) as u32;
-        (count > 0 && !has_other_fault).then_some(TimingCause::SlowMessages { count, millis })
-    }
-
-    /// True if another pending timer was started no later than the timer `id`, and always runs out
-    /// before it.
-    fn overtakes_shorter_timer(&self, machine: &TimeMachine<AnyProtocol>, id: TimerId) -> bool {
-        let all = machine.engine().configuration();
-        let own = all.get(id.process).and_then(|it| it.timers.iter().find(|it| it.nth == id.nth));
-        let Some(fired) = own.filter(|_| self.system_model().timing != Timing::OnTime) else {
-            return false;
-        };
-        let start = |origin| machine.log().step_of_effect(origin);
-        let earliest = fired.due.since(Time(fired.slack[0].into()));
-
-        let states = all.process_ids().map(|p| all.state_of(p));
-        let mut others =
-            states.filter(|it| it.status == ProcessStatus::Up).flat_map(|it| &it.timers);
-        others.any(|other| {
-            let latest = other.due + Time(other.slack[1].into());
-            latest < earliest && start(other.origin) <= start(fired.origin)
-        })
     }
 }

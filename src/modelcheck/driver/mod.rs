@@ -20,6 +20,7 @@
 //! | `liveness` | the liveness checks of built-in protocols, and traps |
 //! | `simulation` | the rounds that run on the simulator |
 //! | `delays` | the simulated runs of a program with slow messages |
+//! | `timing` | the slow messages and the timers of a program's failing run |
 //! | `properties` | the result for each property, and the result table |
 //! | `doubts` | the reasons to withhold the tick from a program that violates nothing |
 //! | `values` | small values in place of those that a search has made up |
@@ -46,6 +47,7 @@ mod rounds;
 mod scope;
 mod simulation;
 mod suggestions;
+mod timing;
 mod values;
 
 pub use exhaustive::ExhaustiveSearch;
@@ -56,6 +58,7 @@ pub use rounds::PausedProof;
 use crate::explore::Limits;
 #[cfg(feature = "cli")]
 use crate::explore::{Reductions, SearchStrategy};
+use crate::simulation::delays::DelayEffort;
 use bivalent_engine::run::RunState;
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::OpenRun;
@@ -175,6 +178,7 @@ impl<'a> Driver<'a> {
                 RoundResult { unreached: self.unreached_handlers(&Default::default()), ..result }
             }
             SearchRound::Delays => self.delay_round(language),
+            SearchRound::MoreDelays => self.simulate_program(DelayEffort::Thorough, language),
             _ if sought == SearchTarget::Violation && self.needs_simulation() => {
                 RoundResult::default()
             }

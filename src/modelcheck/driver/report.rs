@@ -330,6 +330,7 @@ impl Driver<'_> {
             headline: text.clone(),
             cause: join_sentences(&[&cause, &timing_text], language),
             timing,
+            forces_timer: self.forces_timer(&counterexample.trace),
             is_explained: matches!(counterexample.kind, CounterexampleKind::Stall { .. }),
             told: text,
             way: counterexample.actions_text(),

@@ -1,7 +1,10 @@
 //! The differences between a simulated run of a program and its ordinary run.
 
-use crate::explore::Replay;
-use bivalent_engine::sim::{Action, KeyedRng, MessageId, Time};
+use crate::explore::{Replay, max_faults, system_model};
+use bivalent_engine::run::RunState;
+use bivalent_engine::sim::{
+    Action, DeliveryState, KeyedRng, MessageId, Process, ProcessId, ProcessStatus, Time,
+};
 use bivalent_protocols::AnyProtocol;
 use std::collections::BTreeSet;
 
@@ -11,13 +14,63 @@ pub const FAST_MS: u32 = 1;
 /// The maximum number of messages with another latency in a run.
 const MAX_SLOW_MESSAGES: usize = 12;
 
+/// The maximum number of losses and duplicates in a run, and also that of crashes.
+const MAX_FAULTS: usize = 4;
+
+/// The numbers of steps after which a crashed process restarts. Each crash draws one.
+const DOWNTIMES: [u32; 3] = [0, 1, 3];
+
+/// The faults that a program declares, and so must tolerate.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub struct DeclaredFaults {
+    may_lose: bool,
+    may_duplicate: bool,
+    crashes: usize,
+    recovers: bool,
+}
+
+impl DeclaredFaults {
+    /// Returns the faults that remain possible from `start` on.
+    pub fn of(start: &RunState<AnyProtocol>) -> Self {
+        let model = system_model(start);
+        let crashes = model.crashes.map_or(0, |_| usize::from(max_faults(start).crashes));
+        Self {
+            may_lose: model.loss == Some(true),
+            may_duplicate: model.duplication == Some(true),
+            crashes: crashes.min(MAX_FAULTS),
+            recovers: model.crashes.is_some_and(|it| it.recovers),
+        }
+    }
+}
+
 /// A difference from the ordinary run.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Change {
     /// The message takes this many milliseconds.
     Latency(MessageId, u32),
     /// The run's `nth` random choice picks this option.
-    Choice { nth: u32, option: u32 },
+    Choice {
+        nth: u32,
+        option: u32,
+    },
+    Drop(MessageId),
+    Duplicate(MessageId),
+    /// The process crashes before the event number `step`, and restarts before the event `restart`.
+    Crash {
+        process: ProcessId,
+        step: u32,
+        restart: Option<u32>,
+    },
+}
+
+impl Change {
+    fn is_link_fault(&self) -> bool {
+        matches!(self, Self::Drop(_) | Self::Duplicate(_))
+    }
+
+    fn is_crash(&self) -> bool {
+        matches!(self, Self::Crash { .. })
+    }
 }
 
 /// The changes of one run. With a generator, they are drawn as the run needs them.
@@ -31,7 +84,11 @@ pub struct Generator {
     pub rng: KeyedRng,
     /// The longest latency, in milliseconds; `None` if latencies stay as they are.
     pub max_latency: Option<u32>,
+    /// The probability, in thousandths, that a message gets another latency.
     pub chance: u16,
+    pub faults: DeclaredFaults,
+    /// The probability, in thousandths, of a fault of each message and of a crash after each step.
+    pub fault_chance: u16,
 }
 
 impl Plan {
@@ -42,13 +99,17 @@ impl Plan {
     pub fn latencies(&self) -> impl Iterator<Item = (MessageId, u32)> {
         self.changes.iter().filter_map(|change| match *change {
             Change::Latency(id, millis) => Some((id, millis)),
-            Change::Choice { .. } => None,
+            _ => None,
         })
     }
 
-    pub fn latency(&mut self, message: MessageId) -> Option<u32> {
+    pub fn has_faults(&self) -> bool {
+        self.changes.iter().any(|it| it.is_link_fault() || it.is_crash())
+    }
+
+    fn latency(&mut self, message: MessageId) -> Option<u32> {
         let is_full = self.latencies().count() >= MAX_SLOW_MESSAGES;
-        let Some(Generator { rng, max_latency, chance }) = &mut self.generator else {
+        let Some(Generator { rng, max_latency, chance, .. }) = &mut self.generator else {
             return self.latencies().find(|(id, _)| *id == message).map(|(_, millis)| millis);
         };
         let max = max_latency.filter(|_| !is_full && rng.chance(*chance))?;
@@ -71,23 +132,82 @@ impl Plan {
         self.changes.push(Change::Choice { nth: wanted, option });
         Some(option)
     }
+
+    /// Returns the action that loses or duplicates a message, if it suffers a fault.
+    fn link_fault(&mut self, message: MessageId) -> Option<Action> {
+        let (loss, duplicate) = (Change::Drop(message), Change::Duplicate(message));
+        if let Some(Generator { rng, faults, fault_chance, .. }) = &mut self.generator {
+            let count = self.changes.iter().filter(|it| it.is_link_fault()).count();
+            let is_possible = (faults.may_lose || faults.may_duplicate) && count < MAX_FAULTS;
+            if is_possible && rng.chance(*fault_chance) {
+                let is_lost = faults.may_lose && (!faults.may_duplicate || rng.chance(500));
+                self.changes.push(if is_lost { loss } else { duplicate });
+            }
+        }
+
+        if self.changes.contains(&loss) {
+            return Some(Action::Drop(message));
+        }
+        self.changes.contains(&duplicate).then_some(Action::Duplicate(message))
+    }
+
+    /// Returns the crashes and restarts that precede the event number `now` of `run`.
+    pub fn outages(&mut self, run: &RunState<AnyProtocol>, now: u32) -> Vec<Action> {
+        self.draw_crash(run, now);
+
+        let mut actions = Vec::new();
+        for change in &self.changes {
+            let Change::Crash { process, step, restart } = *change else { continue };
+            actions.extend((step == now).then_some(Action::Crash(process)));
+            actions.extend((restart == Some(now)).then_some(Action::Recover(process, None)));
+        }
+        actions
+    }
+
+    /// True if a process restarts after the event number `now`.
+    pub fn has_later_restart(&self, now: u32) -> bool {
+        let is_later =
+            |it: &Change| matches!(it, Change::Crash { restart, .. } if *restart > Some(now));
+        self.changes.iter().any(is_later)
+    }
+
+    fn draw_crash(&mut self, run: &RunState<AnyProtocol>, step: u32) -> Option<()> {
+        let Generator { rng, faults, fault_chance, .. } = self.generator.as_mut()?;
+        let count = self.changes.iter().filter(|it| it.is_crash()).count();
+        if count >= faults.crashes || !rng.chance(*fault_chance) {
+            return None;
+        }
+
+        let all = run.engine().configuration();
+        let may_crash = |p: &ProcessId| {
+            let state = all.state_of(*p);
+            state.status == ProcessStatus::Up && state.process.may_crash()
+        };
+        let candidates: Vec<_> = all.process_ids().filter(may_crash).collect();
+        let process = *candidates.get(rng.below(candidates.len() as u32) as usize)?;
+
+        let downtime = DOWNTIMES[rng.below(DOWNTIMES.len() as u32) as usize];
+        let restart = faults.recovers.then_some(step + downtime);
+        self.changes.push(Change::Crash { process, step, restart });
+        Some(())
+    }
 }
 
-/// Gives each message that is not `seen` yet its latency in `plan`. Returns the last arrival among
-/// those that it has changed.
-pub fn set_latencies(
+/// Gives each message that is not `seen` yet its fault and its latency in `plan`. Returns the last
+/// arrival among those whose latency it has changed.
+pub fn disturb_messages(
     run: &mut Replay<AnyProtocol>,
     plan: &mut Plan,
     seen: &mut BTreeSet<MessageId>,
 ) -> Option<Time> {
-    let engine = run.run.engine();
-    // A message from a process to itself does not cross the network.
-    let remote = engine.configuration().buffer.iter().filter(|(_, it)| it.id.from != it.to);
-    let new = remote.filter(|(_, it)| seen.insert(it.id));
-    let new: Vec<_> = new.map(|(key, it)| (it.id, engine.delivery_state(key))).collect();
+    // Faults come first, so that a duplicate gets a latency of its own.
+    for (id, _) in unseen_messages(&run.run, seen) {
+        plan.link_fault(id).and_then(|action| run.apply(action));
+    }
 
     let mut last = None;
-    for (id, delivery) in new {
+    for (id, delivery) in unseen_messages(&run.run, seen) {
+        seen.insert(id);
         let Some(millis) = plan.latency(id) else { continue };
         let arrival = delivery.sent + Time::millis(millis.into());
 
@@ -102,4 +222,15 @@ pub fn set_latencies(
         last = last.max(run.apply(action).map(|()| arrival));
     }
     last
+}
+
+fn unseen_messages(
+    run: &RunState<AnyProtocol>,
+    seen: &BTreeSet<MessageId>,
+) -> Vec<(MessageId, DeliveryState)> {
+    let engine = run.engine();
+    // A message from a process to itself does not cross the network.
+    let remote = engine.configuration().buffer.iter().filter(|(_, it)| it.id.from != it.to);
+    let new = remote.filter(|(_, it)| !seen.contains(&it.id));
+    new.map(|(key, it)| (it.id, engine.delivery_state(key))).collect()
 }

@@ -1,9 +1,9 @@
 //! Simulates a program: first its ordinary run, and then runs in which some messages are slow.
 //!
-//! Time passes in these runs, unlike in those of the model checker. They have no other fault, so
-//! they keep to every assumption but `"on time"`, under which only the random choices vary.
+//! Time passes in these runs, unlike in those of the model checker. Their other faults are among those
+//! that the program declares, so they keep to its assumptions. Under `"on time"`, no message is slow.
 
-use super::changes::{Change, FAST_MS, Generator, Plan, set_latencies};
+use super::changes::{Change, DeclaredFaults, FAST_MS, Generator, Plan, disturb_messages};
 use crate::explore::{CounterexampleKind, CounterexampleTrace, Replay, system_model};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::RunState;
@@ -12,19 +12,19 @@ use bivalent_engine::sim::{
 };
 use bivalent_protocols::{AnyProtocol, own};
 use bivalent_wire::search::schedule::tuning::{
-    MAX_SIMULATED_DELAY_MS, MAX_SIMULATED_OPERATIONS, ORDINARY_RUN_STEPS, STEPS_TO_RECOVER,
+    ADDED_RUNS, DISTURBED_STEPS, MAX_BRIEF_DELAY_MS, MAX_SIMULATED_DELAY_MS,
+    MAX_SIMULATED_OPERATIONS, ORDINARY_RUN_STEPS, STEPS_TO_RECOVER,
 };
 use std::collections::BTreeSet;
 
-/// The shortest latency that is slower than an ordinary message, and the longest that a link stores.
+/// The shortest latency that is slower than an ordinary message.
 const MIN_SLOW_MS: u32 = 50;
-const MAX_SLOW_MS: u32 = 3_000_000;
 
 /// The probabilities, in thousandths, that a message gets another latency. Each run draws one.
 const CHANCES: [u16; 4] = [60, 200, 400, 700];
 
-/// The first steps of a run, after which it is left alone.
-const DISTURBED_STEPS: u32 = 150;
+/// The probabilities, in thousandths, of the declared faults. The added runs take turns with them.
+const FAULT_CHANCES: [u16; 3] = [0, 100, 300];
 
 /// The steps for which a task's run is still watched after it has recovered.
 const STEPS_AFTER_RECOVERY: u32 = 60;
@@ -39,9 +39,19 @@ pub(crate) struct DelayOptions {
     pub requires_goals: bool,
     /// True if a task must not wait for a lock when the run ends.
     pub requires_locks: bool,
-    /// True for homework. It must also reach its goals soon after the delays end, and delays
-    /// outlast its timers.
-    pub is_task: bool,
+    pub effort: DelayEffort,
+}
+
+/// The extent of a simulation.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum DelayEffort {
+    /// Short delays and no faults, because the model checker covers the rest.
+    Brief,
+    /// All sizes of delay, each with added runs that have the declared faults.
+    Thorough,
+    /// Delays that outlast the timers of a task's solution, which must also reach its goals soon
+    /// after the delays end.
+    Task,
 }
 
 /// The way in which a run fails. A `monitor` is an index into those of the start.
@@ -73,7 +83,10 @@ pub(crate) struct DelayResult {
 pub(crate) struct DelaySearch<'a> {
     start: &'a RunState<AnyProtocol>,
     options: DelayOptions,
+    /// The operation count at which the search ends.
     max_operations: u64,
+    /// The operations of the added runs so far, which have a limit of their own.
+    added_operations: u64,
     /// The longest time for which a timer was set.
     longest_timer: Time,
     result: DelayResult,
@@ -85,6 +98,7 @@ impl<'a> DelaySearch<'a> {
             start,
             options,
             max_operations: own::operation_count() + MAX_SIMULATED_OPERATIONS,
+            added_operations: 0,
             longest_timer: Time(0),
             result: DelayResult::default(),
         }
@@ -98,22 +112,58 @@ impl<'a> DelaySearch<'a> {
 
         for (level, max_latency) in (0..).zip(self.latencies()) {
             for seed in 0..self.options.runs {
-                if self.is_spent() {
+                if self.is_spent() || self.try_seed(seed, level, max_latency, 0) {
                     return self.result;
                 }
-                let rng = KeyedRng::new(seed.into(), level);
-                let chance = CHANCES[(seed as usize + level as usize) % CHANCES.len()];
-                let generator = Some(Generator { rng, max_latency, chance });
-                if self.try_plan(Plan { changes: Vec::new(), generator }, self.options.steps) {
-                    return self.result;
-                }
+            }
+            if self.options.effort == DelayEffort::Thorough
+                && self.try_added_runs(level, max_latency)
+            {
+                return self.result;
             }
         }
         self.result
     }
 
     fn is_spent(&self) -> bool {
-        own::operation_count() > self.max_operations
+        own::operation_count() - self.added_operations > self.max_operations
+    }
+
+    /// Simulates further runs with one size of delay. Returns true if one is a counterexample.
+    fn try_added_runs(&mut self, level: u64, max_latency: Option<u32>) -> bool {
+        let (runs, steps) = ADDED_RUNS;
+        let last_step = self.result.steps + steps;
+
+        for seed in self.options.runs..self.options.runs + runs {
+            if self.result.steps >= last_step || self.added_operations > MAX_SIMULATED_OPERATIONS {
+                break;
+            }
+            let fault_chance = FAULT_CHANCES[seed as usize % FAULT_CHANCES.len()];
+            let before = own::operation_count();
+            if self.try_seed(seed, level, max_latency, fault_chance) {
+                return true;
+            }
+            self.added_operations += own::operation_count() - before;
+        }
+        false
+    }
+
+    /// Simulates one random run. Returns true if it is a counterexample.
+    fn try_seed(
+        &mut self,
+        seed: u32,
+        level: u64,
+        max_latency: Option<u32>,
+        fault_chance: u16,
+    ) -> bool {
+        let generator = Some(Generator {
+            rng: KeyedRng::new(seed.into(), level),
+            max_latency,
+            chance: CHANCES[(seed as usize + level as usize) % CHANCES.len()],
+            faults: DeclaredFaults::of(self.start),
+            fault_chance,
+        });
+        self.try_plan(Plan { changes: Vec::new(), generator }, self.options.steps)
     }
 
     /// Returns the longest latency of each batch of runs, in ascending order.
@@ -122,8 +172,14 @@ impl<'a> DelaySearch<'a> {
             return vec![None];
         }
 
-        let timers = if self.options.is_task { 5 * self.longest_timer.0 / 1000 } else { 0 };
-        let max = timers.clamp(MAX_SIMULATED_DELAY_MS.into(), MAX_SLOW_MS.into()) as u32;
+        let (brief, longest) = (MAX_BRIEF_DELAY_MS, MAX_SIMULATED_DELAY_MS);
+        let max = match self.options.effort {
+            DelayEffort::Brief => brief,
+            DelayEffort::Thorough => longest,
+            DelayEffort::Task => {
+                (5 * self.longest_timer.0 / 1000).clamp(brief.into(), longest.into()) as u32
+            }
+        };
         let slow = round_numbers(&[1, 2, 5]).filter(|it| (MIN_SLOW_MS..=max).contains(it));
         [FAST_MS].into_iter().chain(slow).map(Some).collect()
     }
@@ -168,44 +224,23 @@ impl<'a> DelaySearch<'a> {
     /// Removes the changes that the failure does not need, and then shortens the delays.
     fn shrink(&mut self, mut found: Found, mut changes: Vec<Change>, steps: u32) -> Found {
         let failure = found.failure;
+        let is_repeated = self.options.effort == DelayEffort::Thorough;
+        // `found` keeps the run of the last success.
         let mut fails_with = |changes: &[Change]| {
             let shorter = self.simulate(&mut Plan::of(changes.to_vec()), steps);
             let shorter = shorter.filter(|it| it.failure == failure);
             shorter.map(|it| found = it).is_some()
         };
 
-        // Most runs need few of their changes, so large parts go first.
-        let mut size = changes.len().div_ceil(2);
-        while size > 0 {
-            for start in (0..changes.len()).step_by(size).rev() {
-                let mut fewer = changes.clone();
-                fewer.drain(start..(start + size).min(changes.len()));
-                if fails_with(&fewer) {
-                    changes = fewer;
-                }
-            }
-            size /= 2;
-        }
-
-        let plan = Plan::of(changes);
-        let slowest = plan.latencies().map(|(_, millis)| millis).max().unwrap_or(0);
-        let digits = [1, 2, 3, 4, 5, 6, 7, 8, 9];
-        let limits: Vec<_> = round_numbers(&digits).take_while(|it| *it < slowest).collect();
-
-        // This is a binary search, and `found` keeps the run of its last success.
-        let (mut low, mut high) = (0, limits.len());
-        while low < high {
-            let middle = (low + high) / 2;
-            let limit = |change: &Change| match *change {
-                Change::Latency(id, millis) => Change::Latency(id, millis.min(limits[middle])),
-                choice @ Change::Choice { .. } => choice,
-            };
-            match fails_with(&plan.changes.iter().map(limit).collect::<Vec<_>>()) {
-                true => high = middle,
-                false => low = middle + 1,
+        // Shorter delays can make further changes needless, and the other way round.
+        loop {
+            let before = changes.clone();
+            remove_needless(&mut changes, &mut fails_with);
+            shorten_delays(&mut changes, &mut fails_with);
+            if changes == before || !is_repeated {
+                return found;
             }
         }
-        found
     }
 
     /// Simulates up to `steps` steps with the changes of `plan`. Returns the run if it fails.
@@ -222,8 +257,17 @@ impl<'a> DelaySearch<'a> {
         let mut recovery = Recovery::default();
         for step in 0..steps {
             let is_disturbed = step < DISTURBED_STEPS;
-            if is_disturbed && let Some(arrival) = set_latencies(&mut run, plan, &mut seen) {
+            for action in plan.outages(&run.run, step) {
+                run.apply(action);
+                if let Some(failure) = self.violation(&run.run, plan) {
+                    return Some(Found { run, failure });
+                }
+            }
+            if is_disturbed && let Some(arrival) = disturb_messages(&mut run, plan, &mut seen) {
                 recovery.restart(arrival);
+            }
+            if plan.has_later_restart(step) && run.run.engine().is_quiescent() {
+                continue;
             }
 
             let choice =
@@ -234,7 +278,9 @@ impl<'a> DelaySearch<'a> {
             let has_moved = choice.and_then(|it| run.apply(it)).is_some() || run.run.step();
             self.observe(&run.run);
 
-            let failure = self.violation(&run.run).or_else(|| match has_moved {
+            let failure = self.violation(&run.run, plan).or_else(|| match has_moved {
+                // The model checker decides which waits a fault excuses.
+                _ if plan.has_faults() => None,
                 true => self.lock_cycle(&run.run),
                 false => self.failure_at_end(&run.run),
             });
@@ -245,7 +291,7 @@ impl<'a> DelaySearch<'a> {
                 return None;
             }
 
-            if self.options.is_task {
+            if self.options.effort == DelayEffort::Task {
                 let open = open_goal(&run.run).filter(|_| self.options.requires_goals);
                 recovery.count_step(run.run.engine().now(), open.is_none());
                 match open {
@@ -270,11 +316,16 @@ impl<'a> DelaySearch<'a> {
         }
     }
 
-    fn violation(&self, run: &RunState<AnyProtocol>) -> Option<Failure> {
+    fn violation(&self, run: &RunState<AnyProtocol>, plan: &Plan) -> Option<Failure> {
         let is_violated = |run: &RunState<AnyProtocol>, monitor: usize| {
             run.monitors()[monitor].status(run.engine()) == VerdictStatus::Violated
         };
-        let mut all = 0..run.monitors().len();
+        let is_promised_safety = |monitor: &usize| {
+            let monitor = &run.monitors()[*monitor];
+            monitor.is_violated().is_some() && !monitor.search_traits().is_on_request
+        };
+        let has_faults = plan.has_faults();
+        let mut all = (0..run.monitors().len()).filter(|it| !has_faults || is_promised_safety(it));
         let monitor = all.find(|it| is_violated(run, *it) && !is_violated(self.start, *it))?;
         Some(Failure::Violation { monitor })
     }
@@ -335,6 +386,45 @@ impl Recovery {
 
     fn has_failed(&self) -> bool {
         !self.has_reached_goals && self.steps >= STEPS_TO_RECOVER
+    }
+}
+
+/// Removes each change without which the run still fails.
+fn remove_needless(changes: &mut Vec<Change>, fails_with: &mut dyn FnMut(&[Change]) -> bool) {
+    // Most runs need few of their changes, so large parts go first.
+    let mut size = changes.len().div_ceil(2);
+    while size > 0 {
+        for start in (0..changes.len()).step_by(size).rev() {
+            let mut fewer = changes.clone();
+            fewer.drain(start..(start + size).min(changes.len()));
+            if fails_with(&fewer) {
+                *changes = fewer;
+            }
+        }
+        size /= 2;
+    }
+}
+
+/// Limits all latencies to the smallest round number with which a binary search sees the run fail.
+fn shorten_delays(changes: &mut Vec<Change>, fails_with: &mut dyn FnMut(&[Change]) -> bool) {
+    let plan = Plan::of(changes.clone());
+    let slowest = plan.latencies().map(|(_, millis)| millis).max().unwrap_or(0);
+    let digits = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+    let limits: Vec<_> = round_numbers(&digits).take_while(|it| *it < slowest).collect();
+
+    let (mut low, mut high) = (0, limits.len());
+    while low < high {
+        let middle = (low + high) / 2;
+        let limit = |change: &Change| match *change {
+            Change::Latency(id, millis) => Change::Latency(id, millis.min(limits[middle])),
+            other => other,
+        };
+        let shorter: Vec<_> = plan.changes.iter().map(limit).collect();
+        if fails_with(&shorter) {
+            (*changes, high) = (shorter, middle);
+        } else {
+            low = middle + 1;
+        }
     }
 }
 

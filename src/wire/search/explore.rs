@@ -187,6 +187,8 @@ pub enum SearchRound {
     Simulated { nth: u32, limits: FaultBudget, drops_assumptions: bool },
     /// The ordinary run of a program, and then simulated runs with growing message delays.
     Delays,
+    /// Simulated runs of a program with longer delays than those, and with its declared faults.
+    MoreDelays,
 }
 
 /// A strategy of randomized search.
@@ -312,6 +314,9 @@ pub struct Counterexample {
     pub assumptions: String,
     #[serde(default)]
     pub timing: Option<TimingCause>,
+    /// True if the trace fires a timer of a program regardless of its deadline.
+    #[serde(default)]
+    pub forces_timer: bool,
 }
 
 /// A declaration that rules out a counterexample to a user's program. A short search with it and

@@ -2,7 +2,7 @@
 
 use crate::figure::{Figure, MAX_CAPTION_CHARS, MAX_TITLE_CHARS};
 use crate::fragment::{LinkFragment, write};
-use crate::words::{Language, group_digits, join_sentences};
+use crate::words::{Language, group_digits, join_sentences, list};
 use crate::{Counterexample, say};
 use serde::{Deserialize, Serialize};
 
@@ -32,44 +32,83 @@ impl FindingKind {
     }
 }
 
-/// The timing that a failing run of a program depends on.
+/// The timing of one failing run of a program. Other runs may fail with shorter delays.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum TimingCause {
     /// The run has no fault but `count` slow messages, of which the slowest takes `millis`.
+    /// Both may be 0.
     SlowMessages { count: u32, millis: u32 },
+    /// The same for a run that also has other faults.
+    Faults { crashes: u32, losses: u32, duplicates: u32, count: u32, millis: u32 },
     /// A timer fires although a shorter one that was started no later is still pending.
     TimersOutOfOrder,
 }
 
 impl TimingCause {
     pub fn describe(self, language: Language) -> String {
-        let Self::SlowMessages { count, millis } = self else {
-            return say!(
-                language,
-                "This run needs a longer timer to fire before a shorter one, as when a process pauses.",
-                "这次运行需要较长的定时器先于较短的定时器触发，例如进程发生了停顿。"
-            );
+        let (faults, count, millis) = match self {
+            Self::SlowMessages { count, millis } => (String::new(), count, millis),
+            Self::Faults { crashes, losses, duplicates, count, millis } => {
+                (describe_faults([crashes, losses, duplicates], language), count, millis)
+            }
+            Self::TimersOutOfOrder => {
+                return say!(
+                    language,
+                    "This run needs a longer timer to fire before a shorter one, as when a process pauses. Other runs may fail without that.",
+                    "这次运行需要较长的定时器先于较短的定时器触发，例如进程发生了停顿。其他运行即使没有这种情况，也可能出错。"
+                );
+            }
         };
 
-        let time = match (millis / 1000, millis % 1000) {
-            (seconds, 0) => say!(language, "{seconds} s", "{seconds} 秒"),
-            _ => say!(language, "{millis} ms", "{millis} 毫秒"),
+        let start = match faults.is_empty() {
+            true => say!(language, "It", ""),
+            false => say!(language, "With {faults}, it", "在发生 {faults}的情况下，"),
         };
+        let time = describe_latency(millis, language);
         match count {
+            0 => say!(
+                language,
+                "{start} fails without any slow message.",
+                "{start}即使没有消息变慢，也会出错。"
+            ),
             1 => say!(
                 language,
-                "It fails if a message takes {time}.",
-                "只要一条消息耗时 {time}，就会出错。"
+                "{start} fails if a message takes {time}. Shorter delays may be enough.",
+                "{start}如果一条消息耗时 {time}，就会出错。更短的延迟也可能导致出错。"
             ),
             _ => say!(
                 language,
-                "It fails if {count} messages take up to {time}.",
-                "如果 {count} 条消息变慢，最长耗时 {time}，就会出错。"
+                "{start} fails if {count} messages take up to {time}. Shorter delays may be enough.",
+                "{start}如果 {count} 条消息变慢，最长耗时 {time}，就会出错。更短的延迟也可能导致出错。"
             ),
         }
     }
+}
+
+/// Formats the time that a message takes, without rounding: `300 ms`, `3 s`.
+pub fn describe_latency(millis: u32, language: Language) -> String {
+    match (millis / 1000, millis % 1000) {
+        (seconds, 0) => say!(language, "{seconds} s", "{seconds} 秒"),
+        _ => say!(language, "{millis} ms", "{millis} 毫秒"),
+    }
+}
+
+/// Lists the numbers of crashes, losses and duplicates: `1 crash and 2 lost messages`.
+fn describe_faults(counts: [u32; 3], language: Language) -> String {
+    let names = [
+        ("crash", "crashes", "崩溃"),
+        ("lost message", "lost messages", "消息丢失"),
+        ("duplicate", "duplicates", "消息重复"),
+    ];
+    let present = counts.into_iter().zip(names).filter(|(count, _)| *count > 0);
+    let described = present.map(|(count, (one, many, chinese))| match language {
+        Language::English if count == 1 => format!("1 {one}"),
+        Language::English => format!("{count} {many}"),
+        Language::Chinese => format!("{count} 次{chinese}"),
+    });
+    list(language, described)
 }
 
 impl Counterexample {

@@ -25,7 +25,7 @@ use bivalent_wire::figure::Figure;
 use bivalent_wire::what_if::{FixCheck, FixResult, JudgedFix, WhatIf};
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{fragment, without_question};
-use search::{OriginalFailure, Searched};
+use search::{OriginalFailure, Searched, forces_timer, simulate_failure};
 use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -158,8 +158,12 @@ pub(crate) fn judge(
     original.seek(end);
     let failed = OriginalFailure::of(&original);
 
-    let start = Link { scenario: at_start(&changed.scenario), checks: Vec::new() };
-    let start = || open_at_start(start.clone()).map_err(|error| explain(error.explain(language)));
+    let start_of = |scenario: &Scenario| {
+        let link = Link { scenario: at_start(scenario), checks: Vec::new() };
+        open_at_start(link).map_err(|error| explain(error.explain(language)))
+    };
+    let settings = changed.scenario.clone();
+    let start = || start_of(&settings);
     let is_scripted = match stored {
         // The author may have chosen the stored run, unless the search has found it.
         Some(check) => !check.result.has_found_run(),
@@ -182,13 +186,20 @@ pub(crate) fn judge(
         || failed.property.is_some_and(|name| failure::missed_goals(&replayed).contains(&name));
     let is_refuted = fails_again && replayed.driver().keeps_assumptions(!is_violated);
 
-    let Judgement { run, check } = if is_refuted {
+    // The replay keeps the order of events, and so fires a longer timer as early as the original's.
+    let loses_times =
+        is_refuted && !keeps_script && forces_timer(&replayed) && !forces_timer(&original);
+    let simulated = if loses_times { simulate_failure(start()?, language) } else { None };
+
+    let Judgement { run, check } = if let Some(simulated) = simulated {
+        Judgement::of(simulated, FixResult::FailsInOtherOrder)
+    } else if is_refuted {
         Judgement::of(replayed, FixResult::FailsInSameOrder)
     } else if effort == Effort::Replay {
         Judgement::of(replayed, FixResult::NotProved)
     } else {
-        let searched =
-            Searched::of(start()?, failed.faults, on_progress, language).map_err(explain)?;
+        let required = failed.required_faults(&original, start_of(&original.link().scenario)?);
+        let searched = Searched::of(start()?, required, on_progress, language).map_err(explain)?;
         conclude(searched, replayed, fails_again, &mut original, language).map_err(explain)?
     };
 

@@ -9,15 +9,16 @@ use crate::what_if::open;
 use crate::{Session, open_at_link_step, open_at_start};
 use bivalent_engine::sim::{Action, Event};
 use bivalent_protocols::own;
-use bivalent_wire::search::schedule::SearchPortfolio;
 use bivalent_wire::search::schedule::tuning::{
-    DEFAULT_FAULT_BUDGET, OPERATIONS_PER_FIX_CHECK, SEARCHES_PER_FIX_CHECK, STATES_PER_FIX_CHECK,
+    DEFAULT_FAULT_BUDGET, MIN_PROOF_TIMEOUTS, OPERATIONS_PER_FIX_CHECK, SEARCHES_PER_FIX_CHECK,
+    STATES_PER_FIX_CHECK,
 };
+use bivalent_wire::search::schedule::{DELAY_ROUND, SearchPortfolio};
 use bivalent_wire::what_if::{FixCheck, FixResult, JudgedFix};
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{
-    Conclusion, Coverage, Doubt, FaultBudget, Observations, ResultTable, SearchScope, SearchTarget,
-    StuckCause, Verdict,
+    Conclusion, Coverage, Doubt, FaultBudget, Observations, ResultTable, SearchRound, SearchScope,
+    SearchTarget, StuckCause, Verdict,
 };
 
 /// What a proof must cover to say anything about the original's failure.
@@ -46,6 +47,27 @@ impl OriginalFailure {
         }
         faults.timeouts = faults.timeouts.min(DEFAULT_FAULT_BUDGET.timeouts);
         Self { property: failure::property(run), faults }
+    }
+
+    /// Returns the faults that a tick must cover. `run` is the original, and `start` its step 0.
+    ///
+    /// If time passes in the original, timers also fire that have no part in its failure. The
+    /// model checker may then break the same property with fewer.
+    pub fn required_faults(self, run: &Session, mut start: Box<Session>) -> FaultBudget {
+        let language = Language::English;
+        let has_many = self.faults.timeouts > MIN_PROOF_TIMEOUTS && self.property.is_some();
+        // The search of a program with a clock ends with its simulation, and so finds no other run.
+        if !has_many || forces_timer(run) || start.search_scope(language).reads_clocks {
+            return self.faults;
+        }
+
+        let mut search = || {
+            let portfolio = run_rounds(&start, FaultBudget::default(), &|_| {}, language).ok()?;
+            play(&mut start, &portfolio.searched_counterexample()?.way, language).ok()?;
+            Some(Self::of(&start)).filter(|found| found.property == self.property)
+        };
+        let timeouts = search().map_or(u8::MAX, |found| found.faults.timeouts);
+        FaultBudget { timeouts: timeouts.min(self.faults.timeouts), ..self.faults }
     }
 }
 
@@ -139,6 +161,20 @@ impl Searched {
             ..bounds(table, search)
         })
     }
+}
+
+/// True if a run has fired a timer regardless of its deadline, up to its current step.
+pub fn forces_timer(run: &Session) -> bool {
+    let mut interventions = run.link().scenario.interventions;
+    interventions.retain(|it| it.step <= run.at());
+    run.driver().forces_timer(&interventions)
+}
+
+/// Continues `start` with a simulated run that fails, if one does.
+pub fn simulate_failure(mut start: Box<Session>, language: Language) -> Option<Box<Session>> {
+    let result = start.search(SearchTarget::Violation, SearchRound::MoreDelays, language).ok()?;
+    play(&mut start, &result.finding?.way, language).ok()?;
+    Some(start)
 }
 
 /// Returns the start from which a search also tries a crash inside the first `on_start`, if that
@@ -255,16 +291,25 @@ fn run_rounds(
         .with_required_faults(required)
         .with_max_searches(SEARCHES_PER_FIX_CHECK);
     let (driver, mut proof) = (start.driver(), None);
-    let first_operation = own::operation_count();
+    let (mut operations, mut simulated_steps) = (0, 0);
 
     while let Some((nth, round)) = portfolio.assign_next_search() {
+        let before = own::operation_count();
         let result = driver.run_search_round(&mut proof, SearchTarget::Violation, round, language);
-        portfolio.record_result(nth, result.map_err(|why| why.say(language).to_owned())?);
+        let result = result.map_err(|why| why.say(language).to_owned())?;
+
+        // The simulation has its own limits, and must not use up those of a proof.
+        match nth {
+            DELAY_ROUND => simulated_steps = result.configurations,
+            _ => operations += own::operation_count() - before,
+        }
+        portfolio.record_result(nth, result);
 
         let rounds = 100 * u64::from(portfolio.progress().0) / u64::from(SEARCHES_PER_FIX_CHECK);
-        let states = 100 * portfolio.state_count_without_proof() / STATES_PER_FIX_CHECK;
+        let states = portfolio.state_count_without_proof() - simulated_steps;
+        let states = 100 * states / STATES_PER_FIX_CHECK;
         // A slow program takes long for few states.
-        let work = 100 * (own::operation_count() - first_operation) / OPERATIONS_PER_FIX_CHECK;
+        let work = 100 * operations / OPERATIONS_PER_FIX_CHECK;
         let percent = rounds.max(states).max(work).min(100);
         on_progress(percent as u32);
         if percent == 100 && !portfolio.awaits_delays() {

@@ -64,9 +64,12 @@ pub fn describe(
     let with_call =
         |text: String| join_sentences(&[&text, call.as_deref().unwrap_or("")], language);
 
-    let timing = result.fails().then(|| run.driver().timing_cause()).flatten();
+    let shows_failure =
+        matches!(result, FixResult::FailsInSameOrder | FixResult::FailsInOtherOrder);
+    let timing = shows_failure.then(|| run.driver().timing_cause()).flatten();
     let timing = timing.map(|it| it.describe(language)).unwrap_or_default();
-    let broken = describe_broken_property(result, run, language).unwrap_or_default();
+    let broken = shows_failure.then(|| describe_broken_property(run, language)).flatten();
+    let broken = broken.unwrap_or_default();
 
     let warning_line =
         run.difference_line().or((check.warning_line > 0).then_some(check.warning_line));
@@ -93,14 +96,7 @@ pub fn describe(
 }
 
 /// Names the property that the run of a failing fix breaks.
-fn describe_broken_property(
-    result: FixResult,
-    run: &Session,
-    language: Language,
-) -> Option<String> {
-    if !matches!(result, FixResult::FailsInSameOrder | FixResult::FailsInOtherOrder) {
-        return None;
-    }
+fn describe_broken_property(run: &Session, language: Language) -> Option<String> {
     let name = failure::property(run)?;
     let monitor = run.machine().state().monitors().iter().find(|it| it.name() == name)?;
     let title = as_noun(name, monitor.title().say(language), language);
@@ -208,11 +204,12 @@ fn describe_doubt(check: FixCheck, run: &Session, language: Language) -> Option<
     let scope = open_at_start(start).ok()?.search_scope(language);
     let reason = scope.properties.get(row).map(|it| it.explain(language));
     let of_clock = || {
-        say!(
+        let reason = say!(
             language,
             "The program reads its clock, so only simulated runs can test it. None of them failed.",
             "程序读取了时钟，所以只能用模拟运行来检验。这些运行都没有出错。"
-        )
+        );
+        join_sentences(&[&reason, &run.driver().describe_delay_limits(language)], language)
     };
     reason.filter(|it| !it.is_empty()).or_else(|| scope.reads_clocks.then(of_clock))
 }

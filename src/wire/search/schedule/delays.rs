@@ -4,27 +4,37 @@
 //! shows if nothing fails. Every verdict on a program therefore waits for them, unless the first
 //! exhaustive searches have covered all of them or have found a counterexample. The model checker's
 //! counterexamples are shorter, so an early one is preferred.
+//!
+//! A run that forces a timer says nothing about the delays that the failure takes. The search then
+//! ends with a more thorough simulation, whose failure is shown instead. It comes last so that a
+//! correct program does not pay for it. A program with a clock gets it at once, as its only test.
 
 use super::tuning::PREFERRED_ROUNDS;
 use super::{SearchPortfolio, StuckRun, UNLIMITED};
-use crate::{Counterexample, PropertyResult, RoundResult, SearchRound, TimingCause};
+use crate::{Counterexample, FindingKind, PropertyResult, RoundResult, SearchRound};
 
-/// The number of the round of simulated delays. Like the proof's, it lies outside the sequence.
+/// The numbers of the rounds of simulated delays. Like the proof's, they lie outside the sequence.
 pub const DELAY_ROUND: u32 = u32::MAX - 1;
+pub(super) const MORE_DELAYS_ROUND: u32 = u32::MAX - 2;
 
-/// The progress and the result of that round.
+/// The progress and the result of one of those rounds.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Delays {
     is_assigned: bool,
     has_ended: bool,
     pub finding: Option<Counterexample>,
     pub deadlock: Option<StuckRun>,
+    /// The limits of the delays, as a sentence. May be empty.
+    limits: String,
 }
 
-impl Counterexample {
-    /// True if the run can happen with timers that are on time.
-    pub(super) fn has_timers_in_order(&self) -> bool {
-        self.timing != Some(TimingCause::TimersOutOfOrder)
+impl Delays {
+    /// Records the round, and takes the runs that it has found.
+    pub fn record(&mut self, result: &mut RoundResult) {
+        self.has_ended = true;
+        self.finding = result.finding.take();
+        self.deadlock = StuckRun::take(result);
+        self.limits = std::mem::take(&mut result.besides);
     }
 }
 
@@ -37,10 +47,27 @@ impl SearchPortfolio {
 
     /// True if the simulated runs have not ended, and may change the result.
     pub fn awaits_delays(&self) -> bool {
+        self.awaits_first_delays() || self.awaits_more_delays()
+    }
+
+    pub(super) fn awaits_first_delays(&self) -> bool {
         self.has_proof()
             && !self.delays.has_ended
             && !self.covers_all_delays()
             && !self.has_early_counterexample()
+    }
+
+    /// True if a thorough simulation may find a run with true times, or with shorter delays.
+    pub(super) fn awaits_more_delays(&self) -> bool {
+        let may_improve = |found: &Counterexample| match self.delays.finding.as_ref() {
+            Some(simulated) if simulated == found => found.timing.is_some(),
+            // No simulation shows that a run repeats forever.
+            _ => found.forces_timer && found.kind != FindingKind::Loop,
+        };
+        self.has_proof()
+            && !self.scope.reads_clocks
+            && !self.more_delays.has_ended
+            && self.counterexample().is_some_and(may_improve)
     }
 
     /// True if every property is proved for any number of timeouts.
@@ -64,13 +91,13 @@ impl SearchPortfolio {
             Some((nth, _)) => *nth <= last,
             None => self.proof.after_round < last,
         };
-        is_early && found.has_timers_in_order()
+        is_early && !found.forces_timer
     }
 
     /// Returns the round of simulated delays, if it is due.
     pub(super) fn assign_delays(&mut self) -> Option<SearchRound> {
         let is_proof_first = self.proof.after_round == 0 && self.awaits_proof();
-        let is_due = !self.running.contains(&0) && !is_proof_first && self.awaits_delays();
+        let is_due = !self.running.contains(&0) && !is_proof_first && self.awaits_first_delays();
         if !is_due || self.delays.is_assigned {
             return None;
         }
@@ -78,10 +105,29 @@ impl SearchPortfolio {
         Some(SearchRound::Delays)
     }
 
-    /// Records that round, and takes the runs that it has found.
-    pub(super) fn record_delays(&mut self, result: &mut RoundResult) {
-        self.delays.has_ended = true;
-        self.delays.finding = result.finding.take();
-        self.delays.deadlock = StuckRun::take(result);
+    /// Returns the round of the thorough simulation, if it is due.
+    pub(super) fn assign_more_delays(&mut self) -> Option<SearchRound> {
+        let is_due = self.have_searches_ended() && self.awaits_more_delays();
+        if !is_due || self.more_delays.is_assigned {
+            return None;
+        }
+        self.more_delays.is_assigned = true;
+        Some(SearchRound::MoreDelays)
+    }
+
+    pub(super) fn record_more_delays(&mut self, result: &mut RoundResult) {
+        // Only the model checker can confirm a suggestion.
+        if let Some((simulated, searched)) =
+            result.finding.as_mut().zip(self.searched_counterexample())
+            && simulated.property == searched.property
+        {
+            simulated.suggestions.clone_from(&searched.suggestions);
+        }
+        self.more_delays.record(result);
+    }
+
+    /// Returns the limits of the simulated delays, if those were the only test of the clocks.
+    pub(super) fn delay_limits(&self) -> &str {
+        if self.has_read_clock() { &self.delays.limits } else { "" }
     }
 }

@@ -32,7 +32,7 @@ use crate::{
 use crate::{
     FindingKind, Observations, SimulatedRuns, StuckCause, SuggestedAssumption, phrase, say,
 };
-use delays::Delays;
+use delays::{Delays, MORE_DELAYS_ROUND};
 use proof::{PROOF_ROUND, Proof};
 use simulated::Simulating;
 use std::cmp::Ordering;
@@ -65,6 +65,7 @@ pub struct SearchPortfolio {
     required: FaultBudget,
     proof: Proof,
     delays: Delays,
+    more_delays: Delays,
     /// The budget of an exhaustive search that runs ahead of its turn.
     early_proof: Option<FaultBudget>,
     /// True if the caller gave limits that allow Byzantine faults.
@@ -425,7 +426,8 @@ impl SearchPortfolio {
                 is_left_to_proof || self.is_verified(faults) || self.is_repeated(faults, most)
             }
             SearchRound::Proof { faults, .. } => self.is_verified(faults),
-            SearchRound::Delays => !self.awaits_delays(),
+            SearchRound::Delays => !self.awaits_first_delays(),
+            SearchRound::MoreDelays => !self.awaits_more_delays(),
             SearchRound::Random { limits, .. } => {
                 self.is_verified(limits) && !self.has_deeper_runs()
             }
@@ -476,7 +478,7 @@ impl SearchPortfolio {
                 return Some((PROOF_ROUND, round));
             }
             if self.next > self.last() || self.has_enough_rounds() {
-                return None;
+                return Some((MORE_DELAYS_ROUND, self.assign_more_delays()?));
             }
 
             let nth = self.next;
@@ -503,8 +505,10 @@ impl SearchPortfolio {
             .into_iter()
             .chain(result.observed.take())
             .reduce(Observations::merge);
-        if nth == DELAY_ROUND {
-            self.record_delays(&mut result);
+        match nth {
+            DELAY_ROUND => self.delays.record(&mut result),
+            MORE_DELAYS_ROUND => self.record_more_delays(&mut result),
+            _ => {}
         }
 
         if let Some(finding) = result.finding.take_if(|_| result.excluded.is_some()) {
@@ -556,13 +560,14 @@ impl SearchPortfolio {
 
     /// Returns the best counterexample so far.
     pub fn counterexample(&self) -> Option<&Counterexample> {
-        let (searched, simulated) = (self.searched_counterexample(), self.delays.finding.as_ref());
-        searched.filter(|it| it.has_timers_in_order()).or(simulated).or(searched)
+        let searched = self.searched_counterexample();
+        let simulated = self.more_delays.finding.as_ref().or(self.delays.finding.as_ref());
+        searched.filter(|it| !it.forces_timer).or(simulated).or(searched)
     }
 
     /// Returns the model checker's shortest counterexample. Searches scheduled well after the first
     /// successful one are ignored, so that the result is deterministic.
-    fn searched_counterexample(&self) -> Option<&Counterexample> {
+    pub fn searched_counterexample(&self) -> Option<&Counterexample> {
         let last = self.last();
         let all = self.counterexamples.iter().filter(|(nth, _)| *nth <= last);
         // Simulated rounds stop at the first counterexample, so only the earliest of theirs is certain.
@@ -589,9 +594,14 @@ impl SearchPortfolio {
 
     /// True if no running or remaining search can change the result.
     pub fn is_over(&self) -> bool {
+        self.have_searches_ended() && !self.awaits_more_delays()
+    }
+
+    /// True if at most the choice of the run to show is open.
+    fn have_searches_ended(&self) -> bool {
         let last = self.last();
         let is_at_end = self.has_enough_rounds() || self.next > last;
-        let is_waiting = self.awaits_proof() || self.awaits_delays();
+        let is_waiting = self.awaits_proof() || self.awaits_first_delays();
         is_at_end && !is_waiting && self.running.first().is_none_or(|open| *open > last)
     }
 

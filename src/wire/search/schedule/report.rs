@@ -106,8 +106,11 @@ impl SearchPortfolio {
         }
 
         let summary = self.evidence(self.table(language).as_ref()).summarize(language);
-        let unfinished = if has_run { String::new() } else { self.describe_open_budget(language) };
-        SearchSummary { text: join_sentences(&[&summary.text, &unfinished], language), ..summary }
+        if has_run {
+            return summary;
+        }
+        let sentences = [&summary.text, self.delay_limits(), &self.describe_open_budget(language)];
+        SearchSummary { text: join_sentences(&sentences, language), ..summary }
     }
 
     /// Names the budget that the proof of a program has not finished; empty if there is none.

@@ -60,9 +60,10 @@ impl SearchPortfolio {
         Some(table)
     }
 
-    /// Returns the search that has found the counterexample, unless that was simulated.
+    /// Returns the search that has found the counterexample's failure, unless only a simulation has.
     fn refuting_search(&self) -> Option<(Coverage, FaultBudget)> {
-        let found = self.counterexample()?;
+        let shown = self.counterexample()?;
+        let found = self.searched_counterexample().filter(|it| it.property == shown.property)?;
         let finders = self.counterexamples.iter().filter(|it| it.1 == *found).map(|it| it.0);
         let Some(nth) = finders.min() else {
             let (_, budget) = self.proof_finding().filter(|(it, _)| it == found)?;

@@ -76,8 +76,14 @@ pub const PREFERRED_ROUNDS: u32 = 15;
 
 // The simulated runs of a program with message delays.
 
-/// The longest delay, in milliseconds. A task also tries delays that outlast its solution's timers.
-pub const MAX_SIMULATED_DELAY_MS: u32 = 10_000;
+/// The longest delay, in milliseconds. It is the largest of the tried sizes that a link can store.
+pub const MAX_SIMULATED_DELAY_MS: u32 = 2_000_000;
+
+/// The longest delay of the runs that precede the model checking of a program without a clock.
+pub const MAX_BRIEF_DELAY_MS: u32 = 10_000;
+
+/// The first steps of a run. Messages that are sent later keep their latency.
+pub const DISTURBED_STEPS: u32 = 150;
 
 /// The steps of the ordinary run. A figure shows fewer, and so cannot contradict the verdict.
 pub const ORDINARY_RUN_STEPS: u32 = 300;
@@ -87,6 +93,10 @@ pub const ORDINARY_RUN_STEPS: u32 = 300;
 pub const DELAYED_RUNS: (u32, u32) = (3, 120);
 pub const DELAYED_RUNS_WITH_CLOCKS: (u32, u32) = (24, 300);
 pub const DELAYED_RUNS_OF_TASK: (u32, u32) = (10, 2_000);
+
+/// The maximum number of runs that a thorough simulation adds for each size of delay, and the steps
+/// in all after which none of them starts.
+pub const ADDED_RUNS: (u32, u64) = (200, 2_000);
 
 /// The steps in which a task's solution must reach its goals after the last slow message has arrived.
 pub const STEPS_TO_RECOVER: u32 = 2 * ORDINARY_RUN_STEPS;
