@@ -95,8 +95,9 @@ impl TokenText {
         let mut lines: Vec<Vec<BandToken>> = Vec::new();
         for token in tokens {
             for (nth, word) in split(token, width).into_iter().enumerate() {
-                // A name stays with its value.
-                let begins_line = is_wrapped && nth == 0 && word.form == TokenForm::Name;
+                // A name or a clock stays with its value.
+                let is_prefix = matches!(word.form, TokenForm::Name | TokenForm::Clock);
+                let begins_line = is_wrapped && nth == 0 && is_prefix;
                 let has_room = |line: &&mut Vec<BandToken>| {
                     let is_symbol = matches!(line[0].form, TokenForm::Crown | TokenForm::Clock);
                     let gap = gap_between(&line[line.len() - 1], &word);

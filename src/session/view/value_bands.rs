@@ -3,7 +3,7 @@
 use crate::OpenRun;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{LoggedEffect, ProtocolText, TimeMachine};
-use bivalent_engine::sim::{Action, Event, Process, ProcessId};
+use bivalent_engine::sim::{Action, Event, MessageId, Process, ProcessId, Time};
 use bivalent_protocols::own::bands::{Failure, RecordedMessage, RecordedState, Recording};
 use bivalent_protocols::own::{self, messages::Output};
 use bivalent_protocols::{AnyMessage, AnyOutput, AnyProcess, AnyProtocol, AnyStable, parts};
@@ -82,6 +82,7 @@ impl BandCache {
             machine.seek(step);
             self.record_timer(machine, language);
             self.record_step(machine);
+            self.record_latency(machine);
             self.bands = None;
         }
         if machine.step() != now {
@@ -108,6 +109,35 @@ impl BandCache {
         self.recording.timers.push(TimerMark { step, name, is_cancelled, changes_variable });
     }
 
+    /// Records the latency of a message that the current step delays, or lets arrive sooner again.
+    fn record_latency(&mut self, machine: &TimeMachine<AnyProtocol>) -> Option<()> {
+        let (engine, log) = (machine.engine(), machine.log());
+        let millis = |time: Time| (time.0 / 1000) as u32;
+
+        match &log.step_record(machine.step())?.event {
+            Event::Intervention(action) => {
+                let (Action::Delay(id, _) | Action::Hurry(id, _)) = **action else { return None };
+                let delivery = engine.delivery_state(engine.configuration().buffer.find(id)?);
+                // Other schedules ignore latencies.
+                let is_slow = delivery.is_delayed && engine.is_timed();
+                let latency = millis(delivery.due.since(delivery.sent));
+                self.message(id)?.latency = is_slow.then_some(latency);
+            }
+            Event::Deliver { id, .. } => {
+                let message = self.message(*id)?;
+                let elapsed = millis(engine.now().since(log.step_record(message.step)?.time));
+                message.latency.take_if(|latency| elapsed < *latency);
+            }
+            _ => {}
+        }
+        Some(())
+    }
+
+    fn message(&mut self, id: MessageId) -> Option<&mut RecordedMessage> {
+        let id = id.to_string();
+        self.recording.messages.iter_mut().rfind(|it| it.id == id)
+    }
+
     /// True if the variables of a process differ from those that were last recorded.
     fn has_new_variables(&self, p: ProcessId, process: &AnyProcess) -> bool {
         let AnyProcess::Own(script) = process else { return false };
@@ -125,7 +155,8 @@ impl BandCache {
             {
                 let (id, to, message) =
                     (id.to_string(), to.0, own::messages::Message::clone(message));
-                self.recording.messages.push(RecordedMessage { step, id, to, message });
+                let latency = None;
+                self.recording.messages.push(RecordedMessage { step, id, to, message, latency });
             }
         }
         let all = machine.engine().configuration();

@@ -60,6 +60,11 @@ impl BandToken {
         Self { text: text.into(), form, ..Self::default() }
     }
 
+    /// True if the label of an arrow has the duration of a slow message.
+    pub fn has_duration(label: &[Self]) -> bool {
+        label.iter().any(|token| token.form == TokenForm::Clock)
+    }
+
     /// Returns the colour of some tokens, if they have exactly one.
     pub fn single_colour(tokens: &[Self]) -> Option<u32> {
         let mut colours = tokens.iter().filter_map(|token| token.colour);
@@ -79,7 +84,7 @@ pub enum TokenForm {
     Cell,
     /// The symbol of a leader.
     Crown,
-    /// The symbol of a timer.
+    /// The symbol of a timer, or of the duration of a slow message.
     Clock,
 }
 
@@ -92,7 +97,7 @@ pub enum TokenChange {
     Removed,
 }
 
-/// The label of a message's arrow: its kind and up to two arguments.
+/// The label of a message's arrow: its kind, up to two arguments, and its duration if it is slow.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageTokens {
@@ -100,8 +105,8 @@ pub struct MessageTokens {
     /// The step that sent, duplicated or forged the message.
     pub step: u32,
     pub tokens: Vec<BandToken>,
-    /// True if a figure draws the message even if it never arrives: the run is short, or it carries
-    /// a coloured value to a process that takes part in the failure.
+    /// True if a figure draws the message even if it never arrives: the run is short, it is slow, or
+    /// it carries a coloured value to a process that takes part in the failure.
     pub is_relevant: bool,
 }
 

@@ -284,8 +284,9 @@ impl<'a> EventGraph<'a> {
         for open in in_transit().filter(|_| options.focus.is_empty()) {
             let Some(&(from, message)) = senders.get(open.id.as_str()) else { continue };
             let is_new = open.sent_step == run.view.step;
-            if is_new || open.held || !is_crowded {
-                let is_required = is_new || open.held || !message.label.is_minor;
+            let is_notable = is_new || open.held || graph.is_slow(message);
+            if is_notable || !is_crowded {
+                let is_required = is_notable || !message.label.is_minor;
                 graph.add_stub(
                     message,
                     from,
@@ -378,8 +379,14 @@ impl<'a> EventGraph<'a> {
     fn add_delivery(&mut self, message: &EventMessage, from: usize, to: usize) {
         let PlanNode { step, is_loss, .. } = self.events[to].node;
         let end = if is_loss { ArrowEnd::LostAtReceiver } else { ArrowEnd::Arrives };
+        self.events[to].is_required |= self.is_slow(message);
         self.incoming[to].push(self.arrows.len());
         self.add_arrow(PlanArrow { to: Some(to), ..arrow(message, from, step, end) }, message);
+    }
+
+    /// True if the arrow of a message has a duration. It explains the run, so it is always drawn.
+    fn is_slow(&self, message: &EventMessage) -> bool {
+        self.values.as_ref().is_some_and(|values| values.is_slow(message))
     }
 
     fn add_arrow(&mut self, mut arrow: PlanArrow, message: &EventMessage) {

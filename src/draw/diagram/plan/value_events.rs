@@ -131,6 +131,11 @@ impl<'a> ValueReader<'a> {
             self.is_figure && arrow.end == ArrowEnd::LostAtReceiver && !label.is_relevant;
     }
 
+    pub fn is_slow(&self, message: &EventMessage) -> bool {
+        let label = self.bands.message(&message.id, message.sent_step);
+        label.is_some_and(|it| BandToken::has_duration(&it.tokens))
+    }
+
     fn with_looks(&self, tokens: &[BandToken]) -> Vec<BandToken> {
         let look = |colour| value_look(&self.run.view.values, colour);
         tokens.iter().map(|it| BandToken { colour: it.colour.map(look), ..it.clone() }).collect()

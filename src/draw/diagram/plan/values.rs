@@ -33,7 +33,7 @@ pub enum Brevity {
     ShortBands,
     /// In addition, arrows lose their second argument.
     ShortArrows,
-    /// In addition, only arrows with a colour or a loss have labels.
+    /// In addition, only arrows with a colour, a loss or a duration have labels.
     FewArrows,
     Wordless,
 }
@@ -230,7 +230,9 @@ impl PlanArrow {
         brevity: Brevity,
         options: PlanOptions<'_>,
     ) -> Option<TokenText> {
-        let matters = self.end.is_lost() || self.tokens.iter().any(|it| it.colour.is_some());
+        let matters = self.end.is_lost()
+            || BandToken::has_duration(&self.tokens)
+            || self.tokens.iter().any(|it| it.colour.is_some());
         let is_kept = |token: &&BandToken| match brevity {
             Brevity::Full | Brevity::ShortBands => true,
             Brevity::ShortArrows => !token.is_secondary,

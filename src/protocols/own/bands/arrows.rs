@@ -1,10 +1,10 @@
-//! Chooses the arguments on each arrow.
+//! Chooses the arguments on each arrow, and adds the duration of a slow message.
 
 use super::writing::{Identity, Word, Writer, is_collection, is_self_explanatory};
 use super::{RecordedMessage, Recording};
 use crate::own::messages::Message;
 use bivalent_language::{Family, ResultUse, Value, answered_kind};
-use bivalent_wire::{TokenForm, say};
+use bivalent_wire::{TokenForm, describe_latency, say};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The label of an arrow before colours are assigned.
@@ -41,12 +41,16 @@ pub fn of_run<'a>(run: &'a Recording, writer: Writer<'_>) -> Vec<Label<'a>> {
             Some(Argument { name, value, family, varies: varying.contains(&(*kind, nth)) })
         });
         let arguments: Vec<_> = arguments.collect();
-        let words = if answered_kind(&inner.kind).is_some() {
+        let mut words = if answered_kind(&inner.kind).is_some() {
             write_reply(writer, writer.subject.program.use_of_reply(inner), arguments.first())
         } else {
             let kind = writer.identifier(TokenForm::Value, &inner.kind);
             [vec![kind], write(writer, &arguments)].concat()
         };
+        if let Some(millis) = sent.latency {
+            words.push(Word::new(TokenForm::Clock, ""));
+            words.push(Word::new(TokenForm::Value, describe_latency(millis, writer.language)));
+        }
         Label { sent, words }
     };
     run.messages.iter().map(label).collect()

@@ -99,7 +99,8 @@ impl Palette {
     ) -> MessageTokens {
         let tokens = self.tokens(&words);
         let is_coloured = tokens.iter().any(|it| it.colour.is_some());
-        let is_relevant = is_short_run || is_coloured && culprits.contains(&sent.to);
+        let is_slow = sent.latency.is_some();
+        let is_relevant = is_short_run || is_slow || is_coloured && culprits.contains(&sent.to);
         MessageTokens { id: sent.id.clone(), step: sent.step, tokens, is_relevant }
     }
 }

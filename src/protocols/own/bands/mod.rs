@@ -52,6 +52,8 @@ pub struct RecordedMessage {
     pub id: String,
     pub to: u32,
     pub message: Message,
+    /// The time that the message takes in milliseconds, if it has been delayed.
+    pub latency: Option<u32>,
 }
 
 /// A property that is violated at a step, or that is false when the run ends there.
