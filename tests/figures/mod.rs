@@ -2,7 +2,7 @@
 
 mod authors_words;
 mod defaults;
-mod editor;
+pub mod editor;
 mod exports;
 pub mod fields;
 mod fixes;

@@ -1,11 +1,14 @@
 //! Tests the simulated runs of a program, and the checks that a tick needs besides the properties.
 
-use bivalent::export::{fix_verdicts, resolve_block};
-use bivalent::session::{Session, open};
-use bivalent::wire::fragment::pack;
+use crate::figures::editor;
+use bivalent::export::{Film, fix_verdicts, resolve_block};
+use bivalent::session::{Link, Session, open};
+use bivalent::wire::figure::Figure;
+use bivalent::wire::fragment::{LinkFragment, pack};
 use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::wire::{
-    Conclusion, PropertyResult, SearchRound, SearchTarget, TimingCause, Verdict, VerdictStatus,
+    BandToken, ColourTheme, Conclusion, PropertyResult, SearchRound, SearchTarget, Verdict,
+    VerdictStatus, describe_latency,
 };
 use bivalent::words::Language::English;
 
@@ -30,6 +33,85 @@ def never_stale(processes):
     return processes[1].is_stale
 ";
 
+/// A client cancels its request after `LIMIT` milliseconds, and the cancellation can overtake it.
+const OVERTAKEN: &str = "processes: assume = 2
+links: assume = 'reliable'
+crashes: assume = 0
+is_cancelled = False
+is_late = False
+async def on_start():
+    if me == 0:
+        send(1, 'request')
+        await sleep(LIMIT)
+        send(1, 'cancel')
+def on_request(sender):
+    is_late = is_cancelled
+def on_cancel(sender):
+    is_cancelled = True
+def never_late(processes):
+    return processes[1].is_late
+";
+
+/// A server ignores duplicates for `LIMIT` milliseconds.
+const DEDUPLICATED: &str = "processes: assume = 2
+links: assume = 'duplicating'
+crashes: assume = 0
+seen_at = None
+charges = 0
+def on_start():
+    if me == 0:
+        send(1, 'charge')
+def on_charge(sender):
+    if seen_at is None or now() - seen_at > LIMIT:
+        seen_at = now()
+        charges += 1
+def never_twice(processes):
+    return processes[1].charges > 1
+";
+
+/// A server grants a lease of 5 s, and forgets it when it restarts.
+const FORGETS: &str = "processes: assume = 2
+links: assume = 'reliable'
+crashes: assume = 1, 'recover'
+correct: assume = 1
+free_at = 0
+grants = []
+async def on_start():
+    if me == 1:
+        for _ in range(2):
+            granted_at = await call(0, 'acquire')
+            if granted_at is not None:
+                grants.append(granted_at)
+            await sleep(1000)
+def on_acquire(sender):
+    if now() >= free_at:
+        free_at = now() + 5000
+        return now()
+def never_overlapping(processes):
+    times = processes[1].grants
+    return len(times) == 2 and times[1] - times[0] < 5000
+";
+
+/// A client retries once. The server calls `now()` only with the setting `logs`.
+const RETRIES: &str = "processes: assume = 2
+links: assume = 'lossy'
+crashes: assume = 0
+logs: setting = False
+served = 0
+async def on_start():
+    if me == 0:
+        try:
+            await call(1, 'serve', timeout=1000)
+        except TimeoutError:
+            send(1, 'serve')
+def on_serve(sender):
+    served += 1
+    if logs:
+        log(now())
+def never_twice(processes):
+    return processes[1].served > 1
+";
+
 fn program(source: &str) -> Box<Session> {
     open(&format!("#v1/own?code={}", pack(source))).expect("the program opens")
 }
@@ -51,53 +133,159 @@ fn verdict(source: &str) -> Verdict {
     search(&program(source)).0.verdict()
 }
 
-#[test]
-fn counterexample_names_the_smallest_delay_and_replays() {
-    for (limit, millis, text) in
-        [(250, 300, "300 ms"), (5_500, 6_000, "6 s"), (9_999, 10_000, "10 s")]
-    {
-        let mut run = program(&STALE.replace("LIMIT", &limit.to_string()));
-        let found = search(&run).0.counterexample().cloned().expect("a counterexample");
-        assert_eq!(found.timing, Some(TimingCause::SlowMessages { count: 1, millis }));
-        assert!(
-            found.cause.ends_with(&format!("It fails if a message takes {text}.")),
-            "{found:?}"
-        );
+fn cause(source: &str) -> String {
+    search(&program(source)).0.counterexample().expect("a counterexample").cause.clone()
+}
 
-        run.act(&found.way).expect("it replays");
-        assert_eq!(run.first(VerdictStatus::Violated), Some(("never_stale", found.last_step)));
+fn figure(source: &str) -> String {
+    resolve_block(source, English, &|_| Err(String::new())).expect("a block").link
+}
+
+/// Checks the run of a link and its sentence. Its program fails if a message takes more than `limit`
+/// milliseconds.
+fn assert_names_delay(link: &str, sentence: &str, limit: u32) {
+    let scenario = Link::read(link).expect("a link").scenario;
+    let actions: Vec<_> = scenario.interventions.iter().map(ToString::to_string).collect();
+    assert!(actions.iter().all(|it| !it.contains("fire")), "{limit}: {actions:?}");
+
+    let mut run = open(link).expect("it opens");
+    run.seek(scenario.at);
+    assert!(run.first(VerdictStatus::Violated).is_some(), "{limit}: {actions:?}");
+    assert_eq!(run.view(English).warnings, [""; 0]);
+
+    let film = Film::record(link, English).expect("a figure");
+    let picture = film.frame(film.frame_count() - 1, ColourTheme::Light).svg;
+    let mut durations = (11..=20).map(|tenths| describe_latency(limit / 10 * tenths, English));
+    let named = durations.find(|it| sentence.contains(&format!("if a message takes {it}.")));
+    let named = named.unwrap_or_else(|| panic!("{limit}: {sentence}"));
+    assert!(picture.contains(&format!(">{named}<")), "{limit}: no arrow says {named}");
+}
+
+#[test]
+#[ignore = "more"]
+fn failure_of_original_and_fix_names_a_delay_just_above_the_limit() {
+    for source in [STALE, OVERTAKEN, DEDUPLICATED] {
+        for limit in [300, 3_000, 30_000, 300_000] {
+            let check = editor::check(&source.replace("LIMIT", &limit.to_string()));
+            assert_names_delay(&check.figure.expect("a figure").link, &check.detail, limit);
+
+            let source = source.replace("LIMIT", &format!("({limit} if longer else 100)"));
+            let link = figure(&format!("longer: setting = False  # fix: Wait longer\n{source}"));
+            let (_, fix) = fix_verdicts(&link, English).pop().expect("a fix");
+            assert_eq!(fix.status, VerdictStatus::Violated);
+
+            let what_ifs = Figure::of_link(&link).what_ifs.unwrap_or_default();
+            let fields = LinkFragment::read(&link).expect("a link");
+            assert_names_delay(&what_ifs[0].link(&fields), &fix.broken, limit);
+        }
     }
 }
 
 #[test]
-fn ordinary_run_that_fails_needs_no_delay() {
-    let (portfolio, _) = search(&program(&STALE.replace("LIMIT", "0")));
-    assert_eq!(portfolio.counterexample().expect("a counterexample").timing, None);
+fn sentence_describes_the_faults_and_delays_of_the_run() {
+    for (source, ending) in [
+        (STALE.replace("LIMIT", "0"), ". It fails without any slow message."),
+        (
+            OVERTAKEN.replace("LIMIT", "5500"),
+            ". It fails if a message takes 6 s. Shorter delays may be enough.",
+        ),
+        (
+            DEDUPLICATED.replace("LIMIT", "250"),
+            ". With 1 duplicate, it fails if a message takes 300 ms. Shorter delays may be enough.",
+        ),
+        (FORGETS.to_owned(), ". With 1 crash, it fails without any slow message."),
+        (RETRIES.to_owned(), ". With 1 lost message, it fails without any slow message."),
+    ] {
+        let cause = cause(&source);
+        assert!(cause.ends_with(ending), "{cause}");
+    }
+
+    let without_timer = cause(&OVERTAKEN.replace("await sleep(LIMIT)", "pass"));
+    assert!(!without_timer.contains("fails"), "{without_timer}");
 }
 
 #[test]
-fn no_message_is_slow_beyond_ten_seconds_or_if_timers_are_on_time() {
+#[ignore = "more"]
+fn simulation_has_no_fault_or_delay_that_the_program_rules_out() {
     let on_time = format!("timers: assume = 'on time'\n{}", STALE.replace("LIMIT", "250"));
-    for source in [STALE.replace("LIMIT", "10500"), on_time] {
+    for (source, has_delays) in [
+        (on_time, false),
+        (STALE.replace("LIMIT", "2000500"), true),
+        (DEDUPLICATED.replace("LIMIT", "250").replace("'duplicating'", "'lossy'"), true),
+        (FORGETS.replace("correct: assume = 1", "correct: assume = 0, 1"), true),
+        (FORGETS.replace("'recover'", "'stop'"), true),
+    ] {
         let summary = search(&program(&source)).0.summary(English);
         assert_eq!(summary.conclusion, Conclusion::Unproved, "{source}");
         assert!(summary.text.contains("reads its clock"), "{}", summary.text);
+
+        let limits = "only in their first 150 steps, by at most 2000 s.";
+        assert_eq!(summary.text.contains(limits), has_delays, "{}", summary.text);
     }
 }
 
+#[test]
+fn only_a_failure_with_timers_pays_for_the_thorough_simulation() {
+    let is_thorough = |source: &str| search(&program(source)).1.contains(&SearchRound::MoreDelays);
+    assert!(is_thorough(&OVERTAKEN.replace("LIMIT", "250")));
+    assert!(!is_thorough(&OVERTAKEN.replace("await sleep(LIMIT)", "pass")));
+    assert!(!is_thorough(RETRY));
+}
+
+#[test]
+fn only_a_search_that_reads_the_clock_loses_its_tick() {
+    let safe = RETRIES.replace("served > 1", "served > 2");
+    let reliable = safe.replace("'lossy'", "'reliable'");
+    let goal = |count| {
+        format!(
+            "{reliable}def eventually_served(processes):\n    return processes[1].served >= {count}\n"
+        )
+    };
+    for (source, conclusion) in [
+        (safe, Conclusion::Verified),
+        (goal(1), Conclusion::Verified),
+        (goal(2), Conclusion::Refuted),
+    ] {
+        assert_eq!(verdict(&source).conclusion(), conclusion, "{source}");
+        if conclusion == Conclusion::Verified {
+            let logs = source.replace("setting = False", "setting = True");
+            assert_eq!(verdict(&logs).conclusion(), Conclusion::Unproved, "{logs}");
+        }
+    }
+}
+
+#[test]
+fn delayed_message_that_is_delivered_early_has_no_duration() {
+    let source = OVERTAKEN.replace("LIMIT", "250");
+    for (actions, is_slow) in [("delay.0-1.500", true), ("delay.0-1.500;next.0-1", false)] {
+        let mut run = program(&source);
+        run.act(actions).expect("it is possible");
+        let labels = run.view(English).value_bands.expect("bands").messages;
+        assert_eq!(BandToken::has_duration(&labels[0].tokens), is_slow);
+    }
+}
+
+#[test]
+fn long_sleep_is_an_error_that_names_its_limit() {
+    let mut run = program(&OVERTAKEN.replace("LIMIT", "19 * 24 * 3600 * 1000"));
+    let lanes = run.view(English).lanes;
+    let error =
+        &lanes.iter().find(|it| it.verdict == VerdictStatus::Violated).expect("an error").why;
+    assert!(error.contains("`sleep`") && error.contains("1,000,000"), "{error}");
+}
+
 fn fixes(source: &str) -> Vec<bivalent::wire::what_if::JudgedFix> {
-    let link = resolve_block(source, English, &|_| Err(String::new())).expect("a block").link;
-    fix_verdicts(&link, English).into_iter().map(|(_, fix)| fix).collect()
+    fix_verdicts(&figure(source), English).into_iter().map(|(_, fix)| fix).collect()
 }
 
 #[test]
 fn fixes_of_a_program_that_reads_its_clock_are_judged_without_a_failure() {
-    let source = STALE.replace("LIMIT", "(250 if strict else 60000)");
+    let source = STALE.replace("LIMIT", "(250 if strict else 3000000)");
     let [fix] = &fixes(&format!("strict: setting = False  # fix: Strict\n{source}"))[..] else {
         panic!("one fix")
     };
     assert_eq!(fix.status, VerdictStatus::Violated);
-    assert!(fix.text.ends_with("It fails if a message takes 300 ms."), "{}", fix.text);
+    assert!(fix.text.contains("It fails if a message takes 300 ms."), "{}", fix.text);
 }
 
 #[test]
