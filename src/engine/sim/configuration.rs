@@ -4,7 +4,7 @@ use super::digest::digest_of;
 use super::envelope::Envelope;
 use super::process::{Context, Effects, Process, ProcessSet};
 use super::process_state::{PendingTimer, ProcessState};
-use super::{MessageId, ProcessId, RecoveredState};
+use super::{MessageId, ProcessId, RecoveredState, Time};
 use std::sync::Arc;
 
 /// The messages in transit: a slab whose keys stay valid until the message is removed.
@@ -165,8 +165,14 @@ impl<P: Process> Configuration<P> {
     }
 
     /// Recovers a process, with or without its stable storage.
-    pub(super) fn recover(&mut self, p: ProcessId, memory: RecoveredState, fx: &mut Effects<P>) {
-        let cx = self.context(p);
+    pub(super) fn recover(
+        &mut self,
+        p: ProcessId,
+        clock: Time,
+        memory: RecoveredState,
+        fx: &mut Effects<P>,
+    ) {
+        let cx = self.context(p).with_clock(clock);
         self.state_mut(p).recover(cx, memory, fx);
     }
 

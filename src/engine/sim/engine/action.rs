@@ -447,8 +447,12 @@ impl<P: Process> Engine<P> {
             self.env.storage_losses.push((self.env.step, p));
         }
         (p, memory).hash(&mut self.env.digest);
+
+        // The digests of overlays depend on a clock that reads 0 in this step.
+        let reads_clock = self.configuration.state_of(p).process.system_model().reads_clocks;
+        let clock = if reads_clock { self.clock(p).reading(self.env.now) } else { Time(0) };
         self.apply_state_change(p, observer, |configuration, fx| {
-            configuration.recover(p, memory, fx)
+            configuration.recover(p, clock, memory, fx)
         });
         self.requeue_events_of(p);
     }
