@@ -155,7 +155,7 @@ fn assert_names_delay(link: &str, sentence: &str, limit: u32) {
 
     let film = Film::record(link, English).expect("a figure");
     let picture = film.frame(film.frame_count() - 1, ColourTheme::Light).svg;
-    let mut durations = (11..=20).map(|tenths| describe_latency(limit / 10 * tenths, English));
+    let mut durations = (31..=60).map(|nth| describe_latency(limit / 30 * nth, English));
     let named = durations.find(|it| sentence.contains(&format!("if a message takes {it}.")));
     let named = named.unwrap_or_else(|| panic!("{limit}: {sentence}"));
     assert!(picture.contains(&format!(">{named}<")), "{limit}: no arrow says {named}");
@@ -229,10 +229,11 @@ fn only_a_failure_with_timers_pays_for_the_thorough_simulation() {
     let is_thorough = |source: &str| search(&program(source)).1.contains(&SearchRound::MoreDelays);
     assert!(is_thorough(&OVERTAKEN.replace("LIMIT", "250")));
     assert!(!is_thorough(&OVERTAKEN.replace("await sleep(LIMIT)", "pass")));
-    assert!(!is_thorough(RETRY));
+    assert!(!is_thorough(&OVERTAKEN.replace("LIMIT", "250").replace("= is_cancelled", "= False")));
 }
 
 #[test]
+#[ignore = "more"]
 fn only_a_search_that_reads_the_clock_loses_its_tick() {
     let safe = RETRIES.replace("served > 1", "served > 2");
     let reliable = safe.replace("'lossy'", "'reliable'");
@@ -291,9 +292,33 @@ fn fixes_of_a_program_that_reads_its_clock_are_judged_without_a_failure() {
 #[test]
 #[ignore = "more"]
 fn fix_that_fails_only_with_timers_out_of_order_says_so() {
-    let fix = fixes(LEASE).pop().expect("a fix");
+    let source = "processes: assume = 1\ncrashes: assume = 0\n\
+        longer: setting = False  # fix: Expire later\nis_expired = False\nis_late = False\n\
+        def on_start():\n    set_timer('write', 50)\n    set_timer('expire', 100 if longer else 10)\n\
+        def on_expire():\n    is_expired = True\n\
+        def on_write():\n    is_late = is_expired\n\
+        def never_late(processes):\n    return processes[0].is_late\n";
+    let fix = fixes(source).pop().expect("a fix");
     assert_eq!(fix.status, VerdictStatus::Violated);
     assert!(fix.broken.contains("a longer timer to fire before a shorter one"), "{}", fix.broken);
+}
+
+#[test]
+#[ignore = "more"]
+fn fix_whose_replay_forces_a_timer_is_shown_with_true_times() {
+    let fix = fixes(LEASE).pop().expect("a fix");
+    assert_eq!(fix.status, VerdictStatus::Violated);
+    assert!(fix.broken.contains("messages take up to"), "{}", fix.broken);
+}
+
+#[test]
+fn restarted_process_reads_the_current_time() {
+    let source = "processes: assume = 1\nstarted = None\n\
+        async def on_start():\n    started = now()\n    await sleep(700)\n";
+    let mut run =
+        open(&format!("#v1/own?code={}&do=2:crash.0;recover.0", pack(source))).expect("it opens");
+    run.seek(3);
+    assert_eq!(run.view(English).processes[0].state[0].value, "700");
 }
 
 #[test]
@@ -316,7 +341,10 @@ fn replay_that_breaks_the_assumptions_refutes_no_fix() {
 fn missed_goal_ends_the_search_at_once() {
     let (portfolio, rounds) = search(&program(ORPHAN));
     assert_eq!(portfolio.verdict(), Verdict::Counterexample);
-    assert!(rounds.len() <= 3, "{rounds:?}");
+    assert!(
+        matches!(rounds[..], [_, _, SearchRound::Delays, SearchRound::MoreDelays]),
+        "{rounds:?}"
+    );
 }
 
 #[test]
