@@ -1355,6 +1355,8 @@ export interface Finding {
   /** The declared system model that the trace keeps to, as a sentence. Empty if nothing is declared. */
   assumptions: string;
   timing: TimingCause | null;
+  /** True if the trace fires a timer of a program regardless of its deadline. */
+  forces_timer: boolean;
 }
 
 /** The evidence that a counterexample gives. */
@@ -2160,15 +2162,15 @@ export interface MessageLabel {
   is_routine: boolean;
 }
 
-/** The label of a message's arrow: its kind and up to two arguments. */
+/** The label of a message's arrow: its kind, up to two arguments, and its duration if it is slow. */
 export interface MessageTokens {
   id: string;
   /** The step that sent, duplicated or forged the message. */
   step: number;
   tokens: Array<BandToken>;
   /**
-   * True if a figure draws the message even if it never arrives: the run is short, or it carries
-   * a coloured value to a process that takes part in the failure.
+   * True if a figure draws the message even if it never arrives: the run is short, it is slow, or
+   * it carries a coloured value to a process that takes part in the failure.
    */
   is_relevant: boolean;
 }
@@ -2279,6 +2281,8 @@ export interface Observations {
   changed_variables: Array<number>;
   /** A line at which the handler of a call can wait forever, even without faults. */
   unanswered_call_line: number | null;
+  /** True if a run has called `now()`. */
+  has_read_clock: boolean;
 }
 
 /** A rule of the algorithm, of which a clause is switched off. */
@@ -2909,7 +2913,8 @@ export type Round =
   | { proof: { faults: Faults; work: number } }
   | { random: { method: Method; limits: Faults; from: number; work: number } }
   | { simulated: { nth: number; limits: Faults; drops_assumptions: boolean } }
-  | "delays";
+  | "delays"
+  | "more_delays";
 
 /** A lookup, hop by hop. */
 export interface RouteView {
@@ -3097,7 +3102,7 @@ export interface Scope {
   has_bug: boolean;
   /** True if the program has `assert` statements, which `no-errors` then stands for. */
   has_assertions: boolean;
-  /** True if the program calls `now()`. Only simulated runs advance its clocks. */
+  /** True if the program contains a call of `now()`. Only simulated runs advance its clocks. */
   reads_clocks: boolean;
 }
 
@@ -3521,8 +3526,13 @@ export interface TimerView {
   is_prominent: boolean;
 }
 
-/** The timing that a failing run of a program depends on. */
-export type TimingCause = { slow_messages: { count: number; millis: number } } | "timers_out_of_order";
+/** The timing of one failing run of a program. Other runs may fail with shorter delays. */
+export type TimingCause =
+  | { slow_messages: { count: number; millis: number } }
+  | {
+      faults: { crashes: number; losses: number; duplicates: number; count: number; millis: number };
+    }
+  | "timers_out_of_order";
 
 /** An author's colour without its lightness, so that texts stay legible on it in both themes. */
 export type Tint = "grey" | { hue: number };
