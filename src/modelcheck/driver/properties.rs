@@ -97,12 +97,13 @@ impl Driver<'_> {
         };
         let checked = monitors.filter(|it| !is_assumption(it.name()));
         let conclusions: Vec<_> = checked.map(|it| conclude(it.as_ref())).collect();
+        let has_read_clock = self.has_read_clock();
 
         let row = |(name, title, conclusion): (&str, Phrase, Conclusion)| {
             let capacity = describe_exceeded_capacity(evidence, name, language);
             let (result, note) = match conclusion {
-                // The goal may be reached once time passes.
-                (Refuted, Some(UNREACHED)) if self.has_read_clock() => (NotProved, None),
+                // The observations add the reason, which goes before those below.
+                (Holds, _) | (Refuted, Some(UNREACHED)) if has_read_clock => (NotProved, None),
                 (Holds, _) if !dormant.is_empty() => (NotProved, Some(DORMANT_BUG)),
                 (Holds, _) if self.is_static_overlay() => (NotChecked, Some(STATIC_OVERLAY)),
                 (Holds, _) if capacity.is_some() => (NotProved, Some(FULL_MONITOR)),
