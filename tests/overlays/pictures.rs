@@ -57,7 +57,7 @@ fn drawn_texts(picture: &StageLayout, selected: Option<Selection>) -> Vec<String
     let highlights = &StageHighlights { selected, ..StageHighlights::default() };
     let scene = StageScene { picture, language: English, highlights };
     let processes =
-        picture.view.processes.iter().filter_map(|process| draw_process(&scene, process));
+        picture.view.processes.iter().filter_map(|process| draw_process(&scene, process, ""));
     let mut texts = Vec::new();
     let links = draw_links(&scene);
     processes.chain([links.lines, links.labels]).for_each(|it| collect_texts(&it, &mut texts));
@@ -216,7 +216,7 @@ fn violation_dims_the_nodes_that_its_verdict_does_not_cite() {
             StageScene { picture, language: English, highlights: &StageHighlights::default() };
         let processes = picture.view.processes.iter();
         processes
-            .filter(|process| !has_class(&draw_process(&scene, process).unwrap(), "id-dimmed"))
+            .filter(|process| !has_class(&draw_process(&scene, process, "").unwrap(), "id-dimmed"))
             .map(|process| process.id)
             .collect()
     };

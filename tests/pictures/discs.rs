@@ -28,7 +28,7 @@ fn lay_out(view: &IdentityRc<RunView>, panel: Size, drag: Option<ProcessDrag>) -
 
 fn process(picture: &StageLayout, id: usize) -> SvgElement {
     let scene = StageScene { picture, language: English, highlights: &StageHighlights::default() };
-    draw_process(&scene, &picture.view.processes[id]).expect("the process exists")
+    draw_process(&scene, &picture.view.processes[id], "").expect("the process exists")
 }
 
 fn text(element: &SvgElement) -> String {
@@ -84,7 +84,7 @@ fn crash_is_drawn_before_the_view_has_it() {
     let highlights = &StageHighlights { struck, ..StageHighlights::default() };
     let scene = StageScene { picture, language: English, highlights };
 
-    let disc = draw_process(&scene, &picture.view.processes[1]).expect("p1 exists");
+    let disc = draw_process(&scene, &picture.view.processes[1], "").expect("p1 exists");
     assert_eq!([count(&disc, "is-down"), count(&disc, "crash-sign")], [1, 1]);
     assert_eq!(count(&draw_links(&scene).lines, "to-crashed"), 2);
 }

@@ -138,7 +138,9 @@ fn heartbeat_has_no_words_unless_it_is_delayed() {
         let scene =
             StageScene { picture, language: English, highlights: &StageHighlights::default() };
         let tokens = picture.channels.iter().flat_map(|channel| &channel.tokens);
-        tokens.flat_map(|token| texts(&draw_message(&scene, token, Point::ZERO, false))).collect()
+        tokens
+            .flat_map(|token| texts(&draw_message(&scene, token, Point::ZERO, false, "")))
+            .collect()
     };
     let mut run = run_at("#v1/raft", 200);
     assert_eq!(words(&mut run), [""; 0]);

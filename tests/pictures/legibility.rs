@@ -75,7 +75,7 @@ fn names_on_discs_are_legible_on_a_phone() {
         for panel in [PHONE, LOW_PHONE] {
             let picture = &lay_out(link, 40, panel);
             let scene = StageScene { picture, language: English, highlights };
-            let discs = picture.view.processes.iter().filter_map(|it| draw_process(&scene, it));
+            let discs = picture.view.processes.iter().filter_map(|it| draw_process(&scene, it, ""));
             let sizes = discs.flat_map(|disc| values(&disc, "font-size"));
             let sizes = sizes.map(|size| size.parse::<f64>().expect("a number"));
             let smallest = sizes.reduce(f64::min).expect("the discs have names");
@@ -92,7 +92,7 @@ fn prepares_and_commits_differ_without_their_names() {
     let mut colours: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
     let tokens = picture.channels.iter().flat_map(|channel| &channel.tokens);
     for token in tokens.filter(|token| token.count == 1) {
-        let marker = draw_message(&scene, token, picture.points[0], false);
+        let marker = draw_message(&scene, token, picture.points[0], false, "");
         let classes = values(&marker, "class").into_iter().filter(|it| it.contains("phase-"));
         let kind = &picture.view.messages[token.message_index].kind;
         colours.entry(kind).or_default().extend(classes);
