@@ -337,7 +337,7 @@ const COMMON_MOVES: &[(&str, &[ExpectedChapter])] = &[
             ),
             (24, 3, "p1 times out, and starts ballot 7."),
             (32, 2, "p1 may propose its own Y."),
-            (66, 2, "p0 must propose Y, and not its own X. It asked a majority"),
+            (66, 2, "p0 must propose Y, and not its own X. Of the votes"),
         ],
     ),
     (

@@ -268,7 +268,7 @@ fn overwrite(&Transition { before, after, language, .. }: &Transition<'_>) -> Op
     };
     let reason = say!(
         language,
-        "The leader has another entry at index {index}. The overwritten one was never committed.",
+        "The leader has another entry at index {index}. The old entry was never committed.",
         "该条目与领导者索引 {index} 处的条目冲突，且从未被提交。"
     );
     Some(Moment::new(&OVERWRITES, predicate, reason).in_attempt(after.disk.current_term))
