@@ -239,7 +239,8 @@ fn replica_that_forwards_two_requests_does_not_equivocate() {
 
 #[test]
 fn replies_belong_to_the_slot_that_executed_the_request() {
-    let link = "#v1/pbft?n=6&jitter=0&clients=2&do=2:drop.0-1;drop.0-2;drop.0-3;14:crash.0&at=135";
+    // The result is at step 135, whose figure is that of the view change.
+    let link = "#v1/pbft?n=6&jitter=0&clients=2&do=2:drop.0-1;drop.0-2;drop.0-3;14:crash.0&at=136";
     let plan = english(link, DiagramAxis::Phase).cache.plan;
     assert_eq!(plan.instances[0], "View 0, sequence number 1");
     assert_eq!(plan.instances[plan.instance], "View 1, sequence number 3");

@@ -223,7 +223,7 @@ fn overlays_say_what_an_action_changes_besides_the_result() {
         (PASTRY, "3:move.0.450.550", "0010 ends up with a different table"),
         (CHORD, "3:drop.6-2", "If the run goes on, N8 ends up with a wrong table."),
         (CHORD, "3:drop.6-1", "The lost message holds up the lookup by 199 ms."),
-        (CHORD, "3:lag.6.600", "From N8 it took several routes"),
+        (CHORD, "3:lag.6.600", "Several nodes were wrongly suspected"),
         (CHORD, "3:crash.1", "N8's lookup was in progress, and does not complete. A test lookup"),
         (ONE_HOP, "8:drop.0-1", "but N59 wrongly suspected N1."),
         (CHORD, "5:drop.9-1", "N56's answer was lost"),
