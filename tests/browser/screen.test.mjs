@@ -26,9 +26,10 @@ async function crash(page, id) {
 test("a screen reader hears the visible sentence, and no events", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "", { simple: true });
-  const region = await page.locator('.card-sentence[aria-live="polite"]').elementHandle();
+  const region = await page.locator(".card-sentence").elementHandle();
   await button(page, "Try it yourself").click();
   await until(async () => (await region.textContent()).includes("Time stands still"), "the same region to change");
+  assert.equal(await region.getAttribute("aria-live"), "polite");
   assert.equal(await page.locator(".narration").count(), 0);
 });
 

@@ -43,7 +43,8 @@ test("an action discards the later faults and captions of a built-in scenario, b
     await page.waitForURL(/11:ask\.3\.command/);
     assert.equal(page.url().match(/crash\.3|recover\.3/g)?.length ?? 0, faults, link);
     assert.equal(await page.locator(".rail-marks .fault").count(), faults, link);
-    await page.locator(".stops").getByText("p0 wins term 2").waitFor({ state: "detached" });
+    // With the user's own crash, the election still happens, and is a chapter.
+    await page.locator(".stops").getByText("p0 wins term 2").waitFor({ state: faults ? "attached" : "detached" });
     await page.release();
   }
 });

@@ -2,7 +2,7 @@
 
 use super::whole_diagram::{count, draw, load, word_faults};
 use crate::protocols::calls::{RACES, counterexample};
-use bivalent::draw::{DiagramPicture, Point, Primitive, ShapeRole};
+use bivalent::draw::{ArrowEnd, DiagramPicture, Point, Primitive, ShapeRole};
 use bivalent::protocols::own::compile_errors;
 use bivalent::session::{gallery, open};
 use bivalent::wire::fragment::pack;
@@ -295,7 +295,8 @@ fn a_short_run_labels_every_arrow_and_dashes_its_replies() {
         let run = load(&counterexample(name, "", English).link, English);
         let picture = draw(&run, 700.0);
         assert_eq!(word_faults(&picture, name), [""; 0]);
-        let has_reply = picture.plan.arrows.iter().any(|it| it.is_reply && it.to.is_some());
+        let mut replies = picture.plan.arrows.iter().filter(|it| it.is_reply);
+        let has_reply = replies.any(|it| !matches!(it.end, ArrowEnd::InTransit(_)));
         let is_dashed =
             |role| matches!(role, ShapeRole::DashedArrow | ShapeRole::DashedValueArrow(_));
         assert_eq!(picture.shapes.iter().any(|it| is_dashed(it.role)), has_reply, "{name}");
