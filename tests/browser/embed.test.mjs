@@ -81,8 +81,8 @@ for (const [width, height, touch] of sample([[1440, 900, false], [390, 844, true
 
 test("on a phone, an embed shows all of a long sentence", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("embed.html?embed=1#v1/raft?at=59", { simple: true, viewport: { width: 360, height: 664 }, touch: true, reducedMotion: "reduce" });
-  const sentence = page.locator(".sentence > p", { hasText: "By its count" });
+  const page = await open("embed.html?embed=1#v1/raft?do=32:crash.3;52:ask.0.command.901&at=51", { simple: true, viewport: { width: 360, height: 664 }, touch: true, reducedMotion: "reduce" });
+  const sentence = page.locator(".sentence > p", { hasText: "whose log is not behind its own" });
   assert.equal(await sentence.evaluate((text) => text.scrollHeight - text.clientHeight), 0);
 });
 
