@@ -16,8 +16,11 @@ use std::rc::Rc;
 /// The least time for which a sentence stays at normal speed, in milliseconds.
 pub const TITLE_MS: u32 = 1500;
 
-/// The longest hold at a chapter at normal speed, in milliseconds. Its sentence stays after that.
-const CHAPTER_MS: u32 = 5000;
+/// The shortest hold at a chapter at normal speed, in milliseconds. Its picture needs time too.
+const MIN_CHAPTER_MS: u32 = 3000;
+
+/// The longest such hold. The chapter's sentence stays after that.
+const MAX_CHAPTER_MS: u32 = 5000;
 
 /// The pause of the simple screen before a run repeats, in milliseconds.
 const REST_MS: u32 = 3000;
@@ -154,8 +157,8 @@ impl Narrator {
                 Some(_) if !is_unread => remark = remark.in_full(view),
                 Some((stop, chapter)) if self.explain(chapter) => {
                     remark = remark.in_full(view);
-                    let milliseconds = at_speed(state, reading_time(&stop.caption).min(CHAPTER_MS));
-                    pause = Some(Pause::Timed { milliseconds, from: None });
+                    let hold = reading_time(&stop.caption).clamp(MIN_CHAPTER_MS, MAX_CHAPTER_MS);
+                    pause = Some(Pause::Timed { milliseconds: at_speed(state, hold), from: None });
                 }
                 _ if is_stop && is_unread && is_here => pause = pause_at_stop(state, &remark.text),
                 _ => self.read_at += f64::from(at_speed(state, time_in_passing(&remark))),

@@ -135,7 +135,9 @@ impl<'a> Check<'a> {
             self.require(length <= 150, || format!("{length} characters: {}", chapter.caption));
 
             let is_held = |said: &Said| said.text == chapter.caption && said.at_stop_ms >= 3000;
-            let is_told = said.iter().any(is_held) || !is_explained(chapter);
+            // A move that follows another at once shares its chapters, of which one may have passed.
+            let has_passed = chapter.step < self.start;
+            let is_told = said.iter().any(is_held) || !is_explained(chapter) || has_passed;
             self.require(is_told, || format!("does not hold at {}: {said:?}", chapter.caption));
         }
     }
