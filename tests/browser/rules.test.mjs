@@ -77,8 +77,12 @@ test("a paused step names its rule, a rule leads to its next use, and the choice
   const page = await opened(open, "#v1/paxos?n=3&at=15", STILL);
   await toggleRules(page);
   await page.reload();
-  await button(page, "Step").click();
   await says(page, /Rule 5.*because it has promised ballot 2/s);
+  await marked(page, "vote");
+
+  // The next step is a chapter, which names its rule too.
+  await button(page, "Step").click();
+  await says(page, /Rule 5.*p1 and p2 refuse to vote for X/s);
   await marked(page, "vote");
 
   await page.locator('[data-rule="learn"] button').click();
