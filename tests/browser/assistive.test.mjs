@@ -56,6 +56,13 @@ test("at 400%, an exercise has a usable picture, and a message says what Space d
   await page.getByRole("dialog").waitFor();
 });
 
+test("on the simple screen, a timer does not promise that a click fires it", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/raft?name=opening&at=32", STILL);
+  await page.locator("[data-timer][role=img]").first().waitFor({ state: "attached" });
+  assert.doesNotMatch(await page.locator(".card").ariaSnapshot(), /Click to fire/);
+});
+
 test("Back and Next stay in place throughout a lesson", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=paxos", { ...STILL, viewport: { width: 1366, height: 768 } });

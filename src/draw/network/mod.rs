@@ -47,7 +47,7 @@ pub use scale::{draw_link_legend, draw_scale_bar};
 pub use selection::{LieChoice, Selection};
 pub use small_overlay::{IdLayout, describe_lookup, key_name, lookup_class};
 pub use spacing::HIT_RADIUS;
-pub use timers::{draw_still_timers, draw_timer_buttons, timer_dashes};
+pub use timers::{draw_still_timers, draw_timers, timer_dashes};
 pub use tokens::{draw_bare_message, draw_message, draw_other_form, draw_tracks};
 pub use viewport::StageViewport;
 

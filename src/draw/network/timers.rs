@@ -64,16 +64,22 @@ fn drawn_fraction(timer: &TimerView, now: f64) -> f64 {
     fraction.clamp(0.0, 1.0)
 }
 
-/// Draws a button for each timer of a process. Its arc is empty until it gets [`timer_dashes`].
-pub fn draw_timer_buttons(picture: &StageLayout, process: &ProcessView) -> Option<SvgElement> {
+/// Draws each timer of a process, as a button except on the simple screen, where a click means the
+/// process. Its arc is empty until it gets [`timer_dashes`].
+pub fn draw_timers(picture: &StageLayout, process: &ProcessView) -> Option<SvgElement> {
     let at = picture.position_of_process(process.id)?;
-    let button = |arc: &TimerArc<'_>| {
+    let (language, is_button) = (picture.language, !picture.viewport.is_simple);
+
+    let draw = |arc: &TimerArc<'_>| {
         let (name, title) = (&process.name, &arc.timer.title);
-        let label = say!(
-            picture.language,
-            "{name}: {title}. Click to fire it now.",
-            "{name}：{title}。点击可立即触发。"
-        );
+        let label = match is_button {
+            true => say!(
+                language,
+                "{name}: {title}. Click to fire it now.",
+                "{name}：{title}。点击可立即触发。"
+            ),
+            false => say!(language, "{name}: {title}", "{name}：{title}"),
+        };
         let path = arc.path(1.0);
         let elapsed = path_element("timer-arc", &path)
             .with_attribute("pathLength", 100)
@@ -82,16 +88,16 @@ pub fn draw_timer_buttons(picture: &StageLayout, process: &ProcessView) -> Optio
         group_element("clock-face")
             .with_key(&arc.timer.id)
             .with_attribute("data-timer", &arc.timer.id)
-            .with_attribute("role", "button")
+            .with_attribute("role", if is_button { "button" } else { "img" })
             .with_attribute("tabindex", -1)
             .with_attribute("aria-label", &label)
             .with_children([tooltip_element(label), path_element("clock-reach", path), elapsed])
     };
-    let buttons = arcs(picture, process);
-    Some(group_element("timers").translated_to(at).with_children(buttons.iter().map(button)))
+    let timers = arcs(picture, process);
+    Some(group_element("timers").translated_to(at).with_children(timers.iter().map(draw)))
 }
 
-/// Returns the `stroke-dasharray` of the arc of a timer's button at virtual time `now`.
+/// Returns the `stroke-dasharray` of a timer's arc at virtual time `now`.
 pub fn timer_dashes(timer: &TimerView, now: f64) -> String {
     format!("{} 101", round_to_tenths(drawn_fraction(timer, now) * 100.0))
 }

@@ -5,7 +5,7 @@ use crate::components::render_svg_element;
 use crate::context::use_page_context;
 use bivalent_draw::{
     LieChoice, MessageToken, Selection, StageHighlights, StageLayout, StageScene, draw_drop_cross,
-    draw_message, draw_other_form, draw_process, draw_timer_buttons, is_process_unchanged,
+    draw_message, draw_other_form, draw_process, draw_timers, is_process_unchanged,
 };
 use bivalent_wire::words::Language;
 use bivalent_wire::{ChallengeView, Gesture, MessageView};
@@ -41,8 +41,7 @@ impl PartialEq for ProcessNodeProps {
 pub fn ProcessNode(props: &ProcessNodeProps) -> Html {
     let scene = props.scene(use_page_context().language);
     let Some(process) = props.picture.view.process(props.id) else { return Html::default() };
-    let parts =
-        [draw_process(&scene, process, &props.keys), draw_timer_buttons(&props.picture, process)];
+    let parts = [draw_process(&scene, process, &props.keys), draw_timers(&props.picture, process)];
     html! { <g>{ for parts.iter().flatten().map(render_svg_element) }</g> }
 }
 
