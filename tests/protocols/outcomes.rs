@@ -183,12 +183,6 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ),
     ("pbft?do=2:turn.0.digest;5:split.1", Stalled, "p0 is Byzantine and p1 cannot be reached"),
     ("paxos?proposers=1&q1=2&q2=2&backoff=on&do=15:ask.4.propose.Y", Survived, "X won in this run"),
-    (
-        "primary-backup?n=3&operations=0&bug=own-copy\
-         &do=ask.0.write-a;drop.0-1;ask.1.read-a;ask.2.write-a",
-        Survived,
-        "p2's write completes.",
-    ),
 ];
 
 #[test]
@@ -206,6 +200,24 @@ fn sentences_use_the_terms_of_their_protocol() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_request_after_a_violation_gets_its_answer_and_no_guarantee() {
+    for (link, expected) in [
+        (
+            "primary-backup?n=3&operations=0&bug=own-copy\
+             &do=ask.0.write-a;drop.0-1;ask.1.read-a;ask.2.write-a",
+            "p2's write completes.",
+        ),
+        (
+            "mutex?n=3&turns=0&bug=own-first&do=ask.0.request;ask.1.request;17:ask.0.request",
+            "p0 gets the resource.",
+        ),
+    ] {
+        let outcome = open(link).outcome(English).expect(link);
+        assert_eq!((outcome.kind, outcome.text(English).as_str()), (Survived, expected));
+    }
 }
 
 /// Pastry, Chord and One-Hop with the nodes of their first screens, up to the first action.

@@ -4,7 +4,7 @@ use crate::figures::story::built_in;
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
 use bivalent::session::{Session, gallery, open, plain_link};
-use bivalent::wire::{CLEAN_RUN, Move, OutcomeKind, ProcessStatus, RunView};
+use bivalent::wire::{CLEAN_RUN, Move, OutcomeKind, ProcessStatus, RunView, VerdictStatus};
 use bivalent::words::Language::English;
 use bivalent_playground::catalog;
 use bivalent_testing::sample;
@@ -243,12 +243,54 @@ fn two_buttons_expose_many_switches() {
             session.seek(view.script.length);
 
             let restoring = rules.restoring(&session.view(English));
+            // A result judges only the latest move, so no button repeats the opening's own violation.
+            let needs_no_button = session.first(VerdictStatus::Violated).is_some();
             let buttons = exposing_buttons(&mut session, &restoring, 2);
-            println!("{name} {}: {buttons:?}", switch.name);
-            exposed += u32::from(buttons.is_some());
+            println!("{name} {}: {buttons:?}, or none: {needs_no_button}", switch.name);
+            exposed += u32::from(needs_no_button || buttons.is_some());
         }
     }
     assert!(exposed >= 12, "{exposed}");
+}
+
+/// With `--nocapture`, this prints each result.
+#[test]
+#[ignore = "more"]
+fn no_result_denies_an_earlier_violation() {
+    const DENIALS: [&str; 4] = ["violates no", "no property is", "still holds", "lie fails"];
+
+    let mut denials = Vec::new();
+    for algorithm in catalog(&gallery(English), Vec::new(), &[], English).algorithms {
+        for switch in &algorithm.rules.switches {
+            let mut session = built_in(&format!("{}/{}", algorithm.name, switch.scenario));
+            let end = session.view(English).script.length;
+            session.seek(end);
+            if session.first(VerdictStatus::Violated).is_none() {
+                continue;
+            }
+
+            let view = session.view(English);
+            let buttons = view.screen.buttons.iter().map(|it| button(&it.name));
+            for action in buttons.chain(sample(gestures(&view, 0))) {
+                if session.perform(&action, true, English).is_err() {
+                    continue;
+                }
+
+                let outcome = session.outcome(English).expect("an outcome");
+                let text = outcome.text(English);
+                session.seek(outcome.step);
+                if session.first(VerdictStatus::Violated).is_some() {
+                    let line = format!("{} {} {action:?}: {text}", algorithm.name, switch.name);
+                    println!("{:?} {line}", outcome.kind);
+                    let denies = DENIALS.iter().any(|it| text.to_lowercase().contains(it));
+                    denials.extend(denies.then_some(line));
+                }
+                session.undo();
+                session.seek(end);
+            }
+        }
+    }
+    assert_eq!(denials, [""; 0]);
 }
 
 #[test]

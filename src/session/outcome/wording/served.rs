@@ -28,8 +28,10 @@ impl Wording<'_> {
         // A forecast has the result as its headline, and needs only the reasons.
         let is_forecast = self.scope == Scope::Forecast;
         let achieved = (!is_forecast).then(|| self.achievement(false).sentence(language));
+        // A service can answer the latest move after a violation, which must not be denied.
+        let is_safe = self.now.violated().is_empty();
 
-        if let Some(lie) = self.equivocation() {
+        if let Some(lie) = self.equivocation().filter(|_| is_safe) {
             if let Some(alone) = self.lone_correct_replica() {
                 let reason = self.join([Some(lie), Some(alone), self.served_later()]);
                 return Sentence { headline: self.achievement(false), reason };
@@ -86,6 +88,8 @@ impl Wording<'_> {
             _ => self.achievement(is_fault && !is_plain_move),
         };
 
+        // The usual reasons are guarantees.
+        let has_usual_reason = is_safe && !is_forecast;
         let cause = (self.ignored())
             .or_else(|| self.join_of_newcomer())
             .or_else(|| self.route())
@@ -100,7 +104,7 @@ impl Wording<'_> {
             .or_else(|| self.honesty())
             .or_else(|| self.already_final().filter(|_| is_fault && self.has_all_rules()))
             .or_else(|| self.running_quorum())
-            .or_else(|| (!is_forecast).then(|| self.usual_reason()));
+            .or_else(|| has_usual_reason.then(|| self.usual_reason()));
         let reason = [cause, Some(self.side_effects()), self.overwriting(), self.served_later()];
         Sentence { headline, reason: self.join(reason) }
     }
