@@ -175,6 +175,22 @@ fn servers_show_the_same_indices_unless_the_grid_is_in_view() {
 }
 
 #[test]
+fn a_strip_marks_the_entries_that_it_leaves_out() {
+    let link = "#v1/raft?do=32:crash.3;52:ask.0.command.901;81:ask.0.command.902;ask.0.command.903";
+    for (step, marks) in [(32, 0), (107, 1)] {
+        let picture = lay_out(&view_at(link, step), PHONE, None);
+        assert_eq!(count(&process(&picture, 0), "strip-cut"), marks, "step {step}");
+    }
+}
+
+#[test]
+fn a_request_that_a_liar_repeats_is_not_shown_under_its_second_number() {
+    let view = view_at("#v1/pbft?n=6&clients=2&name=opening&do=turn.0.equivocate", 51);
+    let label = text(&process(&lay_out(&view, DESK, None), 1));
+    assert!(label.contains('X') && !label.contains("#2"), "{label}");
+}
+
+#[test]
 fn three_servers_name_their_commands_and_fill_the_committed_ones() {
     let link = "#v1/raft?n=3&schedule=async&commands=0&no-op=off&do=fire.0-1;next.0-1;next.1-1;\
         next.0-2;next.0-3;next.0-4;next.2-1;next.1-2;next.2-2;ask.0.command.7;next.0-5;next.1-3";

@@ -13,14 +13,14 @@ pub(super) struct Executed {
 }
 
 /// Returns what the correct replicas have executed at one sequence number: the first at which they
-/// disagree, or else the latest.
+/// disagree, or else the latest that does not repeat the request before it.
 pub(super) fn executed_requests(view: &RunView) -> Vec<Executed> {
     let is_byzantine_protocol = view.tolerated.is_some();
     let Some(log) = view.ledger.as_ref().filter(|log| is_byzantine_protocol && !log.parts) else {
         return Vec::new();
     };
 
-    let mut latest = Vec::new();
+    let mut latest: Vec<Executed> = Vec::new();
     for row in &log.rows {
         let request = |(process, entry): (u32, &LogEntryView)| {
             let name = entry.what.clone()?;
@@ -33,7 +33,9 @@ pub(super) fn executed_requests(view: &RunView) -> Vec<Executed> {
 
         // A replica that has discarded the entry at a checkpoint would seem to be behind.
         let is_complete = requests.len() == executed_entries(log, row).count();
-        if is_complete && !requests.is_empty() {
+        // A lying primary can give one request two numbers. The replicas skip the second.
+        let is_new = |it: &Executed| latest.first().is_none_or(|last| last.name != it.name);
+        if is_complete && requests.first().is_some_and(is_new) {
             latest = requests;
         }
     }

@@ -11,6 +11,7 @@ const FONT_SIZE: f64 = 11.0;
 const CELL_HEIGHT: f64 = 15.0;
 const PADDING: f64 = 5.0;
 const GAP: f64 = 2.0;
+const ELLIPSIS: &str = "…";
 
 /// The number of cells that show their terms, and of the wider ones that name their commands.
 const MAX_TERM_CELLS: usize = 5;
@@ -22,6 +23,8 @@ const MAX_SERVERS_FOR_COMMANDS: usize = 3;
 /// One server's entries at the indices that all servers show.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct LogStrip {
+    /// True if the log has entries before the cells. Without a mark, those would seem overwritten.
+    is_cut: bool,
     cells: Vec<Cell>,
 }
 
@@ -68,22 +71,33 @@ impl LogStrip {
         };
 
         let count = if has_room { MAX_COMMAND_CELLS } else { MAX_TERM_CELLS };
-        Some(Self { cells: shown_rows(&log.rows, count).map(cell).collect() })
+        let first = first_shown(&log.rows, count);
+        let cells = log.rows[first..].iter().take(count).map(cell).collect();
+        Some(Self { is_cut: first > 0, cells })
     }
 
     pub fn size(&self) -> Size {
         let width: f64 = self.cells.iter().map(|cell| cell.width + GAP).sum();
-        Size::new(width - GAP, CELL_HEIGHT + GAP)
+        Size::new(self.indent() + width - GAP, CELL_HEIGHT + GAP)
     }
 
     pub fn draw(&self, area: Rect) -> SvgElement {
         let mut strip = group_element("log-strip");
-        let mut left = area.min.x;
+        if self.is_cut {
+            let centre = Point::new(area.min.x + self.indent() / 2.0, area.centre().y);
+            strip.children.push(text_element("strip-cut", centre, ELLIPSIS));
+        }
+
+        let mut left = area.min.x + self.indent();
         for cell in &self.cells {
             strip.children.push(cell.draw(Point::new(left + cell.width / 2.0, area.centre().y)));
             left += cell.width + GAP;
         }
         strip
+    }
+
+    fn indent(&self) -> f64 {
+        if self.is_cut { text_width(ELLIPSIS, FONT_SIZE) + GAP } else { 0.0 }
     }
 }
 
@@ -106,9 +120,9 @@ fn is_conflict(entry: &LogEntryView) -> bool {
     entry.note.is_some()
 }
 
-/// Returns the last `count` rows, or those from the first conflict on if that is earlier.
-fn shown_rows(rows: &[LogRowView], count: usize) -> impl Iterator<Item = &LogRowView> {
+/// Returns the position of the last `count` rows, or of the first conflict if that is earlier.
+fn first_shown(rows: &[LogRowView], count: usize) -> usize {
     let hidden = &rows[..rows.len().saturating_sub(count)];
     let conflict = hidden.iter().position(|row| row.cells.iter().any(is_conflict));
-    rows.iter().skip(conflict.unwrap_or(hidden.len())).take(count)
+    conflict.unwrap_or(hidden.len())
 }
