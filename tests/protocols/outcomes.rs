@@ -99,6 +99,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("paxos?proposers=1&learn=off&do=lag.0.1500", Stalled, "No decision yet"),
     ("paxos?loss=900&do=crash.3;crash.4", Stalled, "may only be slow"),
     ("raft?do=60:lag.3.600", Survived, "p3 is only slow, but the others took it for crashed"),
+    ("raft?name=opening&do=32:lag.3.600", Survived, "crashed. It still believes that it leads."),
     (
         "pbft?n=6&clients=2&do=turn.0.equivocate",
         Survived,

@@ -315,7 +315,7 @@ const COMMON_MOVES: &[(&str, &[ExpectedChapter])] = &[
         &[
             (15, 7, "X is chosen. Three of five have voted for it in ballot 1"),
             (22, 3, "p4 times out, and starts ballot 10."),
-            (30, 2, "p4 must propose X. Of the votes that a majority reports, X has the"),
+            (30, 2, "p4 must propose X. Of the votes that a majority reports, X in ballot 1"),
         ],
     ),
     (
@@ -400,7 +400,7 @@ const COMMON_MOVES: &[(&str, &[ExpectedChapter])] = &[
         "commit?n=3&do=3:crash.0",
         &[
             (7, 5, "p1 and p2 time out, and ask the others. They voted yes"),
-            (10, 7, "p1 and p2 do not know the decision. They may not commit either"),
+            (10, 7, "p1 and p2 do not know the decision. They must not commit either"),
         ],
     ),
 ];

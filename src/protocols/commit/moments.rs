@@ -66,18 +66,18 @@ fn restart(
 ) -> Option<Moment> {
     let (predicate, reason) = match sent {
         _ if aborts && p == COORDINATOR => (
-            say!(language, "restarts without a decision, and aborts", "重启后找不到决定，于是中止"),
+            say!(language, "restarts without a decision, and aborts", "重启后找不到决定，中止事务"),
             say!(
                 language,
-                "It writes a decision to disk before it sends it. So it has told no one to commit.",
-                "它总是先把决定写入磁盘再发出，所以它不曾让任何进程提交。"
+                "It always writes a decision to disk before it sends it. So it has told no one to commit.",
+                "决定总是先写入磁盘再发出，可见它从未通知任何进程提交。"
             ),
         ),
         _ if aborts => (
-            say!(language, "restarts without a vote, and aborts", "重启后找不到投票，于是中止"),
+            say!(language, "restarts without a vote, and aborts", "重启后找不到投票，中止事务"),
             say!(
                 language,
-                "It writes a yes to disk before it sends it. So {COORDINATOR} cannot have committed.",
+                "It always writes a yes to disk before it sends it. So {COORDINATOR} cannot have committed.",
                 "它总是先把赞成票写入磁盘再发出，所以 {COORDINATOR} 不可能已经提交。"
             ),
         ),
@@ -115,7 +115,7 @@ fn impatience(
     before: &CommitProcess,
     language: Language,
 ) -> Moment {
-    let predicate = say!(language, "times out, and aborts", "超时，于是中止");
+    let predicate = say!(language, "times out, and aborts", "超时，中止事务");
     if step.process != COORDINATOR {
         let reason = say!(
             language,
@@ -147,7 +147,7 @@ fn repetition(message: Message, language: Language) -> Option<Moment> {
                 say!(language, "times out, and asks the others", "超时，询问其他进程"),
                 say!(
                     language,
-                    "It voted yes, so it may not abort: {COORDINATOR} may have committed.",
+                    "It voted yes, so it must not abort. For all it knows, {COORDINATOR} has committed.",
                     "它投过赞成票，不能自行中止，因为 {COORDINATOR} 可能已经提交。"
                 ),
             );
@@ -156,7 +156,7 @@ fn repetition(message: Message, language: Language) -> Option<Moment> {
                 say!(language, "time out, and ask the others", "超时，询问其他进程"),
                 say!(
                     language,
-                    "They voted yes, so they may not abort: {COORDINATOR} may have committed.",
+                    "They voted yes, so they must not abort. For all they know, {COORDINATOR} has committed.",
                     "它们投过赞成票，不能自行中止，因为 {COORDINATOR} 可能已经提交。"
                 ),
             ))
@@ -206,7 +206,7 @@ fn ignorance(language: Language) -> Moment {
         say!(language, "does not know the decision", "不知道最终的决定"),
         say!(
             language,
-            "It voted yes, but may not commit: {COORDINATOR} may have aborted.",
+            "It voted yes, but must not commit. For all it knows, {COORDINATOR} has aborted.",
             "它投过赞成票，但不能自行提交，因为 {COORDINATOR} 可能已经中止。"
         ),
     );
@@ -215,7 +215,7 @@ fn ignorance(language: Language) -> Moment {
         say!(language, "do not know the decision", "都不知道最终的决定"),
         say!(
             language,
-            "They may not commit either: {COORDINATOR} may have aborted.",
+            "They must not commit either. For all they know, {COORDINATOR} has aborted.",
             "它们也不能自行提交，因为 {COORDINATOR} 可能已经中止。"
         ),
     )

@@ -78,7 +78,7 @@ impl Transition<'_> {
         let is_timeout = matches!(self.step.trigger, Trigger::Timer(Timer::Retry));
         if is_timeout && self.before.disk.last_tried > 0 {
             let predicate =
-                say!(language, "tries again, with ballot {ballot}", "改用第 {ballot} 轮重试");
+                say!(language, "tries again, with ballot {ballot}", "发起第 {ballot} 轮重试");
             return Moment::new(&RETRIES, predicate, self.failure()).in_attempt(ballot);
         }
         if is_timeout {
@@ -147,7 +147,7 @@ impl Transition<'_> {
             true => say!(
                 language,
                 "With such a promise, {proposer} could propose only {value}.",
-                "只要用上这样的承诺，{proposer} 就只能提议 {value}。"
+                "一旦采纳这类承诺，{proposer} 就只能提议 {value}。"
             ),
             false => say!(
                 language,
@@ -156,8 +156,8 @@ impl Transition<'_> {
             ),
         };
 
-        let one = say!(language, "reports its vote for {value}", "报告自己投给过 {value}");
-        let several = say!(language, "report their votes for {value}", "都报告投给过 {value}");
+        let one = say!(language, "reports its vote for {value}", "回复说投过 {value}");
+        let several = say!(language, "report their votes for {value}", "都回复说投过 {value}");
         Moment::new(&REPORTS, one, reason.clone())
             .in_attempt(ballot)
             .with_plural(value.0, several, reason)
@@ -178,7 +178,7 @@ impl Transition<'_> {
             let reason = say!(
                 language,
                 "A {quorum} has promised, and had not voted before. So no earlier ballot can choose a value.",
-                "{quorum}已经承诺，而且都没有投过票，所以更早的轮次不可能再选定任何值。"
+                "{quorum}已做出承诺，且都没有投过票，所以更早的轮次不可能再选定任何值。"
             );
             return Some(Moment::new(&IS_FREE, predicate, reason).in_attempt(ballot));
         };
@@ -199,8 +199,8 @@ impl Transition<'_> {
         };
         let reason = say!(
             language,
-            "Of the votes that a {quorum} reports, {value} has the highest ballot, {earlier}. {value} may already be chosen.",
-            "{quorum}报告的投票中，轮次最高的是第 {earlier} 轮的 {value}，而 {value} 可能已经被选定。"
+            "Of the votes that a {quorum} reports, {value} in ballot {earlier} is the highest. {value} may already be chosen.",
+            "{quorum}投过的票中，第 {earlier} 轮的 {value} 轮次最高，它可能已经被选定。"
         );
         Some(Moment::new(&ADOPTS, predicate, reason).in_attempt(ballot))
     }
@@ -230,7 +230,7 @@ impl Transition<'_> {
             say!(
                 language,
                 "The Accept is for ballot {ballot}, and they have promised ballot {promised}.",
-                "接受请求属于第 {ballot} 轮，而它们已经承诺了第 {promised} 轮。"
+                "这个接受请求属于第 {ballot} 轮，而它们已经承诺了第 {promised} 轮。"
             ),
         ))
     }

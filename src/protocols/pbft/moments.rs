@@ -177,7 +177,7 @@ impl Transition<'_> {
     fn suspicion(&self, view: View) -> Moment {
         let (language, state) = (self.language, &self.before.state);
         let timed = state.waiting.iter().find(|(id, _)| Some(*id) == state.timed_request);
-        let unnamed = say!(language, "A request has waited too long.", "有请求超时仍未执行。");
+        let unnamed = say!(language, "A request has waited too long.", "某个请求超时未执行。");
         let cause = match (&self.step.trigger, timed) {
             (Trigger::Timer(_), _) if !state.active => {
                 let last = state.view;
@@ -247,7 +247,7 @@ impl Transition<'_> {
                     capitalize(&say!(
                         language,
                         "{count} {report} {name} as prepared. {principle}",
-                        "有 {count} 条视图切换消息报告 {name} 已准备。{principle}"
+                        "{count} 条视图切换消息表明 {name} 已准备。{principle}"
                     )),
                 )
             }
@@ -303,8 +303,8 @@ impl Transition<'_> {
         let (language, config) = (self.language, &self.after.config);
         let (name, primary) = (request_name(digest), config.primary(view));
         let [quorum, n] = [config.quorum, config.replicas].map(|it| spell_count(it, language));
-        let [one, several] =
-            ["is", "are"].map(|is| say!(language, "{is} prepared for {name}", "已准备好 {name}"));
+        let [one, several] = ["is", "are"]
+            .map(|is| say!(language, "{is} prepared for {name}", "对 {name} 进入已准备状态"));
         let reason = say!(
             language,
             "The backups compare what they were told. With {primary}, {quorum} of {n} agree on {name}.",
@@ -340,12 +340,12 @@ impl Transition<'_> {
             reason += &say!(
                 language,
                 " Two quorums share a correct replica, so only one request can get a quorum.",
-                "任意两组法定人数都有共同的正确副本，所以只有一个请求能凑够法定人数。"
+                "达到法定人数的两组必有共同的正确副本，所以至多一个请求能凑够票数。"
             );
         }
 
         let name = request_name(own);
-        let predicate = say!(language, "cannot prepare {name}", "无法准备 {name}");
+        let predicate = say!(language, "cannot prepare {name}", "无法为 {name} 凑够票数");
         Some(
             Moment::new(&CANNOT_PREPARE, predicate, reason)
                 .in_attempt(slot(view, sequence, language)),

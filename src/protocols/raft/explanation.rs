@@ -135,7 +135,7 @@ impl Transition<'_> {
         };
         let log = match disk.log.length() {
             0 => say!(language, "an empty log", "日志为空"),
-            last => say!(language, "a log up to entry {last}", "日志到条目 {last}"),
+            last => say!(language, "a log up to entry {last}", "日志写到第 {last} 条"),
         };
         say!(
             language,

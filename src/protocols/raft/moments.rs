@@ -112,7 +112,7 @@ fn refusal(
             let principle = say!(
                 language,
                 "With one vote each, a term cannot have two leaders.",
-                "每台服务器只有一票，一个任期就不会有两个领导者。"
+                "每台服务器每个任期只投一票，所以选不出两个领导者。"
             );
             let reason = say!(
                 language,
@@ -159,7 +159,7 @@ fn victory(&Transition { step, before, after, language }: &Transition<'_>) -> Op
     let reason = say!(
         language,
         "{count} A server votes only for a candidate whose log is not behind its own.",
-        "{count}只有候选人的日志不比自己的旧，服务器才会投票给它。"
+        "{count}服务器只投票给日志不比自己旧的候选人。"
     );
 
     let term = after.disk.current_term;
@@ -268,8 +268,8 @@ fn overwrite(&Transition { before, after, language, .. }: &Transition<'_>) -> Op
     };
     let reason = say!(
         language,
-        "The leader has another entry at index {index}. The old entry was never committed.",
-        "该条目与领导者索引 {index} 处的条目冲突，且从未被提交。"
+        "The leader's entry {index} is different. The old entry was never committed.",
+        "旧条目与领导者索引 {index} 处的条目冲突，且从未被提交。"
     );
     Some(Moment::new(&OVERWRITES, predicate, reason).in_attempt(after.disk.current_term))
 }
@@ -288,8 +288,8 @@ fn catching_up(
     let reason = say!(
         language,
         "The leader keeps sending what a follower lacks, here {entries}.",
-        "领导者持续发送跟随者缺少的条目，这里是{entries}。"
+        "领导者不断补发跟随者缺少的条目，即{entries}。"
     );
-    let moment = Moment::new(&CATCHES_UP, say!(language, "catches up", "追上进度"), reason);
+    let moment = Moment::new(&CATCHES_UP, say!(language, "catches up", "补齐日志"), reason);
     Some(moment.in_attempt(after.disk.current_term))
 }

@@ -148,7 +148,7 @@ impl Overwrite {
 
     pub fn clause(&self, language: Language) -> Clause {
         let (p, name) = (self.process, self.name(language));
-        Clause::new(say!(language, "{p}'s {name} is overwritten", "{p} 的{name}被覆盖了"))
+        Clause::new(say!(language, "{p}'s {name} is overwritten", "{p} 上的{name}被覆盖了"))
     }
 
     /// Says in a sentence that no promise is broken, if the logs show that.

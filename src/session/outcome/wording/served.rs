@@ -200,7 +200,7 @@ impl Wording<'_> {
         let mistake = say!(
             self.language,
             "{p} is only slow, but the others took it for crashed.",
-            "{p} 只是慢，却被当成已经崩溃。"
+            "{p} 只是慢，却被误判为崩溃。"
         );
 
         // A replica has the number of a new view as soon as it asks for that view. And one that goes
@@ -209,9 +209,18 @@ impl Wording<'_> {
         let follows = standing.epoch == leader.epoch
             && standing.role.is_some_and(|role| role.kind == RoleKind::Follower)
             && self.analysis.disruption.is_none();
-        let leader = leader.process;
-        let sequel = say!(self.language, "It now follows {leader}.", "现在它跟随 {leader}。");
-        Some(self.join([Some(mistake), follows.then_some(sequel)]))
+        let is_unaware =
+            self.purpose == Purpose::Log && self.now.leads(p) && standing.epoch < leader.epoch;
+
+        let (language, leader) = (self.language, leader.process);
+        let sequel = if follows {
+            Some(say!(language, "It now follows {leader}.", "现在它跟随 {leader}。"))
+        } else if is_unaware {
+            Some(say!(language, "It still believes that it leads.", "它仍以为自己是领导者。"))
+        } else {
+            None
+        };
+        Some(self.join([Some(mistake), sequel]))
     }
 
     /// Returns the headline for a decision that differs from the one without the action.
@@ -290,14 +299,14 @@ impl Wording<'_> {
             return Some(say!(
                 self.language,
                 "{q} is only slow, but {p} finished in its place.",
-                "{q} 只是慢，但 {p} 已接替它做出了决定。"
+                "{q} 只是慢，但 {p} 已接替它完成了共识。"
             ));
         }
         if is_replaced && !self.now.running().contains(q) {
             return Some(say!(
                 self.language,
                 "{p} finished in place of {q}.",
-                "{p} 接替 {q} 做出了决定。"
+                "{p} 接替 {q} 完成了共识。"
             ));
         }
 
@@ -321,7 +330,7 @@ impl Wording<'_> {
         Some(say!(
             self.language,
             "A {quorum} reported no vote, so {p} proposed its own {name}.",
-            "{quorum}的承诺都没有报告投票，于是 {p} 提议了自己的 {name}。"
+            "{quorum}都回复说没有投过票，于是 {p} 提议了自己的 {name}。"
         ))
     }
 

@@ -64,7 +64,7 @@ impl Wording<'_> {
             return Some(say!(
                 self.language,
                 "{who} had reached a higher {term}, so {p} had to be elected again.",
-                "{who} 的{term}已经更大，所以 {p} 重新当选了一次。"
+                "{who} 的{term}更高，引发了重新选举，{p} 再次当选。"
             ));
         }
         Some(say!(
