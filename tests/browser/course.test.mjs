@@ -1,12 +1,12 @@
 // A course from an idea to marks: a sheet is put together, solved by hand on a phone and on a desk, and marked.
 
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
 import { openList } from "./navigation.mjs";
+import { scratchFolder } from "./scratch.mjs";
 import { phone } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium } from "./support.mjs";
 
@@ -45,8 +45,7 @@ test("a sheet of three exercises is solved on a phone and on a desk, and marked 
   const options = [{ viewport: phone, touch: true }, { panels: "" }];
   const [ada, bo] = await Promise.all(options.map(async (how, place) => solved(await open(sheet.slice(url.length), how), `s${place}`)));
 
-  const folder = mkdtempSync(join(tmpdir(), "bivalent-course-"));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = scratchFolder();
   const answers = {
     s0: ada, s1: bo, s2: ada, s3: ada.slice(0, -40), s4: sheet, s5: "I could not do it", s6: "",
     s7: bo.slice(0, 200), s8: `${url}#v1/paxos?n=3`, s9: url,

@@ -1,12 +1,12 @@
 // "Which fix works?" in the light player.
 
 import assert from "node:assert/strict";
-import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { command } from "./command.mjs";
+import { scratchFolder } from "./scratch.mjs";
 import { chromium } from "./support.mjs";
 
 const BLOCK = `title: A stale value
@@ -21,8 +21,7 @@ program:
 ${readFileSync(new URL("../figures/cache.py", import.meta.url), "utf8")}`;
 
 test("a fix shows its result and its code, keeps its mark, and leads back to the failure", async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = scratchFolder();
   writeFileSync(join(folder, "case.md"), `\`\`\`bivalent\n${BLOCK}\`\`\`\n`);
   command("markdown", join(folder, "case.md"), "--out", join(folder, "out"));
   const root = join(folder, "out", "figures");

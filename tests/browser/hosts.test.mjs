@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runInNewContext } from "node:vm";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { types } from "../../tools/serve.mjs";
+import { scratchFolder } from "./scratch.mjs";
 import { chromium, dist, ready, until } from "./support.mjs";
 import { load, scrollTo, weblog } from "./weblog.mjs";
 
@@ -77,11 +77,10 @@ test("every copy of the page is an app of its own", async (t) => {
   }
 });
 
-test("one command writes compressed copies of the large files, and the build writes none", (t) => {
+test("one command writes compressed copies of the large files, and the build writes none", () => {
   assert.deepEqual(readdirSync(dist, { recursive: true }).filter((name) => /\.(br|gz)$/.test(name)), []);
 
-  const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = scratchFolder();
   for (const name of ["index.html", "manifest.webmanifest"]) cpSync(join(dist, name), join(folder, name));
   execFileSync(process.execPath, ["tools/compressed.mjs", folder]);
 

@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { scratchFolder } from "./scratch.mjs";
 import { chromium, dist, ready, until } from "./support.mjs";
 
 const kept = (page) => page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
@@ -33,8 +33,7 @@ function publish(folder) {
 }
 
 test("a new version announces itself, waits, and never mixes with the old one", async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = scratchFolder();
   cpSync(dist, folder, { recursive: true });
   const { open } = await chromium(t, { root: folder, server: { revalidate: true } });
   const page = await open("#v1/paxos?n=3&at=5", { serviceWorkers: "allow" });
@@ -66,8 +65,7 @@ test("a new version announces itself, waits, and never mixes with the old one", 
 });
 
 test("who has not installed anything gets the new version with the next visit", async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = scratchFolder();
   cpSync(dist, folder, { recursive: true });
   const { open } = await chromium(t, { root: folder, server: { revalidate: true } });
   const page = await open("#v1/paxos?n=3&at=5");
@@ -80,8 +78,7 @@ test("who has not installed anything gets the new version with the next visit", 
 
 test("copies of the page on one origin leave each other alone", async (t) => {
   // A folder with the page twice, as hosts have it that publish several projects of one owner.
-  const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = scratchFolder();
   for (const copy of ["stable", "preview"]) cpSync(dist, join(folder, copy), { recursive: true });
   publish(join(folder, "preview"));
   const { open, url } = await chromium(t, { root: folder });

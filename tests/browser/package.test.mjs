@@ -2,12 +2,12 @@
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { scratchFolder } from "./scratch.mjs";
 import { chromium } from "./support.mjs";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
@@ -16,9 +16,8 @@ const ELEMENT = "src/cli/markdown/embed.js";
 const run = promisify(execFile);
 const text = (...path) => readFileSync(join(root, ...path), "utf8");
 
-test("the package has the element, its types, how to use it, and its licences", async (t) => {
-  const copy = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(() => rmSync(copy, { recursive: true }));
+test("the package has the element, its types, how to use it, and its licences", async () => {
+  const copy = scratchFolder();
   cpSync(folder, copy, { recursive: true });
   cpSync(join(root, ELEMENT), join(copy, "embed.js"));
   const { stdout } = await run("npm", ["pack", "--dry-run", "--json"], { cwd: copy });
@@ -52,8 +51,7 @@ test("every attribute has its place in the table of the package's README", () =>
 
 /** Checks TypeScript that uses the package as somebody else's project would. */
 async function check(t, source) {
-  const project = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(() => rmSync(project, { recursive: true }));
+  const project = scratchFolder();
   mkdirSync(join(project, "node_modules"));
   cpSync(folder, join(project, "node_modules", "bivalent-run"), { recursive: true });
   writeFileSync(join(project, "post.ts"), source);
@@ -122,9 +120,8 @@ test("its types let through what is right, and nothing else", async (t) => {
   for (const [i, line] of wrong.entries()) assert.match(told, new RegExp(`post\\.ts\\(${i + 3},`), line);
 });
 
-test("the addresses in Cargo.toml reach the documents, and a release must agree with them", async (t) => {
-  const project = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(() => rmSync(project, { recursive: true }));
+test("the addresses in Cargo.toml reach the documents, and a release must agree with them", async () => {
+  const project = scratchFolder();
   const documents = ["README.md", "README.zh-Hans.md", "docs/command.md"];
   const tutorials = ["docs/tutorial.md", "docs/zh-Hans/tutorial.md"];
   for (const file of [...documents, ...tutorials, "embed/package.json"]) cpSync(join(root, file), join(project, file));
@@ -151,9 +148,8 @@ test("the addresses in Cargo.toml reach the documents, and a release must agree 
   await assert.rejects(addresses("--release", `v${version}`, repository), /Set repository/);
 });
 
-test("the licences of the command are complete on every system", async (t) => {
-  const out = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(() => rmSync(out, { recursive: true }));
+test("the licences of the command are complete on every system", async () => {
+  const out = scratchFolder();
   for (const target of ["x86_64-unknown-linux-gnu", "aarch64-apple-darwin", "x86_64-pc-windows-msvc"]) {
     await run(process.execPath, ["tools/licenses.mjs", join(out, target), target], { cwd: root });
     assert.match(readFileSync(join(out, target), "utf8"), /^clap \d/m);

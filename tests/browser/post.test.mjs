@@ -3,12 +3,12 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { accessible } from "./axe.mjs";
+import { scratchFolder } from "./scratch.mjs";
 import { NOT_IN_DRAFT, chromium, dist, sample, until } from "./support.mjs";
 import { weblog } from "./weblog.mjs";
 
@@ -72,8 +72,7 @@ test("the post is accessible", async (t) => {
 });
 
 test("the archive and the npm package contain a site that embeds figures and opens them in full", NOT_IN_DRAFT, async (t) => {
-  const out = mkdtempSync(join(tmpdir(), "bivalent-package-"));
-  t.after(() => rmSync(out, { recursive: true }));
+  const out = scratchFolder();
   execFileSync(process.execPath, ["tools/package.mjs", dist, out], { cwd: fileURLToPath(new URL("../..", import.meta.url)) });
   const [npm, archive] = [".tgz", ".tar.gz"].map((end) => readdirSync(out).find((name) => name.endsWith(end)));
   const list = (file, folder) =>

@@ -1,12 +1,12 @@
 // Programs in the workbench: their searches and key steps, and the editor of a task.
 
 import assert from "node:assert/strict";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
 import { editorText as text, type } from "./editor.mjs";
+import { scratchFolder } from "./scratch.mjs";
 import { openQuestionForm } from "./sharing.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
@@ -50,8 +50,7 @@ const headline = (page, hasText) => result(page).locator(".sentence b", { hasTex
 /** Opens a program in the workbench, at a step. */
 async function openProgram(t, source, step = 0) {
   const { open } = await chromium(t);
-  const folder = mkdtempSync(join(tmpdir(), "bivalent-program-"));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = scratchFolder();
   writeFileSync(join(folder, "program.py"), source);
   return open(`${command("program", join(folder, "program.py")).trim()}&at=${step}`);
 }
@@ -155,8 +154,7 @@ test("a counterexample shows its loop, or offers the declaration that rules it o
 });
 
 test("a program that lacks an idea is set as a task, written, and marked", NOT_IN_DRAFT, async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), "bivalent-program-"));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = scratchFolder();
   const file = (name, text) => {
     writeFileSync(join(folder, name), text);
     return join(folder, name);

@@ -2,12 +2,12 @@
 // A shared run looks the same on its screen, in an embed, in the player and on the poster.
 
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { command } from "./command.mjs";
+import { scratchFolder } from "./scratch.mjs";
 import { closeShare, sharedText } from "./sharing.mjs";
 import { TWO_VALUES } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
@@ -127,8 +127,7 @@ for (const [index, [name, link, network]] of RUNS.entries()) {
     const { open } = await chromium(t);
     const options = { simple: true, reducedMotion: "reduce" };
     const inArticle = { ...options, viewport: { width: 700, height: 900 } };
-    const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
-    t.after(() => rmSync(folder, { recursive: true }));
+    const folder = scratchFolder();
 
     const screen = await open(link, options);
     await screen.locator(".card-play").waitFor();
@@ -167,8 +166,7 @@ for (const [index, [name, link, network]] of RUNS.entries()) {
 
 test("on a phone, a figure of PBFT opens with the disagreeing replicas in view", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
-  const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = scratchFolder();
   const link = "#v1/pbft?n=6&clients=2&bug=quorum-off-by-one&name=quorum-off-by-one&do=turn.0.equivocate&fig-view=stage,phases";
   const file = join(folder, "figure.html");
   writeFileSync(file, command("export", link, "--format", "player"));

@@ -1,11 +1,11 @@
 // Figures that are only a few files beside a post, with and without a copy of Bivalent on the same site.
 
 import assert from "node:assert/strict";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
+import { scratchFolder } from "./scratch.mjs";
 import { chromium, dist } from "./support.mjs";
 
 const BLOCK = "#v1/commit?n=3&at=8\nview: network\n2: Both vote yes.\nwhat if: What if p0 crashes?\n  after: 2\n  do: crash.0\n  at: 5";
@@ -13,8 +13,7 @@ const STRICT = `<meta http-equiv="Content-Security-Policy" content="default-src 
 
 /** Publishes a post with one figure, and opens it on a phone. `app` is the folder that the site serves at /bivalent/. */
 async function publish(t, { app, head = "" } = {}) {
-  const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = scratchFolder();
   const root = join(folder, "site");
   writeFileSync(join(folder, "post.md"), `\`\`\`bivalent\n${BLOCK}\n\`\`\`\n`);
   command("markdown", join(folder, "post.md"), "--out", root, "--html");

@@ -1,14 +1,14 @@
 // A page that the browser translates says the same as one that it leaves alone.
 
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { command } from "./command.mjs";
 import { says, type } from "./editor.mjs";
 import { idle, nextPart, playPart } from "./lesson.mjs";
+import { scratchFolder } from "./scratch.mjs";
 import { chromium, until } from "./support.mjs";
 
 const RAFT = "#v1/raft?name=opening&do=32:crash.3;81:ask.0.command.7&at=103";
@@ -112,8 +112,7 @@ for (const [name, [address, sign, actions]] of Object.entries(PATHS)) {
 }
 
 test("a player stays current while it is translated", async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(() => rmSync(folder, { recursive: true }));
+  const folder = scratchFolder();
   const file = join(folder, "figure.html");
   writeFileSync(file, command("export", "#v1/commit?n=3&at=8&fig-view=network&notes=6:Six", "--format", "player"));
 

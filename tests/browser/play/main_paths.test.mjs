@@ -1,12 +1,12 @@
 // The main paths through the app, in the build that `make play` serves when it prints its address. `make test` runs this file.
 
 import assert from "node:assert/strict";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { servePlay } from "../../../tools/play-server.mjs";
 import { beat } from "../lesson.mjs";
+import { scratchFolder } from "../scratch.mjs";
 import { handle } from "../story.mjs";
 import { chromium, dist, ready, until } from "../support.mjs";
 import { goHome, openTile, testEachTile } from "../tiles.mjs";
@@ -14,15 +14,9 @@ import { goHome, openTile, testEachTile } from "../tiles.mjs";
 const button = (page, name) => page.getByRole("button", { name, exact: true }).first();
 const goTo = (page, link) => page.evaluate((link) => void (location.hash = link), link);
 
-function temporaryFolder(t) {
-  const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(() => rmSync(folder, { recursive: true }));
-  return folder;
-}
-
 /** Opens the home page of an app for which no other part has been built. `write` adds a file of such a part. */
 async function visit(t, root = dist) {
-  const built = temporaryFolder(t);
+  const built = scratchFolder();
   const server = await servePlay({ root, built });
   const { open } = await chromium(t, { running: server });
   const page = await open("", { simple: true, reducedMotion: "reduce" });
@@ -139,7 +133,7 @@ test("the app works before any other part is built", async (t) => {
 });
 
 test("the other parts say that they are being built, and arrive without reloading the app", async (t) => {
-  const root = temporaryFolder(t);
+  const root = scratchFolder();
   cpSync(dist, root, { recursive: true });
   const { page, server, write } = await visit(t, root);
   await page.evaluate(() => void (globalThis.isFirstLoad = true));
