@@ -12,7 +12,7 @@ use bivalent::protocols::paxos::Paxos;
 use bivalent::protocols::pbft::Pbft;
 use bivalent::run::{LoggedEffect, Protocol, TimeMachine};
 use bivalent::session::{Link, Session, gallery, open, restore};
-use bivalent::wire::{EventView, RunView};
+use bivalent::wire::{EventView, GridView, RunView};
 use bivalent::words::Language::{Chinese, English};
 use bivalent_testing::{sample, sample_size};
 use proptest::collection::vec;
@@ -51,10 +51,12 @@ fn normalized_view(session: &mut Session) -> RunView {
         can_redo: false,
         warnings: Vec::new(),
         // The user's own interventions become part of the script only when their link is opened.
-        // The script's order of events and its first requests determine the next two fields.
+        // The script's order of events and its first requests determine the next two fields,
+        // and its chapters pin a ballot of the grid.
         script: Default::default(),
         undelivered: Vec::new(),
         edge_lag: 0,
+        grid: view.grid.map(|grid| GridView { pinned: None, ..grid }),
         value_bands: None,
         ..view
     }
