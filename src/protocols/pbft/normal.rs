@@ -45,12 +45,15 @@ impl ReplicaStep<'_> {
             return self.fx.ignored(Reason::StaleRequest);
         }
         if request.timestamp == last_reply.timestamp {
+            let committed = self.last_reply(&self.state.service, client);
+            let is_tentative = request.timestamp > committed.timestamp;
+
             // A tentative execution may never commit in this view. The request must then run the
             // timer, and it is not queued yet if the replica knows it only from a NEW-VIEW.
-            if request.timestamp > self.last_reply(&self.state.service, client).timestamp {
+            if is_tentative {
                 self.enqueue(request, Digest::of_request(request));
             }
-            return self.send_reply(request, last_reply.result, self.state.tentative.is_some());
+            return self.send_reply(request, last_reply.result, is_tentative);
         }
 
         // Section 4.1: a backup relays the request to the primary, which may never have got it.

@@ -84,6 +84,23 @@ fn old_request_is_not_executed_again() {
 }
 
 #[test]
+fn repeated_reply_is_tentative_only_if_its_own_request_has_not_committed() {
+    let (committed, prepared) = (write(1), request(5, 2));
+    let mut backup = start(1, &[("tentative", "on")]);
+    execute(&mut backup, 1, &committed);
+    backup.receive(0, pre_prepare(2, &prepared));
+    backup.receive(3, Message::Vote(vote(3, Prepare, 0, 2, Digest::of_request(&prepared))));
+
+    for (client, request, is_tentative) in [(4, committed, false), (5, prepared, true)] {
+        let sent = backup.receive(client, Message::Request(request));
+        assert!(
+            matches!(&sent[..], [Message::Reply(it)] if it.tentative == is_tentative),
+            "{sent:?}"
+        );
+    }
+}
+
+#[test]
 fn only_a_backup_accepts_a_proposal_and_only_as_a_pre_prepare() {
     let disguised = Message::PrePrepare(vote(0, Commit, 0, 1, digest(1)), Some(write(1)));
     assert!(start(1, &[]).ignores(0, disguised));
