@@ -4,7 +4,7 @@ use crate::context::PageContext;
 use crate::editor::{EditorScreen, recording_bar};
 use crate::glossary::TermDefinition;
 use crate::platform::viewport::use_is_narrow_layout;
-use crate::platform::{browser, focus};
+use crate::platform::{browser, focus, press};
 use crate::run::announcer::Narrator;
 use crate::screen;
 use crate::session::search::{SearchOptions, search_with};
@@ -43,6 +43,7 @@ pub fn App() -> Html {
         listen_to_navigation(session);
         listen_to_fullscreen(session);
         focus::watch_activations();
+        press::watch();
     });
     use_effect(focus::recover_after_render);
     crate::script::use_stop_event(state.playback.is_playing(), state.run_view());

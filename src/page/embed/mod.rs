@@ -18,9 +18,9 @@ use crate::figure::faults::fault_lines;
 use crate::figure::playback::use_figure_playback;
 use crate::figure::what_ifs::what_if_buttons;
 use crate::overlay::embedded::{self, EmbeddedRing};
-use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::{use_element_size, use_in_view};
+use crate::platform::{browser, press};
 use crate::rules::REPLAY_WITH_RULE;
 use crate::screen::card::{self, Card};
 use crate::session::SessionHandle;
@@ -111,6 +111,7 @@ pub fn Embed() -> Html {
     let session = (*session).clone();
     use_effect_with(session.clone(), keyboard::install_playback_shortcuts);
     use_effect_with((), |()| {
+        press::watch();
         // A new `src` of a plain `<iframe>` that differs only in its fragment does not reload it.
         browser::add_permanent_listener("hashchange", |_: Event| browser::reload());
     });

@@ -183,6 +183,32 @@ pub fn add_removable_listener(
     }
 }
 
+/// Adds a window event listener that runs before those of any element, for the lifetime of the page.
+pub fn add_capturing_listener<E: FromWasmAbi + 'static>(
+    name: &'static str,
+    listener: impl Fn(E) + 'static,
+) {
+    std::mem::forget(add_removable_capturing_listener(name, listener));
+}
+
+/// Listens to a window event before any element does, until the returned function is called.
+pub fn add_removable_capturing_listener<E: FromWasmAbi + 'static>(
+    name: &'static str,
+    listener: impl Fn(E) + 'static,
+) -> impl FnOnce() {
+    let listener = Closure::<dyn Fn(E)>::new(listener);
+    if let Some(window) = window() {
+        let listener = listener.as_ref().unchecked_ref();
+        let _ = window.add_event_listener_with_callback_and_bool(name, listener, true);
+    }
+    move || {
+        if let Some(window) = window() {
+            let listener = listener.as_ref().unchecked_ref();
+            let _ = window.remove_event_listener_with_callback_and_bool(name, listener, true);
+        }
+    }
+}
+
 /// Calls `then` after a delay.
 pub fn set_timeout(milliseconds: i32, then: impl FnOnce() + 'static) {
     let callback = Closure::once_into_js(then);

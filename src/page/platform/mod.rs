@@ -6,6 +6,7 @@ pub mod client;
 pub mod files;
 pub mod focus;
 pub mod keys;
+pub mod press;
 pub mod theme;
 pub mod throttle;
 pub mod touch;
