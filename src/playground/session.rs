@@ -238,7 +238,6 @@ impl Session {
     ) -> Result<(), String> {
         self.exploration = None;
 
-        // The workbench allows every action. One that the challenge does not allow ends the attempt.
         let done = match &self.challenge {
             Some(challenge) if timing == Timing::FreePlay && self.is_attempt() => {
                 challenge.make(&mut self.run, action)
@@ -367,7 +366,7 @@ impl Session {
     }
 
     /// True if a challenge is open, and the run is an attempt at it.
-    fn is_attempt(&self) -> bool {
+    pub(crate) fn is_attempt(&self) -> bool {
         self.challenge().is_some_and(|challenge| challenge.applies_to(self.run.scenario()))
     }
 

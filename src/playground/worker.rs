@@ -5,7 +5,7 @@
 //! browser's `postMessage`) lives elsewhere.
 
 use crate::bits::offer_bits;
-use crate::challenge::{Challenge, HistoryChallenge};
+use crate::challenge::{Challenge, HistoryChallenge, NOT_ALLOWED};
 use crate::export::{Rasterizer, export, export_history, export_overlay, link_svg, session_svg};
 use crate::notation::block::TextChecker;
 use crate::parts::{HISTORIES, OVERLAYS, RUNS};
@@ -70,7 +70,10 @@ impl Worker {
     ) -> Response {
         let Request { id, command, lacks } = request;
         let before = lacks.and_then(|_| self.log_identity());
-        let answer = execute(self, command);
+        let answer = match self.breaks_challenge(&command) {
+            true => Err(NOT_ALLOWED.say(self.language).to_owned()),
+            false => execute(self, command),
+        };
         let mut answer = answer.unwrap_or_else(|message| Answer::Error { message });
 
         // A session's views are also recorded, and so have no buttons unless a challenge adds them.
@@ -83,6 +86,51 @@ impl Worker {
         let shows_run = matches!(answer, Answer::View(_) | Answer::Ran { .. });
         let news = lacks.filter(|_| shows_run).and_then(|lacks| self.log_update(before, lacks));
         Response { id, answer, news }
+    }
+
+    /// True if a command is an edit that the open challenge does not offer. It would end the attempt,
+    /// and a lesson would have nothing left to show.
+    fn breaks_challenge(&mut self, command: &Command) -> bool {
+        // The challenge judges its own moves, and gives a more exact reason.
+        let is_move = matches!(command, Command::Perform { rewinds: true, .. });
+        if is_move || !command.edits() || !self.is_attempt() {
+            return false;
+        }
+
+        match command {
+            Command::Redeliver { .. }
+            | Command::Send { .. }
+            | Command::Program { .. }
+            | Command::Branch { .. }
+            | Command::WhatIf(_) => true,
+            // The others may be a move, a replay with the repair, or a mere setting of the figure.
+            _ => self.copy_of_attempt().is_some_and(|mut copy| {
+                copy.execute_basic(command.clone()).is_ok() && !copy.is_attempt()
+            }),
+        }
+    }
+
+    /// True if a challenge is open, and the run or the history is an attempt at it.
+    fn is_attempt(&self) -> bool {
+        match (&self.opened, &self.history_challenge) {
+            (Some(Document::Run(run)), _) => run.is_attempt(),
+            (Some(Document::Lab(editor)), Some(challenge)) => {
+                HISTORIES.require(challenge).applies_to(editor)
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns a worker with the same attempt at the same step, but without its other branches.
+    fn copy_of_attempt(&mut self) -> Option<Self> {
+        let link = self.link().ok()?;
+        let opened = match self.run().ok().and_then(|run| run.challenge().cloned()) {
+            Some(challenge) => Document::Run(RUNS.require(challenge).open(Some(&link)).ok()?),
+            None => Document::open(&link).ok()?,
+        };
+
+        let history_challenge = self.history_challenge.clone();
+        Some(Self { opened: Some(opened), history_challenge, ..Self::default() })
     }
 
     /// Returns the language and the scenario link of the open run, which together determine its

@@ -78,6 +78,14 @@ impl Player {
         }
     }
 
+    /// True if the worker answers a command with an error, and leaves the run as it is.
+    fn refuses(&mut self, command: Command) -> bool {
+        let link = self.view.link.clone();
+        let is_error = matches!(self.ask(command), Answer::Error { .. });
+        self.send(Command::Look);
+        is_error && self.view.link == link
+    }
+
     /// Makes a move, and goes on to the verdict unless time still stands still.
     fn make(&mut self, next: Move) {
         self.send(Command::Perform { action: next, rewinds: true });
@@ -493,15 +501,13 @@ fn only_a_win_keeps_its_challenge_with_other_rules() {
         let early = player.ask(Command::Perform { action: Move::Setting, rewinds: true });
         assert!(matches!(early, Answer::Error { .. }));
 
-        player.send(Command::Switch { settings: vec![("bug".into(), "none".into())], is_on: true });
-        assert_eq!(player.view.challenge, None);
-        player.send(Command::Undo);
+        let settings = vec![("bug".into(), "none".into())];
+        assert!(player.refuses(Command::Switch { settings, is_on: true }));
     }
 
     player.send(Command::Solve);
     let settings = vec![("bug".into(), "ignore-votes".into())];
-    player.send(Command::Switch { settings, is_on: false });
-    assert_eq!(player.view.challenge, None);
+    assert!(player.refuses(Command::Switch { settings, is_on: false }));
 }
 
 /// Makes the hinted moves of a guided challenge until it ends.
@@ -824,21 +830,41 @@ fn a_win_stops_on_its_event_and_marks_its_process() {
 }
 
 #[test]
-fn any_run_but_an_attempt_is_free_play() {
-    let mut player = Player::at_start(named("paxos-two-values"));
-    for change in [
-        Command::Set { parameter: "seed".into(), value: "9".into() },
-        Command::Act { act: "pause.1".into() },
-    ] {
-        player.send(change);
-        assert_eq!(player.view.challenge, None);
-        player.send(Command::Undo);
-        assert!(player.view.challenge.is_some());
+fn a_challenge_refuses_every_edit_that_it_does_not_offer() {
+    let regressions = ["mutex-bystander", "mutex-lost-message", "commit-in-doubt"].map(named);
+    for entry in sample(all()).chain(regressions) {
+        let mut player = Player::at_start(entry);
+        let (step, pause) = (player.view.step, || "pause.1".to_owned());
+        let edits = [
+            Command::Redeliver { message: "0-1".into(), step },
+            Command::Redeliver { message: "0-1".into(), step: step + 1 },
+            Command::Send { from: 0, to: 1, sent: 1, arrival: 2 },
+            Command::Act { act: pause() },
+            Command::Intervene { act: pause() },
+            Command::Edit { action: Move::Gesture(pause()) },
+            Command::Perform { action: Move::Gesture(pause()), rewinds: false },
+            Command::Set { parameter: "seed".into(), value: "99".into() },
+            Command::Switch { settings: vec![("seed".into(), "99".into())], is_on: false },
+            Command::Branch { branch: 0 },
+        ];
+        for edit in edits {
+            assert!(player.refuses(edit.clone()), "{}: {edit:?}", entry.spec.name);
+        }
+        assert_eq!(player.challenge().spent, 0, "{}", entry.spec.name);
     }
+}
+
+#[test]
+fn a_challenge_accepts_its_own_moves_from_any_command_and_can_be_left() {
+    let mut player = Player::at_start(named("paxos-two-values"));
+    player.send(Command::Act { act: "crash.1".into() });
+    player.send(Command::Note { text: "Look here".into() });
+    assert_eq!(player.challenge().spent, 1);
 
     player.send(Command::Solve);
     player.send(Command::Fork { link: player.view.link.clone() });
     assert_eq!(player.view.challenge, None, "a counterexample of the search is no solution");
+    player.send(Command::Act { act: "pause.2".into() });
 }
 
 #[test]

@@ -140,14 +140,13 @@ fn at_most_one_attempt_in_three_wins_and_every_miss_has_a_reason() {
 }
 
 #[test]
-fn only_the_gestures_are_moves_and_any_other_edit_is_free_play() {
+fn only_the_gestures_are_moves_and_any_other_edit_is_refused() {
     let mut player = Player::open(0, None);
     for edit in ["set.2.2.r1.32-42", "set.2.2.r0.4-42", "set.2.1.r0.4-14", "remove.2"] {
         assert!(!player.make(edit), "{edit}");
+        assert!(!player.send(Command::Act { act: edit.into() }), "{edit}");
 
-        assert!(player.send(Command::Act { act: edit.into() }));
-        assert_eq!(player.view.challenge, None, "{edit}");
-        player.send(Command::Undo);
+        player.send(Command::Look);
         assert_eq!(player.challenge().spent, 0);
     }
 

@@ -121,6 +121,20 @@ impl SessionHandle {
         self.open_challenge(&ladder.name, index, Entry::Start, Screen::Play);
     }
 
+    /// Makes the run or the history of a challenge free play, in which the worker accepts every edit.
+    pub(super) fn leave_challenge(&self) {
+        let state = self.state();
+        let Some(link) = state.scenario_url().filter(|_| state.has_challenge()).cloned() else {
+            return;
+        };
+        let has_branches = state.run_view().is_some();
+        self.send_request(if has_branches {
+            Command::Fork { link }
+        } else {
+            Command::Mend { link }
+        });
+    }
+
     /// Ends the moment at which the open challenge waits, and plays on to the verdict.
     pub fn let_time_pass(&self) {
         let session = self.clone();

@@ -208,6 +208,10 @@ impl SessionHandle {
         } else {
             command
         };
+        // A presentation shows a challenge's run without its rules.
+        if command.edits() && state.layout.is_presenting() && state.open_challenge().is_none() {
+            self.leave_challenge();
+        }
         if command.moves() && !matches!(command, Command::Overlay(_)) {
             self.driver.is_outline_stale.set(true);
         }

@@ -254,7 +254,8 @@ pub enum Command {
         /// The last step; null to go on to the outcome.
         end: Option<u32>,
     },
-    /// Opens a challenge, replacing the open session. Views then say whether the run meets it.
+    /// Opens a challenge, replacing the open session. Views then say whether the run meets it. An
+    /// edit that the challenge does not offer is refused, until `fork` or `open` leaves it.
     Challenge {
         /// The name of the algorithm, or `home`.
         ladder: String,
@@ -388,6 +389,25 @@ impl Command {
                 | Self::Restore { .. }
                 | Self::Import { .. }
                 | Self::Challenge { .. }
+        )
+    }
+
+    /// True if the command changes what happens in the run or the history. Playback, notes, undo and
+    /// redo do not count.
+    pub fn edits(&self) -> bool {
+        matches!(
+            self,
+            Self::Act { .. }
+                | Self::Intervene { .. }
+                | Self::Perform { .. }
+                | Self::Edit { .. }
+                | Self::Redeliver { .. }
+                | Self::Send { .. }
+                | Self::Set { .. }
+                | Self::Switch { .. }
+                | Self::Program { .. }
+                | Self::Branch { .. }
+                | Self::WhatIf(WhatIfCommand::Rewind { .. })
         )
     }
 

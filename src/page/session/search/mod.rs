@@ -52,7 +52,10 @@ pub fn search_with(session: &SessionHandle, options: SearchOptions) {
 
 fn start_search(session: &SessionHandle, command: Command, options: SearchOptions) {
     let state = session.state();
-    if state.course.open_question.as_ref().is_some_and(OpenQuestion::forbids_search) {
+    // A counterexample would replace the run, which a lesson's challenge needs.
+    let is_off = state.section_challenge().is_some()
+        || state.course.open_question.as_ref().is_some_and(OpenQuestion::forbids_search);
+    if is_off {
         return session.report_error(OFF.say(state.language).to_owned());
     }
     session.pause();
@@ -127,6 +130,7 @@ fn show_finding(
     let (start, end) = (if is_own { search.request.step } else { 0 }, finding.last_step);
     session.pause();
     if is_own {
+        session.leave_challenge();
         session.send_request(Command::Seek { step: start });
     }
     let command = match is_own {
@@ -181,6 +185,7 @@ pub fn watch_stuck_run(session: &SessionHandle) {
     let end = parse_continuation(&act)
         .map_or(system.step + act.split(';').count() as u32, |(_, end)| end);
     session.dispatch(PageAction::ResetSelection);
+    session.leave_challenge();
     session.send_request(match system.kind {
         SystemKind::Own => Command::Seek { step: system.step },
         _ => Command::Fork { link: system.link.clone() },

@@ -60,6 +60,11 @@ impl HistoryChallenge {
         self.spec.start
     }
 
+    /// True if a history is an attempt at the challenge. It is free play otherwise.
+    pub fn applies_to(&self, editor: &HistoryEditor) -> bool {
+        self.moves(&editor.view(Language::English)).is_some()
+    }
+
     /// Returns the history after the moves of the solution.
     pub fn solved(&self, language: Language) -> Result<HistoryEditor, String> {
         let mut editor = self.start.clone();

@@ -16,6 +16,7 @@ mod verdict;
 pub(crate) use history::{
     HistoryChallenge, spec_at as history_challenge_at, specs as history_challenges,
 };
+pub(crate) use moves::NOT_ALLOWED;
 
 use crate::{Link, OpenError, Session, open_at_link_step, salvage};
 use attempt::Attempt;

@@ -14,7 +14,7 @@ use std::cmp::Ordering;
 /// The most messages that a process sends to itself because of one move.
 const MAX_LOCAL_MESSAGES: usize = 8;
 
-pub(super) const NOT_ALLOWED: Phrase = phrase!(
+pub(crate) const NOT_ALLOWED: Phrase = phrase!(
     "This challenge does not allow that move. Free play allows every move.",
     "这个挑战不允许这样操作。在“自由探索”里可以随意尝试。"
 );
