@@ -6,7 +6,7 @@ use crate::session::SessionHandle;
 use crate::state::outcome::{has_button, has_survived};
 use crate::texts;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{ActionButton, Move, Outcome, OutcomeKind, RunView, phrase};
+use bivalent_wire::{ActionButton, ActionKind, Move, Outcome, OutcomeKind, RunView, phrase};
 use bivalent_wire::{Command, VerdictStatus};
 use yew::prelude::*;
 
@@ -33,8 +33,18 @@ pub fn labelled(icon: Html, label: &str) -> Html {
     html! { <>{ icon }<span>{ label }</span></> }
 }
 
-fn move_button(session: &SessionHandle, class: &'static str, content: Html, action: Move) -> Html {
-    session_button(session, class, content, move |session| session.perform(action.clone()))
+/// Renders the button of a move. That of a fault ignores the second click of a double click.
+fn move_button(
+    session: &SessionHandle,
+    class: &'static str,
+    content: Html,
+    (action, is_fault): (Move, bool),
+) -> Html {
+    let session = session.clone();
+    let onclick = move |_| session.perform(action.clone());
+    html! {
+        <button type="button" {class} data-move="" data-once={is_fault.then_some("")} {onclick}>{ content }</button>
+    }
 }
 
 /// Renders the algorithm's named actions.
@@ -42,7 +52,9 @@ pub fn named_buttons(session: &SessionHandle, view: &RunView) -> Html {
     let render = |button: &ActionButton| {
         let action = Move::Button(button.name.clone());
         let content = labelled(icons::action(button.kind), &button.label);
-        move_button(session, "button move", content, action)
+        let is_request = matches!(button.kind, ActionKind::Request | ActionKind::Lookup);
+        let is_fault = !is_request && button.kind != ActionKind::Repair;
+        move_button(session, "button move", content, (action, is_fault))
     };
     view.screen.buttons.iter().map(render).collect()
 }
@@ -52,13 +64,13 @@ pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome
     const CLASS: &str = "button primary";
     let language = session.state().language;
     if let Some(setting) = &outcome.setting {
-        return move_button(session, CLASS, setting.label.as_str().into(), Move::Setting);
+        return move_button(session, CLASS, setting.label.as_str().into(), (Move::Setting, false));
     }
     if let Some(remedy) = &outcome.remedy {
-        return move_button(session, CLASS, remedy.label.as_str().into(), Move::Remedy);
+        return move_button(session, CLASS, remedy.label.as_str().into(), (Move::Remedy, false));
     }
     if let Some(earlier) = &outcome.earlier {
-        return move_button(session, CLASS, earlier.label.as_str().into(), Move::Earlier);
+        return move_button(session, CLASS, earlier.label.as_str().into(), (Move::Earlier, false));
     }
     match outcome.kind {
         OutcomeKind::Violated => {

@@ -3,9 +3,10 @@
 
 use crate::components::ValueBadge;
 use crate::context::PageContext;
-use crate::platform::browser;
+use crate::platform::press;
 use crate::platform::touch::is_second_finger;
 use crate::session::SessionHandle;
+use crate::state::PageAction;
 use bivalent_draw::Point;
 use bivalent_wire::figure::TimeDirection;
 use bivalent_wire::words::Language;
@@ -37,15 +38,13 @@ pub struct BarDrag {
     original: OperationView,
     /// The text of the operation as last sent to the engine.
     sent: String,
-    /// True after the bar has moved and was released, until the click that follows has passed.
-    is_released: bool,
 }
 
 impl BarDrag {
     /// Puts the operation back where the drag began.
     pub fn cancel(self, session: &SessionHandle) {
         let original = self.original.text();
-        if self.sent != original && !self.is_released {
+        if self.sent != original {
             session.apply_action_text(format!("~set.{}.{original}", self.index));
         }
     }
@@ -118,13 +117,7 @@ impl BarContext<'_> {
     /// instead appends the operation to that order, or removes it and all later ones.
     fn onclick(&self, place: usize) -> Callback<MouseEvent> {
         let Some(proposed) = self.proposed else {
-            let (chosen, drag) = (self.set_selected.clone(), self.drag.clone());
-            return Callback::from(move |_| {
-                // After a drag, the form would take room from the picture that the user is reading.
-                if drag.borrow().is_none() {
-                    chosen.emit(Some(place));
-                }
-            });
+            return self.set_selected.reform(move |_| Some(place));
         };
         let is_other = |it: &&u32| **it as usize != place;
         let mut order: Vec<String> =
@@ -161,15 +154,8 @@ impl BarContext<'_> {
             // If the capture fails, dragging still works while the pointer is on the bar.
             let _ = bar.set_pointer_capture(event.pointer_id());
             keep.set(Some(latest));
-            *drag.borrow_mut() = Some(BarDrag {
-                index,
-                part,
-                at,
-                unit,
-                original: was.clone(),
-                sent: was.text(),
-                is_released: false,
-            });
+            *drag.borrow_mut() =
+                Some(BarDrag { index, part, at, unit, original: was.clone(), sent: was.text() });
         })
     }
 
@@ -178,7 +164,7 @@ impl BarContext<'_> {
         let drag = self.drag.clone();
         let session = self.page.session.clone();
         Callback::from(move |event: PointerEvent| {
-            if let Some(drag) = drag.borrow_mut().as_mut().filter(|drag| !drag.is_released) {
+            if let Some(drag) = drag.borrow_mut().as_mut().filter(|_| press::is_dragged()) {
                 let Point { x, y } = position(&event, time);
                 let by = ((x - drag.at.x) / drag.unit.x, (y - drag.at.y) / drag.unit.y);
                 let now =
@@ -197,14 +183,21 @@ impl BarContext<'_> {
     fn onup(&self) -> Callback<PointerEvent> {
         let drag = self.drag.clone();
         let keep = self.axis_end.freeze.clone();
+        let session = self.page.session.clone();
         Callback::from(move |_| {
-            let moved = drag.take().filter(|drag| drag.sent != drag.original.text());
-            drag.replace(moved.map(|moved| BarDrag { is_released: true, ..moved }));
-            let drag = drag.clone();
-            browser::next_frame(move |_| {
-                drag.borrow_mut().take_if(|drag| drag.is_released);
-            });
             keep.set(None);
+            let Some(drag) = drag.take().filter(|_| press::is_dragged()) else { return };
+
+            // After a drag, the form would take room from the picture that the user is reading.
+            press::consume();
+            if drag.sent == drag.original.text() {
+                let advice = say!(
+                    session.state().language,
+                    "The operation has not moved. Drag it further.",
+                    "这个操作没有移动，请再拖远一些。"
+                );
+                session.dispatch(PageAction::ShowToast(advice));
+            }
         })
     }
 

@@ -12,6 +12,7 @@ use crate::components::fitted::min_zoom;
 use crate::components::{Drawing, IconButton, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
+use crate::platform::press::use_escape;
 use crate::platform::touch::use_second_finger;
 use crate::platform::viewport::use_element_size;
 use crate::state::{IdentityRc, PageState};
@@ -306,18 +307,22 @@ fn Board(props: &BoardProps) -> Html {
     let frozen = use_state_eq(|| None::<u32>);
     let now = frozen.unwrap_or_else(|| axis_end(view).max(*first_end));
     let end = AxisEnd { now, freeze: frozen.setter() };
-    use_second_finger({
+    let cancel = Callback::from({
         let (session, drag, freeze) = (page.session.clone(), drag.clone(), frozen.setter());
         let (release, pressed_at) = (slide.held.setter(), slide.pressed_at.clone());
-        move || {
-            if let Some(drag) = drag.take() {
-                drag.cancel(&session);
+        move |()| {
+            let (dragged, slid) = (drag.take(), pressed_at.take());
+            let is_held = dragged.is_some() || slid.is_some();
+            if let Some(dragged) = dragged {
+                dragged.cancel(&session);
             }
             freeze.set(None);
-            pressed_at.take();
             release.set(None);
+            is_held
         }
     });
+    use_escape(cancel.clone());
+    use_second_finger(move || _ = cancel.emit(()));
 
     let mut figure = Figure::of_link(&view.link);
     // Below a lesson's text, a phone lacks the height for time to run down.

@@ -4,6 +4,7 @@
 //! until the user lets go of it.
 
 use super::bars::{BarContext, bar_of, interval, position};
+use crate::platform::press;
 use crate::platform::touch::is_second_finger;
 use crate::state::PageState;
 use bivalent_wire::words::Phrase;
@@ -94,7 +95,7 @@ impl MoveBar<'_> {
         if !slides {
             return html! {
                 <button type="button" key={place} data-place={place.to_string()} {class}
-                    aria-disabled={is_fixed.to_string()} {onclick}>{ marks }</button>
+                    data-once="" aria-disabled={is_fixed.to_string()} {onclick}>{ marks }</button>
             };
         }
 
@@ -163,8 +164,8 @@ impl MoveBar<'_> {
     fn onmove(&self, by: SlideInput) -> Callback<PointerEvent> {
         let (follow, hold, place) = (self.follower(), self.slide.held.setter(), self.place);
         Callback::from(move |event: PointerEvent| {
-            let is_hovering = by == SlideInput::Drag && event.buttons() == 0;
-            if let Some(operation) = follow(&event).filter(|_| !is_hovering) {
+            let follows = by == SlideInput::Clicks || event.buttons() != 0 && press::is_dragged();
+            if let Some(operation) = follow(&event).filter(|_| follows) {
                 hold.set(Some(Held { place, operation, by }));
             }
         })
@@ -177,8 +178,8 @@ impl MoveBar<'_> {
         Callback::from(move |event: PointerEvent| {
             let Some(slid) = follow(&event) else { return };
 
-            // A finger that taps also slips a little, which must not spend the move.
-            let has_moved = slid.start.abs_diff(operation.start) > 1;
+            let is_click = by == SlideInput::Drag && !press::is_dragged();
+            let has_moved = !is_click && slid.start.abs_diff(operation.start) > 1;
             if !has_moved && by == SlideInput::Drag {
                 let picked = Held { place, operation: operation.clone(), by: SlideInput::Clicks };
                 return hold.set(Some(picked));

@@ -11,6 +11,7 @@ use super::scene::{OverlayScene, PictureKind, sort_by_x};
 use crate::components::{IconButton, icons, render_svg_element};
 use crate::context::use_page_context;
 use crate::platform::browser;
+use crate::platform::press::{is_dragged, is_repeated, use_escape};
 use crate::platform::viewport::use_element_size;
 use crate::state::overlay::OverlayState;
 use bivalent_draw::{Point, Size, SvgElement};
@@ -36,9 +37,6 @@ const PLANE_KEY_HELP: Phrase = phrase!(
 const ZOOM_IN: Phrase = phrase!("Zoom in", "放大");
 const ZOOM_OUT: Phrase = phrase!("Zoom out", "缩小");
 const FIT: Phrase = phrase!("Show all", "显示全部");
-
-/// The distance in pixels at which a press becomes a drag: (mouse, touch).
-const DRAG_THRESHOLD: (f64, f64) = (4.0, 9.0);
 
 /// The hit-test tolerance for nodes, in pixels: (mouse, touch).
 const HIT_RADIUS: (f64, f64) = (16.0, 28.0);
@@ -110,11 +108,9 @@ struct PictureState {
 /// The state of a pressed pointer.
 #[derive(Clone, Copy)]
 struct PointerPress {
-    start: Point,
     last: Point,
     node: Option<u32>,
     moved: bool,
-    touch: bool,
 }
 
 /// Handles the input events and the painting of one picture.
@@ -152,6 +148,8 @@ pub fn OverlayPicture(props: &OverlayPictureProps) -> Html {
         let controller = controller.clone();
         move |(props, size, language)| controller.show(props, *size, *language)
     });
+    let escaped = controller.clone();
+    use_escape(Callback::from(move |()| escaped.cancel_drag()));
     let zoom = |icon: Html, word: Phrase, factor: Option<f64>| {
         let controller = controller.clone();
         let onclick = Callback::from(move |()| controller.zoom(factor));
@@ -361,7 +359,7 @@ impl PictureController {
         // A second finger turns a tap or a drag into a pinch.
         let is_pinch = state.pointers.len() > 1;
         let node = node.filter(|_| !is_pinch);
-        state.pressed = Some(PointerPress { start: at, last: at, node, moved: is_pinch, touch });
+        state.pressed = Some(PointerPress { last: at, node, moved: is_pinch });
         if let Some(scene) = state.scene.as_mut().filter(|_| is_pinch) {
             scene.dragged = None;
         }
@@ -379,13 +377,12 @@ impl PictureController {
         if let Some(camera) = self.pinch(event.pointer_id(), at) {
             return self.set_camera(camera);
         }
-        let slack = if press.touch { DRAG_THRESHOLD.1 } else { DRAG_THRESHOLD.0 };
-        let moved = press.moved || distance(press.start, at) > slack;
+        let moved = press.moved || is_dragged();
         let by = Point::new(at.x - press.last.x, at.y - press.last.y);
-        self.state.borrow_mut().pressed = Some(PointerPress { last: at, moved, ..press });
         if !moved {
             return;
         }
+        self.state.borrow_mut().pressed = Some(PointerPress { last: at, moved, ..press });
         match press.node.filter(|node| self.can_move(*node)) {
             Some(node) => self.drag_node(node, at),
             None => {
@@ -441,7 +438,7 @@ impl PictureController {
         if let Some((node, Point { x, y })) = moving {
             return self.emit(PictureInput::Move(node, millionths(x), millionths(y)));
         }
-        if press.moved {
+        if press.moved || is_repeated() && press.node.is_some() {
             return;
         }
         match (press.node, self.kind) {
@@ -458,14 +455,23 @@ impl PictureController {
     }
 
     fn cancel(&self, event: PointerEvent) {
+        self.state.borrow_mut().pointers.remove(&event.pointer_id());
+        self.cancel_drag();
+    }
+
+    /// Ends a press or a drag without its effect. Returns false if there is none.
+    fn cancel_drag(&self) -> bool {
         let mut state = self.state.borrow_mut();
-        state.pointers.remove(&event.pointer_id());
-        state.pressed = None;
+        if state.pressed.take().is_none() {
+            return false;
+        }
+
         if let Some(scene) = &mut state.scene {
             scene.dragged = None;
         }
         drop(state);
         self.request_paint();
+        true
     }
 
     fn leave(&self, _: PointerEvent) {

@@ -8,6 +8,10 @@ use yew::prelude::*;
 /// The duration from which a touch is a long press, in milliseconds.
 pub const LONG_PRESS_MS: i32 = 500;
 
+/// The overflow in pixels for which a swipe on a picture does not scroll. So little can be reached
+/// from beside the picture, and a vertical line for a partition is the likelier wish.
+const IGNORED_OVERFLOW: i32 = 48;
+
 /// True for a finger that touches the screen while another is down. It belongs to a pinch.
 pub fn is_second_finger(event: &PointerEvent) -> bool {
     event.pointer_type() == "touch" && !event.is_primary()
@@ -23,8 +27,7 @@ pub fn can_scroll(element: Element) -> bool {
 
 /// True if the element has more content than its height shows, and lets the user scroll to it.
 fn scrolls(element: &Element) -> bool {
-    // Both heights are rounded.
-    if element.scroll_height() <= element.client_height() + 1 {
+    if element.scroll_height() <= element.client_height() + IGNORED_OVERFLOW {
         return false;
     }
 

@@ -19,8 +19,8 @@ const DRAG: Phrase = phrase!("*Drag* a process to slow it", "*拖动*进程使�
 const DRAG_NODE: Phrase = phrase!("*Drag* a node to slow it", "*拖动*节点使其变慢");
 const PARTITION: Phrase = phrase!("Draw a line to *partition*", "画线制造*网络分区*");
 const SUMMARY: Phrase = phrase!(
-    "Click to *crash* or *drop*. *Drag* to slow. Draw a line to *partition*.",
-    "点进程*崩溃*，点消息*丢弃*，*拖动*变慢，画线*分区*"
+    "Click to *crash* or *drop*. *Drag* a process to slow it. Draw a line to *partition*.",
+    "点进程*崩溃*，点消息*丢弃*，*拖动*进程变慢，画线*分区*"
 );
 const BRIEF: Phrase = phrase!("*Crash*, *drop* or *drag*", "点进程*崩溃*，点消息*丢弃*");
 const DELAY_ARROW: Phrase = phrase!("*Drag* an arrowhead to delay it", "*拖动*箭头以延迟消息");

@@ -25,6 +25,7 @@ pub mod events;
 pub mod gestures;
 pub mod graph;
 pub mod inspector;
+pub mod legend;
 pub mod matrix;
 pub mod menu;
 pub mod narration;

@@ -1,6 +1,6 @@
 //! The card: gestures and properties, the pictures, the sentence and the track.
 
-use super::challenge::{HistoryDiagram, legend};
+use super::challenge::HistoryDiagram;
 use crate::components::Tabs;
 use crate::components::fitted::look;
 use crate::context::use_page_context;
@@ -9,6 +9,7 @@ use crate::platform::browser;
 use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::rules::{Rules, struck_clause};
 use crate::run::gestures::gesture_hints;
+use crate::run::legend::legend;
 use crate::run::menu::floating::floating_menu;
 use crate::run::panel::PanelRenderer;
 use crate::run::properties::MainProperties;

@@ -1,7 +1,7 @@
 //! The card of a history of operations, in a challenge or with the buttons that edit it.
 
 use super::card::{Card, picture};
-use super::challenge::{self, ChallengeBar};
+use super::challenge::ChallengeBar;
 use super::heading;
 use super::title_tools::TitleTools;
 use crate::components::sentence::Sentence;
@@ -58,7 +58,7 @@ pub(super) fn challenge_card(
         state.core_properties().is_none_or(|names| names.contains(&verdict.name))
     };
     let card = Card {
-        tools: challenge::legend(open, false, state.language),
+        tools: crate::run::legend::legend(open, false, state.language),
         properties: view.lanes.iter().filter(is_shown).map(chip).collect(),
         pictures: picture(challenge_board(state, view, open), false),
         sentence: html! { <ChallengeBar state={state.clone()} /> },

@@ -3,8 +3,8 @@
 use super::sentence::SKIP;
 use crate::components::{IconButton, format_tenths, icons, speed_select};
 use crate::context::use_page_context;
-use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
+use crate::platform::{browser, press};
 use crate::session::SessionHandle;
 use crate::state::PageState;
 use crate::state::pacing::speed_symbol;
@@ -13,7 +13,7 @@ use crate::texts;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ActionKind, Command, RunView, StepNote, UserAction, run_label, say};
 use std::ops::RangeInclusive;
-use web_sys::HtmlInputElement;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 /// The radius of a stop, in pixels like the other sizes.
@@ -166,12 +166,53 @@ fn use_rewinding(step: u32, actions: &[UserAction]) -> bool {
     elapsed < REWIND_MS
 }
 
+/// Lets a drag from a mark scrub, since on a phone the marks cover the slider's thumb. Returns the
+/// track's handlers for `pointerdown` and `pointermove`.
+#[hook]
+fn use_scrubbing(props: &TrackProps, room: &NodeRef) -> [Callback<PointerEvent>; 2] {
+    // The step at the press, to which Escape returns.
+    let origin = use_mut_ref(|| None::<u32>);
+
+    let released = origin.clone();
+    press::use_window_event("pointerup", Callback::from(move |_: Event| _ = released.take()));
+    let (escaped, onseek) = (origin.clone(), props.onseek.clone());
+    press::use_escape(Callback::from(move |()| {
+        escaped.take().inspect(|step| onseek.emit(*step)).is_some()
+    }));
+
+    let (pressed, step) = (origin.clone(), props.step);
+    let ondown = move |event: PointerEvent| {
+        let mark = press::closest(&event, ".track-stop, .track-dot");
+        if let Some(mark) = &mark {
+            // If the capture fails, the drag merely ends at the edge of the track.
+            let _ = mark.set_pointer_capture(event.pointer_id());
+        }
+        pressed.replace(mark.map(|_| step));
+    };
+
+    let (room, steps, onseek) = (room.clone(), props.steps.clone(), props.onseek.clone());
+    let onmove = move |event: PointerEvent| {
+        let is_scrubbing = origin.borrow().is_some() && event.buttons() != 0 && press::is_dragged();
+        let Some(room) = room.cast::<Element>().filter(|_| is_scrubbing) else { return };
+        // The mark may lose its place as the step changes.
+        let _ = room.set_pointer_capture(event.pointer_id());
+
+        let area = room.get_bounding_client_rect();
+        let share = ((f64::from(event.client_x()) - area.left()) / area.width()).clamp(0.0, 1.0);
+        let length = steps.end().saturating_sub(*steps.start());
+        onseek.emit(steps.start() + (share * f64::from(length)).round() as u32);
+    };
+    [ondown.into(), onmove.into()]
+}
+
 #[component]
-pub fn Track(TrackProps { steps, step, stops, actions, onseek }: &TrackProps) -> Html {
+pub fn Track(props: &TrackProps) -> Html {
+    let TrackProps { steps, step, stops, actions, onseek } = props;
     let language = use_page_context().language;
     let room = use_node_ref();
     let width = use_element_size(&room).width;
     let is_rewinding = use_rewinding(*step, actions);
+    let [onpointerdown, onpointermove] = use_scrubbing(props, &room);
     let (first, last) = (*steps.start(), *steps.end());
     let x = |step: u32| {
         let length = last.saturating_sub(first).max(1);
@@ -187,8 +228,9 @@ pub fn Track(TrackProps { steps, step, stops, actions, onseek }: &TrackProps) ->
             (current == Some(to)).then_some("now"),
             (to == *step).then_some("here")
         );
+        let jump = onseek.filter_reform(move |()| (!press::is_dragged()).then_some(to));
         html! {
-            <g key={to} {class} transform={format!("translate({})", format_tenths(at))} onclick={onseek.reform(move |_| to)}>
+            <g key={to} {class} transform={format!("translate({})", format_tenths(at))} onclick={move |_| _ = jump.emit(())}>
                 if let Some(letter) = letter {
                     <circle r="11" /><text y="4">{ letter }</text>
                 } else {
@@ -204,7 +246,7 @@ pub fn Track(TrackProps { steps, step, stops, actions, onseek }: &TrackProps) ->
         event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()
     });
     html! {
-        <div class={classes!("track", is_rewinding.then_some("is-rewinding"))} ref={room}>
+        <div class={classes!("track", is_rewinding.then_some("is-rewinding"))} ref={room} {onpointerdown} {onpointermove}>
             <input type="range" min={first.to_string()} max={last.to_string()} value={step.to_string()}
                 oninput={move |event| { oninput.emit(event); }} aria-label={texts::TIMELINE_LABEL.say(language)}
                 aria-valuetext={texts::format_step_of_total(language, *step, last)} />

@@ -3,8 +3,9 @@
 use crate::components::fitted::{legible_zoom, max_zoom};
 use crate::components::{format_tenths, render_svg_element};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
+use crate::platform::{browser, press};
+use crate::run::legend::refuse_drag;
 use crate::run::menu::floating::{click_process, open_menu_at};
 use crate::session::SessionHandle;
 use crate::state::{PageState, Selection};
@@ -132,6 +133,8 @@ pub fn Grid(props: &GridProps) -> Html {
             session.apply_action_text(act);
         } else if has_menus && let Some(id) = clicked_replica(&event) {
             click_process(&session, id, &event);
+        } else if press::is_dragged() && session.state().open_challenge().is_some() {
+            refuse_drag(&session);
         }
     };
     let session = page.session.clone();

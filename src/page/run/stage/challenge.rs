@@ -124,7 +124,7 @@ impl Button {
 
         let class = classes!("stage-button", is_hinted.then_some("hinted"));
         html! {
-            <g key={process} {class} role="button" tabindex="0" aria-label={label} {onclick} {onkeydown}>
+            <g key={process} {class} role="button" tabindex="0" data-once="" aria-label={label} {onclick} {onkeydown}>
                 { render_svg_element(pill) }
             </g>
         }

@@ -22,7 +22,7 @@ use self::hooks::{
 use self::offer::{Offer, key_hint};
 use self::parts::{InFlightMessages, ProcessNode};
 use self::pointer::{
-    Attention, DragPreview, PointerController, RovingFocus, split_processes_by_line,
+    Attention, DragPreview, ONE_SIDE, PointerController, RovingFocus, split_processes_by_line,
 };
 use super::menu::ContextMenu;
 use super::menu::network::summarize_network_settings;
@@ -30,11 +30,12 @@ use crate::components::fitted::max_zoom;
 use crate::components::{Drawing, icons, render_svg_element};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
+use crate::platform::press::{use_escape, use_window_event};
 use crate::platform::touch::{use_second_finger, use_touch_drag};
 use crate::platform::viewport::use_element_size;
 use crate::state::outcome::allows_emphasis;
 use crate::state::{
-    ActionRejectionReasons, Dialog, IdentityRc, LayoutAction, PageState, PropertyHighlight,
+    ActionRejectionReasons, Dialog, IdentityRc, LayoutAction, PageState, PropertyHighlight, Screen,
     Selection,
 };
 use crate::texts;
@@ -46,7 +47,6 @@ use bivalent_draw::{
     partition_groups, round_to_tenths,
 };
 use bivalent_wire::RunView;
-use bivalent_wire::intervention::{Action, ProcessId};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -62,8 +62,6 @@ const DRAW_HINT: Phrase = phrase!(
     "Draw a line between the processes that you want to separate.",
     "在要隔开的进程之间画一条线。"
 );
-const ONE_SIDE: Phrase =
-    phrase!("All processes are on one side of the line.", "所有进程都在线的同一侧。");
 
 /// The distance from the outline of a process or a message to its callout.
 const CALLOUT_GAP: f64 = 14.0;
@@ -175,12 +173,10 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         roving: RovingFocus { message: roving.setter(), takes_focus, link: roving_link.setter() },
     };
     let pinched = controller.clone();
-    use_second_finger(move || {
-        let is_pressed = pinched.drag.borrow().is_some();
-        if is_pressed {
-            pinched.cancel_drag();
-        }
-    });
+    use_second_finger(move || _ = pinched.cancel_drag());
+    let escaped = controller.clone();
+    use_escape(Callback::from(move |()| escaped.cancel_drag()));
+    use_window_event("pointerdown", controller.on_press_anywhere());
     let up = {
         let session = page.session.clone();
         let done = controller.on_pointer_up();
@@ -373,9 +369,14 @@ impl StageRenderer<'_> {
             return None;
         }
 
-        let offer = Offer::of(&self.page.session.state(), &picture.view, &item);
+        let state = self.page.session.state();
+        let offer = Offer::of(&state, &picture.view, &item);
+        let is_free_play = state.screen == Screen::Play && state.open_challenge().is_none();
         let text = match self.attention {
             Some(Attention::Focus(_)) => offer.for_keyboard(self.page.language)?,
+            Some(Attention::Hover(_)) if is_free_play => {
+                offer.for_pointer_with_menu(self.page.language)?
+            }
             _ => offer.for_pointer(self.page.language)?,
         };
         let (at, radius) = match &item {
@@ -406,12 +407,7 @@ impl StageRenderer<'_> {
         let id = invited_process(self.picture)?;
         let text = if browser::has_coarse_pointer() { TAP_TO_CRASH } else { CLICK_TO_CRASH };
         let callout = draw_invitation(self.picture, id, text.say(self.page.language))?;
-        let session = self.page.session.clone();
-        let onclick = move |event: MouseEvent| {
-            event.stop_propagation();
-            session.apply_actions(&[Action::Crash(ProcessId(id))]);
-        };
-        Some(html! { <g {onclick}>{ render_svg_element(&callout) }</g> })
+        Some(render_svg_element(&callout.with_attribute("data-invited", id)))
     }
 
     /// The marks of a dragged process, or the partition line or message being drawn.

@@ -155,6 +155,15 @@ impl Offer {
         }
     }
 
+    /// Returns the callout for a process in free play, where a right click opens its menu.
+    pub fn for_pointer_with_menu(&self, language: Language) -> Option<String> {
+        let gestures = self.for_pointer(language)?;
+        Some(match self.click {
+            Some(Click::OpenMenu) => gestures,
+            _ => say!(language, "{gestures}, right-click for more", "{gestures}，右键查看更多"),
+        })
+    }
+
     /// Returns the callout for the item that has the keyboard focus.
     pub fn for_keyboard(&self, language: Language) -> Option<String> {
         match (self.click.as_ref().and_then(|click| click.effect(language)), self.drag) {

@@ -3,13 +3,11 @@
 mod bar;
 mod guided;
 mod history;
-mod legend;
 mod sentence;
 mod steps;
 
 pub use bar::{ChallengeBar, invitation_button};
 pub use history::HistoryDiagram;
-pub use legend::legend;
 pub use steps::{rungs, step_buttons, steps};
 
 use crate::state::{ChallengeStage, PageState};

@@ -1,10 +1,10 @@
 //! The sentence of a challenge: what the visitor can do now, or the verdict.
 
-use super::legend::{instruction, instructions};
 use crate::components::icons;
 use crate::components::sentence::{SentenceProps, Tone};
 use crate::platform::browser;
 use crate::rules::difference_sentence;
+use crate::run::legend::{instruction, instructions};
 use crate::run::narration::{plain, wording};
 use crate::screen::card::crash_note;
 use crate::screen::lies;

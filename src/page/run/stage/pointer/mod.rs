@@ -1,23 +1,33 @@
 //! Pointer input in the network view.
 
 mod simple;
+mod target;
 
-use crate::platform::browser;
+pub use target::selection_from_event;
+
+use self::target::StageTarget;
 use crate::platform::touch::{can_scroll, is_second_finger};
+use crate::platform::{browser, press};
+use crate::run::legend::refuse_drag;
 use crate::run::shortcuts::partition_action;
 use crate::session::SessionHandle;
 use crate::state::{PageAction, Selection, SelectionAction};
-use bivalent_draw::{HIT_RADIUS, Point, PreviousFrame, ProcessDrag, StageLayout, side_of_line};
-use bivalent_wire::intervention::{Action, TimerId};
-use bivalent_wire::{InputView, say};
+use bivalent_draw::{Point, PreviousFrame, ProcessDrag, StageLayout, side_of_line};
+use bivalent_wire::intervention::Action;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{InputView, phrase};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The distance that a pressed pointer must move to start a drag, in drawing coordinates.
-const DRAG_THRESHOLD: f64 = 5.0;
+pub const ONE_SIDE: Phrase =
+    phrase!("All processes are on one side of the line.", "所有进程都在线的同一侧。");
+const WITHIN_CIRCLE: Phrase =
+    phrase!("Drag further, out of the circle.", "再拖远一些，拖到圆圈之外。");
+const UNMOVED: Phrase =
+    phrase!("The process has not moved. Drag it further.", "进程没有移动，请再拖远一些。");
+const NO_ROOM: Phrase = phrase!("There is no room for the process there.", "那里放不下这个进程。");
 
 /// The distance from a process's centre, in multiples of its radius, within which a dragged process
 /// counts as dropped on it.
@@ -69,23 +79,9 @@ pub struct DragState {
     source: DragSource,
     pointer: i32,
     start: Point,
-    phase: DragPhase,
-}
-
-/// The phase of a drag.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum DragPhase {
-    /// Pressed, but not yet moved far enough to drag.
-    Pressed,
-    Dragging,
-    /// Released. The `click` event that follows must be ignored.
-    Released,
-}
-
-impl DragState {
-    fn is_dragging(&self) -> bool {
-        self.phase == DragPhase::Dragging
-    }
+    /// The item under the pointer at the press, on which a click acts.
+    pressed: Option<StageTarget>,
+    is_dragging: bool,
 }
 
 /// The shared drag state, which is `None` while no pointer is down.
@@ -93,16 +89,16 @@ pub type SharedDragState = Rc<RefCell<Option<DragState>>>;
 
 /// Returns true if a drag is in progress.
 pub fn is_dragging(drag: &SharedDragState) -> bool {
-    drag.borrow().as_ref().is_some_and(DragState::is_dragging)
+    drag.borrow().as_ref().is_some_and(|drag| drag.is_dragging)
 }
 
-/// Returns true if the finger that is down within `panel` drags instead of scrolling. A line for a
-/// partition gives way only if there is something to scroll.
+/// Returns true if the finger that is down within `panel` drags instead of scrolling. Unless it is on a
+/// process that can be dragged, it gives way if there is something to scroll.
 pub fn keeps_finger(drag: &SharedDragState, panel: &NodeRef) -> bool {
     match drag.borrow().as_ref().map(|drag| drag.source) {
         Some(DragSource::Process(_)) => true,
-        Some(DragSource::Background) => panel.cast::<Element>().is_some_and(|it| !can_scroll(it)),
-        Some(DragSource::Fixed) | None => false,
+        Some(_) => panel.cast::<Element>().is_some_and(|it| !can_scroll(it)),
+        None => false,
     }
 }
 
@@ -138,54 +134,55 @@ pub struct PointerController {
     pub presses: Rc<Cell<u32>>,
 }
 
-/// The item in the network view that a DOM event targets.
-enum StageTarget {
-    Thing(Selection),
-    Timer(TimerId),
-}
-
 impl PointerController {
     /// Returns the `pointerdown` handler.
     pub fn on_pointer_down(&self) -> Callback<PointerEvent> {
         let controller = self.clone();
         Callback::from(move |event: PointerEvent| {
-            if is_second_finger(&event) {
+            let is_on_button = press::closest(&event, "[data-once]").is_some();
+            if is_second_finger(&event) || is_on_button || event.button() != 0 {
                 return;
             }
+
             let start = controller.point_of(&event);
             if controller.is_simple() {
-                return controller.press_simple(&event, start);
-            }
-            let source = match controller.target(&event, start) {
-                _ if controller.is_cut_mode => DragSource::Background,
-                Some(StageTarget::Thing(Selection::Process(id))) => DragSource::Process(id),
-                None | Some(StageTarget::Thing(Selection::Link(..) | Selection::Key(_))) => {
-                    DragSource::Background
-                }
-                // Pausing moves the messages, so the `click` that follows would miss.
-                Some(StageTarget::Thing(thing))
-                    if controller.session.state().playback.is_playing() =>
-                {
-                    let (source, pointer) = (DragSource::Background, event.pointer_id());
-                    let drag = DragState { source, pointer, start, phase: DragPhase::Released };
-                    controller.drag.replace(Some(drag));
-                    return controller.session.select_and_pause(thing);
-                }
-                Some(_) => {
-                    controller.drag.take();
-                    return controller.session.pause();
-                }
-            };
-            if let DragSource::Process(id) = source {
-                controller.attention.set((event.button() == 0).then_some(Attention::Press(id)));
-                controller.session.pause_for_gesture();
-            }
-            if event.button() == 0 {
-                let pointer = event.pointer_id();
-                *controller.drag.borrow_mut() =
-                    Some(DragState { source, pointer, start, phase: DragPhase::Pressed });
+                controller.press_simple(&event, start);
+            } else {
+                controller.press_in_workbench(&event, start);
             }
         })
+    }
+
+    fn press_in_workbench(&self, event: &PointerEvent, start: Point) {
+        let pressed = self.target(event, start);
+        let source = match &pressed {
+            _ if self.is_cut_mode => DragSource::Background,
+            Some(StageTarget::Thing(Selection::Process(id))) => {
+                self.attention.set(Some(Attention::Press(*id)));
+                self.session.pause_for_gesture();
+                DragSource::Process(*id)
+            }
+            None | Some(StageTarget::Thing(Selection::Link(..) | Selection::Key(_))) => {
+                DragSource::Background
+            }
+            // A message or a timer could be gone by the release.
+            Some(_) => {
+                self.session.pause_for_gesture();
+                DragSource::Fixed
+            }
+        };
+        self.begin(event, source, pressed);
+    }
+
+    /// Notes a press, and keeps its pointer until the release.
+    fn begin(&self, event: &PointerEvent, source: DragSource, pressed: Option<StageTarget>) {
+        let (pointer, start) = (event.pointer_id(), self.point_of(event));
+        self.drag.replace(Some(DragState { source, pointer, start, pressed, is_dragging: false }));
+
+        if let Some(drawing) = self.drawing.cast::<Element>() {
+            // If the capture fails, the drag merely ends at the edge.
+            let _ = drawing.set_pointer_capture(pointer);
+        }
     }
 
     pub fn on_pointer_move(&self) -> Callback<PointerEvent> {
@@ -200,7 +197,7 @@ impl PointerController {
             };
             let preview = match source {
                 DragSource::Process(id) => controller.process_preview(id, at),
-                DragSource::Fixed => return,
+                DragSource::Fixed => DragPreview::Nothing,
                 DragSource::Background => DragPreview::Line(start, at),
             };
             if latest.replace(Some(preview)).is_none() {
@@ -222,9 +219,7 @@ impl PointerController {
     fn process_preview(&self, id: u32, at: Point) -> DragPreview {
         let StageLayout { viewport, points, view, .. } = &*self.picture;
         let mut others = (0..).zip(points).filter(|(other, _)| *other != id);
-        let on = |(_, other): &(u32, &Point)| {
-            (at.x - other.x).hypot(at.y - other.y) < viewport.radius * DROP_RADIUS
-        };
+        let on = |(_, other): &(u32, &Point)| distance(at, **other) < viewport.radius * DROP_RADIUS;
         let met = others.find(on).filter(|_| view.inputs.iter().any(InputView::is_send));
         if let Some((to, _)) = met {
             return DragPreview::Message(id, to);
@@ -235,25 +230,18 @@ impl PointerController {
     /// Returns the drag's source and start point once the pointer has moved past the threshold.
     fn dragged(&self, at: Point) -> Option<(DragSource, Point)> {
         let mut drag = self.drag.borrow_mut();
-        let drag = drag.as_mut().filter(|drag| drag.phase != DragPhase::Released)?;
-        let is_new = drag.phase == DragPhase::Pressed;
-        let threshold = match drag.source {
-            DragSource::Fixed => return None,
-            DragSource::Background if self.is_simple() => simple::LINE_THRESHOLD,
-            _ => DRAG_THRESHOLD,
-        };
-        if is_new && (at.x - drag.start.x).hypot(at.y - drag.start.y) < threshold {
-            return None;
-        }
-        if is_new {
-            drag.phase = DragPhase::Dragging;
+        let drag = drag.as_mut()?;
+
+        // A hand that follows a moving message must not partition the network.
+        let is_line = self.is_simple() && matches!(drag.source, DragSource::Background);
+        let is_short_line = is_line && distance(drag.start, at) < simple::LINE_THRESHOLD;
+        if !drag.is_dragging && press::is_dragged() && !is_short_line {
+            drag.is_dragging = true;
             if !self.is_simple() {
                 self.session.pause_for_gesture();
             }
-            // If the capture fails, the drag merely ends at the edge.
-            let _ = self.drawing.cast::<Element>()?.set_pointer_capture(drag.pointer);
         }
-        Some((drag.source, drag.start))
+        drag.is_dragging.then_some((drag.source, drag.start))
     }
 
     /// Gives the hovered message its own DOM element when there are too many messages to draw
@@ -264,127 +252,126 @@ impl PointerController {
         }
     }
 
-    /// Returns the message at a point, but only if there are too many messages to give each a DOM
-    /// element.
-    fn crowded_message_at(&self, at: Point) -> Option<String> {
-        self.picture.is_crowded().then(|| self.message_within(HIT_RADIUS, at)).flatten()
-    }
-
-    /// Returns the message nearest to a point, if it is at most `reach` away.
-    fn message_within(&self, reach: f64, at: Point) -> Option<String> {
-        let drawn = self.drawn.borrow();
-        let picture = drawn.layout.as_ref()?;
-        let index = picture.message_within(reach, &drawn.positions, at)?;
-        Some(picture.view.messages[index].id.clone())
-    }
-
-    /// Returns the `pointerup` handler, which ends a drag by moving a process, sending a message or
-    /// partitioning the network.
+    /// Returns the `pointerup` handler, which completes a click or a drag. A browser's own `click`
+    /// would come too late for a moving message, and not at all after a finger has slipped.
     pub fn on_pointer_up(&self) -> Callback<PointerEvent> {
         let controller = self.clone();
         Callback::from(move |event: PointerEvent| {
-            let at = controller.point_of(&event);
+            let own = controller.drag.borrow_mut().take_if(|it| it.pointer == event.pointer_id());
             controller.let_go();
-            let Some(mut drag) = controller.drag.take() else { return };
-            if !drag.is_dragging() {
-                controller
-                    .drag
-                    .replace(Some(drag).filter(|drag| drag.phase == DragPhase::Released));
-                return;
-            }
-            let source = drag.source;
-            let start = drag.start;
-            drag.phase = DragPhase::Released;
-            controller.drag.replace(Some(drag));
-            match source {
-                DragSource::Process(id) => {
-                    let preview = controller.process_preview(id, at);
-                    controller.preview.set(preview);
-                    match preview {
-                        DragPreview::Process(drag) => controller.finish_drag(drag),
-                        DragPreview::Message(from, to) => {
-                            controller.preview.set(DragPreview::Nothing);
-                            controller.session.send_message(from, to);
-                        }
-                        DragPreview::Nothing | DragPreview::Line(..) => {}
-                    }
-                }
-                DragSource::Fixed => {}
-                DragSource::Background => {
-                    controller.preview.set(DragPreview::Nothing);
-                    let (off, rest) = split_processes_by_line(&controller.picture, start, at);
-                    if !off.is_empty() && !rest.is_empty() {
-                        controller.session.apply_actions(&[partition_action(&off)]);
-                    }
-                }
+            let Some(drag) = own else { return };
+
+            press::consume();
+            if drag.is_dragging {
+                controller.finish_drag(&drag, controller.point_of(&event));
+            } else {
+                controller.click(drag.pressed);
             }
             controller.session.end_gesture();
-
-            // The `click` that follows ends the drag and must not select anything.
-            let ended = controller.drag.clone();
-            browser::next_frame(move |_| {
-                ended.take();
-            });
         })
     }
 
-    fn finish_drag(&self, drag: ProcessDrag) {
-        let actions = self.picture.drag_actions(drag);
-        if actions.is_empty() {
-            self.preview.set(DragPreview::Nothing);
-            let language = self.session.state().language;
-            let advice =
-                say!(language, "Drag further, out of the circle.", "再拖远一些，拖到圆圈之外。");
-            self.session.dispatch(PageAction::ShowToast(advice));
-        } else {
-            self.session.apply_actions(&actions);
+    /// Moves a process, sends a message or partitions the network, or else says why it cannot.
+    fn finish_drag(&self, drag: &DragState, end: Point) {
+        self.preview.set(DragPreview::Nothing);
+        match drag.source {
+            DragSource::Process(id) => self.drop_process(id, drag.start, end),
+            DragSource::Fixed => refuse_drag(&self.session),
+            DragSource::Background => {
+                let (off, _) = split_processes_by_line(&self.picture, drag.start, end);
+                if off.is_empty() {
+                    return self.advise(ONE_SIDE);
+                }
+                self.session.apply_actions(&[partition_action(&off)]);
+            }
         }
+    }
+
+    fn drop_process(&self, id: u32, start: Point, end: Point) {
+        let moved = match self.process_preview(id, end) {
+            DragPreview::Process(moved) => moved,
+            DragPreview::Message(from, to) => return self.session.send_message(from, to),
+            DragPreview::Nothing | DragPreview::Line(..) => return self.advise(NO_ROOM),
+        };
+
+        let actions = self.picture.drag_actions(moved);
+        if actions.is_empty() {
+            return self.advise(WITHIN_CIRCLE);
+        }
+
+        // Such a drag was taken back, or is a clumsy click. It must not replace the run.
+        let viewport = &self.picture.viewport;
+        let length = distance(start, end);
+        let is_on_own_disc = length < viewport.radius || !press::is_drag(length * viewport.zoom);
+        let changes_lag = actions.iter().any(|action| matches!(action, Action::Lag(..)));
+        if is_on_own_disc && !changes_lag {
+            return self.advise(UNMOVED);
+        }
+
+        self.preview.set(DragPreview::Process(moved));
+        self.session.apply_actions(&actions);
+    }
+
+    fn advise(&self, advice: Phrase) {
+        let text = advice.say(self.session.state().language);
+        self.session.dispatch(PageAction::ShowToast(text.to_owned()));
     }
 
     /// Returns the `pointercancel` handler, which runs when the browser takes over, for example to
     /// scroll.
     pub fn on_pointer_cancel(&self) -> Callback<PointerEvent> {
         let controller = self.clone();
-        Callback::from(move |_| controller.cancel_drag())
+        Callback::from(move |_| _ = controller.cancel_drag())
     }
 
-    /// Ends a press or a drag without its effect.
-    pub fn cancel_drag(&self) {
+    /// Ends a press or a drag without its effect. Returns false if there is none.
+    pub fn cancel_drag(&self) -> bool {
+        if self.drag.take().is_none() {
+            return false;
+        }
+
         self.session.end_gesture();
-        self.drag.take();
         self.let_go();
         self.preview.set(DragPreview::Nothing);
+        true
     }
 
+    /// Returns the handler for a `click` that has had no press here, such as a screen reader's.
     pub fn on_click(&self) -> Callback<MouseEvent> {
         let controller = self.clone();
         Callback::from(move |event: MouseEvent| {
-            if controller
-                .drag
-                .borrow()
-                .as_ref()
-                .is_some_and(|drag| drag.phase == DragPhase::Released)
-            {
+            if press::take_consumed() {
                 return;
             }
+
             let at = controller.point_of(&event);
-            if controller.is_simple() {
-                return controller.click_simple(&event, at);
-            }
-            match controller.target(&event, at) {
-                Some(StageTarget::Thing(thing)) if controller.inspects_first(&thing) => {
-                    controller.session.dispatch(SelectionAction::Inspect(thing));
-                }
-                Some(StageTarget::Thing(thing)) => controller.session.select_and_pause(thing),
-                Some(StageTarget::Timer(id)) => {
-                    controller.session.apply_actions(&[Action::Fire(id)])
-                }
-                None if controller.session.state().selection.selected.is_some() => {
-                    controller.session.dispatch(SelectionAction::Deselect);
-                }
-                None => controller.session.select_and_pause(Selection::Network),
+            // The press was on one of the picture's buttons.
+            if press::is_dragged() && event.detail() > 0 {
+                refuse_drag(&controller.session);
+            } else if controller.is_simple() {
+                controller.click_simple(controller.aimed_item(&event, at));
+            } else {
+                controller.click(controller.target(&event, at));
             }
         })
+    }
+
+    fn click(&self, pressed: Option<StageTarget>) {
+        match pressed {
+            Some(StageTarget::Thing(thing)) if self.is_simple() => self.click_simple(thing),
+            Some(StageTarget::Thing(thing)) if self.inspects_first(&thing) => {
+                self.session.dispatch(SelectionAction::Inspect(thing));
+            }
+            Some(StageTarget::Thing(thing)) => self.session.select_and_pause(thing),
+            Some(StageTarget::Timer(id)) => {
+                self.session.pause();
+                self.session.apply_actions(&[Action::Fire(id)]);
+            }
+            None if self.session.state().selection.selected.is_some() => {
+                self.session.dispatch(SelectionAction::Deselect);
+            }
+            None => self.session.select_and_pause(Selection::Network),
+        }
     }
 
     /// True if a tap only selects an overlay's node. On a phone the menu would cover the node's
@@ -396,43 +383,10 @@ impl PointerController {
             && !browser::is_embedded()
             && browser::is_narrow_layout()
     }
-
-    /// Returns the item that an event targets, even if it has no DOM element. Where processes or
-    /// messages overlap, returns the nearest.
-    fn target(&self, event: &Event, at: Point) -> Option<StageTarget> {
-        match target_of(event) {
-            Some(StageTarget::Thing(Selection::Process(id))) => {
-                let nearest = nearest(&self.picture.points, at);
-                let id = nearest.map_or(id, |(place, _)| place as u32);
-                Some(StageTarget::Thing(Selection::Process(id)))
-            }
-            Some(StageTarget::Thing(Selection::Message(id))) => Some(StageTarget::Thing(
-                Selection::Message(self.message_within(HIT_RADIUS, at).unwrap_or(id)),
-            )),
-            Some(StageTarget::Thing(Selection::Key(_))) => {
-                Some(StageTarget::Thing(Selection::Key(self.picture.id_layout()?.key_at(at))))
-            }
-            under @ (None | Some(StageTarget::Thing(Selection::Link(..)))) => self
-                .crowded_message_at(at)
-                .map(|id| StageTarget::Thing(Selection::Message(id)))
-                .or(under),
-            other => other,
-        }
-    }
-
-    fn point_of(&self, event: &MouseEvent) -> Point {
-        let Some(drawing) = self.drawing.cast::<Element>() else { return Point::ZERO };
-        let rect = drawing.get_bounding_client_rect();
-        let zoom = self.picture.viewport.zoom;
-        let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-        Point::new((x - rect.left()) / zoom, (y - rect.top()) / zoom)
-    }
 }
 
-/// Returns the index of the point nearest to `at`, and its distance.
-fn nearest(places: &[Point], at: Point) -> Option<(usize, f64)> {
-    let apart = |place: &Point| (place.x - at.x).hypot(place.y - at.y);
-    places.iter().map(apart).enumerate().min_by(|a, b| a.1.total_cmp(&b.1))
+fn distance(a: Point, b: Point) -> f64 {
+    (a.x - b.x).hypot(a.y - b.y)
 }
 
 /// Returns the processes on each side of a line, the smaller group first.
@@ -446,37 +400,4 @@ pub fn split_processes_by_line(
         all.partition(|(_, at)| side_of_line(from, to, **at) > 0.0);
     let ids = |half: Vec<(u32, &Point)>| half.into_iter().map(|(id, _)| id).collect();
     if left.len() < right.len() { (ids(left), ids(right)) } else { (ids(right), ids(left)) }
-}
-
-/// Returns the process, message or network link that a DOM event targets.
-pub fn selection_from_event(event: &Event) -> Option<Selection> {
-    match target_of(event)? {
-        StageTarget::Thing(thing) => Some(thing),
-        StageTarget::Timer(_) => None,
-    }
-}
-
-fn target_of(event: &Event) -> Option<StageTarget> {
-    let element = event.target()?.dyn_into::<Element>().ok()?;
-    let thing = element
-        .closest("[data-process], [data-message], [data-link], [data-timer], [data-key]")
-        .ok()??;
-    let named = |name: &str| thing.get_attribute(name);
-    if let Some(id) = named("data-timer") {
-        return TimerId::parse(&id).map(StageTarget::Timer);
-    }
-    if let Some(id) = named("data-message") {
-        return Some(StageTarget::Thing(Selection::Message(id)));
-    }
-    if let Some(key) = named("data-key") {
-        return Some(StageTarget::Thing(Selection::Key(key.parse().ok()?)));
-    }
-    if let Some(link) = named("data-link") {
-        let (a, b) = link.split_once('-')?;
-        return Some(StageTarget::Thing(Selection::from_link_ends(
-            a.parse().ok()?,
-            b.parse().ok()?,
-        )));
-    }
-    Some(StageTarget::Thing(Selection::Process(named("data-process")?.parse().ok()?)))
 }

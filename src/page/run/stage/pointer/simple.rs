@@ -1,26 +1,29 @@
 //! The gestures of the simple screen. A click acts at once, a right click or a long press opens a
 //! menu, and the clock stands still while the user aims.
 
-use super::{Attention, DragPhase, DragSource, DragState, PointerController, StageTarget};
-use crate::platform::browser;
-use crate::platform::touch::LONG_PRESS_MS;
+use super::{Attention, DragSource, PointerController, StageTarget, is_dragging};
+use crate::platform::touch::{LONG_PRESS_MS, is_second_finger};
+use crate::platform::{browser, press};
 use crate::run::stage::offer::{Click, Offer};
 use crate::state::{PageAction, Selection, SelectionAction};
 use bivalent_draw::Point;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
+use web_sys::Element;
 use yew::prelude::*;
 
 const OVER_BUDGET: Phrase = phrase!(
     "You have no moves left. Press Send, or Undo.",
     "步数已经用完了。请点击“发送”或“撤销”。"
 );
-
-/// The distance within which the pointer aims at a message.
-const AIM_RADIUS: f64 = 24.0;
+const SHORT_LINE: Phrase =
+    phrase!("Draw a longer line to partition the network.", "线要画得再长一些，才能制造网络分区。");
 
 /// The length from which a drag on the background draws a partition. A shorter one is a missed click.
 pub(super) const LINE_THRESHOLD: f64 = 48.0;
+
+/// The parts of the card's head that are no controls.
+const FREE_SPACE: &str = ".card-head, .card-tools, .card-properties, .gestures, .gestures *";
 
 impl PointerController {
     pub fn is_simple(&self) -> bool {
@@ -31,22 +34,6 @@ impl PointerController {
         Offer::of(&self.session.state(), &self.picture.view, item)
     }
 
-    /// Returns the process under the pointer, or else a message near it, or else what lies below.
-    fn aimed_item(&self, event: &Event, at: Point) -> Selection {
-        // Messages leave and arrive across the outline of a process.
-        let nearest = super::nearest(&self.picture.points, at);
-        if let Some((id, _)) = nearest.filter(|(_, apart)| *apart <= self.picture.viewport.radius) {
-            return Selection::Process(id as u32);
-        }
-        let below = match self.target(event, at) {
-            Some(StageTarget::Thing(process @ Selection::Process(_))) => return process,
-            Some(StageTarget::Timer(timer)) => return Selection::Process(timer.process.0),
-            Some(StageTarget::Thing(thing)) => thing,
-            None => Selection::Network,
-        };
-        self.message_within(AIM_RADIUS, at).map_or(below, Selection::Message)
-    }
-
     /// Notes the item to which the pointer has moved, and stops the clock if it is a message. A
     /// resting pointer does not catch the messages that pass it, or the run would seem to hang.
     pub(super) fn aim(&self, event: &PointerEvent, at: Point) {
@@ -55,6 +42,8 @@ impl PointerController {
         }
 
         let (process, message) = match self.aimed_item(event, at) {
+            // A hover would replace the invitation by the process's own callout.
+            _ if press::closest(event, ".invitation").is_some() => (None, None),
             Selection::Process(id) => (Some(id), None),
             Selection::Message(id) => (None, Some(id)),
             _ => (None, None),
@@ -73,16 +62,29 @@ impl PointerController {
 
     pub fn on_pointer_leave(&self) -> Callback<PointerEvent> {
         let controller = self.clone();
-        Callback::from(move |_| {
-            controller.drag.borrow_mut().take_if(|drag| drag.phase == DragPhase::Pressed);
-            controller.let_go();
+        Callback::from(move |_| controller.let_go())
+    }
+
+    /// Returns the handler for every press on the page. The picture has no visible upper edge, so a
+    /// line for a partition may also begin in the row of hints above it.
+    pub fn on_press_anywhere(&self) -> Callback<PointerEvent> {
+        let controller = self.clone();
+        Callback::from(move |event: PointerEvent| {
+            let card = press::closest(&event, ".card-head").and_then(|it| it.parent_element());
+            let is_above = card.is_some_and(|it| it.contains(controller.drawing.get().as_ref()));
+            let is_free = event
+                .target_dyn_into::<Element>()
+                .is_some_and(|it| it.matches(FREE_SPACE).unwrap_or(false));
+
+            let is_first = event.button() == 0 && !is_second_finger(&event);
+            if is_above && is_free && is_first && !controller.is_in_challenge() {
+                let nothing = StageTarget::Thing(Selection::Network);
+                controller.begin(&event, DragSource::Background, Some(nothing));
+            }
         })
     }
 
     pub(super) fn press_simple(&self, event: &PointerEvent, start: Point) {
-        if event.button() != 0 {
-            return;
-        }
         let item = self.aimed_item(event, start);
         let source = match item {
             _ if self.is_cut_mode => DragSource::Background,
@@ -95,31 +97,35 @@ impl PointerController {
         if let Selection::Process(id) = item {
             self.attention.set(Some(Attention::Press(id)));
         }
-        let pointer = event.pointer_id();
-        self.drag.replace(Some(DragState { source, pointer, start, phase: DragPhase::Pressed }));
+        self.begin(event, source, Some(StageTarget::Thing(item.clone())));
         self.session.hold_clock(true);
-        let press = self.presses.get() + 1;
-        self.presses.set(press);
+
+        let number = self.presses.get() + 1;
+        self.presses.set(number);
         // Safari on phones sends no `contextmenu` event.
         if event.pointer_type() != "mouse" {
             let controller = self.clone();
             browser::set_timeout(LONG_PRESS_MS, move || {
-                let phase = controller.drag.borrow().as_ref().map(|drag| drag.phase);
-                if controller.presses.get() == press && phase == Some(DragPhase::Pressed) {
+                let is_down =
+                    controller.presses.get() == number && controller.drag.borrow().is_some();
+                if is_down && !press::is_dragged() {
                     controller.open_menu(item);
                 }
             });
         }
     }
 
-    pub(super) fn click_simple(&self, event: &MouseEvent, at: Point) {
-        let state = self.session.state();
-        let item = self.aimed_item(event, at);
-        // The second click of a double click would restart the process that the first has crashed.
-        let is_repeated = event.detail() > 1 && matches!(item, Selection::Process(_));
-        match self.offer(&item).click {
-            _ if state.selection.is_menu_open => self.session.dispatch(SelectionAction::Deselect),
-            Some(Click::Apply(_) | Click::Slow(_)) if is_repeated => {}
+    pub(super) fn click_simple(&self, item: Selection) {
+        let click = self.offer(&item).click;
+        // A second click would restart the process that the first has crashed. Lies go round in a cycle.
+        if press::is_repeated() && !matches!(click, Some(Click::Lie { .. })) {
+            return;
+        }
+
+        match click {
+            _ if self.session.state().selection.is_menu_open => {
+                self.session.dispatch(SelectionAction::Deselect)
+            }
             Some(click) => {
                 // The message stays under the mouse, so its callout names the next version.
                 if let Click::Lie { id, .. } = &click
@@ -129,6 +135,7 @@ impl PointerController {
                 }
                 self.carry_out(click, item);
             }
+            None if press::is_dragged() && !self.is_in_challenge() => self.advise(SHORT_LINE),
             None => self.session.dispatch(SelectionAction::Deselect),
         }
     }
@@ -139,10 +146,7 @@ impl PointerController {
             Click::Defined { act, .. } => self.session.apply_action_text(act),
             Click::Lie { id, next, .. } => self.session.choose_lie(id, next),
             Click::Slow(id) => self.slow(id),
-            Click::OverBudget => {
-                let text = OVER_BUDGET.say(self.session.state().language);
-                self.session.dispatch(PageAction::ShowToast(text.to_owned()));
-            }
+            Click::OverBudget => self.advise(OVER_BUDGET),
             Click::Instruct => {
                 let text = self.session.state().guided_instruction().unwrap_or_default();
                 self.session.dispatch(PageAction::ShowToast(text));
@@ -161,11 +165,8 @@ impl PointerController {
         let controller = self.clone();
         Callback::from(move |event: MouseEvent| {
             event.prevent_default();
-            let phase = controller.drag.borrow().as_ref().map(|drag| drag.phase);
-            let is_menu_open = controller.session.state().selection.is_menu_open;
-            let is_handled = phase == Some(DragPhase::Released)
-                && (is_menu_open || controller.is_in_challenge());
-            if !is_handled && phase != Some(DragPhase::Dragging) {
+            // The timer of a long press may have come first.
+            if !press::is_consumed() && !is_dragging(&controller.drag) {
                 controller.open_menu(controller.aimed_item(&event, controller.point_of(&event)));
             }
         })
@@ -184,8 +185,8 @@ impl PointerController {
             return;
         }
 
-        if let Some(drag) = self.drag.borrow_mut().as_mut() {
-            drag.phase = DragPhase::Released;
+        if self.drag.take().is_some() {
+            press::consume();
         }
         self.let_go();
         match item {

@@ -1,8 +1,10 @@
 //! The words for the gestures that a challenge accepts, and the dots for its moves.
 
 use crate::platform::browser;
+use crate::session::SessionHandle;
+use crate::state::PageAction;
 use bivalent_wire::intervention::Action;
-use bivalent_wire::words::{Language, capitalize};
+use bivalent_wire::words::{Language, capitalize, join_sentences};
 use bivalent_wire::{ChallengeView, Gesture, Move, phrase, say};
 use yew::prelude::*;
 
@@ -152,19 +154,32 @@ fn guided_legend(challenge: &ChallengeView, language: Language) -> Html {
     }
 }
 
+/// Says that a drag has done nothing, and which gestures the open challenge accepts instead.
+pub fn refuse_drag(session: &SessionHandle) {
+    let state = session.state();
+    let language = state.language;
+    let instead =
+        state.open_challenge().filter(|it| it.accepts_moves).and_then(|challenge| match challenge
+            .is_guided
+        {
+            true => state.guided_instruction(),
+            false => Some(instructions(challenge, browser::has_coarse_pointer(), language)),
+        });
+
+    let refusal = say!(language, "That drag does nothing here.", "在这里这样拖动没有作用。");
+    let text = join_sentences(&[&refusal, &instead.unwrap_or_default()], language);
+    session.dispatch(PageAction::ShowToast(text));
+}
+
 /// Says how each gesture is made, for a visitor who has made none yet.
-pub(super) fn instructions(
-    challenge: &ChallengeView,
-    is_touch: bool,
-    language: Language,
-) -> String {
+pub fn instructions(challenge: &ChallengeView, is_touch: bool, language: Language) -> String {
     let all = challenge.gestures.iter();
     let all = all.map(|gesture| instruction(challenge, *gesture, is_touch, language));
     all.collect::<Vec<_>>().join(language.gap())
 }
 
 /// Says how a gesture is made.
-pub(super) fn instruction(
+pub fn instruction(
     challenge: &ChallengeView,
     gesture: Gesture,
     is_touch: bool,
@@ -185,6 +200,9 @@ pub(super) fn instruction(
         }
         Gesture::Drop => {
             say!(language, "{click} a message to drop it.", "{click}消息，它就会丢失。")
+        }
+        Gesture::Drag if is_touch => {
+            say!(language, "Drag or hold a process to slow it.", "拖远或按住进程，它就会变慢。")
         }
         Gesture::Drag => {
             say!(language, "Drag a process to slow it.", "把进程拖远，它就会变慢。")

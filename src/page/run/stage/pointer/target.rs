@@ -1,0 +1,124 @@
+//! Finds the item of the network view that a pointer means.
+
+use super::{PointerController, distance};
+use crate::platform::press;
+use crate::state::Selection;
+use bivalent_draw::{HIT_RADIUS, Point};
+use bivalent_wire::intervention::TimerId;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The distance within which the pointer aims at a message on the simple screen.
+const AIM_RADIUS: f64 = 24.0;
+
+/// The elements that stand for an item.
+const ITEMS: &str =
+    "[data-process], [data-invited], [data-message], [data-link], [data-timer], [data-key]";
+
+/// The item in the network view that a DOM event targets.
+#[derive(Debug)]
+pub(super) enum StageTarget {
+    Thing(Selection),
+    Timer(TimerId),
+}
+
+impl PointerController {
+    /// Returns the process under the pointer, or else a message near it, or else what lies below.
+    pub(super) fn aimed_item(&self, event: &Event, at: Point) -> Selection {
+        // Messages leave and arrive across the outline of a process.
+        let nearest = nearest(&self.picture.points, at);
+        if let Some((id, _)) = nearest.filter(|(_, apart)| *apart <= self.picture.viewport.radius) {
+            return Selection::Process(id as u32);
+        }
+        let below = match self.target(event, at) {
+            Some(StageTarget::Thing(process @ Selection::Process(_))) => return process,
+            Some(StageTarget::Timer(timer)) => return Selection::Process(timer.process.0),
+            Some(StageTarget::Thing(thing)) => thing,
+            None => Selection::Network,
+        };
+        self.message_within(AIM_RADIUS, at).map_or(below, Selection::Message)
+    }
+
+    /// Returns the message at a point, but only if there are too many messages to give each a DOM
+    /// element.
+    pub(super) fn crowded_message_at(&self, at: Point) -> Option<String> {
+        self.picture.is_crowded().then(|| self.message_within(HIT_RADIUS, at)).flatten()
+    }
+
+    /// Returns the message nearest to a point, if it is at most `reach` away.
+    fn message_within(&self, reach: f64, at: Point) -> Option<String> {
+        let drawn = self.drawn.borrow();
+        let picture = drawn.layout.as_ref()?;
+        let index = picture.message_within(reach, &drawn.positions, at)?;
+        Some(picture.view.messages[index].id.clone())
+    }
+
+    /// Returns the item that an event targets, even if it has no DOM element. Where processes or
+    /// messages overlap, returns the nearest.
+    pub(super) fn target(&self, event: &Event, at: Point) -> Option<StageTarget> {
+        match target_of(event) {
+            // A name may stand nearer to another node than to its own.
+            named if press::closest(event, ".id-name, .invitation").is_some() => named,
+            Some(StageTarget::Thing(Selection::Process(id))) => {
+                let nearest = nearest(&self.picture.points, at);
+                let id = nearest.map_or(id, |(place, _)| place as u32);
+                Some(StageTarget::Thing(Selection::Process(id)))
+            }
+            Some(StageTarget::Thing(Selection::Message(id))) => Some(StageTarget::Thing(
+                Selection::Message(self.message_within(HIT_RADIUS, at).unwrap_or(id)),
+            )),
+            Some(StageTarget::Thing(Selection::Key(_))) => {
+                Some(StageTarget::Thing(Selection::Key(self.picture.id_layout()?.key_at(at))))
+            }
+            under @ (None | Some(StageTarget::Thing(Selection::Link(..)))) => self
+                .crowded_message_at(at)
+                .map(|id| StageTarget::Thing(Selection::Message(id)))
+                .or(under),
+            other => other,
+        }
+    }
+
+    pub(super) fn point_of(&self, event: &MouseEvent) -> Point {
+        let Some(drawing) = self.drawing.cast::<Element>() else { return Point::ZERO };
+        let rect = drawing.get_bounding_client_rect();
+        let zoom = self.picture.viewport.zoom;
+        let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
+        Point::new((x - rect.left()) / zoom, (y - rect.top()) / zoom)
+    }
+}
+
+/// Returns the index of the point nearest to `at`, and its distance.
+fn nearest(places: &[Point], at: Point) -> Option<(usize, f64)> {
+    places.iter().map(|place| distance(*place, at)).enumerate().min_by(|a, b| a.1.total_cmp(&b.1))
+}
+
+/// Returns the process, message or network link that a DOM event targets.
+pub fn selection_from_event(event: &Event) -> Option<Selection> {
+    match target_of(event)? {
+        StageTarget::Thing(thing) => Some(thing),
+        StageTarget::Timer(_) => None,
+    }
+}
+
+fn target_of(event: &Event) -> Option<StageTarget> {
+    let thing = press::closest(event, ITEMS)?;
+    let named = |name: &str| thing.get_attribute(name);
+    if let Some(id) = named("data-timer") {
+        return TimerId::parse(&id).map(StageTarget::Timer);
+    }
+    if let Some(id) = named("data-message") {
+        return Some(StageTarget::Thing(Selection::Message(id)));
+    }
+    if let Some(key) = named("data-key") {
+        return Some(StageTarget::Thing(Selection::Key(key.parse().ok()?)));
+    }
+    if let Some(link) = named("data-link") {
+        let (a, b) = link.split_once('-')?;
+        return Some(StageTarget::Thing(Selection::from_link_ends(
+            a.parse().ok()?,
+            b.parse().ok()?,
+        )));
+    }
+    let process = named("data-process").or_else(|| named("data-invited"))?;
+    Some(StageTarget::Thing(Selection::Process(process.parse().ok()?)))
+}
