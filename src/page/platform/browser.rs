@@ -561,6 +561,16 @@ pub fn is_focus_lost() -> bool {
     focused.is_none_or(|element| element.tag_name().eq_ignore_ascii_case("body"))
 }
 
+/// Takes the focus from the element that has it. The Tab key continues from there.
+pub fn blur_focused() {
+    let Some(element) = document().and_then(|document| document.active_element()) else { return };
+    if let Some(element) = element.dyn_ref::<HtmlElement>() {
+        let _ = element.blur();
+    } else if let Some(element) = element.dyn_ref::<SvgElement>() {
+        let _ = element.blur();
+    }
+}
+
 /// Focuses an HTML or SVG element.
 pub fn focus_on(element: &Element) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {

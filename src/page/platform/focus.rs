@@ -1,6 +1,7 @@
-//! Keeps the keyboard focus nearby when the control that has it is removed or disabled.
+//! Follows the focus: keeps it nearby when its control is removed or disabled, and knows whether a
+//! pointer has put it where it is.
 
-use super::browser;
+use super::{browser, press};
 use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
@@ -12,6 +13,37 @@ const REGIONS: &str = ".top-tabs, .actions, .side, .status-line, .timeline, .her
 thread_local! {
     /// The control that the last key activated, and its ancestors.
     static ACTIVATED: RefCell<Vec<Element>> = const { RefCell::new(Vec::new()) };
+
+    /// The element that has the focus, or had it last, if a pointer's press has focused it.
+    static PRESSED: RefCell<Option<Element>> = const { RefCell::new(None) };
+}
+
+/// Starts to tell a pointer's focus from any other. `:focus-visible` cannot, since the first key
+/// turns it on.
+pub fn watch_presses() {
+    browser::add_capturing_listener("mousedown", |event: web_sys::Event| {
+        PRESSED.set(press::closest(&event, "button, [tabindex]"));
+    });
+    browser::add_capturing_listener("focusin", |event: web_sys::Event| {
+        if !is_from_pointer(&event) {
+            PRESSED.set(None);
+        }
+    });
+}
+
+/// True if a pointer's press has focused the target of an event.
+pub fn is_from_pointer(event: &web_sys::Event) -> bool {
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    PRESSED.with_borrow(|pressed| pressed.is_some() && *pressed == target)
+}
+
+/// Focuses the successor of an element that goes away. A pointer's focus stays a pointer's.
+pub fn pass_to(selector: &str) {
+    let was_pressed = PRESSED.take().is_some();
+    browser::focus(selector);
+    if was_pressed {
+        PRESSED.set(browser::document().and_then(|document| document.active_element()));
+    }
 }
 
 /// Starts to record the controls that the user activates with the keyboard.

@@ -1,7 +1,7 @@
 //! Global keyboard shortcuts. They do not apply while a text field has the focus.
 
-use crate::platform::browser;
 use crate::platform::keys::{BUTTON_SELECTOR, is_handled_by_target, is_target_within};
+use crate::platform::{browser, focus};
 use crate::search::find_counterexample;
 use crate::session::layout::{handle_escape, set_presentation_mode};
 use crate::session::{SessionHandle, clicker};
@@ -49,6 +49,10 @@ pub const GLOBAL_SHORTCUTS: [(Phrase, Phrase); 18] = [
     ),
 ];
 
+/// The pictures of a run, and the buttons of moves.
+const MOVES: &str = ".stage-drawing, .diagram-drawing, .log-grid-room, .graph-room, [data-move], \
+    .button:is(.move, .what-if, .action:not(.primary))";
+
 /// Installs all keyboard shortcuts for the lifetime of the page.
 pub fn install_shortcuts(session: &SessionHandle) {
     listen_with(session, handle_key);
@@ -67,12 +71,35 @@ pub fn install_playback_shortcuts(session: &SessionHandle) {
 }
 
 fn listen_with(session: &SessionHandle, press: fn(&SessionHandle, &KeyboardEvent) -> bool) {
+    focus::watch_presses();
+    let player = session.clone();
+    browser::add_capturing_listener("keydown", move |event| take_playback_key(&player, &event));
+
     let session = session.clone();
     browser::add_permanent_listener("keydown", move |event: KeyboardEvent| {
         if !event.default_prevented() && press(&session, &event) {
             event.prevent_default();
         }
     });
+}
+
+/// Takes Space and the arrow keys from an item or a move's button that a pointer has focused. No ring
+/// shows that focus, and the user wants to pause or to step, not to make another move.
+fn take_playback_key(session: &SessionHandle, event: &KeyboardEvent) {
+    let is_playback_key = event.key() == " " || event.key().starts_with("Arrow");
+    let is_bare = !event.alt_key() && !event.ctrl_key() && !event.meta_key();
+    let is_on_move = focus::is_from_pointer(event) && is_target_within(event, MOVES);
+    let state = session.state();
+    if !is_playback_key || !is_bare || !is_on_move || state.has_no_timeline() {
+        return;
+    }
+
+    event.stop_propagation();
+    browser::blur_focused();
+    if state.shortcuts {
+        run_playback_key(session, &state, event);
+    }
+    event.prevent_default();
 }
 
 /// Handles a key press. Returns false if the key is not a shortcut.
@@ -133,8 +160,12 @@ fn handle_run_key(session: &SessionHandle, state: &PageState, event: &KeyboardEv
 
 /// Handles the keys that play, step and seek.
 fn handle_playback_key(session: &SessionHandle, state: &PageState, event: &KeyboardEvent) -> bool {
+    let activates_button = event.key() == " " && is_target_within(event, BUTTON_SELECTOR);
+    !activates_button && run_playback_key(session, state, event)
+}
+
+fn run_playback_key(session: &SessionHandle, state: &PageState, event: &KeyboardEvent) -> bool {
     match event.key().as_str() {
-        " " if is_target_within(event, BUTTON_SELECTOR) => return false,
         " " => session.toggle_playback(),
         "ArrowRight" => session.execute_command(Command::Step { steps: stride(event) }),
         "ArrowLeft" => session.execute_command(Command::Back { steps: stride(event) }),

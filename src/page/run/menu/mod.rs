@@ -16,7 +16,7 @@ use self::network::NetworkForm;
 use super::shortcuts::actions_for_shortcut;
 use crate::components::{IconButton, icons};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::{browser, keys};
+use crate::platform::{browser, focus, keys};
 use crate::session::SessionHandle;
 use crate::state::{ActionRejectionReasons, IdentityRc, Selection, SelectionAction};
 use crate::texts;
@@ -110,7 +110,7 @@ fn close_menu(session: &SessionHandle, thing: &Selection) {
         Selection::Network | Selection::Key(_) => SelectionAction::Deselect,
         _ => SelectionAction::CloseMenu,
     });
-    browser::focus(&thing.focus_selector());
+    focus::pass_to(&thing.focus_selector());
 }
 
 /// A menu entry: its label, its action and its shortcut key.

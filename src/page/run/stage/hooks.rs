@@ -3,7 +3,7 @@
 use super::pointer::{self, Attention, DragPreview};
 use super::{NetworkViewProps, motion};
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::{browser, focus};
 use crate::state::{IdentityRc, Selection};
 use bivalent_draw::{Point, PreviousFrame, Rect, StageLayout, StageViewport};
 use bivalent_wire::{ChallengeView, RunView};
@@ -154,9 +154,9 @@ fn keep_focus(view: &RunView, focused: &RefCell<Option<Selection>>, prefers_mess
     focused.take();
     let sender = id.split('-').next().and_then(|id| id.parse().ok()).unwrap_or(0);
     if prefers_message {
-        browser::focus(".token [role=button][tabindex=\"0\"]");
+        focus::pass_to(".token [role=button][tabindex=\"0\"]");
     }
     if browser::is_focus_lost() {
-        browser::focus(&Selection::Process(sender).focus_selector());
+        focus::pass_to(&Selection::Process(sender).focus_selector());
     }
 }
