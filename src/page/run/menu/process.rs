@@ -7,7 +7,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::state::{Selection, SelectionAction};
 use crate::texts;
 use bivalent_draw::id_space_of;
-use bivalent_wire::intervention::{Action, LocalClock, ProcessId, RecoveredState, TimerId};
+use bivalent_wire::intervention::{Action, LocalClock, ProcessId, RecoveredState, Time, TimerId};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{
     FailureModel, InputView, ProcessStatus, ProcessView, ReplicatedLogView, RunView, TimerView,
@@ -21,6 +21,8 @@ const RECOVER: Phrase = phrase!("Recover with its disk", "重启（磁盘数据�
 const RECOVER_NOTHING: Phrase = phrase!("Recover with an empty disk", "重启（磁盘数据丢失）");
 const PAUSE: Phrase = phrase!("Pause", "暂停");
 const RESUME: Phrase = phrase!("Resume", "继续");
+const SLOW_DOWN: Phrase = phrase!("Slow down", "使其变慢");
+const SPEED_UP: Phrase = phrase!("Restore its speed", "恢复正常速度");
 const ISOLATE: Phrase = phrase!("Isolate from all others", "与其他进程隔离");
 const ASK: Phrase = phrase!("Other requests", "其他请求");
 const CRASH_DURING: Phrase = phrase!("Crash in the middle of its next step", "在下一步中途崩溃");
@@ -53,7 +55,7 @@ const MAX_BUTTONS: usize = 12;
 
 /// Returns two lists of menu items: those that apply to the process's status (up, paused or
 /// crashed), and those that do not.
-fn menu_items(process: &ProcessView) -> (Vec<MenuItem>, Vec<MenuItem>) {
+fn menu_items(view: &RunView, process: &ProcessView) -> (Vec<MenuItem>, Vec<MenuItem>) {
     let id = ProcessId(process.id);
     let crash = MenuItem::new(CRASH, Action::Crash(id), "C");
     let recover = MenuItem::new(RECOVER, Action::Recover(id, None), "R");
@@ -62,7 +64,13 @@ fn menu_items(process: &ProcessView) -> (Vec<MenuItem>, Vec<MenuItem>) {
     let pause = MenuItem::new(PAUSE, Action::Pause(id), "P");
     let resume = MenuItem::new(RESUME, Action::Resume(id), "P");
     let isolate = MenuItem::new(ISOLATE, Action::Partition(vec![id]), "I");
+    // A run in which latencies decide nothing has no lag that would slow a process.
+    let (label, lag) = if process.lag > 0 { (SPEED_UP, 0) } else { (SLOW_DOWN, view.edge_lag) };
+    let speed = MenuItem::new(label, Action::Lag(id, Time::millis(lag.into())), "");
     match process.status {
+        ProcessStatus::Up if lag != process.lag => {
+            (vec![crash, pause, speed, isolate], vec![recover, forget, resume])
+        }
         ProcessStatus::Up => (vec![crash, pause, isolate], vec![recover, forget, resume]),
         ProcessStatus::Paused => (vec![resume, isolate], vec![crash, recover, forget]),
         _ => (vec![recover, forget, isolate], vec![crash, pause, resume]),
@@ -77,7 +85,7 @@ fn input_intervention(id: u32, input: &InputView) -> Action {
 /// Returns the actions in a process's menu that may be impossible, so that the engine can check
 /// them.
 pub fn actions_to_validate(view: &RunView, process: &ProcessView) -> Vec<Action> {
-    let (first, rest) = menu_items(process);
+    let (first, rest) = menu_items(view, process);
     let items = first.into_iter().chain(rest).map(|item| item.intervention);
     let inputs = view.inputs.first().map(|input| input_intervention(process.id, input));
     let fails = Action::SetFailures(ProcessId(process.id), FailureModel::Any);
@@ -90,7 +98,7 @@ pub fn actions_to_validate(view: &RunView, process: &ProcessView) -> Vec<Action>
 
 /// Renders the menu of a process: the main faults, timers and requests, and all others under "More".
 pub fn render_process_menu(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
-    let (first, rest) = menu_items(process);
+    let (first, rest) = menu_items(&props.view, process);
     let all = accepted_inputs(&props.view, process.id);
     // A node outside an overlay can only join.
     let node = id_space_of(&props.view).and_then(|space| space.nodes.get(process.id as usize));
