@@ -2,12 +2,28 @@
 
 use crate::session::SessionHandle;
 use crate::state::remark::marks;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{RunView, StepNote, phrase};
 use yew::prelude::*;
 
 const CHAPTERS: Phrase = phrase!("How it came about", "经过");
 const RESULT: Phrase = phrase!("Result", "结果");
+
+/// Renders the row of free play. It keeps its room while it is empty, so that a result does not
+/// shift the processes under the user's hand.
+pub(super) fn reserved_chapter_row(
+    session: &SessionHandle,
+    view: &RunView,
+    captions: &[StepNote],
+) -> Html {
+    let is_algorithm = view.program.is_none() && view.trace.is_none();
+    let has_network = view.screen.pictures.contains(&ViewKind::Network);
+    let is_reserved = is_algorithm && has_network && session.state().open_challenge().is_none();
+    html! {
+        <div class={classes!(is_reserved.then_some("chapters-room"))}>{ chapter_row(session, view, captions) }</div>
+    }
+}
 
 /// Renders the chapters' titles as buttons, once the run has been at its result.
 pub(super) fn chapter_row(session: &SessionHandle, view: &RunView, captions: &[StepNote]) -> Html {

@@ -2,7 +2,7 @@
 
 use super::card::RunCard;
 use super::challenge::ChallengeBar;
-use super::chapters::chapter_row;
+use super::chapters::reserved_chapter_row;
 use super::heading;
 use super::overlay;
 use super::sentence::sentence;
@@ -132,7 +132,7 @@ pub(super) fn PlayCard(props: &PlayCardProps) -> Html {
         Some(_) if state.search.is_none() => html! { <ChallengeBar state={state.clone()} /> },
         _ => sentence(session, view, place),
     };
-    let chapters = chapter_row(session, view, &captions);
+    let chapters = reserved_chapter_row(session, view, &captions);
     html! {
         <>
             <RunCard state={state.clone()} view={view.clone()} pictures={pictures.clone()}
