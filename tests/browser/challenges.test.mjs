@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { centreOf, click, drag, tap } from "./hand.mjs";
 import { chooseTab } from "./navigation.mjs";
 import { closeShare, openShare, sharedText } from "./sharing.mjs";
 import { handle, opened } from "./story.mjs";
@@ -15,12 +16,9 @@ const title = (page, name) => page.getByRole("heading", { name }).waitFor();
 const missed = (page, hasText) => page.locator(".sentence.is-missed", { hasText }).waitFor();
 const solved = (page, hasText) => page.locator(".sentence.is-solved", { hasText }).waitFor();
 const waiting = (page) => page.locator(".sentence", { hasText: "Time stands still" }).waitFor();
-const drag = async (page, id, distance) => {
-  const { x, y, width, height } = await handle(page, id).boundingBox();
-  await page.mouse.move(x + width / 2, y + height / 2);
-  await page.mouse.down();
-  await page.mouse.move(x + width / 2 + distance, y + height / 2, { steps: 3 });
-  await page.mouse.up();
+const dragBy = async (page, id, distance) => {
+  const from = await centreOf(handle(page, id));
+  await drag(page, from, { ...from, x: from.x + distance });
 };
 const stars = (page) => page.locator(".steps .is-solved").count();
 const hasStars = (page, count) => until(async () => (await stars(page)) === count, `${count} stars`);
@@ -32,19 +30,19 @@ test("the home page's four challenges lead to Paxos, and its tile then shows a s
   await button(page, "Try it yourself").click();
   await page.emulateMedia({ reducedMotion: "reduce" });
   await waiting(page);
-  await handle(page, 0).click();
+  await click(handle(page, 0));
   await missed(page, "Not yet.");
   await accessible(page);
 
   await button(page, "Try again").click();
   await button(page, "Hint").click();
-  await page.locator('[data-message="0-2"].hinted').click();
+  await click(page.locator('[data-message="0-2"].hinted'));
   await solved(page, "They decided too early.");
   await accessible(page);
   for (const premise of ["Now they wait for all.", "Now they vote.", "Now they run Paxos."]) {
     await button(page, "Next challenge").click();
     await title(page, premise);
-    await handle(page, 2).click();
+    await click(handle(page, 2));
     await solved(page);
   }
   await hasStars(page, 4);
@@ -52,7 +50,7 @@ test("the home page's four challenges lead to Paxos, and its tile then shows a s
   await button(page, "Next: Paxos").click();
   await title(page, "Five processes must choose one value.");
   for (const id of [4, 3, 2]) {
-    await handle(page, id).click();
+    await click(handle(page, id));
     await page.locator(`.card:has([data-process="${id}"].status-crashed) .sentence:not(.is-watching)`).waitFor();
   }
   await hasStars(page, 1);
@@ -86,11 +84,11 @@ test("the ladder of failure models leads from a flipped bit to PBFT", async (t) 
 
   await next("Each sends its value once.");
   await page.locator(".allowed-note", { hasText: "A crash destroys" }).waitFor();
-  await handle(page, 0).click();
+  await click(handle(page, 0));
   await next("Two rounds survive any one crash.");
   await token("0-4").click();
   await next("This Paxos has no disk.");
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await button(page, "Try it with a disk").click();
   await page.locator(".sentence.is-survived", { hasText: "agreement holds" }).waitFor();
 
@@ -119,9 +117,9 @@ test("a tile shows the algorithm at work, and Challenges opens the first unsolve
   await waiting(page);
 
   // A drag that stays within the line is no move.
-  await drag(page, 0, 20);
+  await dragBy(page, 0, 20);
   await waiting(page);
-  await drag(page, 0, 150);
+  await dragBy(page, 0, 150);
   await solved(page, "Two leaders");
   assert.equal(await page.locator(".win-ring").count(), 2);
   await accessible(page);
@@ -143,7 +141,7 @@ test("a third miss gives the hint beside its reason, and Show me earns no star",
     await button(page, "Try again").click();
     await waiting(page);
   }
-  await handle(page, 0).click();
+  await click(handle(page, 0));
   await missed(page, /does not count[^]*Hint:/);
 
   await button(page, "Show me").click();
@@ -165,7 +163,7 @@ test("in FLP the visitor delivers each message, and a univalent run is a miss at
   const message = (id) => page.locator(`[data-message="${id}"] .body-of`);
   const spent = (count) => until(async () => (await page.locator(".is-spent").count()) === count, `${count} moves`);
   await page.locator(".sentence", { hasText: "Bivalent:" }).waitFor();
-  await message("2-7").click();
+  await click(message("2-7"));
   await missed(page, "Now only Y can be chosen.");
 
   await button(page, "Try again").click();
@@ -184,7 +182,7 @@ test("Share offers the challenge, then the win, which its reader gets as a story
   assert.match(await sharedText(page), /\?exercise=commit-in-doubt$/);
   await closeShare(page);
 
-  await handle(page, 0).click();
+  await click(handle(page, 0));
   await solved(page);
   const address = await sharedText(page);
   assert.match(address, /\?exercise=commit-in-doubt#v1.*crash/);
@@ -238,10 +236,10 @@ test("on a phone, one button lists the challenges", async (t) => {
   await accessible(page);
   await button(page, "4 Get Y chosen as well as X.").tap();
   await waiting(page);
-  await handle(page, 1).tap();
+  await tap(handle(page, 1));
   await page.locator(".sentence", { hasText: "Make another move" }).waitFor();
   // A second tap so soon would be a double tap, which counts once.
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await solved(page, "X and Y are both chosen.");
   await page.getByRole("tab", { name: "Ballots", selected: true }).waitFor();
 });

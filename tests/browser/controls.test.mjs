@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { click } from "./hand.mjs";
 import { chooseTab } from "./navigation.mjs";
 import { openShare } from "./sharing.mjs";
 import { dialog, handle, opened, runView } from "./story.mjs";
@@ -38,7 +39,7 @@ test("a presentation ignores the rules of the challenge that it hides", async (t
   const page = await opened(open, "?exercise=pbft-equivocate", STILL);
   await chooseTab(page, "Workbench");
   await page.getByRole("button", { name: "Present" }).click();
-  await page.locator('.card [data-process="1"] .body-of').click();
+  await click(page.locator('.card [data-process="1"] .body-of'));
   await until(async () => (await runView(page)).link.includes("crash.1"), "the crash");
 });
 

@@ -5,6 +5,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
+import { click } from "./hand.mjs";
 import { openList } from "./navigation.mjs";
 import { scratchFolder } from "./scratch.mjs";
 import { phone } from "./story.mjs";
@@ -31,7 +32,7 @@ async function solved(student, name) {
   await question.getByRole("button", { name: "Next exercise" }).click();
   await question.getByRole("button", { name: "No process proposed 0" }).click();
   await question.getByRole("button", { name: "Next exercise" }).click();
-  await student.locator('[data-message="0-2"] [role=button]').click();
+  await click(student.locator('[data-message="0-2"] [role=button]'));
   await student.locator(".menu").getByRole("button", { name: "Hold", exact: true }).click();
   await student.getByRole("button", { name: "Play", exact: true }).click();
   await question.getByText("3 of 3 done").waitFor();

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { caption, events, fact, inView, isInView, labelled, nodes, opened, placeOf, point } from "./diagram.mjs";
 import { showView } from "./frame.mjs";
+import { clickAt, tapAt } from "./hand.mjs";
 import { openList } from "./navigation.mjs";
 import { phone } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
@@ -34,7 +35,7 @@ test("an event says what led to it, lights up everywhere, and leads to its step"
   await until(async () => (await caption(page)).startsWith("Step 27 at p1"), "the caption");
   assert.match(await caption(page), /22 events lead to it, ?13 follow from it, ?8 are concurrent/);
   assert.match(await caption(page), /It happened before step 43/);
-  await page.mouse.click(at.x, at.y);
+  await clickAt(page, at);
   await until(async () => (await step(page)) === 27, "the step");
   assert.match(await caption(page), /It is the current one/);
 
@@ -89,7 +90,7 @@ test("a diagram is drawn by hand, and shared without its timestamps", async (t) 
   for (const key of "d31") await page.keyboard.press(key);
   await drawn("next.0-1;ask.3.send.1;next.3-1&");
   const onLine = await point(page, 0.5, 3);
-  await page.mouse.click(onLine.x, onLine.y);
+  await clickAt(page, onLine);
   await drawn("do=ask.3.event;ask.0.send.2;");
   assert.equal((await point(page, 0, 3)).y, lowest.y, "the lines stay in place when branches appear");
   await page.getByRole("button", { name: "Hide timestamps" }).click();
@@ -255,7 +256,7 @@ test("with a finger: a tap points, a second one goes there, a button moves its a
   const page = await opened(open, crashed, 43, { viewport: phone, touch: true, language: "zh-CN" });
   const tap = async () => {
     const at = await point(page, 41, 0);
-    await page.touchscreen.tap(at.x, at.y);
+    await tapAt(page, at);
   };
   await tap();
   await until(async () => (await caption(page)).startsWith("第 41 步（p0）"), "the caption");

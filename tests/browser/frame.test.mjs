@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { showView } from "./frame.mjs";
+import { click } from "./hand.mjs";
 import { handle, menu, opened, rewritten } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
@@ -78,7 +79,7 @@ test("menus, reasons and other tabs neither move nor cover the network", NOT_IN_
   await page.locator(".verdict-counts").click();
   assert.ok(await isBeside(page.locator(".verdicts > ul")), "the list of properties");
   await page.keyboard.press("Escape");
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await until(() => isBeside(menu(page)), "the menu to be beside the network");
   await page.keyboard.press("Escape");
   await showView(page, "Events");

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { openMore } from "./frame.mjs";
+import { click, tap } from "./hand.mjs";
 import { PAXOS, inPlace } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
@@ -49,7 +50,7 @@ async function run(page, selector, most = 60) {
 
 /** Opens the menu of a process, by pointer, and does something. */
 async function toProcess(page, id, name) {
-  await handle(page, id).click();
+  await click(handle(page, id));
   await inPlace(page, () => deed(page, name).click());
   await menu(page).waitFor({ state: "detached" });
 }
@@ -102,7 +103,7 @@ test("an acceptor that forgets breaks agreement: by hand", NOT_IN_DRAFT, async (
   await written(page, /heal\.2-1/);
 
   // p2 proposes another value, and the two of them decide it.
-  await handle(page, 2).click();
+  await click(handle(page, 2));
   await deed(page, "propose a value").click();
   await run(page, '[data-process="2"] .decision');
   await until(async () => (await lane(page, "agreement").innerText()) === "violated", "the proof");
@@ -247,7 +248,7 @@ test("every verb on a message, by menu", async (t) => {
   await forward(page);
   const name = await message(page, /from p0 to p1/);
   const on = async (act) => {
-    await page.locator(`[data-message="${name}"] [role=button]`).click();
+    await click(page.locator(`[data-message="${name}"] [role=button]`));
     await inPlace(page, act);
     await menu(page).waitFor({ state: "detached" });
   };
@@ -357,37 +358,37 @@ test("every verb on a process, by menu; what is impossible says why", async (t) 
     await button.click({ force: true });
     await menu(page).waitFor();
   };
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await openMore(page);
   await reason(/^Recover with its disk/, /p1 is not down/);
   await reason(/^Resume/, /p1 is not paused/);
   await inPlace(page, () => deed(page, "Pause").click());
   await page.locator('[data-process="1"].status-paused').waitFor();
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await openMore(page);
   await reason(/^Crash/, /p1 is paused/);
   await inPlace(page, () => deed(page, "Resume").click());
   await written(page, /resume\.1/);
 
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await menu(page).getByRole("button", { name: /^Fire “/ }).first().click();
   await written(page, /fire\.1-\d/);
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await openMore(page);
   await group(page, "Set its clock");
   await menu(page).getByLabel("ahead by (ms)").fill("-15");
   await inPlace(page, () => menu(page).getByLabel("ahead by (ms)").press("Enter"));
   await written(page, /clock\.1\.-15\.0/);
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await inPlace(page, () => deed(page, "start a ballot").click());
   await written(page, /ask\.1\.ballot/);
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await openMore(page);
   await group(page, "Crash in the middle");
   await menu(page).getByLabel("after this many actions").fill("0");
   await inPlace(page, () => menu(page).locator("details details[open]").getByRole("button", { name: "Crash" }).click());
   await page.locator('[data-process="1"].doomed').waitFor();
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await openMore(page);
   await group(page, "Its links");
   await deed(page, "p1 — p2").click();
@@ -440,7 +441,7 @@ test("a phone: sheets with words, targets for a thumb, and a line by finger", NO
   const page = await opened(open, PAXOS, phone);
   await page.locator(".timeline").getByRole("button", { name: "Step", exact: true }).tap();
   await page.locator(".token").first().waitFor();
-  await handle(page, 3).tap();
+  await tap(handle(page, 3));
   await menu(page).waitFor();
   const sheet = await menu(page).boundingBox();
   assert.equal(Math.round(sheet.width), 390);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { click } from "./hand.mjs";
 import { chooseTab, openList } from "./navigation.mjs";
 import { crashed, opened, phone, runView } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
@@ -95,7 +96,7 @@ test("the name of the page leads home, where two clicks violate agreement", asyn
   await page.getByRole("heading", { name: "Make them disagree." }).waitFor();
   await page.getByRole("button", { name: "Try it yourself" }).click();
   await page.getByText("Time stands still").waitFor();
-  await page.locator('[data-message="0-2"] .body-of').click();
+  await click(page.locator('[data-message="0-2"] .body-of'));
   await page.locator(".sentence.is-solved").waitFor();
   await back(page);
   await page.locator('[data-process="3"]').waitFor();

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { centreOf, click, drag } from "./hand.mjs";
 import { chromium, until } from "./support.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true }).first();
@@ -11,12 +12,7 @@ const sentence = (page, kind, hasText) => page.locator(`.sentence.is-${kind}`, {
 
 /** Drags an operation along its line, to the time of another. */
 async function slide(page, index, other) {
-  const [from, to] = [await bar(page, index).boundingBox(), await bar(page, other).boundingBox()];
-  const y = from.y + from.height / 2;
-  await page.mouse.move(from.x + from.width / 2, y);
-  await page.mouse.down();
-  await page.mouse.move(to.x + to.width / 2, y, { steps: 4 });
-  await page.mouse.up();
+  await drag(page, await centreOf(bar(page, index)), await centreOf(bar(page, other)));
 }
 
 test("the ladder of linearizability is won on the picture, and the switcher counts its stars", async (t) => {
@@ -50,9 +46,9 @@ test("the ladder of linearizability is won on the picture, and the switcher coun
 
   await page.getByRole("button", { name: /^Challenge 3/ }).click();
   await sentence(page, "watching", "The registers a and b");
-  await bar(page, 3).click();
+  await click(bar(page, 3));
   await sentence(page, "watching", "Make another move.");
-  await bar(page, 5).click();
+  await click(bar(page, 5));
   await sentence(page, "solved", "one order for all clients");
 
   await page.keyboard.press("/");

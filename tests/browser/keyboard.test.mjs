@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { click } from "./hand.mjs";
 import { headerTab, openScenario } from "./navigation.mjs";
 import { PAXOS, dialog, fragment, handle, inPlace, menu, opened, rewritten, step, stepIs, steppedTo } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
@@ -176,7 +177,7 @@ test("the space bar plays the run that was chosen under Scenarios", NOT_IN_DRAFT
 test("the keys that a menu prints work while it is open, and not in its fields", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 2);
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await menu(page).waitFor();
   await menu(page).locator("summary").first().click();
   await menu(page).locator("input, select").first().focus();

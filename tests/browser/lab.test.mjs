@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { centreOf, drag } from "./hand.mjs";
 import { chooseTab, openList } from "./navigation.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
@@ -48,13 +49,8 @@ test("a history is changed by mouse, by keys and in fields, and one undo takes a
   assert.equal(await page.locator(".lab-bar.guilty").count(), 2, "who contradict each other");
 
   // Client 2 reads the old value early enough.
-  const bar = await page.locator('[data-place="2"]').boundingBox();
-  const [x, y] = [bar.x + bar.width / 2, bar.y + bar.height / 2];
-  await page.mouse.move(x, y);
-  await page.mouse.down();
-  await page.mouse.move(x - 120, y, { steps: 4 });
-  await page.mouse.move(x - 300, y, { steps: 4 });
-  await page.mouse.up();
+  const from = await centreOf(page.locator('[data-place="2"]'));
+  await drag(page, from, { ...from, x: from.x - 300 });
   await says(page, "yes,yes");
   assert.equal(await page.locator(".lab-form").count(), 0, "a drag opens no form");
   await page.getByRole("button", { name: "Undo" }).click();

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { click } from "./hand.mjs";
 import { beat, beats, goToPart, idle, openTab, part, playPart, step, stepIs, switchScreen } from "./lesson.mjs";
 import { chooseTab, headerTab, openList } from "./navigation.mjs";
 import { NOT_IN_DRAFT, chromium, firefox, patience, sample, until } from "./support.mjs";
@@ -216,14 +217,14 @@ test("what is done by hand meets a task, and something else does not", async (t)
   await beat(page, "A stranded node");
   const goals = page.locator(".goal.verdict-holds");
   await until(async () => (await goals.count()) === 1, "that at most one is down holds before anything is done");
-  await page.locator('[data-process="1"] .body-of').click();
+  await click(page.locator('[data-process="1"] .body-of'));
   await met(page).waitFor();
   assert.equal(await goals.count(), 2);
 
   await page.getByRole("button", { name: "Restart this part" }).click();
   await met(page).waitFor({ state: "detached" });
   await idle(page);
-  await page.locator('[data-process="3"] .body-of').click();
+  await click(page.locator('[data-process="3"] .body-of'));
   await page.locator('[data-process="3"]:is(.status-crashed, .status-stopped)').waitFor();
   await idle(page);
   assert.equal(await met(page).count(), 0);
@@ -324,7 +325,7 @@ test("the card holds any view, and the text stays", async (t) => {
 test("the workbench keeps the lesson's run, and leads back with its changes", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=dht&beat=kademlia", { reducedMotion: "reduce", simple: true });
-  await page.locator('[data-process="2"] .body-of').click();
+  await click(page.locator('[data-process="2"] .body-of'));
   await stepIs(page, 10);
   await switchScreen(page);
   await page.locator('.frame [data-process="2"].status-crashed').waitFor();

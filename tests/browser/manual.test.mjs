@@ -8,6 +8,7 @@ import { pathToFileURL } from "node:url";
 import { accessible } from "./axe.mjs";
 import { command } from "./command.mjs";
 import { useTool } from "./frame.mjs";
+import { click } from "./hand.mjs";
 import { closed, dialog, opened, phone, runView } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, dist, ready, sample, until } from "./support.mjs";
 
@@ -211,17 +212,17 @@ test("the tutorial's steps have the results that it promises", NOT_IN_DRAFT, asy
   };
   const dropCommit = async (address) => {
     const page = await opened(open, address, still);
-    await page.locator('.stage [data-message="0-4"]').click();
+    await click(page.locator('.stage [data-message="0-4"]'));
     await page.locator(".sentence.is-broken").waitFor();
     return page;
   };
 
   const blocked = await opened(open, challenge, still);
-  await blocked.locator('.stage [data-message="1-1"]').click();
+  await click(blocked.locator('.stage [data-message="1-1"]'));
   await blocked.locator(".sentence", { hasText: /p0 missed a vote, so it aborted/ }).waitFor();
   await press(blocked, "Try again");
   await blocked.locator(".sentence", { hasText: /Time stands still/ }).waitFor();
-  await blocked.locator('.stage [data-process="0"] .body-of').click({ force: true });
+  await click(blocked.locator('.stage [data-process="0"] .body-of'), { force: true });
   await blocked.locator(".sentence.is-solved", { hasText: /blocks/ }).waitFor();
 
   const shared = await dropCommit(faulty);

@@ -1,6 +1,7 @@
 // Makes the moves of a challenge on its picture, with a mouse, a finger or the keyboard.
 
 import { point } from "./diagram.mjs";
+import { centreOf, click, drag, random, swipe, tap } from "./hand.mjs";
 import { idle } from "./lesson.mjs";
 import { until } from "./support.mjs";
 
@@ -10,32 +11,10 @@ import { until } from "./support.mjs";
 /** @typedef {{ press(target: Locator): Promise<void>, drag(page: Page, from: Point, to: Point): Promise<void> }} Input */
 
 /** @type {Input} */
-export const MOUSE = {
-  press: (target) => target.click(),
-  async drag(page, from, to) {
-    await page.mouse.move(from.x, from.y);
-    await page.mouse.down();
-    await page.mouse.move(to.x, to.y, { steps: 4 });
-    await page.mouse.up();
-  },
-};
+export const MOUSE = { press: click, drag };
 
 /** @type {Input} */
-export const FINGER = {
-  press: (target) => target.tap(),
-  async drag(page, from, to) {
-    const screen = await page.context().newCDPSession(page);
-    // The finger rests before it is lifted. After a fling, Chromium would take the next tap for stopping it.
-    const timestamp = Date.now() / 1000 - 0.2;
-    await screen.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [from], timestamp });
-    for (const part of [0.25, 0.5, 0.75, 1]) {
-      const at = { x: from.x + part * (to.x - from.x), y: from.y + part * (to.y - from.y) };
-      await screen.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: [at], timestamp });
-    }
-    await screen.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
-    await screen.detach();
-  },
-};
+export const FINGER = { press: tap, drag: swipe };
 
 /** @param {Page} page */
 export const challengeOf = async (page) => (await viewOf(page)).challenge;
@@ -45,12 +24,6 @@ export const challengeOf = async (page) => (await viewOf(page)).challenge;
  * @param {Page} page
  */
 const viewOf = (page) => page.evaluate(() => globalThis.bivalent.command("look").then((answer) => answer.view ?? answer.lab));
-
-/** @param {Locator} target */
-async function centreOf(target) {
-  const { x, y, width, height } = await target.boundingBox();
-  return { x: x + width / 2, y: y + height / 2 };
-}
 
 /**
  * Waits for the worker, and for the pictures, which are drawn in the frame after they have been measured.
@@ -74,17 +47,12 @@ async function gesture(page, { press, drag }, move) {
   const message = (name) => page.locator(`[data-message="${name}"] .body-of`);
   const button = (number) => page.locator(`.stage-button[aria-label*="${processes[number].name}"]`);
   const operation = (number) => page.locator(`[data-place="${number}"]`);
-  const pressProcess = async (number) => {
-    // Without a tap elsewhere, a second one so soon would be a double tap, which counts once.
-    await press(page.locator(".lesson-beat h1"));
-    await press(process(number));
-  };
 
   const clicked = challenge.click?.acts.indexOf(move) ?? -1;
-  if (clicked >= 0) return challenge.is_guided ? press(button(clicked)) : pressProcess(clicked);
+  if (clicked >= 0) return challenge.is_guided ? press(button(clicked)) : press(process(clicked));
   if (verb === "fire") return press(button(Number.parseInt(id)));
   if (verb === "next" || verb === "drop") return press(message(id));
-  if (verb === "crash" || verb === "recover") return pressProcess(id);
+  if (verb === "crash" || verb === "recover") return press(process(id));
   if (request === "flip") return press(page.locator(`[data-act="${move}"]`));
 
   if (verb === "forge") {
@@ -96,11 +64,12 @@ async function gesture(page, { press, drag }, move) {
     const drawing = await page.locator(".diagram-drawing").boundingBox();
     const x = drawing.x + drawing.width * (verb.includes(":") ? 0.22 : 0.85);
     const [from, to] = [await point(page, 0, Number(id)), await point(page, 0, Number(receiver))];
-    return drag(page, { x, y: from.y }, { x: x + 10, y: to.y });
+    const slope = Math.min(3 * Math.abs(to.y - from.y), drawing.x + drawing.width - x - 20) * random(page);
+    return drag(page, { x, y: from.y }, { x: x + slope, y: to.y });
   }
   if (verb === "lag") {
     const [from, stage] = [await centreOf(process(id)), await page.locator(".stage-room").boundingBox()];
-    return drag(page, from, { x: stage.x + stage.width - 20, y: from.y });
+    return drag(page, from, { x: stage.x + stage.width - 12, y: from.y + 60 * (random(page) - 0.5) });
   }
   if (!challenge.gestures.includes("slide")) return press(operation(id));
 

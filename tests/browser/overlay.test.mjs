@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { clickAt } from "./hand.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce" };
@@ -55,7 +56,7 @@ test("a node is chosen and a key pressed on the ring: the route goes to the clos
   assert.deepEqual(await tables.allInnerTexts(), ["Leaf set", "Routing table", "Neighbourhood set"]);
   await page.getByRole("button", { name: "Look up a key" }).click();
   const [x, y] = await onRing(page, 0xa5de0000);
-  await page.mouse.click(x, y);
+  await clickAt(page, { x, y });
   await written(page, /route\.2\./);
   const [, key] = /route\.2\.(\w+)/.exec(await link(page));
   const [keyX, keyY] = await onRing(page, Number.parseInt(key.padEnd(8, "0"), 16));

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { openMore, showView } from "./frame.mjs";
+import { click, drag } from "./hand.mjs";
 import { openResult } from "./navigation.mjs";
 import { sharedDigest } from "./sharing.mjs";
 import { act, fragment, handle, inPlace, menu, opened, phone, rewritten, step, stepIs } from "./story.mjs";
@@ -128,11 +129,7 @@ test("a process is dragged, a message dropped, a process crashed; the link says 
 
   const before = await handle(page, 2).boundingBox();
   const [x, y] = [before.x + before.width / 2, before.y + before.height / 2];
-  await page.mouse.move(x, y);
-  await page.mouse.down();
-  await page.mouse.move(x + 30, y - 20);
-  await page.mouse.move(x + 60, y - 40);
-  await inPlace(page, () => page.mouse.up());
+  await inPlace(page, () => drag(page, { x, y }, { x: x + 60, y: y - 40 }));
   await rewritten(page, /move\.2\.\d+\.\d+/);
   assert.equal(await menu(page).count(), 0, "a drag is not a click");
   const after = await handle(page, 2).boundingBox();
@@ -140,17 +137,17 @@ test("a process is dragged, a message dropped, a process crashed; the link says 
 
   // The last one is drawn above the others.
   const name = await page.locator(".token").last().getAttribute("data-message");
-  await page.locator(`[data-message="${name}"] [role=button]`).click();
+  await click(page.locator(`[data-message="${name}"] [role=button]`));
   await inPlace(page, () => act(page, "Drop"));
   await rewritten(page, new RegExp(`drop\\.${name}`));
 
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await inPlace(page, () => act(page, "Crash"));
   await page.locator('[data-process="1"].status-crashed').waitFor();
   await rewritten(page, /crash\.1/);
 
   // What cannot be done now says why, and does nothing.
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await openMore(page);
   const crash = menu(page).locator(".rest").getByRole("button", { name: /^Crash/ }).first();
   await until(async () => /p1 is down/.test(await crash.innerText()), "the reason");

@@ -8,6 +8,7 @@ import {
   PAXOS, act, closed, crashed, dialog, fragment, handle, inPlace, menu, opened, phone, rewritten, step, stepIs,
   steppedTo,
 } from "./story.mjs";
+import { click, tap } from "./hand.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const text = (locator) => locator.innerText();
@@ -187,7 +188,7 @@ test("what cannot be next says why", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 20);
   await showView(page, "Next");
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await inPlace(page, () => act(page, "Pause"));
   await page.locator('[data-process="1"].status-paused').waitFor();
   await says(page.locator(".chance .chip.not").first(), /p1/);
@@ -489,7 +490,7 @@ test("what is being typed stays while the run plays on", NOT_IN_DRAFT, async (t)
     await until(async () => (await step(page)) > from + 2, "the run to go on");
     assert.equal(await field.inputValue(), typed);
   };
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await page.keyboard.press("Escape");
   await showView(page, "Inspector");
   await page.locator("details.clock summary").click();
@@ -553,7 +554,7 @@ test("a phone that is turned has the stage beside what is read, and controls in 
   await showView(page, "Diagram");
   assert.ok((await box(".diagram-room")).height > 100, "the diagram can be read");
   await showView(page, "Network");
-  await handle(page, 1).tap();
+  await tap(handle(page, 1));
   await menu(page).waitFor();
   const [sheet, chosen] = [await box(".menu"), await handle(page, 1).boundingBox()];
   assert.ok(sheet.x >= chosen.x + chosen.width, "what is chosen is still seen");

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { explain, showView } from "./frame.mjs";
+import { click, tap } from "./hand.mjs";
 import { fragment, handle, inPlace, menu, opened, phone, process, rewritten, stepIs } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, slowly, until } from "./support.mjs";
 
@@ -28,7 +29,7 @@ async function group(page, name) {
 
 /** Turns a process by its menu. */
 async function turned(page, id, conduct) {
-  await handle(page, id).click();
+  await click(handle(page, id));
   const turning = await group(page, /Make it Byzantine|Byzantine behaviour/);
   await turning.getByRole("button", { name: conduct, exact: true }).click();
   await until(
@@ -52,7 +53,7 @@ test("a primary is turned and tells one backup something else; the others agree 
   await stepIs(page, 3);
 
   // What stands beside it is not changed by what one receiver is told.
-  await page.locator('[data-message="0-3"] .body-of').click({ force: true });
+  await click(page.locator('[data-message="0-3"] .body-of'), { force: true });
   const form = menu(page).locator(".forge form", { hasText: /(?<!attached )request of client/ });
   await form.locator("input").fill("4");
   await form.getByRole("button", { name: "Forge" }).click();
@@ -142,7 +143,7 @@ test("a finger sends an old message again", NOT_IN_DRAFT, async (t) => {
   const hash = "#v1/pbft?requests=2&do=turn.2.hand&at=12";
   const page = await onPhone(open, hash);
   await stepIs(page, 12);
-  await handle(page, 2).tap();
+  await tap(handle(page, 2));
   const replay = await group(page, "Replay an old message");
   await replay.locator("select").first().selectOption({ index: 0 });
   await replay.locator("select").nth(1).selectOption({ label: "p3" });
@@ -193,7 +194,7 @@ test("on a phone what is opened in the menu is in sight, and only who can do som
   const { open } = await chromium(t);
   const page = await onPhone(open, "#v1/pbft?at=3");
   await stepIs(page, 3);
-  await handle(page, 1).tap();
+  await tap(handle(page, 1));
   const turning = await group(page, "Make it Byzantine");
   const isSeen = async (it) => {
     const { y, height } = await it.boundingBox();
@@ -203,7 +204,7 @@ test("on a phone what is opened in the menu is in sight, and only who can do som
   await until(() => isSeen(menu(page).locator(".sheet-head")), "the way out");
   assert.equal(await menu(page).locator(".offers").count(), 0, "a replica is asked nothing");
   await page.keyboard.press("Escape");
-  await handle(page, 4).tap();
+  await tap(handle(page, 4));
   await menu(page).locator(".offers").getByRole("button").first().waitFor();
 });
 

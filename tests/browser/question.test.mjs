@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { click } from "./hand.mjs";
 import { chooseTab } from "./navigation.mjs";
 import { openQuestionForm } from "./sharing.mjs";
 import { handle, menu, phone } from "./story.mjs";
@@ -108,7 +109,7 @@ test("an exercise has only the buttons that its rules allow, and a click opens a
   await page.getByRole("button", { name: "Exercise 2" }).click();
   await page.getByText("only delays, pauses and reordering").waitFor();
   assert.deepEqual(await buttons(), []);
-  await handle(page, 0).click();
+  await click(handle(page, 0));
   await menu(page).waitFor();
   assert.deepEqual(await menu(page).locator("> .buttons .button > span").allInnerTexts(), ["Pause"]);
   assert.equal(await page.locator(".status-crashed").count(), 0);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { clickAt } from "./hand.mjs";
 import { inPlace, outcomeReached, phone, playedOn } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium } from "./support.mjs";
 
@@ -106,7 +107,7 @@ test("a free identifier is chosen with the keyboard or the pointer, and a node j
 
   const radius = Number(await ring.getAttribute("r"));
   const { x, y, width, height } = await ring.boundingBox();
-  await page.mouse.click(x + width / 2 - radius, y + height / 2);
+  await clickAt(page, { x: x + width / 2 - radius, y: y + height / 2 });
   await playedOn(page, () => button(page, "Join here, as a node with identifier 48").click());
   await node(page, "N48").and(page.locator(":not(.outside)")).waitFor();
 });

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { click } from "./hand.mjs";
 import { chooseTab } from "./navigation.mjs";
 import { handle, opened, runView } from "./story.mjs";
 import { chromium, sample, until } from "./support.mjs";
@@ -19,7 +20,7 @@ const outcome = (page) => page.locator(".sentence:not(.is-watching)");
 const link = (page) => page.evaluate(async () => (await bivalent.view()).link);
 
 async function crash(page, id) {
-  await handle(page, id).click();
+  await click(handle(page, id));
   await page.locator(`.card:has([data-process="${id}"]:is(.status-crashed, .status-stopped)) .sentence:not(.is-watching)`).waitFor();
 }
 
@@ -69,7 +70,7 @@ for (const reducedMotion of ["reduce", "no-preference"]) {
       new MutationObserver(() => said.push(region.textContent)).observe(region, { subtree: true, childList: true, characterData: true });
     });
 
-    await handle(page, 3).click();
+    await click(handle(page, 3));
     await page.locator(".sentence.is-survived", { hasText: "Run 2: X is chosen anyway." }).waitFor();
     assert.equal(await page.locator(".run-label").innerText(), "Run 2");
     const isAnnounced = await page.evaluate(() => said.some((text) => text.includes("Run 2, with p3 and p4 down.")));

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { useTool } from "./frame.mjs";
+import { click } from "./hand.mjs";
 import { chooseTab, headerTab } from "./navigation.mjs";
 import { handle, opened, runView } from "./story.mjs";
 import { chromium, isDraft, sample } from "./support.mjs";
@@ -84,7 +85,7 @@ test("an algorithm has the same tabs on every screen, and nothing remembers the 
     assert.equal(await page.locator(".top-place").innerText(), "Paxos");
   };
   await isCurrent(page, "Free play");
-  await page.locator('[data-process="1"] .body-of').click();
+  await click(page.locator('[data-process="1"] .body-of'));
   await page.locator('[data-process="1"].status-crashed').waitFor();
   const { link } = await runView(page);
   for (const name of ["Workbench", "Free play", "Workbench"]) {
@@ -132,7 +133,7 @@ for (const [device, width, current] of sample([["a phone", 390, ".top-more"], ["
       return (await runView(page)).link;
     };
     const crash = async (id, sentence) => {
-      await handle(page, id).click();
+      await click(handle(page, id));
       await sentence.waitFor();
       return (await runView(page)).link;
     };

@@ -6,6 +6,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { append, editorText, paste, says, type } from "./editor.mjs";
 import { useTool } from "./frame.mjs";
+import { click } from "./hand.mjs";
 import { chooseTab } from "./navigation.mjs";
 import { closeShare, download, editFigure, openShare, sharedText } from "./sharing.mjs";
 import { TWO_VALUES, fragment, handle, opened, outcomeReached, runView, stepIs } from "./story.mjs";
@@ -275,7 +276,7 @@ test("a move in an iframe of the app adds nothing to the post's history", async 
   const page = await open("framed.html", { reducedMotion: "reduce" });
   const app = page.frameLocator("iframe");
   const entries = await page.evaluate(() => history.length);
-  await handle(app, 1).click();
+  await click(handle(app, 1));
   await app.locator(".screen:not(.story)").waitFor();
   await openShare(app);
   assert.equal(await page.evaluate(() => history.length), entries);

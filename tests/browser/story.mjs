@@ -1,5 +1,6 @@
 // What the stories of the browser tests are made of: the words that several of them use.
 
+import { click } from "./hand.mjs";
 import { until } from "./support.mjs";
 
 export const phone = { width: 390, height: 844 };
@@ -80,7 +81,7 @@ export async function playedOn(page, perform) {
 
 /** Crashes a process from its menu, and stays at that step. */
 export async function crashed(page, id) {
-  await handle(page, id).click();
+  await click(handle(page, id));
   await inPlace(page, () => act(page, "Crash"));
   await page.locator(`[data-process="${id}"].status-crashed`).waitFor();
 }

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { click } from "./hand.mjs";
 import { openScenario } from "./navigation.mjs";
 import { inPlace, rewritten } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, sample, slowly, until } from "./support.mjs";
@@ -21,7 +22,7 @@ async function branched(open, options) {
   await until(async () => (await step(page)) === 10, "ten steps");
   for (let back = 1; back <= 5; back++) await page.keyboard.press("ArrowLeft");
   await until(async () => (await step(page)) === 5, "five steps back");
-  await handle(page, 1).click();
+  await click(handle(page, 1));
   await inPlace(page, () => page.locator(".menu").getByRole("button", { name: "Crash", exact: true }).click());
   await page.locator('[data-process="1"].status-crashed').waitFor();
   await rewritten(page, /at=6\b/);

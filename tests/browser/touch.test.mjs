@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { point } from "./diagram.mjs";
+import { tap } from "./hand.mjs";
 import { fragment, handle, menu, opened, phone, rewritten, runView } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 import { shown, weblog } from "./weblog.mjs";
@@ -80,7 +81,7 @@ test("a vertical line from a message makes a partition, unless the screen can sc
 test("a tap on a process still opens its menu", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?at=3", PHONE);
-  await handle(page, 3).tap();
+  await tap(handle(page, 3));
   await menu(page).waitFor();
   assert.doesNotMatch(await fragment(page), /move/);
 });

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { click } from "./hand.mjs";
 import { act, handle, inPlace, menu, opened, outcomeReached, playedOn, runView, stepIs } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
@@ -11,9 +12,9 @@ test("a teacher lets an accept reach one acceptor, and another value is chosen",
   await page.locator(".gestures", { hasText: "for its menu" }).waitFor();
   await page.locator(".speed select").selectOption({ index: 4 });
 
-  await page.locator('[data-message="0-8"] .body-of').click({ force: true });
+  await click(page.locator('[data-message="0-8"] .body-of'), { force: true });
   await inPlace(page, () => act(page, "Drop all but this one"), 4);
-  await handle(page, 4).click();
+  await click(handle(page, 4));
   assert.equal(await menu(page).locator("select option:checked").innerText(), "Y");
   await playedOn(page, () => act(page, "propose a value"));
 
@@ -33,7 +34,7 @@ test("an action from a menu that has interrupted playback plays on to its outcom
   const page = await opened(open, "#v1/raft?n=3");
   await page.locator(".timeline").getByRole("button", { name: /^Play/ }).click();
   await page.locator(".timeline").getByRole("button", { name: /^Pause/ }).waitFor();
-  await handle(page, 2).click();
+  await click(handle(page, 2));
   await act(page, "Crash");
   await until(async () => {
     const { outcome, step } = await runView(page);

@@ -5,6 +5,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { servePlay } from "../../../tools/play-server.mjs";
+import { click } from "../hand.mjs";
 import { beat } from "../lesson.mjs";
 import { scratchFolder } from "../scratch.mjs";
 import { handle } from "../story.mjs";
@@ -29,7 +30,7 @@ async function visit(t, root = dist) {
 }
 
 async function crash(page, id) {
-  await handle(page, id).click();
+  await click(handle(page, id));
   await page.locator(`.card:has([data-process="${id}"]:is(.status-crashed, .status-stopped)) .sentence:not(.is-watching)`).waitFor();
 }
 
@@ -38,7 +39,7 @@ test("the app works before any other part is built", async (t) => {
   const { page, server, write } = await visit(t);
 
   await t.test("a dropped message violates agreement on the home page", async () => {
-    await page.locator('[data-message="0-2"]').click();
+    await click(page.locator('[data-message="0-2"]'));
     await page.locator(".sentence.is-solved").waitFor();
     await page.locator(".lane-head", { hasText: "violated" }).waitFor();
   });
