@@ -19,10 +19,12 @@ use yew::prelude::*;
 const STOP: Phrase = phrase!("Stop", "停止");
 const LONGER: Phrase = phrase!("Search longer", "继续搜索");
 const AGAIN: Phrase = phrase!("Search again", "重新搜索");
+const CHECK_AGAIN: Phrase = phrase!("Check again", "重新检查");
 const SHOW: Phrase = phrase!("Show it", "查看");
 const DETAILS: Phrase = phrase!("Details", "详情");
 const WATCH_STUCK: Phrase = phrase!("Watch it get stuck", "看看它怎样卡住");
 const FAILED: Phrase = phrase!("The search failed.", "搜索失败。");
+const STOPPED: Phrase = phrase!("Checking was stopped.", "检查已停止。");
 const SOLVED: Phrase = phrase!("The task is solved.", "这道题已完成。");
 
 #[derive(PartialEq, Properties)]
@@ -38,7 +40,11 @@ pub fn SearchResult(SearchResultProps { state }: &SearchResultProps) -> Html {
     let opened_for = use_state_eq(|| None);
     let Some(search) = &state.search else { return Html::default() };
 
-    let has_details = matches!(search.status, SearchStatus::Ended | SearchStatus::Shown { .. });
+    let has_details = match search.status {
+        SearchStatus::Ended => !awaits_grade(search),
+        SearchStatus::Shown { .. } => true,
+        _ => false,
+    };
     let is_open = has_details && opened_for.as_ref() == Some(&search.request);
     let toggled = (!is_open).then(|| search.request.clone());
     let children = html! {
@@ -75,6 +81,11 @@ pub fn SearchResult(SearchResultProps { state }: &SearchResultProps) -> Html {
     }
 }
 
+/// True if the search of a task has not begun, because the grader comes first.
+fn awaits_grade(search: &SearchState) -> bool {
+    search.request.task.is_some() && search.series.is_none()
+}
+
 /// True if a search has run to its end without a counterexample.
 fn has_passed(search: &SearchState) -> bool {
     let series = search.series.as_ref().filter(|_| search.status == SearchStatus::Ended);
@@ -101,6 +112,9 @@ fn describe(search: &SearchState, language: Language) -> SentenceProps {
             return lines(Tone::Open, NOT_SOLVED.say(language).to_owned(), why.clone());
         }
         SearchStatus::Shown { finding, .. } => SearchSummary::of_finding(finding),
+        SearchStatus::Ended if awaits_grade(search) => {
+            return lines(Tone::Open, STOPPED.say(language).to_owned(), String::new());
+        }
         SearchStatus::Ended => summarize(search, language),
     };
     let tone = match conclusion {
@@ -148,7 +162,7 @@ fn describe_progress(search: &SearchState, language: Language) -> SentenceProps 
         mark: Some(icons::explore()),
         ..lines(Tone::Watching, headline, text)
     };
-    if search.request.task.is_some() && search.series.is_none() {
+    if awaits_grade(search) {
         return watching(
             say!(language, "Checking your solution…", "正在检查你的解答……"),
             String::new(),
@@ -199,6 +213,31 @@ fn main_button(page: &PageContext, state: &PageState, search: &SearchState) -> H
             plain(WATCH_STUCK, watch_stuck_run)
         }
         (_, Some(series)) if series.is_over() => Html::default(),
+        _ if awaits_grade(search) => plain(CHECK_AGAIN, resume_search),
         _ => plain(LONGER, resume_search),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::{IdentityRc, SearchRequest, TaskSearch};
+    use bivalent_wire::FaultBudget;
+
+    #[test]
+    fn stopped_grading_claims_no_result() {
+        let mut run = bivalent_playground::open("#v1/own").expect("a valid link");
+        let request = IdentityRc::new(SearchRequest {
+            view: IdentityRc::new(run.view(Language::English)),
+            step: 0,
+            goal: SearchGoal::Violation,
+            limits: None,
+            task: Some(TaskSearch { link: String::new(), step: 0, faults: FaultBudget::default() }),
+            seconds: 1,
+        });
+        let search = SearchState { request, series: None, status: SearchStatus::Ended };
+
+        let SentenceProps { headline, text, .. } = describe(&search, Language::English);
+        assert_eq!((&*headline, &*text), ("Checking was stopped.", ""));
     }
 }
