@@ -300,6 +300,11 @@ pub fn describe_intervention(
     step: u32,
     language: Language,
 ) -> String {
+    if let Action::Delay(id, _) = *intervention
+        && let Some(text) = super::latencies::describe_delay(log, id, step, language)
+    {
+        return text;
+    }
     describe_action(
         log.protocol(),
         intervention,

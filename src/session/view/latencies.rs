@@ -1,12 +1,13 @@
-//! The latencies that result from moving a process.
+//! The latencies that result from moving a process or delaying a message.
 
+use super::describe::sent_message_text;
 use crate::OpenRun;
 use crate::timely::TIMELY;
 use bivalent_engine::run::{LogReader, Protocol};
-use bivalent_engine::sim::ProcessId;
-use bivalent_protocols::AnyProtocol;
-use bivalent_wire::say;
+use bivalent_engine::sim::{Action, Event, MessageId, ProcessId};
+use bivalent_protocols::{AnyProtocol, own};
 use bivalent_wire::words::{Language, list};
+use bivalent_wire::{describe_latency, say};
 
 /// With more links than this, only the range of their latencies is given.
 const MAX_LISTED: usize = 4;
@@ -67,6 +68,30 @@ impl OpenRun {
         }
         longest
     }
+}
+
+/// Describes a step that delays a message of a program, with the duration that its arrow shows. Returns
+/// `None` if the step does something else, or if the arrow shows none.
+pub(super) fn describe_delay(
+    log: LogReader<'_, AnyProtocol>,
+    id: MessageId,
+    step: u32,
+    language: Language,
+) -> Option<String> {
+    let Event::Intervention(action) = &log.step_record(step)?.event else { return None };
+    if !matches!(**action, Action::Delay(delayed, _) if delayed == id) {
+        return None;
+    }
+    own::script_of(log.current_state().state_of(id.from).process)?;
+
+    let millis = log.scheduled_latency(id, step)?.0 / 1000;
+    let time = describe_latency(millis as u32, language);
+    let message = sent_message_text(log, id, step, language);
+    Some(say!(
+        language,
+        "{message} is delayed, and takes {time}",
+        "{message}推迟送达，共耗时 {time}"
+    ))
 }
 
 /// Describes a step in which `p` was moved. Returns `None` if there is no other process.

@@ -15,13 +15,13 @@ use bivalent_wire::{LabelTone, phrase, say};
 const FONT_SIZE: f64 = 12.0;
 const SYMBOL_WIDTH: f64 = 18.0;
 
-const DELAYED: Phrase = phrase!("delayed message", "被延迟的消息");
+const IN_TRANSIT: Phrase = phrase!("message in transit", "在途的消息");
 
 /// The marks of lines, arrows and events that have one meaning in every run.
 const MARKS: [(ShapeRole, Phrase); 9] = [
     (ShapeRole::Loss, phrase!("lost message", "丢失的消息")),
-    (ShapeRole::InTransit, DELAYED),
-    (ShapeRole::DottedArrow, DELAYED),
+    (ShapeRole::InTransit, IN_TRANSIT),
+    (ShapeRole::DottedArrow, IN_TRANSIT),
     (ShapeRole::Conflicting, phrase!("carries another value", "携带另一个值")),
     (ShapeRole::Hollow, phrase!("ignored", "被忽略")),
     (ShapeRole::ProcessDown, phrase!("crashed", "已崩溃")),

@@ -173,6 +173,14 @@ impl<'a, P: Protocol> LogReader<'a, P> {
         self.machine.latency(a, b, step)
     }
 
+    /// Returns the time from the sending of a message to the arrival that is scheduled for it after a
+    /// step. Returns `None` if it is not in transit then, or if the schedule ignores latencies.
+    pub fn scheduled_latency(self, message: MessageId, step: u32) -> Option<Time> {
+        let engine = self.machine.engine_at(step);
+        let delivery = engine.delivery_state(engine.configuration().buffer.find(message)?);
+        engine.is_timed().then(|| delivery.due.since(delivery.sent))
+    }
+
     /// Returns the digest of the run up to and including a step, truncated to 16 bits as in
     /// scenario URLs.
     pub fn digest(self, step: u32) -> u16 {
