@@ -597,6 +597,11 @@ impl Session {
         self.run.difference_line()
     }
 
+    /// True if the program has stopped with an error other than a failed assertion.
+    pub fn has_runtime_error(&self) -> bool {
+        self.machine().state().has_runtime_error()
+    }
+
     /// Returns the runtime error of a goal that still cannot be evaluated, if the run has ended.
     pub fn goal_error(&self, language: Language) -> Option<DiagnosticView> {
         let machine = self.machine();

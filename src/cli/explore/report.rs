@@ -79,7 +79,9 @@ impl SearchReport {
 
         let evidence =
             Evidence { fails, summary, prior, link, violation, missed_goal: script.missed_goal };
-        let fixes = program.map(|it| it.judge_fixes(language)).unwrap_or_default();
+        // Every fix would fail for the same error, or hide it.
+        let judged = program.filter(|_| !run.has_runtime_error());
+        let fixes = judged.map(|it| it.judge_fixes(language)).unwrap_or_default();
         let text = if arguments.format.json {
             let mut all = self.json(&evidence);
             if !fixes.is_empty() {

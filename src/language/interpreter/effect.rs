@@ -324,10 +324,15 @@ fn invalid_duration(timer: &str, at: SourceLocation) -> EvalStop {
             "`sleep` takes a whole number of milliseconds, up to 1,000,000 (about 17 minutes). To model a longer time, divide all durations by the same factor.",
             "`sleep` 的参数是整数毫秒，最大为 1,000,000（约 17 分钟）。要模拟更长的时间，请把所有时长按同一比例缩小。"
         ),
-        _ => diagnostic!(
+        Some(AwaitTimer::Call(_) | AwaitTimer::Condition) => diagnostic!(
             at,
-            "A timer or a wait lasts 1 to 1,000,000 milliseconds: `set_timer(\"retry\", 100)`, or within a range: `set_timer(\"retry\", 100, 200)`.",
-            "定时或等待的时长是 1 到 1,000,000 毫秒：`set_timer(\"retry\", 100)`，或者在两个时间之间：`set_timer(\"retry\", 100, 200)`。"
+            "A timeout is a whole number of milliseconds, from 1 to 1,000,000 (about 17 minutes). To model a longer time, divide all durations by the same factor.",
+            "超时时间是 1 到 1,000,000（约 17 分钟）之间的整数毫秒。要模拟更长的时间，请把所有时长按同一比例缩小。"
+        ),
+        None => diagnostic!(
+            at,
+            "A timer lasts 1 to 1,000,000 milliseconds: `set_timer(\"retry\", 100)`, or within a range: `set_timer(\"retry\", 100, 200)`. To model a longer time, divide all durations by the same factor.",
+            "定时器的时长是 1 到 1,000,000 毫秒：`set_timer(\"retry\", 100)`，或者在两个时间之间：`set_timer(\"retry\", 100, 200)`。要模拟更长的时间，请把所有时长按同一比例缩小。"
         ),
     };
     error.into()

@@ -56,8 +56,14 @@ impl Driver<'_> {
         }
 
         let count = latencies.len() as u32;
+        let faults = crashes + losses + duplicates;
+        // An error that needs nothing unusual is a slip in the program, and no matter of timing.
+        if count + faults == 0 && self.start().has_runtime_error() {
+            return None;
+        }
+
         let millis = latencies.into_values().max().map_or(0, |slowest| slowest.0 / 1000) as u32;
-        has_true_times.then_some(match crashes + losses + duplicates {
+        has_true_times.then_some(match faults {
             0 => TimingCause::SlowMessages { count, millis },
             _ => TimingCause::Faults { crashes, losses, duplicates, count, millis },
         })

@@ -1,7 +1,7 @@
 //! The result of a search in two lines: its outcome, and then its cause or its reach.
 
 use super::schedule::{UNLIMITED, describe_unreached_handlers};
-use crate::property::{AGREEMENT, as_noun, describe_unanswered_call};
+use crate::property::{AGREEMENT, NO_ERRORS, as_noun, describe_unanswered_call};
 use crate::words::{Language, Phrase, first_sentence, group_digits, join_sentences, list, one_of};
 use crate::{
     Counterexample, Coverage, Doubt, FaultBudget, FindingKind, LossBound, PropertyResult,
@@ -225,7 +225,12 @@ impl Counterexample {
         let ViolationView { title, explanation, data_flow, .. } = violation;
         // The cause of a program's own property has the same values as its explanation.
         let is_repeated = data_flow.as_ref().is_some_and(|flow| !flow.variables.is_empty());
-        let explanation = if is_repeated { "" } else { first_sentence(explanation) };
+        let explanation = match is_repeated {
+            true => "",
+            // The message of an error ends with its advice.
+            false if self.property == NO_ERRORS => explanation,
+            false => first_sentence(explanation),
+        };
         let cause = violation.cause.as_ref().map(|cause| say!(language, "{cause}.", "{cause}。"));
         let timing = self.timing.map(|it| it.describe(language)).unwrap_or_default();
         Self {

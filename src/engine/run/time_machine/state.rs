@@ -5,7 +5,7 @@ use super::observers::{ForwardingObserver, MonitorObserver};
 use crate::check::{Monitor, Value, VerdictClaim, VerdictStatus};
 use crate::run::protocol::Protocol;
 use crate::sim::{Engine, ObservedEffect, Observer, ProcessSet, TimerId};
-use bivalent_wire::property::AGREEMENT;
+use bivalent_wire::property::{AGREEMENT, NO_ERRORS};
 
 type Monitors<P> = Vec<Box<dyn Monitor<<P as Protocol>::Process>>>;
 
@@ -33,6 +33,12 @@ impl<P: Protocol> RunState<P> {
     /// True if the processes run a program with `assert` statements.
     pub fn has_assertions(&self) -> bool {
         self.monitors.iter().any(|monitor| monitor.search_traits().has_assertions)
+    }
+
+    /// True if a program has stopped with an error other than a failed assertion.
+    pub fn has_runtime_error(&self) -> bool {
+        let errors = self.monitors.iter().find(|monitor| monitor.name() == NO_ERRORS);
+        errors.is_some_and(|it| it.is_violated() == Some(true) && it.failed_assertion().is_none())
     }
 
     /// Returns the value that the votes of this run have made the only one that can be decided.

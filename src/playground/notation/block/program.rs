@@ -1,6 +1,5 @@
 //! The program of a block, and the places of its errors.
 
-use crate::what_if::failure;
 use crate::{Link, Session};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_protocols::own;
@@ -66,7 +65,7 @@ impl Program {
     /// Returns the runtime error of `run`, if it has one other than a failed assertion.
     pub fn runtime_error(&self, run: &mut Session, language: Language) -> Option<BlockError> {
         run.first(VerdictStatus::Violated).filter(|(name, _)| *name == NO_ERRORS)?;
-        if failure::assertion(run).is_some() {
+        if !run.has_runtime_error() {
             return None;
         }
         let error = run.view_without_outcome(language).script.violation?.data_flow?.check?;
