@@ -16,9 +16,14 @@ const RUNS_OF_TASK: u64 = 16;
 const RUNS_OF_SOLUTION: u64 = 200;
 const STEPS: u32 = 60;
 
-/// The proposals that a program can make, as (process, value).
+/// The proposals that a program can make.
 #[derive(Default)]
-pub struct Proposals(BTreeSet<(u32, u32)>);
+pub struct Proposals {
+    /// Those of all runs, as (process, value).
+    pairs: BTreeSet<(u32, u32)>,
+    /// True if one run has two different values. Values from different runs never compete.
+    has_conflict: bool,
+}
 
 impl Proposals {
     pub fn of_task(link: &Link) -> Self {
@@ -42,7 +47,7 @@ impl Proposals {
     /// lack the variety of these proposals.
     pub fn silent_process(&self, link: &Link) -> Option<(ProcessId, u32)> {
         let made = self.made_by(link);
-        let (p, value) = self.0.iter().find(|(p, _)| made.of_process(*p).is_empty())?;
+        let (p, value) = self.pairs.iter().find(|(p, _)| made.of_process(*p).is_empty())?;
         (!self.is_matched_by(&made)).then_some((ProcessId(*p), *value))
     }
 
@@ -50,19 +55,15 @@ impl Proposals {
         Self::collect(link, RUNS_OF_SOLUTION, &|made| self.is_matched_by(made))
     }
 
-    /// True if `made` has every value that a process picks at random, and two different values if
-    /// there are two.
+    /// True if `made` has every value that a process picks at random, and a conflict if these
+    /// proposals have one.
     fn is_matched_by(&self, made: &Self) -> bool {
-        let mut random = self.0.iter().filter(|(p, _)| self.of_process(*p).len() > 1);
-        random.all(|it| made.0.contains(it)) && (made.has_conflict() || !self.has_conflict())
+        let mut random = self.pairs.iter().filter(|(p, _)| self.of_process(*p).len() > 1);
+        random.all(|it| made.pairs.contains(it)) && (made.has_conflict || !self.has_conflict)
     }
 
     fn of_process(&self, p: u32) -> Vec<u32> {
-        self.0.iter().filter(|it| it.0 == p).map(|it| it.1).collect()
-    }
-
-    fn has_conflict(&self) -> bool {
-        self.0.first().is_some_and(|first| self.0.iter().any(|other| other.1 != first.1))
+        self.pairs.iter().filter(|it| it.0 == p).map(|it| it.1).collect()
     }
 
     fn collect(link: &Link, runs: u64, is_enough: &dyn Fn(&Self) -> bool) -> Self {
@@ -78,7 +79,10 @@ impl Proposals {
             let mut run = start.with_random_schedule(seed);
             _ = (0..STEPS).all(|_| run.step());
             let scripts = (0..).zip(own::scripts(run.engine()));
-            all.0.extend(scripts.filter_map(|(p, it)| Some((p, it.inner.proposal()?))));
+            let made: Vec<_> =
+                scripts.filter_map(|(p, it)| Some((p, it.inner.proposal()?))).collect();
+            all.has_conflict |= made.iter().any(|(_, value)| *value != made[0].1);
+            all.pairs.extend(made);
         }
         all
     }
