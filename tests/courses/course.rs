@@ -190,6 +190,34 @@ fn solution_with_one_proposer_is_told_who_does_not_propose() {
 }
 
 #[test]
+#[ignore = "more"]
+fn proposals_that_differ_only_between_runs_do_not_count() {
+    let source = include_str!("../../src/protocols/programs/paxos/exercise.py")
+        .replace("if decided is None:", "if decided is None and me == 0:")
+        .replace("propose(me + 1)", "propose(proposed or choice([1, 2]))");
+    let why = grade("write-the-acceptor", &source).refused.unwrap_or_default();
+    assert!(why.contains("p1 did not reach a call of `propose`"), "{why}");
+}
+
+#[test]
+#[ignore = "more"]
+fn commit_protocol_may_abort_after_a_deadline_but_not_commit() {
+    let starter = include_str!("../../src/protocols/programs/two-phase-commit/exercise.py");
+    for deadline in [500, 2_000, 5_000, 60_000, 600_000] {
+        let rule = format!("len(votes) == n or len(votes) >= majority and now() > {deadline}");
+        let commits =
+            starter.replace("len(votes) >= majority", &format!("all(votes.values()) and ({rule})"));
+        assert_refused("all-have-to-agree", &commits, "Counterexample");
+    }
+
+    // This violates validity, which the task does not require.
+    let aborts = starter
+        .replace("if value == 0:", "if value == 0 or now() > 5000:\n        votes[sender] = 0")
+        .replace("len(votes) >= majority", "len(votes) == n and all(votes.values())");
+    assert_eq!(grade("all-have-to-agree", &aborts).refused, None, "{aborts}");
+}
+
+#[test]
 fn supplied_proposals_keep_the_text_and_end_with_its_next_edit() {
     let source = wrong_solution("commit-no-veto");
     let failure = grade("all-have-to-agree", &source).failure.expect("a failing run");

@@ -112,13 +112,92 @@ def never_twice(processes):
     return processes[1].served > 1
 ";
 
+/// p0 saves an order, and publishes it 100 ms later.
+const PUBLISHES: &str = "processes: assume = 2
+links: assume = 'reliable'
+crashes: assume = 1, 'recover'
+correct: assume = 1
+saved_at: disk = None
+is_published = False
+async def on_start():
+    if me == 0 and saved_at is None:
+        saved_at = now()
+        await sleep(100)
+        send(1, 'event')
+def on_event(sender):
+    is_published = True
+def eventually_published(processes):
+    return processes[1].is_published
+";
+
+/// p0 sends its value to all processes. The program logs the time.
+const TELLS: &str = "processes: assume = 3
+links: assume = 'reliable'
+crashes: assume = 1
+correct: assume = 0
+def on_start():
+    log(now())
+    propose(1)
+    if me == 0:
+        send(everyone, 'value', 1)
+def on_value(sender, value):
+    decide(value)
+";
+
+/// A lock expires after five minutes. A greeting that takes over 100 ms misses an unrelated goal.
+const EXPIRES: &str = "processes: assume = 2
+crashes: assume = 0
+is_released = False
+is_patient = True
+is_greeted = False
+def on_start():
+    if me == 0:
+        set_timer('expiry', 300_000)
+        set_timer('greeting', 100)
+    else:
+        send(0, 'release')
+        send(0, 'hello')
+def on_release(sender):
+    is_released = True
+def on_expiry():
+    assert is_released, 'The lock has one holder'
+def on_greeting():
+    is_patient = False
+def on_hello(sender):
+    is_greeted = is_patient
+def eventually_greeted(processes):
+    return processes[0].is_greeted
+";
+
+/// A write is stale if it has read its value within 10 ms of the start, and arrives a minute later.
+const FAST_THEN_SLOW: &str = "processes: assume = 2
+links: assume = 'reliable'
+crashes: assume = 0
+is_stale = False
+async def on_start():
+    if me == 0:
+        await call(1, 'read')
+        send(1, 'write', now())
+def on_read(sender):
+    pass
+def on_write(sender, read_at):
+    is_stale = read_at < 10 and now() > 60_000
+def never_stale(processes):
+    return processes[1].is_stale
+";
+
 fn program(source: &str) -> Box<Session> {
     open(&format!("#v1/own?code={}", pack(source))).expect("the program opens")
 }
 
 /// Runs the automatic search for a few rounds. Also returns the rounds.
 fn search(run: &Session) -> (SearchPortfolio, Vec<SearchRound>) {
-    let mut portfolio = SearchPortfolio::new(SearchTarget::Violation, None).with_max_searches(4);
+    search_for(run, 4)
+}
+
+fn search_for(run: &Session, count: u32) -> (SearchPortfolio, Vec<SearchRound>) {
+    let mut portfolio =
+        SearchPortfolio::new(SearchTarget::Violation, None).with_max_searches(count);
     let mut rounds = Vec::new();
     while let Some((nth, round)) = portfolio.assign_next_search() {
         let result = run.search(SearchTarget::Violation, round, English);
@@ -159,6 +238,10 @@ fn assert_names_delay(link: &str, sentence: &str, limit: u32) {
     let named = durations.find(|it| sentence.contains(&format!("if a message takes {it}.")));
     let named = named.unwrap_or_else(|| panic!("{limit}: {sentence}"));
     assert!(picture.contains(&format!(">{named}<")), "{limit}: no arrow says {named}");
+
+    let events = run.events(1, scenario.at, English).events;
+    let ending = format!("is delayed, and takes {named}.");
+    assert!(events.iter().any(|it| it.text.ends_with(&ending)), "{limit}: no caption says {named}");
 }
 
 #[test]
@@ -225,6 +308,71 @@ fn simulation_has_no_fault_or_delay_that_the_program_rules_out() {
 }
 
 #[test]
+fn simulated_run_must_reach_its_goals_despite_the_declared_faults() {
+    let lossy = PUBLISHES.replace("'reliable'", "'lossy'").replace("1, 'recover'", "0");
+    for (source, faults) in [
+        (PUBLISHES, "With 1 crash,"),
+        (&lossy, "With 1 lost message,"),
+        // The crash interrupts the sending, so that even a reliable link delivers nothing.
+        (&TELLS.replace("correct: assume = 0\n", ""), "With 1 crash and 1 lost message,"),
+    ] {
+        let cause = cause(source);
+        assert!(cause.contains(faults), "{cause}");
+    }
+}
+
+#[test]
+#[ignore = "more"]
+fn goal_counts_after_earlier_faults_if_they_are_declared_and_over() {
+    for (actions, conclusion) in [
+        ("crash.0;recover.0", Conclusion::Refuted),
+        ("crash.1;recover.1;crash.0;recover.0", Conclusion::Unproved),
+        ("crash.0", Conclusion::Unproved),
+    ] {
+        let mut run = program(PUBLISHES);
+        run.act(actions).expect("it is possible");
+        assert_eq!(search(&run).0.verdict().conclusion(), conclusion, "{actions}");
+    }
+}
+
+#[test]
+#[ignore = "more"]
+fn simulation_exempts_crashed_processes_like_the_model_checker() {
+    let stops = PUBLISHES.replace("'recover'", "'stop'");
+    for source in [
+        TELLS.to_owned(),
+        TELLS.replace("crashes: assume = 1", "crashes: assume = 1, 'stop'"),
+        stops.replace("return ", "return processes[0].crashed or "),
+        // This goal is not evaluated once p1 has crashed.
+        stops.replace("correct: assume = 1", "correct: assume = 0"),
+    ] {
+        assert_eq!(verdict(&source).conclusion(), Conclusion::Unproved, "{source}");
+    }
+}
+
+#[test]
+#[ignore = "more"]
+fn missed_goal_hides_no_violation_of_safety() {
+    let logs = |source: &str| source.replace("on_start():\n", "on_start():\n    log(now())\n");
+    // No simulation delays a message from a process to itself, so only the model checker finds this.
+    let is_local = EXPIRES
+        .replace("        send(0, 'release')\n", "")
+        .replace("    else:", "        send(0, 'release')\n    else:");
+
+    for source in [EXPIRES, &logs(EXPIRES), &is_local, &logs(&is_local)] {
+        let (portfolio, _) = search_for(&program(source), 16);
+        let found = portfolio.counterexample().expect("a counterexample");
+        assert!(!found.is_liveness, "{source}\n{}", found.cause);
+    }
+}
+
+#[test]
+fn slow_run_may_hurry_its_other_messages() {
+    let cause = cause(FAST_THEN_SLOW);
+    assert!(cause.contains("It fails if a message takes"), "{cause}");
+}
+
+#[test]
 fn only_a_failure_with_timers_pays_for_the_thorough_simulation() {
     let is_thorough = |source: &str| search(&program(source)).1.contains(&SearchRound::MoreDelays);
     assert!(is_thorough(&OVERTAKEN.replace("LIMIT", "250")));
@@ -273,6 +421,28 @@ fn long_sleep_is_an_error_that_names_its_limit() {
     let error =
         &lanes.iter().find(|it| it.verdict == VerdictStatus::Violated).expect("an error").why;
     assert!(error.contains("`sleep`") && error.contains("1,000,000"), "{error}");
+}
+
+#[test]
+fn counterexample_with_a_long_duration_keeps_its_advice() {
+    for (statement, name) in [
+        ("await sleep(LONG)", "`sleep`"),
+        ("await call(1, 'cancel', timeout=LONG)", "A timeout"),
+        ("await wait_until(lambda: is_late, timeout=LONG)", "A timeout"),
+        ("set_timer('retry', LONG)", "`set_timer("),
+    ] {
+        let statements = format!(
+            "await sleep(1)\n        try:\n            {statement}\n        \
+             except TimeoutError:\n            pass"
+        );
+        let source = OVERTAKEN.replace("await sleep(LIMIT)", &statements);
+        let run = program(&format!("LONG = 30 * 60_000\n{source}def on_retry():\n    pass\n"));
+
+        let found = search(&run).0.counterexample().expect("a counterexample").clone();
+        let cause = run.refine(found, English).finding.cause;
+        assert!(cause.contains(name) && cause.contains("divide all durations"), "{cause}");
+        assert!(!cause.contains("slow message"), "{cause}");
+    }
 }
 
 fn fixes(source: &str) -> Vec<bivalent::wire::what_if::JudgedFix> {

@@ -1,15 +1,21 @@
-//! Model-checks every program that the app or the manual presents as correct.
+//! Model-checks every program that the app or the manual presents as correct, and checks that a log
+//! line with `now()` neither removes nor adds a cross.
 //!
 //! The fixes of the cases are judged in `tests/protocols/programs.rs`.
 
 use bivalent::protocols::own::{self, Own};
-use bivalent::protocols::programs::CASES;
+use bivalent::protocols::programs::{CASES, Case};
 use bivalent::run::{Protocol, Scenario};
 use bivalent::session::{Link, link_of, open};
-use bivalent::wire::fragment::unpack;
+use bivalent::wire::fragment::{pack, unpack};
 use bivalent::wire::search::schedule::SearchPortfolio;
-use bivalent::wire::{SearchTarget, VerdictStatus};
+use bivalent::wire::search::schedule::tuning::SEARCHES_PER_FIX_CHECK;
+use bivalent::wire::{Conclusion, SearchTarget, VerdictStatus};
 use bivalent::words::Language::English;
+use bivalent_content::cases::Entry;
+use bivalent_playground::export::block_start;
+use bivalent_playground::with_late_start;
+use bivalent_testing::sample;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -29,6 +35,10 @@ const WRONG_ON_PURPOSE: [&str; 6] = [
     "# too early",
     "if len(values) == n - 1:",
 ];
+
+/// The programs whose cross a `now()` removes, because only the model checker sees them miss their
+/// goals. No simulated run has a Byzantine process, or shows that a loop never ends.
+const LOSE_THEIR_CROSS: [&str; 2] = ["bracha", "self-stabilizing-ring"];
 
 /// Runs the visitor's search, and describes the counterexample if there is one. A run that only
 /// blocks after an undeclared fault is no counterexample.
@@ -138,4 +148,97 @@ fn other_examples_have_no_counterexample() {
 fn programs_in_lessons_and_the_manual_have_no_counterexample() {
     assert_correct_in("www/lessons");
     assert_correct_in("docs");
+}
+
+/// Returns the scenario of a case's figure, whose settings may switch a rule of the program off.
+fn figure_of(case: &Case) -> Scenario {
+    let block = case.article.en.split("```bivalent\n").nth(1).and_then(|it| it.split("```").next());
+    let link = block_start(block.expect("a block"), English, &|_| Ok(case.program.to_owned()));
+    Link::read(&link.expect(case.name)).expect("a valid link").scenario
+}
+
+/// Returns each case with each of its fixes, the exercises and the built-in examples, as links
+/// by name.
+fn programs_and_fixes() -> BTreeMap<String, String> {
+    let examples = Own.scenarios().into_iter();
+    let mut all: Vec<_> =
+        examples.map(|it| (format!("example {}", it.name), it.scenario)).collect();
+    for case in CASES {
+        let name = case.name;
+        all.push((name.to_owned(), figure_of(case)));
+        all.extend(case.exercise.map(|source| (format!("{name} exercise"), scenario_of(source))));
+
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/protocols/programs");
+        let entry: Entry = bivalent_content::read(&folder.join(name).join("catalog.toml"))
+            .expect("the build has read it");
+        for fix in entry.fixes.iter().chain(&entry.false_fixes) {
+            let mut scenario = figure_of(case);
+            for (setting, value) in fix.split('&').filter_map(|it| it.split_once('=')) {
+                scenario.set(setting, value).expect(fix);
+            }
+            all.push((format!("{name} {fix}"), scenario));
+        }
+    }
+
+    let distinct: BTreeMap<_, _> =
+        all.into_iter().map(|(name, it)| (start_link(it), name)).collect();
+    distinct.into_iter().map(|(link, name)| (name, link)).collect()
+}
+
+/// Returns the link of a program that also logs the time of each start.
+fn with_logged_time(link: &str) -> String {
+    let scenario = Link::read(link).expect("a valid link").scenario;
+    let code = scenario.settings.text_value(&own::CODE);
+    let mut source = unpack(code).expect("a program");
+    if !source.contains("def on_start():") {
+        source += "\ndef on_start():\n";
+    }
+    let handler = source.find("def on_start():").expect("a handler");
+    let body = handler + source[handler..].find('\n').expect("a body") + 1;
+    source.insert_str(body, "    log(f\"started at {now()}\")\n");
+
+    let mut logged = scenario.clone();
+    logged.set(own::CODE.name, &pack(&source)).expect("the program fits in a link");
+    for (parameter, value) in scenario.settings.all_values() {
+        if parameter.name != own::CODE.name {
+            logged.set(parameter.name, &value).expect("the program keeps its settings");
+        }
+    }
+    link_of(logged)
+}
+
+/// True if the command's search gives a program a cross within some rounds.
+fn gets_cross(link: &str, rounds: u32) -> bool {
+    let run = open(link).expect("a valid link");
+    let run = with_late_start(&run).unwrap_or(run);
+    let mut search = SearchPortfolio::new(SearchTarget::Violation, None)
+        .with_simulated_rounds()
+        .with_max_searches(rounds);
+    while search.counterexample().is_none()
+        && let Some((nth, round)) = search.assign_next_search()
+    {
+        let result = run.search(SearchTarget::Violation, round, English);
+        search.record_result(nth, result.expect("a run that can be searched"));
+    }
+    search.verdict().conclusion() == Conclusion::Refuted
+}
+
+#[test]
+#[ignore = "slow"]
+fn logging_the_time_keeps_every_cross_and_adds_none() {
+    let mut failures = Vec::new();
+    for (name, link) in sample(programs_and_fixes()) {
+        let links = [&link, &with_logged_time(&link)];
+        let mut crosses = links.map(|it| gets_cross(it, ROUNDS));
+        if crosses[0] != crosses[1] {
+            crosses = links.map(|it| gets_cross(it, SEARCHES_PER_FIX_CHECK));
+        }
+
+        let is_exception = LOSE_THEIR_CROSS.contains(&name.as_str());
+        let expected = if is_exception { [true, false] } else { [crosses[0]; 2] };
+        if crosses != expected {
+            failures.push(format!("{name}: crosses without and with `now()` are {crosses:?}"));
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }

@@ -2,7 +2,7 @@
 
 use super::Driver;
 use crate::explore::checks_liveness;
-use crate::simulation::delays::{DelayEffort, DelayOptions, DelaySearch};
+use crate::simulation::delays::{DeclaredFaults, DelayEffort, DelayOptions, DelaySearch};
 use bivalent_engine::run::RunState;
 use bivalent_engine::sim::Timing;
 use bivalent_protocols::{AnyProtocol, own};
@@ -12,7 +12,7 @@ use bivalent_wire::search::schedule::tuning::{
     MAX_SIMULATED_DELAY_MS,
 };
 use bivalent_wire::words::Language;
-use bivalent_wire::{RoundResult, SearchTarget, StuckCause, describe_latency, say};
+use bivalent_wire::{FaultBudget, RoundResult, SearchTarget, StuckCause, describe_latency, say};
 
 impl Driver<'_> {
     /// Runs the first simulation, which is all that tests the clocks of a program that reads them.
@@ -55,19 +55,39 @@ impl Driver<'_> {
         let options = DelayOptions {
             runs,
             steps,
-            requires_goals: is_undisturbed && !may_await_button,
+            requires_goals: (is_undisturbed || self.owes_goals_after_faults()) && !may_await_button,
+            requires_goals_despite_faults: true,
             requires_locks: is_undisturbed && !has_buttons,
             effort,
+            faults: DeclaredFaults::of(self.start()),
         };
         self.simulate_delays(self.start(), options, language)
     }
 
+    /// True if only its clock keeps the model checker from judging a program's goals after the faults
+    /// that precede the start.
+    fn owes_goals_after_faults(&self) -> bool {
+        let (model, all) = (self.system_model(), self.start().engine().configuration());
+        // The simulation restarts only the processes that it has crashed itself.
+        let awaits_restart = model.crashes.is_none_or(|it| it.recovers)
+            && all.process_ids().any(|p| all.state_of(p).status.is_down());
+
+        let has_reliable_links = model.loss == Some(false);
+        model.reads_clocks && has_reliable_links && !awaits_restart && self.keeps_assumptions(true)
+    }
+
     /// Simulates the solution of a task with slow messages. It must keep the `required` properties,
-    /// and the safety properties that its program defines.
+    /// and the safety properties that its program defines. One that reads its clock also gets the
+    /// thorough simulation, within the task's `faults`, because no timer reveals its deadlines.
     ///
     /// The other built-in properties do not count. A commit protocol may abort after a timeout, for
     /// example, although no process has proposed that.
-    pub fn simulate_solution(&self, required: &[&str], language: Language) -> RoundResult {
+    pub fn simulate_solution(
+        &self,
+        required: &[&str],
+        faults: FaultBudget,
+        language: Language,
+    ) -> RoundResult {
         let scripts = own::scripts(self.start().engine());
         let properties = scripts.first().map_or(&[][..], |it| &it.program().properties[..]);
         let counts = |name: &str| {
@@ -78,15 +98,27 @@ impl Driver<'_> {
         let start = self.start().with_monitors(monitors.cloned().collect());
 
         let (runs, steps) = DELAYED_RUNS_OF_TASK;
-        let is_undisturbed = !self.has_past_faults();
         let options = DelayOptions {
             runs,
             steps,
-            requires_goals: is_undisturbed,
+            requires_goals: !self.has_past_faults(),
+            // After a fault, a program with buttons may rightly wait for one.
+            requires_goals_despite_faults: self.buttons().is_empty(),
             requires_locks: false,
             effort: DelayEffort::Task,
+            faults: DeclaredFaults::of(&start).within(faults),
         };
-        self.completed(self.simulate_delays(&start, options, language), language)
+        let mut result = self.simulate_delays(&start, options, language);
+
+        if result.finding.is_none() && self.system_model().reads_clocks {
+            let (runs, steps) = DELAYED_RUNS_WITH_CLOCKS;
+            let options = DelayOptions { runs, steps, effort: DelayEffort::Thorough, ..options };
+            let thorough = self.simulate_delays(&start, options, language);
+            result.finding = thorough.finding;
+            result.configurations += thorough.configurations;
+            result.unreached.retain(|handler| thorough.unreached.contains(handler));
+        }
+        self.completed(result, language)
     }
 
     fn simulate_delays(

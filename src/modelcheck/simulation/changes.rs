@@ -3,16 +3,17 @@
 use crate::explore::{Replay, max_faults, system_model};
 use bivalent_engine::run::RunState;
 use bivalent_engine::sim::{
-    Action, DeliveryState, KeyedRng, MessageId, Process, ProcessId, ProcessStatus, Time,
+    Action, DeliveryState, KeyedRng, MessageId, Process, ProcessId, ProcessSet, ProcessStatus, Time,
 };
 use bivalent_protocols::AnyProtocol;
+use bivalent_wire::FaultBudget;
 use std::collections::BTreeSet;
 
 /// The latency of a message that overtakes the others, in milliseconds.
 pub const FAST_MS: u32 = 1;
 
-/// The maximum number of messages with another latency in a run.
-const MAX_SLOW_MESSAGES: usize = 12;
+/// The maximum number of slow messages in a run, and also that of fast ones.
+const MAX_RETIMED_MESSAGES: usize = 12;
 
 /// The maximum number of losses and duplicates in a run, and also that of crashes.
 const MAX_FAULTS: usize = 4;
@@ -20,11 +21,14 @@ const MAX_FAULTS: usize = 4;
 /// The numbers of steps after which a crashed process restarts. Each crash draws one.
 const DOWNTIMES: [u32; 3] = [0, 1, 3];
 
+/// The probability, in thousandths, that a crash keeps its process's last step from reaching a receiver.
+const UNSENT_CHANCE: u16 = 300;
+
 /// The faults that a program declares, and so must tolerate.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub struct DeclaredFaults {
     may_lose: bool,
-    may_duplicate: bool,
+    duplicates: usize,
     crashes: usize,
     recovers: bool,
 }
@@ -36,9 +40,18 @@ impl DeclaredFaults {
         let crashes = model.crashes.map_or(0, |_| usize::from(max_faults(start).crashes));
         Self {
             may_lose: model.loss == Some(true),
-            may_duplicate: model.duplication == Some(true),
+            duplicates: if model.duplication == Some(true) { MAX_FAULTS } else { 0 },
             crashes: crashes.min(MAX_FAULTS),
             recovers: model.crashes.is_some_and(|it| it.recovers),
+        }
+    }
+
+    /// Leaves out the crashes and duplicates that exceed a budget.
+    pub fn within(self, budget: FaultBudget) -> Self {
+        Self {
+            duplicates: self.duplicates.min(budget.duplicates.into()),
+            crashes: self.crashes.min(budget.crashes.into()),
+            ..self
         }
     }
 }
@@ -60,6 +73,12 @@ pub enum Change {
         process: ProcessId,
         step: u32,
         restart: Option<u32>,
+    },
+    /// The crash before the event number `step` interrupts its process, whose latest messages to this
+    /// receiver are never sent.
+    Unsent {
+        step: u32,
+        to: ProcessId,
     },
 }
 
@@ -86,6 +105,8 @@ pub struct Generator {
     pub max_latency: Option<u32>,
     /// The probability, in thousandths, that a message gets another latency.
     pub chance: u16,
+    /// True if the other messages are fast.
+    pub hurries_others: bool,
     pub faults: DeclaredFaults,
     /// The probability, in thousandths, of a fault of each message and of a crash after each step.
     pub fault_chance: u16,
@@ -108,15 +129,24 @@ impl Plan {
     }
 
     fn latency(&mut self, message: MessageId) -> Option<u32> {
-        let is_full = self.latencies().count() >= MAX_SLOW_MESSAGES;
-        let Some(Generator { rng, max_latency, chance, .. }) = &mut self.generator else {
+        let fast = self.latencies().filter(|(_, millis)| *millis == FAST_MS).count();
+        let slow = self.latencies().count() - fast;
+        let Some(Generator { rng, max_latency, chance, hurries_others, .. }) = &mut self.generator
+        else {
             return self.latencies().find(|(id, _)| *id == message).map(|(_, millis)| millis);
         };
-        let max = max_latency.filter(|_| !is_full && rng.chance(*chance))?;
 
-        // Equal delays keep the order of messages, and different ones change it.
-        let tenths = if rng.chance(500) { 10 } else { 1 + rng.below(10) };
-        let millis = (max / 10 * tenths).max(FAST_MS);
+        let max = (*max_latency)?;
+        let drawn = if max == FAST_MS { fast } else { slow };
+        let millis = if drawn < MAX_RETIMED_MESSAGES && rng.chance(*chance) {
+            // Equal delays keep the order of messages, and different ones change it.
+            let tenths = if rng.chance(500) { 10 } else { 1 + rng.below(10) };
+            (max / 10 * tenths).max(FAST_MS)
+        } else if *hurries_others && fast < MAX_RETIMED_MESSAGES {
+            FAST_MS
+        } else {
+            return None;
+        };
         self.changes.push(Change::Latency(message, millis));
         Some(millis)
     }
@@ -138,9 +168,11 @@ impl Plan {
         let (loss, duplicate) = (Change::Drop(message), Change::Duplicate(message));
         if let Some(Generator { rng, faults, fault_chance, .. }) = &mut self.generator {
             let count = self.changes.iter().filter(|it| it.is_link_fault()).count();
-            let is_possible = (faults.may_lose || faults.may_duplicate) && count < MAX_FAULTS;
+            let copies = self.changes.iter().filter(|it| matches!(it, Change::Duplicate(_)));
+            let may_duplicate = copies.count() < faults.duplicates;
+            let is_possible = (faults.may_lose || may_duplicate) && count < MAX_FAULTS;
             if is_possible && rng.chance(*fault_chance) {
-                let is_lost = faults.may_lose && (!faults.may_duplicate || rng.chance(500));
+                let is_lost = faults.may_lose && (!may_duplicate || rng.chance(500));
                 self.changes.push(if is_lost { loss } else { duplicate });
             }
         }
@@ -151,14 +183,26 @@ impl Plan {
         self.changes.contains(&duplicate).then_some(Action::Duplicate(message))
     }
 
-    /// Returns the crashes and restarts that precede the event number `now` of `run`.
-    pub fn outages(&mut self, run: &RunState<AnyProtocol>, now: u32) -> Vec<Action> {
-        self.draw_crash(run, now);
+    /// Returns the crashes and restarts that precede the event number `now` of `run`, and the losses
+    /// of messages that are not `seen` yet and whose sending a crash interrupts.
+    pub fn outages(
+        &mut self,
+        run: &RunState<AnyProtocol>,
+        now: u32,
+        seen: &BTreeSet<MessageId>,
+    ) -> Vec<Action> {
+        self.draw_crash(run, now, seen);
 
         let mut actions = Vec::new();
         for change in &self.changes {
             let Change::Crash { process, step, restart } = *change else { continue };
-            actions.extend((step == now).then_some(Action::Crash(process)));
+            if step == now {
+                actions.push(Action::Crash(process));
+                for (id, to) in latest_messages(run, process, seen) {
+                    let is_unsent = self.changes.contains(&Change::Unsent { step, to });
+                    actions.extend(is_unsent.then_some(Action::Drop(id)));
+                }
+            }
             actions.extend((restart == Some(now)).then_some(Action::Recover(process, None)));
         }
         actions
@@ -171,7 +215,12 @@ impl Plan {
         self.changes.iter().any(is_later)
     }
 
-    fn draw_crash(&mut self, run: &RunState<AnyProtocol>, step: u32) -> Option<()> {
+    fn draw_crash(
+        &mut self,
+        run: &RunState<AnyProtocol>,
+        step: u32,
+        seen: &BTreeSet<MessageId>,
+    ) -> Option<()> {
         let Generator { rng, faults, fault_chance, .. } = self.generator.as_mut()?;
         let count = self.changes.iter().filter(|it| it.is_crash()).count();
         if count >= faults.crashes || !rng.chance(*fault_chance) {
@@ -189,6 +238,12 @@ impl Plan {
         let downtime = DOWNTIMES[rng.below(DOWNTIMES.len() as u32) as usize];
         let restart = faults.recovers.then_some(step + downtime);
         self.changes.push(Change::Crash { process, step, restart });
+
+        // A receiver gets all of its messages or none, so that a FIFO link has no gap.
+        let receivers: ProcessSet = latest_messages(run, process, seen).map(|(_, to)| to).collect();
+        for to in receivers.iter() {
+            self.changes.extend(rng.chance(UNSENT_CHANCE).then_some(Change::Unsent { step, to }));
+        }
         Some(())
     }
 }
@@ -222,6 +277,19 @@ pub fn disturb_messages(
         last = last.max(run.apply(action).map(|()| arrival));
     }
     last
+}
+
+/// Returns the messages that `sender` has just sent to other processes, with their receivers.
+fn latest_messages(
+    run: &RunState<AnyProtocol>,
+    sender: ProcessId,
+    seen: &BTreeSet<MessageId>,
+) -> impl Iterator<Item = (MessageId, ProcessId)> {
+    let engine = run.engine();
+    engine.configuration().buffer.iter().filter_map(move |(key, it)| {
+        let is_new = !seen.contains(&it.id) && engine.delivery_state(key).sent == engine.now();
+        (is_new && it.id.from == sender && it.to != sender).then_some((it.id, it.to))
+    })
 }
 
 fn unseen_messages(

@@ -2,8 +2,11 @@
 //!
 //! Time passes in these runs, unlike in those of the model checker. Their other faults are among those
 //! that the program declares, so they keep to its assumptions. Under `"on time"`, no message is slow.
+//!
+//! A run that merely misses a goal does not end the search, because a violation of safety says more.
 
-use super::changes::{Change, DeclaredFaults, FAST_MS, Generator, Plan, disturb_messages};
+pub(crate) use super::changes::DeclaredFaults;
+use super::changes::{Change, FAST_MS, Generator, Plan, disturb_messages};
 use crate::explore::{CounterexampleKind, CounterexampleTrace, Replay, system_model};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::RunState;
@@ -11,8 +14,9 @@ use bivalent_engine::sim::{
     Action, KeyedRng, Process, ProcessId, ProcessStatus, Schedule, Time, Timing,
 };
 use bivalent_protocols::{AnyProtocol, own};
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::search::schedule::tuning::{
-    ADDED_RUNS, DISTURBED_STEPS, MAX_BRIEF_DELAY_MS, MAX_SIMULATED_DELAY_MS,
+    ADDED_RUNS, ADDED_RUNS_ON_TIME, DISTURBED_STEPS, MAX_BRIEF_DELAY_MS, MAX_SIMULATED_DELAY_MS,
     MAX_SIMULATED_OPERATIONS, ORDINARY_RUN_STEPS, STEPS_TO_RECOVER,
 };
 use std::collections::BTreeSet;
@@ -26,6 +30,10 @@ const CHANCES: [u16; 4] = [60, 200, 400, 700];
 /// The probabilities, in thousandths, of the declared faults. The added runs take turns with them.
 const FAULT_CHANCES: [u16; 3] = [0, 100, 300];
 
+/// Whether the messages that are not slow are fast. The added runs take turns with these too, and the
+/// lengths of the three lists are coprime, so that every combination occurs.
+const HURRIES_OTHERS: [bool; 5] = [true, false, true, false, false];
+
 /// The steps for which a task's run is still watched after it has recovered.
 const STEPS_AFTER_RECOVERY: u32 = 60;
 
@@ -37,9 +45,13 @@ pub(crate) struct DelayOptions {
     pub steps: u32,
     /// True if a run must not end without its goals.
     pub requires_goals: bool,
+    /// True if that also applies to a run with faults.
+    pub requires_goals_despite_faults: bool,
     /// True if a task must not wait for a lock when the run ends.
     pub requires_locks: bool,
     pub effort: DelayEffort,
+    /// The faults of the added runs.
+    pub faults: DeclaredFaults,
 }
 
 /// The extent of a simulation.
@@ -47,7 +59,7 @@ pub(crate) struct DelayOptions {
 pub(crate) enum DelayEffort {
     /// Short delays and no faults, because the model checker covers the rest.
     Brief,
-    /// All sizes of delay, each with added runs that have the declared faults.
+    /// All sizes of delay, each with added runs that have faults and fast messages.
     Thorough,
     /// Delays that outlast the timers of a task's solution, which must also reach its goals soon
     /// after the delays end.
@@ -104,7 +116,7 @@ impl<'a> DelaySearch<'a> {
         }
     }
 
-    /// Tries growing delays until a run is a counterexample.
+    /// Tries growing delays until a run ends the search.
     pub fn search(mut self) -> DelayResult {
         if self.try_plan(Plan::default(), ORDINARY_RUN_STEPS) {
             return self.result;
@@ -112,7 +124,7 @@ impl<'a> DelaySearch<'a> {
 
         for (level, max_latency) in (0..).zip(self.latencies()) {
             for seed in 0..self.options.runs {
-                if self.is_spent() || self.try_seed(seed, level, max_latency, 0) {
+                if self.is_spent() || self.try_generator(self.generator(seed, level, max_latency)) {
                     return self.result;
                 }
             }
@@ -129,18 +141,22 @@ impl<'a> DelaySearch<'a> {
         own::operation_count() - self.added_operations > self.max_operations
     }
 
-    /// Simulates further runs with one size of delay. Returns true if one is a counterexample.
+    /// Simulates further runs with one size of delay. Returns true if one ends the search.
     fn try_added_runs(&mut self, level: u64, max_latency: Option<u32>) -> bool {
-        let (runs, steps) = ADDED_RUNS;
+        let (runs, steps) = if max_latency.is_some() { ADDED_RUNS } else { ADDED_RUNS_ON_TIME };
         let last_step = self.result.steps + steps;
 
         for seed in self.options.runs..self.options.runs + runs {
             if self.result.steps >= last_step || self.added_operations > MAX_SIMULATED_OPERATIONS {
                 break;
             }
-            let fault_chance = FAULT_CHANCES[seed as usize % FAULT_CHANCES.len()];
+            let generator = Generator {
+                fault_chance: FAULT_CHANCES[seed as usize % FAULT_CHANCES.len()],
+                hurries_others: HURRIES_OTHERS[seed as usize % HURRIES_OTHERS.len()],
+                ..self.generator(seed, level, max_latency)
+            };
             let before = own::operation_count();
-            if self.try_seed(seed, level, max_latency, fault_chance) {
+            if self.try_generator(generator) {
                 return true;
             }
             self.added_operations += own::operation_count() - before;
@@ -148,22 +164,21 @@ impl<'a> DelaySearch<'a> {
         false
     }
 
-    /// Simulates one random run. Returns true if it is a counterexample.
-    fn try_seed(
-        &mut self,
-        seed: u32,
-        level: u64,
-        max_latency: Option<u32>,
-        fault_chance: u16,
-    ) -> bool {
-        let generator = Some(Generator {
+    /// Returns the generator of a run that has only one size of delay.
+    fn generator(&self, seed: u32, level: u64, max_latency: Option<u32>) -> Generator {
+        Generator {
             rng: KeyedRng::new(seed.into(), level),
             max_latency,
             chance: CHANCES[(seed as usize + level as usize) % CHANCES.len()],
-            faults: DeclaredFaults::of(self.start),
-            fault_chance,
-        });
-        self.try_plan(Plan { changes: Vec::new(), generator }, self.options.steps)
+            hurries_others: false,
+            faults: self.options.faults,
+            fault_chance: 0,
+        }
+    }
+
+    /// Simulates one random run. Returns true if it ends the search.
+    fn try_generator(&mut self, generator: Generator) -> bool {
+        self.try_plan(Plan { changes: Vec::new(), generator: Some(generator) }, self.options.steps)
     }
 
     /// Returns the longest latency of each batch of runs, in ascending order.
@@ -184,10 +199,15 @@ impl<'a> DelaySearch<'a> {
         [FAST_MS].into_iter().chain(slow).map(Some).collect()
     }
 
-    /// Simulates one run, and records its failure. Returns true if that is a counterexample.
+    /// Simulates one run, and records its failure. Returns true if that ends the search.
     fn try_plan(&mut self, mut plan: Plan, steps: u32) -> bool {
         let Some(found) = self.simulate(&mut plan, steps) else { return false };
-        if matches!(found.failure, Failure::Deadlock { .. }) && self.result.deadlock.is_some() {
+        let is_known = match found.failure {
+            Failure::Deadlock { .. } => self.result.deadlock.is_some(),
+            Failure::Stuck { .. } => self.result.counterexample.is_some(),
+            Failure::Violation { .. } | Failure::Stall { .. } => false,
+        };
+        if is_known {
             return false;
         }
 
@@ -218,7 +238,8 @@ impl<'a> DelaySearch<'a> {
             kind,
             simulated,
         });
-        true
+        // Any failure refutes a task's solution.
+        matches!(failure, Failure::Violation { .. }) || self.options.effort == DelayEffort::Task
     }
 
     /// Removes the changes that the failure does not need, and then shortens the delays.
@@ -257,7 +278,7 @@ impl<'a> DelaySearch<'a> {
         let mut recovery = Recovery::default();
         for step in 0..steps {
             let is_disturbed = step < DISTURBED_STEPS;
-            for action in plan.outages(&run.run, step) {
+            for action in plan.outages(&run.run, step, &seen) {
                 run.apply(action);
                 if let Some(failure) = self.violation(&run.run, plan) {
                     return Some(Found { run, failure });
@@ -279,10 +300,9 @@ impl<'a> DelaySearch<'a> {
             self.observe(&run.run);
 
             let failure = self.violation(&run.run, plan).or_else(|| match has_moved {
-                // The model checker decides which waits a fault excuses.
-                _ if plan.has_faults() => None,
+                true if plan.has_faults() => None,
                 true => self.lock_cycle(&run.run),
-                false => self.failure_at_end(&run.run),
+                false => self.failure_at_end(&run.run, plan.has_faults()),
             });
             if let Some(failure) = failure {
                 return Some(Found { run, failure });
@@ -344,15 +364,21 @@ impl<'a> DelaySearch<'a> {
         (!may_miss_goal).then_some(Failure::Deadlock { line })
     }
 
-    fn failure_at_end(&self, run: &RunState<AnyProtocol>) -> Option<Failure> {
+    fn failure_at_end(&self, run: &RunState<AnyProtocol>, has_faults: bool) -> Option<Failure> {
         // A run also stops at its memory limit.
         if !run.engine().is_quiescent() {
             return None;
         }
-        if let Some(monitor) = open_goal(run).filter(|_| self.options.requires_goals) {
+        let is_excused = has_faults && !self.options.requires_goals_despite_faults;
+        let requires_goals = self.options.requires_goals && !is_excused;
+        if let Some(monitor) = open_goal(run).filter(|_| requires_goals) {
             return Some(Failure::Stuck { monitor });
         }
 
+        // The model checker decides which waits for a lock a fault excuses.
+        if has_faults {
+            return None;
+        }
         let scripts = own::scripts(run.engine());
         let line = scripts.iter().find_map(|script| script.inner.lock_wait_line())?;
         self.options.requires_locks.then_some(Failure::Deadlock { line })
@@ -442,6 +468,12 @@ fn pending_choice(run: &RunState<AnyProtocol>) -> Option<(ProcessId, u32)> {
 
 /// Returns the index of a monitor whose goal must hold eventually, and does not hold now.
 fn open_goal(run: &RunState<AnyProtocol>) -> Option<usize> {
-    let mut monitors = run.monitors().iter();
-    monitors.position(|it| it.must_hold_eventually() && it.is_goal_reached() == Some(false))
+    let is_down = |p| run.engine().configuration().state_of(p).status.is_down();
+    run.monitors().iter().position(|monitor| {
+        let is_open = monitor.must_hold_eventually() && monitor.is_goal_reached() == Some(false);
+        // A process that stays down need not decide. The other monitors make their own exemptions.
+        let is_exempt =
+            monitor.name() == TERMINATION && monitor.waiting_processes().iter().all(is_down);
+        is_open && !is_exempt
+    })
 }

@@ -1,7 +1,8 @@
 //! Keeps a solution from escaping the model checker by calling `now()`.
 //!
 //! Clocks stand still in a search. It therefore checks no goal of a program that reads one, and never
-//! sees a deadline pass. Such a solution is searched again with two supplied clocks:
+//! sees a deadline pass. Such a solution gets the thorough simulation, and is then searched again with
+//! two supplied clocks:
 //!
 //! * With a stopped clock, every check applies. A right solution may wait for that clock forever, so
 //!   a failure counts only if the clock has no part in it.
@@ -132,9 +133,12 @@ def on_poll():
 "#;
 
     fn grade(server: &str, timeouts: u8) -> TaskAttempt {
+        grade_with(server, FaultBudget { crashes: 1, timeouts, ..FaultBudget::default() })
+    }
+
+    fn grade_with(server: &str, faults: FaultBudget) -> TaskAttempt {
         let link = |it: &str| format!("#v1/own?n=2&code={}", pack(&TICKETS.replace("SERVER", it)));
         let condition = "eventually_served is holds".parse().expect("a condition");
-        let faults = FaultBudget { crashes: 1, timeouts, ..FaultBudget::default() };
         grade_program(&condition, faults, &link(WAITS), &link(server), English).expect("a task")
     }
 
@@ -184,7 +188,25 @@ def on_serve(sender):
     #[ignore = "more"]
     fn deadline_hides_no_violation_after_a_restart() {
         let (why, status) = refusal(&WAITS.replace("count: disk", "count"), 2);
+        assert!(why.contains("never same ticket"), "{why}");
+        assert_eq!(status, VerdictStatus::Violated);
+    }
+
+    #[test]
+    #[ignore = "more"]
+    fn racing_clock_passes_a_deadline_that_no_simulated_run_reaches() {
+        let server = WAITS
+            .replace("count: disk", "count")
+            .replace("        count += 1\n", "        count = 1 if now() > 900_000 else now()\n");
+        let (why, status) = refusal(&server, 2);
         assert!(why.starts_with("If `now()` jumps") && why.contains("never same ticket"), "{why}");
         assert_eq!(status, VerdictStatus::Violated);
+    }
+
+    #[test]
+    #[ignore = "more"]
+    fn simulation_has_no_crash_that_the_task_rules_out() {
+        let forgets = WAITS.replace("count: disk", "count");
+        assert_eq!(grade_with(&forgets, FaultBudget::default()).refused, None);
     }
 }

@@ -248,7 +248,7 @@ impl ProgramTask<'_> {
             // The first round has no faults, and gives the shortest counterexamples.
             let is_due = nth == 0 && search.counterexample().is_none();
             if let Some(required) = simulated.filter(|_| is_due && !search.covers_all_delays()) {
-                let result = run.driver().simulate_solution(required, language);
+                let result = run.driver().simulate_solution(required, self.faults, language);
                 search.record_result(DELAY_ROUND, result);
             }
         }

@@ -189,7 +189,8 @@ pub(crate) fn judge(
     // The replay keeps the order of events, and so fires a longer timer as early as the original's.
     let loses_times =
         is_refuted && !keeps_script && forces_timer(&replayed) && !forces_timer(&original);
-    let simulated = if loses_times { simulate_failure(start()?, language) } else { None };
+    let simulated =
+        if loses_times { simulate_failure(start()?, is_violated, language) } else { None };
 
     let Judgement { run, check } = if let Some(simulated) = simulated {
         Judgement::of(simulated, FixResult::FailsInOtherOrder)

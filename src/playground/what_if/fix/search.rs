@@ -170,10 +170,16 @@ pub fn forces_timer(run: &Session) -> bool {
     run.driver().forces_timer(&interventions)
 }
 
-/// Continues `start` with a simulated run that fails, if one does.
-pub fn simulate_failure(mut start: Box<Session>, language: Language) -> Option<Box<Session>> {
+/// Continues `start` with a simulated run that fails, if one does. If it `replaces_violation`, a
+/// missed goal does not count.
+pub fn simulate_failure(
+    mut start: Box<Session>,
+    replaces_violation: bool,
+    language: Language,
+) -> Option<Box<Session>> {
     let result = start.search(SearchTarget::Violation, SearchRound::MoreDelays, language).ok()?;
-    play(&mut start, &result.finding?.way, language).ok()?;
+    let finding = result.finding.filter(|it| !(replaces_violation && it.is_liveness))?;
+    play(&mut start, &finding.way, language).ok()?;
     Some(start)
 }
 

@@ -142,7 +142,7 @@ impl FixCheck {
 
     /// The revision of the rules that results depend on. Increase it whenever a change to the
     /// interpreter or to the search can change the result for some program.
-    pub const REVISION: u32 = 7;
+    pub const REVISION: u32 = 8;
 
     /// True if this version would get the same result.
     pub fn is_current(self) -> bool {

@@ -8,6 +8,8 @@
 //! A run that forces a timer says nothing about the delays that the failure takes. The search then
 //! ends with a more thorough simulation, whose failure is shown instead. It comes last so that a
 //! correct program does not pay for it. A program with a clock gets it at once, as its only test.
+//!
+//! A simulated run that merely misses a goal is never shown instead of a violation of safety.
 
 use super::tuning::PREFERRED_ROUNDS;
 use super::{SearchPortfolio, StuckRun, UNLIMITED};

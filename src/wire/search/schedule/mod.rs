@@ -40,7 +40,8 @@ use std::collections::BTreeSet;
 use tuning::{
     DEFAULT_FAULT_BUDGET, EARLY_PROOF_ROUND, EARLY_PROOF_STATES, EXHAUSTIVE_SEARCH_LIMITS,
     EXHAUSTIVE_STATES_PER_RANDOM_BATCH, HEAD_START_ROUNDS, MAX_SEARCHES, MAX_SHORT_TRACE_STEPS,
-    RANDOM_BATCH_WORK_BUDGET, SEARCHES_AFTER_NONTERMINATION, SEARCHES_FOR_SHORTER_TRACE,
+    PREFERRED_ROUNDS, RANDOM_BATCH_WORK_BUDGET, SEARCHES_AFTER_NONTERMINATION,
+    SEARCHES_FOR_SHORTER_TRACE,
 };
 
 /// A fault count that means "any number": this kind of fault has no effect or cannot occur.
@@ -444,7 +445,11 @@ impl SearchPortfolio {
     /// Returns the number of the round at which a missed goal or a simulated failure ends the search.
     fn last_useful_round(&self) -> Option<u32> {
         let of_goal = self.missed_goal.as_ref().map(|(nth, _)| *nth);
-        let of_delays = self.delays.finding.as_ref().map(|_| self.last_round_before_delays());
+        let of_delays = self.delays.finding.as_ref().map(|found| match found.is_liveness {
+            // The model checker may still find a violation of safety, which says more.
+            true => PREFERRED_ROUNDS - 1,
+            false => self.last_round_before_delays(),
+        });
         of_goal.into_iter().chain(of_delays).min()
     }
 
@@ -561,8 +566,13 @@ impl SearchPortfolio {
     /// Returns the best counterexample so far.
     pub fn counterexample(&self) -> Option<&Counterexample> {
         let searched = self.searched_counterexample();
-        let simulated = self.more_delays.finding.as_ref().or(self.delays.finding.as_ref());
-        searched.filter(|it| !it.forces_timer).or(simulated).or(searched)
+        if searched.is_some_and(|it| !it.forces_timer) {
+            return searched;
+        }
+
+        let simulated = self.delays.finding.iter().chain(&self.more_delays.finding);
+        let all = searched.into_iter().chain(simulated);
+        all.reduce(|best, next| if next.may_replace(best) { next } else { best })
     }
 
     /// Returns the model checker's shortest counterexample. Searches scheduled well after the first
@@ -658,6 +668,11 @@ impl SearchPortfolio {
 }
 
 impl Counterexample {
+    /// False if this run merely misses a goal, and would hide the violation of another property.
+    fn may_replace(&self, other: &Self) -> bool {
+        !self.is_liveness || other.is_liveness || self.property == other.property
+    }
+
     /// Returns a sentence saying that fixing the injected bug prevents the violation, if it does.
     pub fn describe_bug_fix_effect(&self, language: Language) -> Option<String> {
         // The description of a stall already has the comparison.
@@ -773,6 +788,37 @@ mod tests {
         for (first, shortest) in [(0, 0), (4, 7), (18, 21)] {
             let results = [1, 2, 3, 8].map(|workers| result(workers, |nth| nth >= first));
             assert_eq!(results, [0; 4].map(|_| Some(shortest.to_string())));
+        }
+    }
+
+    #[test]
+    fn simulated_run_that_misses_a_goal_replaces_no_violation_of_safety() {
+        let finding = |property: &str| Counterexample {
+            property: property.to_owned(),
+            is_liveness: property.starts_with("eventually"),
+            ..Counterexample::default()
+        };
+        for (searched, simulated, is_replaced) in [
+            ("never_a", "never_a", true),
+            ("never_a", "never_b", true),
+            ("never_a", "eventually_a", false),
+            ("eventually_a", "never_a", true),
+            ("eventually_a", "eventually_b", true),
+        ] {
+            let forced = Counterexample { forces_timer: true, ..finding(searched) };
+            for (first, second, earlier) in [
+                (0, DELAY_ROUND, forced.clone()),
+                (0, MORE_DELAYS_ROUND, forced),
+                (DELAY_ROUND, MORE_DELAYS_ROUND, finding(searched)),
+            ] {
+                let mut search = SearchPortfolio::new(SearchTarget::Violation, None);
+                for (nth, found) in [(first, earlier.clone()), (second, finding(simulated))] {
+                    let finding = Some(found);
+                    search.record_result(nth, RoundResult { finding, ..RoundResult::default() });
+                }
+                let expected = if is_replaced { finding(simulated) } else { earlier };
+                assert_eq!(search.counterexample(), Some(&expected));
+            }
         }
     }
 

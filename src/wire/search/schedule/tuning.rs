@@ -98,6 +98,9 @@ pub const DELAYED_RUNS_OF_TASK: (u32, u32) = (10, 2_000);
 /// in all after which none of them starts.
 pub const ADDED_RUNS: (u32, u64) = (200, 2_000);
 
+/// The same under `"on time"`. Its only batch of runs gets about as many as all sizes do otherwise.
+pub const ADDED_RUNS_ON_TIME: (u32, u64) = (3_000, 30_000);
+
 /// The steps in which a task's solution must reach its goals after the last slow message has arrived.
 pub const STEPS_TO_RECOVER: u32 = 2 * ORDINARY_RUN_STEPS;
 
