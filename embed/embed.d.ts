@@ -3126,6 +3126,11 @@ export interface Screen {
   opening: string;
   /** True if this run is that opening run, whatever the user has done to it since. */
   is_opening: boolean;
+  /**
+   * True if a message can be sent, moved or dropped anywhere in a run that is not `by_hand`, and
+   * all other events keep their order.
+   */
+  keeps_drawing: boolean;
   /** The named actions. */
   buttons: Array<ActionButton>;
   /** Always null. Scripts may still read it. */

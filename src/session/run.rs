@@ -197,7 +197,7 @@ impl OpenRun {
         let id = id.ok_or_else(|| RunError::NotAMessage(message.chars().take(40).collect()))?;
         match self.trace() {
             Some(trace) => self.move_arrival(&trace, id, step),
-            None => self.tree.reschedule_delivery(id, step),
+            None => self.edit_drawing(|tree| tree.reschedule_delivery(id, step).map(|()| Some(id))),
         }
     }
 
@@ -212,7 +212,7 @@ impl OpenRun {
         sent: u32,
         arrival: u32,
     ) -> Result<(), RunError> {
-        self.tree.send_message(link, sent, arrival)
+        self.edit_drawing(|tree| tree.send_message(link, sent, arrival))
     }
 
     /// Sets a parameter of the scenario, which restarts the run as a new branch.

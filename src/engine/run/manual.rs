@@ -5,7 +5,8 @@ use super::log::LoggedEffect;
 use super::protocol::Protocol;
 use super::scenario::Scenario;
 use super::time_machine::TimeMachine;
-use crate::sim::{Action, Event, MessageId, ProcessId};
+use super::tree::RunError;
+use crate::sim::{Action, Event, InterventionRefusal, LossReason, MessageId, ProcessId};
 use bivalent_wire::intervention::Intervention;
 use std::collections::BTreeMap;
 
@@ -18,29 +19,92 @@ enum ManualEvent {
     /// A request to a process, and the messages that it sends.
     Request(Action<String>, Vec<MessageId>),
     Arrival(MessageId),
+    Drop(MessageId),
+    /// A fault or a repair of a process or of the network.
+    Fault(Action<String>),
+    /// A change of a message's latency. The order of the arrivals already shows its effect, so an
+    /// edit leaves it out.
+    Delay,
 }
 
 /// The events of a run that the user draws by hand in the space-time diagram, from step 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ManualRun(Vec<ManualEvent>);
 
+/// True if a scenario plans nothing but requests and arrivals.
+pub(super) fn is_faultless(scenario: &Scenario) -> bool {
+    let mut all = scenario.interventions.iter();
+    all.all(|done| matches!(done.action, Action::Input(..) | Action::Deliver(_)))
+}
+
+/// True if the processes of a protocol send messages on request.
+pub(super) fn sends_on_request<P: Protocol>(protocol: &P) -> bool {
+    protocol.info().inputs.iter().any(|input| input.is_process && input.name == "send")
+}
+
+impl ManualEvent {
+    /// Converts an action that has sent these messages. Returns `None` if its effect would change
+    /// with the events around it.
+    fn of_action(action: &Action<String>, sent: Vec<MessageId>) -> Option<Self> {
+        match action {
+            Action::Input(..) => Some(Self::Request(action.clone(), sent)),
+            _ if !sent.is_empty() => None,
+            Action::Deliver(id) => Some(Self::Arrival(*id)),
+            Action::Drop(id) => Some(Self::Drop(*id)),
+            Action::Delay(..) | Action::Hurry(..) => Some(Self::Delay),
+            Action::Crash(_)
+            | Action::Recover(..)
+            | Action::Pause(_)
+            | Action::Resume(_)
+            | Action::Cut(..)
+            | Action::Heal(..)
+            | Action::Partition(_)
+            | Action::HealAll
+            | Action::Mute(_)
+            | Action::Deafen(_)
+            | Action::Move(..)
+            | Action::Lag(..)
+            | Action::Slow(..)
+            | Action::SetFailures(..)
+            | Action::SetCrashSemantics(_) => Some(Self::Fault(action.clone())),
+            _ => None,
+        }
+    }
+
+    fn sent(&self) -> &[MessageId] {
+        match self {
+            Self::Request(_, sent) => sent,
+            _ => &[],
+        }
+    }
+
+    /// True for the arrival or the drop of a message.
+    fn ends(&self, message: MessageId) -> bool {
+        matches!(self, Self::Arrival(id) | Self::Drop(id) if *id == message)
+    }
+}
+
 impl ManualRun {
     /// Converts a run up to step `last` into a manual run. Returns `None` if anything other than
-    /// requests and the arrivals of their messages happens or is planned.
+    /// requests and the arrivals of their messages happens or is planned. Where messages are sent
+    /// on request, the run may also have faults.
     pub(super) fn from_run<P: Protocol>(
         machine: &TimeMachine<P>,
         scenario: &Scenario,
         last: u32,
     ) -> Option<Self> {
-        let is_drawn =
-            |done: &Intervention| matches!(done.action, Action::Input(..) | Action::Deliver(_));
-        let is_planned = scenario.interventions.iter().all(is_drawn) && scenario.storm == 0;
+        let has_faults = !is_faultless(scenario);
+        let fits = |done: &Intervention| ManualEvent::of_action(&done.action, Vec::new()).is_some();
+        let is_planned = scenario.storm == 0
+            && (!has_faults
+                || sends_on_request(machine.protocol()) && scenario.interventions.iter().all(fits));
         // An idle overlay looks like an empty diagram, but its requests cause further events.
         let is_overlay =
             machine.protocol().id_space(scenario.processes, &scenario.settings).is_some();
         if last > MAX_STEPS || scenario.fifo || !is_planned || is_overlay || machine.is_recorded() {
             return None;
         }
+
         let log = machine.log();
         let mut drawn = Vec::new();
         for step in 0..=last {
@@ -48,9 +112,12 @@ impl ManualRun {
             for done in log.effects(step) {
                 match done {
                     LoggedEffect::Sent { id, .. } => sent.push(*id),
-                    LoggedEffect::TimerSet { .. }
-                    | LoggedEffect::Choosing(..)
-                    | LoggedEffect::Lost { .. } => return None,
+                    // A random loss would hit another message after an edit.
+                    LoggedEffect::Lost { why, .. } if !has_faults || *why == LossReason::Link => {
+                        return None;
+                    }
+                    LoggedEffect::Lost { id, origin: None, .. } => sent.push(*id),
+                    LoggedEffect::TimerSet { .. } | LoggedEffect::Choosing(..) => return None,
                     _ => {}
                 }
             }
@@ -62,8 +129,7 @@ impl ManualRun {
                 Event::Intervention(_) => {
                     let index = scenario.interventions.binary_search_by_key(&step, |it| it.step);
                     let action = &scenario.interventions[index.ok()?].action;
-                    let is_request = matches!(action, Action::Input(..));
-                    drawn.push(is_request.then(|| ManualEvent::Request(action.clone(), sent))?);
+                    drawn.push(ManualEvent::of_action(action, sent)?);
                 }
                 _ => return None,
             }
@@ -78,20 +144,23 @@ impl ManualRun {
     }
 
     /// Adds a message that `request` makes `from` send. It is sent as step `sent` and received as
-    /// step `arrival`.
+    /// step `arrival`. Returns the name that it has in the edited run.
     pub(super) fn insert_message(
         &mut self,
         from: ProcessId,
         request: Action<String>,
         sent: u32,
         arrival: u32,
-    ) {
+    ) -> MessageId {
         // A placeholder number that no message has. `into_actions` renumbers all messages.
         let new = MessageId { from, nth: u32::MAX, copy: 0 };
         let sent = self.insertion_index(sent, 0);
         self.0.insert(sent, ManualEvent::Request(request, vec![new]));
         let arrival = self.insertion_index(arrival, sent + 1);
         self.0.insert(arrival, ManualEvent::Arrival(new));
+
+        let so_far = self.0[..=sent].iter().flat_map(ManualEvent::sent);
+        MessageId { nth: so_far.filter(|id| id.from == from).count() as u32, ..new }
     }
 
     /// Adds a request that sends nothing, as step `step`.
@@ -101,16 +170,23 @@ impl ManualRun {
 
     /// Moves the arrival of a message to `step`, but not before its send.
     pub(super) fn move_arrival(&mut self, message: MessageId, step: u32) {
-        self.0.retain(|drawn| *drawn != ManualEvent::Arrival(message));
-        let is_sending = |drawn: &ManualEvent| matches!(drawn, ManualEvent::Request(_, sent) if sent.contains(&message));
-        let first = self.0.iter().position(is_sending).map_or(0, |sent| sent + 1);
-        let index = self.insertion_index(step, first);
+        self.0.retain(|drawn| !drawn.ends(message));
+        let send = self.0.iter().position(|drawn| drawn.sent().contains(&message));
+        let index = self.insertion_index(step, send.map_or(0, |send| send + 1));
         self.0.insert(index, ManualEvent::Arrival(message));
+    }
+
+    /// Drops a message in place of its arrival.
+    pub(super) fn drop_message(&mut self, message: MessageId) {
+        match self.0.iter_mut().find(|drawn| **drawn == ManualEvent::Arrival(message)) {
+            Some(arrival) => *arrival = ManualEvent::Drop(message),
+            None => self.0.push(ManualEvent::Drop(message)),
+        }
     }
 
     /// Returns the user actions that produce this run, one per step. Messages are renumbered in
     /// their new send order.
-    pub(super) fn into_actions(self) -> Vec<Action<String>> {
+    fn into_actions(self) -> Vec<Action<String>> {
         let mut counts: BTreeMap<ProcessId, u32> = BTreeMap::new();
         let mut names = BTreeMap::new();
         let mut action = |drawn| match drawn {
@@ -120,10 +196,42 @@ impl ManualRun {
                     *count += 1;
                     names.insert(id, MessageId { nth: *count, ..id });
                 }
-                action
+                Some(action)
             }
-            ManualEvent::Arrival(id) => Action::Deliver(names.get(&id).copied().unwrap_or(id)),
+            ManualEvent::Arrival(id) => Some(Action::Deliver(*names.get(&id).unwrap_or(&id))),
+            ManualEvent::Drop(id) => Some(Action::Drop(*names.get(&id).unwrap_or(&id))),
+            ManualEvent::Fault(action) => Some(action),
+            ManualEvent::Delay => None,
         };
-        self.0.into_iter().map(&mut action).collect()
+        self.0.into_iter().filter_map(&mut action).collect()
+    }
+
+    /// Plays the events with the settings of `scenario`. Returns their scenario, and its run at the
+    /// last step.
+    ///
+    /// # Errors
+    ///
+    /// Returns the reason if an event is not possible, such as a send by a crashed process.
+    pub(super) fn play<P: Protocol>(
+        self,
+        protocol: &P,
+        scenario: &Scenario,
+    ) -> Result<(Scenario, TimeMachine<P>), RunError> {
+        let mut scenario = Scenario { interventions: Vec::new(), ..scenario.clone() };
+        let mut machine = TimeMachine::new(protocol.clone(), &scenario)?;
+
+        for action in self.into_actions() {
+            let typed = action.clone().try_map_input(|input| protocol.parse_input(&input))?;
+            match (machine.engine().check_action(&typed), &action) {
+                // A partition or the crash of its sender has lost the message on its way.
+                (Err(InterventionRefusal::NoSuchMessage(_)), Action::Deliver(_)) => continue,
+                (checked, _) => checked?,
+            }
+
+            machine.replace_future_with(typed);
+            machine.advance();
+            scenario.interventions.push(Intervention { step: machine.step(), action });
+        }
+        Ok((scenario, machine))
     }
 }

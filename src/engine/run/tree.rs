@@ -2,7 +2,7 @@
 
 use super::authored::remove_outdated_words;
 use super::identifiers::IdSpace;
-use super::manual::ManualRun;
+use super::manual::{ManualRun, is_faultless, sends_on_request};
 use super::protocol::{InputError, Protocol};
 use super::scenario::{MAX_INTERVENTIONS, Scenario, ScenarioError};
 use super::time_machine::{MAX_STEPS, TimeMachine};
@@ -436,7 +436,8 @@ impl<P: Protocol> RunTree<P> {
     }
 
     /// Moves the arrival of a message to `step`, in a new branch. Earlier steps are unchanged. To
-    /// arrive later, the message is held at its old step and delivered at the new one.
+    /// arrive later, the message is held at its old step and delivered at the new one. In a manual
+    /// run, all other events keep their order instead.
     ///
     /// # Errors
     ///
@@ -459,9 +460,17 @@ impl<P: Protocol> RunTree<P> {
         self.undo_group(|tree| tree.move_arrival(message, arrival, step))
     }
 
-    /// True for a run that the user draws by hand: no event happens by itself, so
-    /// [`RunTree::send_message`] can insert a message anywhere.
+    /// True for a run that the user draws by hand: it has no faults, and no event happens by itself.
     pub fn is_manual(&self) -> bool {
+        is_faultless(&self.current_branch().scenario) && self.is_manual_so_far()
+    }
+
+    /// True if [`RunTree::send_message`] can insert a message anywhere. The run may have faults.
+    pub fn can_be_drawn_in(&self) -> bool {
+        sends_on_request(self.protocol()) && self.is_manual_so_far()
+    }
+
+    fn is_manual_so_far(&self) -> bool {
         ManualRun::from_run(&self.machine, &self.current_branch().scenario, self.machine.step())
             .is_some()
     }
@@ -479,8 +488,8 @@ impl<P: Protocol> RunTree<P> {
     }
 
     /// Makes `from` send a message to `to`. In a manual run it is sent as step `sent` and arrives
-    /// as step `arrival`, and all other events keep their order. In other runs it is sent now and
-    /// arrives when it is due.
+    /// as step `arrival`, all other events keep their order, and its name is returned. In other
+    /// runs it is sent now and arrives when it is due.
     ///
     /// # Errors
     ///
@@ -491,17 +500,34 @@ impl<P: Protocol> RunTree<P> {
         (from, to): (u32, u32),
         sent: u32,
         arrival: u32,
-    ) -> Result<(), RunError> {
+    ) -> Result<Option<MessageId>, RunError> {
         let request = Action::Input(ProcessId(from), format!("send.{to}"));
-        let Some(mut drawing) = self.manual_run() else { return self.intervene(&[request]) };
-        let event = Action::Input(ProcessId(from), "event".to_owned());
-        if from == to && self.check_intervention(&event).is_ok() {
+        let Some(mut drawing) = self.manual_run() else {
+            return self.intervene(&[request]).map(|()| None);
+        };
+
+        if from == to && self.protocol().parse_input("event").is_ok() {
+            let event = Action::Input(ProcessId(from), "event".to_owned());
             drawing.insert_event(event.clone(), sent);
-            return self.branch_with_manual_run(drawing, &event);
+            return self.branch_with_manual_run(drawing, &event).map(|()| None);
         }
-        self.check_intervention(&request)?;
-        drawing.insert_message(ProcessId(from), request.clone(), sent, arrival);
-        self.branch_with_manual_run(drawing, &request)
+
+        let message = drawing.insert_message(ProcessId(from), request.clone(), sent, arrival);
+        self.branch_with_manual_run(drawing, &request)?;
+        Ok(Some(message))
+    }
+
+    /// Drops a message. In a manual run the drop replaces its arrival, and all other events keep
+    /// their order. In other runs it is dropped now.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error and changes nothing if there is no such message to drop.
+    pub fn drop_message(&mut self, message: MessageId) -> Result<(), RunError> {
+        let action = Action::Drop(message);
+        let Some(mut drawing) = self.manual_run() else { return self.intervene(&[action]) };
+        drawing.drop_message(message);
+        self.branch_with_manual_run(drawing, &action)
     }
 
     /// Switches to a new branch with an edited manual run, at its last step.
@@ -510,22 +536,16 @@ impl<P: Protocol> RunTree<P> {
         drawing: ManualRun,
         intervention: &Action,
     ) -> Result<(), RunError> {
-        let before = self.manual_run().map(ManualRun::into_actions).unwrap_or_default();
-        let actions = drawing.into_actions();
-        let same = before.iter().zip(&actions).take_while(|(before, now)| before == now).count();
         let now = self.current_branch();
-        let (_, checks) = truncated(&now.scenario, &now.checks, same as u32);
-        let steps = (1..).zip(actions);
-        let scenario = Scenario {
-            interventions: steps.map(|(step, action)| Intervention { step, action }).collect(),
-            ..now.scenario.clone()
-        };
-        let mut machine = TimeMachine::new(self.protocol().clone(), &scenario)?;
-        machine.seek(scenario.interventions.len() as u32);
+        let (scenario, machine) = drawing.play(self.protocol(), &now.scenario)?;
+        // An arrival that was due differs from a chosen one in its time, and so in its digest.
+        let same = now.scenario.parts_from(&scenario).map_or(machine.step(), |step| step - 1);
+        let (_, checks) = truncated(&now.scenario, &now.checks, same);
+
         self.push_undo(self.here());
         self.save_known_steps();
         self.branch_off(
-            same as u32,
+            same,
             BranchCause::Intervention(intervention.to_string()),
             scenario,
             checks,

@@ -191,16 +191,23 @@ impl Analysis {
         difference(self.served_time?, self.baseline.as_ref()?.cursor.now())
     }
 
-    /// Returns the message that the action has sent or rescheduled.
+    /// Returns the message that the action has sent or rescheduled. If a new message overtakes a
+    /// delayed one, the result shows only when that arrives, so it is returned instead.
     pub fn message(&self) -> Option<MessageId> {
         let Action::Input(p, _) = self.action()? else { return self.action()?.affected_message() };
         let engine = self.start.engine();
-        let new = engine
-            .configuration()
-            .buffer
-            .iter()
-            .filter(|(key, _)| engine.delivery_state(*key).sent == engine.now());
-        new.map(|(_, envelope)| envelope.id).filter(|id| id.from == *p).max()
+        let in_flight = || {
+            let own = engine.configuration().buffer.iter().filter(|(_, it)| it.id.from == *p);
+            own.map(|(key, envelope)| (envelope, engine.delivery_state(key)))
+        };
+
+        let new = in_flight().filter(|(_, flight)| flight.sent == engine.now());
+        let (new, new_flight) = new.max_by_key(|(envelope, _)| envelope.id)?;
+        let overtaken = in_flight().filter(|(envelope, flight)| {
+            envelope.to == new.to && flight.is_delayed && flight.due > new_flight.due
+        });
+        let last = overtaken.max_by_key(|(_, flight)| flight.due);
+        Some(last.map_or(new.id, |(envelope, _)| envelope.id))
     }
 
     /// Returns an analysis of one step, which does not look ahead.
@@ -286,6 +293,11 @@ impl Analysis {
         let failure = Failure::pick(&end.state, if self.was_violated { old } else { new }, None);
         self.violated = failure.map(|failure| failure.property);
         self.shown.seek(failure.map_or(0, |failure| failure.step));
+
+        // Clocks count on after a violation, so a new message still has something to show.
+        if self.was_violated && self.shown.has_logical_clocks() {
+            self.show_arrival();
+        }
     }
 
     /// Shows the failure of a property that the algorithm does not promise, after the last request.
@@ -390,18 +402,23 @@ impl Analysis {
     fn show_safety(&mut self) {
         self.kind = OutcomeKind::Safe;
         let (message, end) = (self.message(), self.trial.cursor.step());
-        let is_coming = |now: &Cursor| {
-            let key = message.and_then(|id| now.engine().configuration().buffer.find(id));
-            key.is_some_and(|key| !now.engine().delivery_state(key).held)
-        };
-        if is_coming(&self.shown) && !is_coming(&self.trial.cursor) {
-            while is_coming(&self.shown) && self.shown.advance() {}
+        if is_coming(message, &self.shown) && !is_coming(message, &self.trial.cursor) {
+            self.show_arrival();
         } else {
             let mut monitors = self.start.state.monitors().iter();
             let is_measured =
                 monitors.any(|monitor| monitor.time_series(Language::English).is_some());
             let rounds = if is_measured { SHOWN_ROUNDS_OF_DRIFT } else { 1 };
             self.shown.seek(end.min(self.start.step() + rounds * self.shown_steps()));
+        }
+    }
+
+    /// Goes on until the action's message has arrived, but for no longer than a trial would.
+    fn show_arrival(&mut self) {
+        let message = self.message();
+        let limit = self.shown.step() + budget(self.start.scenario.processes);
+        let limit = limit.max(self.trial.cursor.step());
+        while is_coming(message, &self.shown) && self.shown.step() < limit && self.shown.advance() {
         }
     }
 
@@ -570,6 +587,12 @@ impl Analysis {
             }
         });
     }
+}
+
+/// True if a message is in flight, and not held.
+fn is_coming(message: Option<MessageId>, now: &Cursor) -> bool {
+    let key = message.and_then(|id| now.engine().configuration().buffer.find(id));
+    key.is_some_and(|key| !now.engine().delivery_state(key).held)
 }
 
 /// Returns the origin of a lookup that an action has ended by crashing it.

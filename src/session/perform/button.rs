@@ -31,7 +31,12 @@ impl OpenRun {
         button: &ButtonSpec,
         timing: Timing,
     ) -> Result<Draft, PerformError> {
-        let mut draft = Draft::at(self, self.after_scripted_requests())?;
+        let mut step = self.after_scripted_requests();
+        if timing == Timing::FreePlay && self.keeps_drawing() && self.has_own_action() {
+            step = step.max(self.last_intervention_step());
+        }
+
+        let mut draft = Draft::at(self, step)?;
         if timing == Timing::FreePlay && self.is_asynchronous_for_script() {
             draft.try_request(TIMELY);
         }

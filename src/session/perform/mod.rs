@@ -7,6 +7,7 @@
 //!
 //! - A gesture applies at the step on the screen. The run's planned future is discarded. Only the
 //!   workbench keeps the later interventions of the user's own link.
+//! - In a `drawing`, a drop keeps all other events, and a button acts after the last of them.
 //! - In free play, a fault in One-Hop first lets the opening's join finish.
 //! - A log, store, lock or overlay gets a test request, because it looks healthy while it is idle.
 //! - In free play, an overlay also gets the maintenance that repairs it.
@@ -22,6 +23,7 @@
 mod button;
 mod challenge;
 mod draft;
+mod drawing;
 mod new_run;
 mod targets;
 mod unlisted;
@@ -31,7 +33,7 @@ use crate::outcome::NewRun;
 use crate::run::parse_actions;
 use crate::timely::TIMELY;
 use bivalent_engine::run::{BranchCause, Intervention, RunError};
-use bivalent_engine::sim::{Action, Schedule};
+use bivalent_engine::sim::{Action, MessageId, Schedule};
 use bivalent_protocols::shared::screen::OPENING;
 use bivalent_wire::identifiers::ADD_NODE;
 use bivalent_wire::words::{Language, Phrase};
@@ -100,6 +102,10 @@ pub(crate) struct Performed {
     pub(crate) withholds_values: bool,
     /// True for a new run with another number of processes.
     is_clean_run: bool,
+    /// The message that the action has drawn, moved or dropped in a drawing.
+    edited_message: Option<MessageId>,
+    /// True if the action has taken the place of later moves of the user.
+    removes_moves: bool,
 }
 
 impl OpenRun {
@@ -117,7 +123,19 @@ impl OpenRun {
                 draft.join_new_node(&space, node)?;
                 draft
             }
-            Move::Gesture(text) => self.draft_gesture(&parse_actions(text)?, timing)?,
+            Move::Gesture(text)
+                if let Ok(Action::Drop(id)) = text.parse::<Action>()
+                    && timing == Timing::FreePlay
+                    && self.keeps_drawing() =>
+            {
+                return Ok(self.edit_drawing(|tree| tree.drop_message(id).map(|()| Some(id)))?);
+            }
+            Move::Gesture(text) => {
+                let mut draft = self.draft_gesture(&parse_actions(text)?, timing)?;
+                draft.performed.removes_moves =
+                    timing == Timing::FreePlay && !draft.is_replayed && self.has_later_moves();
+                draft
+            }
             Move::Button(name) => {
                 let button = self.button(name).ok_or(PerformError::Unavailable(NO_BUTTON))?;
                 self.draft_button(&button, timing)?
@@ -211,6 +229,23 @@ impl OpenRun {
             planned.step == next && is_request(&planned.action) && script.contains(planned)
         });
         now + due.count() as u32
+    }
+
+    /// True if the user has made moves after the current step, since the run was opened.
+    fn has_later_moves(&self) -> bool {
+        let Some(performed) = self.performed() else { return false };
+        let mut all = self.scenario().interventions.iter();
+        all.any(|done| {
+            done.step > self.current_step()
+                && !performed.added_requests.contains(done)
+                && !self.script.built_in_interventions().contains(done)
+        })
+    }
+
+    /// True if the action of the current branch has taken the place of later moves.
+    pub(crate) fn has_removed_moves(&self) -> bool {
+        let performed = self.script.performed.get(&self.tree.current_branch().id);
+        performed.is_some_and(|performed| performed.removes_moves)
     }
 
     /// Makes a draft the current branch, with the requests that its outcome needs and `timing` allows.

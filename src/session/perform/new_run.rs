@@ -94,6 +94,7 @@ impl OpenRun {
     pub(super) fn has_own_rules(&self) -> bool {
         has_graph(self.scenario().name.as_deref())
             || self.is_drawn_by_hand()
+            || self.keeps_drawing()
             || self.is_own_network()
     }
 

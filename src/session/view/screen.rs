@@ -54,6 +54,7 @@ impl OpenRun {
             };
             return ScreenView {
                 pictures,
+                keeps_drawing: self.keeps_drawing(),
                 acted,
                 run_number,
                 announcement,
@@ -77,6 +78,7 @@ impl OpenRun {
             is_endless: screen.is_endless || self.id_space().is_some(),
             opening: self.opening_link().unwrap_or_default(),
             is_opening: name == Some(OPENING),
+            keeps_drawing: self.keeps_drawing(),
             buttons: variants.filter_map(first_offered).collect(),
             acted,
             run_number,

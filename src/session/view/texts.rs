@@ -152,7 +152,7 @@ texts! {
         faded attempt;
     Chapter [reason] rules breaks_rule kinds is_latest;
     ScreenView [buttons next acted announcement]
-        headline ladder promise challenge pictures is_wide is_endless opening is_opening run_number;
+        headline ladder promise challenge pictures is_wide is_endless opening is_opening keeps_drawing run_number;
     Announcement [text] step;
     ActionButton [label] name kind;
     UserAction [target text] step kind act is_replayed;

@@ -30,6 +30,10 @@ pub struct ScreenView {
     pub opening: String,
     /// True if this run is that opening run, whatever the user has done to it since.
     pub is_opening: bool,
+    /// True if a message can be sent, moved or dropped anywhere in a run that is not `by_hand`, and
+    /// all other events keep their order.
+    #[serde(default)]
+    pub keeps_drawing: bool,
     /// The named actions.
     pub buttons: Vec<ActionButton>,
     /// Always null. Scripts may still read it.

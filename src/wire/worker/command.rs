@@ -98,15 +98,17 @@ pub enum Command {
         step: u32,
     },
     /// Moves the arrival of a message to another step. Earlier steps stay as they are, later ones are computed anew.
+    /// In a manual run, all other events keep their order instead.
     Redeliver {
         message: String,
         /// The step at which the message should now arrive.
         step: u32,
     },
-    /// Makes one process send a message to another. In a manual run (`by_hand` in the view) it can
-    /// be sent and delivered at any step, and all other events keep their order. In other runs it
-    /// is sent now and arrives when it is due. In a manual run, `from` equal to `to` inserts an
-    /// internal event at step `sent`, if the protocol has such events.
+    /// Makes one process send a message to another. In a manual run (`by_hand` or
+    /// `screen.keeps_drawing` in the view) it can be sent and delivered at any step, and all other
+    /// events keep their order. In other runs it is sent now and arrives when it is due. In a manual
+    /// run, `from` equal to `to` inserts an internal event at step `sent`, if the protocol has such
+    /// events.
     Send {
         from: u32,
         to: u32,

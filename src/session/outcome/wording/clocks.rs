@@ -3,18 +3,64 @@
 use super::Wording;
 use crate::outcome::cursor::Cursor;
 use bivalent_engine::run::{Protocol, ProtocolText};
-use bivalent_engine::sim::{Action, ProcessId};
+use bivalent_engine::sim::{Action, MessageId, ProcessId};
 use bivalent_wire::property::CLOCK_CONDITION;
 use bivalent_wire::say;
-use bivalent_wire::words::{Clause, list};
+use bivalent_wire::words::{Clause, Language, list};
 
 /// The maximum number of clocks whose readings are listed.
 const MAX_LISTED: u32 = 6;
 
+impl Cursor {
+    /// True if the run is about logical clocks.
+    pub(in crate::outcome) fn has_logical_clocks(&self) -> bool {
+        self.state.monitors().first().is_some_and(|monitor| monitor.name() == CLOCK_CONDITION)
+    }
+}
+
 impl Wording<'_> {
+    /// Says what has become of the message that was drawn, moved or dropped, wherever in the run
+    /// that is.
+    pub(super) fn edited_message(&self) -> Option<String> {
+        let message = self.run.edited_message().filter(|_| self.now.has_logical_clocks())?;
+        let reception = self.reception(message).map(|(_, text)| text);
+        let is_in_flight = self.now.engine().configuration().buffer.find(message).is_some();
+        reception.or_else(|| (!is_in_flight).then(|| lost_message(self.language)))
+    }
+
+    /// Words the reason of a violation of the clock condition that the user's latest message has no
+    /// part in: its arrival, and the step of the violation. `None` for any other violation.
+    pub(super) fn after_violation(&self, violated_at: u32) -> Option<String> {
+        let edited = self.run.edited_message();
+        let message =
+            edited.or(self.analysis.message()).filter(|_| self.now.has_logical_clocks())?;
+        let (_, reception) = self.reception(message).filter(|(step, _)| *step > violated_at)?;
+
+        let first = say!(
+            self.language,
+            "The first violation was in step {violated_at}.",
+            "第一次违反发生在第 {violated_at} 步。"
+        );
+        Some(self.join([Some(reception), Some(first)]))
+    }
+
+    /// Returns the step in which a message is received, and a sentence about its timestamp.
+    fn reception(&self, message: MessageId) -> Option<(u32, String)> {
+        let log = self.replay()?.tree.current_run().log();
+        let step = log.arrival_step(message)?;
+        let text = self.delivery_at(step).or_else(|| self.event_at(step))?;
+        Some((step, text))
+    }
+
+    fn event_at(&self, step: u32) -> Option<String> {
+        let event = self.replay()?.tree.current_run().log().reactions(step).next()?;
+        let text = self.now.protocol().describe_step(&event, self.language)?;
+        Some(Clause::new(text).sentence(self.language))
+    }
+
     /// Says what has become of the clocks, if the run is about them.
     pub(super) fn logical_clocks(&self) -> Option<String> {
-        if self.now.state.monitors().first()?.name() != CLOCK_CONDITION {
+        if !self.now.has_logical_clocks() {
             return None;
         }
 
@@ -25,11 +71,7 @@ impl Wording<'_> {
     fn effect_on_clocks(&self) -> Option<String> {
         let (language, step) = (self.language, self.analysis.start.step());
         Some(match self.analysis.action()? {
-            Action::Input(..) => {
-                let log = self.replay()?.tree.current_run().log();
-                let event = log.reactions(step).next()?;
-                Clause::new(self.now.protocol().describe_step(&event, language)?).sentence(language)
-            }
+            Action::Input(..) => self.event_at(step)?,
             Action::Crash(p) | Action::Pause(p) => {
                 let clock = reading(&Cursor::at(self.run, step - 1), *p)?;
                 say!(language, "{p}'s clock stops at {clock}.", "{p} 的时钟停在 {clock}。")
@@ -39,11 +81,7 @@ impl Wording<'_> {
                 say!(language, "{p} counts on from {clock}.", "{p} 从 {clock} 接着计数。")
             }
             action if action.is_repair() => return None,
-            Action::Drop(_) => say!(
-                language,
-                "The lost message does not advance its receiver's clock.",
-                "丢失的消息不会推进接收者的时钟。"
-            ),
+            Action::Drop(_) => lost_message(language),
             Action::Partition(_) => say!(
                 language,
                 "Each side of the partition counts on by itself.",
@@ -73,6 +111,14 @@ impl Wording<'_> {
         let readings = list(language, &readings);
         Some(say!(language, "The time is now {readings}.", "现在的逻辑时间：{readings}。"))
     }
+}
+
+fn lost_message(language: Language) -> String {
+    say!(
+        language,
+        "The lost message does not advance its receiver's clock.",
+        "丢失的消息不会推进接收者的时钟。"
+    )
 }
 
 fn reading(now: &Cursor, p: ProcessId) -> Option<u64> {

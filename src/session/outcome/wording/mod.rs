@@ -114,7 +114,7 @@ impl<'a> Wording<'a> {
             headline = say!(self.language, "{label}: {headline}", "{label}：{headline}");
         }
 
-        let reason = [Some(reason), self.added_request(), self.doubt()];
+        let reason = [Some(reason), self.added_request(), self.doubt(), self.removed_moves()];
 
         let requests: Vec<String> = assumed.iter().map(ToString::to_string).collect();
         Outcome {
@@ -147,6 +147,11 @@ impl<'a> Wording<'a> {
     /// True if a get has found the right node, but too late for its value.
     fn is_value_lost(&self) -> bool {
         self.analysis.trial.lookup.as_ref().is_some_and(|lookup| lookup.is_value_lost)
+    }
+
+    fn removed_moves(&self) -> Option<String> {
+        let text = say!(self.language, "Your later moves were removed.", "你之后的操作已被移除。");
+        self.run.has_removed_moves().then_some(text)
     }
 
     fn doubt(&self) -> Option<String> {

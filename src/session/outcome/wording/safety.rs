@@ -15,11 +15,18 @@ impl Wording<'_> {
         let Some(index) = self.analysis.violated else { return self.misdelivered() };
 
         let explained = self.now.replay().and_then(|mut run| run.script_view(language).violation);
-        let explained = explained.filter(|it| it.step >= self.analysis.start.step());
+        let after_violation = explained.as_ref().and_then(|it| self.after_violation(it.step));
+        // An edit of a drawing may have caused a violation anywhere in the run.
+        let is_edited = self.run.edited_message().is_some();
+        let explained = explained.filter(|it| is_edited || it.step >= self.analysis.start.step());
         let Sentence { headline, reason } = self.violation(index, explained.as_ref());
+        if let Some(reason) = after_violation {
+            return Sentence { headline, reason };
+        }
 
         // A forecast looks ahead from a step at which the action is still to come.
         let is_old = self.analysis.was_violated
+            && !is_edited
             && self.analysis.action().is_some()
             && self.scope != Scope::Forecast;
 
@@ -78,7 +85,7 @@ impl Wording<'_> {
         };
 
         let unchecked = open.filter(|it| it.status(now.engine()) == VerdictStatus::Unknown);
-        let reason = if let Some(delivery) = self.delivery() {
+        let reason = if let Some(delivery) = self.edited_message().or_else(|| self.delivery()) {
             delivery
         } else if let Some(monitor) = unchecked {
             let property = capitalize(&self.noun(monitor.as_ref()));
@@ -126,7 +133,12 @@ impl Wording<'_> {
         if !matches!(event, Event::Deliver { id, .. } if *id == message) {
             return None;
         }
+        self.delivery_at(step)
+    }
 
+    /// Lets the protocol explain the delivery in a step.
+    pub(super) fn delivery_at(&self, step: u32) -> Option<String> {
+        let machine = self.replay()?.tree.current_run();
         let reaction = machine.log().reactions(step).next()?;
         let before = machine.engine_at(step - 1);
         let receiver = &before.configuration().state_of(reaction.process).process;
