@@ -409,6 +409,25 @@ fn a_send_is_judged_on_the_side_of_the_receive_where_it_was_drawn() {
 }
 
 #[test]
+fn every_send_in_a_challenge_of_the_clocks_is_judged_or_refused() {
+    for name in ["send", "chain", "concurrent", "jump", "inversion"] {
+        let entry = named(&format!("lamport-{name}"));
+        let processes = Player::at_start(entry).view.processes.len();
+        let links = (0..processes).flat_map(|from| (0..processes).map(move |to| (from, to)));
+
+        for (from, to) in links.filter(|(from, to)| from != to) {
+            let mut player = Player::at_start(entry);
+            let action = Move::Gesture(format!("ask.{from}.send.{to}"));
+            if let Answer::View(view) = player.ask(Command::Perform { action, rewinds: true }) {
+                player.view = *view;
+                assert_eq!(player.challenge().spent, 1, "{}", player.view.link);
+                assert!(!player.finish().headline.is_empty(), "{}", player.view.link);
+            }
+        }
+    }
+}
+
+#[test]
 fn a_stale_read_at_either_backup_wins_and_its_replay_has_an_outcome() {
     for (drop, reader) in [("drop.0-1", "p1"), ("drop.0-2", "p2")] {
         let mut player = Player::at_start(named("primary-backup-stale-read"));
