@@ -9,7 +9,7 @@ export const fact = (page, name) => page.locator(".diagram-drawing").getAttribut
 /** How many events the diagram says that it shows. */
 export const events = async (page) => {
   const label = await page.locator(".diagram-drawing").getAttribute("aria-label");
-  return Number(/(\d+) (?:events|个事件)/.exec(label)[1]);
+  return Number(/(\d+) (?:events?|个事件)/.exec(label)[1]);
 };
 
 /** The point of a step on a row, from the attributes that the canvas carries. */
@@ -71,7 +71,7 @@ export async function labelled(open, hash, least, options = {}) {
   const page = await open(hash, options);
   await page.locator(".place").first().waitFor();
   if (options.touch) await showView(page, options.language === "zh-CN" ? "时空图" : "Diagram");
-  await until(async () => (await events(page)) > least, `${least} events`);
+  await until(async () => (await events(page)) >= least, `${least} events`);
   await until(async () => (await fact(page, "unit")) !== null, "the first frame");
   return page;
 }

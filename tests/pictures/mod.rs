@@ -3,6 +3,7 @@
 mod annotations;
 mod causes;
 mod discs;
+mod drags;
 mod drawing;
 mod gestures;
 mod labelled_diagram;

@@ -476,9 +476,18 @@ impl SessionHandle {
         self.state().run_view().map(|view| view.name(id)).unwrap_or_default()
     }
 
+    /// Pauses for an edit in the diagram. In a run that keeps its drawing, the edit is a move of free
+    /// play, which ends a story.
+    fn pause_for_edit(&self) {
+        if self.state().run_view().is_some_and(|view| view.screen.keeps_drawing) {
+            self.leave_story();
+        }
+        self.pause();
+    }
+
     /// Adds a hand-drawn message that is sent at step `sent` and received at step `arrival`.
     pub fn draw_message(&self, (from, to): (u32, u32), sent: u32, arrival: u32) {
-        self.pause();
+        self.pause_for_edit();
         self.send_request(Command::Send { from, to, sent, arrival });
     }
 
@@ -502,7 +511,7 @@ impl SessionHandle {
         step: u32,
         on_error: impl FnOnce(&str) + 'static,
     ) {
-        self.pause();
+        self.pause_for_edit();
         self.send_request_then(Command::Redeliver { message, step }, move |answer| {
             if let Answer::Error { message } = answer {
                 on_error(message);

@@ -25,7 +25,7 @@ test("ten thousand events are fetched in pieces and move smoothly", async (t) =>
   });
   await page.locator(".diagram-room").focus();
   await page.keyboard.press("0");
-  await until(async () => (await events(page)) === 10_001, "all events");
+  await until(async () => (await events(page)) === 10_000, "all events");
   await inView(page, 0, 10_000);
   const box = await page.locator(".diagram-drawing").boundingBox();
   await page.evaluate(() => globalThis.bivalentTook.splice(0));

@@ -8,11 +8,11 @@ use crate::session::SessionHandle;
 use crate::state::IdentityRc;
 use crate::texts;
 use bivalent_draw::MovableDelivery;
-use bivalent_wire::RunView;
 use bivalent_wire::intervention::{Action, MessageId};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Gesture, Move, RunView};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -36,15 +36,26 @@ pub struct ArrowMenuProps {
 }
 
 /// Applies an action to a message at the nearest step at which it is in flight. For one that has
-/// arrived, this starts a new branch just before its arrival.
+/// arrived, this starts a new branch just before its arrival, unless the run keeps its drawing.
 pub fn act_in_flight(
     session: &SessionHandle,
     delivery: &MovableDelivery,
     action: impl FnOnce(MessageId) -> Action,
 ) {
     let Some(action) = MessageId::parse(&delivery.message).map(action) else { return };
-    let now = session.state().run_view().map_or(0, |view| view.step);
-    let step = now.min(delivery.arrival.map_or(u32::MAX, |step| step - 1)).max(delivery.sent);
+    let state = session.state();
+    let Some(view) = state.run_view() else { return };
+
+    // The engine finds the step of a drop in a drawing, and a refusal must not rewind a challenge.
+    let needs_no_step = match state.open_challenge() {
+        Some(challenge) => !challenge.accepts(Gesture::Drop),
+        None => state.rewinds_actions() && view.screen.keeps_drawing,
+    };
+    if needs_no_step {
+        return session.perform(Move::Gesture(action.to_string()));
+    }
+
+    let step = view.step.min(delivery.arrival.map_or(u32::MAX, |step| step - 1)).max(delivery.sent);
     session.apply_at_step(step, action);
 }
 

@@ -18,6 +18,7 @@ use self::zoom::Arrangement;
 use crate::components::fitted::{max_zoom, shows_details};
 use crate::components::{IconButton, icons};
 use crate::context::{PageContext, use_page_context};
+use crate::platform::press::use_escape;
 use crate::platform::theme::Theme;
 use crate::platform::touch::use_touch_drag;
 use crate::platform::viewport::{use_element_size, use_is_narrow_layout, use_resolved_theme};
@@ -31,7 +32,7 @@ use bivalent_wire::compact::CompactSort;
 use bivalent_wire::figure::{Figure, TimeDirection};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, agreeing};
 use bivalent_wire::{Command, DiagramAxis, Gesture, InputView, RunView, ShownClocks};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -319,6 +320,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let behind = Cut::after_step(props.view.step, rows);
     let touched = scene.clone();
     use_touch_drag(&room, move || touched.is_dragging_part());
+    let cancelled = scene.clone();
+    use_escape(Callback::from(move |()| cancelled.cancel_drag()));
     let showing = scene.clone();
     use_effect(move || showing.set_data(shown));
     use_effect_with(page.session.clone(), |session| {
@@ -340,7 +343,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         .any(Option::is_some)
         .then(|| in_menu.into_iter().flatten().collect::<Html>());
     let can_scroll = !state.is_simple() || !fits || shown_axis.shows_all();
-    let summary = summary(language, &props.view, events.len());
+    let summary = summary(language, &props.view, &events);
     let can_send = props.view.inputs.iter().any(InputView::is_send);
     html! {
         <section class={classes!("panel", "diagram", state.is_simple().then_some("fitted"), clocks.any().then_some("with-clocks"))} aria-label={texts::DIAGRAM_TITLE.say(language)}>
@@ -407,12 +410,15 @@ fn use_figure(view: &IdentityRc<RunView>) -> (Figure, Callback<Figure>) {
 }
 
 /// Returns the diagram's description for screen readers.
-fn summary(language: Language, view: &RunView, events: usize) -> String {
-    let processes = view.processes.len();
-    let step = view.step;
+fn summary(language: Language, view: &RunView, log: &EventCache) -> String {
+    // Step 0 is the start of the run, and no event.
+    let events = log.len() as u32 - u32::from(log.contains_step(&0));
+    let (processes, step) = (view.processes.len() as u32, view.step);
+    let event_noun = agreeing(events, "event", "events");
+    let process_noun = agreeing(processes, "process", "processes");
     say!(
         language,
-        "Space-time diagram of {events} events at {processes} processes, at step {step}",
+        "Space-time diagram of {events} {event_noun} at {processes} {process_noun}, at step {step}",
         "时空图：{processes} 个进程，{events} 个事件，当前为第 {step} 步"
     )
 }

@@ -79,9 +79,9 @@ impl DiagramCanvas {
             }
             (Some(None), Some(from)) => state.typed = Some(Some(from)),
             (Some(Some(from)), Some(to)) if from != to || state.can_draw_events() => {
-                let session = state.session.clone();
+                let (session, draws_anywhere) = (state.session.clone(), state.draws_anywhere());
                 drop(state);
-                match view.by_hand {
+                match draws_anywhere {
                     true => session.draw_message((from, to), u32::MAX, u32::MAX),
                     false => session.send_message(from, to),
                 }

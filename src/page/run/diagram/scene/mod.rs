@@ -3,6 +3,8 @@
 //! This is outside Yew, which would compare ten thousand events to move one line. A gesture changes
 //! the camera and requests one frame.
 
+mod click;
+mod drag;
 mod keys;
 mod pointer;
 mod simple;
@@ -89,6 +91,8 @@ struct CanvasState {
     typed: Option<Option<u32>>,
     /// The process and the x coordinate at which the click before this press began a message.
     clicked_sender: Option<(u32, f64)>,
+    /// True if the latest click was on a process or a message, or has sent one.
+    has_click_acted: bool,
     pointers: Vec<(i32, Point)>,
     gesture: PointerMode,
     /// The time of the latest press, in milliseconds.
@@ -130,6 +134,7 @@ impl DiagramCanvas {
             selected: None,
             typed: None,
             clicked_sender: None,
+            has_click_acted: false,
             pointers: Vec::new(),
             gesture: PointerMode::None,
             pressed_at: 0.0,
@@ -233,6 +238,10 @@ impl CanvasState {
         self.data.as_ref().map(DiagramData::run)
     }
 
+    fn layout(&self) -> Option<DiagramLayout<'_>> {
+        Some(DiagramLayout::new(self.run()?, self.camera.as_ref()?))
+    }
+
     fn time(&self) -> TimeDirection {
         self.camera.map(|camera| camera.time).unwrap_or_default()
     }
@@ -324,7 +333,10 @@ impl CanvasState {
         let place =
             |data: &DiagramData| (current_branch_id(&data.view), data.view.step, data.view.steps);
         let moved = is_new || is_other_run || before.as_ref().map(place) != Some(place(data));
-        let is_held = matches!(self.gesture, PointerMode::Pan(_) | PointerMode::Pinch(..));
+        let is_held = matches!(
+            self.gesture,
+            PointerMode::Drag(_) | PointerMode::Pan(_) | PointerMode::Pinch(..)
+        );
         // After fitting, everything is already in view.
         let length = |data: &DiagramData| data.index.plan.length;
         let is_replanned = !axis.shows_all() && before.as_ref().map(length) != Some(length(data));

@@ -8,7 +8,7 @@ use crate::platform::touch::LONG_PRESS_MS;
 use crate::run::diagram::arrow::act_in_flight;
 use crate::run::menu::floating::open_menu_at;
 use crate::state::Selection;
-use bivalent_draw::{DiagramHit, MovableDelivery};
+use bivalent_draw::{DiagramHit, MovableDelivery, Point};
 use bivalent_wire::intervention::{Action, Time};
 use yew::prelude::*;
 
@@ -97,15 +97,16 @@ impl DiagramCanvas {
             if scene.is_direct() {
                 event.prevent_default();
                 scene.0.borrow_mut().gesture = PointerMode::None;
-                scene.open_menu(&event);
+                let at = scene.0.borrow().point(&event);
+                scene.open_menu(at, &event);
             }
         })
     }
 
-    /// Opens the menu of the process or the arrow under the pointer.
-    pub(super) fn open_menu(&self, event: &MouseEvent) {
+    /// Opens the menu of the process or the arrow at a point.
+    pub(super) fn open_menu(&self, at: Point, event: &MouseEvent) {
         let state = self.0.borrow();
-        let (session, at) = (state.session.clone(), state.point(event));
+        let session = state.session.clone();
         let message = state.hit(at, HIT_RADIUS.1).and_then(|hit| match hit {
             DiagramHit::Tip(message) | DiagramHit::Arrow(message) => Some(message),
             DiagramHit::Event(step) => state.message_at(step),
