@@ -14,6 +14,9 @@ use std::collections::BTreeSet;
 /// The length of the longest sequence of buttons.
 const MAX_PRESSES: usize = 3;
 
+/// The algorithms in which each button is also pressed after each crash and drag.
+const WITH_SECOND_MOVES: [&str; 5] = ["raft", "multi-paxos", "paxos", "pbft", "commit"];
+
 /// The small sample has one attempt in this many.
 const STRIDE: usize = 101;
 
@@ -24,6 +27,9 @@ enum Attempt {
     Gesture(u32, String),
     /// Buttons after the opening has finished, by their places in the row.
     Buttons(Vec<usize>),
+    /// A gesture after the opening has finished, and then the button at a place. That is pressed
+    /// either at once, or at the gesture's outcome.
+    GestureAndButton { gesture: String, place: usize, is_at_once: bool },
 }
 
 fn length(protocol: &str) -> u32 {
@@ -45,20 +51,37 @@ fn drops(protocol: &str) -> Vec<Attempt> {
 }
 
 /// Returns the crash of each process, and its drag to the edge of the stage.
-fn process_faults(protocol: &str) -> Vec<Attempt> {
-    let (view, end) = (opening(protocol).view(English), length(protocol));
+fn process_faults(protocol: &str) -> Vec<String> {
+    let view = opening(protocol).view(English);
     let faults = |p| [format!("crash.{p}"), format!("move.{p}.0.0;lag.{p}.{}", view.edge_lag)];
-    (0..view.processes.len()).flat_map(faults).map(|text| Attempt::Gesture(end, text)).collect()
+    (0..view.processes.len()).flat_map(faults).collect()
+}
+
+fn button_count(protocol: &str) -> usize {
+    let screen = AnyProtocol::from_name(protocol).and_then(|it| it.screen()).expect(protocol);
+    let places: BTreeSet<_> = screen.buttons.iter().map(|button| button.place).collect();
+    places.len()
+}
+
+fn faults_and_buttons(protocol: &str) -> Vec<Attempt> {
+    let mut all = Vec::new();
+    for gesture in process_faults(protocol) {
+        for place in 0..button_count(protocol) {
+            all.extend([true, false].map(|is_at_once| Attempt::GestureAndButton {
+                gesture: gesture.clone(),
+                place,
+                is_at_once,
+            }));
+        }
+    }
+    all
 }
 
 fn button_sequences(protocol: &str) -> Vec<Attempt> {
-    let screen = AnyProtocol::from_name(protocol).and_then(|it| it.screen()).expect(protocol);
-    let places: BTreeSet<_> = screen.buttons.iter().map(|button| button.place).collect();
-
+    let places = button_count(protocol);
     let (mut all, mut sequences) = (Vec::new(), vec![Vec::new()]);
     for _ in 0..MAX_PRESSES {
-        let extend =
-            |start: Vec<usize>| (0..places.len()).map(move |it| [&start[..], &[it]].concat());
+        let extend = |start: Vec<usize>| (0..places).map(move |it| [&start[..], &[it]].concat());
         sequences = sequences.into_iter().flat_map(extend).collect();
         all.extend(sequences.iter().cloned().map(Attempt::Buttons));
     }
@@ -74,11 +97,15 @@ fn all_attempts() -> Vec<(&'static str, Attempt)> {
     for protocol in AnyProtocol::ALL.iter().filter(|it| it.opening().is_some()) {
         let name = protocol.info().name;
         let mut attempts = drops(name);
-        attempts.extend(process_faults(name));
+        let end = length(name);
+        attempts.extend(process_faults(name).into_iter().map(|text| Attempt::Gesture(end, text)));
         if has_tile(name) {
             attempts.extend(button_sequences(name));
         }
         all.extend(attempts.into_iter().map(|attempt| (name, attempt)));
+    }
+    for name in WITH_SECOND_MOVES {
+        all.extend(faults_and_buttons(name).into_iter().map(|attempt| (name, attempt)));
     }
     all
 }
@@ -90,6 +117,10 @@ fn play(protocol: &str, attempt: &Attempt) -> Option<Box<Session>> {
         session.seek(session.outcome(English).expect("a move has an outcome").step);
         Some(())
     };
+    let press = |session: &mut Session, place: usize| {
+        let button = session.view(English).screen.buttons.into_iter().nth(place)?;
+        perform(session, Move::Button(button.name))
+    };
 
     let mut session = opening(protocol);
     match attempt {
@@ -100,9 +131,20 @@ fn play(protocol: &str, attempt: &Attempt) -> Option<Box<Session>> {
         Attempt::Buttons(places) => {
             session.seek(length(protocol));
             for place in places {
-                let button = session.view(English).screen.buttons.into_iter().nth(*place)?;
-                perform(&mut session, Move::Button(button.name))?;
+                press(&mut session, *place)?;
             }
+        }
+        Attempt::GestureAndButton { gesture, place, is_at_once } => {
+            session.seek(length(protocol));
+            let gesture = Move::Gesture(gesture.clone());
+            if *is_at_once {
+                session.perform(&gesture, true, English).ok()?;
+                // No visitor is faster than the test request that may follow the gesture.
+                session.seek(session.at() + 1);
+            } else {
+                perform(&mut session, gesture)?;
+            }
+            press(&mut session, *place)?;
         }
     }
     Some(session)

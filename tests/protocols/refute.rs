@@ -77,6 +77,8 @@ const REGRESSIONS: &[&str] = &[
     "#v1/pastry?n=5&loss=1000&do=crash.4&at=1",
     "#v1/pastry?n=7&seed=290&ids=3320,2110,0000,0200,0330,0020&joins=2100&l=2&upkeep=timed&do=20:crash.6&at=72",
     "#v1/own?n=2&seed=795011368&reorder=300&code=pVTNbpwwEL7zFCNyKKui1UZVLkjkEXroNYqQF2bBLdjUNlmtorx7xz-YhY2qROGA5Pn55vtmxr6DX-xkvmnAHmvDpSiAGRikNiAFQo-sQQUMDKohhyPWbNIIyOoORiVr1BpepEFN0TWGuH1i_wU0XP-BEg6JjWiqk1TR9pPAkwAeTh6mBI0m2yVJgyfCrLRhis5FAvSRqzJ8QJWlM900h_uHQw4_DoclaXZSHmy_OxBylnVmGjpkqgHiBprsUrSukhUA30u4d6fIn-gN6Exr7nOQ5f864FtgK5pMmg6VziFV-HdCbYivxd59Sk_IzSwiqhzENBxRhabUzNRdNY1ZsDojP4UgKEsvhonmSgcX8GSZ5-Axnz3WVqx3RpdTNJNIbeBKzmck2eQv6wlD4NpNYS1B71kzk13oEU6PInMBO3ikcbLfUnFzWZJX0w3Tnr-a0Zb3NwJ3qyBSd0R2vcT-WCSRgUe38MW6uXFd7Foam_e_Dgf_w1VfY95XmruQio242YQPjHlbrNjeRAYdb0mwn-gRWy7oIXpBdTEdFy3NGM8bho8bgi6zDN53dzhe0Ntr61gKW7AyZ1l5p664qFhlgbPwxNGuFPFZsHf8ady7wrbCaC9TDLRUx_0y4XE_4LPLVWgmJdz6ORhaP3ew7503hLYRH2Em1vcXouGRbogEMCYu2bbaO6QI2McUoDt5JgHXK5gcWdNidJ1SJ-3V_t_S5B8&do=31:pause.1&at=35",
+    "#v1/raft?name=opening&do=32:lag.3.600;ask.3.command.901;35:ask.3.command.7;53:ask.0.command.902&at=218",
+    "#v1/paxos?proposers=1&backoff=on&name=opening&do=15:ask.4.propose.Y;crash.4&at=16",
 ];
 
 /// Further cases, each of which takes over seven seconds without optimization.

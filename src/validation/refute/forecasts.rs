@@ -51,7 +51,7 @@ pub fn check(run: &mut OpenRun, story: &Story, goal: Goal) -> Result<(), FalseCl
         return Ok(());
     }
     let facts = Facts { run, view: &view, goal, answer: None, has_added_request: None };
-    match facts.false_claim(&stated_facts(&text)) {
+    match facts.read(&stated_facts(&text)).false_claim {
         Some(rest) => fail(&format!("`{rest}` has not happened")),
         None => Ok(()),
     }
@@ -81,7 +81,7 @@ fn check_comes_true(forecast: &Outcome, goal: Goal) -> Result<(), FalseClaim> {
     }
     let view = run.view_without_outcome(English);
     let facts = Facts { run: &run, view: &view, goal, answer: None, has_added_request: None };
-    match facts.false_claim(&text) {
+    match facts.read(&text).false_claim {
         Some(rest) => fail(format!("its link differs at `{rest}`")),
         None => Ok(()),
     }

@@ -7,8 +7,8 @@
 //! explanation says about the processes it names, and `sentences` checks the generated text.
 //! `forecasts` checks that no text tells the future as a fact.
 //! `outcomes` checks what is said to come of the last action and the run's story, whose claims
-//! `narration` reads back. `unchanged` replays the run without that action, and `new_request`
-//! tests both runs afterwards. `names` looks for two things with one name.
+//! `narration` reads back, with the help of `logs`. `unchanged` replays the run without that action,
+//! and `new_request` tests both runs afterwards. `names` looks for two things with one name.
 //!
 //! Protocols come from the registry, so a new one is fuzzed without changes here. A failing run is
 //! shrunk and reported as an ordinary scenario.
@@ -17,10 +17,13 @@ mod budget;
 mod forecasts;
 mod interventions;
 mod liveness;
+mod logs;
 mod names;
 mod narration;
 mod new_request;
 mod outcomes;
+#[cfg(test)]
+mod pattern_tests;
 mod reasons;
 mod safety;
 mod sentences;
@@ -271,7 +274,7 @@ fn check_run<P: Protocol + ProtocolText>(
                 }
                 sentences::check_page_texts(scenario)?;
                 outcomes::check_outcome(scenario, budget)?;
-                outcomes::check_story(scenario, budget)
+                outcomes::check_story(scenario, budget).map(drop)
             };
             return end().map_err(|halt| (step, halt));
         }

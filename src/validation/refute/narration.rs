@@ -2,20 +2,88 @@
 //!
 //! The narrator follows messages backward from an answer. This module follows them forward from
 //! the start, and shares no code with it.
+//!
+//! A sentence that matches no [`Pattern`] passes, so a test requires that the product still says
+//! something that matches each of them.
 
+use super::logs;
 use super::outcomes::waiting_in;
 use bivalent_engine::run::{
     Epoch, Goal, LogReader, LoggedEffect, OverlayEvent, ProtocolText, Standing,
 };
 use bivalent_engine::sim::{Action, Event, ProcessId, ProcessSet, ProcessStatus};
-use bivalent_protocols::AnyProtocol;
+use bivalent_protocols::paxos::process::ProposerState;
+use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_session::OpenRun;
 use bivalent_wire::property::ONE_CHOSEN;
 use bivalent_wire::{ProcessView, RoleKind, RunView};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 const NUMBER_WORDS: [&str; 10] =
     ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+
+/// Defines [`Pattern`] together with the list of its variants, so that the list cannot omit one.
+macro_rules! patterns {
+    ($($name:ident,)*) => {
+        /// A form of words that makes a claim.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum Pattern {
+            $($name,)*
+        }
+
+        #[cfg(test)]
+        pub const ALL_PATTERNS: &[Pattern] = &[$(Pattern::$name,)*];
+    };
+}
+
+patterns! {
+    IsNewLeader,
+    IsDown,
+    IsPaused,
+    IsByzantine,
+    IsOnlySlow,
+    IsSlow,
+    IsStillSlow,
+    VotedYes,
+    Decided,
+    StillWaits,
+    OnlySomeAreRunning,
+    TooManyAreByzantine,
+    LogIsBehind,
+    AppendEntriesFrom,
+    MustAdopt,
+    CouldProposeOnly,
+    NoValueIsChosen,
+    EveryProcessDecided,
+    IsChosen,
+    IsDecided,
+    TransactionCommits,
+    TransactionAborts,
+    LookupFinds,
+    CommandIsWaiting,
+    DidNotWaitFor,
+    WaitedFor,
+    AreStillQuorum,
+    DeposesLeader,
+    ForcesElection,
+    WronglySuspects,
+    TakesOver,
+    IsOverwritten,
+    LostDisk,
+    TestRequest,
+}
+
+/// The pattern that some words match, and whether its claim is true.
+type Verdict = (Pattern, bool);
+
+/// The result of checking a text.
+#[derive(Default)]
+pub struct Reading {
+    /// The patterns that gave a verdict.
+    pub matched: BTreeSet<Pattern>,
+    /// The rest of the text from its first false claim on.
+    pub false_claim: Option<String>,
+}
 
 /// A replay at the step that a text describes. Its log may go further.
 pub struct Facts<'a> {
@@ -29,93 +97,140 @@ pub struct Facts<'a> {
 }
 
 impl Facts<'_> {
-    /// Returns the rest of the text from its first false claim on.
-    pub fn false_claim(&self, text: &str) -> Option<String> {
+    /// Checks every claim of a text that matches a pattern.
+    pub fn read(&self, text: &str) -> Reading {
         // A full stop is a word of its own, so that no list of names runs across sentences.
         let text = format!("{text} ").replace(". ", " . ").replace(", and ", " , ");
         let words: Vec<&str> =
             text.split(' ').map(strip_comma).filter(|it| !it.is_empty()).collect();
 
-        let is_false = |start: &usize| {
-            let (before, rest) = words.split_at(*start);
+        let mut reading = Reading::default();
+        for start in 0..words.len() {
+            let (before, rest) = words.split_at(start);
             let checks = [Self::check_state, Self::check_result, Self::check_history];
-            checks.iter().any(|check| check(self, before, rest) == Some(false))
-        };
-        (0..words.len()).find(is_false).map(|start| words[start.saturating_sub(1)..].join(" "))
+            for (pattern, is_true) in checks.iter().filter_map(|check| check(self, before, rest)) {
+                reading.matched.insert(pattern);
+                if !is_true && reading.false_claim.is_none() {
+                    reading.false_claim = Some(words[start.saturating_sub(1)..].join(" "));
+                }
+            }
+        }
+        reading
     }
 
     /// Checks what is said of processes at this step. `None` if `rest` begins no such claim.
-    fn check_state(&self, before: &[&str], rest: &[&str]) -> Option<bool> {
+    fn check_state(&self, before: &[&str], rest: &[&str]) -> Option<Verdict> {
         let subjects = self.names_ending(before);
         let all = |test: &dyn Fn(&ProcessView) -> bool| {
             (!subjects.is_empty()).then(|| subjects.iter().all(|p| test(self.process(p))))
         };
+        let is_slow = |process: &ProcessView| process.lag > 0 && !process.status.is_down();
+        let is_preparing = |process: &ProcessView| self.is_preparing(ProcessId(process.id));
         let waiting = waiting_in(self.run.tree().current_run().state());
 
-        match *rest {
-            ["is", "the", "new", ..] => all(&ProcessView::is_leader),
-            ["is" | "are", "down", ..] => all(&|process| process.status.is_down()),
-            ["is" | "are", "paused", "but", ..] => all(&|it| it.status == ProcessStatus::Paused),
-            ["is" | "are", "Byzantine", ..] => all(&|process| process.traitor),
-            ["is" | "was", "only", "slow", ..] | ["is", "slow", "so", ..] => {
-                all(&|process| process.lag > 0 && !process.status.is_down())
+        Some(match *rest {
+            ["is", "the", "new", ..] => (Pattern::IsNewLeader, all(&ProcessView::is_leader)?),
+            ["is" | "are", "down", ..] => (Pattern::IsDown, all(&|it| it.status.is_down())?),
+            ["is" | "are", "paused", "but", ..] => {
+                (Pattern::IsPaused, all(&|it| it.status == ProcessStatus::Paused)?)
             }
-            ["voted", "yes", ..] => all(&|it| it.decided.is_none() && self.has_sent(it)),
+            ["is" | "are", "Byzantine", ..] => (Pattern::IsByzantine, all(&|it| it.traitor)?),
+            ["is", "only", "slow", ..] => (Pattern::IsOnlySlow, all(&is_slow)?),
+            ["is", "slow", "so", ..] => (Pattern::IsSlow, all(&is_slow)?),
+            ["is", "still", "slow", "so", ..] => (Pattern::IsStillSlow, all(&is_slow)?),
+            ["voted", "yes", ..] => {
+                (Pattern::VotedYes, all(&|it| it.decided.is_none() && self.has_sent(it))?)
+            }
             ["decided", value, ..] if !matches!(value, "." | "yet") => {
-                all(&|it| it.decided.is_some_and(|own| self.view.value_name(own) == value))
+                (Pattern::Decided, all(&|it| self.has_decided(it, value))?)
             }
-            ["still", "wait" | "waits", ..] => all(&|it| waiting.contains(ProcessId(it.id))),
+            ["still", "wait" | "waits", ..] => {
+                (Pattern::StillWaits, all(&|it| waiting.contains(ProcessId(it.id)))?)
+            }
             ["only", count, "is" | "are", "running", ..] => {
-                Some(number(count) == Some(self.running_servers().len()))
+                (Pattern::OnlySomeAreRunning, number(count) == Some(self.running_servers().len()))
             }
             [count, "of", n, "replicas", "is" | "are", "Byzantine", ",", _, "tolerates", f, ..] => {
                 let byzantine = self.view.processes.iter().filter(|it| it.traitor).count() as u32;
                 let is_size = number(n) == self.goal.quorum.map(|quorum| quorum.servers.len());
-                Some(is_size && number(count)? <= byzantine && number(count) > number(f))
+                let is_true = is_size && number(count)? <= byzantine && number(count) > number(f);
+                (Pattern::TooManyAreByzantine, is_true)
             }
-            _ => None,
+            ["The", "log", "of", name, "is", "behind", ..] => {
+                (Pattern::LogIsBehind, self.is_behind_refusers(self.named(name)?, before)?)
+            }
+            ["rejects" | "reject", "an", "AppendEntries", "from", name, ..] => {
+                let sender = self.process(self.named(name)?);
+                (Pattern::AppendEntriesFrom, sender.is_leader() && !sender.status.is_down())
+            }
+            ["must", "adopt", "the", "vote", ..] => (Pattern::MustAdopt, all(&is_preparing)?),
+            ["could", "propose", "only", ..] => (Pattern::CouldProposeOnly, all(&is_preparing)?),
+            _ => return None,
+        })
+    }
+
+    /// Checks that the candidate's log is behind those of the processes that `before` says refuse it.
+    fn is_behind_refusers(&self, candidate: ProcessId, before: &[&str]) -> Option<bool> {
+        let verb = before.iter().rposition(|word| matches!(*word, "refuses" | "refuse"))?;
+        let sentence = before[..verb].rsplit(|word| *word == ".").next()?;
+        let ahead = logs::servers_ahead_of(self.run.tree().current_run().state(), candidate);
+
+        match self.names_beginning(sentence) {
+            Some(refusers) => Some(refusers.without(ahead).is_empty()),
+            None => Some(number(sentence.first()?)? <= ahead.len()),
         }
     }
 
-    /// Checks what is said to be decided or found.
-    fn check_result(&self, _before: &[&str], rest: &[&str]) -> Option<bool> {
-        let has_decided = |process: &ProcessView, value: &str| {
-            process.decided.is_some_and(|decided| self.view.value_name(decided) == value)
-        };
-        let is_decided = |value: &str| self.running().any(|process| has_decided(process, value));
-        let locked = self.run.tree().current_run().state().locked_value();
+    /// True for a proposer of Paxos that has not crashed, and is collecting promises.
+    fn is_preparing(&self, p: ProcessId) -> bool {
+        let state = self.run.tree().current_run().engine().configuration().state_of(p);
+        let AnyProcess::Paxos(paxos) = &state.process else { return false };
+        matches!(paxos.process.proposer, ProposerState::Preparing { .. }) && !state.status.is_down()
+    }
 
-        match *rest {
-            ["Nothing", "is", "decided", ..] => Some(self.running().all(|it| it.decided.is_none())),
+    /// Checks what is said to be decided or found.
+    fn check_result(&self, _before: &[&str], rest: &[&str]) -> Option<Verdict> {
+        let state = self.run.tree().current_run().state();
+        let is_decided = |value: &str| self.running().any(|it| self.has_decided(it, value));
+        let locked = state.locked_value();
+
+        Some(match *rest {
             ["value", "is", "chosen", "yet", ..] => {
                 let has_decision = self.view.processes.iter().any(|it| it.decided.is_some());
-                Some(locked.is_none() && !has_decision)
+                (Pattern::NoValueIsChosen, locked.is_none() && !has_decision)
             }
             ["Every", "process", "decided", value, ..] => {
-                Some(self.view.processes.iter().all(|process| has_decided(process, value)))
+                let is_true = self.view.processes.iter().all(|it| self.has_decided(it, value));
+                (Pattern::EveryProcessDecided, is_true)
             }
             [value, "is", "chosen", ..] => {
                 let is_locked = locked.is_some_and(|it| self.view.value_name(it.0) == value);
-                Some(is_decided(value) || is_locked || self.has_quorum_accepted(value))
+                let is_true = is_decided(value) || is_locked || self.has_quorum_accepted(value);
+                (Pattern::IsChosen, is_true)
             }
-            [value, "is", "decided", ..] if value != "Nothing" => {
+            [value, "is", "decided", ..] => {
                 // A decision stands even if those that still run have lost it with their disks.
-                let losses = self.run.tree().current_run().engine().storage_losses();
+                let losses = state.engine().storage_losses();
                 let has_lost_disk = |it: &ProcessView| losses.iter().any(|(_, p)| p.0 == it.id);
-                let is_kept = self.view.processes.iter().any(|it| has_decided(it, value));
-                Some(is_decided(value) || is_kept && self.running().all(has_lost_disk))
+                let is_kept = self.view.processes.iter().any(|it| self.has_decided(it, value));
+                let is_true = is_decided(value) || is_kept && self.running().all(has_lost_disk);
+                (Pattern::IsDecided, is_true)
             }
-            ["had", "already", "decided", value, ..] => {
-                Some(self.running().all(|process| has_decided(process, value)))
-            }
-            ["transaction", "commits", ..] => Some(is_decided("commit")),
-            ["transaction", "aborts", ..] => Some(is_decided("abort")),
+            ["transaction", "commits", ..] => (Pattern::TransactionCommits, is_decided("commit")),
+            ["transaction", "aborts", ..] => (Pattern::TransactionAborts, is_decided("abort")),
             ["lookup", "finds", name, ..] if name != "the" => {
                 let owner = self.view.overlay.as_ref()?.lookup.as_ref()?.owner;
-                Some(self.named(name).map(|p| p.0) == owner)
+                (Pattern::LookupFinds, self.named(name).map(|p| p.0) == owner)
             }
-            _ => None,
-        }
+            ["Command" | "command", command, "is", "still", "waiting", ..] => {
+                (Pattern::CommandIsWaiting, logs::is_waiting(state, number(command)?))
+            }
+            _ => return None,
+        })
+    }
+
+    fn has_decided(&self, process: &ProcessView, value: &str) -> bool {
+        process.decided.is_some_and(|decided| self.view.value_name(decided) == value)
     }
 
     /// True if the property that counts votes has seen a quorum accept the value. Agreement does not
@@ -126,36 +241,43 @@ impl Facts<'_> {
     }
 
     /// Checks what is said to have happened on the way to this step.
-    fn check_history(&self, before: &[&str], rest: &[&str]) -> Option<bool> {
+    fn check_history(&self, before: &[&str], rest: &[&str]) -> Option<Verdict> {
         let subjects = self.names_ending(before);
-        match *rest {
+        let last_named = || before.iter().rev().find_map(|word| self.named(word));
+
+        Some(match *rest {
             ["did", "not", "wait", "for", ref others @ ..] => {
                 let heard = self.heard_for_answer(self.last_intervention_before_answer()?)?;
-                Some(heard.intersection(self.names_beginning(others)).is_empty())
+                let is_true = heard.intersection(self.names_beginning(others)?).is_empty();
+                (Pattern::DidNotWaitFor, is_true)
             }
             ["waited", "for", ref others @ ..] => {
                 let heard = self.heard_for_answer(0)?;
-                Some(self.names_beginning(others).without(heard).is_empty())
+                (Pattern::WaitedFor, self.names_beginning(others)?.without(heard).is_empty())
             }
-            ["are", "still", "a", ..] => self.is_remaining_quorum(subjects, before),
+            ["are", "still", "a", ..] => {
+                (Pattern::AreStillQuorum, self.is_remaining_quorum(subjects, before)?)
+            }
             ["deposes", "the", "leader", ref after @ ..] => {
-                let p = before.iter().rev().find_map(|word| self.named(word))?;
+                let p = last_named()?;
                 // Only a count is a forecast.
-                Some(match *after {
+                let is_true = match *after {
                     [count, "times", ..] => {
                         self.leaders_deposed_by(p, self.log().last_step()) >= number(count)?
                     }
                     _ => self.leaders_deposed_by(p, self.view.step) > 0,
-                })
+                };
+                (Pattern::DeposesLeader, is_true)
             }
-            ["forces", "an", "election", ..] => {
-                let p = before.iter().rev().find_map(|word| self.named(word))?;
-                Some(self.leaders_deposed_by(p, self.view.step) > 0)
-            }
+            ["forces", "an", "election", ..] => (
+                Pattern::ForcesElection,
+                self.leaders_deposed_by(last_named()?, self.view.step) > 0,
+            ),
             ["wrongly", "suspected" | "suspects", name, ..] => {
-                Some(self.has_timed_out(subjects.iter().next()?, self.named(name)?))
+                let is_true = self.has_timed_out(subjects.iter().next()?, self.named(name)?);
+                (Pattern::WronglySuspects, is_true)
             }
-            ["takes", "over", ..] => Some(self.has_led(subjects.iter().next()?)),
+            ["takes", "over", ..] => (Pattern::TakesOver, self.has_led(subjects.iter().next()?)),
             [
                 "command",
                 command,
@@ -167,16 +289,14 @@ impl Facts<'_> {
                 "never",
                 "committed",
                 ..,
-            ] => Some(!self.was_applied(number(command)?)),
-            ["lost", "its" | "their", "disk" | "disks", ",", ..] => {
+            ] => (Pattern::IsOverwritten, !self.was_applied(number(command)?)),
+            ["lost", "its" | "their", "disk" | "disks", ",", ..] if !subjects.is_empty() => {
                 let losses = self.run.tree().current_run().engine().storage_losses();
-                Some(subjects.iter().all(|p| losses.iter().any(|(_, q)| p == *q)))
+                (Pattern::LostDisk, subjects.iter().all(|p| losses.iter().any(|(_, q)| p == *q)))
             }
-            ["test", "command" | "lookup", ..] | ["added", "as", "a", "test", ..] => {
-                self.has_added_request
-            }
-            _ => None,
-        }
+            ["test", "command" | "lookup", ..] => (Pattern::TestRequest, self.has_added_request?),
+            _ => return None,
+        })
     }
 
     /// Checks that `members`, or as many as `before` counts, are running and form a quorum.
@@ -293,9 +413,10 @@ impl Facts<'_> {
     }
 
     /// Returns the processes of the list with which `words` begin, such as `p1 p2 and p3`.
-    fn names_beginning(&self, words: &[&str]) -> ProcessSet {
+    fn names_beginning(&self, words: &[&str]) -> Option<ProcessSet> {
         let names = words.iter().filter(|word| **word != "and");
-        names.map_while(|word| self.named(word)).collect()
+        let named: ProcessSet = names.map_while(|word| self.named(word)).collect();
+        (!named.is_empty()).then_some(named)
     }
 
     /// Returns the processes of the list with which `words` end.

@@ -3,7 +3,7 @@
 //! the run's story in the same way.
 
 use super::budget::Budget;
-use super::narration::Facts;
+use super::narration::{Facts, Pattern, Reading};
 use super::{CheckAborted, FalseClaim, forecasts, sentences, unchanged};
 use bivalent_engine::run::{Goal, ProtocolText, Purpose, RunState, Scenario};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
@@ -16,6 +16,7 @@ use bivalent_wire::words::Language::{Chinese, English};
 use bivalent_wire::{
     Outcome, OutcomeKind, ProcessView, PropertyStatus, RepairResult, RunView, VerdictStatus,
 };
+use std::collections::BTreeSet;
 
 /// The factor by which a blocked run is continued beyond the look-ahead.
 const LONGER: u32 = 50;
@@ -46,14 +47,18 @@ pub(super) fn open(scenario: Scenario) -> Option<Box<OpenRun>> {
     open_at_link_step(Link { scenario, checks: Vec::new() }).ok()
 }
 
-pub fn check_outcome(scenario: &Scenario, budget: &Budget<'_>) -> Result<(), CheckAborted> {
+/// Checks the outcome of the last action. Returns the patterns that its sentence matches.
+pub fn check_outcome(
+    scenario: &Scenario,
+    budget: &Budget<'_>,
+) -> Result<BTreeSet<Pattern>, CheckAborted> {
     budget.spend(OUTCOME_STEPS)?;
     let Some(mut replay) = open(scenario.clone()).and_then(|run| Replay::of(&run)) else {
-        return Ok(());
+        return Ok(BTreeSet::new());
     };
     replay.check_link()?;
     replay.check_kind()?;
-    replay.check_sentence()?;
+    let matched = replay.check_sentence()?;
     replay.check_remedy()?;
     if matches!(replay.outcome.kind, OutcomeKind::Blocked | OutcomeKind::Partial) {
         replay.check_stays_blocked(budget)?;
@@ -61,19 +66,23 @@ pub fn check_outcome(scenario: &Scenario, budget: &Budget<'_>) -> Result<(), Che
     if replay.outcome.kind == OutcomeKind::Unchanged {
         replay.check_unchanged(budget)?;
     }
-    Ok(())
+    Ok(matched)
 }
 
 /// Checks the stories that end at the run's outcome, at its last action and at its last step.
-pub fn check_story(scenario: &Scenario, budget: &Budget<'_>) -> Result<(), CheckAborted> {
+/// Returns the patterns that their titles and captions match.
+pub fn check_story(
+    scenario: &Scenario,
+    budget: &Budget<'_>,
+) -> Result<BTreeSet<Pattern>, CheckAborted> {
     let last_action = scenario.interventions.last().map(|last| last.step);
     let early_end = last_action.filter(|step| *step < scenario.at);
 
-    check_story_up_to(scenario, None, budget)?;
+    let mut matched = check_story_up_to(scenario, None, budget)?;
     for end in early_end.into_iter().chain([scenario.at]) {
-        check_story_up_to(scenario, Some(end), budget)?;
+        matched.extend(check_story_up_to(scenario, Some(end), budget)?);
     }
-    Ok(())
+    Ok(matched)
 }
 
 /// Checks the title of a story at the step of its outcome, and each caption at its own.
@@ -81,10 +90,11 @@ fn check_story_up_to(
     scenario: &Scenario,
     end: Option<u32>,
     budget: &Budget<'_>,
-) -> Result<(), CheckAborted> {
+) -> Result<BTreeSet<Pattern>, CheckAborted> {
     budget.spend(OUTCOME_STEPS)?;
+    let mut matched = BTreeSet::new();
     let told = story(scenario.clone(), end, English).ok();
-    let Some((told, mut run)) = told.zip(open(scenario.clone())) else { return Ok(()) };
+    let Some((told, mut run)) = told.zip(open(scenario.clone())) else { return Ok(matched) };
     let goal = run.protocol().goal(run.scenario(), run.tree().current_run().engine());
     let horizon = run.outcome_claims().map_or(0, |claims| claims.story_horizon);
     extend_log(&mut run, horizon.max(told.end));
@@ -99,14 +109,17 @@ fn check_story_up_to(
         let checked = if is_violated { assumption_in(text) } else { text };
 
         let facts = Facts { run: &run, view: &view, goal, answer: None, has_added_request: None };
-        if let Some(flaw) = sentences::gap(text).or_else(|| facts.false_claim(checked)) {
+        let reading = facts.read(checked);
+        matched.extend(reading.matched);
+        if let Some(flaw) = sentences::gap(text).or(reading.false_claim) {
             let description = format!("step {step} differs at `{flaw}`: {text}");
             return Err(FalseClaim { claim, description }.into());
         }
     }
 
     run.seek(told.end);
-    Ok(forecasts::check(&mut run, &told, goal)?)
+    forecasts::check(&mut run, &told, goal)?;
+    Ok(matched)
 }
 
 /// Returns the first sentence of a text about a violation, if it counts faults against a limit.
@@ -230,7 +243,7 @@ impl Replay {
         }
     }
 
-    fn check_sentence(&mut self) -> Result<(), FalseClaim> {
+    fn check_sentence(&mut self) -> Result<BTreeSet<Pattern>, FalseClaim> {
         let text = match self.outcome.kind {
             // Verdicts word the reasons of violations, and are checked elsewhere.
             OutcomeKind::Violated => assumption_in(&self.outcome.reason).to_owned(),
@@ -248,8 +261,10 @@ impl Replay {
             answer: self.claims.answer,
             has_added_request: Some(has_added_request),
         };
-        let truth = facts.false_claim(&text).map(|rest| format!("the replay differs at `{rest}`"));
-        self.require(truth.is_none(), "an outcome's sentence", &truth.unwrap_or_default())
+        let Reading { matched, false_claim } = facts.read(&text);
+        let truth = false_claim.map(|rest| format!("the replay differs at `{rest}`"));
+        self.require(truth.is_none(), "an outcome's sentence", &truth.unwrap_or_default())?;
+        Ok(matched)
     }
 
     fn check_remedy(&self) -> Result<(), FalseClaim> {

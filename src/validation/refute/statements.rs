@@ -1,7 +1,8 @@
 //! Checks the statements in a verdict's English explanation against the run.
 //!
 //! It reads the text itself and not data supplied by the monitor, because an explanation can be
-//! false even if the data behind it are right.
+//! false even if the data behind it are right. An explanation without a known phrase passes, so a
+//! test requires that the product still says each phrase.
 
 use super::liveness::{heal_all, with_single_monitor};
 use super::safety::violated_safety;
@@ -44,7 +45,7 @@ const STATES: [(PhrasePattern, Predicate); 9] = [
 ];
 
 /// Phrases that say that the processes listed next to them can never finish.
-const BLOCKED: [PhrasePattern; 3] = [Before(" can never "), After("Never at "), After("never at ")];
+const BLOCKED: [PhrasePattern; 2] = [Before(" can never "), After("Never at ")];
 
 /// Phrases that say that a property will not be violated, at least once the network is timely.
 const BOUNDS: [&str; 3] =
@@ -52,6 +53,32 @@ const BOUNDS: [&str; 3] =
 
 /// Phrases that say that no safety property is violated.
 const GUARANTEES: [&str; 2] = ["afety is guaranteed", "is still guaranteed"];
+
+/// The phrase that names the processes which lack what some others have.
+const NOT_YET: &str = "not yet ";
+
+/// The phrase that says that the network is timely.
+const IN_TIME: &str = " messages arrive in time";
+
+/// Lists every phrase about the current step, and whether it makes a claim in this explanation.
+#[cfg(test)]
+pub fn statement_phrases(why: &str) -> Vec<(&'static str, bool)> {
+    let states = STATES.map(|(pattern, _)| (pattern.phrase(), !pattern.named_in(why).is_empty()));
+    let guarantees = GUARANTEES.map(|phrase| (phrase, why.contains(phrase)));
+    let others = [
+        (NOT_YET, laggards(why).is_some_and(|named| !named.is_empty())),
+        (IN_TIME, around_timeliness(why).is_some()),
+    ];
+    [&states[..], &guarantees, &others].concat()
+}
+
+/// Lists every phrase about the future, and whether it makes a claim in this explanation.
+#[cfg(test)]
+pub fn prediction_phrases(why: &str) -> Vec<(&'static str, bool)> {
+    let blocked = BLOCKED.map(|pattern| (pattern.phrase(), !pattern.named_in(why).is_empty()));
+    let bounds = BOUNDS.map(|phrase| (phrase, why.contains(phrase)));
+    [&blocked[..], &bounds].concat()
+}
 
 /// Checks the explanations of verdicts against the run, and remembers which processes have crashed
 /// so far.
@@ -95,8 +122,7 @@ impl StatementChecker {
             let mut named = configuration.process_ids().filter(|p| named.contains(*p));
             let p = named
                 .find(|p| !holds(configuration.state_of(*p).status, self.crashed.contains(*p)))?;
-            let (Before(phrase) | After(phrase)) = subjects;
-            Some(format!("`{}` is not true of {p}", phrase.trim_matches([' ', ':'])))
+            Some(format!("`{}` is not true of {p}", subjects.phrase().trim_matches([' ', ':'])))
         })
     }
 }
@@ -155,19 +181,28 @@ fn blocked(why: &str) -> ProcessSet {
 /// Refutes "Some servers have ...; not yet p0 and p1" if no other process is running.
 fn check_some_have<P: Protocol>(machine: &TimeMachine<P>, why: &str) -> Option<String> {
     let configuration = machine.engine().configuration();
-    let named = After("not yet ").named_in(why);
+    let named = laggards(why)?;
     let is_other = |p: ProcessId| !named.contains(p) && !configuration.state_of(p).status.is_down();
-    (why.starts_with("Some ") && !configuration.process_ids().any(is_other))
-        .then(|| "no other process is running".to_owned())
+    (!configuration.process_ids().any(is_other)).then(|| "no other process is running".to_owned())
+}
+
+/// Returns the processes that are excepted from a statement about some of them.
+fn laggards(why: &str) -> Option<ProcessSet> {
+    why.starts_with("Some ").then(|| After(NOT_YET).named_in(why))
+}
+
+/// Returns the text before and after the statement that messages arrive in time. `None` if that is
+/// only a condition, or if its exceptions are not all named.
+fn around_timeliness(why: &str) -> Option<(&str, &str)> {
+    let (before, after) = why.split_once(IN_TIME)?;
+    let is_condition = before.ends_with("until") || before.ends_with("If");
+    (!is_condition && !is_abridged(before)).then_some((before, after))
 }
 
 /// Disproves the statement "messages arrive in time" by finding a lossy network link between two of
 /// the processes that it is about.
 fn untimely_link<P: Protocol>(machine: &TimeMachine<P>, why: &str) -> Option<String> {
-    let (before, after) = why.split_once(" messages arrive in time")?;
-    if before.ends_with("until") || before.ends_with("If") || is_abridged(before) {
-        return None;
-    }
+    let (before, after) = around_timeliness(why)?;
     let configuration = machine.engine().configuration();
     let network = machine.engine().network();
     let excepted: ProcessSet = before.split(' ').filter_map(parse_process).collect();
@@ -194,9 +229,14 @@ fn parse_process(word: &str) -> Option<ProcessId> {
 }
 
 impl PhrasePattern {
+    fn phrase(self) -> &'static str {
+        let (Before(phrase) | After(phrase)) = self;
+        phrase
+    }
+
     /// The processes that are listed beside any occurrence of the phrase.
     fn named_in(self, text: &str) -> ProcessSet {
-        let (Before(phrase) | After(phrase)) = self;
+        let phrase = self.phrase();
         let lists = text.match_indices(phrase).map(|(at, _)| match self {
             Before(_) => list_at_end(&text[..at]),
             After(_) => list_at_start(&text[at + phrase.len()..]),

@@ -187,7 +187,8 @@ fn false_claim(link: &str, text: &str) -> Option<String> {
     let view = run.view_without_outcome(Language::English);
     let goal = run.protocol().goal(run.scenario(), run.tree().current_run().engine());
     let answer = original.outcome_claims().and_then(|claims| claims.answer);
-    Facts { run: &run, view: &view, goal, answer, has_added_request: Some(false) }.false_claim(text)
+    let facts = Facts { run: &run, view: &view, goal, answer, has_added_request: Some(false) };
+    facts.read(text).false_claim
 }
 
 #[test]
@@ -195,6 +196,7 @@ fn reasons_of_an_outcome_are_checked_against_the_log() {
     const CRASHES: &str = "#v1/paxos?proposers=1&do=3:crash.3;crash.4";
     const SLOW: &str = "#v1/commit?n=3&do=lag.1.20";
     const SILENT: &str = "#v1/pbft?do=turn.1-2.silent";
+    const CUT_OFF: &str = "#v1/raft?do=32:split.3;ask.3.command.7;56:ask.0.command.8;crash.1";
     for (link, text, is_true) in [
         (CRASHES, "p3 and p4 are down, but p0, p1 and p2 are still a majority.", true),
         (CRASHES, "p2 and p4 are down.", false),
@@ -211,6 +213,15 @@ fn reasons_of_an_outcome_are_checked_against_the_log() {
         (SLOW, "The majority did not wait for p1.", false),
         (SILENT, "Two of four replicas are Byzantine, and PBFT tolerates one.", true),
         (SILENT, "Three of four replicas are Byzantine, and PBFT tolerates one.", false),
+        (CRASHES, "p0 must adopt the vote with the highest ballot.", false),
+        (CUT_OFF, "p0 and p2 refuse to vote for p3. The log of p3 is behind.", true),
+        (CUT_OFF, "p3 steps down, and refuses to vote for p0. The log of p0 is behind.", false),
+        (CUT_OFF, "Five processes refuse to vote for p3. The log of p3 is behind.", false),
+        (CUT_OFF, "p0 rejects an AppendEntries from p3.", true),
+        (CUT_OFF, "p0 rejects an AppendEntries from p2.", false),
+        (CUT_OFF, "Command 7 is still waiting.", true),
+        (CUT_OFF, "Command 8 is still waiting.", false),
+        (CUT_OFF, "Command 9 is still waiting.", false),
     ] {
         assert_eq!(false_claim(link, text).is_none(), is_true, "{text}");
     }
