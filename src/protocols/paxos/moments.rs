@@ -50,7 +50,9 @@ impl Transition<'_> {
             Some(Message::Prepare(ballot)) => Some(self.new_ballot(ballot)),
             // That a proposer knows its own vote is no news.
             Some(Message::Promise(ballot, _)) if ballot.leader == self.step.process => None,
-            Some(Message::Promise(ballot, Some(vote))) => Some(self.report(ballot, vote)),
+            Some(Message::Promise(ballot, Some(vote))) => {
+                self.awaits_promises(ballot).then(|| self.report(ballot, vote))
+            }
             Some(Message::Accept(ballot, value)) => self.proposal(ballot, value),
             Some(Message::Accepted(ballot, value)) => self.choice(Vote { ballot, value }, earlier),
             _ => self.refusal(),
@@ -78,7 +80,7 @@ impl Transition<'_> {
         let is_timeout = matches!(self.step.trigger, Trigger::Timer(Timer::Retry));
         if is_timeout && self.before.disk.last_tried > 0 {
             let predicate =
-                say!(language, "tries again, with ballot {ballot}", "发起第 {ballot} 轮重试");
+                say!(language, "tries again, with ballot {ballot}", "重试，发起第 {ballot} 轮");
             return Moment::new(&RETRIES, predicate, self.failure()).in_attempt(ballot);
         }
         if is_timeout {
@@ -139,6 +141,14 @@ impl Transition<'_> {
         )
     }
 
+    /// True if a promise can still bind the ballot's proposer. It may have crashed or moved on while
+    /// its Prepare was in flight.
+    fn awaits_promises(&self, promised: Ballot) -> bool {
+        let state = self.all.state_of(promised.leader);
+        let ProposerState::Preparing { ballot, .. } = state.process.proposer else { return false };
+        ballot == promised && !state.status.is_down()
+    }
+
     fn report(&self, ballot: Ballot, Vote { value, .. }: Vote) -> Moment {
         let (language, proposer) = (self.language, ballot.leader);
         let mut votes = self.all.ids().filter_map(|p| self.all.state_of(p).stable.accepted);
@@ -147,7 +157,7 @@ impl Transition<'_> {
             true => say!(
                 language,
                 "With such a promise, {proposer} could propose only {value}.",
-                "一旦采纳这类承诺，{proposer} 就只能提议 {value}。"
+                "只要计入一个这样的承诺，{proposer} 就只能提议 {value}。"
             ),
             false => say!(
                 language,
@@ -258,13 +268,23 @@ impl Transition<'_> {
             return None;
         }
 
+        // The voter knows of its own vote and, if the ballot is its own, of those that it has counted.
+        let counted = match self.before.proposer {
+            ProposerState::Proposing { ballot: own, votes, .. } if own == ballot => votes.len(),
+            _ => 0,
+        };
         let language = self.language;
+        let remark = match counted + 1 >= need {
+            true => say!(language, "which is enough", "票数已经够了"),
+            false => say!(language, "although no process knows that yet", "只是还没有进程知道"),
+        };
+
         let have = if need == 1 { "has" } else { "have" };
         let [need, n] = [need, self.step.processes].map(|count| spell_count(count, language));
         let reason = say!(
             language,
-            "{need} of {n} {have} voted for it in ballot {ballot}, although no process knows that yet.",
-            "第 {ballot} 轮中，{n} 个进程里已有 {need} 个投给了它，只是还没有进程知道。"
+            "{need} of {n} {have} voted for it in ballot {ballot}, {remark}.",
+            "第 {ballot} 轮中，{n} 个进程里已有 {need} 个投给了它，{remark}。"
         );
         let moment =
             Moment::new(&IS_CHOSEN, say!(language, "is chosen", "被选定"), capitalize(&reason));

@@ -1,4 +1,7 @@
 //! The moments of Raft, from which the chapters of a recovery are chosen.
+//!
+//! A chapter stands beside a picture of the present, and a message can be much older. A moment that
+//! speaks of a message's sender therefore looks at that sender as it is now.
 
 use super::explanation::Transition;
 use super::messages::{EntryPayload, Input, Message, Timer};
@@ -35,15 +38,20 @@ const GIVES_UP: MomentKind = MomentKind { rule: "", ..STEPS_DOWN };
 pub fn of_step(transition: &Transition<'_>, all: &dyn GlobalState<Server>) -> Vec<Moment> {
     let Transition { step, language, .. } = *transition;
     let of_trigger = match step.trigger {
-        Trigger::Message(from, Message::RequestVote { term, last_log }) if step.is_rejected => {
-            let is_behind = *last_log < transition.before.disk.log.last();
-            refusal(transition, from, *term, is_behind)
+        Trigger::Message(from, Message::RequestVote { term, .. }) if step.is_rejected => {
+            refusal(transition, all, from, *term)
         }
-        Trigger::Message(from, Message::AppendEntries { term, .. }) if step.is_rejected => {
-            Some(rejection(transition, from, *term))
-        }
-        Trigger::Message(_, Message::AppendEntries { leader_commit, .. }) => {
-            overwrite(transition).or_else(|| catching_up(transition, *leader_commit))
+        Trigger::Message(from, Message::AppendEntries { term, leader_commit, .. }) => {
+            let still_leads = unless_down(all, from)
+                .is_some_and(|sender| sender.is_leader() && sender.disk.current_term == *term);
+            match (step.is_rejected, still_leads) {
+                (true, true) => Some(rejection(transition, from, *term)),
+                (true, false) => None,
+                (false, true) => {
+                    overwrite(transition, None).or_else(|| catching_up(transition, *leader_commit))
+                }
+                (false, false) => overwrite(transition, Some(from)),
+            }
         }
         Trigger::Timer(Timer::Election) => campaign(transition),
         Trigger::Input(Input::Command(_)) => stranded_command(transition, all),
@@ -55,6 +63,16 @@ pub fn of_step(transition: &Transition<'_>, all: &dyn GlobalState<Server>) -> Ve
     [stepping_down(transition), of_trigger, victory(transition)].into_iter().flatten().collect()
 }
 
+/// Returns a server, unless it has crashed.
+fn unless_down(all: &dyn GlobalState<Server>, p: ProcessId) -> Option<&Server> {
+    let state = all.state_of(p);
+    (!state.status.is_down()).then_some(state.process)
+}
+
+fn is_campaigning(server: &Server) -> bool {
+    matches!(server.role, Role::Candidate { .. } | Role::PreCandidate { .. })
+}
+
 fn campaign(&Transition { step, before, language, .. }: &Transition<'_>) -> Option<Moment> {
     let (term, is_pre_vote) = step.messages().find_map(|message| match *message {
         Message::RequestVote { term, .. } => Some((term, false)),
@@ -62,10 +80,10 @@ fn campaign(&Transition { step, before, language, .. }: &Transition<'_>) -> Opti
         _ => None,
     })?;
 
-    if matches!(before.role, Role::Candidate { .. } | Role::PreCandidate { .. }) {
+    if is_campaigning(before) {
         let retry = Moment::new(
             &RETRIES,
-            say!(language, "tries again, for term {term}", "再次竞选任期 {term}"),
+            say!(language, "tries again, for term {term}", "再次发起选举，竞选任期 {term}"),
             say!(
                 language,
                 "Its last attempt did not get a majority in time.",
@@ -92,13 +110,14 @@ fn campaign(&Transition { step, before, language, .. }: &Transition<'_>) -> Opti
     ))
 }
 
-/// Tells why a server refuses its vote. `is_behind` is true if the candidate's log is.
+/// Tells why a server refuses its vote to one that is still a candidate.
 fn refusal(
     &Transition { step, after, language, .. }: &Transition<'_>,
+    all: &dyn GlobalState<Server>,
     candidate: ProcessId,
     term: u32,
-    is_behind: bool,
 ) -> Option<Moment> {
+    let sender = unless_down(all, candidate).filter(|sender| is_campaigning(sender))?;
     if term < after.disk.current_term {
         return None;
     }
@@ -108,6 +127,8 @@ fn refusal(
     match after.disk.voted_for.filter(|other| *other != candidate) {
         // That rivals refuse each other is no news.
         Some(other) if other == step.process => None,
+        // A vote counts only in its term.
+        Some(_) if sender.disk.current_term != term => None,
         Some(other) => {
             let principle = say!(
                 language,
@@ -129,7 +150,8 @@ fn refusal(
             let moment = Moment::new(&REFUSES_SECOND_VOTE, one, reason).in_attempt(term);
             Some(moment.with_plural(rivals, several, plural_reason))
         }
-        None if is_behind => {
+        // A slow candidate is often in a later term by now, where the same log keeps it from winning.
+        None if sender.disk.log.last() < after.disk.log.last() => {
             let reason = say!(
                 language,
                 "The log of {candidate} is behind, so it may lack committed entries.",
@@ -188,7 +210,7 @@ fn stepping_down(&Transition { step, before, after, language }: &Transition<'_>)
         ),
         _ => return None,
     };
-    Some(Moment::new(kind, say!(language, "steps down", "卸任"), reason).in_attempt(term))
+    Some(Moment::new(kind, say!(language, "steps down", "退为跟随者"), reason).in_attempt(term))
 }
 
 /// Tells of a command for which the leader can collect no majority in the present network.
@@ -252,7 +274,11 @@ fn rejection(
     Moment::new(kind, one, reason.clone()).in_attempt(term).with_plural(own_term, several, reason)
 }
 
-fn overwrite(&Transition { before, after, language, .. }: &Transition<'_>) -> Option<Moment> {
+/// Tells of an entry that gives way to the leader's, or to that of a `former_leader`.
+fn overwrite(
+    &Transition { before, after, language, .. }: &Transition<'_>,
+    former_leader: Option<ProcessId>,
+) -> Option<Moment> {
     let (old, new) = (&before.disk.log, &after.disk.log);
     let first = old.snapshot_position().index + 1;
     let (index, lost) = (first..=old.length()).find_map(|index| {
@@ -266,11 +292,18 @@ fn overwrite(&Transition { before, after, language, .. }: &Transition<'_>) -> Op
         }
         _ => say!(language, "overwrites an entry", "覆盖了一个条目"),
     };
-    let reason = say!(
-        language,
-        "The leader's entry {index} is different. The old entry was never committed.",
-        "旧条目与领导者索引 {index} 处的条目冲突，且从未被提交。"
-    );
+    let reason = match former_leader {
+        None => say!(
+            language,
+            "The leader's entry {index} is different. The old entry was never committed.",
+            "领导者的条目 {index} 与它的不同，而旧条目从未提交。"
+        ),
+        Some(p) => say!(
+            language,
+            "Entry {index} from {p} is different. The old entry was never committed.",
+            "{p} 发来的条目 {index} 与它的不同，而旧条目从未提交。"
+        ),
+    };
     Some(Moment::new(&OVERWRITES, predicate, reason).in_attempt(after.disk.current_term))
 }
 
@@ -288,7 +321,7 @@ fn catching_up(
     let reason = say!(
         language,
         "The leader keeps sending what a follower lacks, here {entries}.",
-        "领导者不断补发跟随者缺少的条目，即{entries}。"
+        "跟随者缺什么，领导者就补发什么，这次是{entries}。"
     );
     let moment = Moment::new(&CATCHES_UP, say!(language, "catches up", "补齐日志"), reason);
     Some(moment.in_attempt(after.disk.current_term))
