@@ -226,7 +226,7 @@ impl Transition<'_> {
                 say!(
                     language,
                     "It has View-changes from a quorum. They name no request that it must propose again.",
-                    "它收齐了法定人数的视图切换消息，其中没有必须重新提议的请求。"
+                    "它收到的视图切换消息已达到法定人数，其中没有必须重新提议的请求。"
                 ),
             ),
             [vote] => {
@@ -303,8 +303,9 @@ impl Transition<'_> {
         let (language, config) = (self.language, &self.after.config);
         let (name, primary) = (request_name(digest), config.primary(view));
         let [quorum, n] = [config.quorum, config.replicas].map(|it| spell_count(it, language));
-        let [one, several] = ["is", "are"]
-            .map(|is| say!(language, "{is} prepared for {name}", "对 {name} 进入已准备状态"));
+        let [one, several] = ["is", "are"].map(|is| {
+            say!(language, "{is} prepared for {name}", "为 {name} 凑够了票数，进入已准备状态")
+        });
         let reason = say!(
             language,
             "The backups compare what they were told. With {primary}, {quorum} of {n} agree on {name}.",
@@ -340,7 +341,7 @@ impl Transition<'_> {
             reason += &say!(
                 language,
                 " Two quorums share a correct replica, so only one request can get a quorum.",
-                "达到法定人数的两组必有共同的正确副本，所以至多一个请求能凑够票数。"
+                "任意两个法定集合的交集里都有诚实的副本，所以至多一个请求能凑够票数。"
             );
         }
 
