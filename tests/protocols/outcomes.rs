@@ -480,6 +480,19 @@ fn a_command_that_commits_at_another_index_is_not_called_uncommitted() {
 }
 
 #[test]
+fn the_latest_of_several_lost_commands_is_the_one_that_is_called_overwritten() {
+    // Of so many commands, the last lie beyond the end of the new leader's log.
+    let mut actions = "32:lag.3.600;ask.3.command.901".to_owned();
+    for command in 11..=14 {
+        actions += &format!(";ask.3.command.{command}");
+        let link = format!("raft?name=opening&do={actions}");
+        let text = open(&link).outcome(English).expect("an outcome").text(English);
+        let fate = format!("p3's command {command} is overwritten. It was never committed.");
+        assert!(text.contains(&fate) && !text.contains("waiting"), "{link}: {text}");
+    }
+}
+
+#[test]
 fn of_two_slice_leaders_the_one_that_was_suspected_is_named() {
     let link = "one-hop?n=12&ids=1,6,11,17,22,27,33,38,43,49,54&joins=59\
         &do=ask.11.join;12:lag.9.4000;ask.2.lookup.49&at=19";

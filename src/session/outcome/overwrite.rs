@@ -28,25 +28,35 @@ pub(super) struct Overwrite {
 }
 
 impl Overwrite {
-    /// Follows `now` up to step `end`. Returns the first command that the leader at the start
-    /// loses, or else that any replica does.
-    pub fn find(run: &OpenRun, mut now: Cursor, end: u32, language: Language) -> Option<Self> {
+    /// Follows `now` up to step `end`. Returns the command `preferred` if a replica loses it, or
+    /// else the first that the leader at the start loses, or else that any replica does.
+    pub fn find(
+        run: &OpenRun,
+        mut now: Cursor,
+        end: u32,
+        preferred: Option<u32>,
+        language: Language,
+    ) -> Option<Self> {
         if now.goal.purpose != Purpose::Log {
             return None;
         }
         let end = end.min(now.step() + MAX_PROCESS_STEPS / now.scenario.processes);
         let leader = now.leader().map(|leader| leader.process);
+        let priority = |it: &Self| (Some(it.command) == preferred, Some(it.process) == leader);
+        let highest_priority = (preferred.is_some(), true);
 
-        let mut first = None;
+        let mut first: Option<Self> = None;
         let mut before = logs(&now, language)?;
         while now.step() < end && now.advance() {
             let after = logs(&now, language)?;
-            if let Some(found) = Self::between(&before, &after, &now) {
-                if Some(found.process) == leader {
-                    first = Some(found);
-                    break;
+            for (row, replica) in lost_entries(&before, &after, &now) {
+                let found = Self::of_entry(&before, row, replica, &now);
+                if found.as_ref().map(priority) > first.as_ref().map(priority) {
+                    first = found;
                 }
-                first.get_or_insert(found);
+            }
+            if first.as_ref().map(priority) == Some(highest_priority) {
+                break;
             }
             before = after;
         }
@@ -57,9 +67,13 @@ impl Overwrite {
         Some(first)
     }
 
-    /// Returns a command whose place another entry has taken.
-    fn between(old: &ReplicatedLogView, new: &ReplicatedLogView, now: &Cursor) -> Option<Self> {
-        let (row, replica) = replaced_entries(old, new, now).next()?;
+    /// Describes the command that a replica had in a row of `old`, and has lost in the last step.
+    fn of_entry(
+        old: &ReplicatedLogView,
+        row: &LogRowView,
+        replica: usize,
+        now: &Cursor,
+    ) -> Option<Self> {
         let entry = &row.cells[replica];
         let command = entry.mark?;
         Some(Self {
@@ -174,6 +188,30 @@ pub(super) fn replaced_entries<'a>(
             is_replaced.then_some((before, replica))
         })
     })
+}
+
+/// Like [`replaced_entries`], followed by all that Raft deletes because they come after a conflicting
+/// entry. The leader may have no entry to put in their place.
+fn lost_entries<'a>(
+    old: &'a ReplicatedLogView,
+    new: &'a ReplicatedLogView,
+    now: &Cursor,
+) -> Vec<(&'a LogRowView, usize)> {
+    let mut lost: Vec<_> = replaced_entries(old, new, now).collect();
+    if !keeps_terms(now) {
+        return lost;
+    }
+
+    for replica in 0..old.holders.len() {
+        let conflicts = |before: &LogRowView| {
+            let after = new.rows.iter().find(|row| row.place == before.place);
+            let terms = before.cells[replica].term.zip(after.and_then(|it| it.cells[replica].term));
+            terms.is_some_and(|(was, is)| was != is)
+        };
+        let later_rows = old.rows.iter().skip_while(|row| !conflicts(row)).skip(1);
+        lost.extend(later_rows.map(|row| (row, replica)));
+    }
+    lost
 }
 
 /// True if an entry keeps its term, as in Raft. Multi-Paxos proposes it again in a later ballot.

@@ -30,7 +30,7 @@ impl Turns {
             return Self::default();
         }
         now.scenario = Arc::new(run.scenario().clone());
-        let overwrite = Overwrite::find(run, now.clone(), run.current_step(), language);
+        let overwrite = Overwrite::find(run, now.clone(), run.current_step(), None, language);
 
         let end = run.current_step().min(now.step() + MAX_PROCESS_STEPS / now.scenario.processes);
         let mut leader = now.leader();

@@ -33,6 +33,7 @@ impl Wording<'_> {
     }
 
     /// Says whether the user's command is committed, if the leader that took it has not answered.
+    /// `None` if it is overwritten, which other sentences tell, or if no log shows its fate.
     fn unfollowed_command(&self) -> Option<Clause> {
         let (language, trial) = (self.language, &self.analysis.trial);
         let command = submitted_command(self.analysis.action()?)?;
@@ -51,14 +52,22 @@ impl Wording<'_> {
         let (index, logs) = (index(&self.analysis.start)?, logs(self.now, language)?);
         let row = logs.rows.iter().find(|row| row.place == index)?;
 
+        let is_final = |entry: &LogEntryView| entry.stage as usize == logs.stages.len();
+        let is_committed = row.cells.iter().any(|entry| is_copy(entry) && is_final(entry));
+
+        // A snapshot hides whether it was this command that was committed.
         let mut replicas = row.cells.iter().zip(&logs.holders);
-        let is_committed = replicas.any(|(entry, it)| is_copy(entry) && it.commit_index >= index);
+        let is_compacted =
+            replicas.any(|(entry, it)| entry.what.is_none() && it.commit_index >= index);
+        let is_waiting = row.cells.iter().any(is_copy) && !is_compacted;
+
         let command = Value(command);
-        Some(Clause::new(match is_committed {
-            true => say!(language, "command {command} is committed", "命令 {command} 已提交"),
-            false => {
-                say!(language, "command {command} is still waiting", "命令 {command} 仍在等待")
-            }
+        Some(Clause::new(if is_committed {
+            say!(language, "command {command} is committed", "命令 {command} 已提交")
+        } else if is_waiting {
+            say!(language, "command {command} is still waiting", "命令 {command} 仍在等待")
+        } else {
+            return None;
         }))
     }
 

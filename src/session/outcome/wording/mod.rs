@@ -26,6 +26,7 @@ use super::analysis::Analysis;
 use super::announcement::NewRun;
 use super::cursor::Cursor;
 use super::overwrite::Overwrite;
+use crate::command_number::submitted_command;
 use crate::{OpenRun, link_of};
 use bivalent_engine::run::{GoalText, ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessSet;
@@ -211,10 +212,12 @@ impl<'a> Wording<'a> {
     }
 
     /// Returns the command that is overwritten between the action and the step that is described.
+    /// Of several, it is the one that the action has sent.
     pub fn overwrite(&self) -> Option<&Overwrite> {
         let find = || {
             let start = self.analysis.start.following(self.now);
-            Overwrite::find(self.run, start, self.now.step(), self.language)
+            let own = self.analysis.action().and_then(submitted_command);
+            Overwrite::find(self.run, start, self.now.step(), own, self.language)
         };
         self.overwrite.get_or_init(find).as_ref()
     }
