@@ -7,7 +7,7 @@ use bivalent::run::Protocol;
 use bivalent::session::{Session, open};
 use bivalent::wire::VerdictStatus::{Holds, Pending};
 use bivalent::wire::fragment::pack;
-use bivalent::wire::{FileContent, OutcomeKind, PropertyStatus};
+use bivalent::wire::{FileContent, Move, OutcomeKind, PropertyStatus};
 use bivalent::words::Language::English;
 use bivalent_testing::sample_size;
 use std::collections::BTreeSet;
@@ -82,6 +82,24 @@ fn tick_says_that_it_is_for_the_running_processes() {
             (Pending, (Holds, label)),
             "{link}"
         );
+    }
+}
+
+#[test]
+fn log_has_no_tick_while_it_has_no_leader() {
+    for protocol in ["raft", "multi-paxos"] {
+        let mut session = opening(protocol);
+        session.perform(&Move::Button("crash-leader".to_owned()), true, English).expect(protocol);
+        let (crash, end) = (session.at(), session.outcome(English).expect(protocol).step);
+
+        for step in crash..=end {
+            session.seek(step);
+            let processes = session.view_without_outcome(English).processes;
+            let has_leader = processes.iter().any(|it| it.is_leader() && !it.status.is_down());
+            let has_tick = liveness(&mut session).expect(protocol).icon() == Holds;
+            assert!(has_leader || !has_tick, "{protocol} at step {step}");
+            assert!(has_tick || step < end, "{protocol} at its outcome");
+        }
     }
 }
 

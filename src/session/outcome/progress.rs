@@ -118,8 +118,10 @@ impl OpenRun {
                 view.processes.iter().any(|it| survives(it.id) && it.decided.is_some())
             }
             Purpose::Log => {
-                let mut replicas = view.ledger.iter().flat_map(|log| &log.holders);
-                replicas.any(|it| survives(it.process) && it.commit_index > 0)
+                let replicas = view.ledger.iter().flat_map(|log| &log.holders);
+                let running = || replicas.clone().filter(|it| survives(it.process));
+                // Without a leader, the survivors could not commit another command.
+                running().any(|it| it.leads) && running().any(|it| it.commit_index > 0)
             }
             // In the step of an answer, a client does not count as waiting for its next request yet.
             Purpose::Requests => {
