@@ -55,7 +55,7 @@ impl OpenRun {
             let first_wave = requests.chunk_by(|one, next| one.step + 1 == next.step).next()?;
             let nodes = first_wave.iter().map(asked).collect::<Option<ProcessSet>>()?;
             let who = some_nodes(nodes, language);
-            let title = say!(language, "Maintenance begins at {who}", "{who} 开始维护");
+            let title = say!(language, "maintenance begins at {who}", "{who} 开始维护");
             Some((first_wave[0].step, join_chinese(&title)))
         };
 

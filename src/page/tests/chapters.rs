@@ -318,6 +318,15 @@ const COMMON_MOVES: &[(&str, &[ExpectedChapter])] = &[
             (30, 2, "p4 must propose X. Of the votes that a majority reports, X in ballot 1"),
         ],
     ),
+    // With a quorum of one, the voter knows that its vote chooses the value.
+    (
+        "paxos?proposers=1&backoff=on&q1=5&q2=1&do=3:crash.3;30:recover.3",
+        &[
+            (30, 6, "p3 restarts."),
+            (42, 2, "p0 may propose its own X."),
+            (43, 7, "X is chosen. One of five has voted for it in ballot 16, which is enough."),
+        ],
+    ),
     (
         "paxos?proposers=1&backoff=on&do=15:crash.0",
         &[(22, 3, "p4 times out, and starts ballot 10."), (30, 2, "p4 must propose X.")],
@@ -377,6 +386,15 @@ const COMMON_MOVES: &[(&str, &[ExpectedChapter])] = &[
             (171, 7, "p3 steps down. It has seen a later term, 4."),
             (180, 5, "p0, p2, p3 and p4 refuse to vote for p1. The log of p1 is behind"),
             (197, 2, "p3 wins term 6."),
+        ],
+    ),
+    // p3 answers the RequestVote of p0 long after p0 has won.
+    (
+        "raft?do=32:lag.3.600;ask.3.command.901;35:ask.3.command.7;53:ask.0.command.902",
+        &[
+            (52, 2, "p0 wins term 2."),
+            (172, 7, "p3 steps down. It has seen a later term, 2."),
+            (193, 6, "p3 overwrites command 901."),
         ],
     ),
     ("raft?do=32:split.1;ask.3.command.901;135:ask.3.command.7", &[]),
@@ -453,6 +471,30 @@ fn a_move_is_acknowledged_before_the_chapter_at_its_step() {
     let said = visit.watch();
     assert!(said[0].text.starts_with("p4 is asked") && said[0].milliseconds >= 1500, "{said:?}");
     assert!(said[1].text.starts_with("p4 wants Y") && said[1].at_stop_ms >= 4000, "{said:?}");
+}
+
+#[test]
+fn a_button_that_skips_a_recovery_says_what_happened_meanwhile() {
+    let press = |visit: &mut Visit, name: &str| {
+        visit.send(Command::Perform { action: Move::Button(name.to_owned()), rewinds: true });
+    };
+    for (algorithm, fault, request, meanwhile) in [
+        ("raft", "cut-off-leader", "command", "Meanwhile, p0 wins term 2. p0 "),
+        ("multi-paxos", "crash-leader", "command", "Meanwhile, p3 becomes leader. p3 "),
+        ("pbft", "byzantine", "request", "Meanwhile, p1 takes over"),
+    ] {
+        let visit = &mut Visit::new();
+        visit.open_opening(algorithm);
+        press(visit, fault);
+        press(visit, request);
+        let said = visit.watch();
+        assert!(said[0].text.starts_with(meanwhile), "{algorithm}: {said:?}");
+
+        // At the result, there is nothing left to skip.
+        press(visit, request);
+        let said = visit.watch();
+        assert!(!said[0].text.contains("Meanwhile"), "{algorithm}: {said:?}");
+    }
 }
 
 #[test]

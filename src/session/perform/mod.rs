@@ -90,6 +90,8 @@ pub(crate) struct Performed {
     pub(crate) added_requests: Vec<Intervention>,
     /// The step of the action, if the same run was replayed for it.
     pub(crate) replayed_at: Option<u32>,
+    /// The step at which a button was pressed in free play, if it has stayed in the same run.
+    pub(crate) pressed_at: Option<u32>,
     /// The number of runs that new ones have replaced so far.
     earlier_runs: u32,
     /// The run that the action has started, if any.
@@ -138,7 +140,11 @@ impl OpenRun {
             }
             Move::Button(name) => {
                 let button = self.button(name).ok_or(PerformError::Unavailable(NO_BUTTON))?;
-                self.draft_button(&button, timing)?
+                let mut draft = self.draft_button(&button, timing)?;
+                if timing == Timing::FreePlay && draft.began_at.is_none() {
+                    draft.performed.pressed_at = Some(self.current_step());
+                }
+                draft
             }
             Move::Remedy => self.draft_remedy()?,
             Move::Setting => self.draft_setting()?,

@@ -33,6 +33,8 @@ const MAX_REPLAYED_STEPS: u32 = 20_000;
 /// A chapter, with what its pictures need.
 struct Told {
     stop: Stop,
+    /// The title as a part of a sentence.
+    clause: String,
     /// The first step of its move.
     since: u32,
     /// The kind of its most important moment, if it has a reason.
@@ -42,8 +44,9 @@ struct Told {
 
 impl Told {
     /// Creates a chapter without a reason.
-    fn new(step: u32, process: Option<ProcessId>, title: &str, language: Language) -> Self {
-        let title = capitalize(&join_chinese(title));
+    fn new(step: u32, process: Option<ProcessId>, clause: &str, language: Language) -> Self {
+        let clause = join_chinese(clause);
+        let title = capitalize(&clause);
         let stop = Stop {
             step,
             kind: StopKind::Event,
@@ -54,7 +57,7 @@ impl Told {
             chapter: Some(Chapter::default()),
             ..Stop::default()
         };
-        Self { stop, since: 0, kind: None, attempt: None }
+        Self { stop, clause, since: 0, kind: None, attempt: None }
     }
 
     /// Adds the reason of the chapter.
@@ -111,10 +114,28 @@ impl OpenRun {
             stops.insert(stops.partition_point(|it| it.step < told.stop.step), told.stop.clone());
         }
 
+        self.tell_skipped_chapter(view, &shown, language);
         if let Some(result) = result {
             self.add_spotlight(view, &shown, (result, chapters.awaited), language);
         }
         self.chapters.0 = Some((key, chapters));
+    }
+
+    /// Begins the acknowledgement of a button with the last chapter that passed while the button
+    /// waited for its moment.
+    fn tell_skipped_chapter(&self, view: &mut RunView, chapters: &[&Told], language: Language) {
+        let pressed_at = self.performed().and_then(|performed| performed.pressed_at);
+        let Some((pressed_at, action)) = pressed_at.zip(view.screen.acted.last_mut()) else {
+            return;
+        };
+
+        let skipped = pressed_at + 1..action.step;
+        if let Some(Told { clause, .. }) =
+            chapters.iter().rfind(|told| skipped.contains(&told.stop.step))
+        {
+            let meanwhile = say!(language, "Meanwhile, {clause}.", "在此期间，{clause}。");
+            action.text = join_sentences(&[&meanwhile, &action.text], language);
+        }
     }
 
     fn find_chapters(&self, has_outcome: bool, language: Language) -> Option<Chapters> {
@@ -152,6 +173,7 @@ impl OpenRun {
                     Some(steps) == aftermaths.last();
                 // Only the replay has seen the requests that are still to come, and has letters for them.
                 replay.names().apply(&mut told.stop);
+                replay.names().apply(&mut told.clause);
             }
             all.append(&mut of_move);
         }

@@ -35,7 +35,7 @@ pub(super) fn chapters(replay: &OpenRun, steps: &Range<u32>, language: Language)
         && (first_wave.is_some() || is_repaired(&last))
         && let Some(result) = lookup_result(&lookup, false, "", language)
     {
-        chapters.insert(0, Told::new(step, None, &result.title(), language));
+        chapters.insert(0, Told::new(step, None, &result.to_string(), language));
     }
     chapters
 }
