@@ -261,7 +261,8 @@ pub struct OneHop {
 pub struct DisseminationStats {
     /// The number of deliveries of an event to a node.
     pub heard: u64,
-    /// The number of deliveries to a node that already knew the event.
+    /// The number of deliveries to a node that gets the same report in another way too. An event in
+    /// the table that a new node has copied is no delivery.
     pub twice: u64,
     /// The total time from events to their deliveries, in microseconds.
     pub delay: u128,

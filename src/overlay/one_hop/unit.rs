@@ -153,11 +153,12 @@ impl OneHop {
 
     /// Returns the next member in a direction, up to the border of the unit.
     fn next_live(&self, unit: u32, direction: Direction, from: u32) -> Option<u32> {
+        let live = |&node: &u32| self.nodes[node as usize].live;
         let mut arc = self.layout.unit(unit);
         if self.settings.variant == Variant::CrossesUnits {
-            arc.end = (arc.end + 2).min(self.pool());
+            let beyond_border = (arc.end..self.pool()).find(live);
+            arc.end = beyond_border.map_or(arc.end, |neighbour| neighbour + 1);
         }
-        let live = |&node: &u32| self.nodes[node as usize].live;
         match direction {
             Direction::Clockwise => (from + 1..arc.end).find(live),
             Direction::CounterClockwise => (arc.start..from).rev().find(live),
@@ -292,7 +293,6 @@ impl OneHop {
                     bytes,
                 );
             }
-            self.count_duplicates(slice, wave, reached.node);
             // The node also gets the batch from its own unit.
             let elsewhere = self.layout.unit_of(reached.node) != unit;
             self.spread.twice += if elsewhere { events } else { 0 };
@@ -311,16 +311,5 @@ impl OneHop {
             self.spread.lost += events.len() as u64;
             self.missed.extend(events.iter().map(|&event| (node, event)));
         }
-    }
-
-    /// Counts as duplicates the entries that a new member already had in its table.
-    fn count_duplicates(&mut self, slice: u32, wave: &Wave, node: u32) {
-        let table_at = self.nodes[node as usize].table_at;
-        if table_at == Time(0) {
-            return;
-        }
-        let carried = self.slices[slice as usize].entries(wave.from, wave.to);
-        let known = carried.take_while(|entry| entry.at <= table_at);
-        self.spread.twice += known.map(|entry| u64::from(entry.to - entry.from)).sum::<u64>();
     }
 }

@@ -3,7 +3,7 @@
 use super::{OneHopOverlay, Route};
 use crate::Node;
 use crate::measure::ratio;
-use crate::one_hop::{self, LookupRequest, OneHop, Reason, Role, formula, parameters};
+use crate::one_hop::{self, LookupRequest, OneHop, Reason, Role, formula};
 use crate::open::action::OverlayAction;
 use crate::open::overlay::{self, with_timeouts};
 use crate::open::parameters::OverlayKind;
@@ -99,11 +99,10 @@ fn first_try(open: &OneHopOverlay, language: Language) -> OverlayPropertyStatus 
     properties::status(OverlayKind::OneHop, 1, verdict, language)
 }
 
-/// Judges whether any node received an event twice. That is allowed after a leader has failed.
+/// Judges whether dissemination has delivered one report of an event to a node twice.
 fn once(open: &OneHopOverlay, language: Language) -> OverlayPropertyStatus {
-    let spread = open.system.spread();
+    let (spread, history) = (open.system.spread(), open.system.history());
     let [heard, twice, lost] = [spread.heard, spread.twice, spread.lost].map(group_digits);
-    let calm = spread.leaders_lost == 0 && open.link.settings.get(&parameters::SESSION) == 0;
     let verdict = match (spread.heard, spread.twice) {
         (0, _) => (
             VerdictStatus::Pending,
@@ -114,30 +113,30 @@ fn once(open: &OneHopOverlay, language: Language) -> OverlayPropertyStatus {
             ),
         ),
         (_, 0) => {
+            // A lookup can find a failure of which its own slice leader has not heard.
+            let has_second_report = (0..history.len()).any(|it| history.event(it).logged.len() > 1);
+            let exception = match has_second_report {
+                true => say!(
+                    language,
+                    ", except for failures that were reported twice",
+                    "（被上报了两次的失效除外）"
+                ),
+                false => String::new(),
+            };
             let why = say!(
                 language,
-                "events reached nodes {heard} times, never the same node twice; {lost} times an event was lost with the only node that knew it",
-                "事件共到达节点 {heard} 次，没有重复；另有 {lost} 次随唯一知情的节点一起丢失"
+                "events reached nodes {heard} times, never the same node twice{exception}; {lost} times an event was lost with the only node that knew it",
+                "事件共到达节点 {heard} 次，没有重复{exception}；另有 {lost} 次随唯一知情的节点一起丢失"
             );
             (VerdictStatus::Holds, why)
         }
         _ => {
             let why = say!(
                 language,
-                "events reached nodes {heard} times, and {twice} times the node already knew",
-                "事件到达节点 {heard} 次，其中 {twice} 次该节点早已知道"
+                "events reached nodes {heard} times, and {twice} of those deliveries were duplicates",
+                "事件到达节点 {heard} 次，其中 {twice} 次是重复的"
             );
-            match calm {
-                true => (VerdictStatus::Violated, why),
-                false => (
-                    VerdictStatus::Pending,
-                    say!(
-                        language,
-                        "{why}, which joins and failed leaders can explain",
-                        "{why}，这可能是节点加入或领导者失效造成的"
-                    ),
-                ),
-            }
+            (VerdictStatus::Violated, why)
         }
     };
     properties::status(OverlayKind::OneHop, 2, verdict, language)
