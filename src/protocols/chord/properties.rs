@@ -17,7 +17,7 @@ use bivalent_overlay::chord::node::{Bug, ChordNode, Message, successor_list};
 use bivalent_overlay::chord::strictly_within;
 use bivalent_overlay::id::Id;
 use bivalent_wire::property::{self, ASSUMPTIONS};
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{self, Language};
 use bivalent_wire::{phrase, say};
 use std::iter::{once, successors};
 
@@ -88,7 +88,7 @@ pub fn monitors() -> Vec<Box<dyn Monitor<PeerProcess<ChordNode>>>> {
         AT_MOST_ONE_RING.invariant(lists, two_rings),
         ORDERED_RING.invariant(lists, disordered_ring),
         CONNECTED_APPENDAGES.invariant(lists, lost_appendage),
-        IDEAL_RING.convergence(all, wrong_pointer, obstacle),
+        IDEAL_RING.convergence(all, wrong_pointer, broken_ring),
         correct_delivery(phrase!(
             "The paper does not promise this during a join or after a failure, until stabilization has corrected the successors.",
             "在节点加入或发生故障之后、稳定化修正后继之前，论文并不保证这一点。"
@@ -178,11 +178,14 @@ fn stranded_member(facts: &Network) -> Option<Evidence> {
                 "The only successor of {node} is {list}, which crashed at step {step}.",
                 "{node} 唯一的后继是 {list}，而它已在第 {step} 步崩溃。"
             ),
-            _ => say!(
-                language,
-                "No successor of {node} ({list}) is still a member.",
-                "{node} 的后继（{list}）都已不再是成员。"
-            ),
+            _ => {
+                let successors = words::list(language, known.iter().copied().map(name));
+                say!(
+                    language,
+                    "No successor of {node} ({list}) is still a member.",
+                    "{node} 的后继 {successors} 都已不在环上。"
+                )
+            }
         }
     });
     Some(evidence.with_steps(steps).with_lookup(node, key_after(facts, node)))
@@ -315,11 +318,6 @@ fn wrong_pointer(facts: &Network) -> Option<Evidence> {
     misordered_merge(facts).or_else(|| invalid_list(facts)).or(Some(wrong))
 }
 
-/// Finds a reason why stabilization cannot make the ring ideal.
-fn obstacle(facts: &Network, state: &dyn GlobalState<PeerProcess<ChordNode>>) -> Option<Evidence> {
-    broken_ring(facts, state).or_else(|| cut_link(facts, state))
-}
-
 /// True if a message in transit may tell `node` of a member that its list lacks.
 fn expects_news(
     facts: &Network,
@@ -360,28 +358,6 @@ fn broken_ring(
         evidence?
             .followed_by(phrase!(" Stabilization cannot repair this.", "稳定化无法修复这一点。")),
     )
-}
-
-/// Finds a member that has lost its correct successor, and cannot probe it.
-fn cut_link(facts: &Network, state: &dyn GlobalState<PeerProcess<ChordNode>>) -> Option<Evidence> {
-    let network = state.network();
-    let is_cut = |a, b| network.is_cut(name(a), name(b)) || network.is_cut(name(b), name(a));
-    let probes = !facts.setup.config.bug.includes(Bug::Blind);
-    let mut pairs = members(facts).zip(members(facts).cycle().skip(1));
-    let (node, next) = pairs.find(|&(node, next)| {
-        probes
-            && is_cut(node, next)
-            && !list(facts, node).contains(&next)
-            && !expects_news(facts, state, node)
-    })?;
-    let (node, next) = (name(node), name(next));
-    Some(Evidence::new(move |language| {
-        say!(
-            language,
-            "{node} cannot adopt its correct successor {next} while their link is cut.",
-            "只要两者之间的链路中断，{node} 就无法采用它正确的后继 {next}。"
-        )
-    }))
 }
 
 /// Checks Zave's assumptions after a crash. Her queries are atomic, but here a list that is in

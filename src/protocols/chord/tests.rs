@@ -177,7 +177,7 @@ fn invalid_lists_and_misordered_merges_are_named_and_heal() {
 #[test]
 fn cut_link_misroutes_until_it_is_restored() {
     assert_eq!(last_lookup(&play(&built_in("cut-link"))), [8, 40]);
-    assert_eq!(verdict(&maintained(built_in("cut-link")), "ideal-ring").0, Impossible);
+    assert_eq!(verdict(&maintained(built_in("cut-link")), "ideal-ring").0, Pending);
     let actions = ["join", "ask.0.stabilize"].map(str::to_owned);
     let healed = continue_with(built_in("cut-link"), actions);
     assert_eq!(verdict(&healed, "ideal-ring").0, Holds);

@@ -70,53 +70,19 @@ fn separate_rings(facts: &LeafSets) -> Option<Evidence> {
     }))
 }
 
-/// Finds a reason why maintenance cannot correct the leaf sets.
+/// Finds a reason why maintenance cannot correct the leaf sets. A cut link is none, since it can heal.
 pub fn obstacle(
     facts: &LeafSets,
     state: &dyn GlobalState<PeerProcess<PastryNode>>,
 ) -> Option<Evidence> {
     let world = World::new(state);
     if !is_stable(facts, &world) {
-        return cut_link(facts, &world);
+        return None;
     }
     Some(wrong_leaves(facts)?.followed_by(phrase!(
         " Maintenance cannot repair this, because no node contacts a missing leaf.",
         "没有节点会联系缺失的叶节点，所以维护无法修复这一点。"
     )))
-}
-
-/// Finds a missing leaf whose messages cannot arrive. With probes, a ready node takes a leaf only
-/// from a message of that leaf, or of a node that leaves.
-fn cut_link(facts: &LeafSets, world: &World<'_, PastryNode>) -> Option<Evidence> {
-    if !facts.setup.config.protocol.uses_probes() {
-        return None;
-    }
-    let may_hear = |node: Node, leaf: Node| {
-        !world.state.network().is_cut(name(leaf), name(node))
-            || world.state.messages().any(|(_, it)| {
-                let names_leaves = matches!(
-                    it.message.payload(),
-                    Some(
-                        Message::Leave(_)
-                            | Message::LeaseReply { .. }
-                            | Message::Join { .. }
-                            | Message::Rejoin(_)
-                    )
-                );
-                it.to.0 == node && it.id.from.0 == leaf || names_leaves
-            })
-    };
-    let (node, leaf) = comparisons(facts).find_map(|(node, _, actual, correct)| {
-        let leaf = correct.into_iter().find(|it| !actual.contains(it) && !may_hear(node, *it))?;
-        Some((name(node), name(leaf)))
-    })?;
-    Some(Evidence::new(move |language| {
-        say!(
-            language,
-            "{node} cannot take {leaf} as a leaf while their link is cut.",
-            "只要两者之间的链路中断，{node} 就无法把 {leaf} 加入叶集。"
-        )
-    }))
 }
 
 /// True if maintenance will change no leaf set: no repair is in progress, no request will time out and

@@ -170,8 +170,7 @@ pub type Extract<P, F> = fn(&P, Context<'_, P>) -> F;
 /// Checks a condition, and returns evidence if it is false.
 pub type Check<P, F> = fn(&Facts<P, F>) -> Option<Evidence>;
 
-/// Returns evidence if maintenance cannot reach a goal while the faults and the membership stay as
-/// they are.
+/// Returns evidence if maintenance cannot reach a goal while the membership stays as it is.
 pub type Obstacle<P, F> = fn(&Facts<P, F>, &dyn GlobalState<PeerProcess<P>>) -> Option<Evidence>;
 
 /// Checks an assumption against the facts and the messages in transit, each with its receiver.
