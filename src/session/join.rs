@@ -2,7 +2,7 @@
 
 use crate::OpenRun;
 use crate::lookup::{KeyRequest, MAX_LOOKUP_STEPS};
-use bivalent_engine::run::{IdSpace, LoggedEffect, OverlayEvent, ProtocolText, Step};
+use bivalent_engine::run::{IdSpace, Intervention, LoggedEffect, OverlayEvent, ProtocolText, Step};
 use bivalent_engine::sim::{Action, GlobalState, ProcessId};
 use bivalent_protocols::AnyProcess;
 use bivalent_wire::routing::{JoinView, RoutedHop, RoutingChoice, Transit};
@@ -150,6 +150,21 @@ impl OpenRun {
 pub(crate) fn asked_to_join(action: &Action) -> Option<ProcessId> {
     let Action::Input(p, request) = action else { return None };
     request.starts_with("join").then_some(*p)
+}
+
+/// True if an intervention asks a node to join that was asked or restarted earlier in `all`.
+pub(crate) fn is_repeated_join(request: &Intervention, all: &[Intervention]) -> bool {
+    let Some(p) = asked_to_join(&request.action) else { return false };
+    let mut earlier = all.iter().take_while(|done| done.step < request.step);
+    earlier.any(|done| joining_node(&done.action) == Some(p))
+}
+
+/// Returns the node whose join an action starts, by a request or by a restart.
+pub(crate) fn joining_node(action: &Action) -> Option<ProcessId> {
+    match action {
+        Action::Recover(p, _) => Some(*p),
+        _ => asked_to_join(action),
+    }
 }
 
 fn hop_between(route: &mut [RoutedHop], from: ProcessId, to: ProcessId) -> Option<&mut RoutedHop> {

@@ -213,7 +213,7 @@ impl OpenRun {
             LoggedEffect::Output(p, output) => match self.protocol().overlay_event(output)? {
                 OverlayEvent::Joined => Some((*p, Change::Join)),
                 OverlayEvent::Left => Some((*p, Change::Leave)),
-                OverlayEvent::Finished(_) | OverlayEvent::Timeout(_) => None,
+                _ => None,
             },
             _ => None,
         }));

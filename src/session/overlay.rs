@@ -1,7 +1,7 @@
 //! The identifier space of an overlay that runs on the common engine: its view, and changes to its nodes.
 
 use crate::OpenRun;
-use crate::join::asked_to_join;
+use crate::join::joining_node;
 use bivalent_engine::run::{
     BranchCause, IdSpace, Parameter, Protocol, ProtocolText, RunError, Scenario,
 };
@@ -88,10 +88,7 @@ impl OpenRun {
 
         let mut joining: ProcessSet = (space.members..*processes).map(ProcessId).collect();
         for intervention in interventions {
-            let node = match &intervention.action {
-                Action::Recover(node, _) => Some(*node),
-                action => asked_to_join(action),
-            };
+            let node = joining_node(&intervention.action);
             // A link may name a process that does not exist.
             if let Some(node) = node.filter(|node| node.0 < *processes) {
                 joining.insert(node);

@@ -1,8 +1,8 @@
 //! The keys of a small overlay that its nodes cannot report, because they are lost.
 
 use crate::OpenRun;
-use crate::lookup::RequestKind;
-use bivalent_engine::run::{IdSpace, Intervention, ProtocolText};
+use crate::lookup::{MAX_LOOKUP_STEPS, RequestKind};
+use bivalent_engine::run::{IdSpace, LoggedEffect, OverlayEvent, ProtocolText};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::identifiers::{IdSpaceView, StoredKey};
 
@@ -13,25 +13,11 @@ impl OpenRun {
         let past =
             self.scenario().interventions.iter().take_while(|it| it.step <= self.current_step());
         let puts = past
-            .clone()
             .filter(|it| RequestKind::of(&it.action) == RequestKind::Put)
             .filter_map(|it| Some((self.requested_key(space, &it.action)?.1, Some(it.step))));
         for (key, put) in space.keys.iter().map(|key| (*key, None)).chain(puts) {
-            // A later request for the key would make the put seem to be in progress again.
-            let was_idle_before = |later: &Intervention| {
-                !protocol.is_lookup_active(
-                    space,
-                    &self.tree.current_run().engine_at(later.step - 1),
-                    key,
-                )
-            };
-            let has_ended = |step| {
-                let mut later = past.clone().filter(|it| it.step > step);
-                let is_idle = !protocol.is_lookup_active(space, engine, key);
-                self.is_accepted(step) && (is_idle || later.any(was_idle_before))
-            };
             if let Err(index) = view.keys.binary_search_by_key(&key, |it| it.key)
-                && put.is_none_or(has_ended)
+                && put.is_none_or(|step| self.was_stored(space, key, step))
             {
                 view.keys.insert(index, StoredKey { key, ..StoredKey::default() });
             }
@@ -44,5 +30,20 @@ impl OpenRun {
             stored.name = space.key_name(stored.key);
             stored.owner = protocol.key_owner(space, stored.key, members).map(|owner| owner.0);
         }
+    }
+
+    /// True if the put that began at the step `start` has stored its value.
+    fn was_stored(&self, space: &IdSpace, key: u32, start: u32) -> bool {
+        let (log, key) = (self.tree.current_run().log(), space.key_ref(key));
+        let steps = start..=self.current_step().min(start + MAX_LOOKUP_STEPS);
+
+        steps.flat_map(|step| log.effects(step)).any(|effect| {
+            let LoggedEffect::Output(_, output) = effect else { return false };
+            match self.protocol().overlay_event(output) {
+                Some(OverlayEvent::Stored(stored)) => stored == key,
+                Some(OverlayEvent::Finished(put)) => put.key == key && !put.replicas.is_empty(),
+                _ => false,
+            }
+        })
     }
 }

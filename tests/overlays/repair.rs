@@ -189,6 +189,52 @@ fn healing_after_a_violation_and_the_next_moves_get_their_own_results() {
 
 #[test]
 #[ignore = "more"]
+fn healing_is_not_judged_by_a_lookup_from_before_it() {
+    for (protocol, _) in OVERLAYS {
+        let count = node_count(protocol);
+        for p in sampled(count, 6) {
+            let half: Vec<String> = (p..p + count / 2).map(|q| (q % count).to_string()).collect();
+            let mut session = opening(protocol);
+            play(&mut session, &gesture(&format!("split.{}", half.join("-"))));
+
+            let outcome = healed(&mut session, &gesture("join"));
+            // One-Hop's suspicions outlast the partition, and can still give a slice a second leader.
+            let has_two_leaders = outcome.headline.contains("taken for a leader");
+            assert!(outcome.kind == OutcomeKind::Survived || has_two_leaders, "{}", outcome.link);
+        }
+    }
+}
+
+#[test]
+#[ignore = "more"]
+fn healing_repeats_a_failed_join() {
+    for protocol in ["pastry", "chord", "one-hop", "kademlia"] {
+        let mut session = at_rest(protocol);
+        play(&mut session, &gesture("crash.0"));
+        play(&mut session, &gesture("split.0"));
+        let restart = play(&mut session, &gesture("recover.0"));
+        assert!(restart.headline.ends_with("fails to join.") && restart.is_unproved, "{restart:?}");
+
+        let healing = healed(&mut session, &gesture("join"));
+        assert_eq!(healing.text(English).matches("has joined").count(), 1, "{healing:?}");
+        assert!(session.view(English).overlay.expect("an overlay").nodes[0].is_member);
+    }
+}
+
+#[test]
+fn healing_that_fails_says_so() {
+    // Each side forgets the other.
+    let link = "#v1/one-hop?ids=10,40&name=opening&do=split.0;ask.0.lookup.40;20:ask.1.lookup.10";
+    let mut session = open(link).expect("it opens");
+    session.seek(END);
+
+    let outcome = checked(&mut session, &gesture("join"));
+    assert_eq!(outcome.headline, "The overlay does not heal.");
+    assert_eq!(outcome.repair, Some(RepairResult::Failed));
+}
+
+#[test]
+#[ignore = "more"]
 fn loss_of_any_message_of_an_opening_is_repaired() {
     for (protocol, _) in OVERLAYS {
         let (mut session, mut dropped) = (opening(protocol), Vec::new());

@@ -121,8 +121,8 @@ fn sentence_names_the_new_owner_of_the_key() {
         let reason = play(&mut session, &gesture(crash)).reason;
         assert!(reason.contains(words), "{reason}");
 
-        let headline = session.outcome(Chinese).expect("an outcome").headline;
-        assert!(headline.contains("新的负责节点"), "{headline}");
+        let Outcome { headline, reason, .. } = session.outcome(Chinese).expect("an outcome");
+        assert!(!headline.contains("仍然") && reason.contains("已接替"), "{headline}{reason}");
     }
 }
 
@@ -143,6 +143,22 @@ fn value_is_stored_read_and_lost() {
             assert_eq!(is_unproved, !has_tick, "{overlay} {act}: {headline}");
             session.step(1000);
         }
+    }
+}
+
+#[test]
+fn put_names_every_replica() {
+    let mut session = open("#v1/kademlia?ids=0001,0100,1000,1110").expect("it opens");
+    let outcome = play(&mut session, &gesture("ask.0.put.1011"));
+    assert_eq!(outcome.headline, "The put stores the value at 1000 and 1110.");
+}
+
+#[test]
+fn result_tells_of_the_crash_that_breaks_kademlias_assumption() {
+    let mut session = at_rest("kademlia");
+    for (crash, is_told) in [("crash.7", false), ("crash.2", true), ("crash.10", false)] {
+        let reason = play(&mut session, &gesture(crash)).reason;
+        assert_eq!(reason.contains("reached k = 2"), is_told, "{reason}");
     }
 }
 

@@ -119,11 +119,18 @@ fn broken_assumption_is_called_broken() {
 fn pastry_reports_leaf_sets_that_maintenance_cannot_repair() {
     let split = "pastry?n=8&upkeep=timed&do=split.0-1-2-3";
     assert_verdict(&format!("{split};600:join&at=900"), "leaf-sets", Impossible, "separate rings");
-    assert_verdict(&format!("{split}&at=200"), "leaf-sets", Impossible, "");
-    let cut = "pastry?n=8&do=cut.1-0;ask.0.keep-alive";
-    assert_verdict(&format!("{cut}&at=40"), "leaf-sets", Impossible, "link is cut");
-    assert_verdict(&format!("{cut};40:join&at=40"), "leaf-sets", Pending, "");
-    assert_verdict(&format!("{cut};40:join;ask.1.keep-alive&at=80"), "leaf-sets", Holds, "");
+    assert_verdict(&format!("{split}&at=599"), "leaf-sets", Impossible, "separate rings");
+}
+
+#[test]
+fn table_that_a_healing_can_repair_is_pending_while_the_link_is_cut() {
+    for (overlay, property) in [("pastry", "leaf-sets"), ("chord", "ideal-ring")] {
+        let cut = format!("{overlay}?n=8&do=cut.1-0;ask.0.upkeep");
+        assert_verdict(&format!("{cut}&at=100"), property, Pending, "");
+
+        let repair = "200:join;ask.1.upkeep;300:ask.0.upkeep;400:ask.7.upkeep;500:ask.6.upkeep";
+        assert_verdict(&format!("{cut};{repair}&at=600"), property, Holds, "");
+    }
 }
 
 #[test]
@@ -183,6 +190,80 @@ fn one_failure_does_not_judge_the_rate_of_first_attempts() {
     }
     let lane = session.view(English).lanes.remove(1);
     assert!(lane.status == Pending && lane.why.contains("long-run rate"), "{lane:?}");
+}
+
+/// Returns large One-Hop's verdict on duplicates.
+fn no_event_twice(fields: &str) -> VerdictStatus {
+    let mut session = OverlaySession::open(&format!("#v1/one-hop?{fields}")).expect(fields);
+    while !session.is_idle() {
+        session.advance(10_000);
+    }
+    session.view(English).lanes.remove(2).status
+}
+
+#[test]
+fn only_the_injected_bug_delivers_an_event_twice() {
+    let restarts = (0..64).step_by(sample_size(20, 1)).map(|node| {
+        format!("nodes=128&slices=4&units=3&session=0&do=kill.{node};live.60;revive.{node};live.60")
+    });
+    let churn = (0..sample_size(2, 20)).map(|seed| format!("seed={seed}&do=kill.9;live.600"));
+    let failing_leaders = "session=300&do=live.600".to_owned();
+
+    for fields in restarts.chain(churn).chain([failing_leaders]) {
+        assert_eq!(no_event_twice(&format!("rate=1&{fields}")), Holds, "{fields}");
+        let with_bug = format!("rate=1&variant=crosses-units&{fields}");
+        assert_eq!(no_event_twice(&with_bug), Violated, "{fields}");
+    }
+}
+
+#[test]
+fn kademlia_value_is_lost_only_with_its_last_store_request() {
+    let link =
+        "kademlia?ids=0001,0100,1000,1110&do=ask.0.put.1011;10:crash.2;ask.3.republish;16:crash.3";
+    assert_verdict(&format!("{link}&at=16"), "retrievable", Pending, "still carries its value");
+    let keys = open(&format!("{link}&at=16")).view(English).overlay.expect("an overlay").keys;
+    assert!(keys.len() == 1 && !keys[0].is_lost(), "{keys:?}");
+
+    assert_never_violated(&format!("{link};30:ask.1.get.1011&at=60"));
+    assert_verdict(
+        &format!("{link};crash.0;crash.1&at=60"),
+        "retrievable",
+        Violated,
+        "every replica",
+    );
+}
+
+#[test]
+fn value_is_called_lost_only_if_the_property_agrees() {
+    for overlay in ["chord?base=16", "one-hop?base=16", "pastry?b=4", "kademlia?base=16&k=1"] {
+        // Both the put's origin and the key's owner crash, at each step of the put.
+        for step in 2..9 {
+            let crashes = format!("{step}:crash.0;crash.2");
+            let link = format!("{overlay}&bits=8&ids=10,40,80,c0&do=ask.0.put.80;{crashes}&at=40");
+            let view = open(&link).view(English);
+
+            let is_lost = view.overlay.expect(&link).keys.iter().any(|key| key.is_lost());
+            let property = view.lanes.iter().find(|it| it.name == "retrievable").expect(&link);
+            assert_eq!(is_lost, property.verdict == Violated, "{link}");
+        }
+    }
+}
+
+#[test]
+fn failed_join_is_told_without_a_tick() {
+    for overlay in ["chord", "one-hop", "pastry", "kademlia"] {
+        let nodes = format!("{overlay}?ids=01,10&joins=11");
+        for join in ["ask.2.join", "ask.2.join;crash.2;recover.2"] {
+            let mut run = open(&format!("{nodes}&do=split.2;{join}&at=99"));
+            let outcome = run.view(English).outcome.expect(overlay);
+            assert!(outcome.headline.ends_with("11 fails to join."), "{overlay}: {outcome:?}");
+            assert!(outcome.is_unproved, "{overlay}: {outcome:?}");
+        }
+
+        let later = open(&format!("{nodes}&do=split.2;ask.2.join;99:ask.0.lookup.10&at=120"));
+        let outcome = later.outcome(English).expect(overlay);
+        assert!(outcome.reason.contains("11 failed to join"), "{overlay}: {outcome:?}");
+    }
 }
 
 #[test]

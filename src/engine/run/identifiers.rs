@@ -4,7 +4,7 @@
 use super::parameter::{Parameter, ProtocolSettings, SettingError, TextError, TextSyntax};
 use super::protocol::{InputError, InputSpec};
 use super::scenario::{Scenario, on_circle};
-use crate::sim::{CanvasPosition, ProcessId};
+use crate::sim::{CanvasPosition, ProcessId, ProcessSet};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::id_list::{self, MAX_NAME_CHARS};
 use bivalent_wire::identifiers::{IdFormat, encoded_list, readable_list};
@@ -110,7 +110,11 @@ impl Names {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OverlayEvent {
     Joined,
+    /// The node has no contact left to try, and is outside the overlay.
+    JoinFailed,
     Left,
+    /// The node has stored a single value, in an overlay with one copy of each.
+    Stored(KeyRef),
     Finished(LookupResult),
     /// A request to this node has timed out, so that it is taken for crashed.
     Timeout(ProcessId),
@@ -129,6 +133,8 @@ pub struct LookupResult {
     /// True if a get was answered that the key has no value. `found` is then the node that says so,
     /// if a single one does.
     pub is_absent: bool,
+    /// The nodes that have acknowledged a put, in an overlay with replicas.
+    pub replicas: ProcessSet,
 }
 
 impl IdSpace {

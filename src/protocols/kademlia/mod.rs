@@ -182,6 +182,10 @@ impl Overlay for KademliaNode {
         self.records().map(|record| record.key).collect()
     }
 
+    fn carried_key(message: &Message) -> Option<Id> {
+        if let Message::Store(record) = message { Some(record.key) } else { None }
+    }
+
     fn contact_rank(cx: Context<'_>, contact: Node) -> u128 {
         cx.id(contact).xor(cx.my_id())
     }
@@ -269,17 +273,13 @@ impl Overlay for KademliaNode {
     }
 
     fn served_key(message: &Message) -> Option<Id> {
-        if let Message::Store(record) = message {
-            Some(record.key)
-        } else {
-            Self::lookup_key(message)
-        }
+        Self::carried_key(message).or_else(|| Self::lookup_key(message))
     }
 
     fn lookup_result(output: &Output) -> Option<LookupResult> {
-        let (key, found, is_replica) = match output {
-            Output::Got(trace, _) => (trace.key, trace.owner, true),
-            Output::Put(key, replicas) => (*key, replicas.first().copied(), false),
+        let (key, found, is_replica, replicas) = match output {
+            Output::Got(trace, _) => (trace.key, trace.owner, true, &[][..]),
+            Output::Put(key, replicas) => (*key, replicas.first().copied(), false, &replicas[..]),
             _ => return None,
         };
 
@@ -287,7 +287,8 @@ impl Overlay for KademliaNode {
         let is_absent = matches!(output, Output::Got(trace, None)
             if trace.timeouts == 0 || trace.timeouts < trace.requests);
         let (key, found) = (key_ref(key), found.map(name));
-        Some(LookupResult { key, origin: None, found, is_replica, is_absent })
+        let replicas = replicas.iter().copied().map(name).collect();
+        Some(LookupResult { key, origin: None, found, is_replica, is_absent, replicas })
     }
 
     fn owner_rank(key: Id, node: Id) -> (u128, u128) {

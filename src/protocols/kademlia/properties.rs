@@ -1,7 +1,7 @@
 //! The properties of Kademlia: values stay retrievable, and live contacts stay in their buckets.
 
 use crate::peers::{
-    self, PeerProcess, Setup, World, key_ref, name, names, reachable, to_id, to_number,
+    self, Overlay, PeerProcess, Setup, World, key_ref, name, names, reachable, to_id, to_number,
 };
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
@@ -44,6 +44,12 @@ fn stored_keys(state: LocalState<'_, Process>) -> Vec<Id> {
     correct_peer(state).into_iter().flat_map(|peer| peer.records().map(|it| it.key)).collect()
 }
 
+/// Returns the keys of the `Store` requests for which a correct node awaits the answer.
+fn outgoing_keys(state: LocalState<'_, Process>) -> Vec<Id> {
+    let pending = correct_peer(state).into_iter().flat_map(|_| state.process.pending());
+    pending.filter_map(|(_, request)| KademliaNode::carried_key(request)).collect()
+}
+
 /// True if `origin` is correct, and its get would find no value if only some nodes answered.
 fn get_fails(
     world: &World<'_, KademliaNode>,
@@ -72,11 +78,20 @@ struct Put {
     step: u32,
     /// The nodes that acknowledged it.
     replicas: Vec<Node>,
+    /// True if a `Store` may carry the value. The model checker shows no messages, so there it stays
+    /// true.
+    may_be_in_transit: bool,
+}
+
+impl Put {
+    fn new(key: Id, step: u32, replicas: Vec<Node>) -> Self {
+        Self { key, step, replicas, may_be_in_transit: false }
+    }
 }
 
 #[derive(Clone)]
 enum Violation {
-    /// No correct node that is up stores the value.
+    /// No correct node that is up stores the value, and no `Store` carries it.
     Lost,
     /// A get at this node found no value.
     Missed(Node),
@@ -84,9 +99,9 @@ enum Violation {
 
 /// Monitors that every value that was put can be retrieved.
 ///
-/// The property is violated when a value has no correct replica left, or when a get that began after
-/// the put finds nothing. It is pending while a get would fail with the current buckets and
-/// links, because maintenance or a restored link may still repair that.
+/// The property is violated when no correct replica and no `Store` has a value, or when a get that
+/// began after the put finds nothing. It is pending while a get would fail with the current buckets
+/// and links, because maintenance or a restored link may still repair that.
 #[derive(Clone, Default)]
 struct Retrievability {
     /// Sorted by key.
@@ -109,7 +124,7 @@ impl Retrievability {
             replicas.compact_sort_by_key(|node| setup.id(*node).xor(key));
             replicas.truncate(setup.config.k as usize);
             if let Err(index) = self.find_put(key) {
-                self.puts.insert(index, Put { key, step: 0, replicas });
+                self.puts.insert(index, Put::new(key, 0, replicas));
             }
         }
     }
@@ -123,7 +138,9 @@ impl Retrievability {
     }
 
     fn lost(&self) -> Option<&Put> {
-        self.puts.iter().find(|put| self.replicas(put.key).next().is_none())
+        self.puts
+            .iter()
+            .find(|put| !put.may_be_in_transit && self.replicas(put.key).next().is_none())
     }
 
     /// Returns a correct member and a key that it would not find with the current buckets and links.
@@ -148,7 +165,13 @@ impl Retrievability {
         let (node, key, replicas) = (name(origin), key_ref(put.key), names(self.replicas(put.key)));
         let contacts = |node| world.peer(node).into_iter().flat_map(|it| it.buckets().contacts());
         let known = reachable(origin, |node| contacts(node).copied());
-        if !get_fails(world, origin, put.key, |_| true) {
+        if self.replicas(put.key).next().is_none() {
+            say!(
+                language,
+                "No correct node stores key {key}, but a message still carries its value.",
+                "已经没有正确的节点存有键 {key}，但它的值还在一条在途消息中。"
+            )
+        } else if !get_fails(world, origin, put.key, |_| true) {
             say!(
                 language,
                 "Key {key} is stored at {replicas}, but a get at {node} would not reach it until the cut links are restored and the paused nodes resume.",
@@ -184,7 +207,7 @@ impl Monitor<Process> for Retrievability {
             _ if self.byzantine.contains(name(node)) => {}
             Some(Output::Put(key, replicas)) if !replicas.is_empty() => {
                 if let Err(index) = self.find_put(*key) {
-                    self.puts.insert(index, Put { key: *key, step, replicas: replicas.clone() });
+                    self.puts.insert(index, Put::new(*key, step, replicas.clone()));
                 }
             }
             Some(Output::GetStarted(key)) if self.find_put(*key).is_ok() => {
@@ -213,14 +236,27 @@ impl Monitor<Process> for Retrievability {
             self.start(&state.process.setup);
         }
         self.stored[node as usize] = stored_keys(state);
+        let outgoing = outgoing_keys(state);
+        for put in &mut self.puts {
+            put.may_be_in_transit |= outgoing.contains(&put.key);
+        }
         if !correct_peer(state).is_some_and(Peer::is_member) {
             self.gets.retain(|(origin, _)| *origin != node);
         }
     }
 
     fn on_step_end(&mut self, state: &dyn GlobalState<Process>) {
+        // A `Store` of the first put can outlast its timeout, and so the end of that put.
+        let step = state.step_count();
+        for put in self.puts.iter_mut().filter(|put| put.may_be_in_transit || put.step == step) {
+            let mut messages = state.messages().filter_map(|(_, sent)| sent.message.payload());
+            put.may_be_in_transit = messages
+                .any(|it| KademliaNode::carried_key(it) == Some(put.key))
+                || state.ids().any(|p| outgoing_keys(state.state_of(p)).contains(&put.key));
+        }
+
         if let (None, Some(put)) = (&self.violation, self.lost()) {
-            self.violation = Some((state.step_count(), put.clone(), Violation::Lost));
+            self.violation = Some((step, put.clone(), Violation::Lost));
         }
     }
 
@@ -230,7 +266,7 @@ impl Monitor<Process> for Retrievability {
         state: LocalState<'_, Process>,
     ) -> Option<u128> {
         let is_member = correct_peer(state).is_some_and(Peer::is_member);
-        Some(digest_of(&(outputs, is_member, stored_keys(state))))
+        Some(digest_of(&(outputs, is_member, stored_keys(state), outgoing_keys(state))))
     }
 
     fn is_violated(&self) -> Option<bool> {
@@ -289,7 +325,7 @@ impl Monitor<Process> for Retrievability {
     }
 
     fn fingerprint(&self) -> u128 {
-        let keys: Vec<Id> = self.puts.iter().map(|put| put.key).collect();
+        let keys: Vec<_> = self.puts.iter().map(|put| (put.key, put.may_be_in_transit)).collect();
         digest_of(&(keys, &self.gets, &self.stored, self.byzantine, self.violation.is_some()))
     }
 

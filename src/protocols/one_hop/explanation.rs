@@ -76,7 +76,7 @@ fn why_sent(to: Node, message: &Message, language: Language) -> Option<String> {
     let receiver = name(to);
     Some(match message {
         Message::AskLeader(Some(leader)) => {
-            let leader = name(*leader);
+            let leader = name(leader.node);
             say!(
                 language,
                 "By its table, {leader} is the slice leader for {receiver}.",

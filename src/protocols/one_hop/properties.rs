@@ -41,8 +41,8 @@ const SEPARATE_JOINS: Property = Property {
     name: property::SEPARATE_JOINS,
     title: phrase!("separate joins (assumed)", "加入互不重叠（前提）"),
     holds: phrase!(
-        "No join has overlapped with another event. Otherwise two nodes can briefly lead one slice.",
-        "加入从未与其他事件重叠。否则两个节点可能短暂地领导同一个切片。"
+        "No join has overlapped with another event. Otherwise two nodes can lead one slice.",
+        "加入从未与其他事件重叠。否则两个节点可能同时领导同一个切片。"
     ),
 };
 

@@ -8,7 +8,7 @@ use bivalent_engine::run::{
     Cause, IdSpace, InputSpec, News, ProcessSummary, ProtocolInfo, ProtocolSettings, Role,
     ScenarioSpec, Step, Trace, Upkeep,
 };
-use bivalent_engine::sim::{ProcessId, SystemModel, Time};
+use bivalent_engine::sim::{Digest, ProcessId, SystemModel, Time};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::one_hop::node::{Config, KeepAlive, Message, OneHopNode, Output, Timer};
@@ -17,6 +17,8 @@ use bivalent_wire::phrase;
 use bivalent_wire::property::COMPLETE_TABLES;
 use bivalent_wire::routing::{RoutingChoice, SpreadView};
 use bivalent_wire::words::{Language, Phrase};
+use std::hash::Hash;
+use std::mem::discriminant;
 
 impl Overlay for OneHopNode {
     const ABOUT: &'static ProtocolInfo = &ABOUT;
@@ -54,7 +56,7 @@ impl Overlay for OneHopNode {
     }
 
     fn changed_entries(&self, before: &Self, cx: Cx<'_>, language: Language) -> Vec<String> {
-        let entry = EntryName { singular: phrase!("member", "成员"), plural: "members" };
+        let entry = EntryName { singular: "member", plural: "members", chinese_table: "成员表" };
         peers::changed_set(before, self, cx, entry, language)
     }
 
@@ -71,6 +73,20 @@ impl Overlay for OneHopNode {
 
     fn is_routine_timer(_: Timer) -> bool {
         true
+    }
+
+    /// Leaves out the versions in the messages of a join, as the digests in published links do.
+    fn digest_message(message: &Message, digest: &mut Digest) {
+        match message {
+            Message::Join { silent } => {
+                let nodes: Vec<Node> = silent.iter().map(|incarnation| incarnation.node).collect();
+                (discriminant(message), nodes).hash(digest);
+            }
+            Message::AskLeader(leader) => {
+                (discriminant(message), leader.map(|leader| leader.node)).hash(digest);
+            }
+            _ => message.hash(digest),
+        }
     }
 
     fn is_outstanding_work(request: &Message) -> bool {

@@ -5,7 +5,7 @@ mod guards;
 use super::OneHop;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
-use bivalent_engine::sim::{KeyedRng, RngStream};
+use bivalent_engine::sim::{KeyedRng, ProcessId, RngStream};
 use bivalent_testing::sample_size;
 use bivalent_wire::words::Language;
 
@@ -54,4 +54,47 @@ fn recovery_completes_the_tables_after_overlapping_failures() {
         assert!(is_complete(seed, "none"), "{:#?}", verdicts_after(&churn(seed, "none"), 1_500));
     }
     assert!((0..20).any(|seed| !is_complete(seed, "no-recovery")));
+}
+
+/// Returns `rounds` rounds of keep-alives among `count` nodes, from the step `first` on.
+fn keep_alives(count: u32, first: u32, rounds: u32) -> String {
+    let all: Vec<String> = (0..count).map(|p| format!("ask.{p}.keep-alive")).collect();
+    let round = |nth| format!("{}:{}", first + nth * 25 * count, all.join(";"));
+    (0..rounds).map(round).collect::<Vec<_>>().join(";")
+}
+
+#[track_caller]
+fn assert_tables_complete(ids: &str, joins: &str, script: &str, end: u32) {
+    let scenario = OneHop.scripted_scenario(&[("ids", ids), ("joins", joins)], script, 0);
+    let (_, status, why) = verdicts_after(&scenario, end).swap_remove(2);
+    assert_eq!(status, VerdictStatus::Holds, "{script}: {why}");
+}
+
+#[test]
+fn restart_during_a_join_leaves_the_tables_complete() {
+    for restart in 3..16 {
+        let script = format!("crash.0;ask.3.join;{restart}:recover.0;{}", keep_alives(4, 100, 3));
+        assert_tables_complete("5,40,55", "20", &script, 500);
+    }
+}
+
+#[test]
+fn join_gets_past_a_crashed_leader_of_any_incarnation() {
+    for past in ["", "crash.1;recover.1;"] {
+        let script = format!("{past}50:crash.1;ask.2.join");
+        let scenario = OneHop.scripted_scenario(&[("ids", "10,20"), ("joins", "12")], &script, 0);
+        let mut run = TimeMachine::new(OneHop, &scenario).expect("the scenario is valid");
+        while run.advance() {}
+        assert!(
+            run.engine().configuration().state_of(ProcessId(2)).process.is_member(),
+            "{script}"
+        );
+    }
+}
+
+#[test]
+fn third_leader_reunites_a_split_slice() {
+    let partition = "38:split.0-1;ask.5.lookup.1;53:ask.0.lookup.15;65:ask.0.lookup.54;70:join";
+    let script = format!("ask.11.join;{partition};{}", keep_alives(12, 154, 3));
+    assert_tables_complete("1,6,11,17,22,27,33,38,43,49,54", "59", &script, 1200);
 }

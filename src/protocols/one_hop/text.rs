@@ -62,11 +62,12 @@ pub fn describe_message(message: &Message, language: Language) -> String {
         Message::Suspected(change) | Message::Leave(change) => describe_change(*change, language),
         Message::Join { silent } if silent.is_empty() => String::new(),
         Message::Join { silent } => {
-            let silent = names(silent.iter().copied());
+            let silent = names(silent.iter().map(|incarnation| incarnation.node));
             say!(language, "no answer from {silent}", "{silent} 无应答")
         }
         Message::AskLeader(None) => say!(language, "still joining", "仍在加入"),
-        Message::AskLeader(Some(node)) | Message::Redirect(_, Change { node, .. }) => {
+        Message::AskLeader(Some(Change { node, .. }))
+        | Message::Redirect(_, Change { node, .. }) => {
             let node = name(*node);
             say!(language, "ask {node}", "请询问 {node}")
         }

@@ -93,7 +93,7 @@ impl Overlay for PastryNode {
     }
 
     fn changed_entries(&self, before: &Self, cx: Cx<'_>, language: Language) -> Vec<String> {
-        let entry = EntryName { singular: phrase!("leaf", "叶节点"), plural: "leaves" };
+        let entry = EntryName { singular: "leaf", plural: "leaves", chinese_table: "叶集" };
         peers::changed_set(before, self, cx, entry, language)
     }
 

@@ -4,17 +4,18 @@ use super::{Overlay, name};
 use bivalent_engine::sim::ProcessSet;
 use bivalent_overlay::peer::Context;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, Phrase, agreeing, list};
+use bivalent_wire::words::{Language, agreeing, list};
 
 /// The maximum number of entries that a line names.
 const MAX_NAMED: u32 = 4;
 
-/// The word for the entries of a table.
+/// The words for the entries of a table.
 #[derive(Clone, Copy)]
 pub struct EntryName {
-    pub singular: Phrase,
-    /// The plural in English.
+    pub singular: &'static str,
     pub plural: &'static str,
+    /// The table's name, with which a line begins in Chinese.
+    pub chinese_table: &'static str,
 }
 
 /// Implements [`Overlay::changed_entries`] by comparing the sets of neighbours.
@@ -28,27 +29,31 @@ pub fn changed_set<P: Overlay>(
     let neighbours = |peer: &P| peer.neighbours(cx).into_iter().map(name).collect::<ProcessSet>();
     let (old, new) = (neighbours(before), neighbours(now));
     let (removed, added) = (old.without(new), new.without(old));
-    let (p, noun) = (name(cx.me), entry.singular.say(language));
+    let (p, noun, table) = (name(cx.me), entry.singular, entry.chinese_table);
 
     if removed.len() == 1 && added.len() == 1 {
         let [old, new] = [removed, added].map(|nodes| list(language, nodes.iter()));
         return vec![say!(
             language,
             "{p}'s {noun} {old} is now {new}",
-            "{p} 的{noun} {old} 换成 {new}"
+            "{p} 的{table}：{old} 换成 {new}"
         )];
     }
 
     // Among several entries, none is the replacement of a particular other.
     let line = |(nodes, verb): (ProcessSet, String)| {
         let (count, names) = (nodes.len(), list(language, nodes.iter()));
-        let nouns = agreeing(count, entry.singular.en, entry.plural);
+        let nouns = agreeing(count, noun, entry.plural);
         match count {
             0 => None,
             1..=MAX_NAMED => {
-                Some(say!(language, "{p} {verb} {nouns} {names}", "{p} {verb}{noun} {names}"))
+                Some(say!(language, "{p} {verb} {nouns} {names}", "{p} 的{table}：{verb} {names}"))
             }
-            _ => Some(say!(language, "{p} {verb} {count} {nouns}", "{p} {verb} {count} 个{noun}")),
+            _ => Some(say!(
+                language,
+                "{p} {verb} {count} {nouns}",
+                "{p} 的{table}：{verb} {count} 个节点"
+            )),
         }
     };
     let changes =

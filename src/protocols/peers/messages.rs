@@ -105,7 +105,7 @@ pub enum Argument<K> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Output<O> {
     Joined,
-    /// No contact answered.
+    /// No contact has let the node in.
     JoinFailed,
     Left,
     /// A request to this node has timed out.

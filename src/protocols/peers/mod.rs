@@ -59,7 +59,9 @@ use bivalent_engine::run::{
     Cause, IdSpace, InputSpec, KeyRef, LookupResult, NODE_COUNTS, News, ProcessSummary,
     ProtocolInfo, ProtocolSettings, Scenario, ScenarioSpec, SettingError, Step, Trace, Upkeep,
 };
-use bivalent_engine::sim::{CrashModel, ProcessId, SearchRequest, SystemModel, TimerRole, Timing};
+use bivalent_engine::sim::{
+    CrashModel, Digest, ProcessId, SearchRequest, SystemModel, TimerRole, Timing,
+};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::{Context, Peer};
@@ -68,6 +70,7 @@ use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::routing::{JoinView, RoutingChoice, SpreadView};
 use bivalent_wire::words::{Language, Phrase, join_or_dash};
 use bivalent_wire::{MessageLabel, phrase};
+use std::hash::Hash;
 
 pub const PRESENTATION: Presentation = Presentation::new(ViewKind::Network, ViewKind::Route);
 
@@ -255,6 +258,12 @@ pub trait Overlay: Peer {
         Vec::new()
     }
 
+    /// Returns the key whose value a message takes to a new replica, in a peer that
+    /// [has storage](Self::HAS_STORAGE).
+    fn carried_key(_: &Self::Message) -> Option<Id> {
+        None
+    }
+
     /// Orders the contacts that a joining node tries, lowest first. Default: its predecessors.
     fn contact_rank(cx: Context<'_, Self>, contact: Node) -> u128 {
         cx.id(contact).clockwise(cx.my_id())
@@ -294,6 +303,12 @@ pub trait Overlay: Peer {
     /// fault.
     fn is_routine_timer(_: Self::Timer) -> bool {
         false
+    }
+
+    /// See [`Process::digest_message`](bivalent_engine::sim::Process::digest_message). Requests with
+    /// equal digests count as equal.
+    fn digest_message(message: &Self::Message, digest: &mut Digest) {
+        message.hash(digest);
     }
 
     /// True for a request that monitors count as unfinished work until it is answered or times out.

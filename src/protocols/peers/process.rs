@@ -13,7 +13,7 @@ use super::{GET, JOIN, Overlay, PUT, Setup, to_id};
 use bivalent_engine::run::TypedKey;
 use bivalent_engine::sim::{
     self, CanvasPosition, Digest, Effects, Process, ProcessId, ProcessSet, SearchRequest,
-    SystemModel, Time, TimerRole, digest_of,
+    SystemModel, Time, TimerRole,
 };
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
@@ -61,6 +61,8 @@ struct State<P: Peer> {
     timers: Vec<P::Timer>,
     /// The contacts that the current join has tried.
     tried: ProcessSet,
+    /// Those that get no second try, because they have not answered or have had it.
+    exhausted: ProcessSet,
     behaviour: Option<u8>,
 }
 
@@ -81,8 +83,8 @@ struct Pending<M> {
 
 impl<P: Peer> State<P> {
     fn outside(me: Node, behaviour: Option<u8>) -> Self {
-        let (pending, timers, tried) = (Vec::new(), Vec::new(), ProcessSet::default());
-        Self { me, peer: None, pending, store: Store::default(), timers, tried, behaviour }
+        let (pending, store, timers, tried, exhausted) = Default::default();
+        Self { me, peer: None, pending, store, timers, tried, exhausted, behaviour }
     }
 }
 
@@ -256,7 +258,7 @@ impl<P: Overlay> PeerProcess<P> {
             fx.send(ProcessId(sender), Message::Ack(tag));
         }
         if !was_member && self.is_member() {
-            self.state.tried = ProcessSet::default();
+            (self.state.tried, self.state.exhausted) = Default::default();
             fx.output(Output::Joined);
             self.schedule_tasks(fx);
         } else if retries_join {
@@ -269,7 +271,10 @@ impl<P: Overlay> PeerProcess<P> {
     }
 
     fn attempt(&mut self, to: Node, body: Body<P::Message>, retries: u8, fx: &mut Effects<Self>) {
-        let request = digest_of(&body) as Fingerprint;
+        let mut digest = Digest::default();
+        digest_body::<P>(&body, &mut digest);
+        let request = digest.finish128() as Fingerprint;
+
         let earlier = self.take_pending(to, request);
         let copy = earlier.as_ref().map_or(0, |it| it.tag.copy.saturating_add(1));
         let tag = Tag { request, copy };
@@ -336,6 +341,9 @@ impl<P: Overlay> PeerProcess<P> {
             return self.attempt(to, body, retries - 1, fx);
         }
         fx.output(Output::Timeout(to));
+        if self.state.tried.contains(ProcessId(to)) {
+            self.state.exhausted.insert(ProcessId(to));
+        }
         match body {
             Body::Peer(request) => self.handle(now, Event::Timeout(to, request), None, fx),
             Body::Storage(request) => self.state.store.on_timeout(to, &request),
@@ -351,7 +359,7 @@ impl<P: Overlay> PeerProcess<P> {
         }
     }
 
-    /// Starts or retries a join. It fails when every other node has been tried as the contact.
+    /// Starts or retries a join. It fails when no contact is left to try.
     /// The only node of a run founds a new overlay.
     fn join(&mut self, now: Time, contact: Option<Node>, fx: &mut Effects<Self>) {
         let contact = contact.or_else(|| self.next_contact());
@@ -367,16 +375,29 @@ impl<P: Overlay> PeerProcess<P> {
             self.state.peer = Some(peer);
             fx.cancel_timer(Timer::Join);
         }
-        self.state.tried = self.state.tried.union(contact.map(ProcessId).into_iter().collect());
+        if let Some(contact) = contact.map(ProcessId) {
+            let is_first_try = self.state.tried.insert(contact);
+            if !is_first_try {
+                self.state.exhausted.insert(contact);
+            }
+        }
         self.handle(now, Event::Join(contact), None, fx);
     }
 
-    /// Returns the best contact that has not been tried, preferring the initial members.
+    /// Returns the best contact that has not been tried, preferring the initial members. After them,
+    /// each contact that has answered gets a second try, since it may have named a crashed node.
     fn next_contact(&self) -> Option<Node> {
-        let cx = self.context();
-        let is_new = |node: &Node| *node != cx.me && !self.state.tried.contains(ProcessId(*node));
+        let (cx, State { tried, exhausted, .. }) = (self.context(), &self.state);
         let rank = |node: &Node| (*node >= self.setup.space.members, P::contact_rank(cx, *node));
-        (0..self.setup.count()).filter(is_new).min_by_key(rank)
+        let best_except = |excluded: ProcessSet| {
+            let is_left = |node: &Node| *node != cx.me && !excluded.contains(ProcessId(*node));
+            (0..self.setup.count()).filter(is_left).min_by_key(rank)
+        };
+
+        // With periodic maintenance, a timer starts the whole join again instead.
+        let awaited = self.requests().map(|(to, _)| ProcessId(to)).collect();
+        let second_try = || best_except(exhausted.union(awaited)).filter(|_| !self.setup.is_timed);
+        best_except(*tried).or_else(second_try)
     }
 
     /// Takes the node out of the overlay.
@@ -461,6 +482,13 @@ pub(super) fn served_key<P: Overlay>(body: &Body<P::Message>) -> Option<Id> {
     }
 }
 
+fn digest_body<P: Overlay>(body: &Body<P::Message>, digest: &mut Digest) {
+    match body {
+        Body::Peer(message) => P::digest_message(message, digest),
+        Body::Storage(_) => body.hash(digest),
+    }
+}
+
 fn to_plane(positions: &[CanvasPosition]) -> Arc<[Position]> {
     let scale = |value: i32| value.clamp(0, CanvasPosition::SIZE) as u32 * 1000;
     positions.iter().map(|it| Position { x: scale(it.x), y: scale(it.y) }).collect()
@@ -476,12 +504,12 @@ impl<P: Overlay> Process for PeerProcess<P> {
 
     /// Leaves out the number of a request's copy, as the digests in published links do.
     fn digest_message(message: &Self::Message, digest: &mut Digest) {
-        match message {
-            Message::OneWay(_) => message.hash(digest),
-            Message::Request(tag, body) | Message::Reply(tag, body) => {
-                (discriminant(message), tag.request, body).hash(digest);
-            }
-            Message::Ack(tag) => (discriminant(message), tag.request).hash(digest),
+        discriminant(message).hash(digest);
+        if let Message::Request(tag, _) | Message::Reply(tag, _) | Message::Ack(tag) = message {
+            tag.request.hash(digest);
+        }
+        if let Some(body) = message.body() {
+            digest_body::<P>(body, digest);
         }
     }
 

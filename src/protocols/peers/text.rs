@@ -232,7 +232,7 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
                 }
             }
         };
-        say!(language, "{p} is asked to {action}", "要求 {p} {action}")
+        say!(language, "{p} is asked to {action}", "让 {p} {action}")
     }
 
     fn describe_output(
@@ -337,6 +337,7 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
     fn overlay_event(&self, output: &Output<P::Output>) -> Option<OverlayEvent> {
         Some(match output {
             Output::Joined => OverlayEvent::Joined,
+            Output::JoinFailed => OverlayEvent::JoinFailed,
             Output::Left => OverlayEvent::Left,
             Output::Timeout(suspect) => OverlayEvent::Timeout(ProcessId(*suspect)),
             Output::Lookup(trace) => OverlayEvent::Finished(LookupResult {
@@ -345,19 +346,24 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
                 found: trace.owner.map(name),
                 is_replica: false,
                 is_absent: false,
+                replicas: ProcessSet::default(),
             }),
             Output::Peer(output) => OverlayEvent::Finished(P::lookup_result(output)?),
-            Output::Storage(output) => {
-                let storage::Output::Done(outcome) = **output else { return None };
-                OverlayEvent::Finished(LookupResult {
+            Output::Storage(output) => match &**output {
+                storage::Output::Done(outcome) => OverlayEvent::Finished(LookupResult {
                     key: key_ref(outcome.key),
                     origin: None,
                     found: outcome.holder.or(outcome.empty_owner).map(name),
                     is_replica: !outcome.is_put,
                     is_absent: outcome.empty_owner.is_some(),
-                })
-            }
-            Output::JoinFailed | Output::Retry(_) => return None,
+                    replicas: ProcessSet::default(),
+                }),
+                storage::Output::Stored(keys) => {
+                    let [key] = keys[..] else { return None };
+                    OverlayEvent::Stored(key_ref(key))
+                }
+            },
+            Output::Retry(_) => return None,
         })
     }
 

@@ -59,7 +59,8 @@ impl<'a, P: Overlay> World<'a, P> {
             messages.extend(process.requests().map(|(to, body)| (node, to, body)));
         }
         for (from, to, body) in messages {
-            for key in body.storage().into_iter().flat_map(|it| it.handed_keys()) {
+            let carried = body.peer().and_then(P::carried_key);
+            for key in body.storage().into_iter().flat_map(|it| it.handed_keys()).chain(&carried) {
                 update(key, &|it| it.transfer = it.holders.is_empty().then_some((from, to)));
             }
         }

@@ -11,6 +11,7 @@
 use super::attempt::Attempt;
 use super::cursor::{Cursor, Tenure};
 use super::disruption::Disruption;
+use super::join::FailedJoins;
 use super::lookup::Lookup;
 use super::obstacle::{Obstacle, awaits_old_message};
 use super::repair::{Maintenance, Repair, reconnects, resumption};
@@ -76,6 +77,7 @@ pub(super) struct Analysis {
     /// The requests of the trial that the run lacks.
     pub assumed: Vec<Intervention>,
     pub repair: Option<Repair>,
+    pub failed_joins: FailedJoins,
 }
 
 impl Analysis {
@@ -94,10 +96,12 @@ impl Analysis {
     }
 
     fn of_attempt(run: &OpenRun, attempt: Attempt) -> Self {
-        let Attempt { actions, before, after, request, trial } = attempt;
+        let Attempt { actions, before, after, interrupted_end, request, trial } = attempt;
         let assumed = added_requests(run, &trial);
-        let mut analysis =
-            Self { assumed, ..Self::judge(actions, &before, after, trial.watched()) };
+        let unjudged = Self::unjudged(actions, &before, after, trial.watched());
+        // The wrong end of a lookup that is repeated belongs to the fault, and not to its healing.
+        let known = interrupted_end.as_ref().unwrap_or(&before);
+        let mut analysis = Self { assumed, ..unjudged.judged(known) };
         // A value that is lost with its node needs no request to show that.
         if !analysis.assumed.is_empty()
             && let Some(index) = analysis.start.unpromised_failure_since(&before)
@@ -144,7 +148,8 @@ impl Analysis {
     /// Analyzes how a run goes on by itself. `request` is a passive one.
     pub fn of_continuation(now: Cursor, request: Request) -> Self {
         let trial = Trial::run(&now, request, budget(now.scenario.processes));
-        let mut analysis = Self::judge(Vec::new(), &now, now.clone(), trial.watched());
+        let mut analysis =
+            Self::unjudged(Vec::new(), &now, now.clone(), trial.watched()).judged(&now);
         analysis.show_disruption();
         analysis
     }
@@ -173,6 +178,16 @@ impl Analysis {
     /// True if the outcome is shown at the end of an overlay's maintenance.
     pub fn ends_with_repair(&self) -> bool {
         self.repair_result().is_some_and(|result| result != RepairResult::Paused)
+    }
+
+    /// True if the action ends a lag or a partition.
+    pub fn is_healing(&self) -> bool {
+        self.action().is_some_and(reconnects)
+    }
+
+    /// True if the tables stay wrong after such an action.
+    pub fn has_failed_to_heal(&self) -> bool {
+        self.is_healing() && self.repair_result() == Some(RepairResult::Failed)
     }
 
     /// Returns the leader that has replaced the one before the action.
@@ -241,29 +256,33 @@ impl Analysis {
             earlier: None,
             assumed: Vec::new(),
             repair: None,
+            failed_joins: FailedJoins::default(),
         }
     }
 
-    fn judge(actions: Vec<Action>, before: &Cursor, start: Cursor, trial: Trial) -> Self {
-        let mut analysis = Self::unjudged(actions, before, start, trial);
-        let (trial, end) = (&analysis.trial, &analysis.trial.cursor);
+    /// Finds the kind and the step. The failures that the run had `before` are not the action's.
+    fn judged(mut self, before: &Cursor) -> Self {
+        let (trial, end) = (&self.trial, &self.trial.cursor);
         let has_goal = end.goal.purpose != Purpose::Properties
             || end.goal_monitors().any(|goal| goal.status(end.engine()) != VerdictStatus::Unknown);
         if trial.is_violated || trial.lookup_status() == Some(LookupStatus::Misdelivered) {
-            analysis.show_violation(&before.violated());
+            self.show_violation(&before.violated());
         } else if end.unpromised_failure_since(before).is_some() {
-            analysis.show_unpromised_failure(before);
+            self.show_unpromised_failure(before);
         } else if !has_goal {
-            analysis.show_safety();
+            self.show_safety();
         } else if let Some(step) = trial.served_at {
-            analysis.show_service(step);
+            self.show_service(step);
         } else {
-            analysis.show_waiting();
+            self.show_waiting();
         }
-        if analysis.kind != OutcomeKind::Violated {
-            analysis.disruption = Disruption::find(&analysis.start, &analysis.trial.cursor);
+
+        self.failed_joins = FailedJoins::ahead_of(&self.trial.cursor);
+        if self.kind != OutcomeKind::Violated {
+            self.disruption = Disruption::find(&self.start, &self.trial.cursor);
+            self.shown.seek(self.failed_joins.last_step());
         }
-        analysis
+        self
     }
 
     /// Shows a new violation, or else one of those that were `known` before the action.
@@ -375,7 +394,7 @@ impl Analysis {
         }
     }
 
-    /// Goes on to the end of an overlay's maintenance, unless a new violation comes first.
+    /// Goes on to the end of an overlay's maintenance, unless a fault's new violation comes first.
     fn show_repair(&mut self) {
         let start = self.start.following(&self.trial.cursor);
         let Some(repair) = self.action().and_then(|action| Repair::find(action, &start)) else {
@@ -384,9 +403,7 @@ impl Analysis {
 
         if repair.result != RepairResult::Paused {
             let is_new_violation = self.kind == OutcomeKind::Violated && !self.was_violated;
-            let heals =
-                repair.result == RepairResult::Repaired && self.action().is_some_and(reconnects);
-            if is_new_violation && !heals {
+            if is_new_violation && !self.is_healing() {
                 return;
             }
             self.shown = repair.end.clone();

@@ -1,16 +1,18 @@
 //! Finds the last gesture among a run's interventions, and tries it with the requests that it needs.
 
 use super::cursor::Cursor;
+use super::join::FailedJoins;
 use super::repair::{Maintenance, at_rest, reconnects};
 use super::request::{Request, RequestStatus, is_usual};
 use super::survivor::is_proposal;
 use super::trial::{MAX_REQUESTS, Trial, budget};
 use crate::OpenRun;
-use crate::join::asked_to_join;
+use crate::join::{asked_to_join, is_repeated_join};
+use crate::lookup::RequestKind;
 use crate::upkeep::asked_to_maintain;
 use crate::view::screen::is_one_drag;
 use bivalent_engine::run::Intervention;
-use bivalent_engine::sim::Action;
+use bivalent_engine::sim::{Action, ProcessSet};
 use bivalent_wire::identifiers::LookupStatus;
 
 /// A gesture, and the trial that follows it.
@@ -18,6 +20,8 @@ pub(super) struct Attempt {
     pub actions: Vec<Action>,
     pub before: Cursor,
     pub after: Cursor,
+    /// The run at the end of a lookup that the gesture has interrupted, if the trial repeats it.
+    pub interrupted_end: Option<Cursor>,
     pub request: Request,
     pub trial: Trial,
 }
@@ -47,17 +51,31 @@ impl Attempt {
             }
         };
 
-        let has_aftermath = maintenance == Maintenance::Planned && reconnects(&last.action);
-        let aftermath = has_aftermath.then(|| at_rest(after.clone())).flatten();
+        let heals = maintenance != Maintenance::Manual && reconnects(&last.action);
+        let aftermath = heals.then(|| at_rest(after.clone())).flatten();
         let baseline = aftermath.as_ref().unwrap_or(&before);
+        let outside = aftermath.as_ref().map(|end| FailedJoins::ahead_of(end).all());
+        let outside = outside.unwrap_or_default();
+
+        // A link that lacks the repetition keeps the result that it shows.
+        let recorded = &run.scenario().interventions;
+        let later = recorded.get(interventions.len()..).unwrap_or_default();
+        let has_lookup = later.iter().any(|done| is_usual(&done.action, after.goal));
+        let may_repeat = heals && (maintenance == Maintenance::Planned || has_lookup);
+        let interrupted_end = may_repeat.then(|| end_of_useless_lookup(&after, request, outside));
+        let interrupted_end = interrupted_end.flatten();
+        if interrupted_end.is_some() {
+            request = request.repeated();
+        }
 
         // A lookup would miss a node that is back or new, until maintenance has made it known.
-        let recorded = &run.scenario().interventions;
         let adds_node = last.action.is_repair() || asked_to_join(&last.action).is_some();
         if adds_node && request.status == RequestStatus::Due {
-            if let Some(repaired) = maintenance.after(&after, baseline, recorded) {
+            if let Some(repaired) = maintenance.after(&after, baseline, recorded, outside) {
                 after = after.following(&repaired);
-                request = Request::testing(&last.action, &before, &after);
+                if interrupted_end.is_none() {
+                    request = Request::testing(&last.action, &before, &after);
+                }
             }
             postponed_to = postponed_to.max(maintenance.step_before_lookup(&after, recorded));
         }
@@ -71,10 +89,12 @@ impl Attempt {
         // A wrong answer is the result of a fault, and a repair would take away its picture.
         let is_misdelivered = trial.lookup_status() == Some(LookupStatus::Misdelivered);
         let may_repair = !is_misdelivered || reconnects(&last.action);
-        if may_repair && let Some(end) = maintenance.after(&trial.cursor, baseline, recorded) {
+        let repaired =
+            || maintenance.after(&trial.cursor, baseline, recorded, ProcessSet::default());
+        if may_repair && let Some(end) = repaired() {
             trial.follow(&end);
         }
-        Some(Self { actions, before, after, request, trial })
+        Some(Self { actions, before, after, interrupted_end, request, trial })
     }
 
     /// Tries the user's last gesture. Final requests that its trial makes too are not the user's.
@@ -90,8 +110,10 @@ impl Attempt {
 
         let mut requests = 0;
         let may_be_added = |done: &&Intervention| {
-            requests += usize::from(!is_wave(done));
-            is_wave(done) || requests <= MAX_REQUESTS && is_request(&done.action)
+            let is_repair =
+                is_wave(done) || maintenance != Maintenance::Manual && is_repeated_join(done, all);
+            requests += usize::from(!is_repair);
+            is_repair || requests <= MAX_REQUESTS && is_request(&done.action)
         };
         let first_end = all.len() - all.iter().rev().take_while(may_be_added).count();
 
@@ -106,6 +128,21 @@ impl Attempt {
             .find(makes_the_rest)
             .or_else(|| Self::new(run, all, maintenance, 0))
     }
+}
+
+/// Returns the run at the end of the lookup that is in progress at a healing, unless it can serve as
+/// the test of that healing. It cannot if it goes wrong, or if nodes that are `outside` have yet to join.
+fn end_of_useless_lookup(after: &Cursor, request: Request, outside: ProcessSet) -> Option<Cursor> {
+    if !matches!(request.status, RequestStatus::Made(_)) {
+        return None;
+    }
+
+    // A new violation is the healing's result, and so is the fate of a put or a get.
+    let trial = Trial::run(after, request, budget(after.scenario.processes));
+    let lookup = trial.lookup.filter(|it| it.kind == RequestKind::Lookup && !trial.is_violated)?;
+
+    let is_wrong = lookup.trace.status != LookupStatus::Correct;
+    (is_wrong || !outside.is_empty()).then_some(trial.cursor)
 }
 
 fn last_gesture(interventions: &[Intervention]) -> &[Intervention] {

@@ -21,6 +21,8 @@ pub(super) struct Lookup {
     pub ended: Option<u32>,
     /// True for a get that has found no value, because no live node has it any more.
     pub is_value_lost: bool,
+    /// The nodes that have acknowledged a put, in an overlay with replicas.
+    pub replicas: ProcessSet,
     /// The nodes to which it was sent, but which it has not reached.
     pub missed: ProcessSet,
     /// The sender and the receiver of the last hop that was sent on a timeout.
@@ -38,6 +40,12 @@ impl Lookup {
         run.complete_keys(&space, &mut overlay);
         let is_value_lost =
             trace.is_absent && overlay.keys.iter().any(|it| it.key == trace.key && it.is_lost());
+
+        let last_steps = ended.into_iter().flat_map(|step| machine.log().reactions(step));
+        let replicas = last_steps.flat_map(|step| step.outputs).find_map(|output| {
+            let OverlayEvent::Finished(it) = protocol.overlay_event(output)? else { return None };
+            (it.key == space.key_ref(request.key)).then_some(it.replicas)
+        });
 
         let steps = (request.step..=machine.step()).flat_map(|step| machine.log().reactions(step));
         let mut asked = ProcessSet::default();
@@ -60,6 +68,7 @@ impl Lookup {
             started: request.step,
             ended,
             is_value_lost,
+            replicas: replicas.unwrap_or_default(),
             missed,
             retry,
         })

@@ -6,8 +6,8 @@
 //! too late, it looks for an `earlier` step. `wording` turns the result into a sentence, and gives
 //! only reasons that `influence`, `disruption` and `overwrite` have read from the run.
 //!
-//! In free play, the trial of an overlay also includes its `repair`. In Paxos, it gives a
-//! `survivor` a value to propose.
+//! In free play, the trial of an overlay also includes its `repair`, which repeats a failed `join`.
+//! In Paxos, it gives a `survivor` a value to propose.
 //!
 //! Until the run has come to its outcome, that is worded as a forecast.
 //!
@@ -25,6 +25,7 @@ mod disruption;
 mod earlier;
 mod ending;
 mod influence;
+mod join;
 mod lookup;
 mod obstacle;
 mod overwrite;

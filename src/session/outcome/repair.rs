@@ -5,17 +5,20 @@
 //! neighbours. The requests are ordinary interventions, which a link records.
 //!
 //! No wave is planned while the network has a fault. Nodes would forget those that they cannot
-//! reach, and might never find them again.
+//! reach, and might never find them again. Once the fault has ended, the nodes that have failed to
+//! join are asked to try again.
 
 use super::cursor::Cursor;
 use super::lookup::id_space;
 use super::remedy::network_repairs;
 use crate::OpenRun;
+use crate::join::asked_to_join;
 use crate::upkeep::asked_to_maintain;
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{Intervention, ProtocolText};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProcess;
+use bivalent_protocols::peers::JOIN;
 use bivalent_wire::RepairResult;
 use std::sync::Arc;
 
@@ -43,7 +46,14 @@ impl Maintenance {
 
     /// Returns the run at rest after the waves that follow `now`, if there are any. `recorded` are
     /// all interventions of the open run, and a violation that `before` lacks stops the waves.
-    pub fn after(self, now: &Cursor, before: &Cursor, recorded: &[Intervention]) -> Option<Cursor> {
+    /// The nodes that are `outside` repeat their joins.
+    pub fn after(
+        self,
+        now: &Cursor,
+        before: &Cursor,
+        recorded: &[Intervention],
+        outside: ProcessSet,
+    ) -> Option<Cursor> {
         if self == Self::Manual {
             return None;
         }
@@ -51,7 +61,9 @@ impl Maintenance {
         let known = &now.scenario.interventions[..];
         let later = recorded.strip_prefix(known).or(known.starts_with(recorded).then_some(&[]))?;
         let is_wave = |done: &&Intervention| {
-            done.step > now.step() && asked_to_maintain(&done.action, now.goal).is_some()
+            let repeats_join = asked_to_join(&done.action).is_some_and(|p| outside.contains(p));
+            let maintains = asked_to_maintain(&done.action, now.goal).is_some();
+            done.step > now.step() && (maintains || repeats_join)
         };
         let waves = &later[..later.iter().take_while(is_wave).count()];
         let may_plan = self == Self::Planned && waves.len() == later.len();
@@ -62,10 +74,16 @@ impl Maintenance {
         let mut end = now.clone();
         Arc::make_mut(&mut end.scenario).interventions.extend_from_slice(waves);
         end = at_rest(end)?;
-        for _ in 0..MAX_WAVES {
-            let next = (may_plan && needs_wave(&end, before)).then(|| after_wave(&end));
-            let Some(next) = next.flatten() else { break };
-            end = next;
+        if may_plan {
+            end = after_waves(end, before);
+
+            // A join is safest in a repaired overlay, and if it overlaps with no other.
+            for p in outside.iter() {
+                let join = [Action::Input(p, JOIN.name.to_owned())];
+                let joined = may_go_on(&end, before).then(|| at_rest(end.after(&join)?));
+                let Some(joined) = joined.flatten() else { break };
+                end = after_waves(joined, before);
+            }
         }
         (end.scenario.interventions.len() > known.len()).then_some(end)
     }
@@ -87,11 +105,22 @@ pub(super) fn reconnects(action: &Action) -> bool {
     action.is_repair() && !matches!(action, Action::Recover(..))
 }
 
-fn needs_wave(now: &Cursor, before: &Cursor) -> bool {
+/// True if the repair may make a further request.
+fn may_go_on(now: &Cursor, before: &Cursor) -> bool {
     // A new violation is the gesture's result, and the run ends with it.
     let has_new_violation =
         now.violated() != before.violated() || now.unpromised_failure_since(before).is_some();
-    !has_new_violation && !is_paused(now) && status(now) == Some(VerdictStatus::Pending)
+    !has_new_violation && !is_paused(now)
+}
+
+/// Returns the run at rest after the waves that it needs.
+fn after_waves(mut now: Cursor, before: &Cursor) -> Cursor {
+    for _ in 0..MAX_WAVES {
+        let needs_wave = may_go_on(&now, before) && status(&now) == Some(VerdictStatus::Pending);
+        let Some(next) = needs_wave.then(|| after_wave(&now)).flatten() else { break };
+        now = next;
+    }
+    now
 }
 
 /// Returns the run at rest after the next wave, unless that is empty.

@@ -180,6 +180,12 @@ impl Request {
         Self { postponed_to: step, ..self }
     }
 
+    /// Returns the request that makes this one again, at the same process.
+    pub fn repeated(self) -> Self {
+        let RequestStatus::Made(at) = self.status else { return self };
+        Self { status: RequestStatus::Due, first_asked: at.process.0, ..self }
+    }
+
     /// Numbers commands in the way of `recorded`, the next action of the run after `now`.
     pub fn numbered_like(self, recorded: Option<&Action>, now: &Cursor) -> Self {
         let command = recorded.and_then(submitted_command).zip(now.goal.request);

@@ -6,6 +6,8 @@
 //! - A ping from an unknown node causes no further ping. Otherwise pings could circulate forever.
 //! - A contact is removed after one timeout, unless it is the node's only contact.
 //! - Values do not expire, and a get does not cache them along its path.
+//! - A bucket never has more than k contacts, even where the tree is unbalanced (section 2.4).
+//! - A bucket is always refreshed with the same key, instead of a new random one.
 
 mod buckets;
 mod lookup;

@@ -87,6 +87,7 @@ impl OneHopNode {
                 // After step 2. The sender tells the other slices itself. But a recovered event may
                 // come from a leader that failed when it had told only some of them.
                 Route::Slice(_) if is_leader => {
+                    self.tell_senders_leader(cx, change, from);
                     self.log_for_units(cx, change);
                     if is_recovery {
                         self.announce_to_slices(cx, change);
@@ -102,6 +103,18 @@ impl OneHopNode {
                 // During step 4. The event keeps its direction.
                 Route::Successor | Route::Predecessor => self.pass_on(cx, change, Some(from)),
             }
+        }
+    }
+
+    /// Queues a new event for the leader of the sender's slice, if by this table that is another node.
+    ///
+    /// Two leaders of one slice send each other nothing, so only a third can make them meet.
+    fn tell_senders_leader(&mut self, cx: Cx<'_>, change: Change, sender: Node) {
+        // Old events could circulate forever among the leaders of two split slices.
+        let is_new = change.version > self.table[change.node as usize].logged;
+        let route = Route::Slice(cx.config.slice_of(sender));
+        if is_new && self.partner(route) != Some(sender) {
+            self.enqueue(cx, change, |channel| channel.route == route);
         }
     }
 

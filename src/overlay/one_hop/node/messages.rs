@@ -44,11 +44,11 @@ pub enum Message {
     },
     /// Reply to a keep-alive from a node that has been declared failed.
     Suspected(Change),
-    /// A request for the membership table, with the nodes that did not answer earlier ones.
-    Join { silent: Vec<Node> },
-    /// Reply to `Join` that names the responsible slice leader, or `None` if the sender is itself
-    /// still joining.
-    AskLeader(Option<Node>),
+    /// A request for the membership table, with the incarnations that did not answer earlier ones.
+    Join { silent: Vec<Change> },
+    /// Reply to `Join` that names the responsible slice leader by its join, or `None` if the sender
+    /// is itself still joining.
+    AskLeader(Option<Change>),
     /// Reply to `Join`: the version of each node.
     Table(Vec<u32>),
     /// A graceful departure, sent to both neighbours.

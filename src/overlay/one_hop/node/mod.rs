@@ -51,8 +51,10 @@ pub struct OneHopNode {
     table: Vec<Entry>,
     channels: Vec<Channel>,
     timers: Vec<Timer>,
-    /// The nodes that did not answer this node's request to join.
-    silent: Vec<Node>,
+    /// The nodes that did not answer this node's request to join, each with the version of its join.
+    silent: Vec<Change>,
+    /// The leader to which that request was last redirected.
+    redirection: Option<Change>,
 }
 
 /// Returns the version of a join that supersedes `version`.
@@ -107,18 +109,25 @@ impl OneHopNode {
     }
 
     /// Handles `Join`. An empty slice is served by the leader of the next one.
-    fn admit(&mut self, cx: Cx<'_>, joiner: Node, silent: &[Node], out: &mut Out) {
+    fn admit(&mut self, cx: Cx<'_>, joiner: Node, silent: &[Change], out: &mut Out) {
         if !self.is_member {
             return out.reply(Message::AskLeader(None));
         }
-        silent.iter().for_each(|&node| self.suspect(cx, node, out));
+
+        // The joiner's timeout says nothing about a node that may have joined again since.
+        for incarnation in silent {
+            if self.latest(incarnation.node).version <= incarnation.version {
+                self.suspect(cx, incarnation.node, out);
+            }
+        }
+
         let config = cx.config;
         let is_other = |node| node != joiner && self.believes(node);
         let leader_of = |node| config.slice_leader(config.slice_of(node), is_other);
         let successor = config.after(joiner).find(|&node| is_other(node));
         let leader = leader_of(joiner).or_else(|| leader_of(successor?));
         if leader != Some(cx.me) {
-            return out.reply(Message::AskLeader(leader));
+            return out.reply(Message::AskLeader(leader.map(|node| self.latest(node))));
         }
         let change = Change { node: joiner, version: next_join(self.latest(joiner).version) };
         self.learn(cx, &[change], out);
@@ -130,7 +139,7 @@ impl OneHopNode {
         for (entry, &version) in self.table.iter_mut().zip(versions) {
             entry.known = entry.known.max(version);
         }
-        (self.is_member, self.silent) = (true, Vec::new());
+        (self.is_member, self.silent, self.redirection) = (true, Vec::new(), None);
         self.learn(cx, &[], out);
         self.table[cx.me as usize].reported = self.latest(cx.me).version;
         // Events that arrived during the join.
@@ -181,7 +190,8 @@ impl OneHopNode {
             Message::Join { silent } => self.admit(cx, from, &silent, out),
             Message::AskLeader(_) | Message::Table(_) if self.is_member => {}
             Message::AskLeader(Some(leader)) => {
-                out.request(leader, Message::Join { silent: self.silent.clone() });
+                self.redirection = Some(leader);
+                out.request(leader.node, Message::Join { silent: self.silent.clone() });
             }
             Message::AskLeader(None) => out.retry_join(),
             Message::Table(versions) => self.become_member(cx, &versions, out),
@@ -201,11 +211,21 @@ impl OneHopNode {
         }
     }
 
+    /// Records that a node has not answered the request to join.
+    fn note_silence(&mut self, node: Node) {
+        // Unless a member has named the node, the joiner knows only of the initial membership.
+        let named = self.redirection.take().filter(|leader| leader.node == node);
+        let incarnation = named.unwrap_or(Change { node, version: 1 });
+
+        match self.silent.iter_mut().find(|known| known.node == node) {
+            Some(known) => known.version = known.version.max(incarnation.version),
+            None => self.silent.push(incarnation),
+        }
+    }
+
     fn time_out(&mut self, cx: Cx<'_>, to: Node, message: Message, out: &mut Out) {
         if !self.is_member {
-            if !self.silent.contains(&to) {
-                self.silent.push(to);
-            }
+            self.note_silence(to);
             return out.retry_join();
         }
         self.suspect(cx, to, out);
@@ -235,6 +255,7 @@ impl Peer for OneHopNode {
             channels: Vec::new(),
             timers: Vec::new(),
             silent: Vec::new(),
+            redirection: None,
         }
     }
 

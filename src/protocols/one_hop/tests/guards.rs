@@ -55,8 +55,40 @@ fn wrongly_suspected_node_is_told_so_and_announces_itself_again() {
 #[test]
 fn only_the_slice_leader_admits_a_node() {
     let answer = |me| reply(node(me).receive(JOINER, Message::Join { silent: Vec::new() }));
-    assert_eq!(answer(HOST), Some(Message::AskLeader(Some(LEADER))));
+    assert_eq!(answer(HOST), Some(Message::AskLeader(Some(Change { node: LEADER, version: 1 }))));
     assert!(matches!(answer(LEADER), Some(Message::Table(_))));
+}
+
+#[test]
+fn joiners_timeout_condemns_no_later_incarnation() {
+    for (silent, is_condemned) in [(1, false), (3, true), (5, true)] {
+        let mut host = node(HOST);
+        host.receive(0, keep_alive(&[Change { node: LEADER, version: 3 }]));
+
+        let silent = vec![Change { node: LEADER, version: silent }];
+        host.receive(JOINER, Message::Join { silent });
+        assert_eq!(host.believes(LEADER), !is_condemned);
+    }
+}
+
+#[test]
+fn leader_passes_on_only_new_events_of_a_node_that_does_not_lead() {
+    const OTHER_LEADER: Node = 4;
+    let queued_after = |senders: &[Node]| {
+        let mut leader = node(LEADER);
+        for &sender in senders {
+            let (route, changes) = (Route::Slice(0), vec![Change { node: JOINER, version: 3 }]);
+            leader.receive(
+                sender,
+                Message::Notify { route, version: 1, changes, is_recovery: false },
+            );
+        }
+        leader.queues().any(|(route, _, queue)| route == Route::Slice(1) && !queue.is_empty())
+    };
+
+    assert!(queued_after(&[3]));
+    assert!(!queued_after(&[OTHER_LEADER]));
+    assert!(!queued_after(&[OTHER_LEADER, 3]));
 }
 
 #[test]

@@ -19,7 +19,7 @@ const HOLDS: Phrase = phrase!(
 );
 const CAVEAT: Phrase = phrase!(
     "The paper does not promise this without replication.",
-    "不做复制时，论文并不保证这一点。"
+    "没有副本时，论文不保证数据不丢。"
 );
 
 /// Monitors that no stored value is lost, and that a get which begins after a put finds its value.

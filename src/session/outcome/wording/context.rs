@@ -6,14 +6,15 @@ use crate::outcome::cursor::Cursor;
 use crate::outcome::obstacle::Obstacle;
 use bivalent_engine::run::{Protocol, Purpose};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
+use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::{Clause, agreeing};
-use bivalent_wire::{OperationKind, OutcomeKind, say};
+use bivalent_wire::{OperationKind, OutcomeKind, VerdictStatus, say};
 
 impl Wording<'_> {
     /// Puts a broken assumption before all other reasons.
     pub fn with_assumption(&self, Sentence { headline, reason }: Sentence) -> Sentence {
-        let assumption = self.broken_assumption().or_else(|| self.newly_broken_assumption());
-        let assumption = assumption.map(|it| it.sentence(self.language));
+        let assumption = self.broken_assumption().map(|it| it.sentence(self.language));
+        let assumption = assumption.or_else(|| self.newly_broken_assumption());
         Sentence { headline, reason: self.join([assumption, Some(reason)]) }
     }
 
@@ -22,8 +23,13 @@ impl Wording<'_> {
         self.broken_assumption().is_some() || self.newly_broken_assumption().is_some()
     }
 
+    /// True if that assumption has no short form, and so leaves even less room.
+    pub(super) fn states_assumption_at_length(&self) -> bool {
+        self.assumption_at(self.now).is_none() && self.newly_broken_assumption().is_some()
+    }
+
     /// Says which assumption of an overlay the action has broken, although its lookup succeeds.
-    fn newly_broken_assumption(&self) -> Option<Clause> {
+    fn newly_broken_assumption(&self) -> Option<String> {
         let Analysis { kind, actions, start, side_effects, .. } = self.analysis;
         let has_succeeded = self.purpose == Purpose::Lookup && *kind == OutcomeKind::Survived;
         // The headline already tells of a false suspicion.
@@ -31,9 +37,27 @@ impl Wording<'_> {
             return None;
         }
 
-        let assumption = self.assumption_at(self.now)?;
+        let is_broken = |cursor: &Cursor, index: usize| {
+            let monitor = &cursor.state.monitors()[index];
+            is_assumption(monitor.name())
+                && monitor.status(cursor.engine()) == VerdictStatus::Impossible
+        };
+        let monitors = self.now.state.monitors();
+        let broken: Vec<usize> =
+            (0..monitors.len()).filter(|it| is_broken(self.now, *it)).collect();
+        if broken.is_empty() {
+            return None;
+        }
+
         let before = Cursor::at(self.run, start.step() - actions.len() as u32);
-        self.assumption_at(&before).is_none().then_some(assumption)
+        if let Some(assumption) = self.assumption_at(self.now) {
+            let is_new = self.assumption_at(&before).is_none();
+            return is_new.then(|| assumption.sentence(self.language));
+        }
+
+        // An assumption that explains no failed lookup has no short form.
+        let index = broken.into_iter().find(|it| !is_broken(&before, *it))?;
+        Some(monitors[index].verdict(self.now.engine(), self.language).why)
     }
 
     /// Says which assumption of the algorithm the run has broken.

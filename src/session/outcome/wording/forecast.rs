@@ -22,7 +22,8 @@ impl Wording<'_> {
         if assumed.is_empty() && shown.step() <= step {
             return true;
         }
-        if self.analysis.ends_with_repair() {
+        let has_failed_join_ahead = self.analysis.failed_joins.by(step) != self.outsiders();
+        if self.analysis.ends_with_repair() || has_failed_join_ahead {
             return false;
         }
 
@@ -108,6 +109,12 @@ impl Wording<'_> {
     /// Says what happens if the run goes on from `now`, and why.
     pub fn forecast(&self, now: &Cursor) -> Sentence {
         let language = self.language;
+
+        // A join that has failed needs no lookup to show that.
+        if self.failed_join().is_some() && self.at(now).outsiders() == self.outsiders() {
+            return self.sentence();
+        }
+
         let ahead = Self { scope: Scope::Forecast, ..self.at(self.now) };
         let (condition, result) = (self.condition_of_forecast(now), ahead.prediction(now));
         let space = if result.to_string().starts_with(|c: char| c.is_ascii()) { " " } else { "" };
@@ -194,6 +201,10 @@ impl Wording<'_> {
         let is_disruption_ahead = analysis.told_disruption().is_some_and(|it| now.step() < it.step);
         if is_disruption_ahead && let Some(deposing) = self.deposing() {
             return deposing;
+        }
+
+        if let Some(failure) = self.failed_join().or_else(|| self.failed_healing()) {
+            return failure;
         }
 
         let has_answer = analysis.trial.answer.is_some_and(|answer| answer.step <= now.step());

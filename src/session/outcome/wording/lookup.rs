@@ -6,7 +6,7 @@ use crate::outcome::lookup::{DeadEnd, Lookup, id_space};
 use crate::outcome::obstacle::connected_groups;
 use crate::outcome::trial::Trial;
 use crate::upkeep::some_nodes;
-use bivalent_engine::sim::ProcessId;
+use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::identifiers::LookupStatus;
 use bivalent_wire::routing::JoinView;
 use bivalent_wire::say;
@@ -30,7 +30,12 @@ pub fn lookup_result(
             say!(language, "{request} finds {p}{anyway}", "{request}{anyway}到达了 {p}")
         }
         RequestKind::Put => {
-            say!(language, "{request} stores the value at {p}{anyway}", "值{anyway}存入了 {p}")
+            let nodes = some_nodes(lookup.replicas.union(ProcessSet::from_iter([p])), language);
+            say!(
+                language,
+                "{request} stores the value at {nodes}{anyway}",
+                "值{anyway}存入了 {nodes}"
+            )
         }
         RequestKind::Get => {
             say!(language, "{request} reads the value from {p}{anyway}", "{anyway}从 {p} 读到了值")
@@ -101,7 +106,7 @@ impl Wording<'_> {
             return Some(Clause::new(say!(
                 self.language,
                 "{request} finds {p}{anyway}",
-                "{request}到达了新的负责节点 {p}"
+                "{request}到达了 {p}"
             )));
         }
         lookup_result(lookup, self.is_test(), anyway, self.language)
@@ -150,7 +155,7 @@ impl Wording<'_> {
 
     /// Returns the node that the picture shows as new. If the picture has the route of its join in
     /// place of the lookup, also lists the nodes from which it has copied its tables.
-    fn newcomer(&self) -> Option<(ProcessId, Option<String>)> {
+    pub(super) fn newcomer(&self) -> Option<(ProcessId, Option<String>)> {
         let (space, language) = (id_space(self.now)?, self.language);
         let view = self.replay()?.overlay_view(&space, language);
         let p = view.newcomer.filter(|p| view.nodes[*p as usize].is_member)?;
@@ -200,7 +205,7 @@ impl Wording<'_> {
             say!(
                 self.language,
                 "{new} now owns the key in place of {former}.",
-                "{new} 接替 {former} 负责这个键。"
+                "{new} 已接替 {former} 负责这个键。"
             )
         })
     }
@@ -209,8 +214,9 @@ impl Wording<'_> {
         let lookup = self.analysis.trial.lookup.as_ref()?;
         let new_owner = self.change_of_owner();
         let way = self.way(lookup).filter(|_| new_owner.is_none() && !self.states_assumption());
+        let detours = self.unanswered_hops().filter(|_| !self.states_assumption_at_length());
 
-        let text = self.join([way, self.unanswered_hops(), new_owner]);
+        let text = self.join([way, detours, new_owner]);
         (!text.is_empty()).then_some(text)
     }
 
@@ -221,6 +227,9 @@ impl Wording<'_> {
         let is_path = hops.windows(2).all(|pair| pair[0].1 == pair[1].0);
         let is_iterative = hops.iter().all(|(from, _)| *from == origin.0);
 
+        // After a put or a get, a Chinese pronoun would mean the value.
+        let it = if lookup.kind == RequestKind::Lookup { "它" } else { "请求" };
+
         Some(match hops.len() {
             // The hops leave out the requests that got no answer, and would make it seem quick.
             0 | 1 if lookup.has_missed_node() => return None,
@@ -229,7 +238,7 @@ impl Wording<'_> {
             _ if is_path => say!(
                 language,
                 "From {origin} it went to {nodes}.",
-                "它从 {origin} 出发，经过了 {nodes}。"
+                "{it}从 {origin} 出发，经过了 {nodes}。"
             ),
             _ if is_iterative => {
                 say!(language, "{origin} asked {nodes}.", "{origin} 询问了 {nodes}。")
@@ -237,7 +246,7 @@ impl Wording<'_> {
             _ => say!(
                 language,
                 "From {origin} it took several routes, which reached {nodes}.",
-                "它从 {origin} 出发，分几路到达了 {nodes}。"
+                "{it}从 {origin} 出发，分几路到达了 {nodes}。"
             ),
         })
     }

@@ -7,6 +7,7 @@ mod clocks;
 mod context;
 mod equivocation;
 mod forecast;
+mod join;
 mod latest_move;
 mod lookup;
 mod proposal;
@@ -129,7 +130,8 @@ impl<'a> Wording<'a> {
             link: link_of(self.now.scenario_here()),
             is_unproved: self.run.is_unproved()
                 || self.may_repeat_violation()
-                || self.is_value_lost(),
+                || self.is_value_lost()
+                || self.failed_join().is_some(),
             setting: self.setting(),
             is_forecast: false,
             log_index: self.index_of_named_command(),
@@ -192,7 +194,7 @@ impl<'a> Wording<'a> {
             OutcomeKind::Unchanged => self.unchanged(),
             OutcomeKind::Survived => self.survived(),
         };
-        self.with_repair(self.with_own_request(sentence))
+        self.with_joins(self.with_repair(self.with_own_request(sentence)))
     }
 
     /// True if the app has added the trial's request. In a link, every request is its author's.

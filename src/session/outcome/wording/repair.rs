@@ -21,13 +21,12 @@ impl Wording<'_> {
             };
         };
 
-        let news = match repair.result {
-            RepairResult::Repaired => self.successful_repair(repair, upkeep),
-            // The sentence's button already offers to end the fault.
-            RepairResult::Paused if self.states_assumption() => String::new(),
-            RepairResult::Paused => self.paused_repair(),
-            RepairResult::Failed => self.failed_repair(),
-        };
+        if let Some(headline) = self.failed_healing() {
+            return Sentence { headline, reason: self.wrong_table().unwrap_or_default() };
+        }
+
+        let news =
+            self.unfinished_repair().unwrap_or_else(|| self.successful_repair(repair, upkeep));
         match (repair.result, self.analysis.kind) {
             // The failure's reason describes tables that have been repaired since.
             (RepairResult::Repaired, OutcomeKind::Violated) => Sentence { headline, reason: news },
@@ -43,6 +42,23 @@ impl Wording<'_> {
             }
             _ => Sentence { headline, reason: self.join([Some(reason), Some(news)]) },
         }
+    }
+
+    /// Returns the headline for a healing after which the tables stay wrong.
+    pub(super) fn failed_healing(&self) -> Option<Clause> {
+        let text = say!(self.language, "the overlay does not heal", "覆盖网络没能恢复");
+        self.analysis.has_failed_to_heal().then(|| Clause::new(text))
+    }
+
+    /// Says that maintenance is paused or has failed.
+    pub(super) fn unfinished_repair(&self) -> Option<String> {
+        Some(match self.analysis.repair_result()? {
+            RepairResult::Repaired => return None,
+            // The sentence's button already offers to end the fault.
+            RepairResult::Paused if self.states_assumption() => String::new(),
+            RepairResult::Paused => self.paused_repair(),
+            RepairResult::Failed => self.failed_repair(),
+        })
     }
 
     /// Says who has noticed the fault or acted, and what is right again.
@@ -89,7 +105,7 @@ impl Wording<'_> {
         }
 
         let who = self.names(affected(action));
-        matches!(action, Action::Recover(..))
+        matches!(action, Action::Recover(p, _) if !self.outsiders().contains(*p))
             .then(|| say!(language, "{who} has joined again", "{who} 已重新加入"))
     }
 
@@ -122,14 +138,18 @@ impl Wording<'_> {
         let language = self.language;
         let failure =
             say!(language, "Maintenance has not repaired the tables.", "维护没能修复这些表。");
-        let why = convergence(self.now).map(|it| it.verdict(self.now.engine(), language).why);
-        self.join([Some(failure), why])
+        self.join([Some(failure), self.wrong_table()])
+    }
+
+    fn wrong_table(&self) -> Option<String> {
+        Some(convergence(self.now)?.verdict(self.now.engine(), self.language).why)
     }
 
     /// Says who has dropped a crashed contact, in an overlay that repairs its tables only by use.
     fn dropped_contact(&self) -> Option<String> {
         let Action::Crash(p) = *self.analysis.action()? else { return None };
-        if !self.run.repairs_itself() || self.now.goal.upkeep.is_some() {
+        if !self.run.repairs_itself() || self.now.goal.upkeep.is_some() || self.states_assumption()
+        {
             return None;
         }
 

@@ -13,7 +13,10 @@ impl Wording<'_> {
     /// False for a service that had nothing to do, and so proves nothing.
     pub fn has_result(&self) -> bool {
         let trial = &self.analysis.trial;
-        let is_idle = trial.answer.is_none() && trial.lookup.is_none() && trial.served.is_empty();
+        let is_idle = trial.answer.is_none()
+            && trial.lookup.is_none()
+            && trial.served.is_empty()
+            && self.failed_join().is_none();
         !(self.purpose.is_service() && self.analysis.kind == OutcomeKind::Survived && is_idle)
     }
 
@@ -27,6 +30,7 @@ impl Wording<'_> {
 
         Some(match (self.analysis.kind, &self.analysis.obstacle) {
             _ if !self.has_result() => return None,
+            _ if let Some(failure) = self.failed_join() => failure,
             (_, Some(Obstacle::LostLookup)) => self.sentence().headline,
             (OutcomeKind::Blocked, Some(Obstacle::TooFew(_) | Obstacle::Fragmented)) => {
                 let quorum = self.quorum_word();
@@ -66,7 +70,7 @@ impl Wording<'_> {
         })
     }
 
-    fn about_group(&self, group: ProcessSet, predicate: String) -> Clause {
+    pub(super) fn about_group(&self, group: ProcessSet, predicate: String) -> Clause {
         match group.iter().next().filter(|_| group.len() == 1) {
             Some(p) => Clause::about(p, predicate),
             None => Clause::new(format!("{} {predicate}", self.names(group))),
