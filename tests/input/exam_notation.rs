@@ -167,12 +167,53 @@ fn spellings_of_a_table_give_the_same_run() {
         "S1\tp10\ta10X / S2\tp10\tp11 / S3\t\t",
         "S1 wants to propose X. / S1: p10 a10X / S2: p10 p11 / S3: / “p10” is a prepare.",
         "Alice: p10 a10X / Bob: p10 p11 / Carol:",
+        "Alice: p10 a10X / Bob: p10 p11 / Carol: (nothing yet)",
     ] {
         assert_eq!(
             table_of(&mut run(table), false),
             "S1: p10 a10vX / S2: p10 p11 / S3:",
             "{table}"
         );
+    }
+}
+
+fn acceptors(table: &str) -> Vec<String> {
+    let view = run(table).view(English);
+    view.processes.iter().map(|it| view.name(it.id)).collect()
+}
+
+#[test]
+fn empty_row_is_an_acceptor_wherever_it_stands() {
+    let layouts: [fn(&str, &str) -> String; 4] = [
+        |name, entries| format!("{name}: {entries}\n"),
+        |name, entries| format!("{name}: {entries}\n\n"),
+        |name, entries| format!("- {name}: {entries} (slow)\n"),
+        |name, entries| format!("| {name} | {entries} |\n"),
+    ];
+    for names in [["Athens", "New York", "Cyrene"], ["甲", "乙", "丙"], ["S1", "S2", "S3"]] {
+        for (layout, promised) in layouts.iter().flat_map(|it| (1..8).map(move |set| (it, set))) {
+            let row = |p: usize| layout(names[p], if promised >> p & 1 == 1 { "p1" } else { "" });
+            let table: String = (0..names.len()).map(row).collect();
+            assert_eq!(acceptors(&table), names, "{table}");
+        }
+    }
+
+    let two_of_five = "Athens: / Byzantium: / Cyrene: p1 a1X / Delphi: p1 a1X / Ephesus: p1";
+    assert_eq!(still_possible(&mut run(two_of_five)), "Any value");
+}
+
+#[test]
+fn heading_of_a_table_is_no_acceptor() {
+    for heading in [
+        "Acceptors:",
+        "Question 3:",
+        "Consider what follows:",
+        "各接受者的状态如下：",
+        "Homework: / ",
+        "| Name | | / |---|---|",
+    ] {
+        let table = format!("{heading} / Ann: / Bob: p1 a1X / Cy: p1");
+        assert_eq!(acceptors(&table), ["Ann", "Bob", "Cy"], "{table}");
     }
 }
 
