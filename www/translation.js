@@ -9,16 +9,24 @@
 const written = new WeakMap();
 /** @type {WeakMap<Node, MutationRecord[]>} What others have done to an element's children, oldest first. */
 const foreignChanges = new WeakMap();
+/** @type {WeakSet<Node>} The elements that the app has inserted. */
+const placed = new WeakSet();
+/** @type {WeakMap<Node, Element>} The parent from which others took such an element. Firefox does so with inline elements, and may add clones of them. */
+const displaced = new WeakMap();
 const observer = new MutationObserver(noteForeignChanges);
 
 /**
- * Notes the changes to each element in which a text of the app was touched.
+ * Notes the changes to each element in which a text of the app was touched, or an element was displaced.
  * @param {MutationRecord[]} changes
  */
 function noteForeignChanges(changes) {
   for (const { target, removedNodes } of changes) {
+    for (const node of removedNodes) {
+      if (placed.has(node) && !displaced.has(node) && target instanceof Element) displaced.set(node, target);
+    }
+
     for (const node of [target, ...removedNodes]) {
-      const parent = written.get(node)?.parent;
+      const parent = written.get(node)?.parent ?? displaced.get(node);
       // Typing changes the editor's text, and must stay.
       const isNew = parent && !foreignChanges.has(parent) && !parent.closest("[contenteditable]");
       if (isNew) foreignChanges.set(parent, []);
@@ -46,6 +54,8 @@ function restore(parent) {
 
   for (const node of parent.childNodes) {
     if (node instanceof Text) node.data = written.get(node)?.text ?? node.data;
+    // A part of its text may have been in a clone.
+    else if (displaced.delete(node)) restore(node);
   }
 }
 
@@ -57,7 +67,8 @@ function restore(parent) {
  */
 function asApp(parent, operation) {
   noteForeignChanges(observer.takeRecords());
-  restore(parent);
+  // A clone of the element, or of one around it, would keep the old text.
+  for (let node = parent; node; node = displaced.get(node) ?? null) restore(node);
   const result = operation();
   observer.takeRecords();
   return result;
@@ -78,6 +89,7 @@ export function watchTranslation() {
         if (node instanceof Text && this instanceof Element) {
           written.set(node, { parent: this, text: written.get(node)?.text ?? node.data });
         }
+        if (node instanceof Element) placed.add(node);
         return inserted;
       },
     },

@@ -52,6 +52,18 @@ function translate(browser) {
       const nodes = children.filter((node) => node instanceof Text);
       element.replaceChildren(...parts.map((part) => (typeof part === "string" ? Object.assign(nodes.shift(), { data: part }) : part)));
     },
+    // Firefox clones an inline element that comes back in two parts. It takes out all children before it puts them back.
+    Clones(text) {
+      const element = text.parentElement;
+      if (!element.matches("b, span") || element.childNodes.length > 1) return;
+
+      const clone = element.cloneNode();
+      clone.append(text.data.slice(1));
+      text.data = text.data.slice(0, 1);
+      done.add(clone.firstChild);
+      const parent = element.parentElement;
+      parent.replaceChildren(...[...parent.childNodes].flatMap((node) => (node === element ? [node, clone] : [node])));
+    },
   };
   for (const [index, text] of texts.entries()) methods[browser](text, index);
   return texts.length;
@@ -80,24 +92,24 @@ const PATHS = {
 };
 
 /** Does each action on all pages, and waits until their texts agree. All but the first are translated before each action. */
-async function compare([plain, ...translated], actions) {
+async function compare([plain, ...translated], actions, browsers = BROWSERS) {
   for (const action of actions) {
-    const counts = await Promise.all(translated.map((page, index) => page.evaluate(translate, BROWSERS[index])));
+    const counts = await Promise.all(translated.map((page, index) => page.evaluate(translate, browsers[index])));
     if (action === actions[0]) assert.ok(counts.every((count) => count > 0));
     await Promise.all([plain, ...translated].map(action));
 
     for (const [index, page] of translated.entries()) {
       const agree = async () => (await readText(page)) === (await readText(plain));
-      await until(agree).catch(async () => assert.equal(`${BROWSERS[index]}: ${await readText(page)}`, `${BROWSERS[index]}: ${await readText(plain)}`));
+      await until(agree).catch(async () => assert.equal(`${browsers[index]}: ${await readText(page)}`, `${browsers[index]}: ${await readText(plain)}`));
     }
   }
 }
 
 /** Opens a page that stays as it is, and one for each browser's translation. */
-async function openAll(t, address, sign) {
+async function openAll(t, address, sign, browsers = BROWSERS) {
   const { open } = await chromium(t);
   const pages = [];
-  while (pages.length <= BROWSERS.length) pages.push(await open(address, { simple: true, reducedMotion: "reduce" }));
+  while (pages.length <= browsers.length) pages.push(await open(address, { simple: true, reducedMotion: "reduce" }));
   for (const page of pages) await page.locator(sign).first().waitFor();
   return pages;
 }
@@ -110,6 +122,12 @@ for (const [name, [address, sign, actions]] of Object.entries(PATHS)) {
     await compare(pages, actions.map(answered));
   });
 }
+
+test("the clone of an inline element does not outlive its text", async (t) => {
+  const pages = await openAll(t, "?algorithm=paxos", "#app .card-play:not(#skeleton *)", ["Clones"]);
+  const actions = [crash(1), crash(2), crash(3)].map((action) => (page) => action(page).then(() => idle(page)));
+  await compare(pages, actions, ["Clones"]);
+});
 
 test("a player stays current while it is translated", async (t) => {
   const folder = scratchFolder();
