@@ -124,9 +124,17 @@ test("the home page's demonstration is silent until the visitor acts", async (t)
   const page = await open("", { simple: true });
   const process = page.locator('#app [data-process="1"]:not(#skeleton *) .body-of');
   await process.waitFor();
-  assert.equal(await page.locator(".puzzle [aria-live=polite]").count(), 0);
+  const region = await page.locator(".puzzle [aria-live=polite]").elementHandle();
+  assert.equal(await region.textContent(), "");
   await process.press("Space");
-  await page.locator(".card-sentence[aria-live=polite]").waitFor();
+  await until(() => region.evaluate((it) => it.isConnected && it.textContent !== ""), "the waiting region to get the sentence");
+});
+
+test("the history beside a challenge's network gives its operations and their times as text", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lesson=registers&beat=replicas", STILL);
+  await beat(page, part("registers", "replicas").title);
+  await until(async () => /listitem: .* wr(ote|ites) \d+.*, from time \d+/.test(await tree(page)), "a write with its time");
 });
 
 test("a message with the focus waits, and each chapter after its loss is announced once", async (t) => {

@@ -27,7 +27,7 @@ async function crash(page, id) {
 test("a screen reader hears the visible sentence, and no events", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "", { simple: true });
-  const region = await page.locator(".card-sentence").elementHandle();
+  const region = await page.locator(".card-foot > [aria-live]").elementHandle();
   await button(page, "Try it yourself").click();
   await until(async () => (await region.textContent()).includes("Time stands still"), "the same region to change");
   assert.equal(await region.getAttribute("aria-live"), "polite");

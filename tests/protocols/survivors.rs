@@ -82,6 +82,10 @@ fn tick_says_that_it_is_for_the_running_processes() {
             (Pending, (Holds, label)),
             "{link}"
         );
+
+        let reason = property.reason(English);
+        assert!(reason.starts_with("Every running process is done"), "{link}: {reason}");
+        assert!(reason.ends_with(&property.why), "{link}: {reason}");
     }
 }
 
@@ -125,6 +129,8 @@ fn tick_needs_survivors_that_are_done_and_not_blocked() {
         ("no majority is left", "raft?do=80:crash.1;crash.2;crash.3&at=82"),
         ("the only client is down", "pbft?do=5:crash.4&at=60"),
     ] {
-        assert_ne!(liveness_of(link).icon(), Holds, "{case}");
+        let property = liveness_of(link);
+        assert_ne!(property.icon(), Holds, "{case}");
+        assert_eq!(property.reason(English), property.why, "{case}");
     }
 }

@@ -5,6 +5,8 @@ mod bars;
 mod form;
 mod moves;
 
+pub use bars::interval;
+
 use self::bars::{AxisEnd, BarContext, BarDrag};
 use self::form::{OperationForm, add_operation_button, object_select};
 use self::moves::{Held, MoveBar, Slide, hinted_operation};

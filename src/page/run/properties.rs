@@ -2,13 +2,14 @@
 
 use crate::components::{IconButton, VerdictStrip, icons};
 use crate::context::{PageContext, use_page_context};
+use crate::gallery::counterexample::{BreakingRun, breaking_run_offer};
 use crate::glossary;
 use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
+use bivalent_wire::{Gallery, PropertyStatus, RunView, VerdictStatus};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
@@ -33,6 +34,9 @@ pub struct MainPropertiesProps {
     pub is_passing: bool,
     /// True if no property gets a tick.
     pub is_inconclusive: bool,
+    /// The scenarios among which an explanation offers a run that breaks its property, if it may.
+    #[prop_or_default]
+    pub gallery: Option<IdentityRc<Gallery>>,
 }
 
 /// A row of properties by name. Clicking one shows its reason.
@@ -43,12 +47,20 @@ pub fn MainProperties(props: &MainPropertiesProps) -> Html {
     let shown = props.view.card_properties(props.names.as_deref(), props.is_passing, page.language);
     let find = |name: &String| shown.iter().chain(&props.view.lanes).find(|it| it.name == *name);
     let expanded = props.highlight.as_ref().filter(|highlight| highlight.is_expanded);
-    let reason = expanded.and_then(|it| Some(explanation(page, find(&it.property)?, it)));
-    let row = |property: &PropertyStatus| {
+    let qualified = |property: &PropertyStatus| {
         let mut property = property.clone();
         property.is_unproved |= props.is_inconclusive;
-        entry(page, list, &property, None, Html::default())
+        property
     };
+
+    let reason = expanded.and_then(|highlight| {
+        let property = qualified(find(&highlight.property)?);
+        let gallery = props.gallery.as_ref();
+        let run = gallery.and_then(|gallery| BreakingRun::find(gallery, &props.view, &property));
+        let offer = run.map(|run| breaking_run_offer(page, &props.view, &run));
+        Some(explanation(page, &property, highlight, offer))
+    });
+    let row = |it: &PropertyStatus| entry(page, list, &qualified(it), None, Html::default());
     let (session, is_open) = (page.session.clone(), reason.is_some());
     let onkeydown = move |event: KeyboardEvent| {
         if is_open && event.key() == "Escape" {
@@ -91,9 +103,9 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
                 // The extra step gives a verdict that changed in the last step some width.
                 if *is_open { <VerdictStrip lane={property.clone()} steps={props.view.steps + 1} /> }
                 if let Some(highlight) = highlight {
-                    { explanation(page, property, highlight) }
+                    { explanation(page, property, highlight, None) }
                 } else if *is_open {
-                    <p class="lane-why">{ glossary::text(page, &property.why) }</p>
+                    <p class="lane-why">{ glossary::text(page, &property.reason(page.language)) }</p>
                 }
             </>
         };
@@ -174,15 +186,9 @@ fn entry(
 ) -> Html {
     let highlight = props.highlight.as_ref().filter(|lit| lit.property == property.name);
     let session = page.session.clone();
-    let property_name = property.name.clone();
-    let witness = property.witness.clone();
+    let lit = PropertyHighlight::new(property, true);
     let onclick = Callback::from(move |_: MouseEvent| {
-        let lit = PropertyHighlight {
-            property: property_name.clone(),
-            witness: witness.clone(),
-            is_expanded: true,
-        };
-        session.dispatch(SelectionAction::ToggleHighlight(lit));
+        session.dispatch(SelectionAction::ToggleHighlight(lit.clone()));
     });
     // The icon for "holds" suffices, and that for "pending" where all properties share a row.
     let needs_label = match property.verdict {
@@ -196,11 +202,15 @@ fn entry(
         format!("verdict-{}", property.icon()),
         (!needs_label).then_some("hidden")
     );
+
+    // The English remark leaves it to the tick to say "holds", and screen readers skip the tick.
+    let lacks_verb = property.holds_for_running() && page.language == Language::English;
     html! {
         <li class={classes!("lane", class, highlight.is_some().then_some("lit"))} key={property.name.clone()}>
             <button type="button" class="lane-head" aria-expanded={highlight.is_some_and(|highlight| highlight.is_expanded).to_string()} {onclick}>
                 { icons::verdict(property.icon()) }
                 <span class="lane-title">{ &property.title }</span>
+                if lacks_verb { <span class="hidden">{ "holds" }</span> }
                 <span class={word}>{ property.remark(page.language) }</span>
             </button>
             { details }
@@ -213,6 +223,7 @@ fn explanation(
     page: &PageContext,
     property: &PropertyStatus,
     highlight: &PropertyHighlight,
+    offer: Option<Html>,
 ) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |()| close_explanation(&session));
@@ -220,11 +231,12 @@ fn explanation(
         <div class="explanation" key={property.name.clone()}>
             <IconButton class="explanation-close" icon={icons::close()}
                 label={texts::CLOSE_LABEL.say(page.language)} {onclick} />
-            <p class="lane-why">{ glossary::text(page, &property.why) }</p>
+            <p class="lane-why">{ glossary::text(page, &property.reason(page.language)) }</p>
             { evidence(page, highlight) }
             if let Some(history) = &property.history {
                 <p><a href={history.clone()}>{ HISTORY.say(page.language) }</a></p>
             }
+            { offer }
         </div>
     }
 }

@@ -14,7 +14,7 @@ use crate::run::menu::floating::floating_menu;
 use crate::run::panel::PanelRenderer;
 use crate::run::properties::MainProperties;
 use crate::state::outcome::is_result_ahead;
-use crate::state::{IdentityRc, PageState, tab_title};
+use crate::state::{IdentityRc, PageState, Screen, tab_title};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::intervention::{CrashRetention, parse_crash_semantics};
 use bivalent_wire::presentation::ViewKind;
@@ -55,7 +55,11 @@ impl Card {
     fn render_beside(self, rules: Option<Html>) -> Html {
         let warning = |warning: &String| html! { <p class="warning">{ warning }</p> };
         // An embed may play in a loop, which would keep interrupting the article around it.
-        let live = (!self.is_silent && !browser::is_embedded()).then_some("polite");
+        let live = (!browser::is_embedded()).then_some("polite");
+        // Screen readers may miss the first text of a live region that appears together with it. The
+        // region therefore waits, empty, beside a silent sentence.
+        let (silent, spoken) =
+            if self.is_silent { (Some(self.sentence), None) } else { (None, Some(self.sentence)) };
         html! {
             <div class={classes!("card", self.class)}>
                 <div class="card-head">
@@ -65,7 +69,8 @@ impl Card {
                 <div class="card-pictures">{ self.pictures }</div>
                 <div class="card-foot">
                     <div class="card-warnings">{ for self.warnings.iter().map(warning) }</div>
-                    <div class="card-sentence" aria-live={live}>{ self.sentence }</div>
+                    if let Some(sentence) = silent { <div class="card-sentence">{ sentence }</div> }
+                    <div class={classes!(spoken.is_some().then_some("card-sentence"))} aria-live={live}>{ spoken }</div>
                     <>{ self.chapters }</>
                     <div class="card-track">{ self.track }</div>
                 </div>
@@ -90,9 +95,14 @@ pub fn properties(state: &PageState, view: &IdentityRc<RunView>, figure: &Figure
         None if state.hides_violation() => return Html::default(),
         None => figure.properties.clone(),
     };
+
+    // Another run would lead the reader away from a challenge, a lesson or a story.
+    let offers_runs =
+        state.screen == Screen::Play && state.is_free_play() && !state.has_challenge();
+    let gallery = state.gallery.clone().filter(|_| offers_runs);
     html! {
         <MainProperties view={view.clone()} highlight={state.selection.highlight.clone()}
-            {names} {is_passing}
+            {names} {is_passing} {gallery}
             is_inconclusive={state.figure.alternative().is_some_and(|it| it.is_inconclusive)} />
     }
 }

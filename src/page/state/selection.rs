@@ -2,7 +2,7 @@
 
 use bivalent_draw::{LieChoice, Point, Selection};
 use bivalent_wire::intervention::{Action, MessageId, ProcessId};
-use bivalent_wire::{ProcessStatus, RunView};
+use bivalent_wire::{ProcessStatus, PropertyStatus, RunView, VerdictStatus};
 use std::collections::BTreeMap;
 
 /// A highlighted property, with the steps that prove its verdict. The highlight persists while the
@@ -12,8 +12,24 @@ pub struct PropertyHighlight {
     pub property: String,
     /// The steps that prove the verdict.
     pub witness: Vec<u32>,
+    /// True if those steps prove a failure. Only then do the pictures draw red rings around them.
+    pub is_failure: bool,
     /// True if the explanation of the verdict is expanded too.
     pub is_expanded: bool,
+}
+
+impl PropertyHighlight {
+    pub fn new(property: &PropertyStatus, is_expanded: bool) -> Self {
+        Self {
+            property: property.name.clone(),
+            witness: property.witness.clone(),
+            is_failure: matches!(
+                property.verdict,
+                VerdictStatus::Violated | VerdictStatus::Impossible
+            ),
+            is_expanded,
+        }
+    }
 }
 
 /// The parts of the run that the user has selected or highlighted.

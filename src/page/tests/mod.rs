@@ -1,5 +1,6 @@
 //! Tests that span several modules.
 
+mod breaking_runs;
 mod chapters;
 mod demonstrations;
 mod free_play;

@@ -134,6 +134,20 @@ impl PropertyStatus {
         self.progress.clone().unwrap_or_else(|| self.shown_verdict_title(language))
     }
 
+    /// Returns the reason for the property's icon. That of a tick for the survivors precedes the
+    /// reason why the verdict is pending.
+    pub fn reason(&self, language: Language) -> String {
+        let why = &self.why;
+        if !self.holds_for_running() {
+            return why.clone();
+        }
+        say!(
+            language,
+            "Every running process is done, and only crashed ones are missing. {why}",
+            "运行中的进程都已完成，只差已崩溃的进程。{why}"
+        )
+    }
+
     /// Returns the icon and the title, with the remark unless the icon says as much.
     pub fn label(&self, language: Language) -> (VerdictStatus, String) {
         let (title, remark) = (&self.title, self.remark(language));

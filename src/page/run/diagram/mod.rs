@@ -295,6 +295,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let acts_at_once = state.is_simple() && !state.is_exercise();
     let is_direct = acts_at_once && props.view.trace.is_none() && !props.view.by_hand;
     let can_drop = is_direct && state.open_challenge().is_none_or(|it| it.accepts(Gesture::Drop));
+    let failure = props.highlight.as_ref().filter(|lit| lit.is_failure);
     let shown = DiagramData {
         language,
         shade,
@@ -310,7 +311,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         log: events.clone(),
         index,
         cone: cone.clone(),
-        witness: props.highlight.as_ref().map(|lit| lit.witness.clone()).unwrap_or_default(),
+        witness: failure.map(|lit| lit.witness.clone()).unwrap_or_default(),
         selected_message: (*chosen).clone(),
         clocks: timestamps.clone(),
         cut: (*cut).clone(),

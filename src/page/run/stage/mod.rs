@@ -321,11 +321,11 @@ impl StageRenderer<'_> {
         }
     }
 
-    /// Returns the processes involved in the events that prove the highlighted property's verdict.
+    /// Returns the processes involved in the events that prove the highlighted property's failure.
     fn witness_processes(&self) -> BTreeSet<u32> {
         // The rings of an earlier violation would be mistaken for those of the emphasized one.
         let lit = self.props.highlight.as_ref().filter(|_| self.picture.conflicting().is_empty());
-        let Some(lit) = lit else { return BTreeSet::new() };
+        let Some(lit) = lit.filter(|it| it.is_failure) else { return BTreeSet::new() };
 
         let property = self.props.view.lanes.iter().find(|it| it.name == lit.property);
         match property.and_then(|it| it.conflicting.as_ref()) {

@@ -2,11 +2,12 @@
 
 use crate::components::{format_tenths, render_svg_element};
 use crate::context::use_page_context;
+use crate::history::interval;
 use crate::platform::viewport::use_element_size;
 use bivalent_draw::{PictureOptions, draw_history, shapes_element};
-use bivalent_wire::HistoryView;
 use bivalent_wire::figure::{Figure, TimeDirection};
 use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::{HistoryView, OperationView, say};
 use yew::prelude::*;
 
 /// The largest width at which the diagram is laid out. A wider room magnifies it.
@@ -38,5 +39,16 @@ pub fn HistoryDiagram(HistoryDiagramProps { history }: &HistoryDiagramProps) -> 
             </svg>
         }
     };
-    html! { <div class="history-diagram" ref={room}>if size.width > 0.0 { { draw() } }</div> }
+    let describe = |operation: &OperationView| {
+        let (told, times) = (&operation.told, interval(operation, language));
+        html! { <li>{ say!(language, "{told}, {times}", "{told}，{times}") }</li> }
+    };
+    html! {
+        <div class="history-diagram" ref={room}>
+            if size.width > 0.0 { { draw() } }
+            <ul class="hidden" aria-label={say!(language, "Operations in the history", "历史中的操作")}>
+                { for history.operations.iter().map(describe) }
+            </ul>
+        </div>
+    }
 }

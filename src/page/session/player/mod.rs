@@ -510,11 +510,7 @@ impl SessionHandle {
         }
         // The sentence of a card, or of an outcome, already gives the reason.
         let is_expanded = !state.is_simple() && view.outcome.is_none();
-        let highlight = PropertyHighlight {
-            property: property.name.clone(),
-            witness: property.witness.clone(),
-            is_expanded,
-        };
+        let highlight = PropertyHighlight::new(property, is_expanded);
         self.dispatch(SelectionAction::SetHighlight(Some(highlight)));
     }
 }

@@ -1,0 +1,70 @@
+//! Tests the runs to which the properties of free play lead.
+
+use super::visit::Visit;
+use crate::gallery::counterexample::BreakingRun;
+use crate::state::outcome::result_step;
+use bivalent_wire::VerdictStatus::{Holds, Impossible, Pending, Violated};
+use bivalent_wire::overlay::OverlayAnswer;
+use bivalent_wire::property::{VALIDITY, is_named};
+use bivalent_wire::words::Language::English;
+use bivalent_wire::{Answer, Command, PropertyStatus, RunView};
+
+fn badges(view: &RunView) -> Vec<PropertyStatus> {
+    view.card_properties(None, false, English)
+}
+
+/// Opens a run, and checks that the property has failed where playback ends, or stays pending.
+fn assert_breaks(visit: &mut Visit, run: &BreakingRun<'_>, property: &str) {
+    let link = &run.scenario.link;
+    if let Answer::Overlay(OverlayAnswer::View(large)) =
+        visit.ask(Command::Open { link: link.to_owned() })
+    {
+        let mut named = large.lanes.iter().filter(|it| is_named(&it.name, property));
+        return assert!(named.any(|it| it.status == Violated), "{link}: {property}");
+    }
+
+    visit.send(Command::Look);
+    let step = result_step(&visit.state).expect(link);
+    visit.send(Command::Seek { step });
+    if run.is_pending {
+        visit.send(Command::Step { steps: 200 });
+    }
+
+    let view = visit.view();
+    let badge = badges(&view).into_iter().find(|it| it.name == property).expect(link);
+    if run.is_pending {
+        assert!(badge.verdict == Pending && badge.icon() != Holds, "{link}: {badge:?}");
+    } else {
+        assert!(matches!(badge.icon(), Violated | Impossible), "{link}: {badge:?}");
+    }
+
+    let gallery = visit.state.gallery.as_ref().expect("a visit has a gallery");
+    assert!(BreakingRun::find(gallery, &view, &badge).is_none(), "{link} offers another run");
+}
+
+#[test]
+fn every_badge_leads_to_a_run_that_breaks_its_property() {
+    let mut visit = Visit::new();
+    let gallery = visit.state.gallery.clone().expect("a visit has a gallery");
+    let mut borrowers_of_validity = Vec::new();
+
+    // Programs and sequence diagrams have no free play.
+    let algorithms = gallery.protocols.iter().filter(|it| !["own", "diagram"].contains(&&*it.name));
+    for algorithm in algorithms {
+        visit.open_opening(&algorithm.name);
+        let view = visit.view();
+
+        for badge in badges(&view) {
+            let about = format!("{}: {}", algorithm.name, badge.name);
+            let run = BreakingRun::find(&gallery, &view, &badge).expect(&about);
+            assert_breaks(&mut visit, &run, &badge.name);
+
+            let is_own = gallery.scenarios(&algorithm.name).contains(&run.scenario);
+            assert_eq!(run.other_algorithm.is_none(), is_own, "{about}");
+            if badge.name == VALIDITY && !is_own {
+                borrowers_of_validity.push(algorithm.name.as_str());
+            }
+        }
+    }
+    assert!(borrowers_of_validity.contains(&"paxos"), "{borrowers_of_validity:?}");
+}
