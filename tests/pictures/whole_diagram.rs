@@ -341,12 +341,12 @@ fn untitled_trace_shows_only_its_diagram_and_describes_its_messages() {
 }
 
 #[test]
-fn poster_of_an_outcome_fades_the_messages_in_flight() {
+fn poster_of_an_outcome_counts_the_messages_in_flight() {
     let link = "#v1/pbft?n=6&clients=2&do=turn.0.equivocate;turn.0-1.collude&fig-view=network";
-    let has_faded = |step: u32| {
+    let has_count = |step: u32| {
         let film = Film::record(&format!("{link}&at={step}"), English).expect("a figure");
-        poster(&film).contains(" opacity=\"0.16\"")
+        poster(&film).contains(" in flight<")
     };
     let outcome = load(&format!("{link}&at=3"), English).0.outcome.expect("a violation").step;
-    assert_eq!([outcome - 1, outcome].map(has_faded), [false, true]);
+    assert_eq!([outcome - 1, outcome].map(has_count), [false, true]);
 }

@@ -109,6 +109,8 @@ pub struct StageLayout {
     pub(super) id_layout: Option<IdLayout>,
     /// The area and the text of the sentence about a quorum's band.
     pub(super) band_caption: Option<(Rect, String)>,
+    /// The area and the text of the number of messages that are in flight at a result.
+    pub(super) traffic_count: Option<(Rect, String)>,
     /// The drag in progress, and the point from which its process was lifted.
     pub(super) drag: Option<(ProcessDrag, Point)>,
     /// The slow links that carry several messages, as (sender, receiver).
@@ -170,6 +172,7 @@ impl StageLayout {
             losses: Vec::new(),
             id_layout: None,
             band_caption: None,
+            traffic_count: None,
             drag: None,
             queues,
             is_crowded,
@@ -186,6 +189,8 @@ impl StageLayout {
         }
         picture.band_caption = picture.place_band_caption();
         picture.taken.extend(picture.band_caption.as_ref().map(|(area, _)| *area));
+        picture.traffic_count = picture.place_traffic_count();
+        picture.taken.extend(picture.traffic_count.as_ref().map(|(area, _)| *area));
         // The labels are placed first, so that they stay where they are during a drag.
         if let Some(drag) = moved {
             picture.lift_process(drag);
@@ -239,6 +244,17 @@ impl StageLayout {
     /// Returns the request that a replica's disc shows.
     pub(super) fn executed_by(&self, id: u32) -> Option<&Executed> {
         self.executed.iter().find(|request| request.process == id)
+    }
+
+    /// True unless the user has a task that needs the details: in a lesson, a challenge or the
+    /// workbench.
+    pub(super) fn is_plain_card(&self) -> bool {
+        self.viewport.look.surface == Surface::Card && self.view.challenge.is_none()
+    }
+
+    /// True if the picture shows only what its result is about.
+    pub(super) fn shows_result(&self) -> bool {
+        self.emphasis.is_some() && self.is_plain_card()
     }
 
     /// True if a message plays no part in the coming chapter or in the result. One that was tampered

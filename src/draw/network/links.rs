@@ -6,6 +6,7 @@ use super::layout::{StageLayout, is_partitioned, partition_groups};
 use super::selection::Selection;
 use super::small_overlay::draw_id_space;
 use super::track::Track;
+use super::traffic::draw_traffic_count;
 use super::viewport::StageViewport;
 use crate::scene::element::{SvgElement, group_element, path_element, text_element};
 use crate::scene::geometry::{
@@ -118,6 +119,7 @@ pub fn draw_links(scene: &StageScene<'_>) -> LinkLayers {
     let lines = regions.into_iter().chain(draw_band(picture)).chain(ring).chain([links]);
     let labels = region_names
         .chain(draw_band_caption(picture))
+        .chain(draw_traffic_count(picture))
         .chain(ring_labels)
         .chain(labels.iter().map(LinkLabel::draw))
         .chain(picture.losses.iter().map(|mark| mark.draw(picture)));

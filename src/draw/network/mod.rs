@@ -28,6 +28,7 @@ mod spacing;
 mod timers;
 mod tokens;
 mod track;
+mod traffic;
 mod viewport;
 
 pub use batch::{batch_paths, draw_message_batch};

@@ -114,7 +114,7 @@ impl StageLayout {
         let distances = drawn.filter_map(|it| {
             let centre = *positions.get(it.message_index)?;
             let Size { width, height } =
-                it.pill.as_ref().map_or(Size::ZERO, |pill| pill.bounds(centre).size());
+                self.shown_pill(it).map_or(Size::ZERO, |pill| pill.bounds(centre).size());
             let spine = Rect::from_centre(centre, (width - height).max(0.0) / 2.0, 0.0);
             // Where markers overlap, the nearer centre wins.
             Some((it.message_index, spine.distance_to(at) + distance(at, centre) / 1000.0))

@@ -30,6 +30,11 @@ pub fn draw_tracks(picture: &StageLayout) -> Vec<SvgElement> {
     };
     let labelled_tracks = picture.channels.iter().filter_map(first_labelled).count();
     let track = |channel: &ChannelLayout| {
+        let is_idle = |it: &MessageToken| picture.is_idle(&picture.view.messages[it.message_index]);
+        if channel.tokens.iter().all(is_idle) {
+            return None;
+        }
+
         let first = &picture.view.messages[channel.tokens.first()?.message_index];
         let message = first_labelled(channel).unwrap_or(first);
         let key = format!("{}>{}", message.from, message.to);
@@ -93,9 +98,9 @@ pub fn draw_message(
     };
     let label = say!(language, "{description}. {keys}", "{description}。{keys}");
 
-    let pill = match &token.pill {
+    let pill = match picture.shown_pill(token) {
         Some(pill) if other.is_some() => Pill::new(view, message, 1, pill.form, language),
-        Some(pill) => pill.clone(),
+        Some(pill) => pill,
         None => Pill::new(view, message, 1, PillForm::Named, language),
     };
     let half_width = pill.bounds(Point::ZERO).max.x.max(HIT_RADIUS);
@@ -106,8 +111,8 @@ pub fn draw_message(
             .with_attribute("aria-label", label)
             .with_attribute("tabindex", if entry { 0 } else { -1 });
     let mut marker = pill.draw();
-    if view.overlay.is_some() && pill.is_minimal() {
-        // At its full size, the dot would pass for a node.
+    if picture.is_idle(message) || view.overlay.is_some() && pill.is_minimal() {
+        // At its full size, the dot would draw the eye, or pass for a node.
         marker = marker.with_attribute("transform", "scale(0.6)");
     }
     // In a crowd, the batch already shows the message, and its name appears on hover.
@@ -136,7 +141,7 @@ fn other_version(message: &MessageView, choice: Option<LieChoice>) -> Option<Mes
 /// Draws the form that a marker takes on demand: the value of a label that has no room, or the name
 /// of a small token under the pointer.
 pub fn draw_other_form(picture: &StageLayout, token: &MessageToken) -> Option<SvgElement> {
-    let pill = token.pill.as_ref()?;
+    let pill = picture.shown_pill(token)?;
     let message = &picture.view.messages[token.message_index];
     let (class, other) = match pill.is_minimal() {
         true => {
@@ -173,6 +178,7 @@ fn token_group(scene: &StageScene<'_>, message: &MessageView, at: Point) -> SvgE
         .with_class_if(is_minor, "minor")
         .with_class_if(scene.picture.is_dimmed(message), "id-dimmed")
         .with_class_if(scene.picture.is_faded(message), "faded")
+        .with_class_if(scene.picture.is_idle(message), "idle")
         .with_key(&message.id)
         .with_class_if(message.held, "held")
         .with_class_if(message.is_delayed, "delayed")
