@@ -44,7 +44,7 @@ pub(super) struct Disc<'a> {
 
 impl<'a> Disc<'a> {
     pub fn new(picture: &'a StageLayout, process: &'a ProcessView) -> Self {
-        let value = process.decided.or_else(|| picture.executed_by(process.id)?.mark);
+        let value = process.decided.or_else(|| picture.executed_by(process.id).first()?.fill);
         Self { view: &picture.view, process, viewport: &picture.viewport, value }
     }
 

@@ -2,7 +2,7 @@
 //! browser dependencies.
 
 use super::drag::ProcessDrag;
-use super::executed::{Executed, executed_requests};
+use super::executed::{Executed, ExecutedRows};
 use super::links::{link_label_areas, process_areas};
 use super::losses::LossMark;
 use super::motion::{Origin, Playhead, PreviousFrame, StageMotion, Trajectory};
@@ -104,7 +104,7 @@ pub struct StageLayout {
     pub(super) taken: Vec<Rect>,
     /// The areas that the labels of links and partitions avoid.
     pub(super) process_areas: Vec<Rect>,
-    executed: Vec<Executed>,
+    pub(super) executed: ExecutedRows,
     pub(super) losses: Vec<LossMark>,
     pub(super) id_layout: Option<IdLayout>,
     /// The area and the text of the sentence about a quorum's band.
@@ -168,7 +168,7 @@ impl StageLayout {
             labels: Vec::new(),
             taken: buttons.iter().copied().chain(link_legend_area(view, &viewport)).collect(),
             process_areas: Vec::new(),
-            executed: executed_requests(view),
+            executed: ExecutedRows::new(view),
             losses: Vec::new(),
             id_layout: None,
             band_caption: None,
@@ -241,9 +241,9 @@ impl StageLayout {
         self.is_crowded
     }
 
-    /// Returns the request that a replica's disc shows.
-    pub(super) fn executed_by(&self, id: u32) -> Option<&Executed> {
-        self.executed.iter().find(|request| request.process == id)
+    /// Returns the shown requests that a replica has executed.
+    pub(super) fn executed_by(&self, id: u32) -> Vec<Executed<'_>> {
+        self.executed.by(&self.view, id)
     }
 
     /// True unless the user has a task that needs the details: in a lesson, a challenge or the

@@ -1,11 +1,14 @@
 //! The last entries of a server's log, as a row of cells in its label.
 
-use crate::scene::element::{SvgElement, group_element, rect_element, term_class, text_element};
+use super::executed::{ExecutedRows, byzantine_log};
+use crate::scene::element::{
+    SvgElement, group_element, mark_class, rect_element, term_class, text_element,
+};
 use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::labels::command_label;
 use crate::scene::text::text_width;
 use bivalent_wire::words::Language;
-use bivalent_wire::{LogEntryView, LogRowView, ReplicatedLogView};
+use bivalent_wire::{LogEntryView, LogRowView, ReplicatedLogView, RunView};
 
 const FONT_SIZE: f64 = 11.0;
 const CELL_HEIGHT: f64 = 15.0;
@@ -33,8 +36,8 @@ struct Cell {
     /// The width, which is the same at every server.
     width: f64,
     text: String,
-    /// The term of the entry; `None` if the server has no entry at this index.
-    term: Option<u32>,
+    /// The CSS class of the entry's colour; `None` if the server has no entry at this index.
+    colour: Option<String>,
     is_committed: bool,
     is_conflict: bool,
 }
@@ -64,7 +67,7 @@ impl LogStrip {
             Cell {
                 width: widths.fold(0.0, f64::max) + PADDING,
                 text: text(entry),
-                term: entry.term,
+                colour: entry.term.map(|term| term_class(term).to_owned()),
                 is_committed: entry.stage as usize == log.stages.len(),
                 is_conflict: is_conflict(entry),
             }
@@ -74,6 +77,49 @@ impl LogStrip {
         let first = first_shown(&log.rows, count);
         let cells = log.rows[first..].iter().take(count).map(cell).collect();
         Some(Self { is_cut: first > 0, cells })
+    }
+
+    /// Returns the strip of a correct replica of PBFT, unless it has no cell. If it `is_short`, it
+    /// has no sequence numbers.
+    pub fn of_requests(
+        view: &RunView,
+        shown: &ExecutedRows,
+        process: u32,
+        is_short: bool,
+    ) -> Option<Self> {
+        let log = byzantine_log(view)?;
+        let replica = log.holders.iter().position(|it| it.process == process && !it.byzantine)?;
+        let is_executed = |entry: &LogEntryView| entry.stage as usize == log.stages.len();
+
+        let cell = |row: &LogRowView| {
+            let text = |entry: &LogEntryView| match &entry.what {
+                Some(name) if !is_short => format!("#{} {name}", row.place),
+                name => name.clone().unwrap_or_default(),
+            };
+            let widths = row.cells.iter().map(|it| text_width(&text(it), FONT_SIZE));
+
+            let entry = &row.cells[replica];
+            // The null request has no value.
+            let colour = match entry.mark {
+                Some(_) => mark_class(&view.values, entry.mark),
+                None => term_class(0).to_owned(),
+            };
+            Cell {
+                width: widths.fold(0.0, f64::max) + PADDING,
+                text: text(entry),
+                colour: entry.what.is_some().then_some(colour),
+                is_committed: is_executed(entry),
+                is_conflict: is_executed(entry) && log.is_disputed(row),
+            }
+        };
+
+        // An empty cell would suggest that a replica is behind, although it has a checkpoint.
+        let is_discarded = |row: &LogRowView| {
+            is_executed(&row.cells[replica]) && row.cells[replica].what.is_none()
+        };
+        let first = shown.rows.iter().rposition(is_discarded).map_or(0, |last| last + 1);
+        let cells: Vec<Cell> = shown.rows[first..].iter().map(cell).collect();
+        (!cells.is_empty()).then_some(Self { is_cut: shown.is_cut || first > 0, cells })
     }
 
     pub fn size(&self) -> Size {
@@ -104,11 +150,11 @@ impl LogStrip {
 impl Cell {
     fn draw(&self, centre: Point) -> SvgElement {
         let area = Rect::from_centre(centre, self.width / 2.0, CELL_HEIGHT / 2.0);
-        let Some(term) = self.term else { return rect_element("strip-gap", area, 2.5) };
+        let Some(colour) = &self.colour else { return rect_element("strip-gap", area, 2.5) };
 
         let text = text_element("", Point::new(centre.x, centre.y + 3.9), &self.text);
         group_element("strip-cell")
-            .with_class(term_class(term))
+            .with_class(colour)
             .with_class_if(self.is_committed, "is-committed")
             .with_class_if(self.is_conflict, "is-conflict")
             .with_children([rect_element("", area, 2.5), text])

@@ -182,7 +182,7 @@ fn aria_label(scene: &StageScene<'_>, process: &ProcessView, keys: &str) -> Stri
             .decided
             .map(|value| decision_label(language, &labels::value_name(&view.values, value))),
     );
-    if let Some(Executed { name, sequence, .. }) = scene.picture.executed_by(process.id) {
+    for Executed { name, sequence, .. } in scene.picture.executed_by(process.id) {
         parts.push(say!(
             language,
             "executed {name} as number {sequence}",

@@ -3,7 +3,7 @@
 //! A label that does not fit loses lines. No line is ever truncated.
 
 use super::disc::Disc;
-use super::executed::Executed;
+use super::executed::byzantine_log;
 use super::layout::StageLayout;
 use super::log_strip::LogStrip;
 use crate::scene::element::{
@@ -282,12 +282,17 @@ impl StageLayout {
 
         // The disc shows the role too, so in a short label the log takes the place of its name.
         let log = self.log_strip(process, detail);
+        let is_slow_replica =
+            process.lag > 0 && log.is_some() && byzantine_log(&self.view).is_some();
         let is_candidate = role.is_some_and(|role| role.kind == RoleKind::Candidate);
-        let least_for_role = if is_candidate { Detail::Brief } else { Detail::Full };
+        let least_for_role = match byzantine_log(&self.view) {
+            Some(_) => Detail::Short,
+            None if is_candidate => Detail::Brief,
+            None => Detail::Full,
+        };
         let named = titled.filter(|_| log.is_none() || detail <= least_for_role);
         lines.extend(named.map(|role| Line::plain(capitalized(&role.title), class)));
         lines.extend(log.map(Line::Log));
-        lines.extend(self.executed_line(process).filter(|_| detail < Detail::Minimal));
 
         if process.status == ProcessStatus::Paused || role.is_none() && process.status.is_down() {
             lines.push(Line::plain(capitalized(&process.status_title), "quiet"));
@@ -329,7 +334,8 @@ impl StageLayout {
         let quorum = process.gathering.as_ref();
         lines.extend(quorum.filter(|_| detail <= Detail::Brief).map(quorum_line));
         if detail == Detail::Minimal {
-            lines.truncate(1);
+            // Only its log shows that a slow replica is behind.
+            lines.truncate(1 + usize::from(is_slow_replica));
         }
         lines
     }
@@ -337,14 +343,11 @@ impl StageLayout {
     /// Returns the end of a server's log, unless the grid shows it.
     fn log_strip(&self, process: &ProcessView, detail: Detail) -> Option<LogStrip> {
         let log = self.view.ledger.as_ref().filter(|_| !self.viewport.look.has_log_grid)?;
-        LogStrip::new(log, process.id, detail >= Detail::Terse, self.language)
-    }
-
-    /// Names an executed request with its sequence number, unless it is the first and on the disc.
-    fn executed_line(&self, process: &ProcessView) -> Option<Line> {
-        let Executed { sequence, name, mark, .. } = self.executed_by(process.id)?;
-        let is_on_disc = mark.is_some() && Disc::new(self, process).shown_value().is_some();
-        (*sequence > 1 || !is_on_disc).then(|| Line::plain(format!("#{sequence}: {name}"), ""))
+        let is_short = detail >= Detail::Terse;
+        match byzantine_log(&self.view) {
+            Some(_) => LogStrip::of_requests(&self.view, &self.executed, process.id, is_short),
+            None => LogStrip::new(log, process.id, is_short, self.language),
+        }
     }
 
     /// Returns the word "decided", and the value if the disc does not show it.

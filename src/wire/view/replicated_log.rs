@@ -34,6 +34,26 @@ pub struct ReplicatedLogView {
     pub is_list: bool,
 }
 
+impl ReplicatedLogView {
+    /// Returns the correct replicas whose entry in a row has passed the last phase, with that entry.
+    pub fn final_entries<'a>(
+        &'a self,
+        row: &'a LogRowView,
+    ) -> impl Iterator<Item = (u32, &'a LogEntryView)> {
+        let all = self.holders.iter().zip(&row.cells);
+        all.filter(|(replica, entry)| {
+            !replica.byzantine && entry.stage as usize == self.stages.len()
+        })
+        .map(|(replica, entry)| (replica.process, entry))
+    }
+
+    /// True if correct replicas have different final entries in a row.
+    pub fn is_disputed(&self, row: &LogRowView) -> bool {
+        let mut names = self.final_entries(row).filter_map(|(_, entry)| entry.what.as_ref());
+        names.next().is_some_and(|first| names.any(|other| other != first))
+    }
+}
+
 /// A replica of the log.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HolderView"))]
