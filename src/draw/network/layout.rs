@@ -115,6 +115,8 @@ pub struct StageLayout {
     pub(super) drag: Option<(ProcessDrag, Point)>,
     /// The slow links that carry several messages, as (sender, receiver).
     queues: BTreeSet<(u32, u32)>,
+    /// True at a violation, where a count towards some later quorum would seem to deny the result.
+    pub(super) hides_quorums: bool,
     is_crowded: bool,
     glides: bool,
     /// The playback state; `None` if the user prefers reduced motion.
@@ -175,10 +177,13 @@ impl StageLayout {
             traffic_count: None,
             drag: None,
             queues,
+            hides_quorums: false,
             is_crowded,
             glides,
             motion,
         };
+        picture.hides_quorums =
+            picture.is_plain_card() && matches!(picture.emphasis, Some(Emphasis::Violation(_)));
         if let Some(space) = id_space_of(view) {
             picture.place_nodes(space);
             picture.move_slow_processes();

@@ -41,7 +41,8 @@ pub fn draw_process(
         Some(label) => Some(label.draw()),
         None => picture.hover_label(process, at).map(|label| label.draw().with_class("on-demand")),
     };
-    let quorum = process.gathering.as_ref().filter(|_| process.decided.is_none() && !is_down);
+    let shows_quorum = process.decided.is_none() && !is_down && !picture.hides_quorums;
+    let quorum = process.gathering.as_ref().filter(|_| shows_quorum);
     let around = group_element("around")
         .with_key("around")
         .aria_hidden()
@@ -153,6 +154,7 @@ pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> 
         && a.picture.is_dragged(id) == b.picture.is_dragged(id)
         && a.picture.view.values == b.picture.view.values
         && a.picture.omissions.hides_process(id) == b.picture.omissions.hides_process(id)
+        && a.picture.hides_quorums == b.picture.hides_quorums
         && frame(a) == frame(b)
         && label_of(a, id) == label_of(b, id)
         && a.picture.executed_by(id) == b.picture.executed_by(id)

@@ -331,7 +331,7 @@ impl StageLayout {
             let proposal = fields.iter().rfind(|field| field.mark.is_some());
             lines.extend(proposal.or(fields.first()).map(line));
         }
-        let quorum = process.gathering.as_ref();
+        let quorum = process.gathering.as_ref().filter(|_| !self.hides_quorums);
         lines.extend(quorum.filter(|_| detail <= Detail::Brief).map(quorum_line));
         if detail == Detail::Minimal {
             // Only its log shows that a slow replica is behind.
