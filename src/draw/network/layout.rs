@@ -107,8 +107,8 @@ pub struct StageLayout {
     pub(super) executed: ExecutedRows,
     pub(super) losses: Vec<LossMark>,
     pub(super) id_layout: Option<IdLayout>,
-    /// The area and the text of the sentence about a quorum's band.
-    pub(super) band_caption: Option<(Rect, String)>,
+    /// The area and the text of each caption of a quorum's band.
+    pub(super) band_captions: Vec<(Rect, String)>,
     /// The area and the text of the number of messages that are in flight at a result.
     pub(super) traffic_count: Option<(Rect, String)>,
     /// The drag in progress, and the point from which its process was lifted.
@@ -173,7 +173,7 @@ impl StageLayout {
             executed: ExecutedRows::new(view),
             losses: Vec::new(),
             id_layout: None,
-            band_caption: None,
+            band_captions: Vec::new(),
             traffic_count: None,
             drag: None,
             queues,
@@ -192,8 +192,7 @@ impl StageLayout {
             picture.move_slow_processes();
             picture.place_process_labels();
         }
-        picture.band_caption = picture.place_band_caption();
-        picture.taken.extend(picture.band_caption.as_ref().map(|(area, _)| *area));
+        picture.place_band_captions();
         picture.traffic_count = picture.place_traffic_count();
         picture.taken.extend(picture.traffic_count.as_ref().map(|(area, _)| *area));
         // The labels are placed first, so that they stay where they are during a drag.

@@ -1,7 +1,7 @@
 //! Draws the network links, showing which are lossy, slow or cut, and the regions of a partition.
 
 use super::StageScene;
-use super::band::{draw_band, draw_band_caption};
+use super::band::{draw_band_captions, draw_bands};
 use super::layout::{StageLayout, is_partitioned, partition_groups};
 use super::selection::Selection;
 use super::small_overlay::draw_id_space;
@@ -116,9 +116,9 @@ pub fn draw_links(scene: &StageScene<'_>) -> LinkLayers {
     let region_names = sides.iter().filter_map(|side| drawing.region_name(side, &mut taken));
     let (ring, ring_labels) = id_space_of(view).and_then(|it| draw_id_space(scene, it)).unzip();
 
-    let lines = regions.into_iter().chain(draw_band(picture)).chain(ring).chain([links]);
+    let lines = regions.into_iter().chain(draw_bands(picture)).chain(ring).chain([links]);
     let labels = region_names
-        .chain(draw_band_caption(picture))
+        .chain(draw_band_captions(picture))
         .chain(draw_traffic_count(picture))
         .chain(ring_labels)
         .chain(labels.iter().map(LinkLabel::draw))
