@@ -61,6 +61,7 @@ impl GridPainter<'_> {
             false => circle_element("body", radius),
         };
         let role = row.role.as_ref();
+        let roles = self.grid.rows.iter().filter_map(|it| it.role.as_ref());
         let long_name = name_size(&row.name, radius).is_none().then(|| row.name.clone());
         let title = role.map(|role| capitalized(&role.title));
         let term = role.and_then(|role| Some(role.term.as_ref()?.1.clone()));
@@ -82,6 +83,7 @@ impl GridPainter<'_> {
         with_role(group_element("replica"), "rowheader", &about)
             .with_class(&format!("status-{}", row.status))
             .with_class_if(row.leads, "leader")
+            .with_class_if(role.is_some_and(|role| role.is_replaced(roles)), "replaced")
             .with_attribute("data-replica", row.process)
             .translated_to(Point::new(radius + 2.0, y))
             .with_children([

@@ -60,6 +60,7 @@ pub fn draw_process(
         .with_class_if(is_down, "is-down")
         .with_class_if(disc.value.is_some(), "is-decided")
         .with_class_if(process.is_leader(), "leader")
+        .with_class_if(is_replaced(view, id), "replaced")
         .with_class_if(role_kind(process) == RoleKind::Candidate, "candidate")
         .with_class_if(marks.is_selected, "chosen")
         .with_class_if(marks.is_hovered, "pointed")
@@ -125,6 +126,12 @@ fn shadow(radius: f64) -> SvgElement {
     group_element("lift-shadow").with_children([1.24, 1.16, 1.08, 1.0].map(layer))
 }
 
+/// True for a leader whose term a later leader has ended.
+fn is_replaced(view: &RunView, id: u32) -> bool {
+    let roles = view.processes.iter().filter_map(|process| process.role.as_ref());
+    view.process(id).and_then(|it| it.role.as_ref()).is_some_and(|role| role.is_replaced(roles))
+}
+
 fn label_of<'a>(scene: &StageScene<'a>, id: u32) -> Option<&'a ProcessLabel> {
     scene.picture.labels.get(id as usize)?.as_ref()
 }
@@ -155,6 +162,7 @@ pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> 
         && a.picture.view.values == b.picture.view.values
         && a.picture.omissions.hides_process(id) == b.picture.omissions.hides_process(id)
         && a.picture.hides_quorums == b.picture.hides_quorums
+        && is_replaced(&a.picture.view, id) == is_replaced(&b.picture.view, id)
         && frame(a) == frame(b)
         && label_of(a, id) == label_of(b, id)
         && a.picture.executed_by(id) == b.picture.executed_by(id)
@@ -174,6 +182,9 @@ fn aria_label(scene: &StageScene<'_>, process: &ProcessView, keys: &str) -> Stri
     let role = process.role.as_ref();
     let role = role.filter(|role| !process.status.is_down() && !is_in_fields(&role.title));
     parts.extend(role.map(|role| role.title.clone()));
+    if is_replaced(view, process.id) {
+        parts.push(say!(language, "already replaced", "已被取代"));
+    }
     parts.extend(process.caption.clone().filter(|caption| !caption.is_empty()));
     parts.extend(process.glance.iter().map(|field| format!("{} {}", field.title, field.value)));
     parts.extend(process.gathering.as_ref().map(|gathering| {

@@ -39,6 +39,15 @@ impl RoleView {
         Self { kind, title: title.say(language).to_owned(), ..Self::default() }
     }
 
+    /// True for a leader that does not know yet that one of the `others` leads a later term.
+    pub fn is_replaced<'a>(&self, others: impl IntoIterator<Item = &'a Self>) -> bool {
+        let led_term = |role: &Self| {
+            let (term, _) = role.term.as_ref().filter(|_| role.kind == RoleKind::Leader)?;
+            Some(*term)
+        };
+        led_term(self).is_some_and(|own| others.into_iter().any(|it| led_term(it) > Some(own)))
+    }
+
     /// Adds a term. `word` is the protocol's name for it, such as "view".
     pub fn with_term(self, word: Phrase, number: u32, language: Language) -> Self {
         Self { term: Some((number, format!("{} {number}", word.say(language)))), ..self }
