@@ -5,7 +5,7 @@ use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{ProtocolText, Purpose};
 use bivalent_engine::sim::Event;
 use bivalent_protocols::AnyProcess;
-use bivalent_wire::property::{AGREEMENT, NO_ERRORS, as_noun, describe_violation};
+use bivalent_wire::property::{AGREEMENT, NO_ERRORS, ONE_CHOSEN, as_noun, describe_violation};
 use bivalent_wire::words::{Clause, capitalize, verbatim};
 use bivalent_wire::{ViolationView, say};
 
@@ -64,7 +64,27 @@ impl Wording<'_> {
             (None, None) => monitor.verdict(now.engine(), language).why,
             (decisions, cause) => self.join([decisions, cause]),
         };
+        let agreement = self.lasting_agreement().filter(|_| monitor.name() == ONE_CHOSEN);
+        let reason = self.join([Some(reason), agreement]);
         Sentence { headline: Clause::new(verbatim(headline)), reason }
+    }
+
+    /// Says why agreement holds, if processes have decided and it does. Beside two chosen values,
+    /// its tick would look like a mistake.
+    fn lasting_agreement(&self) -> Option<String> {
+        let monitors = self.now.state.monitors();
+        let agreement = monitors.iter().find(|monitor| monitor.name() == AGREEMENT)?;
+        let holds = agreement.status(self.now.engine()) == VerdictStatus::Holds;
+        let [(value, _)] = self.deciders()[..] else { return None };
+
+        let property = capitalize(&self.noun(agreement.as_ref()));
+        (holds && self.purpose.decides_once()).then(|| {
+            say!(
+                self.language,
+                "{property} still holds, because only {value} has been decided so far.",
+                "目前被决定的值只有 {value}，所以{property}仍然成立。"
+            )
+        })
     }
 
     pub(super) fn safe(&self) -> Sentence {
