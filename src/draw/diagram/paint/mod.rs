@@ -418,11 +418,19 @@ impl<'a> DiagramPainter<'a> {
         drawn
     }
 
+    /// True if the arrows are the evidence of a disagreement, in which only their values matter.
+    fn is_evidence(&self) -> bool {
+        self.layout.plan().is_some_and(|plan| plan.is_evidence)
+    }
+
     /// Returns the roles of an arrow's line and head.
     fn arrow_roles(&self, arrow: &MessageArrow<'_>) -> (ShapeRole, ShapeRole) {
         let mut figures = self.layout.run.view.phases.iter();
         let phase = figures.find_map(|it| it.iter().position(|phase| phase.kind == arrow.kind));
         let (line, head) = match phase {
+            _ if let Some(value) = self.layout.look(arrow.mark).filter(|_| self.is_evidence()) => {
+                (ShapeRole::ValueArrow(value), ShapeRole::ValueHead(value))
+            }
             _ if arrow.is_conflicting => (ShapeRole::Conflicting, ShapeRole::ConflictingHead),
             Some(phase) => (ShapeRole::PhaseArrow(phase as u8), ShapeRole::PhaseHead(phase as u8)),
             None if let Some(value) = arrow.colour => {
@@ -476,7 +484,7 @@ impl<'a> DiagramPainter<'a> {
         // End the line inside the arrowhead, so that it does not blunt the tip.
         let neck = if lost { end } else { point_before_end(from, end, detail.head * 0.6) };
         for (from, to) in arrow.pieces().take(arrow.via.len()).chain([(from, neck)]) {
-            if arrow.forged && !arrow.is_conflicting {
+            if arrow.forged && !arrow.is_conflicting && !self.is_evidence() {
                 zigzag(from, to, ZIGZAG_SIZE * 0.75).into_iter().for_each(|tooth| add(role, tooth));
             } else if arrow.is_duplicate() {
                 add(role, parallel_line(from, to, 1.6));

@@ -134,8 +134,9 @@ impl<'a> DiagramPainter<'a> {
             else {
                 continue;
             };
-            // Bands say what a title would, and leave the arrows uncovered.
-            let is_titled = marks.focus.contains(&stop.step) && segments.is_empty()
+            // Bands and coloured arrows say what a title would, and a title would cover them.
+            let is_evident = !segments.is_empty() || self.is_evidence();
+            let is_titled = marks.focus.contains(&stop.step) && !is_evident
                 || layout.plan().is_none() && !has_timestamps;
             titles.extend(
                 words

@@ -243,6 +243,7 @@ pub fn draw_run(
         }
         let plan = PlanOptions {
             is_figure: true,
+            is_plain_card: true,
             is_wordless: options.is_wordless,
             narrated: &narrated,
             cited,

@@ -73,6 +73,9 @@ pub struct PlanOptions<'a> {
     pub time: TimeDirection,
     /// True for a figure, which has a key and no mark for the current step.
     pub is_figure: bool,
+    /// True outside lessons and the workbench. A phase figure then reduces a disagreement to its
+    /// evidence.
+    pub is_plain_card: bool,
     /// True for the thumbnail of a program, which keeps no room for words.
     pub is_wordless: bool,
     /// The last step and the least length of each band of steps.
@@ -100,6 +103,7 @@ impl<'a> PlanOptions<'a> {
             axis,
             time,
             is_figure: false,
+            is_plain_card: false,
             is_wordless: false,
             bands: &[],
             width: camera.fitting_width(),
@@ -263,6 +267,8 @@ pub struct DiagramPlan {
     pub instances: Vec<String>,
     /// The index of the instance that is shown.
     pub instance: usize,
+    /// True if a phase figure has only the messages that made replicas disagree.
+    pub is_evidence: bool,
 }
 
 impl DiagramPlan {

@@ -211,6 +211,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 focus,
                 instance: instance.as_deref(),
                 is_figure: props.is_figure,
+                is_plain_card: state.is_simple() && !state.has_lesson_layout(),
                 ..PlanOptions::new(&camera, &timestamps, language)
             };
             let cache = cache.clone().planned(view, events, options);

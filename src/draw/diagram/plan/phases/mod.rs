@@ -1,5 +1,6 @@
 //! Arranges one instance of a protocol with a column per kind of message, as papers draw it.
 
+mod evidence;
 mod wording;
 
 use super::select::arrow;
@@ -10,6 +11,7 @@ use bivalent_wire::compact::CompactSort;
 use bivalent_wire::{
     EventLabel, EventMessage, EventView, LabelTone, PhaseView, ProcessView, RunView,
 };
+use evidence::Evidence;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The room after the last column.
@@ -134,6 +136,12 @@ pub fn arrange(
     let (name, figure) = instances.all.get(instance).copied().unwrap_or_default();
     let phases = run.view.phases.get(figure).map_or(&[][..], Vec::as_slice);
     let column = |kind: &str| phases.iter().position(|phase| phase.kind == kind);
+    let column_of = |message: &EventMessage| {
+        let is_included = phase_of(message).is_some_and(|it| instances.includes(name, it));
+        column(&message.kind).filter(|_| is_included)
+    };
+    let evidence =
+        options.is_plain_card.then(|| Evidence::find(run.view, events, column_of)).flatten();
     let headings = headings(run, phases, options);
     let mut figure = Figure { headings: &headings, focus: options.focus, ..Figure::default() };
     let open: BTreeMap<&str, bool> = run.in_transit().map(|it| (it.id.as_str(), it.held)).collect();
@@ -144,7 +152,15 @@ pub fn arrange(
             else {
                 continue;
             };
-            let node = figure.node(label.process, column(kind).map_or(0, |it| it + 1), event.step);
+            let edge = column(kind).map_or(0, |it| it + 1);
+            let is_needed = edge == 0 || options.focus.contains(&event.step);
+            if evidence
+                .as_ref()
+                .is_some_and(|it| !is_needed && !it.replicas.contains(&label.process))
+            {
+                continue;
+            }
+            let node = figure.node(label.process, edge, event.step);
             figure.nodes[node].label = Some(label.clone());
             figure.nodes[node].completes =
                 label.meaning.as_ref().and(column(kind)).map(|it| it as u8);
@@ -155,8 +171,11 @@ pub fn arrange(
             if message.forged {
                 figure.arrows.retain(|arrow| arrow.id != message.id);
             }
-            let is_included = phase_of(message).is_some_and(|it| instances.includes(name, it));
-            let Some(column) = column(&message.kind).filter(|_| is_included) else { continue };
+            let Some(column) = column_of(message) else { continue };
+            if evidence.as_ref().is_some_and(|it| column > 0 && !it.messages.contains(&*message.id))
+            {
+                continue;
+            }
             let is_received = event.received.as_ref().is_some_and(|it| std::ptr::eq(it, message));
             let (ended, end) = match open.get(message.id.as_str()) {
                 _ if message.is_receiver_down => (event.step, ArrowEnd::LostAtReceiver),
@@ -185,6 +204,8 @@ pub fn arrange(
         }
     }
     let Figure { mut nodes, mut arrows, .. } = figure;
+    // Nothing that is left of the figure is dimmed.
+    nodes.iter_mut().for_each(|node| node.is_focused |= evidence.is_some());
     mark_conflicts(
         &mut arrows,
         &phases.iter().map(|phase| phase.kind.as_str()).collect::<Vec<_>>(),
@@ -201,6 +222,7 @@ pub fn arrange(
         length: headings.last().map_or(0.0, |heading| heading.span.1) + END_MARGIN,
         instances: instances.all.iter().map(|(name, _)| (*name).to_owned()).collect(),
         instance,
+        is_evidence: evidence.is_some(),
         headings,
         ..DiagramPlan::default()
     }
