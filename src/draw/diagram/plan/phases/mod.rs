@@ -5,6 +5,7 @@ mod wording;
 
 use super::select::arrow;
 use super::{DiagramPlan, PhaseHeading, PlanArrow, PlanNode, PlanOptions};
+use crate::diagram::camera::LEFT_PADDING;
 use crate::diagram::layout::{ArrowEnd, DiagramInput};
 use crate::scene::text::{capitalized, text_width};
 use bivalent_wire::compact::CompactSort;
@@ -19,6 +20,9 @@ const END_MARGIN: f64 = 14.0;
 
 /// The distance from a cross on a crashed process's line to the end of its column.
 const CROSS_MARGIN: f64 = 19.0;
+
+/// The room on each side of a crash at the start of a figure.
+const CRASH_GAP: f64 = 8.0;
 
 /// The part of its column that a message covers if it does not reach its receiver.
 const STUB_FRACTION: f64 = 0.6;
@@ -211,11 +215,14 @@ pub fn arrange(
         &phases.iter().map(|phase| phase.kind.as_str()).collect::<Vec<_>>(),
     );
     wording::reword(run, &mut nodes, &mut arrows, options);
-    let position = headings.first().map_or(0.0, |heading| heading.span.1 * 0.3);
+    let first_column = headings.first().map_or(0.0, |heading| heading.span.1);
+    let position = first_column * 0.3;
     let faults =
         run.view.processes.iter().filter(|it| options.is_figure && run.row(it.id).is_some());
+    let first_fault = nodes.len();
     nodes.extend(faults.filter_map(|it| Some(PlanNode { position, ..fault(it, events)? })));
     nodes.iter_mut().for_each(|node| node.measure(run, options));
+    put_crashes_first(run, &mut nodes, &mut arrows, first_fault, first_column);
     DiagramPlan {
         nodes,
         arrows,
@@ -226,6 +233,42 @@ pub fn arrange(
         headings,
         ..DiagramPlan::default()
     }
+}
+
+/// Moves the crashes that precede events at the figure's start there, and those events after them.
+/// The nodes from `first_fault` on are faults, and the first column has the length `room`.
+fn put_crashes_first(
+    run: DiagramInput<'_>,
+    nodes: &mut [PlanNode],
+    arrows: &mut [PlanArrow],
+    first_fault: usize,
+    room: f64,
+) {
+    let (events, faults) = nodes.split_at_mut(first_fault);
+    let is_at_start = |node: &PlanNode| node.position == 0.0;
+    let Some(last) = events.iter().filter(|it| is_at_start(it)).map(|it| it.step).max() else {
+        return;
+    };
+
+    let is_down =
+        |node: &PlanNode| run.view.process(node.process).is_some_and(|it| it.status.is_down());
+    let mut crashes: Vec<_> =
+        faults.iter_mut().filter(|it| is_down(it) && it.step < last).collect();
+    let Some(first_crash) = crashes.iter().map(|crash| crash.step).min() else { return };
+    let mut indent: f64 = 0.0;
+    for crash in &mut crashes {
+        crash.position = (crash.half.width - LEFT_PADDING + CRASH_GAP).max(0.0);
+        indent = indent.max(crash.position + crash.half.width + CRASH_GAP).min(room / 2.0);
+    }
+
+    let is_later = |node: &PlanNode| is_at_start(node) && node.step > first_crash;
+    for arrow in arrows.iter_mut().filter(|arrow| is_later(&events[arrow.from])) {
+        arrow.stub_length -= match arrow.end {
+            ArrowEnd::LostAtReceiver => indent,
+            _ => indent * STUB_FRACTION,
+        };
+    }
+    events.iter_mut().filter(|node| is_later(node)).for_each(|node| node.position = indent);
 }
 
 /// Returns the event that names the fault of a Byzantine or crashed process.
