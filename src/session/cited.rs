@@ -5,7 +5,9 @@ use bivalent_engine::run::{IdSpace, ProtocolText};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::VerdictStatus;
 use bivalent_wire::figure::replace_numbered;
-use bivalent_wire::identifiers::{IdSpaceView, PeerPointer, PointerKind};
+use bivalent_wire::identifiers::{
+    IdSpaceView, LookupStatus, LookupTrace, PeerPointer, PointerKind,
+};
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::Language;
 use std::cell::RefCell;
@@ -62,6 +64,21 @@ impl OpenRun {
             }
         }
         cited.into_inner()
+    }
+
+    /// True if a lookup from step `start` to `end` has no part in the recent violations: it began
+    /// before them, has done no harm, and caused none by ending.
+    pub(crate) fn is_aside(
+        &self,
+        space: &IdSpace,
+        lookup: &LookupTrace,
+        start: u32,
+        end: Option<u32>,
+    ) -> bool {
+        let is_harmless = matches!(lookup.status, LookupStatus::Running | LookupStatus::Correct)
+            && !lookup.is_absent;
+        let mut violations = self.recent_violations(space).into_iter();
+        is_harmless && violations.all(|(_, step)| start < step && end != Some(step))
     }
 
     /// Marks the contact that a node replaced in the step of a recent violation, if there is one.

@@ -46,6 +46,9 @@ impl OpenRun {
             view.route = self.explain_route(space, request, lookup, language);
         }
         view.cited = self.cited_nodes(space);
+        if let (Some(request), Some(lookup), false) = (request, &lookup, view.cited.is_empty()) {
+            view.is_lookup_aside = self.is_aside(space, lookup, request.step, lookup_end.flatten());
+        }
         self.mark_eviction(space, &mut view);
         view.newcomer = self.newcomer(space, request);
         if view.cited.is_empty() {

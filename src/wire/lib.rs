@@ -44,6 +44,7 @@ pub use navigation::gallery::{
     SearchTopic,
 };
 pub use navigation::{catalog, rules};
+pub use overlays::claims;
 pub use overlays::id_list;
 pub use overlays::identifiers;
 pub use overlays::node_names;

@@ -11,16 +11,17 @@ use bivalent_wire::{RunView, say};
 /// The number of latest hops that are listed.
 const MAX_HOPS: usize = 8;
 
-/// Draws the view *Route* for a figure's files. Without a lookup, an event or a repair, that is a
-/// routing table.
+/// Draws the view *Route* for a figure's files. Without a lookup, an event or a repair, that is
+/// the evidence of a violation or a routing table.
 pub fn draw_route(run: &RunView, width: f64, language: Language) -> Option<GridPicture> {
     let space = run.overlay.as_ref()?;
     let repair = space.shown_repair();
     let is_about_table = space.join.is_some() || space.eviction().is_some();
-    let lookup = space.lookup.as_ref().filter(|_| !is_about_table && !space.route.is_empty());
+    let lookup = space.shown_lookup().filter(|_| !is_about_table && !space.route.is_empty());
     let spread = space.spread.as_ref().zip(space.hierarchy());
     if lookup.is_none() && spread.is_none() && repair.is_none() {
-        return draw_routing_table(run, width, language);
+        return draw_cited(run, space, width, language)
+            .or_else(|| draw_routing_table(run, width, language));
     }
 
     let mut painter = TablePainter::new(run, width);
@@ -48,6 +49,28 @@ pub fn draw_route(run: &RunView, width: f64, language: Language) -> Option<GridP
         painter.rows(&repair.changes.iter().map(change_row).collect::<Vec<_>>());
     } else if let Some(hop) = explained {
         painter.table_of(hop.from, &hop.choice.table, language);
+    }
+    Some(painter.finish())
+}
+
+/// Draws the disputed keys of a violation above the neighbours of the nodes that it cites.
+fn draw_cited(
+    run: &RunView,
+    space: &IdSpaceView,
+    width: f64,
+    language: Language,
+) -> Option<GridPicture> {
+    let tables = space.cited_tables(run);
+    if tables.is_empty() {
+        return None;
+    }
+
+    let mut painter = TablePainter::new(run, width);
+    if let Some(title) = space.disputed_keys(run, language) {
+        painter.title(&title);
+    }
+    for (node, table) in tables {
+        painter.table_of(node, table, language);
     }
     Some(painter.finish())
 }

@@ -29,6 +29,9 @@ pub fn routing_node(run: &RunView) -> u32 {
     if let Some(join) = space.and_then(|space| space.join.as_ref()) {
         return join.node;
     }
+    if let Some(node) = space.filter(|it| it.is_lookup_aside).and_then(IdSpaceView::main_node) {
+        return node;
+    }
     // A lookup of the new node's own identifier shows how the others route to it.
     if let Some(space) = space
         && let Some(newcomer) = space.newcomer

@@ -24,8 +24,6 @@ const LOCATIONS: Phrase = phrase!(
 const UNFOLDED_ROWS: usize = 12;
 /// The scale at which the headings of a table have 11 px.
 const MIN_ZOOM: f64 = 0.92;
-/// The most nodes whose tables stand beside a violation.
-const MAX_CITED_TABLES: usize = 3;
 
 /// Renders the latest join, lookup or repair, and the spread of a membership event. Without them, it
 /// renders the tables of one node.
@@ -49,7 +47,9 @@ pub fn route_panel(
         _ if space.spread.is_some() => spread_by_unit(view, space, page.language),
         None if has_slices => spread_by_unit(view, space, page.language),
         _ if let Some(repair) = &space.repair => panel.repair(repair),
-        _ if !space.cited.is_empty() && !has_slices && !space.is_tree => panel.cited_tables(),
+        _ if !space.cited.is_empty() && !has_slices && !space.is_tree => {
+            panel.cited_tables(route.is_some())
+        }
         None => panel.node_tables(),
         Some(_) => Html::default(),
     };
@@ -91,7 +91,7 @@ impl RouteRenderer<'_> {
             _ => self
                 .space
                 .main_node()
-                .or_else(|| members.iter().copied().find(|p| self.has_wrong_neighbour(*p))),
+                .or_else(|| members.iter().copied().find(|p| self.space.has_wrong_neighbour(*p))),
         };
         let p = p.or(members.first().copied()).unwrap_or(0);
         let tables = self.space.nodes.get(p as usize).map_or(&[][..], |node| &node.tables);
@@ -103,26 +103,18 @@ impl RouteRenderer<'_> {
         }
     }
 
-    /// Returns the table of a node's neighbours on the ring: Pastry's first, and Chord's last.
-    fn neighbours(&self, p: u32) -> Option<&PeerTable> {
-        let tables = &self.space.nodes.get(p as usize)?.tables;
-        if self.space.digit_bits.is_some() { tables.first() } else { tables.last() }
-    }
-
-    fn has_wrong_neighbour(&self, p: u32) -> bool {
-        self.neighbours(p)
-            .is_some_and(|table| table.rows.iter().flatten().any(|cell| cell.correction.is_some()))
-    }
-
     /// Renders the neighbours of the nodes that a violation cites or, if those are right, all tables
-    /// of the first.
-    fn cited_tables(&self) -> Html {
-        if !self.space.cited.iter().any(|p| self.has_wrong_neighbour(*p)) {
-            return self.node_tables();
+    /// of the first. Without a route above them, the disputed keys are their title.
+    fn cited_tables(&self, has_route: bool) -> Html {
+        let tables = self.space.cited_tables(self.view);
+        let title = self.space.disputed_keys(self.view, self.page.language).filter(|_| !has_route);
+        html! {
+            <>
+                if let Some(title) = title { <div class="route-title"><h3>{ title }</h3></div> }
+                if tables.is_empty() { { self.node_tables() } }
+                { for tables.into_iter().map(|(p, table)| self.table_of(p, table)) }
+            </>
         }
-        let members = running_nodes(self.view, self.space, true);
-        let cited = self.space.cited.iter().filter(|p| members.contains(p)).take(MAX_CITED_TABLES);
-        cited.filter_map(|p| Some(self.table_of(*p, self.neighbours(*p)?))).collect()
     }
 
     /// Lists the changes of a repair. The workbench adds the tables of one node.

@@ -162,7 +162,7 @@ texts! {
     KeyLine [text] step line code;
     ReadVariable [name] value part written;
     IdSpaceView [nodes regions route join spread repair]
-        cited newcomer digit_bits format is_tree keys large_link lookup maintenance;
+        cited is_lookup_aside newcomer digit_bits format is_tree keys large_link lookup maintenance;
     PeerView [mark tables] id is_member is_moved is_named pointers claim;
     PeerTable [title columns rows];
     PeerCell [text correction note] node is_used is_heading;

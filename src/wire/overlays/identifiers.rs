@@ -119,6 +119,9 @@ pub struct IdSpaceView {
     /// The processes that the verdicts of recently violated properties cite.
     #[serde(default)]
     pub cited: Vec<u32>,
+    /// True if the latest lookup has no part in that violation, so that the pictures leave it out.
+    #[serde(default)]
+    pub is_lookup_aside: bool,
     /// The membership event that is spreading, or that spread last.
     #[serde(default)]
     pub spread: Option<SpreadView>,

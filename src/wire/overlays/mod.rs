@@ -1,5 +1,6 @@
 //! The commands and views of peer-to-peer overlays, small and large.
 
+pub mod claims;
 pub mod id_list;
 pub mod identifiers;
 pub mod node_names;

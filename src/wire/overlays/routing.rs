@@ -189,10 +189,10 @@ impl IdSpaceView {
         })
     }
 
-    /// Returns the latest lookup, unless a join or a repair has taken its place in the pictures.
+    /// Returns the latest lookup, unless a join, a repair or a violation has taken its place.
     pub fn shown_lookup(&self) -> Option<&LookupTrace> {
         let is_hidden = self.repair.as_ref().is_some_and(|repair| repair.hides_lookup);
-        self.lookup.as_ref().filter(|_| self.join.is_none() && !is_hidden)
+        self.lookup.as_ref().filter(|_| self.join.is_none() && !is_hidden && !self.is_lookup_aside)
     }
 
     /// Returns the repair, unless the spread of an event shows it better.
@@ -202,7 +202,11 @@ impl IdSpaceView {
 
     /// Returns the hops of the latest join or lookup.
     pub fn shown_route(&self) -> &[RoutedHop] {
-        self.join.as_ref().map_or(&self.route, |join| &join.route)
+        match &self.join {
+            Some(join) => &join.route,
+            None if self.is_lookup_aside => &[],
+            None => &self.route,
+        }
     }
 
     /// Returns the identifier to which [`Self::shown_route`] leads.

@@ -5,11 +5,11 @@ use super::layout::IdLayout;
 use super::names::{FULL_LENGTH, shortened};
 use crate::network::selection::Selection;
 use crate::scene::element::{SvgElement, path_element};
-use crate::scene::geometry::{Point, Size};
+use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::ring_parts::{FONT_SIZE, RingPainter};
 use crate::scene::text::text_width;
-use bivalent_wire::compact::CompactSort;
-use bivalent_wire::identifiers::{IdFormat, IdSpaceView};
+use bivalent_wire::claims::{KeyRange, name_keys};
+use bivalent_wire::identifiers::IdFormat;
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{RunView, say};
 
@@ -20,74 +20,39 @@ const MIN_RADIUS_FOR_SIDES: f64 = 110.0;
 /// The label of a range names at most this many owners.
 const MAX_NAMED_OWNERS: usize = 2;
 
-/// Consecutive keys that the same live nodes claim.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct KeyRange {
-    pub(super) first: u32,
-    last: u32,
-    owners: Vec<u32>,
-}
-
-/// Divides the ring by the claims of the live nodes. The result is empty if no node has a claim.
-pub(super) fn key_ranges(view: &RunView, space: &IdSpaceView) -> Vec<KeyRange> {
-    let format = space.format;
-    let live = view.processes.iter().zip(&space.nodes).filter(|it| !it.0.status.is_down());
-    let claims: Vec<(u32, (u32, u32))> =
-        live.filter_map(|(process, node)| Some((process.id, node.claim?))).collect();
-    let ends = claims.iter().flat_map(|(_, (first, last))| [*first, format.after(*last, 1)]);
-    let mut starts: Vec<u32> = ends.collect();
-    starts.compact_sort();
-    starts.dedup();
-    let offset = |from: u32, to: u32| format.distance(from, to);
-    let range = |(index, &first): (usize, &u32)| {
-        let next = starts[(index + 1) % starts.len()];
-        let owners = claims.iter().filter(|(_, it)| offset(it.0, first) <= offset(it.0, it.1));
-        let owners = owners.map(|(owner, _)| *owner).collect();
-        KeyRange { first, last: format.after(next, format.last()), owners }
+/// Returns the lines of a range's label, unless it has exactly one owner.
+fn range_label(
+    range: &KeyRange,
+    view: &RunView,
+    format: IdFormat,
+    language: Language,
+) -> Option<[String; 2]> {
+    let owners = match range.owners.len() {
+        0 => say!(language, "no owner", "无节点负责"),
+        1 => return None,
+        2..=MAX_NAMED_OWNERS => {
+            let names = list(
+                language,
+                range.owners.iter().map(|owner| shortened(&view.name(*owner), FULL_LENGTH)),
+            );
+            say!(language, "owned by {names}", "{names} 都负责")
+        }
+        count => say!(language, "{count} owners", "{count} 个节点都负责"),
     };
-    starts.iter().enumerate().map(range).collect()
-}
-
-/// Writes a range of keys: `9–24`.
-fn write_range(format: IdFormat, first: u32, last: u32) -> String {
-    match first == last {
-        true => format.write(first),
-        false => format!("{}–{}", format.write(first), format.write(last)),
-    }
-}
-
-impl KeyRange {
-    /// Returns the turns at which the range starts and ends.
-    fn turns(&self, layout: &IdLayout) -> (f64, f64) {
-        let start = f64::from(self.first) - 0.5;
-        let lap = if self.last < self.first { layout.size } else { 0.0 };
-        (layout.turn(start), layout.turn(f64::from(self.last) + lap + 0.5))
-    }
-
-    /// Returns the lines of the label, unless the range has exactly one owner.
-    fn label(&self, view: &RunView, format: IdFormat, language: Language) -> Option<[String; 2]> {
-        let owners = match self.owners.len() {
-            0 => say!(language, "no owner", "无节点负责"),
-            1 => return None,
-            2..=MAX_NAMED_OWNERS => {
-                let names = list(
-                    language,
-                    self.owners.iter().map(|owner| shortened(&view.name(*owner), FULL_LENGTH)),
-                );
-                say!(language, "owned by {names}", "{names} 都负责")
-            }
-            count => say!(language, "{count} owners", "{count} 个节点都负责"),
-        };
-        let keys = write_range(format, self.first, self.last);
-        let plural = if self.first == self.last { "" } else { "s" };
-        Some([say!(language, "Key{plural} {keys}", "键 {keys}"), owners])
-    }
+    Some([name_keys([range], format, language), owners])
 }
 
 impl IdLayout {
     /// Returns the ranges that have no owner or several.
     fn conflicts(&self) -> impl Iterator<Item = &KeyRange> {
         self.ranges.iter().filter(|range| range.owners.len() != 1)
+    }
+
+    /// Returns the turns at which a range starts and ends.
+    fn turns_of(&self, range: &KeyRange) -> (f64, f64) {
+        let start = f64::from(range.first) - 0.5;
+        let lap = if range.last < range.first { self.size } else { 0.0 };
+        (self.turn(start), self.turn(f64::from(range.last) + lap + 0.5))
     }
 }
 
@@ -110,8 +75,29 @@ impl Painter<'_> {
             .with_children([path_element("id-stripe", "M3 0v6")]);
         self.pen.shapes.push(SvgElement::new("defs", "").with_children([stripes]));
         for range in self.layout.conflicts() {
-            self.pen.band("id-conflict", range.turns(self.layout));
+            self.pen.band("id-conflict", self.layout.turns_of(range));
         }
+
+        // No label may cover the keys that a violation is about.
+        let half = self.pen.band_width() / 2.0;
+        for range in self.layout.conflicts().filter(|range| range.is_disputed_by(&self.space.cited))
+        {
+            let (from, to) = self.layout.turns_of(range);
+            let count = ((to - from) * self.pen.radius).ceil().max(1.0);
+            for nth in 0..=count as u32 {
+                let at = self.pen.point(from + (to - from) * f64::from(nth) / count, 0.0);
+                self.pen.kept_clear.push(Rect::from_centre(at, half, half));
+            }
+        }
+    }
+
+    /// True if the picture is about the nodes that a violation cites. In a partition, it is so only
+    /// if they dispute the one range with several owners.
+    pub(super) fn is_about_cited(&self) -> bool {
+        let mut shared = self.layout.conflicts().filter(|range| range.owners.len() > 1);
+        let is_disputed = shared.next().is_some_and(|it| it.is_disputed_by(&self.space.cited));
+        let has_one_dispute = is_disputed && shared.next().is_none();
+        !self.space.cited.is_empty() && (self.layout.sides.is_empty() || has_one_dispute)
     }
 
     /// True if one sentence stands for all ranges without exactly one owner.
@@ -121,8 +107,9 @@ impl Painter<'_> {
 
     /// Says what is wrong with the marked ranges.
     pub(super) fn explain_conflicts(&mut self) {
-        if self.is_summarized() && (self.space.cited.is_empty() || !self.layout.sides.is_empty()) {
-            return self.pen.callout(&self.summary(), None, &self.arrow_areas());
+        if self.is_summarized() && !self.is_about_cited() {
+            self.pen.callout(&self.summary(), None, &self.arrow_areas());
+            return;
         }
         // A route around a crashed node, or to a new one, needs the room.
         let is_busy = !self.space.shown_route().is_empty() || self.space.spread.is_some();
@@ -131,16 +118,27 @@ impl Painter<'_> {
             [] => !is_busy,
             owners => owners.iter().all(|owner| !layout.is_dimmed[*owner as usize]),
         };
-        for range in layout.conflicts().filter(is_shown).take(MAX_LABELLED_RANGES) {
+        let is_disputed = |range: &&KeyRange| range.is_disputed_by(&self.space.cited);
+        let (disputed, others): (Vec<_>, Vec<_>) =
+            layout.conflicts().filter(is_shown).partition(is_disputed);
+        for range in disputed.into_iter().chain(others).take(MAX_LABELLED_RANGES) {
             self.explain_range(range);
         }
     }
 
     fn explain_range(&mut self, range: &KeyRange) {
-        if let Some(lines) = range.label(&self.picture.view, self.space.format, self.language) {
-            let (from, to) = range.turns(self.layout);
+        if let Some(lines) =
+            range_label(range, &self.picture.view, self.space.format, self.language)
+        {
+            let (from, to) = self.layout.turns_of(range);
             let middle = self.pen.point(f64::midpoint(from, to), 0.0);
-            self.pen.callout(&lines, Some(middle), &self.arrow_areas());
+            let arrows = self.arrow_areas();
+            // The owners of a disputed range have red rings, so a small ring may omit their names.
+            if !self.pen.callout(&lines, Some(middle), &arrows)
+                && range.is_disputed_by(&self.space.cited)
+            {
+                self.pen.callout(&lines[..1], Some(middle), &arrows);
+            }
         }
     }
 
@@ -190,8 +188,9 @@ impl Painter<'_> {
     }
 
     pub(super) fn describe_conflicts(&self) -> impl Iterator<Item = String> {
-        let label =
-            |range: &KeyRange| range.label(&self.picture.view, self.space.format, self.language);
+        let label = |range: &KeyRange| {
+            range_label(range, &self.picture.view, self.space.format, self.language)
+        };
         self.layout
             .ranges
             .iter()
@@ -204,9 +203,10 @@ impl Painter<'_> {
         let Some(node) = self.selected.filter(|node| self.is_up(*node)) else { return };
         let Some((first, last)) = self.space.nodes[node].claim else { return };
         let (layout, format) = (self.layout, self.space.format);
-        let (from, to) = KeyRange { first, last, owners: Vec::new() }.turns(layout);
+        let range = KeyRange { first, last, owners: Vec::new() };
+        let (from, to) = layout.turns_of(&range);
         self.pen.band("id-claim", (from, to));
-        let (name, keys) = (self.name(node), write_range(format, first, last));
+        let (name, keys) = (self.name(node), range.write(format));
         let text = say!(self.language, "{name} owns {keys}", "{name} 负责 {keys}");
         // A long label would cross all the node's routing entries.
         if text_width(&text, FONT_SIZE) < layout.radius * 0.75 {
@@ -229,8 +229,8 @@ mod tests {
         for (node, claim) in space.nodes.iter_mut().zip([(56, 8), (9, 24), (25, 40), (41, 56)]) {
             node.claim = Some(claim);
         }
-        let label = |range: &KeyRange| range.label(&view, space.format, Language::English);
-        let labels: Vec<_> = key_ranges(&view, &space).iter().filter_map(label).collect();
+        let label = |range: &KeyRange| range_label(range, &view, space.format, Language::English);
+        let labels: Vec<_> = space.key_ranges(&view).iter().filter_map(label).collect();
         assert_eq!(labels, [["Keys 9–24", "no owner"], ["Key 56", "owned by N8 and N56"]]);
     }
 }

@@ -26,7 +26,7 @@ pub struct Lanes {
 
 impl Lanes {
     pub(super) fn new(space: &IdSpaceView, top: f64, bottom: f64) -> Self {
-        let requests: Vec<_> = space.route.iter().map(|hop| [hop.from, hop.to]).collect();
+        let requests: Vec<_> = space.shown_route().iter().map(|hop| [hop.from, hop.to]).collect();
         let (height, used) = (bottom - top, requests.len() as f64);
         let pitch = (height / (used + 1.3)).clamp(1.0, MAX_PITCH);
         Self { top, pitch, requests, shared: (height / pitch - used - 0.3).max(1.0) as u32 }
@@ -63,7 +63,7 @@ impl Painter<'_> {
             }
         }
         self.pen.shapes.push(path_element("id-leader-line", lines));
-        for (number, hop) in (1..).zip(&self.space.route) {
+        for (number, hop) in (1..).zip(self.space.shown_route()) {
             if let Some(track) = lanes.track(points, hop.from, hop.to) {
                 self.request(number, hop, track);
             }

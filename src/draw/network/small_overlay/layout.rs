@@ -3,7 +3,6 @@
 //! Nodes that would overlap are spread along the ring. The scale of the ring is stretched with
 //! them, so that every node stays at its own identifier.
 
-use super::claims::{KeyRange, key_ranges};
 use super::lanes::Lanes;
 use super::names::{NameStyle, largest_name};
 use super::nodes::NodeLook;
@@ -13,6 +12,7 @@ use crate::network::viewport::StageViewport;
 use crate::scene::geometry::{Point, Rect, Size, point_at_turn, unit_direction};
 use crate::scene::ring_parts::{ARROW_GAP, NARROW_SLICE_GAP, RingPainter, distance};
 use bivalent_wire::MessageView;
+use bivalent_wire::claims::KeyRange;
 use bivalent_wire::identifiers::IdSpaceView;
 use std::f64::consts::TAU;
 
@@ -214,7 +214,7 @@ impl StageLayout {
     /// Places the names and the other labels that messages avoid.
     pub(in crate::network) fn place_overlay_labels(&mut self, space: &IdSpaceView) {
         let Some(mut layout) = self.id_layout.take() else { return };
-        layout.ranges = key_ranges(&self.view, space);
+        layout.ranges = space.key_ranges(&self.view);
         (layout.fixed_parts, layout.looks) = draw_fixed_parts(self, &layout, space);
         self.taken = std::mem::take(&mut layout.fixed_parts.taken);
         self.id_layout = Some(layout);

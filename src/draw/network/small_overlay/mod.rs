@@ -119,7 +119,7 @@ fn dimmed_nodes(view: &RunView, space: &IdSpaceView) -> Vec<bool> {
     let has_part = |process: &ProcessView| {
         space.cited.contains(&process.id)
             || process.status.is_down()
-            || space.route.iter().any(|hop| hop.from == process.id || hop.to == process.id)
+            || space.shown_route().iter().any(|hop| hop.from == process.id || hop.to == process.id)
     };
     view.processes.iter().map(|process| dims && !has_part(process)).collect()
 }

@@ -4,7 +4,7 @@ use super::Painter;
 use crate::scene::element::{SvgElement, circle_element, group_element, text_element, value_class};
 use crate::scene::geometry::Point;
 use crate::scene::labels::lag_label;
-use crate::scene::ring_parts::Symbol;
+use crate::scene::ring_parts::{RingPainter, Symbol};
 use crate::scene::text::capitalized;
 use bivalent_wire::routing::Transit;
 use bivalent_wire::say;
@@ -45,7 +45,7 @@ impl Painter<'_> {
             let is_dimmed = self.layout.is_dimmed[node];
             look.classes.extend(is_dimmed.then_some("id-dimmed"));
             look.classes.extend((self.pen.node_radius < MIN_LETTERED_RADIUS).then_some("id-tiny"));
-            if space.cited.contains(&p) && self.layout.sides.is_empty() {
+            if space.cited.contains(&p) && self.is_about_cited() {
                 self.pen.encircle("id-cited", *at);
             }
             if !self.is_up(node) {
@@ -72,8 +72,11 @@ impl Painter<'_> {
     pub(super) fn slow_nodes(&mut self) {
         let picture = self.picture;
         for (process, at) in picture.view.processes.iter().zip(&picture.points) {
-            if let Some(text) = lag_label(self.language, process) {
-                self.pen.pill("id-lost", &text, &[], *at);
+            let Some(text) = lag_label(self.language, process) else { continue };
+            if !self.pen.pill("id-lost", &text, &[], *at) {
+                let aside = RingPainter::pill_half(&text).width + self.pen.node_radius + 8.0;
+                let beside = [-aside, aside].map(|dx| Point::new(at.x + dx, at.y));
+                self.pen.pill_at("id-lost", &text, &beside);
             }
         }
     }

@@ -157,7 +157,8 @@ impl<'a> Painter<'a> {
     pub(super) fn leaf_set(&mut self) {
         // A repair has changed that leaf set.
         let is_current = self.space.join.is_none() && self.space.repair.is_none();
-        let Some(hop) = self.space.route.last().filter(|_| self.selected.is_none() && is_current)
+        let Some(hop) =
+            self.space.shown_route().last().filter(|_| self.selected.is_none() && is_current)
         else {
             return;
         };

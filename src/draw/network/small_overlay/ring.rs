@@ -1,10 +1,10 @@
 //! Draws the identifier ring: its scale and its slices.
 
 use super::Painter;
-use super::claims::KeyRange;
 use crate::network::selection::Selection;
 use crate::scene::element::{SvgElement, circle_element, group_element, path_element};
 use crate::scene::path::line_path;
+use bivalent_wire::claims::KeyRange;
 use bivalent_wire::say;
 
 /// Wider identifiers get only this many ticks.

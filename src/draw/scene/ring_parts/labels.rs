@@ -63,7 +63,7 @@ impl NodeName {
 impl RingPainter {
     pub fn is_free(&self, area: &Rect) -> bool {
         self.panel.contains(area)
-            && !self.taken.iter().any(|other| other.intersects(area))
+            && !self.taken.iter().chain(&self.kept_clear).any(|other| other.intersects(area))
             && self.nodes.iter().all(|at| area.distance_to(*at) > self.node_radius + 3.0)
     }
 
@@ -160,8 +160,9 @@ impl RingPainter {
     }
 
     /// Writes lines in a box: near `anchor` with a line to it, or else near the centre. If it can,
-    /// the box stays clear of the `arrows`, if necessary outside the ring.
-    pub fn callout(&mut self, lines: &[String], anchor: Option<Point>, arrows: &[Rect]) {
+    /// the box stays clear of the `arrows`, if necessary outside the ring. Returns false if there is
+    /// no room.
+    pub fn callout(&mut self, lines: &[String], anchor: Option<Point>, arrows: &[Rect]) -> bool {
         let width = lines.iter().map(|line| text_width(line, FONT_SIZE)).fold(0.0, f64::max);
         let half = Size::new(width / 2.0 + 7.0, lines.len() as f64 * LINE_HEIGHT / 2.0 + 4.0);
         let gaps = [-22.0, -36.0, -52.0, -72.0, -96.0];
@@ -172,7 +173,7 @@ impl RingPainter {
         );
         let outside = [4.0, 28.0, 52.0].map(|gap| self.rim + gap);
         centres.extend(anchor.into_iter().flat_map(|at| self.near(at, &outside, half)));
-        let Some(area) = self.reserve_clear_of(arrows, half, &centres) else { return };
+        let Some(area) = self.reserve_clear_of(arrows, half, &centres) else { return false };
         let texts = (0..).zip(lines).map(|(row, line)| {
             let baseline = area.min.y + f64::from(row) * LINE_HEIGHT + 15.5;
             text_element("", Point::new(area.centre().x, baseline), line)
@@ -180,6 +181,7 @@ impl RingPainter {
         self.shapes.extend(anchor.map(|at| leader_line(at, area, 0.0)));
         let callout = group_element("id-callout").with_children([rect_element("", area, 6.0)]);
         self.labels.push(callout.with_children(texts));
+        true
     }
 
     /// Writes a heading and lines inside the ring, if possible clear of the `arrows`. Returns false

@@ -40,6 +40,8 @@ pub struct RingPainter {
     pub panel: Rect,
     pub language: Language,
     pub hides_legend: bool,
+    /// The parts of the ring that no label may cover.
+    pub kept_clear: Vec<Rect>,
     /// True if the arrows between neighbours run inside the ring, which leaves the outside to names.
     pub has_arrows_inside: bool,
     /// The nodes that labels avoid.

@@ -153,6 +153,8 @@ impl Challenge {
         // Chapters would give away what lies ahead, and fade messages that the visitor needs.
         view.script.stops.retain(|stop| stop.chapter.is_none());
         (view.script.faded, view.script.attempt) = (None, None);
+        // A challenge's texts may speak of its lookup at any step.
+        view.overlay.iter_mut().for_each(|overlay| overlay.is_lookup_aside = false);
 
         let spec = self.spec;
         view.challenge = Some(ChallengeView {
