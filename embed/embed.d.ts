@@ -226,6 +226,8 @@ export interface ActionOutcome {
   is_forecast: boolean;
   /** The index in a replicated log of the first command that the text names. */
   log_index: number | null;
+  /** The command that is overwritten between the action and the outcome. */
+  overwritten: OverwrittenEntry | null;
   /** The result of the maintenance that the text tells of. */
   repair: RepairResult | null;
 }
@@ -1522,6 +1524,8 @@ export interface GridCell {
 export interface GridGroup {
   /** The number by which links and markers refer to the group. */
   id: number;
+  /** The ballot as the labels of its messages name it, if chapters can be about it. */
+  attempt: string | null;
   title: string;
   subtitle: GridRemark | null;
   /** The headings of the columns. A group with one column may leave it empty. */
@@ -1739,6 +1743,8 @@ export interface IdSpaceView {
   newcomer: number | null;
   /** The processes that the verdicts of recently violated properties cite. */
   cited: Array<number>;
+  /** True if the latest lookup has no part in that violation, so that the pictures leave it out. */
+  is_lookup_aside: boolean;
   /** The membership event that is spreading, or that spread last. */
   spread: SpreadView | null;
   /** The maintenance that has run since the latest lookup or join, if it has changed an entry. */
@@ -1999,6 +2005,8 @@ export interface LedgerView {
   commit_title: string;
   /** True for a list in a program. Its indices are shown from 0, and its entries without terms. */
   is_list: boolean;
+  /** The lost command that the outcome or a chapter tells of. */
+  overwritten: OverwrittenEntry | null;
 }
 
 /** The other version of a Byzantine process's message. */
@@ -2520,6 +2528,16 @@ export interface OverlayView {
    * a bound: half the leaf set size in Pastry.
    */
   breaking: number | null;
+}
+
+/** A command whose place in the log of a replica another entry has taken. */
+export interface OverwrittenEntry {
+  /** The id of the replica's process. */
+  process: number;
+  /** The log index. */
+  index: number;
+  /** The name of the command, such as `command 7`. */
+  command: string;
 }
 
 /** The group under which a parameter is listed. */

@@ -99,8 +99,8 @@ pub use view::process::{
 pub use view::property;
 pub use view::quorums::QuorumSystem;
 pub use view::replicated_log::{
-    LogEntryView, LogRowView, QuorumProgress, ReplicaView, ReplicatedLogView, SceneView,
-    SideBySideRun, SummaryLineView, SummarySectionView, SummaryView,
+    LogEntryView, LogRowView, OverwrittenEntry, QuorumProgress, ReplicaView, ReplicatedLogView,
+    SceneView, SideBySideRun, SummaryLineView, SummarySectionView, SummaryView,
 };
 pub use view::role::{MessageLabel, RoleKind, RoleView};
 pub use view::run::{

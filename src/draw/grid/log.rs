@@ -58,7 +58,8 @@ pub fn draw_log_grid(log: &ReplicatedLogView, options: GridOptions<'_>) -> GridP
     // An outcome names the command in focus.
     let has_command = |group: &&GridGroup| group.cells.iter().any(|it| it.short_note.is_some());
     let widened = grid.groups.iter().filter(has_command).find(|it| Some(it.id) == log.focus);
-    draw_whole(&grid, options, widened.map(|group| group.id), is_compact)
+    let painter = whole(&grid, options, widened.map(|group| group.id), is_compact);
+    GridPainter { overwritten: log.overwritten.as_ref(), ..painter }.draw()
 }
 
 fn column_width(log: &ReplicatedLogView) -> f64 {
@@ -99,17 +100,18 @@ pub fn draw_certificates(
         groups: vec![group],
         ..GridView::default()
     };
-    draw_whole(&grid, options, None, log.holders.len() > MAX_TALL_ROWS)
+    whole(&grid, options, None, log.holders.len() > MAX_TALL_ROWS).draw()
 }
 
-fn draw_whole(
-    grid: &GridView,
-    options: GridOptions<'_>,
+/// Places all groups of a grid.
+fn whole<'a>(
+    grid: &'a GridView,
+    options: GridOptions<'a>,
     widened: Option<u32>,
     is_compact: bool,
-) -> GridPicture {
+) -> GridPainter<'a> {
     let all: Vec<usize> = (0..grid.groups.len()).collect();
-    GridPainter::new(grid, options, &all, widened, is_compact).draw()
+    GridPainter::new(grid, options, &all, widened, is_compact)
 }
 
 fn row_of(replica: &ReplicaView) -> GridRow {

@@ -3,6 +3,7 @@
 mod cell;
 mod key;
 mod log;
+mod overwritten;
 mod route;
 mod routing_table;
 mod rows;
@@ -23,7 +24,9 @@ use crate::scene::text::{MIN_FONT_SIZE, bold_width, text_width};
 use crate::scene::wrap::wrap_text;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
-use bivalent_wire::{GridGroup, GridLink, GridQuorum, GridRemark, GridView, LabelTone, say};
+use bivalent_wire::{
+    GridGroup, GridLink, GridQuorum, GridRemark, GridView, LabelTone, OverwrittenEntry, say,
+};
 
 const FONT_SIZE: f64 = 12.0;
 
@@ -91,6 +94,7 @@ struct GridPainter<'a> {
     /// The gaps between two cells.
     gap: Size,
     is_compact: bool,
+    overwritten: Option<&'a OverwrittenEntry>,
 }
 
 /// Draws a grid in a given width. The height depends on the number of rows.
@@ -217,6 +221,7 @@ impl<'a> GridPainter<'a> {
                 if is_compact { 6.0 } else { 8.0 },
             ),
             is_compact,
+            overwritten: None,
         }
     }
 
@@ -237,6 +242,9 @@ impl<'a> GridPainter<'a> {
         let (footer, bottom) = self.footer(rows_end);
         let reserved = if bottom > rows_end { FOOTER_HEIGHT } else { 0.0 };
         let right = self.groups.last().map(|last| last.left + self.span(last).1);
+        let (mark, mark_end) =
+            self.overwritten_mark(bottom, right.unwrap_or(self.options.width)).unzip();
+        let bottom = mark_end.unwrap_or(bottom);
 
         let has_key = self.options.look.has_details() && !self.grid.key.is_empty();
         let (key, key_end) = has_key.then(|| key::draw_key(self, bottom)).unzip();
@@ -244,7 +252,7 @@ impl<'a> GridPainter<'a> {
         let used_width = right.filter(|_| !has_key).unwrap_or(self.options.width);
         let grid = group_element("log-grid").with_children([table, lines, footer]);
         GridPicture {
-            element: grid.with_children(key),
+            element: grid.with_children(mark).with_children(key),
             size: Size::new(self.options.width, height),
             table_size: Size::new(used_width, height.max(rows_end + reserved)),
         }

@@ -53,7 +53,7 @@ enum Detail {
     Short,
     /// The role and the value of one field.
     Terse,
-    /// A single line.
+    /// A single line, or two that a result needs.
     Minimal,
 }
 
@@ -294,6 +294,12 @@ impl StageLayout {
         lines.extend(named.map(|role| Line::plain(capitalized(&role.title), class)));
         lines.extend(log.map(Line::Log));
 
+        let mut overwritten = self.overwritten_lines(process);
+        if detail == Detail::Minimal && !overwritten.is_empty() {
+            return overwritten;
+        }
+        lines.append(&mut overwritten);
+
         if process.status == ProcessStatus::Paused || role.is_none() && process.status.is_down() {
             lines.push(Line::plain(capitalized(&process.status_title), "quiet"));
         }
@@ -348,6 +354,20 @@ impl StageLayout {
             Some(_) => LogStrip::of_requests(&self.view, &self.executed, process.id, is_short),
             None => LogStrip::new(log, process.id, is_short, self.language),
         }
+    }
+
+    /// Names the command that a server has lost, unless the grid does.
+    fn overwritten_lines(&self, process: &ProcessView) -> Vec<Line> {
+        let log = self.view.ledger.as_ref().filter(|_| !self.viewport.look.has_log_grid);
+        let entry = log.and_then(|log| log.overwritten.as_ref());
+        let Some(entry) = entry.filter(|entry| entry.process == process.id) else {
+            return Vec::new();
+        };
+
+        // In a small panel, the label may stand between two servers.
+        let name = &process.name;
+        let subject = say!(self.language, "{name} overwrote", "{name} 覆盖了");
+        [subject, entry.command.clone()].map(|text| Line::plain(text, "faulty")).into()
     }
 
     /// Returns the word "decided", and the value if the disc does not show it.

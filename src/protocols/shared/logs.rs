@@ -123,5 +123,6 @@ pub fn log_table_view(
         index_title: index.say(language).to_owned(),
         is_list: false,
         commit_title: commit.say(language).to_owned(),
+        overwritten: None,
     }
 }

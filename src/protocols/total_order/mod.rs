@@ -339,6 +339,7 @@ impl ProtocolText for TotalOrder {
             index_title: say!(language, "order", "顺序"),
             is_list: false,
             commit_title: say!(language, "last executed", "已执行到"),
+            overwritten: None,
         })
     }
 

@@ -282,8 +282,9 @@ impl OpenRun {
         }
 
         let reached = view.outcome.as_ref().filter(|outcome| outcome.step <= view.step);
-        if let Some((log, index)) = view.ledger.as_mut().zip(reached.and_then(|it| it.log_index)) {
-            log.focus = Some(index);
+        if let Some((log, outcome)) = view.ledger.as_mut().zip(reached) {
+            log.focus = outcome.log_index.or(log.focus);
+            log.overwritten.clone_from(&outcome.overwritten);
         }
 
         if view.outcome.as_ref().is_some_and(|outcome| self.is_stuck(outcome)) {

@@ -6,7 +6,7 @@ use bivalent_engine::check::Value;
 use bivalent_engine::run::{Epoch, ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::{Clause, Language, verbatim};
-use bivalent_wire::{LogEntryView, LogRowView, ReplicatedLogView, say};
+use bivalent_wire::{LogEntryView, LogRowView, OverwrittenEntry, ReplicatedLogView, say};
 
 /// The number of steps that are followed, times the number of processes.
 pub(super) const MAX_PROCESS_STEPS: u32 = 10_000;
@@ -158,6 +158,16 @@ impl Overwrite {
             },
             None => say!(language, "command {command}", "命令 {command} "),
         }
+    }
+
+    /// Returns what the pictures show. They have the cell, so the name needs no index.
+    pub fn entry(&self, language: Language) -> OverwrittenEntry {
+        let command = Value(self.command);
+        let command = self
+            .label
+            .clone()
+            .unwrap_or_else(|| say!(language, "command {command}", "命令 {command}"));
+        OverwrittenEntry { process: self.process.0, index: self.index, command }
     }
 
     pub fn clause(&self, language: Language) -> Clause {

@@ -11,11 +11,11 @@ use bivalent_wire::{
     ActionButton, Announcement, ArrowLabel, BandSegment, BandToken, BarChange, BranchView, Chapter,
     ComparedBranch, DataFlow, EventLabel, EventMessage, EventView, GridCell, GridGroup, GridQuorum,
     GridRemark, GridRow, GridView, InjectedBug, KeyLine, Lie, LogEntryView, LogRowView, LossView,
-    MessageLabel, MessageTokens, MessageView, Outcome, ParameterView, ProcessView, PropertyStatus,
-    Proposal, QuorumProgress, ReadVariable, ReplayableMessage, ReplicaView, ReplicatedLogView,
-    RunDifference, RunView, ScreenView, ScriptView, ScriptedFault, StateField, Stop, StopKind,
-    Story, SummaryLineView, SummarySectionView, SummaryView, TimeSeriesView, TimerMark, TimerView,
-    UserAction, ValueBands, ViolationView,
+    MessageLabel, MessageTokens, MessageView, Outcome, OverwrittenEntry, ParameterView,
+    ProcessView, PropertyStatus, Proposal, QuorumProgress, ReadVariable, ReplayableMessage,
+    ReplicaView, ReplicatedLogView, RunDifference, RunView, ScreenView, ScriptView, ScriptedFault,
+    StateField, Stop, StopKind, Story, SummaryLineView, SummarySectionView, SummaryView,
+    TimeSeriesView, TimerMark, TimerView, UserAction, ValueBands, ViolationView,
 };
 
 /// A value that contains texts about processes.
@@ -124,7 +124,7 @@ texts! {
     TimerMark [name] step is_cancelled changes_variable;
     RunDifference [other] step settings is_scripted;
     InjectedBug [title] parameter restored;
-    Outcome [headline reason remedy earlier] kind step assumed link is_unproved setting is_forecast log_index repair;
+    Outcome [headline reason remedy earlier overwritten] kind step assumed link is_unproved setting is_forecast log_index repair;
     Proposal [label] act step;
     Story [title about stops outcome forecast] bugs captions view second_view poster end;
     PropertyStatus [why progress] name title verdict verdict_title witness conflicting strip history is_stuck awaits_minority awaits_only_crashed is_unproved;
@@ -140,7 +140,8 @@ texts! {
     LossView [title mark] from to count is_dropped is_at_receiver id;
     BranchView [title] id parent at steps current;
     ComparedBranch [branch parts_with lanes] step time messages decided;
-    ReplicatedLogView [holders rows] title stages focus parts number index_title commit_title is_list;
+    OverwrittenEntry [command] process index;
+    ReplicatedLogView [holders rows overwritten] title stages focus parts number index_title commit_title is_list;
     ReplicaView [name part] process leads room role status byzantine commit_index progress;
     LogRowView [cells] place;
     LogEntryView [what note mark votes] term stage;

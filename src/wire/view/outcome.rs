@@ -1,5 +1,6 @@
 //! The outcome of a user's last action: what comes of it, and what repairs it.
 
+use crate::OverwrittenEntry;
 use crate::words::Language;
 use serde::{Deserialize, Serialize};
 
@@ -75,6 +76,9 @@ pub struct Outcome {
     /// The index in a replicated log of the first command that the text names.
     #[serde(default)]
     pub log_index: Option<u32>,
+    /// The command that is overwritten between the action and the outcome.
+    #[serde(default)]
+    pub overwritten: Option<OverwrittenEntry>,
     /// The result of the maintenance that the text tells of.
     #[serde(default)]
     pub repair: Option<RepairResult>,

@@ -32,6 +32,21 @@ pub struct ReplicatedLogView {
     /// True for a list in a program. Its indices are shown from 0, and its entries without terms.
     #[serde(default)]
     pub is_list: bool,
+    /// The lost command that the outcome or a chapter tells of.
+    #[serde(default)]
+    pub overwritten: Option<OverwrittenEntry>,
+}
+
+/// A command whose place in the log of a replica another entry has taken.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct OverwrittenEntry {
+    /// The id of the replica's process.
+    pub process: u32,
+    /// The log index.
+    pub index: u32,
+    /// The name of the command, such as `command 7`.
+    pub command: String,
 }
 
 impl ReplicatedLogView {

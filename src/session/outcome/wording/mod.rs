@@ -135,6 +135,7 @@ impl<'a> Wording<'a> {
             setting: self.setting(),
             is_forecast: false,
             log_index: self.index_of_named_command(),
+            overwritten: self.overwrite().map(|overwrite| overwrite.entry(self.language)),
             repair: self.analysis.repair_result(),
         }
     }
