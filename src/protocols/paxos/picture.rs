@@ -162,6 +162,7 @@ fn heading(Attempt { ballot, own_value, .. }: &Attempt, language: Language) -> G
         None => say!(language, "run by {p}", "由 {p} 发起"),
     };
     GridGroup {
+        attempt: Some(ballot.to_string()),
         title: say!(language, "Ballot {ballot}", "第 {ballot} 轮"),
         subtitle: Some(GridRemark::new(subtitle, own_value.map(|value| value.0))),
         columns: vec![say!(language, "promise", "承诺"), say!(language, "vote", "投票")],

@@ -181,7 +181,7 @@ texts! {
     ArrowLabel [text instance related] is_minor is_value is_timestamp is_reply;
     GridView [rows groups] title corner links key placeholder pinned;
     GridRow [name about] process role status byzantine leads markers;
-    GridGroup [title subtitle columns cells quorums footer] id;
+    GridGroup [attempt title subtitle columns cells quorums footer] id;
     GridRemark [text mark] tone;
     GridCell [text short note short_note about mark] process column step form term is_conflict is_faint click;
     GridQuorum [outcome about mark] column members step is_conflict;

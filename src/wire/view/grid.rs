@@ -47,6 +47,9 @@ pub struct GridRow {
 pub struct GridGroup {
     /// The number by which links and markers refer to the group.
     pub id: u32,
+    /// The ballot as the labels of its messages name it, if chapters can be about it.
+    #[serde(default)]
+    pub attempt: Option<String>,
     pub title: String,
     pub subtitle: Option<GridRemark>,
     /// The headings of the columns. A group with one column may leave it empty.

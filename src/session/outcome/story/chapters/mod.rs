@@ -22,7 +22,7 @@ use bivalent_engine::run::{MomentKind, ProtocolText, Purpose, Scenario};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, capitalize, join_chinese, join_sentences};
-use bivalent_wire::{Chapter, RunView, Stop, StopKind, say};
+use bivalent_wire::{Chapter, OverwrittenEntry, RunView, Stop, StopKind, say};
 
 /// The number of chapters that a move can have.
 const MAX_CHAPTERS: usize = 3;
@@ -40,6 +40,9 @@ struct Told {
     /// The kind of its most important moment, if it has a reason.
     kind: Option<&'static MomentKind>,
     attempt: Option<String>,
+    /// The first index of a replicated log at which its step writes an entry.
+    log_index: Option<u32>,
+    overwritten: Option<OverwrittenEntry>,
 }
 
 impl Told {
@@ -57,7 +60,15 @@ impl Told {
             chapter: Some(Chapter::default()),
             ..Stop::default()
         };
-        Self { stop, clause, since: 0, kind: None, attempt: None }
+        Self {
+            stop,
+            clause,
+            since: 0,
+            kind: None,
+            attempt: None,
+            log_index: None,
+            overwritten: None,
+        }
     }
 
     /// Adds the reason of the chapter.
@@ -174,6 +185,7 @@ impl OpenRun {
                 // Only the replay has seen the requests that are still to come, and has letters for them.
                 replay.names().apply(&mut told.stop);
                 replay.names().apply(&mut told.clause);
+                spotlight::find_entries(&replay, told, language);
             }
             all.append(&mut of_move);
         }

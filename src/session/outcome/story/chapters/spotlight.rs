@@ -1,13 +1,16 @@
-//! Points the pictures at a chapter: its messages stay lit, and its attempt stays in view.
+//! Points the pictures at a chapter: its messages stay lit, and its attempt or log entry stays in
+//! view.
 
 use super::Told;
 use crate::OpenRun;
+use crate::outcome::cursor::Cursor;
+use crate::outcome::overwrite::{Overwrite, logs};
 use crate::outcome::trial::Answer;
 use bivalent_engine::check::Value;
-use bivalent_engine::run::{Protocol, ProtocolText};
+use bivalent_engine::run::{Protocol, ProtocolText, Purpose};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
-use bivalent_wire::{MessageView, RunView};
+use bivalent_wire::{LogEntryView, LogRowView, MessageView, ReplicatedLogView, RunView};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -24,6 +27,47 @@ pub(super) fn answered_request(replay: &OpenRun, answer: Answer) -> Option<Value
     let earlier = (0..answer.step.min(log.last_step())).rev().flat_map(|step| log.reactions(step));
     let mut sent = earlier.filter(|it| it.process == answer.at.process).flat_map(|it| it.sent);
     sent.find_map(|(_, message)| replay.protocol().proposed_value(message))
+}
+
+/// Notes the log entry that the step of a chapter writes, and the command that it overwrites.
+pub(super) fn find_entries(replay: &OpenRun, told: &mut Told, language: Language) {
+    let step = told.stop.step;
+    if replay.goal().purpose != Purpose::Log || step == 0 {
+        return;
+    }
+
+    let after = Cursor::at(replay, step);
+    let before = Cursor::at(replay, step - 1).following(&after);
+    let both = logs(&before, language).zip(logs(&after, language));
+    told.log_index = both.and_then(|(old, new)| first_written(&old, &new));
+
+    told.overwritten = Overwrite::find(replay, before, step, language).map(|it| it.entry(language));
+    replay.names().apply(&mut told.overwritten);
+}
+
+/// Returns the first index at which some replica has a new entry.
+fn first_written(old: &ReplicatedLogView, new: &ReplicatedLogView) -> Option<u32> {
+    let content = |entry: &LogEntryView| (entry.term, entry.mark);
+    let is_written = |row: &&LogRowView| match old.rows.iter().find(|it| it.place == row.place) {
+        Some(was) => !was.cells.iter().map(content).eq(row.cells.iter().map(content)),
+        None => true,
+    };
+    new.rows.iter().find(is_written).map(|row| row.place)
+}
+
+/// Keeps the entry of the chapter at `step` in view. An overwritten one stays marked for the rest
+/// of the latest move, which has its result at step `result`.
+fn focus_log(log: &mut ReplicatedLogView, chapters: &[&Told], step: u32, result: u32) {
+    let is_marked = |told: &Told| {
+        told.stop.step == step || told.is_latest() && (told.stop.step..result).contains(&step)
+    };
+    let mut marked = chapters.iter().filter(|told| is_marked(told));
+    if let Some(entry) = marked.clone().rev().find_map(|told| told.overwritten.as_ref()) {
+        log.focus = Some(entry.index);
+        log.overwritten = Some(entry.clone());
+    } else if let Some(told) = marked.find(|told| told.stop.step == step && step != result) {
+        log.focus = told.log_index.or(log.focus);
+    }
 }
 
 impl OpenRun {
@@ -46,10 +90,12 @@ impl OpenRun {
         let shown = coming.or(main.filter(|_| step == result));
         view.script.attempt =
             shown.and_then(|told| told.attempt.clone()).map(|it| self.with_names(it));
-        if let Some((grid, told)) = view.grid.as_mut().zip(shown) {
-            let mut groups = grid.groups.iter();
-            let group = groups.find(|it| it.quorums.iter().any(|it| it.step == told.stop.step));
+        if let Some((grid, attempt)) = view.grid.as_mut().zip(view.script.attempt.as_ref()) {
+            let group = grid.groups.iter().find(|group| group.attempt.as_ref() == Some(attempt));
             grid.pinned = group.map(|group| group.id);
+        }
+        if let Some(log) = &mut view.ledger {
+            focus_log(log, chapters, step, result);
         }
 
         // Whoever has chosen the order of events has also chosen what to look at.
@@ -90,7 +136,7 @@ impl OpenRun {
     }
 
     /// Returns the messages of the kinds that a chapter names. Of each kind, those of its attempt
-    /// take the place of all others.
+    /// take the place of all others. At a chapter about a ballot, no other ballot's message is lit.
     fn messages_about<'a>(
         &self,
         told: &Told,
@@ -98,7 +144,9 @@ impl OpenRun {
         language: Language,
     ) -> Vec<&'a MessageView> {
         let Some(kind) = told.kind else { return Vec::new() };
-        let kinds = if view.step == told.stop.step { kind.at } else { kind.before };
+        let is_reached = view.step == told.stop.step;
+        let kinds = if is_reached { kind.at } else { kind.before };
+        let is_about_ballot = is_reached && view.grid.is_some() && told.attempt.is_some();
 
         let buffer = &self.tree.current_run().engine().configuration().buffer;
         let of_attempt: BTreeSet<String> = buffer
@@ -112,7 +160,8 @@ impl OpenRun {
         let mut lit = Vec::new();
         for kind in kinds {
             let all = || view.messages.iter().filter(|message| message.kind == *kind);
-            let has_attempt = all().any(|message| of_attempt.contains(&message.id));
+            let has_attempt =
+                is_about_ballot || all().any(|message| of_attempt.contains(&message.id));
             lit.extend(all().filter(|message| !has_attempt || of_attempt.contains(&message.id)));
         }
         lit
