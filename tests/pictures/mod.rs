@@ -9,6 +9,7 @@ mod gestures;
 mod labelled_diagram;
 mod legibility;
 mod network;
+mod results;
 mod trace_marks;
 mod value_bands;
 mod whole_diagram;
