@@ -41,7 +41,8 @@ pub(super) fn find_entries(replay: &OpenRun, told: &mut Told, language: Language
     let both = logs(&before, language).zip(logs(&after, language));
     told.log_index = both.and_then(|(old, new)| first_written(&old, &new));
 
-    told.overwritten = Overwrite::find(replay, before, step, language).map(|it| it.entry(language));
+    told.overwritten =
+        Overwrite::find(replay, before, step, None, language).map(|it| it.entry(language));
     replay.names().apply(&mut told.overwritten);
 }
 
