@@ -78,7 +78,8 @@ for (const [name, { options, input, stroke }] of Object.entries(HANDS)) {
 
     const columns = [...new Set(events.map(({ x }) => x))].sort((a, b) => a - b);
     const gaps = columns.map((x, index) => (x + (columns[index + 1] ?? x + 80)) / 2);
-    const places = [0, 1, 2].flatMap((line) => gaps.map((x) => ({ line, x, y: ys[line] })));
+    const isFree = ({ x, y }) => events.every((it) => Math.hypot(it.x - x, it.y - y) > 30);
+    const places = [0, 1, 2].flatMap((line) => gaps.map((x) => ({ line, x, y: ys[line] }))).filter(isFree);
     const drags = places.flatMap((from) => places.filter((to) => to.line !== from.line && to.x >= from.x).map((to) => [from, to]));
     const rank = ({ x, y }) => events.filter((it) => Math.abs(it.y - y) < 2 && it.x < x).length;
 
@@ -114,7 +115,7 @@ for (const [name, { options, input, stroke }] of Object.entries(HANDS)) {
     await movesAre(page, "ask.0.event;ask.0.send.1;ask.2.send.1;drop.2-1;next.0-1;crash.2");
 
     at = await drawn(page, 5);
-    await stroke(page, [{ x: at.get(1).x, y: await lineOf(page, 1) }, { x: at.get(6).x + 60, y: await lineOf(page, 0) }]);
+    await stroke(page, [{ x: at.get(1).x + 25, y: await lineOf(page, 1) }, { x: at.get(6).x + 60, y: await lineOf(page, 0) }]);
     await movesAre(page, "ask.0.event;ask.1.send.0;ask.0.send.1;ask.2.send.1;drop.2-1;next.0-1;crash.2;next.1-1");
   });
 

@@ -63,8 +63,18 @@ impl DiagramLayout<'_> {
     /// Returns the step that an event drawn at `x` gets. After the last event this is `u32::MAX`,
     /// because the engine may already have more events than the page knows.
     pub fn step_after(&self, x: f64) -> u32 {
-        let next = self.run.events.range(1..).find(|(_, event)| self.event_x(event) > x);
-        next.map_or(u32::MAX, |(step, _)| step)
+        // A step that a plan does not draw, such as a drop, may lie beyond a later event.
+        let next = match self.plan() {
+            Some(plan) => {
+                let mut nodes = plan.nodes.iter().filter(|node| node.step > 0);
+                nodes.find(|node| self.node_point(node).x > x).map(|node| node.step)
+            }
+            None => {
+                let mut events = self.run.events.range(1..);
+                events.find(|(_, event)| self.event_x(event) > x).map(|(step, _)| step)
+            }
+        };
+        next.unwrap_or(u32::MAX)
     }
 
     /// Returns the point on a line from which a message leaves. One that is drawn from an event

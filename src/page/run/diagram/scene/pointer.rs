@@ -117,6 +117,8 @@ impl DiagramCanvas {
     /// Handles `pointerup`: completes a click or a drag.
     pub fn handle_pointer_up(&self, event: &PointerEvent) {
         let gesture = self.0.borrow_mut().release(event.pointer_id());
+        // A finger's `click` event would close the menu that its tap opens.
+        press::consume();
         match gesture {
             PointerMode::Press(press) if press.is_touch && self.is_long_press() => {
                 self.open_menu(press.grip.start, event)
