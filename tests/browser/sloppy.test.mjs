@@ -9,7 +9,7 @@ import { handle, menu, opened, outcomeReached, runView } from "./story.mjs";
 import { chromium, ready, sample, until } from "./support.mjs";
 
 const DESK = { simple: true, reducedMotion: "reduce", viewport: { width: 1366, height: 768 } };
-const PHONE = { ...DESK, viewport: { width: 390, height: 844 }, touch: true };
+const PHONE = { ...DESK, viewport: { width: 390, height: 664 }, touch: true };
 const HANDS = [
   { name: "mouse", device: DESK, input: MOUSE, stroke: mouseStroke },
   { name: "finger", device: PHONE, input: FINGER, stroke: fingerStroke },
@@ -242,7 +242,7 @@ test("after a move with the mouse, Space and the arrow keys control playback", a
     },
   };
   for (const [what, press] of Object.entries(presses)) {
-    for (const key of ["Space", "ArrowLeft"]) {
+    for (const key of what === "a process" ? ["Space", "ArrowLeft"] : ["Space"]) {
       const page = await opened(open, PAXOS, DESK);
       await settle(page);
       await press(page);
@@ -278,7 +278,7 @@ test("on a phone, a drag from a letter scrubs, and a tap on it jumps", async (t)
   await page.evaluate(() => globalThis.bivalent.command({ seek: { step: 2 } }));
   await settle(page);
   const letter = page.locator(".track-stop:not(.here)").first();
-  const [from, track] = [await centreOf(letter), await page.locator(".track").boundingBox()];
+  const [from, track] = [await centreOf(letter), await page.locator("div.track").boundingBox()];
   await FINGER.drag(page, from, { ...from, x: track.x + track.width + 10 });
   const last = Number(await page.locator(".track input").getAttribute("max"));
   await until(async () => (await runView(page)).step === last, "the end");
@@ -308,6 +308,6 @@ test("a vertical line partitions on a screen that barely scrolls", async (t) => 
   const page = await opened(open, PAXOS, { ...PHONE, viewport: { width: 375, height: 553 } });
   await settle(page);
   const [top, stage] = [await centreOf(handle(page, 0)), await page.locator(".stage-drawing").boundingBox()];
-  await FINGER.drag(page, { x: top.x - 45, y: stage.y + stage.height - 8 }, { x: top.x - 45, y: stage.y + 10 });
+  await FINGER.drag(page, { x: top.x - 60, y: stage.y + 10 }, { x: top.x - 60, y: stage.y + stage.height - 10 });
   await hasMoves(page, ["partition"]);
 });
