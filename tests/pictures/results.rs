@@ -366,11 +366,11 @@ fn both_chosen_values_have_bands_and_agreement_is_explained() {
 
     let view = session.view(English);
     assert_eq!(texts(&Frame::new(&view, PHONE, English).drawing, "band-caption").len(), 2);
+
+    let decided = view.value_name(view.processes.iter().find_map(|it| it.decided).unwrap());
+    let why = format!("Agreement still holds, because only {decided} has been decided so far.");
     let reason = view.outcome.unwrap().reason;
-    assert!(
-        reason.contains("Agreement still holds, because only X has been decided so far."),
-        "{reason}"
-    );
+    assert!(reason.contains(&why), "{reason}");
 }
 
 #[test]
