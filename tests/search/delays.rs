@@ -323,6 +323,13 @@ fn simulated_run_must_reach_its_goals_despite_the_declared_faults() {
 
 #[test]
 #[ignore = "more"]
+fn missed_goal_is_shown_without_faults_if_a_delay_suffices() {
+    let cause = cause(&PUBLISHES.replace("is_published = True", "is_published = now() < 5500"));
+    assert!(cause.contains("It fails if a message takes 6 s."), "{cause}");
+}
+
+#[test]
+#[ignore = "more"]
 fn goal_counts_after_earlier_faults_if_they_are_declared_and_over() {
     for (actions, conclusion) in [
         ("crash.0;recover.0", Conclusion::Refuted),

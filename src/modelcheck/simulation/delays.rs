@@ -101,6 +101,8 @@ pub(crate) struct DelaySearch<'a> {
     added_operations: u64,
     /// The longest time for which a timer was set.
     longest_timer: Time,
+    /// True once a run without faults has missed a goal.
+    misses_goal_without_faults: bool,
     result: DelayResult,
 }
 
@@ -112,6 +114,7 @@ impl<'a> DelaySearch<'a> {
             max_operations: own::operation_count() + MAX_SIMULATED_OPERATIONS,
             added_operations: 0,
             longest_timer: Time(0),
+            misses_goal_without_faults: false,
             result: DelayResult::default(),
         }
     }
@@ -204,7 +207,9 @@ impl<'a> DelaySearch<'a> {
         let Some(found) = self.simulate(&mut plan, steps) else { return false };
         let is_known = match found.failure {
             Failure::Deadlock { .. } => self.result.deadlock.is_some(),
-            Failure::Stuck { .. } => self.result.counterexample.is_some(),
+            Failure::Stuck { .. } if plan.has_faults() => self.result.counterexample.is_some(),
+            // A run that needs no fault says more, and so replaces one that does.
+            Failure::Stuck { .. } => std::mem::replace(&mut self.misses_goal_without_faults, true),
             Failure::Violation { .. } | Failure::Stall { .. } => false,
         };
         if is_known {
