@@ -31,6 +31,7 @@ thread_local! {
 #[derive(Default)]
 struct Press {
     at: (i32, i32),
+    is_mouse: bool,
     /// The time of the release, in milliseconds.
     released: Option<f64>,
     is_dragged: bool,
@@ -55,7 +56,7 @@ impl Press {
         let is_soon = self.released.is_some_and(|it| next.time_stamp() - it < DOUBLE_TAP_MS);
         // Both taps may slip, in opposite directions.
         let is_near = self.distance_to(next) <= 2.0 * CLICK_RADIUS;
-        is_soon && is_near && !self.is_dragged
+        is_soon && is_near && !self.is_dragged && !self.is_mouse
     }
 }
 
@@ -109,11 +110,13 @@ fn note_press(event: PointerEvent) {
     }
 
     let before = LATEST.take();
+    let is_mouse = event.pointer_type() == "mouse";
     let label = closest(&event, "button").and_then(|button| button.text_content());
     LATEST.set(Press {
         at: (event.client_x(), event.client_y()),
+        is_mouse,
         // A browser counts a mouse's clicks by the system's settings, but taps too late or never.
-        is_repeated: event.pointer_type() != "mouse" && before.is_first_tap_of(&event),
+        is_repeated: !is_mouse && before.is_first_tap_of(&event),
         is_label_new: label.is_some() && label != before.label,
         holder,
         label,
