@@ -108,6 +108,7 @@ struct PictureState {
 /// The state of a pressed pointer.
 #[derive(Clone, Copy)]
 struct PointerPress {
+    /// The point of the press or, in a drag, of the latest movement.
     last: Point,
     node: Option<u32>,
     moved: bool,
@@ -427,7 +428,6 @@ impl PictureController {
     }
 
     fn release(&self, event: PointerEvent) {
-        let at = pointer_position(&event);
         let (press, viewport, moving, aiming) = {
             let mut state = self.state.borrow_mut();
             state.pointers.remove(&event.pointer_id());
@@ -447,7 +447,7 @@ impl PictureController {
             }
             (_, PictureKind::Ring) => {
                 self.emit(PictureInput::ClickRing(super::camera::id_prefix_at(angle_in_turns(
-                    viewport.to_world(at),
+                    viewport.to_world(press.last),
                 ))));
             }
             (_, PictureKind::Plane) => {}
