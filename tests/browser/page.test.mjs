@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { openMore, showView } from "./frame.mjs";
-import { click, drag } from "./hand.mjs";
+import { centreOf, click, clickAt, drag, tapAt } from "./hand.mjs";
 import { openResult } from "./navigation.mjs";
 import { sharedDigest } from "./sharing.mjs";
 import { act, fragment, handle, inPlace, menu, opened, phone, rewritten, step, stepIs } from "./story.mjs";
@@ -44,7 +44,10 @@ for (const [viewport, touch] of sample([[phone, true], [{ width: 1440, height: 9
     };
     await press("Try it yourself");
     await page.getByText("Time stands still").waitFor();
-    await page.locator('[data-message="0-2"] .body-of')[touch ? "tap" : "click"]();
+    // Playwright would scroll the page while it waits for the message to come to rest.
+    const message = page.locator('[data-message="0-2"] .body-of');
+    await (await message.elementHandle()).waitForElementState("stable");
+    await (touch ? tapAt : clickAt)(page, await centreOf(message));
     await page.locator(".sentence.is-solved").waitFor();
     await page.locator('.card-play[aria-label="Play"]').waitFor();
     const inSight = (processes) =>

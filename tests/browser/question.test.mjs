@@ -111,7 +111,7 @@ test("an exercise has only the buttons that its rules allow, and a click opens a
   assert.deepEqual(await buttons(), []);
   await click(handle(page, 0));
   await menu(page).waitFor();
-  assert.deepEqual(await menu(page).locator("> .buttons .button > span").allInnerTexts(), ["Pause"]);
+  assert.deepEqual(await menu(page).locator("> .buttons .button > span").allInnerTexts(), ["Pause", "Slow down"]);
   assert.equal(await page.locator(".status-crashed").count(), 0);
   await page.keyboard.press("Escape");
 

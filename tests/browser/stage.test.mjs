@@ -304,6 +304,8 @@ test("on the simple screen a process is slow at the edge, until it is moved back
   await page.locator(".callout", { hasText: "Very slow" }).waitFor();
   await page.mouse.up();
   await process(page, 2).getByText("slow: +600 ms").waitFor();
+  // With the focus that the mouse has left, the key would step.
+  await handle(page, 1).focus();
   await handle(page, 2).press("ArrowRight");
   await linked(page, /lag\.2\.0/);
 });
