@@ -324,6 +324,20 @@ test("the sentence of a story with two pictures covers no part of the network", 
   }
 });
 
+test("a link from the address bar opens with the pictures of free play", async (t) => {
+  const { open } = await chromium(t);
+  const link = "#v1/pbft?name=opening&do=2:crash.0;26:ask.4.put-a.7&at=99";
+  const page = await open(link, { reducedMotion: "reduce", viewport: { width: 1440, height: 790 }, simple: true });
+  await page.locator(".story .stage").waitFor();
+  const pictures = await page.locator(".card-picture").all();
+  assert.equal(pictures.length, 2);
+  const foot = await page.locator(".card-foot").boundingBox();
+  for (const picture of pictures) {
+    const { y, height } = await picture.boundingBox();
+    assert.ok(y + height <= foot.y + 1, "the sentence covers no picture");
+  }
+});
+
 test("steps that are played while recording a what-if do not extend the original", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/commit?n=3&do=5:drop.0-3;crash.0&at=8", { reducedMotion: "reduce" });

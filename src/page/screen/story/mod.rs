@@ -33,7 +33,7 @@ use crate::state::narration::{Buttons, Place};
 use crate::state::remark::Mark;
 use crate::state::{Document, PageState};
 use bivalent_draw::capitalized;
-use bivalent_wire::figure::Figure;
+use bivalent_wire::figure::{Figure, FigureViews};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::what_if::Ending;
 use bivalent_wire::{RunView, StepNote, Stop, StopKind, Story, VerdictStatus};
@@ -52,8 +52,9 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     let story = changed.filter(|_| alternative.is_some()).or(original.clone());
     let mut figure = state.open_figure();
     if let Some((story, original)) = story.as_ref().zip(original) {
+        let views = views_of_free_play(state).filter(|_| figure.view.is_none());
         figure = story.complete(figure);
-        figure.set_views(original.views());
+        figure.set_views(views.unwrap_or(original.views()));
     }
     let end = alternative.map(|it| it.end).or(figure.to).unwrap_or(0);
     figure.to = Some(if story.is_some() { end } else { 0 });
@@ -174,6 +175,13 @@ fn pictures(state: &PageState, figure: &Figure) -> Vec<ViewKind> {
         None => None,
     };
     [figure.view.unwrap_or_default()].into_iter().chain(second).collect()
+}
+
+/// Returns the pictures that the author of an opening saw. Only *Share* writes them into the link,
+/// and many people copy the address instead.
+fn views_of_free_play(state: &PageState) -> Option<FigureViews> {
+    let run = state.run_view().filter(|run| run.screen.is_opening)?;
+    FigureViews::among(&run.screen.pictures, run)
 }
 
 /// Returns the captions for a diagram's margin, where a derived stop has room only for its title.
