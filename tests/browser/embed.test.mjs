@@ -50,6 +50,13 @@ for (const [name, options, post, width] of [
     assert.equal(told.isWide, false, "nothing is cut off");
     assert.equal(told.there, new URL(home.url).origin);
     assert.notEqual(told.there, told.here);
+
+    const addresses = await page.evaluate((home) => {
+      const run = document.createElement("bivalent-run");
+      run.home = home;
+      return ["#v1/paxos", "posts/paxos/#v1/paxos", "../paxos/#v1/paxos"].map((src) => Object.assign(run, { src }).address);
+    }, home.url);
+    assert.equal(new Set(addresses).size, 1, "a site generator's path is ignored");
   });
 }
 

@@ -628,7 +628,8 @@
     /** The address that the frame opens; nothing if `src` and `home` make none. */
     get address() {
       const [attacked, check] = this.#played?.attack ?? [];
-      const own = this.#isBlock ? this.#recording?.link : this.src.trim();
+      // A site generator may put the post's own path before `#v1/`, for use on its front page.
+      const own = this.#isBlock ? this.#recording?.link : this.src.trim().replace(/^[^/:?#][^:?#]*\/(?=[?#])/, "");
       const other = attacked ?? this.#played?.gesture?.link;
       const link = other ? own?.replace(/#.*|$/s, () => other) : own;
       const address = link && this.#atHome(link);
