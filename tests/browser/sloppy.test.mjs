@@ -89,8 +89,8 @@ async function fumble(page, { input, stroke }) {
   await win(page, input);
 }
 
-/** The parts in which a drag on the diagram has emptied the card. */
-const REGRESSIONS = ["clocks/before", "adversary/blocked", "mutex/crash", "mutex/lost"];
+/** The parts in which a drag has emptied the card, or has selected text that swallowed the next click. */
+const REGRESSIONS = ["clocks/before", "adversary/blocked", "mutex/crash", "mutex/lost", "failures/failure"];
 
 const PARTS = LESSONS.flatMap((lesson) => beats(lesson).filter((it) => it.challenge).map(({ name }) => `${lesson}/${name}`));
 
