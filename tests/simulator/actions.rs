@@ -282,7 +282,16 @@ fn no_result_denies_an_earlier_violation() {
                 if session.first(VerdictStatus::Violated).is_some() {
                     let line = format!("{} {} {action:?}: {text}", algorithm.name, switch.name);
                     println!("{:?} {line}", outcome.kind);
-                    let denies = DENIALS.iter().any(|it| text.to_lowercase().contains(it));
+
+                    // Two values can be chosen while the processes still agree.
+                    let mut claims = text.to_lowercase();
+                    let mut properties = session.view(English).lanes.into_iter();
+                    if properties
+                        .any(|it| it.name == "agreement" && it.verdict == VerdictStatus::Holds)
+                    {
+                        claims = claims.replace("agreement still holds", "");
+                    }
+                    let denies = DENIALS.iter().any(|it| claims.contains(it));
                     denials.extend(denies.then_some(line));
                 }
                 session.undo();

@@ -126,6 +126,8 @@ fn button_spec(view: &RunView, name: &str) -> ButtonSpec {
 /// Says whether a move must start a new run. `None` if that depends on what lies ahead.
 fn starts_new_run(view: &RunView, attempt: &Attempt) -> Option<bool> {
     let name = match attempt {
+        // A new run would erase what the user has drawn.
+        _ if view.screen.keeps_drawing => return Some(false),
         Attempt::Fault(..) => return Some(is_violated(view) || is_finished(view)),
         Attempt::Repair(text) => {
             let heals_overlay = view.overlay.is_some() && !text.starts_with("recover");
