@@ -21,6 +21,12 @@ const unfold = async (page) => {
 };
 const see = (selector) => (page) => page.locator(selector).first().waitFor();
 
+/** Opens the Algorithms menu, and waits for the catalog, whose arrival moves the menu's last row. */
+const openMenu = async (page) => {
+  await press("/")(page);
+  await see(".algorithm-groups > *")(page);
+};
+
 /** Has the engine be another program. */
 const engine = (body) => (page) =>
   page.route("**/engine-*.js", (route) => route.fulfill({ contentType: "text/javascript", body }));
@@ -122,9 +128,9 @@ export const SCREENS = [
   { name: "tab-bugs", link: "?tab=bugs#v1/raft?bug=forget-vote", steps: [see('.scenario-list li > .text-link >> nth=0')] },
   { name: "rules", link: "#v1/paxos?n=3&bug=ignore-promise&at=16", simple: true, steps: [see(".card")] },
   { name: "tab-exercises", link: "?tab=exercises#v1/raft", steps: [see(".tab-list .scenario >> nth=0")] },
-  { name: "lesson-list", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=0"), see(".lesson-list li")] },
-  { name: "papers", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=3"), see(".tour li >> nth=0")] },
-  { name: "failures", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=2"),
+  { name: "lesson-list", link: RUN, steps: [openMenu, click(".switcher-more button >> nth=0"), see(".lesson-list li")] },
+  { name: "papers", link: RUN, steps: [openMenu, click(".switcher-more button >> nth=3"), see(".tour li >> nth=0")] },
+  { name: "failures", link: RUN, steps: [openMenu, click(".switcher-more button >> nth=2"),
     see(".failures tbody tr >> nth=7")], height: 3800 },
   { name: "setup", link: RUN, steps: [settings] },
   { name: "setup-open", link: CUT, steps: [settings, unfold], height: 1600 },
@@ -161,7 +167,7 @@ export const SCREENS = [
   { name: "question-answered", link: ASKED, steps: [click(".answer >> nth=2"), see(".answer-mark")] },
   { name: "question-task", link: `#v1/attempts?n=3${asks("!Make two processes decide different values.", "agreement is violated")}` },
 
-  { name: "exercises", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=1"),
+  { name: "exercises", link: RUN, steps: [openMenu, click(".switcher-more button >> nth=1"),
     see(".exercise-list")] },
   { name: "sheet", link: "?exercise=receipt-number,always-zero,one-late-message" },
 
