@@ -52,9 +52,8 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     let story = changed.filter(|_| alternative.is_some()).or(original.clone());
     let mut figure = state.open_figure();
     if let Some((story, original)) = story.as_ref().zip(original) {
-        let views = views_of_free_play(state).filter(|_| figure.view.is_none());
         figure = story.complete(figure);
-        figure.set_views(views.unwrap_or(original.views()));
+        figure.set_views(senders_views(state).unwrap_or(original.views()));
     }
     let end = alternative.map(|it| it.end).or(figure.to).unwrap_or(0);
     figure.to = Some(if story.is_some() { end } else { 0 });
@@ -177,11 +176,13 @@ fn pictures(state: &PageState, figure: &Figure) -> Vec<ViewKind> {
     [figure.view.unwrap_or_default()].into_iter().chain(second).collect()
 }
 
-/// Returns the pictures that the author of an opening saw. Only *Share* writes them into the link,
-/// and many people copy the address instead.
-fn views_of_free_play(state: &PageState) -> Option<FigureViews> {
-    let run = state.run_view().filter(|run| run.screen.is_opening)?;
-    FigureViews::among(&run.screen.pictures, run)
+/// Returns the pictures that the link's sender saw, if they are known. Only *Share* writes them into
+/// the link, and many people copy the address instead, so an opening has those of free play.
+fn senders_views(state: &PageState) -> Option<FigureViews> {
+    state.open_figure().views().or_else(|| {
+        let run = state.run_view().filter(|run| run.screen.is_opening)?;
+        FigureViews::among(&run.screen.pictures, run)
+    })
 }
 
 /// Returns the captions for a diagram's margin, where a derived stop has room only for its title.

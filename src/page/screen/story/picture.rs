@@ -35,7 +35,7 @@ pub fn StoryPicture(
     let whole = state.figure.whole.as_ref().or(state.run_view());
     let view = whole.map(|run| if view.is_available(run) { *view } else { ViewKind::Diagram });
     // A whole diagram would have to turn to fit beside the network, unlike the one that its sender saw.
-    let named = state.open_figure().views().filter(|views| views.second.is_some());
+    let named = super::senders_views(state).filter(|views| views.second.is_some());
     let of_screen = whole.and_then(|run| FigureViews::among(&run.screen.pictures, run));
     let is_senders_card = named.is_some() && named == of_screen && state.fits_simple_screen();
     let axis = match view {
