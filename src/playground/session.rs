@@ -215,10 +215,10 @@ impl Session {
     pub fn perform(
         &mut self,
         action: &Move,
-        rewinds: bool,
+        is_free_play: bool,
         language: Language,
     ) -> Result<(), String> {
-        let timing = if rewinds { Timing::FreePlay } else { Timing::Insert };
+        let timing = if is_free_play { Timing::FreePlay } else { Timing::Insert };
         self.perform_with(action, timing, language)
     }
 

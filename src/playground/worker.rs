@@ -424,14 +424,14 @@ impl Worker {
         self.replace_opened(RUNS.require(challenge).open(link).map(Document::Run))
     }
 
-    fn perform(&mut self, action: &Move, rewinds: bool) -> Result<Answer, String> {
+    fn perform(&mut self, action: &Move, is_free_play: bool) -> Result<Answer, String> {
         let language = self.language;
         if let Some(challenge) = &self.history_challenge
             && let Some(Document::Lab(editor)) = &mut self.opened
         {
             HISTORIES.require(challenge).make(editor, action, language)?;
         } else {
-            self.run()?.perform(action, rewinds, language)?;
+            self.run()?.perform(action, is_free_play, language)?;
         }
         self.view()
     }

@@ -98,7 +98,7 @@ pub fn properties(state: &PageState, view: &IdentityRc<RunView>, figure: &Figure
 
     // Another run would lead the reader away from a challenge, a lesson or a story.
     let offers_runs =
-        state.screen == Screen::Play && state.is_free_play() && !state.has_challenge();
+        state.screen == Screen::Play && state.plays_to_outcome() && !state.has_challenge();
     let gallery = state.gallery.clone().filter(|_| offers_runs);
     html! {
         <MainProperties view={view.clone()} highlight={state.selection.highlight.clone()}

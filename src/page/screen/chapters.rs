@@ -29,7 +29,8 @@ pub(super) fn reserved_chapter_row(
 pub(super) fn chapter_row(session: &SessionHandle, view: &RunView, captions: &[StepNote]) -> Html {
     let state = session.state();
     let reached = view.outcome.as_ref().filter(|outcome| outcome.step <= view.steps);
-    let Some(result) = reached.filter(|_| state.is_free_play() && state.search.is_none()) else {
+    let Some(result) = reached.filter(|_| state.plays_to_outcome() && state.search.is_none())
+    else {
         return Html::default();
     };
 

@@ -15,7 +15,7 @@ use crate::platform::{browser, focus};
 use crate::run::stage::render_network_view;
 use crate::session::SessionHandle;
 use crate::session::course::{Course, continue_course};
-use crate::shell::run_layout::LayoutProps;
+use crate::shell::workbench_layout::LayoutProps;
 use crate::state::narration::{Buttons, Place};
 use crate::state::{ChallengeState, Dialog, LayoutAction};
 use bivalent_draw::{Look, Surface};

@@ -11,7 +11,7 @@ use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::run::graph::game_buttons;
 use crate::shell::actions::RunActions;
 use crate::shell::header::heading;
-use crate::shell::run_layout::LayoutProps;
+use crate::shell::workbench_layout::LayoutProps;
 use crate::state::{Dialog, Document, LayoutAction, OpenLesson, OpenQuestion, PageState};
 use crate::texts;
 use bivalent_wire::presentation::ViewKind;

@@ -16,7 +16,7 @@ use crate::run::menu::floating::floating_menu;
 use crate::run::panel::PanelRenderer;
 use crate::run::properties::MainProperties;
 use crate::shell::document::document;
-use crate::shell::run_layout::LayoutProps;
+use crate::shell::workbench_layout::LayoutProps;
 use crate::state::narration::{Place, is_section_end, lettered};
 use crate::state::panes::{PaneTabs, lesson_tabs};
 use crate::state::remark::Mark;

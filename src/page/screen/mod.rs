@@ -36,7 +36,7 @@ pub fn content(state: &PageState) -> Html {
         }
         _ if state.is_exercise() => html! { <lesson::LessonScreen {state} /> },
         _ if let Some(Document::History(view)) = &state.document => history::screen(&state, view),
-        _ => html! { <play::FirstScreen {state} /> },
+        _ => html! { <play::PlayScreen {state} /> },
     }
 }
 

@@ -19,8 +19,8 @@ use crate::run::partition::PartitionButton;
 use crate::run::track::{first_step, last_step};
 use crate::search::find_counterexample;
 use crate::shell::actions::RunActions;
-use crate::shell::run_layout::LayoutProps;
 use crate::shell::system_size::size_control;
+use crate::shell::workbench_layout::LayoutProps;
 use crate::state::PageState;
 use crate::state::narration::{Buttons, Place};
 use crate::state::remark::stop_captions;
@@ -61,7 +61,7 @@ fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
 }
 
 #[component]
-pub fn FirstScreen(LayoutProps { state }: &LayoutProps) -> Html {
+pub fn PlayScreen(LayoutProps { state }: &LayoutProps) -> Html {
     let page = &use_page_context();
     let shows_tables = overlay::use_tables(state.run_view().map(|view| &**view));
     let is_upright = use_is_upright_tablet();

@@ -13,7 +13,7 @@ use crate::course::question::render_question_panel;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::graph::GraphSearch;
 use crate::session::layout::set_presentation_mode;
-use crate::shell::run_layout::LayoutProps;
+use crate::shell::workbench_layout::LayoutProps;
 use crate::state::narration::{Buttons, Place};
 use crate::state::panes::is_picture;
 use crate::state::remark::stop_captions;

@@ -7,7 +7,7 @@ use crate::gallery::scenarios::scenarios_button;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::rules::RULES;
 use crate::session::layout::set_presentation_mode;
-use crate::shell::run_layout::LayoutProps;
+use crate::shell::workbench_layout::LayoutProps;
 use crate::state::PageState;
 use crate::texts;
 use bivalent_wire::phrase;

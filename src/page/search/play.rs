@@ -41,7 +41,7 @@ pub fn RunSummary(RunSummaryProps { state, view }: &RunSummaryProps) -> Html {
     let script = state.script().unwrap_or(&no_script);
     let found = state.current_counterexample();
     let reached =
-        reached_outcome(view).filter(|_| state.is_free_play() && !state.awaits_difference());
+        reached_outcome(view).filter(|_| state.plays_to_outcome() && !state.awaits_difference());
     // The title of a scenario stays unless its run has failed.
     let failure = view.conclusion.as_ref().filter(|_| view.failed_property.is_some());
     let outcome = reached.or(failure).map(|it| (it.headline.clone(), it.reason.clone()));

@@ -59,7 +59,7 @@ impl SessionHandle {
         let (command, then) = if stays_paused {
             (Command::Edit { action }, Sequel::Resume)
         } else {
-            let rewinds = self.state().rewinds_actions();
+            let rewinds = self.state().uses_free_play_rules();
             (Command::Perform { action, rewinds }, Sequel::PlayToOutcome)
         };
 
@@ -138,7 +138,7 @@ impl SessionHandle {
     /// had finished then plays again.
     fn perform_or_edit(&self, act: String, resumes: bool, stays_paused: bool) {
         let state = self.state();
-        let plays_on = state.is_free_play() && (state.is_simple() || !is_single_step(&act));
+        let plays_on = state.plays_to_outcome() && (state.is_simple() || !is_single_step(&act));
         if plays_on || state.open_challenge().is_some() {
             return self.perform_move(Move::Gesture(act), stays_paused);
         }

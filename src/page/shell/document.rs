@@ -1,6 +1,6 @@
 //! Chooses the views for the kind of document that is open.
 
-use super::run_layout::RunLayout;
+use super::workbench_layout::WorkbenchLayout;
 use crate::components::bug_buttons;
 use crate::context::PageContext;
 use crate::history::HistoryEditor;
@@ -25,6 +25,6 @@ pub fn document(page: &PageContext, state: &PageState) -> Html {
                 <HistoryEditor view={view.clone()} waits={course.has_unanswered_question() || course.awaits_prediction()} />
             </div>
         },
-        Some(Document::Run(_)) | None => html! { <RunLayout state={state.clone()} /> },
+        Some(Document::Run(_)) | None => html! { <WorkbenchLayout state={state.clone()} /> },
     }
 }

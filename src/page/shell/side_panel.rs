@@ -4,7 +4,7 @@
 
 use super::actions::comparison_link;
 use super::model::model_summary;
-use super::run_layout::LayoutProps;
+use super::workbench_layout::LayoutProps;
 use crate::components::{IconButton, icons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::course::question::render_question_panel;

@@ -50,7 +50,7 @@ impl PageState {
         use DemonstrationKind::*;
 
         let view = self.run_view()?;
-        if !self.is_simple_at_desk() || !self.is_free_play() || view.challenge.is_some() {
+        if !self.is_simple_at_desk() || !self.plays_to_outcome() || view.challenge.is_some() {
             return None;
         }
 

@@ -203,7 +203,7 @@ fn untried_rule(state: &PageState, view: &RunView) -> Option<usize> {
 fn shown_outcome<'a>(state: &PageState, view: &'a RunView) -> Option<&'a Outcome> {
     let is_narrated = !view.script.is_changed && !view.notes.is_empty();
     let has_other_text = is_narrated || state.search.is_some() || state.awaits_difference();
-    let outcome = reached_outcome(view).filter(|_| state.is_free_play() && !has_other_text);
+    let outcome = reached_outcome(view).filter(|_| state.plays_to_outcome() && !has_other_text);
     outcome.filter(|outcome| !is_outdated(state, view, outcome))
 }
 

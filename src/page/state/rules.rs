@@ -106,7 +106,7 @@ impl PageState {
             Screen::Play if self.is_reading() || !self.is_simple_at_desk() => false,
             // A presentation hides the challenge, whose rules must not get switches.
             Screen::Play if is_presenting && self.has_challenge() => false,
-            Screen::Play => has_challenge || self.is_free_play(),
+            Screen::Play => has_challenge || self.plays_to_outcome(),
             _ => false,
         };
         has_place && self.rules().is_some()

@@ -70,7 +70,7 @@ impl PageState {
 
     /// True if an action follows the rules of free play, or those of the run's challenge. The engine
     /// applies the latter whenever there is a challenge, so this is false while that is hidden.
-    pub fn rewinds_actions(&self) -> bool {
+    pub fn uses_free_play_rules(&self) -> bool {
         let has_challenge = self.run_view().is_some_and(|view| view.challenge.is_some());
         if has_challenge { self.open_challenge().is_some() } else { self.is_simple() }
     }
@@ -140,7 +140,7 @@ impl PageState {
 
     /// True if an action plays on to its outcome. Lessons, tasks, diagrams, FLP's game and the
     /// recording of a what-if have their own rules.
-    pub fn is_free_play(&self) -> bool {
+    pub fn plays_to_outcome(&self) -> bool {
         let plays =
             |view: &IdentityRc<RunView>| !is_drawn(view) && !has_graph(view.scenario.as_deref());
         !self.is_reading() && self.figure.recording.is_none() && self.run_view().is_some_and(plays)

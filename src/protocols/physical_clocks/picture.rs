@@ -1,4 +1,4 @@
-//! The course of each clock relative to real time, for the chart.
+//! The history of each clock relative to real time, for the chart.
 
 use super::process::{Node, corrected_time};
 use bivalent_engine::sim::{GlobalState, LocalClock, Time};
@@ -17,27 +17,27 @@ struct Jump {
 
 /// One clock. Between two jumps, its offset changes at a constant rate.
 #[derive(Clone, Debug)]
-struct Course {
+struct ClockHistory {
     hardware: LocalClock,
     correction: i64,
     is_down: bool,
     jumps: Vec<Jump>,
 }
 
-impl Course {
+impl ClockHistory {
     fn offset(&self, time: Time) -> i64 {
         corrected_time(self.hardware.reading(time), self.correction).saturating_sub_unsigned(time.0)
     }
 }
 
-/// The courses of all clocks up to the latest step.
+/// The histories of all clocks up to the latest step.
 #[derive(Clone, Debug, Default)]
-pub struct ClockCourses {
+pub struct ClockHistories {
     now: Time,
-    courses: Vec<Course>,
+    histories: Vec<ClockHistory>,
 }
 
-impl ClockCourses {
+impl ClockHistories {
     pub fn record(&mut self, all: &dyn GlobalState<Node>) {
         self.now = all.now();
         let limit = (MAX_JUMPS / all.processes() as usize).max(4);
@@ -46,21 +46,27 @@ impl ClockCourses {
             let is_down = state.status.is_down();
             let correction = if is_down { *state.stable } else { state.process.correction };
             let hardware = all.clock(p);
-            if self.courses.len() <= p.0 as usize {
-                self.courses.push(Course { hardware, correction, is_down, jumps: Vec::new() });
+            if self.histories.len() <= p.0 as usize {
+                self.histories.push(ClockHistory {
+                    hardware,
+                    correction,
+                    is_down,
+                    jumps: Vec::new(),
+                });
             }
-            let course = &mut self.courses[p.0 as usize];
-            let before = course.offset(self.now);
-            let is_changed = (course.hardware, course.correction) != (hardware, correction);
-            (course.hardware, course.correction, course.is_down) = (hardware, correction, is_down);
-            if is_changed || course.jumps.is_empty() {
-                let after = course.offset(self.now);
-                course.jumps.push(Jump { time: self.now.0, before, after });
+            let history = &mut self.histories[p.0 as usize];
+            let before = history.offset(self.now);
+            let is_changed = (history.hardware, history.correction) != (hardware, correction);
+            (history.hardware, history.correction, history.is_down) =
+                (hardware, correction, is_down);
+            if is_changed || history.jumps.is_empty() {
+                let after = history.offset(self.now);
+                history.jumps.push(Jump { time: self.now.0, before, after });
             }
             // Every point that stays is still a true reading, and recent ones stay the longest.
-            if course.jumps.len() > limit {
+            if history.jumps.len() > limit {
                 let mut index = 0;
-                course.jumps.retain(|_| {
+                history.jumps.retain(|_| {
                     index += 1;
                     index % 2 == 1 || index > limit / 2
                 });
@@ -70,16 +76,16 @@ impl ClockCourses {
 
     /// Returns each clock's offset from real time.
     pub fn series(&self) -> Vec<Series> {
-        let series = |(process, course): (u32, &Course)| {
+        let series = |(process, history): (u32, &ClockHistory)| {
             let jumps =
-                course.jumps.iter().flat_map(|it| [(it.time, it.before), (it.time, it.after)]);
+                history.jumps.iter().flat_map(|it| [(it.time, it.before), (it.time, it.after)]);
             Series {
                 process,
-                points: jumps.chain([(self.now.0, course.offset(self.now))]).collect(),
-                drift: course.hardware.drift,
-                is_down: course.is_down,
+                points: jumps.chain([(self.now.0, history.offset(self.now))]).collect(),
+                drift: history.hardware.drift,
+                is_down: history.is_down,
             }
         };
-        (0..).zip(&self.courses).map(series).collect()
+        (0..).zip(&self.histories).map(series).collect()
     }
 }

@@ -1,6 +1,6 @@
 //! Monitors for the clock skew and its bound, and for monotonic clocks.
 
-use super::picture::ClockCourses;
+use super::picture::ClockHistories;
 use super::process::{MIN_DELAY, Node, corrected_time};
 use bivalent_engine::check::{Invariant, Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{
@@ -83,7 +83,7 @@ pub struct BoundedSkew {
     max_skew: u64,
     violation: Option<(u32, u64)>,
     curve: SkewCurve,
-    courses: ClockCourses,
+    courses: ClockHistories,
 }
 
 /// The maximum skew in each time bucket.

@@ -52,7 +52,7 @@ impl SideEffects {
         // A timeout can fire long after the answer, but most runs have nothing to compare by then.
         let is_needed = awaits_only_requesters(end) || has_final_copies(end) || !unmet.is_empty();
         let baseline = if is_needed { baseline.clone().watched() } else { baseline.clone() };
-        let (ours, usual) = (Course::of(start, trial), Course::of(before, &baseline));
+        let (ours, usual) = (TrialEvents::of(start, trial), TrialEvents::of(before, &baseline));
 
         let mut effects = Self {
             suspicion: ours.suspicions.iter().copied().find(|it| !usual.has_suspicion(it)),
@@ -90,7 +90,7 @@ impl SideEffects {
         self.suspicion.map(|it| it.step).or(self.failure.map(|it| it.step))
     }
 
-    fn compare_executions(&mut self, ours: &Course, usual: &Course, end: &Cursor) {
+    fn compare_executions(&mut self, ours: &TrialEvents, usual: &TrialEvents, end: &Cursor) {
         let running = end.running();
         for &(p, sequence, usual_time) in &usual.executions {
             if !running.contains(p) {
@@ -136,7 +136,7 @@ impl SideEffects {
 
 /// The events of a trial that are compared.
 #[derive(Default)]
-struct Course {
+struct TrialEvents {
     /// The times at which each process is first and last served.
     services: BTreeMap<ProcessId, (Time, Time)>,
     /// The requests that replicas execute, in order: (replica, sequence number, time).
@@ -144,7 +144,7 @@ struct Course {
     suspicions: Vec<Suspicion>,
 }
 
-impl Course {
+impl TrialEvents {
     fn of(start: &Cursor, trial: &Trial) -> Self {
         let mut course = Self::default();
         let is_overlay = start.goal.purpose == Purpose::Lookup;

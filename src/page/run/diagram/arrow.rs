@@ -49,7 +49,7 @@ pub fn act_in_flight(
     // The engine finds the step of a drop in a drawing, and a refusal must not rewind a challenge.
     let needs_no_step = match state.open_challenge() {
         Some(challenge) => !challenge.accepts(Gesture::Drop),
-        None => state.rewinds_actions() && view.screen.keeps_drawing,
+        None => state.uses_free_play_rules() && view.screen.keeps_drawing,
     };
     if needs_no_step {
         return session.perform(Move::Gesture(action.to_string()));

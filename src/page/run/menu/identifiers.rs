@@ -188,7 +188,7 @@ fn on_join(
             return session.apply_actions(&[Action::Input(ProcessId(*p), request)]);
         }
         let value = format.write(id) + &contact.map(|p| format!("&{p}")).unwrap_or_default();
-        if session.state().is_free_play() {
+        if session.state().plays_to_outcome() {
             return session.perform(Move::Gesture(format!("{ADD_NODE}={value}")));
         }
         let command = Command::Set { parameter: ADD_NODE.to_owned(), value };

@@ -8,7 +8,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::screen::lies::send_button;
 use crate::session::SessionHandle;
-use crate::shell::run_layout::LayoutProps;
+use crate::shell::workbench_layout::LayoutProps;
 use crate::state::{ChallengeAction, ChallengeStage, PageState, Screen};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};

@@ -9,7 +9,7 @@ use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::run::narration::plain;
 use crate::session::SessionHandle;
-use crate::shell::run_layout::LayoutProps;
+use crate::shell::workbench_layout::LayoutProps;
 use crate::state::{ChallengeAction, OpenLesson, PageState};
 use crate::texts;
 use bivalent_wire::{ChallengeView, Command, RunView};

@@ -28,7 +28,7 @@ use crate::figure::verdict_chip;
 use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
 use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::shell::header::use_tab_title;
-use crate::shell::run_layout::LayoutProps;
+use crate::shell::workbench_layout::LayoutProps;
 use crate::state::narration::{Buttons, Place};
 use crate::state::remark::Mark;
 use crate::state::{Document, PageState};
@@ -105,7 +105,7 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     };
     let captions = figure.captions.clone();
     let bands = story.as_deref().map(bands).unwrap_or_default();
-    let can_act = state.fits_simple_screen() && state.is_free_play();
+    let can_act = state.fits_simple_screen() && state.plays_to_outcome();
     let look = look(state, &views, &shown);
     let picture = |view| {
         let content = html! { <StoryPicture state={state.clone()} figure={figure.clone()} {view} {look} bands={bands.clone()} {frame} /> };

@@ -198,7 +198,7 @@ impl SessionHandle {
             // Until then, the workbench pauses at each stop.
             has_passed_actions(view, start)
         };
-        let has_outcomes = state.is_free_play() || state.open_challenge().is_some();
+        let has_outcomes = state.plays_to_outcome() || state.open_challenge().is_some();
         halting_step(view).filter(|end| has_outcomes && seeks_outcome && *end > start)
     }
 
@@ -287,7 +287,7 @@ impl SessionHandle {
     /// pauses again. In free play, the outcome of the request does this.
     pub fn play_to_answer(&self) {
         let state = self.state();
-        if state.is_free_play() {
+        if state.plays_to_outcome() {
             return;
         }
         let pauses =

@@ -72,8 +72,8 @@ impl HeaderProps {
             can_share: state.screen != Screen::Home || is_won,
             is_workbench,
             has_settings: is_workbench && has_parameters,
-            can_search: state.screen == Screen::Play && !is_workbench && state.is_free_play(),
-            has_rules: has_rules && !state.is_free_play(),
+            can_search: state.screen == Screen::Play && !is_workbench && state.plays_to_outcome(),
+            has_rules: has_rules && !state.plays_to_outcome(),
         }
     }
 

@@ -255,7 +255,7 @@ impl<'a> Narrator<'a> {
         let misses_goal =
             self.script.missed_goal.is_some() && end::is_scheduled(self.run.scenario());
         let has_key_steps = self.is_counterexample() || misses_goal;
-        let mut stops = if has_key_steps { self.key_steps() } else { self.course() };
+        let mut stops = if has_key_steps { self.key_steps() } else { self.action_stops() };
         if let Some((outcome, wording)) = story.outcome.as_mut().zip(wording) {
             outcome.step = outcome.step.min(story.end);
             if !self.is_counterexample() {
@@ -336,7 +336,7 @@ impl<'a> Narrator<'a> {
     }
 
     /// Returns the stops at the actions, and those of the run's script.
-    fn course(&self) -> Vec<Stop> {
+    fn action_stops(&self) -> Vec<Stop> {
         let mut gestures: Vec<_> = self.actions.chunk_by(ToldAction::leads_to).collect();
         let is_wave = |told: &ToldAction| asked_to_maintain(&told.action, self.goal).is_some();
         gestures.retain(|gesture| !self.run.repairs_itself() || !gesture.iter().all(is_wave));

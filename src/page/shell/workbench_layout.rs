@@ -34,7 +34,7 @@ const MAX_PHONE_ROWS: usize = 5;
 
 /// Arranges the views of a run, or shows a loading message until a run is open.
 #[component]
-pub fn RunLayout(props: &LayoutProps) -> Html {
+pub fn WorkbenchLayout(props: &LayoutProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
     // The drawings update on every frame. Text is throttled to a readable rate.
