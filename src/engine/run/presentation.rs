@@ -153,6 +153,8 @@ pub enum Voice {
 /// [`Self::goal_text`], [`Self::explain_blocking`], [`Self::explain_decision`] and
 /// [`Self::explain_stall`].
 pub trait ProtocolText: Protocol {
+    // Required
+
     /// Summarizes one of `n` processes and its stable storage.
     fn process_summary(
         &self,
@@ -161,6 +163,37 @@ pub trait ProtocolText: Protocol {
         n: u32,
         language: Language,
     ) -> ProcessSummary;
+
+    /// The kind of a message, as an index in the protocol's list.
+    fn kind_of(&self, message: &<Self::Process as Process>::Message) -> usize;
+
+    /// Describes a message's content in a few words.
+    fn describe_message(
+        &self,
+        message: &<Self::Process as Process>::Message,
+        language: Language,
+    ) -> String;
+
+    /// Describes the purpose of a timer.
+    fn timer_title(&self, timer: <Self::Process as Process>::Timer) -> Phrase;
+
+    /// Describes an output as a verb phrase whose subject is `p`, or returns `None` if it is not
+    /// worth showing.
+    fn describe_output(
+        &self,
+        p: ProcessId,
+        output: &<Self::Process as Process>::Output,
+        language: Language,
+    ) -> Option<String>;
+
+    /// Describes why an event was ignored or a request rejected.
+    fn describe_reason(
+        &self,
+        reason: &<Self::Process as Process>::Reason,
+        language: Language,
+    ) -> String;
+
+    // Further words
 
     /// Returns entries that the summary does not show, or shows in another notation, and that stop
     /// conditions can refer to.
@@ -173,6 +206,143 @@ pub trait ProtocolText: Protocol {
         Appearance::default()
     }
 
+    /// Returns the kind of a message: (name in code, display name).
+    fn kind(&self, message: &<Self::Process as Process>::Message) -> (&'static str, Phrase) {
+        self.info().kinds[self.kind_of(message)]
+    }
+
+    /// Like `timer_title`, for titles that depend on the process that has set the timer.
+    fn timer_title_at(
+        &self,
+        _: &Self::Process,
+        timer: <Self::Process as Process>::Timer,
+    ) -> Phrase {
+        self.timer_title(timer)
+    }
+
+    /// Describes a request to `p`.
+    fn describe_input(
+        &self,
+        _: ProcessId,
+        _: &<Self::Process as Process>::Input,
+        _: Language,
+    ) -> String {
+        String::new()
+    }
+
+    /// Returns the voice of [`Self::describe_input`].
+    fn input_voice(&self, _: &<Self::Process as Process>::Input) -> Voice {
+        Voice::Passive
+    }
+
+    /// Returns the voice of [`Self::describe_choice`].
+    fn choice_voice(&self) -> Voice {
+        Voice::Active
+    }
+
+    /// Describes the outcome of a random choice of `p`.
+    fn describe_choice(&self, p: ProcessId, option: u32, language: Language) -> String {
+        say!(language, "{p} picks option {option}", "{p} 选择了第 {option} 项")
+    }
+
+    /// Describes a whole step in one clause, if that reads better than its event and its effects.
+    fn describe_step(&self, _: &Step<'_, Self::Process>, _: Language) -> Option<String> {
+        None
+    }
+
+    /// The names of proposed values, by number; empty if they are shown as numbers.
+    fn value_names(&self) -> &'static [Phrase] {
+        &[]
+    }
+
+    /// Returns the names of the values in a scenario, by number, if they depend on it. A
+    /// value past the end appears as its number.
+    fn placeholder_names(&self, _: &Scenario) -> Option<Vec<String>> {
+        None
+    }
+
+    /// Returns the kind of request that a message answers, if it is the reply to a call.
+    fn answered_request(&self, _message: &<Self::Process as Process>::Message) -> Option<Phrase> {
+        None
+    }
+
+    /// Returns the program that the processes run, if the user can edit it. `acted` is the process
+    /// of the last step.
+    fn program(
+        &self,
+        _: &ProtocolSettings,
+        _: &dyn GlobalState<Self::Process>,
+        _acted: Option<ProcessId>,
+        _: Language,
+    ) -> Option<ProgramView> {
+        None
+    }
+
+    /// Warnings about settings that are valid, but probably not what was meant for `n` processes.
+    fn warnings(&self, _: &ProtocolSettings, _n: u32, _: Language) -> Vec<String> {
+        Vec::new()
+    }
+
+    // What messages and outputs mean
+
+    /// The proposed value that a message carries.
+    fn proposed_value(&self, _message: &<Self::Process as Process>::Message) -> Option<Value> {
+        None
+    }
+
+    /// Returns the values that an output reports, as (decided, proposed).
+    fn values(
+        &self,
+        _output: &<Self::Process as Process>::Output,
+    ) -> (Option<Value>, Option<Value>) {
+        (None, None)
+    }
+
+    /// Returns the value that an output makes final: a decision, or the response of a store.
+    fn final_value(&self, output: &<Self::Process as Process>::Output) -> Option<Value> {
+        self.values(output).0
+    }
+
+    /// The logical timestamp in an output, if the protocol has logical clocks.
+    fn timestamp(&self, _output: &<Self::Process as Process>::Output) -> Option<u64> {
+        None
+    }
+
+    /// The message complexity, if the protocol's paper gives it.
+    fn message_complexity(&self, _: &dyn GlobalState<Self::Process>) -> Option<MessageComplexity> {
+        None
+    }
+
+    /// True if an output begins a request whose messages are counted and compared with
+    /// `message_complexity`.
+    fn starts_request(&self, _output: &<Self::Process as Process>::Output) -> bool {
+        false
+    }
+
+    /// True if an output marks a step that earlier versions of this implementation took
+    /// differently, so that old scenario URLs may replay differently.
+    fn marks_correction(&self, _output: &<Self::Process as Process>::Output) -> bool {
+        false
+    }
+
+    /// True if the receiver of this message accepts it, unless it reports that it ignores or
+    /// rejects it.
+    fn is_accepted_by_default(&self, _message: &<Self::Process as Process>::Message) -> bool {
+        false
+    }
+
+    /// True if a process gives up its ballot for this reason, because it has no value to propose.
+    fn is_lack_of_value(&self, _reason: &<Self::Process as Process>::Reason) -> bool {
+        false
+    }
+
+    /// Returns the names of the injected bugs that have no effect unless a process restarts.
+    fn bugs_that_need_restarts(&self) -> &'static [&'static str] {
+        &[]
+    }
+
+    // Pictures
+
     /// Returns the label of a message in the network drawing. By default, a message is routine if
     /// its arrow in the diagram is minor.
     fn message_label(
@@ -184,30 +354,6 @@ pub trait ProtocolText: Protocol {
             is_routine: self.arrow_label(message, language).is_minor,
             ..MessageLabel::default()
         }
-    }
-
-    /// Returns the field and the value that make the other version of a Byzantine process's message.
-    /// A click on the message chooses that version.
-    fn lie(
-        &self,
-        _sender: &Self::Process,
-        _: &<Self::Process as Process>::Message,
-    ) -> Option<(&'static str, u32)> {
-        None
-    }
-
-    /// Returns the word that tells the versions of a message apart, together with its value.
-    fn claim(&self, _: &<Self::Process as Process>::Message, _: Language) -> Option<String> {
-        None
-    }
-
-    /// Returns what a challenge with lies says of a process, given its outputs so far.
-    fn sketch(
-        &self,
-        _: &Self::Process,
-        _outputs: &[&<Self::Process as Process>::Output],
-    ) -> Option<Sketch> {
-        None
     }
 
     /// Returns the labels of a step in the diagram; none if it does not matter by itself. By default,
@@ -262,68 +408,33 @@ pub trait ProtocolText: Protocol {
         None
     }
 
-    /// The kind of a message, as an index in the protocol's list.
-    fn kind_of(&self, message: &<Self::Process as Process>::Message) -> usize;
-
-    /// Returns the kind of a message: (name in code, display name).
-    fn kind(&self, message: &<Self::Process as Process>::Message) -> (&'static str, Phrase) {
-        self.info().kinds[self.kind_of(message)]
-    }
-
-    /// Describes a message's content in a few words.
-    fn describe_message(
-        &self,
-        message: &<Self::Process as Process>::Message,
-        language: Language,
-    ) -> String;
-
-    /// The proposed value that a message carries.
-    fn proposed_value(&self, _message: &<Self::Process as Process>::Message) -> Option<Value> {
-        None
-    }
-
-    /// Describes the purpose of a timer.
-    fn timer_title(&self, timer: <Self::Process as Process>::Timer) -> Phrase;
-
-    /// Like `timer_title`, for titles that depend on the process that has set the timer.
-    fn timer_title_at(
-        &self,
-        _: &Self::Process,
-        timer: <Self::Process as Process>::Timer,
-    ) -> Phrase {
-        self.timer_title(timer)
-    }
-
     /// True if the network view draws a timer from its start, because its race with those of other
     /// processes is part of the algorithm.
     fn is_timer_prominent(&self, _: <Self::Process as Process>::Timer) -> bool {
         false
     }
 
-    /// Describes a request to `p`.
-    fn describe_input(
+    /// The replicated log, if the protocol has one.
+    fn replicated_log(
         &self,
-        _: ProcessId,
-        _: &<Self::Process as Process>::Input,
+        _: &dyn GlobalState<Self::Process>,
         _: Language,
-    ) -> String {
-        String::new()
+    ) -> Option<ReplicatedLogView> {
+        None
     }
 
-    /// Returns the voice of [`Self::describe_input`].
-    fn input_voice(&self, _: &<Self::Process as Process>::Input) -> Voice {
-        Voice::Passive
+    /// Returns a summary of the progress of all processes, if the protocol provides one. `chosen` is
+    /// the value that the run has chosen, which the current state may no longer show.
+    fn progress_summary(
+        &self,
+        _: &dyn GlobalState<Self::Process>,
+        _chosen: Option<Value>,
+        _: Language,
+    ) -> Option<SummaryView> {
+        None
     }
 
-    /// Returns the voice of [`Self::describe_choice`].
-    fn choice_voice(&self) -> Voice {
-        Voice::Active
-    }
-
-    /// Describes the outcome of a random choice of `p`.
-    fn describe_choice(&self, p: ProcessId, option: u32, language: Language) -> String {
-        say!(language, "{p} picks option {option}", "{p} 选择了第 {option} 项")
-    }
+    // Rules and chapters
 
     /// Returns the keys of the rules in the protocol's `rules.toml` that a step uses, beginning with
     /// the rule of its trigger. A key may repeat. `all` is the state after the step.
@@ -376,57 +487,122 @@ pub trait ProtocolText: Protocol {
         Vec::new()
     }
 
-    /// Describes a whole step in one clause, if that reads better than its event and its effects.
-    fn describe_step(&self, _: &Step<'_, Self::Process>, _: Language) -> Option<String> {
-        None
+    // Outcomes
+
+    /// Returns what the protocol's users wait for. The state is that of any step of the scenario.
+    fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
+        Goal::default()
     }
 
-    /// Describes an output as a verb phrase whose subject is `p`, or returns `None` if it is not
-    /// worth showing.
-    fn describe_output(
+    /// Returns the protocol's phrases for that goal.
+    fn goal_text(&self) -> &'static dyn super::GoalText {
+        &super::UsualText
+    }
+
+    /// Works out in a sentence what a delivery does. `before` is the receiver before it.
+    fn explain_delivery(
         &self,
-        p: ProcessId,
-        output: &<Self::Process as Process>::Output,
-        language: Language,
-    ) -> Option<String>;
+        _before: &Self::Process,
+        _: &Step<'_, Self::Process>,
+        _: Language,
+    ) -> Option<String> {
+        None
+    }
 
-    /// Returns the values that an output reports, as (decided, proposed).
-    fn values(
+    /// Says in a sentence why no process of `waiting` can be served unless the user acts. `None`
+    /// if one may be, or if the protocol has no words of its own for the reason.
+    fn explain_blocking(
         &self,
-        _output: &<Self::Process as Process>::Output,
-    ) -> (Option<Value>, Option<Value>) {
-        (None, None)
-    }
-
-    /// The names of proposed values, by number; empty if they are shown as numbers.
-    fn value_names(&self) -> &'static [Phrase] {
-        &[]
-    }
-
-    /// Returns the names of the values in a scenario, by number, if they depend on it. A
-    /// value past the end appears as its number.
-    fn placeholder_names(&self, _: &Scenario) -> Option<Vec<String>> {
+        _: &dyn GlobalState<Self::Process>,
+        _waiting: ProcessSet,
+        _: Language,
+    ) -> Option<String> {
         None
     }
 
-    /// Returns the value that an output makes final: a decision, or the response of a store.
-    fn final_value(&self, output: &<Self::Process as Process>::Output) -> Option<Value> {
-        self.values(output).0
-    }
-
-    /// The logical timestamp in an output, if the protocol has logical clocks.
-    fn timestamp(&self, _output: &<Self::Process as Process>::Output) -> Option<u64> {
+    /// Says in a sentence how an injected bug keeps a run from progressing. The state is that of a
+    /// run that has long stalled, but would not have without the bug.
+    fn explain_stall(&self, _: &dyn GlobalState<Self::Process>, _: Language) -> Option<String> {
         None
     }
 
-    /// The replicated log, if the protocol has one.
-    fn replicated_log(
+    /// Returns a process whose decision a fault explains, and a sentence that says how.
+    fn explain_decision(
         &self,
         _: &dyn GlobalState<Self::Process>,
         _: Language,
-    ) -> Option<ReplicatedLogView> {
+    ) -> Option<(ProcessId, String)> {
         None
     }
+
+    /// Says which value the votes have chosen so far, or that they have chosen none, and adds a
+    /// sentence on what can still be chosen. `locked` is the value that earlier votes have settled on.
+    fn describe_votes(
+        &self,
+        _: &dyn GlobalState<Self::Process>,
+        _locked: Option<Value>,
+        _: Language,
+    ) -> Option<(Clause, String)> {
+        None
+    }
+
+    /// Looks for the cause of a violation. `trace` collects the run up to it.
+    fn find_cause<'a>(
+        &self,
+        _trace: impl FnOnce() -> Trace<'a, Self::Process>,
+        _: Language,
+    ) -> Option<Cause> {
+        None
+    }
+
+    // Byzantine faults
+
+    /// Returns the field and the value that make the other version of a Byzantine process's message.
+    /// A click on the message chooses that version.
+    fn lie(
+        &self,
+        _sender: &Self::Process,
+        _: &<Self::Process as Process>::Message,
+    ) -> Option<(&'static str, u32)> {
+        None
+    }
+
+    /// Returns the word that tells the versions of a message apart, together with its value.
+    fn claim(&self, _: &<Self::Process as Process>::Message, _: Language) -> Option<String> {
+        None
+    }
+
+    /// Returns what a challenge with lies says of a process, given its outputs so far.
+    fn sketch(
+        &self,
+        _: &Self::Process,
+        _outputs: &[&<Self::Process as Process>::Output],
+    ) -> Option<Sketch> {
+        None
+    }
+
+    /// Returns the number of Byzantine processes tolerated, if the protocol has such faults.
+    fn tolerated_faults(&self, _: &dyn GlobalState<Self::Process>) -> Option<u32> {
+        None
+    }
+
+    /// Returns the display name of a Byzantine behaviour, given its name in URLs.
+    fn behaviour_title(&self, _name: &str) -> Option<Phrase> {
+        None
+    }
+
+    /// Returns the display name of a forgeable message field, given its name in URLs.
+    fn field_title(&self, _name: &str) -> Option<Phrase> {
+        None
+    }
+
+    /// Returns the names of the values that a forgeable message field can take, by number; empty if
+    /// it takes any number.
+    fn field_options(&self, _name: &str) -> &'static [Phrase] {
+        &[]
+    }
+
+    // Overlays, which only `OverlayProtocol` implements
 
     /// Describes the nodes of an overlay. `key` is that of the latest lookup. The session fills in
     /// the format, the shape, the identifiers and the lookup.
@@ -518,164 +694,4 @@ pub trait ProtocolText: Protocol {
     fn key_owner(&self, _: &IdSpace, _key: u32, _members: ProcessSet) -> Option<ProcessId> {
         None
     }
-
-    /// Returns a summary of the progress of all processes, if the protocol provides one. `chosen` is
-    /// the value that the run has chosen, which the current state may no longer show.
-    fn progress_summary(
-        &self,
-        _: &dyn GlobalState<Self::Process>,
-        _chosen: Option<Value>,
-        _: Language,
-    ) -> Option<SummaryView> {
-        None
-    }
-
-    /// Returns the program that the processes run, if the user can edit it. `acted` is the process
-    /// of the last step.
-    fn program(
-        &self,
-        _: &ProtocolSettings,
-        _: &dyn GlobalState<Self::Process>,
-        _acted: Option<ProcessId>,
-        _: Language,
-    ) -> Option<ProgramView> {
-        None
-    }
-
-    /// The message complexity, if the protocol's paper gives it.
-    fn message_complexity(&self, _: &dyn GlobalState<Self::Process>) -> Option<MessageComplexity> {
-        None
-    }
-
-    /// True if an output begins a request whose messages are counted and compared with
-    /// `message_complexity`.
-    fn starts_request(&self, _output: &<Self::Process as Process>::Output) -> bool {
-        false
-    }
-
-    /// Returns the number of Byzantine processes tolerated, if the protocol has such faults.
-    fn tolerated_faults(&self, _: &dyn GlobalState<Self::Process>) -> Option<u32> {
-        None
-    }
-
-    /// Returns the display name of a Byzantine behaviour, given its name in URLs.
-    fn behaviour_title(&self, _name: &str) -> Option<Phrase> {
-        None
-    }
-
-    /// Returns the display name of a forgeable message field, given its name in URLs.
-    fn field_title(&self, _name: &str) -> Option<Phrase> {
-        None
-    }
-
-    /// Returns the names of the values that a forgeable message field can take, by number; empty if
-    /// it takes any number.
-    fn field_options(&self, _name: &str) -> &'static [Phrase] {
-        &[]
-    }
-
-    /// Warnings about settings that are valid, but probably not what was meant for `n` processes.
-    fn warnings(&self, _: &ProtocolSettings, _n: u32, _: Language) -> Vec<String> {
-        Vec::new()
-    }
-
-    /// True if an output marks a step that earlier versions of this implementation took
-    /// differently, so that old scenario URLs may replay differently.
-    fn marks_correction(&self, _output: &<Self::Process as Process>::Output) -> bool {
-        false
-    }
-
-    /// True if the receiver of this message accepts it, unless it reports that it ignores or
-    /// rejects it.
-    fn is_accepted_by_default(&self, _message: &<Self::Process as Process>::Message) -> bool {
-        false
-    }
-
-    /// Returns the kind of request that a message answers, if it is the reply to a call.
-    fn answered_request(&self, _message: &<Self::Process as Process>::Message) -> Option<Phrase> {
-        None
-    }
-
-    /// Returns what the protocol's users wait for. The state is that of any step of the scenario.
-    fn goal(&self, _: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
-        Goal::default()
-    }
-
-    /// Returns the protocol's phrases for that goal.
-    fn goal_text(&self) -> &'static dyn super::GoalText {
-        &super::UsualText
-    }
-
-    /// Works out in a sentence what a delivery does. `before` is the receiver before it.
-    fn explain_delivery(
-        &self,
-        _before: &Self::Process,
-        _: &Step<'_, Self::Process>,
-        _: Language,
-    ) -> Option<String> {
-        None
-    }
-
-    /// Says in a sentence why no process of `waiting` can be served unless the user acts. `None`
-    /// if one may be, or if the protocol has no words of its own for the reason.
-    fn explain_blocking(
-        &self,
-        _: &dyn GlobalState<Self::Process>,
-        _waiting: ProcessSet,
-        _: Language,
-    ) -> Option<String> {
-        None
-    }
-
-    /// Says in a sentence how an injected bug keeps a run from progressing. The state is that of a
-    /// run that has long stalled, but would not have without the bug.
-    fn explain_stall(&self, _: &dyn GlobalState<Self::Process>, _: Language) -> Option<String> {
-        None
-    }
-
-    /// Returns a process whose decision a fault explains, and a sentence that says how.
-    fn explain_decision(
-        &self,
-        _: &dyn GlobalState<Self::Process>,
-        _: Language,
-    ) -> Option<(ProcessId, String)> {
-        None
-    }
-
-    /// Says which value the votes have chosen so far, or that they have chosen none, and adds a
-    /// sentence on what can still be chosen. `locked` is the value that earlier votes have settled on.
-    fn describe_votes(
-        &self,
-        _: &dyn GlobalState<Self::Process>,
-        _locked: Option<Value>,
-        _: Language,
-    ) -> Option<(Clause, String)> {
-        None
-    }
-
-    /// Looks for the cause of a violation. `trace` collects the run up to it.
-    fn find_cause<'a>(
-        &self,
-        _trace: impl FnOnce() -> Trace<'a, Self::Process>,
-        _: Language,
-    ) -> Option<Cause> {
-        None
-    }
-
-    /// Returns the names of the injected bugs that have no effect unless a process restarts.
-    fn bugs_that_need_restarts(&self) -> &'static [&'static str] {
-        &[]
-    }
-
-    /// True if a process gives up its ballot for this reason, because it has no value to propose.
-    fn is_lack_of_value(&self, _reason: &<Self::Process as Process>::Reason) -> bool {
-        false
-    }
-
-    /// Describes why an event was ignored or a request rejected.
-    fn describe_reason(
-        &self,
-        reason: &<Self::Process as Process>::Reason,
-        language: Language,
-    ) -> String;
 }

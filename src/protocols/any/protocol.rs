@@ -125,6 +125,8 @@ macro_rules! define_any_protocol {
             }
         }
 
+        // A method that is not forwarded would compile, and give every protocol the default.
+        #[deny(clippy::missing_trait_methods)]
         impl ProtocolText for AnyProtocol {
             fn process_summary(&self, process: &AnyProcess, stable: &AnyStable, n: u32, language: Language) -> ProcessSummary {
                 match (process, stable) {
