@@ -351,7 +351,30 @@ impl Driver<'_> {
             }
             Action::Pause(_) | Action::Hold(_) => !misses_goal,
             Action::Duplicate(_) => allows(model.duplication),
-            _ => true,
+            // A new kind of fault needs an arm of its own, or it would count as assumed.
+            Action::Recover(..)
+            | Action::Resume(_)
+            | Action::Delay(..)
+            | Action::Deliver(_)
+            | Action::Release(_)
+            | Action::Fire(_)
+            | Action::Input(..)
+            | Action::Move(..)
+            | Action::SetClock(..)
+            | Action::Heal(..)
+            | Action::HealAll
+            | Action::SetLink(..)
+            | Action::SetSchedule(_)
+            | Action::SetCrashSemantics(_)
+            | Action::Hurry(..)
+            | Action::Slow(..)
+            | Action::SetBehaviour(..)
+            | Action::Forge(..)
+            | Action::Replay(..)
+            | Action::Choose(..)
+            | Action::SetFailures(..)
+            | Action::Send(..)
+            | Action::Lag(..) => true,
         })
     }
 

@@ -132,7 +132,8 @@ impl<I> Action<I> {
 }
 
 impl<I> Action<I> {
-    /// Returns the message in transit that this action affects, if any.
+    /// Returns the message in transit whose delivery this action affects, if any. A forgery changes
+    /// only its content, and a replay sends a new message.
     pub fn affected_message(&self) -> Option<MessageId> {
         match self {
             Action::Drop(id)
@@ -142,7 +143,32 @@ impl<I> Action<I> {
             | Action::Deliver(id)
             | Action::Hold(id)
             | Action::Release(id) => Some(*id),
-            _ => None,
+            Action::Crash(_)
+            | Action::CrashDuring(..)
+            | Action::Recover(..)
+            | Action::Pause(_)
+            | Action::Resume(_)
+            | Action::Fire(_)
+            | Action::Input(..)
+            | Action::Move(..)
+            | Action::SetClock(..)
+            | Action::Cut(..)
+            | Action::Heal(..)
+            | Action::Partition(_)
+            | Action::HealAll
+            | Action::SetLink(..)
+            | Action::SetSchedule(_)
+            | Action::SetCrashSemantics(_)
+            | Action::Slow(..)
+            | Action::SetBehaviour(..)
+            | Action::Forge(..)
+            | Action::Replay(..)
+            | Action::Mute(_)
+            | Action::Deafen(_)
+            | Action::Choose(..)
+            | Action::SetFailures(..)
+            | Action::Send(..)
+            | Action::Lag(..) => None,
         }
     }
 }
