@@ -90,6 +90,9 @@ impl Wording<'_> {
 
         // The usual reasons are guarantees.
         let has_usual_reason = is_safe && !is_forecast;
+
+        // The first reason that applies is told. A new one belongs before every reason that is true
+        // of more runs, or it would never be reached.
         let cause = (self.ignored())
             .or_else(|| self.join_of_newcomer())
             .or_else(|| self.route())
