@@ -15,6 +15,7 @@ use crate::components::{icons, session_button};
 use crate::context::PageContext;
 use crate::course::question::render_question_panel;
 use crate::figure::faults::fault_lines;
+use crate::figure::picture::use_picture_tab;
 use crate::figure::playback::use_figure_playback;
 use crate::figure::what_ifs::what_if_buttons;
 use crate::overlay::embedded::{self, EmbeddedRing};
@@ -41,6 +42,9 @@ const OPEN_FULL_VERSION: Phrase = phrase!("Open full version", "打开完整版"
 const YOUR_TURN: Phrase = phrase!("Your turn.", "轮到你了。");
 const BACK_TO_FIXES: Phrase = phrase!("Back to the fixes", "回到修复方案");
 const BACK_TO_AUTHOR: Phrase = phrase!("Back to the author’s run", "回到作者的运行");
+
+/// The greatest width at which a figure has its layout for phones, as in `embed.js`.
+const NARROW_WIDTH: f64 = 529.0;
 
 /// The set of playback controls that an embed shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,6 +81,8 @@ struct EmbedOptions {
     readonly: bool,
     autoplay: bool,
     theme: Theme,
+    /// True in a plain `<iframe>`, which has no element around it and so cannot grow.
+    is_plain: bool,
     /// True if the reader has pressed "Try it yourself" in the player.
     is_invited: bool,
     /// The pictures that this player showed.
@@ -94,6 +100,7 @@ impl EmbedOptions {
             autoplay: browser::query_parameter("autoplay").is_some()
                 && !browser::prefers_reduced_motion(),
             theme: Theme::from_name(&browser::query_parameter("theme").unwrap_or_default()),
+            is_plain: browser::has_element(":root.plain-frame"),
             is_invited: invited.is_some(),
             attacked: browser::query_parameter("attack").and_then(|it| FixCheck::parse(&it)),
             played_views: invited.as_deref().and_then(FigureViews::parse),
@@ -158,14 +165,16 @@ pub fn Embed() -> Html {
         is_catalog_unavailable: false,
     };
     let story = use_authors_story(&context, &state);
+    // The pictures stay when the reader's move makes the run another than the author's.
+    let screen_views = *use_memo(is_open, |_| Story::screen_views(state.run_view()?));
+    // Published elements rely on `ViewKind::default_for`.
+    let story_views = story.as_deref().filter(|_| options.is_plain).map(Story::views);
     let story = story.as_deref().filter(|_| is_authors);
     let captions = state.run_view().map(|view| run::captions(view, story)).unwrap_or_default();
     let played = is_authors.then(|| Figure { captions, ..Figure::clone(&figure) }.into());
     use_figure_playback(&session, &state, played);
     script::use_stop_event(!state.playback.is_paused(), state.run_view());
-    let tab = use_state_eq(|| 0);
-    // The pictures stay when the reader's move makes the run another than the opening.
-    let screen_views = *use_memo(is_open, |_| Story::screen_views(state.run_view()?));
+    let tab = use_picture_tab();
 
     let in_view = use_in_view(&place);
     let waits = use_mut_ref(|| options.autoplay);
@@ -199,7 +208,7 @@ pub fn Embed() -> Html {
         story,
         options,
         is_authors,
-        screen_views,
+        usual_views: screen_views.or(story_views),
         width,
     };
     let parts = state.document.as_ref().map(|document| {
@@ -244,8 +253,8 @@ struct EmbedContext<'a> {
     options: EmbedOptions,
     /// True until the reader intervenes, and after returning to the author's run.
     is_authors: bool,
-    /// The pictures of the run's screen, if its link means those.
-    screen_views: Option<FigureViews>,
+    /// The pictures of the run's screen or story, if a link without views means those.
+    usual_views: Option<FigureViews>,
     /// The width of the frame, in pixels.
     width: f64,
 }
@@ -256,6 +265,8 @@ struct EmbedParts {
     /// The rule that is off, and the injected bugs.
     faults: Html,
     tabs: Html,
+    /// True if the tabs share a row with the hint or the failed property.
+    has_one_row: bool,
     hints: Html,
     properties: Html,
     pictures: Vec<Html>,
@@ -294,9 +305,15 @@ impl EmbedParts {
         let query =
             if embed.figure.tells_a_story() || question.is_some() { "?tab=play" } else { "" };
         let layout = if self.is_side_by_side { "is-beside" } else { "is-upright" };
+        let (head_tabs, card_tabs) =
+            if self.has_one_row { (None, Some(self.tabs)) } else { (Some(self.tabs), None) };
         let card = Card {
-            class: classes!((self.pictures.len() > 1).then_some(layout)),
-            tools: self.hints,
+            class: classes!(
+                (self.pictures.len() > 1).then_some(layout),
+                self.has_one_row.then_some("has-one-row"),
+                embed.figure.properties.is_some().then_some("has-named-properties")
+            ),
+            tools: html! { <>{ card_tabs }{ self.hints }</> },
             properties: self.properties,
             pictures: self
                 .pictures
@@ -314,7 +331,7 @@ impl EmbedParts {
                 <div class="embed-head">
                     { title(embed) }
                     { to_fixes.or(back) }
-                    { self.tabs }
+                    { head_tabs }
                     <a class="tool in-full" href={browser::page_url() + query + document.scenario_url()} target="_blank"
                         rel="noopener" title={full} aria-label={full}>{ icons::maximize() }</a>
                 </div>

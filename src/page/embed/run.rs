@@ -1,12 +1,13 @@
 //! Fills the card of an embedded run.
 
 use super::attack::explain_failure;
-use super::{EmbedContext, EmbedControls, EmbedParts, YOUR_TURN};
+use super::{EmbedContext, EmbedControls, EmbedParts, NARROW_WIDTH, YOUR_TURN};
 use crate::components::fitted::look;
 use crate::components::sentence::Sentence;
 use crate::components::{IconButton, icons, session_button};
+use crate::figure::evidence::evidence;
 use crate::figure::faults::fault_lines;
-use crate::figure::picture::{picture_tabs, render_picture};
+use crate::figure::picture::{PictureTab, picture_tabs, render_picture};
 use crate::figure::what_ifs::what_if_comparison;
 use crate::run::gestures::figure_hints;
 use crate::run::narration::wording;
@@ -40,15 +41,12 @@ const BIT_HINT: Phrase = phrase!("Click a bit to flip it.", "点击一个比特�
 const TRACE_HINT: Phrase =
     phrase!("Drag an arrowhead to delay its message.", "拖动箭头的尖端，可以延迟这条消息。");
 
-/// The greatest width at which a figure has its layout for phones, as in `embed.js`.
-const NARROW_WIDTH: f64 = 529.0;
-
 /// Returns the pictures that the player showed, or else the author's, or else the usual ones.
 fn own_views(embed: &EmbedContext<'_>, view: &RunView) -> FigureViews {
     let played = embed.options.played_views;
     // An older player names only the first of two pictures.
     let named = played.filter(|it| it.second.is_some()).or(embed.figure.views()).or(played);
-    let chosen = named.or(embed.screen_views).into_iter().flat_map(FigureViews::iter);
+    let chosen = named.or(embed.usual_views).into_iter().flat_map(FigureViews::iter);
 
     let mut usable = chosen.filter(|it| *it == ViewKind::History || it.is_available(view));
     let first = usable.next().unwrap_or_else(|| ViewKind::default_for(view));
@@ -60,7 +58,7 @@ fn arrange(
     embed: &EmbedContext<'_>,
     view: &RunView,
     own: FigureViews,
-    tab: &UseStateHandle<usize>,
+    tab: &PictureTab,
 ) -> (Html, Vec<ViewKind>) {
     let (options, language) = (embed.options, embed.state.language);
     let all: Vec<ViewKind> = own.iter().collect();
@@ -72,7 +70,9 @@ fn arrange(
         tabbed.push(ViewKind::Network);
     }
 
-    let (tabs, chosen) = picture_tabs(&tabbed, tab, view, language);
+    let story = embed.story.filter(|_| !has_room);
+    let evidence = story.and_then(|story| evidence(&all, story, view));
+    let (tabs, chosen) = picture_tabs(&tabbed, tab, evidence, view, language);
     (tabs, if has_room && chosen == [own.first] { all } else { chosen })
 }
 
@@ -82,11 +82,10 @@ pub fn captions(view: &RunView, story: Option<&Story>) -> Vec<StepNote> {
     narrated.map_or_else(|| Figure::captions_of(view), |story| story.captions.clone())
 }
 
-/// `tab` is the index of the tab that the reader has chosen.
 pub fn run_parts(
     embed: &EmbedContext<'_>,
     view: &IdentityRc<RunView>,
-    tab: &UseStateHandle<usize>,
+    tab: &PictureTab,
 ) -> EmbedParts {
     let EmbedContext { state, figure, options, .. } = *embed;
     let language = state.language;
@@ -103,6 +102,7 @@ pub fn run_parts(
     EmbedParts {
         faults: fault_lines(view.off_rule.as_ref(), &view.other_bugs(), language),
         tabs,
+        has_one_row: options.is_plain && embed.width <= NARROW_WIDTH,
         pictures: shown.iter().map(|it| render_picture(state, view, *it, look)).collect(),
         is_side_by_side: own.are_side_by_side(view) && embed.width > NARROW_WIDTH,
         hints: html! { if !options.readonly { { figure_hints(&shown, view, language) } } },

@@ -1,5 +1,6 @@
 //! The parts of a figure that the embed, the simple screen and the workbench share.
 
+pub mod evidence;
 pub mod faults;
 pub mod picture;
 pub mod playback;

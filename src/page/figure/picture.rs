@@ -19,6 +19,8 @@ use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Command, FigureOptions, ProgramView, RunView, say};
+use std::cell::RefCell;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The least width at which a whole diagram is laid out, in pixels.
@@ -72,10 +74,25 @@ pub fn render_picture(
     }
 }
 
-/// Returns the tabs that choose one of `views`, and a list of only the chosen one.
+/// The state of [`picture_tabs`].
+pub struct PictureTab {
+    /// The view that the reader has chosen.
+    chosen: UseStateHandle<Option<ViewKind>>,
+    /// The view that last held the story's evidence. It stays when the reader changes the run.
+    followed: Rc<RefCell<Option<ViewKind>>>,
+}
+
+#[hook]
+pub fn use_picture_tab() -> PictureTab {
+    PictureTab { chosen: use_state_eq(|| None), followed: use_mut_ref(|| None) }
+}
+
+/// Returns the tabs that choose one of `views`, and a list of only the open one. Until the reader
+/// chooses, that is the view with the `evidence`.
 pub fn picture_tabs(
     views: &[ViewKind],
-    tab: &UseStateHandle<usize>,
+    tab: &PictureTab,
+    evidence: Option<ViewKind>,
     run: &RunView,
     language: Language,
 ) -> (Html, Vec<ViewKind>) {
@@ -83,10 +100,17 @@ pub fn picture_tabs(
         return (Html::default(), views.to_vec());
     }
 
+    if evidence.is_some() {
+        tab.followed.replace(evidence);
+    }
+    let wanted = tab.chosen.or(*tab.followed.borrow());
+    let open = views.iter().position(|view| Some(*view) == wanted).unwrap_or(0);
+
     let words: Vec<AttrValue> =
         views.iter().map(|view| tab_title(*view, run, language).into()).collect();
-    let (open, set_tab) = ((**tab).min(views.len() - 1), tab.setter());
-    let tabs = html! { <Tabs label={say!(language, "Views", "视图")} {words} {open} onopen={move |index| set_tab.set(index)} /> };
+    let (choose, offered) = (tab.chosen.setter(), views.to_vec());
+    let onopen = move |index: usize| choose.set(Some(offered[index]));
+    let tabs = html! { <Tabs label={say!(language, "Views", "视图")} {words} {open} {onopen} /> };
     (tabs, vec![views[open]])
 }
 

@@ -11,6 +11,9 @@ pub const FIGURES: &str = "figures";
 /// The name of the script that defines the element.
 pub const SCRIPT_FILE: &str = "embed.js";
 
+/// The height in pixels at which a picture gets about half of an iframe on a phone.
+const MIN_IFRAME_HEIGHT: u32 = 600;
+
 /// The characters that would end an address in Markdown or in `srcset`.
 const NOT_IN_ADDRESS: &AsciiSet =
     &CONTROLS.add(b' ').add(b'(').add(b')').add(b'<').add(b'>').add(b'\\').add(b'{').add(b'}');
@@ -106,7 +109,7 @@ impl Snippet<'_> {
         let settings = self.attributes.iter().filter(|(name, _)| *name != "width");
         let query: Vec<String> = settings.map(|(name, value)| format!("{name}={value}")).collect();
         let address = format!("{}embed.html?{}{}", self.home, query.join("&"), self.link);
-        let height = self.recording.map_or(0, |it| it.heights.0).max(540);
+        let height = self.recording.map_or(0, |it| it.heights.0).max(MIN_IFRAME_HEIGHT);
         iframe(&address, self.title, self.attribute("width").unwrap_or("100%"), height)
     }
 

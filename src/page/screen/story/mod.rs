@@ -19,8 +19,9 @@ use super::track::{Track, play_toggle, run_track};
 use crate::components::fitted::look;
 use crate::components::sentence::Sentence;
 use crate::context::use_page_context;
+use crate::figure::evidence::evidence;
 use crate::figure::faults::fault_lines;
-use crate::figure::picture::picture_tabs;
+use crate::figure::picture::{picture_tabs, use_picture_tab};
 use crate::figure::playback::use_figure_playback;
 use crate::figure::shared::ShownPictures;
 use crate::figure::story::use_story;
@@ -79,9 +80,12 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
     let views = pictures(state, &figure);
     // A phone has room for one picture. The sentence would cut the second.
     let (is_narrow, is_upright) = (use_is_narrow_layout(), use_is_upright_tablet());
-    let tab = use_state_eq(|| 0);
+    let tab = use_picture_tab();
     let (tabs, shown) = match state.run_view().filter(|_| is_narrow && !is_upright) {
-        Some(run) => picture_tabs(&views, &tab, run, language),
+        Some(run) => {
+            let evidence = story.as_ref().and_then(|story| evidence(&views, story, run));
+            picture_tabs(&views, &tab, evidence, run, language)
+        }
         None => (Html::default(), views.clone()),
     };
 
