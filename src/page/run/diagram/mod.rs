@@ -233,10 +233,18 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             || max_zoom.is_some() && !props.is_figure && size.height < size.width
             || props.has_phases && !props.is_figure
             || size.height < size.width * if props.is_figure { 0.6 } else { 0.78 };
-        let time = time.or(stays_across.then_some(TimeDirection::Across));
-        let (time, other) = directions(time, size.width, cache.rows());
+        let chosen = time.or(stays_across.then_some(TimeDirection::Across));
+        let (time, other) = directions(chosen, size.width, cache.rows());
         let tried = arrange(time);
-        other.filter(|_| props.is_figure && !is_changed && !tried.fits).map_or(tried, arrange)
+        if tried.fits || !props.is_figure || is_changed {
+            return tried;
+        }
+
+        // A player grows downward, but an embed cannot, and would hide the start of the run.
+        if chosen.is_none() && time.is_down() && !props.keeps_frame {
+            return Some(arrange(TimeDirection::Across)).filter(|it| it.fits).unwrap_or(tried);
+        }
+        other.map_or(tried, arrange)
     });
     let Arrangement { fits, index, time, zoom } = (*planned).clone();
     if !is_changed {
