@@ -33,6 +33,7 @@ pub use scene::look::{Look, Surface};
 pub use scene::markup::shapes_element;
 pub use scene::path::{Tenths, line_path, round_to_tenths};
 pub use scene::shape::{Primitive, Shape, TextAnchor, value_shape};
+pub use scene::spread::spread_marks;
 pub use scene::styles::SCENE_STYLES;
 pub use scene::styles::shapes::{
     PALETTE, PaletteColour, ShapeRole, ShapeStyle, ShapeTone, VALUE_COLOUR_COUNT, VALUE_COLOURS,

@@ -28,7 +28,7 @@ const RUNS = [
   ["a delayed Commit", "#v1/commit?n=3&bug=impatient&name=impatient&do=5:delay.0-3.900", [700, 290]],
   ["two values in Paxos", `${TWO_VALUES}&name=ignore-votes`, [290, 290]],
   ["an unchecked digest in PBFT", "#v1/pbft?n=6&clients=2&bug=unchecked-digest&name=unchecked-digest&do=turn.0.hand;4:forge.0-3.body.4", [700, 310]],
-  ["a slow backup in PBFT", "#v1/pbft?name=opening&do=30:move.2.1000.877;lag.2.2400;ask.4.put-a.7&fig-view=stage,phases", [700, 290]],
+  ["the crash of PBFT's primary", "#v1/pbft?name=opening&do=30:crash.0;ask.4.put-a.7&fig-view=stage,phases", [700, 290]],
   ["the crash of Raft's leader", "#v1/raft?name=opening&do=32:crash.3;81:ask.0.command.7&at=103", [290, 290]],
   ["clocks that do not jump", "#v1/lamport?n=3&bug=no-jump&name=no-jump", []],
   ["the opening of Paxos", "#v1/paxos?proposers=1&backoff=on&name=opening", [290, 290]],

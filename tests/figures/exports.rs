@@ -356,6 +356,22 @@ fn animated_svg_shows_its_poster_without_animations() {
 }
 
 #[test]
+fn letters_on_the_progress_bar_stay_apart() {
+    for (stops, letters) in [(15, 15), (40, 1)] {
+        let notes: Vec<_> = (20..20 + stops).map(|step| format!("{step}:look")).collect();
+        let link = format!("#v1/raft?at=100&fig-view=stage&notes={}", notes.join(";"));
+        let film = Film::record(&link, Language::English).expect("a valid figure");
+        let svg = film.frame(25, ColourTheme::Light).svg;
+
+        // The first disc stands beside the caption.
+        let discs = svg.lines().filter(|line| line.contains(" r=\"9.3\" ")).skip(1);
+        let centres: Vec<f64> = discs.filter_map(|it| it.split('"').nth(1)?.parse().ok()).collect();
+        assert_eq!(centres.len(), letters);
+        assert!(centres.windows(2).all(|pair| pair[1] - pair[0] > 20.0), "{centres:?}");
+    }
+}
+
+#[test]
 fn verdicts_stay_inside_the_picture() {
     for language in [Language::English, Language::Chinese] {
         let mut session = run("#v1/pbft", 3);

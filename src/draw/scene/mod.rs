@@ -9,6 +9,7 @@ pub mod markup;
 pub mod path;
 pub mod ring_parts;
 pub mod shape;
+pub mod spread;
 pub mod styles;
 pub mod svg;
 pub mod text;

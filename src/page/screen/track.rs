@@ -10,6 +10,7 @@ use crate::state::PageState;
 use crate::state::pacing::speed_symbol;
 use crate::state::remark::{Mark, marks};
 use crate::texts;
+use bivalent_draw::spread_marks;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ActionKind, Command, RunView, StepNote, UserAction, run_label, say};
 use std::ops::RangeInclusive;
@@ -19,7 +20,7 @@ use yew::prelude::*;
 /// The radius of a stop, in pixels like the other sizes.
 const RADIUS: f64 = 11.0;
 const DOT_RADIUS: f64 = 5.0;
-const GAP: f64 = 4.0;
+const GAP: f64 = 2.0;
 /// The width of a track below which chapters are dots, because their letters would fill it.
 const MIN_LETTERED_WIDTH: f64 = 220.0;
 /// The width of an action's mark without its text.
@@ -70,8 +71,8 @@ impl Pill {
     }
 }
 
-/// Places the actions on a track of this width, so that none overlaps another.
-fn place(
+/// Returns the marks of the actions on a track of this width, each at its own step.
+fn action_pills(
     actions: &[UserAction],
     x: &dyn Fn(u32) -> f64,
     width: f64,
@@ -96,56 +97,58 @@ fn place(
         }
         pills = vec![merged];
     }
-    let mut free_from = -RADIUS;
-    for pill in &mut pills {
-        pill.left = pill.left.max(free_from);
-        free_from = pill.left + pill.width + GAP;
-    }
-    let mut free_to = width + RADIUS;
-    for pill in pills.iter_mut().rev() {
-        pill.left = pill.left.min(free_to - pill.width);
-        free_to = pill.left - GAP;
-    }
     pills
 }
 
-/// Places the marks that have room, as (mark, position). The `current` one gets its place first. A
-/// chapter's letter moves aside for an action or another chapter, or else becomes a dot.
+/// Moves the pills apart, with room among them for letters at `positions`. Returns the new positions
+/// of the letters, or `None` if the track is too short.
+fn spread(pills: &mut [Pill], positions: &[f64], width: f64) -> Option<Vec<f64>> {
+    let pitch = 2.0 * RADIUS + GAP;
+    let actions = pills.iter().map(|pill| (pill.left + RADIUS, pill.width + GAP));
+    let wanted: Vec<_> = actions.chain(positions.iter().map(|at| (*at, pitch))).collect();
+
+    let mut starts = spread_marks(&wanted, width + pitch)?;
+    let letters = starts.split_off(pills.len());
+    for (pill, start) in pills.iter_mut().zip(starts) {
+        pill.left = start - RADIUS;
+    }
+    Some(letters)
+}
+
+/// Places the pills and the marks so that none overlaps another, and returns (mark, position).
+/// Letters move aside. Without room for all of them, only the `current` mark has one.
 fn place_marks(
     marks: &[Mark],
     current: Option<u32>,
     x: &dyn Fn(u32) -> f64,
-    (width, pills): (f64, &[Pill]),
+    (width, pills): (f64, &mut [Pill]),
 ) -> Vec<(Mark, f64)> {
-    let covering = |at: f64| pills.iter().find(|pill| pill.covers(at));
+    let has_letter =
+        |mark: &Mark| mark.letter.is_some() && (!mark.is_chapter || width >= MIN_LETTERED_WIDTH);
+    let mut letters: Vec<Mark> = marks.iter().copied().filter(has_letter).collect();
+    letters.dedup_by_key(|mark| mark.step);
+
+    let mut spread_letters = |letters: &[Mark]| {
+        let wanted: Vec<f64> = letters.iter().map(|mark| x(mark.step)).collect();
+        Some(letters.iter().copied().zip(spread(pills, &wanted, width)?).collect())
+    };
+    let all = spread_letters(&letters);
+    letters.retain(|mark| Some(mark.step) == current);
+    let mut placed: Vec<(Mark, f64)> = all
+        .or_else(|| spread_letters(&letters))
+        .or_else(|| spread_letters(&[]))
+        .unwrap_or_default();
+
+    // The other marks are dots, where they have room.
     let radius = |mark: &Mark| if mark.letter.is_some() { RADIUS } else { DOT_RADIUS };
-    let mut placed: Vec<(Mark, f64)> = Vec::new();
-    let mut others = Vec::new();
-
-    let mut free_from = 0.0_f64;
-    for &mark in marks {
-        if !mark.is_chapter || mark.letter.is_none() {
-            others.push(mark);
-            continue;
-        }
-        let mut at = x(mark.step).max(free_from);
-        while let Some(pill) = covering(at) {
-            at = pill.left + pill.width + RADIUS + 1.0;
-        }
-        if width < MIN_LETTERED_WIDTH || at > width {
-            others.push(Mark { letter: None, ..mark });
-        } else {
-            placed.push((mark, at));
-            free_from = at + 2.0 * RADIUS + 1.0;
-        }
-    }
-
-    let first = others.iter().filter(|mark| Some(mark.step) == current);
-    for mark in first.chain(&others) {
+    let first = marks.iter().filter(|mark| Some(mark.step) == current);
+    for mark in first.chain(marks) {
         let at = x(mark.step);
-        let overlaps = |(other, x): &(Mark, f64)| (x - at).abs() < radius(other) + radius(mark);
-        if covering(at).is_none() && !placed.iter().any(overlaps) {
-            placed.push((*mark, at));
+        let is_taken = |(other, x): &(Mark, f64)| {
+            other.step == mark.step || (x - at).abs() < radius(other) + DOT_RADIUS
+        };
+        if !pills.iter().any(|pill| pill.covers(at)) && !placed.iter().any(is_taken) {
+            placed.push((Mark { letter: None, ..*mark }, at));
         }
     }
     placed
@@ -218,7 +221,7 @@ pub fn Track(props: &TrackProps) -> Html {
         let length = last.saturating_sub(first).max(1);
         f64::from(step.min(last).saturating_sub(first)) * width / f64::from(length)
     };
-    let pills = place(actions, &x, width, language);
+    let mut pills = action_pills(actions, &x, width, language);
     let acted = actions.iter().rfind(|action| action.step <= *step).map_or(0, |last| last.step);
     let stops: Vec<Mark> = stops.iter().copied().filter(|it| steps.contains(&it.step)).collect();
     let current = stops.iter().map(|it| it.step).filter(|it| (acted..=*step).contains(it)).max();
@@ -240,7 +243,7 @@ pub fn Track(props: &TrackProps) -> Html {
         }
     };
     let marks: Html =
-        place_marks(&stops, current, &x, (width, &pills)).into_iter().map(mark).collect();
+        place_marks(&stops, current, &x, (width, &mut pills)).into_iter().map(mark).collect();
     let thumb = format_tenths(x(*step));
     let oninput = onseek.filter_reform(|event: InputEvent| {
         event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()
@@ -359,10 +362,40 @@ mod tests {
         let actions = [0, 1, 99, 100].map(action);
         for (width, count) in [(900.0, 4), (200.0, 1)] {
             let x = |step| f64::from(step) * width / 100.0;
-            let pills = place(&actions, &x, width, Language::English);
+            let mut pills = action_pills(&actions, &x, width, Language::English);
+            place_marks(&[], None, &x, (width, &mut pills));
             assert_eq!(pills.len(), count);
             assert!(pills.windows(2).all(|pair| pair[0].left + pair[0].width < pair[1].left));
             assert!(pills.iter().all(|pill| pill.left + pill.width < width + RADIUS + 1.0));
+        }
+    }
+
+    #[test]
+    fn stops_keep_their_letters_apart_or_else_only_the_current_one_has_a_letter() {
+        let steps = [0, 1, 30, 32, 33, 34, 60, 61, 62, 63, 96, 97, 98, 99, 100];
+        let stops = Mark::lettered(steps);
+        let action = [UserAction { step: 32, target: "p3".to_owned(), ..UserAction::default() }];
+        for (width, actions, count) in [
+            (900.0, &action[..], 15),
+            (400.0, &action[..], 15),
+            (340.0, &[][..], 15),
+            (340.0, &action[..], 1),
+            (120.0, &action[..], 1),
+        ] {
+            let x = |step| f64::from(step) * width / 100.0;
+            for current in steps {
+                let mut pills = action_pills(actions, &x, width, Language::English);
+                let mut placed = place_marks(&stops, Some(current), &x, (width, &mut pills));
+                placed.retain(|(mark, _)| mark.letter.is_some());
+
+                assert_eq!(placed.len(), count, "{width}");
+                assert!(placed.iter().any(|(mark, _)| mark.step == current));
+                assert!(placed.windows(2).all(|pair| pair[0].1 + 2.0 * RADIUS < pair[1].1));
+                for (_, at) in placed {
+                    assert!((0.0..=width).contains(&at), "{width}: {at}");
+                    assert!(!pills.iter().any(|pill| pill.covers(at)), "{width}: {at}");
+                }
+            }
         }
     }
 }

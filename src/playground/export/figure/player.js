@@ -28,6 +28,10 @@ function createPlayer(main, figure, tell) {
   const FORK_ICON = "M2 13h12M3 13c4 0 3-8 10-8M10.5 2.5 13 5l-2.5 2.5";
   const BACK_ICON = "M6 3 3 6l3 3M3 6h6.5a3.5 3.5 0 0 1 0 7H7";
   const WIDEST_NARROW = 529;
+  /** The least distance between the centres of two letters on the timeline, in pixels. */
+  const STOP_PITCH = 21;
+  /** The distance in pixels up to which a press on the timeline is a click, and not a drag. */
+  const CLICK_SLACK = 4;
   /** The fraction of a step at which the stage rests. At 0, a message would cover its sender. */
   const REST = tracks[0].layouts[0].class ? 0.5 : 0;
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
@@ -45,6 +49,8 @@ function createPlayer(main, figure, tell) {
   const stop = (number) => html("span", { class: "stop", "aria-hidden": "true" }, [String.fromCharCode(97 + (number % 26))]);
   /** @type {(element: HTMLElement, frame: number) => void} */
   const place = (element, frame) => element.style.setProperty("--at", `${(100 * frame) / Math.max(last, 1)}%`);
+  /** @type {(number: number) => number} The frame of a stop. The fork's mark follows those of the captions. */
+  const stopFrame = (number) => captions[number]?.[0] ?? track.fork;
 
   /** @param {string} status */
   function mark(status) {
@@ -172,11 +178,28 @@ function createPlayer(main, figure, tell) {
     caption.replaceChildren(event, html("p", { class: "longest-event", "data-text": longest }), ...texts, ending ?? "");
     stops = captions.map((_, number) => stop(number));
     if (track.fork !== null && !track.fix) stops.push(html("span", { class: "stop fork" }, [icon(FORK_ICON)]));
-    stops.forEach((element, number) => place(element, captions[number]?.[0] ?? track.fork));
     timeline.replaceChildren(...stops, fill(slider, { max: `${last}` }));
+    placeStops();
     tell("track", index);
     layOut();
     setPlaying(false);
+  }
+
+  /** Moves the stops apart, by the rule of `spread_marks`. Without room for all letters, only the current stop has one. */
+  function placeStops() {
+    const width = timeline.clientWidth;
+    const isCrowded = (stops.length - 1) * STOP_PITCH > width;
+    timeline.classList.toggle("crowded", isCrowded);
+
+    const pitch = isCrowded ? 0 : (STOP_PITCH * last) / Math.max(width, 1);
+    const ordered = stops.map((element, number) => ({ element, frame: stopFrame(number) })).toSorted((a, b) => a.frame - b.frame);
+    let freeFrom = 0;
+    for (const [nth, { element, frame }] of ordered.entries()) {
+      const latest = last - (ordered.length - 1 - nth) * pitch;
+      const placed = Math.min(Math.max(frame, freeFrom), latest);
+      place(element, placed);
+      freeFrom = placed + pitch;
+    }
   }
 
   /**
@@ -237,6 +260,7 @@ function createPlayer(main, figure, tell) {
     const frame = Math.floor(at);
     viewport.show(frame, reducedMotion.matches || at === frame ? REST : at - frame);
     if (hasMoved || track.fork !== null) viewport.follow();
+    else viewport.showPoster();
     place(timeline, at);
     if (frame === shownFrame) return;
     shownFrame = frame;
@@ -333,6 +357,16 @@ function createPlayer(main, figure, tell) {
     seek(Number(slider.value));
   });
   slider.addEventListener("change", () => tell("watch"));
+  let pressedX = 0;
+  timeline.addEventListener("pointerdown", ({ clientX }) => (pressedX = clientX));
+  // A letter may have moved aside, so the slider under it can be at another step.
+  timeline.addEventListener("click", ({ clientX }) => {
+    const number = stops.map((element) => element.getBoundingClientRect()).findIndex(({ left, right }) => left <= clientX && clientX <= right);
+    if (number < 0 || Math.abs(clientX - pressedX) > CLICK_SLACK) return;
+    showCode(false);
+    seek(stopFrame(number));
+    tell("watch");
+  });
   tryButton.addEventListener("click", () => {
     seek(shownFrame);
     loading.textContent = "";
@@ -348,6 +382,8 @@ function createPlayer(main, figure, tell) {
       tell("watch");
     }),
   );
+  const timelineObserver = new ResizeObserver(placeStops);
+  timelineObserver.observe(timeline);
   const observers = [
     new ResizeObserver(layOut),
     new IntersectionObserver((entries) => {
@@ -400,7 +436,7 @@ function createPlayer(main, figure, tell) {
 
   function destroy() {
     cancelAnimationFrame(request);
-    for (const observer of observers) observer.disconnect();
+    for (const observer of [timelineObserver, ...observers]) observer.disconnect();
   }
 
   select(0);

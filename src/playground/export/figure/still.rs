@@ -5,7 +5,8 @@ use super::cascade::Cascade;
 use super::style::{SCENE_STYLES, colours, language_tag};
 use super::{Film, Layout};
 use bivalent_draw::{
-    Point, Size, escape_markup as escape, round_to_tenths, sentence_case, text_width, wrap_text,
+    Point, Size, escape_markup as escape, round_to_tenths, sentence_case, spread_marks, text_width,
+    wrap_text,
 };
 use bivalent_wire::{ColourTheme, Stop, VerdictStatus};
 use std::collections::BTreeMap;
@@ -25,6 +26,8 @@ const BOLD: &str = " font-weight=\"600\"";
 const BOLD_WIDTH: f64 = 1.15;
 /// The room for a caption's letter.
 const LETTER_WIDTH: f64 = 30.0;
+/// The least distance between the centres of two letters on the progress bar.
+const STOP_PITCH: f64 = 21.0;
 /// The maximum number of characters that are kept of the text of a step. A caption is never cut.
 const MAX_EVENT_CHARS: f64 = 200.0;
 /// The maximum number of panels in a row.
@@ -402,15 +405,32 @@ impl<'a> Still<'a> {
                 self.cascade.colour(colour),
             );
         }
+
         let current = self.film.caption_at(self.index).0;
-        let others = (0..self.film.captions.len()).filter(|number| Some(*number) != current);
-        for number in others.chain(current) {
-            self.stop(
-                Point::new(x(self.film.captions[number].0), y),
-                number,
-                Some(number) == current,
-            );
+        let wanted: Vec<_> = self.film.stops().map(|it| (x(it) - left, STOP_PITCH)).collect();
+        if let Some(offsets) = spread_marks(&wanted, length + STOP_PITCH) {
+            for (number, offset) in offsets.into_iter().enumerate() {
+                self.stop(Point::new(left + offset, y), number, Some(number) == current);
+            }
+            return;
         }
+
+        // Without room for all letters, only the current stop has one.
+        for (offset, _) in &wanted {
+            self.dot(Point::new(left + offset, y));
+        }
+        if let Some(number) = current {
+            self.stop(Point::new(left + wanted[number].0, y), number, true);
+        }
+    }
+
+    fn dot(&mut self, Point { x, y }: Point) {
+        self.svg += &format!(
+            "<circle cx=\"{}\" cy=\"{y}\" r=\"5\" fill=\"{}\" stroke=\"{}\" stroke-width=\"1.5\"/>\n",
+            round_to_tenths(x),
+            self.cascade.colour("highlight"),
+            self.cascade.colour("sheet"),
+        );
     }
 
     fn stop(&mut self, Point { x, y }: Point, number: usize, is_current: bool) {

@@ -21,6 +21,10 @@ function createViewport(main, picture) {
   const MIN_SHARE = 0.4;
   /** The share of the picture's room up to which a long event is shown. */
   const MAX_EVENT_SHARE = 0.85;
+  /** The most frames from one event of a diagram to the next, for which the network below it stays out of view. */
+  const MAX_IDLE_FRAMES = 8;
+  /** The frames for which the diagram is also in view before and after such events. */
+  const MARGIN_FRAMES = 2;
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
   const pinned = fill(document.createElement("div"), { class: "pinned-names" });
 
@@ -77,7 +81,17 @@ function createViewport(main, picture) {
     names.show(shownFrame, 0);
   }
 
-  /** Scrolls the current event to the middle. Of one that is too long, it shows the end. */
+  const hasNetworkBelow = () => layout.namesHeight > 0 && layout.views.includes("stage");
+
+  /** True if the diagram changes around the current frame. A lone event is not worth a jump there and back. */
+  function isDiagramChanging() {
+    const changes = layout.deltas.flatMap(({ parts }, frame) => (parts.some(([, name]) => isEvent(name)) ? [frame] : []));
+    /** @type {(from: number, to: number) => boolean} */
+    const isBriefWait = (from, to) => to - from <= MAX_IDLE_FRAMES && from - MARGIN_FRAMES <= shownFrame && shownFrame <= to + MARGIN_FRAMES;
+    return changes.slice(1).some((to, nth) => isBriefWait(changes[nth], to));
+  }
+
+  /** Scrolls to the picture that is changing. */
   function follow(mayGlide = !reducedMotion.matches) {
     if (followedFrame === shownFrame) return;
     followedFrame = shownFrame;
@@ -85,6 +99,26 @@ function createViewport(main, picture) {
       isFollowing = true;
       fit();
     }
+    if (hasNetworkBelow() && !isDiagramChanging()) scrollToNetwork();
+    else scrollToEvent(mayGlide);
+  }
+
+  /** Scrolls to what the opening caption describes: the state of the network, or else the diagram's event. */
+  function showPoster() {
+    if (hasNetworkBelow()) scrollToNetwork();
+    else if (layout.namesHeight > 0) scrollToEvent(false);
+  }
+
+  function scrollToNetwork() {
+    picture.scrollTop = picture.scrollHeight;
+    markEdges();
+  }
+
+  /**
+   * Scrolls the current event to the middle. Of one that is too long, it shows the end.
+   * @param {boolean} mayGlide
+   */
+  function scrollToEvent(mayGlide) {
     if (picture.scrollHeight <= picture.clientHeight + 1) return;
     const drawing = stage.element.getBoundingClientRect();
     const namesHeight = (layout.namesHeight * drawing.height) / layout.size[1];
@@ -101,6 +135,7 @@ function createViewport(main, picture) {
 
   return {
     follow,
+    showPoster,
     /** @param {Layout} next */
     setLayout(next) {
       if (next !== layout) {
@@ -110,10 +145,6 @@ function createViewport(main, picture) {
       }
       followedFrame = -1;
       fit();
-
-      // A network below a diagram shows the state that the opening caption describes.
-      const opensAtNetwork = !isFollowing && layout.namesHeight > 0 && layout.views.includes("stage");
-      if (opensAtNetwork) picture.scrollTop = picture.scrollHeight;
     },
     /** @param {VisiblePart | null} part null if the whole frame fits on the screen */
     setVisiblePart(part) {
