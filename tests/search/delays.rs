@@ -265,6 +265,12 @@ fn failure_of_original_and_fix_names_a_delay_just_above_the_limit() {
 }
 
 #[test]
+fn latency_of_a_second_or_more_is_rounded_to_tenths() {
+    let described = [999, 1000, 1400, 1999, 13_039].map(|it| describe_latency(it, English));
+    assert_eq!(described, ["999 ms", "1 s", "1.4 s", "2 s", "13 s"]);
+}
+
+#[test]
 fn sentence_describes_the_faults_and_delays_of_the_run() {
     for (source, ending) in [
         (STALE.replace("LIMIT", "0"), ". It fails without any slow message."),
@@ -285,6 +291,23 @@ fn sentence_describes_the_faults_and_delays_of_the_run() {
 
     let without_timer = cause(&OVERTAKEN.replace("await sleep(LIMIT)", "pass"));
     assert!(!without_timer.contains("fails"), "{without_timer}");
+}
+
+#[test]
+fn counterexample_has_several_slow_messages_only_if_it_needs_them() {
+    let round_trip = "processes: assume = 2\nlinks: assume = 'reliable'\ncrashes: assume = 0\n\
+        is_late = False\n\
+        def on_start():\n    if me == 0:\n        send(1, 'ping', now())\n\
+        def on_ping(sender, sent):\n    send(0, 'pong', now() - sent, now())\n\
+        def on_pong(sender, there, sent):\n    back = now() - sent\n    is_late = CONDITION\n\
+        def never_late(processes):\n    return processes[0].is_late\n";
+    for (condition, expected) in [
+        ("there + back > 3500", "if a message takes 4 s."),
+        ("min(there, back) > 1500", "if 2 messages take up to 2 s."),
+    ] {
+        let cause = cause(&round_trip.replace("CONDITION", condition));
+        assert!(cause.contains(expected), "{cause}");
+    }
 }
 
 #[test]

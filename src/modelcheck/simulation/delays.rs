@@ -34,6 +34,9 @@ const FAULT_CHANCES: [u16; 3] = [0, 100, 300];
 /// lengths of the three lists are coprime, so that every combination occurs.
 const HURRIES_OTHERS: [bool; 5] = [true, false, true, false, false];
 
+/// The first digits of the latencies that a counterexample names.
+const DIGITS: [u32; 9] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+
 /// The steps for which a task's run is still watched after it has recovered.
 const STEPS_AFTER_RECOVERY: u32 = 60;
 
@@ -247,7 +250,7 @@ impl<'a> DelaySearch<'a> {
         matches!(failure, Failure::Violation { .. }) || self.options.effort == DelayEffort::Task
     }
 
-    /// Removes the changes that the failure does not need, and then shortens the delays.
+    /// Removes the changes that the failure does not need, and leaves few and short delays.
     fn shrink(&mut self, mut found: Found, mut changes: Vec<Change>, steps: u32) -> Found {
         let failure = found.failure;
         let is_repeated = self.options.effort == DelayEffort::Thorough;
@@ -262,6 +265,7 @@ impl<'a> DelaySearch<'a> {
         loop {
             let before = changes.clone();
             remove_needless(&mut changes, &mut fails_with);
+            merge_delays(&mut changes, &mut fails_with);
             shorten_delays(&mut changes, &mut fails_with);
             if changes == before || !is_repeated {
                 return found;
@@ -436,12 +440,38 @@ fn remove_needless(changes: &mut Vec<Change>, fails_with: &mut dyn FnMut(&[Chang
     }
 }
 
+/// Replaces several slow messages by one that takes as long as all of them, if the run still fails.
+fn merge_delays(changes: &mut Vec<Change>, fails_with: &mut dyn FnMut(&[Change]) -> bool) {
+    let plan = Plan::of(changes.clone());
+    let slow: Vec<_> = plan.latencies().filter(|(_, millis)| *millis != FAST_MS).collect();
+    if slow.len() < 2 {
+        return;
+    }
+
+    let total: u32 = slow.iter().map(|(_, millis)| millis).sum();
+    let rounded = round_numbers(&DIGITS).find(|it| *it >= total);
+    let latency = rounded.unwrap_or(total).min(MAX_SIMULATED_DELAY_MS);
+
+    // The latest message is the closest to the failure, and so explains it best.
+    for &(kept, _) in slow.iter().rev() {
+        let merge = |change: &Change| match *change {
+            Change::Latency(id, _) if id == kept => Some(Change::Latency(id, latency)),
+            Change::Latency(_, millis) if millis != FAST_MS => None,
+            other => Some(other),
+        };
+        let merged: Vec<_> = plan.changes.iter().filter_map(merge).collect();
+        if fails_with(&merged) {
+            *changes = merged;
+            return;
+        }
+    }
+}
+
 /// Limits all latencies to the smallest round number with which a binary search sees the run fail.
 fn shorten_delays(changes: &mut Vec<Change>, fails_with: &mut dyn FnMut(&[Change]) -> bool) {
     let plan = Plan::of(changes.clone());
     let slowest = plan.latencies().map(|(_, millis)| millis).max().unwrap_or(0);
-    let digits = [1, 2, 3, 4, 5, 6, 7, 8, 9];
-    let limits: Vec<_> = round_numbers(&digits).take_while(|it| *it < slowest).collect();
+    let limits: Vec<_> = round_numbers(&DIGITS).take_while(|it| *it < slowest).collect();
 
     let (mut low, mut high) = (0, limits.len());
     while low < high {

@@ -87,11 +87,13 @@ impl TimingCause {
     }
 }
 
-/// Formats the time that a message takes, without rounding: `300 ms`, `3 s`.
+/// Formats the time that a message takes, with seconds rounded to tenths: `300 ms`, `1.4 s`, `3 s`.
 pub fn describe_latency(millis: u32, language: Language) -> String {
-    match (millis / 1000, millis % 1000) {
+    let tenths = millis.saturating_add(50) / 100;
+    match (tenths / 10, tenths % 10) {
+        _ if millis < 1000 => say!(language, "{millis} ms", "{millis} 毫秒"),
         (seconds, 0) => say!(language, "{seconds} s", "{seconds} 秒"),
-        _ => say!(language, "{millis} ms", "{millis} 毫秒"),
+        (seconds, tenth) => say!(language, "{seconds}.{tenth} s", "{seconds}.{tenth} 秒"),
     }
 }
 
