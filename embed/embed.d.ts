@@ -636,6 +636,11 @@ export interface CheckedTrack {
   /** The number of the first of the `steps`. */
   first: number;
   steps: Array<CheckedStep>;
+  /**
+   * The lines of a block, without indentation, that keep what the first written caption would
+   * replace: the generated captions, and the settings that go with them.
+   */
+  generated: Array<string>;
   /** The lines that depend on the fix. */
   marked: Array<number>;
   /** The still picture, as SVG. */

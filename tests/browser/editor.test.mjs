@@ -84,7 +84,8 @@ test("a caption and a fix are added by typing over their placeholders", async (t
   await page.locator(".cm-focused").waitFor();
   await page.keyboard.type("Both see a free seat");
   await says(page, "One of two fixes works.");
-  assert.match(await editorText(page), /^title: The last seat is sold twice\nrun: counterexample\n\w[^\n]* check[^\n]*: Both see a free seat\nwhat if: /);
+  assert.match(await editorText(page), /^title: The last seat is sold twice\nrun: counterexample\n(.+\n)*\w.* check.*: Both see a free seat\n(.+\n)*what if: /);
+  assert.match(await editorText(page), /\nend: \w/, "the generated captions are copied");
   await page.locator(".captions > .shown", { hasText: "Both see a free seat" }).waitFor();
 
   await press(page, "Fix");

@@ -100,13 +100,28 @@ fn place_of_setting(text: &str) -> usize {
     after_last(":setting=").or(after_last(":assume=")).or(first_function).unwrap_or(text.len())
 }
 
+/// Returns the bytes that hold the lines of the original (0) or of a what-if, the byte at which to
+/// add more, and their indentation.
+fn place_of_track(text: &str, track: usize) -> (Range<usize>, usize, &'static str) {
+    let all = what_ifs(text);
+    if let Some(what_if) = track.checked_sub(1).and_then(|index| all.get(index)) {
+        return (what_if.clone(), what_if.end, "  ");
+    }
+
+    let end = end_of_header(text);
+    (0..end, all.first().map_or(end, |first| first.start), "")
+}
+
+/// Adds lines to the original (0) or to a what-if.
+pub fn with_lines(text: &str, track: usize, new: &[String]) -> String {
+    let (_, at, indent) = place_of_track(text, track);
+    let new: String = new.iter().map(|line| format!("{indent}{line}\n")).collect();
+    insert(text, at, &new, "").0
+}
+
 /// Adds a caption for the step `name` of the original (0) or of a what-if, or selects the one it has.
 pub fn caption(text: &str, track: usize, name: &str, language: Language) -> Inserted {
-    let all = what_ifs(text);
-    let (part, indent) = match track.checked_sub(1).and_then(|index| all.get(index)) {
-        Some(what_if) => (what_if.clone(), "  "),
-        None => (0..end_of_header(text), ""),
-    };
+    let (part, at, indent) = place_of_track(text, track);
     let key = format!("{indent}{name}:");
     if let Some((start, line)) = lines(&text[part.clone()]).find(|(_, line)| line.starts_with(&key))
     {
@@ -114,7 +129,6 @@ pub fn caption(text: &str, track: usize, name: &str, language: Language) -> Inse
         return (text.to_owned(), end - line[key.len()..].trim().len()..end);
     }
 
-    let at = all.first().filter(|_| indent.is_empty()).map_or(part.end, |first| first.start);
     let placeholder = say!(language, "Your caption", "说明文字");
     insert(text, at, &format!("{key} {placeholder}\n"), &placeholder)
 }

@@ -7,7 +7,7 @@ mod check;
 mod directives;
 mod drafts;
 mod figure;
-mod insertions;
+pub(crate) mod insertions;
 mod recording;
 mod reference;
 mod share;

@@ -126,6 +126,9 @@ fn add_caption(page: &PageContext, props: &ToolbarProps) -> Option<Callback<Mous
     if position.track > 0 && !insertions::has_what_ifs(&text) {
         return None;
     }
+
+    // Written captions replace all generated ones, so the author gets those to edit.
+    let text = insertions::with_lines(&text, position.track, &position.track_of(figure).generated);
     let insert = move || insertions::caption(&text, position.track, &step.name, language);
     Some(inserting(&page.session, insert))
 }

@@ -72,6 +72,10 @@ pub struct CheckedTrack {
     /// The number of the first of the `steps`.
     pub first: u32,
     pub steps: Vec<CheckedStep>,
+    /// The lines of a block, without indentation, that keep what the first written caption would
+    /// replace: the generated captions, and the settings that go with them.
+    #[serde(default)]
+    pub generated: Vec<String>,
     /// The lines that depend on the fix.
     pub marked: Vec<u32>,
     /// The still picture, as SVG.

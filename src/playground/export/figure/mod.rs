@@ -97,7 +97,7 @@ struct Moment {
     duration: u32,
     /// The description of the step.
     text: String,
-    /// True if the picture does not show the step, so that the previous text stays.
+    /// True if the picture does not show the step, or hurries past it, so that the previous text stays.
     #[serde(rename = "isLeftOut")]
     is_left_out: bool,
     verdicts: Vec<(VerdictStatus, String)>,
@@ -187,6 +187,15 @@ impl Film {
 
     pub(crate) fn first_step(&self) -> u32 {
         self.first
+    }
+
+    pub(crate) fn about(&self) -> Option<&str> {
+        self.about.as_deref()
+    }
+
+    /// Returns the captions, each with the index of its first frame.
+    pub(crate) fn captions(&self) -> &[(usize, String)] {
+        &self.captions
     }
 
     /// Returns the description of each step, and the lines of the program or trace that it ran.

@@ -4,9 +4,13 @@ use super::Resolver;
 use crate::Document;
 use crate::export::Film;
 use crate::notation::block::captions::step_names;
+use crate::notation::shortened;
 use bivalent_wire::ColourTheme;
+use bivalent_wire::block::Block;
 use bivalent_wire::check::{CheckedStep, CheckedTrack};
+use bivalent_wire::figure::{Figure, MAX_CAPTION_CHARS};
 use bivalent_wire::fragment::LinkEncoding;
+use std::ops::Range;
 
 pub fn of_figure(
     film: &Film,
@@ -16,20 +20,69 @@ pub fn of_figure(
 ) -> Vec<CheckedTrack> {
     let track = |film: &Film, key: Option<String>, link: String| CheckedTrack {
         steps: steps(film, key.is_none(), resolver),
+        generated: Vec::new(),
         marked: film.marked_lines().filter_map(|line| line_in_text(resolver, line)).collect(),
         first: film.first_step(),
         poster: film.poster_file(theme),
         key,
         link,
     };
-    let mut tracks = vec![track(film, None, link_at_end(film, link, resolver))];
+    let mut original = track(film, None, link_at_end(film, link, resolver));
+    original.generated = generated_lines(film, &original.steps, &resolver.block);
+
+    let mut tracks = vec![original];
     for (alternative, film) in film.what_ifs() {
         let is_free = |key: &String| tracks.iter().all(|it| it.key.as_ref() != Some(key));
         let key =
             alternative.what_if.settings_name().filter(is_free).unwrap_or(tracks.len().to_string());
-        tracks.push(track(film, Some(key), alternative.link.clone()));
+        let mut what_if = track(film, Some(key), alternative.link.clone());
+        if Figure::of_link(&alternative.link).captions.is_empty() {
+            // Earlier captions are the original's, and one at the end would replace the comparison.
+            let own = alternative.what_if.fork + 1..last_step(film);
+            what_if.generated = caption_lines(film, &what_if.steps, own);
+        }
+        tracks.push(what_if);
     }
     tracks
+}
+
+/// Returns [`CheckedTrack::generated`] for the original run of a block.
+fn generated_lines(film: &Film, steps: &[CheckedStep], block: &Block) -> Vec<String> {
+    let written = &block.figure;
+    if !written.captions.is_empty() || film.captions().is_empty() {
+        return Vec::new();
+    }
+
+    let mut lines = Vec::new();
+    if let Some(about) = film.about().filter(|_| written.about.is_none()) {
+        lines.push(line("about", about));
+    }
+
+    // Captions move an end that is left open. That of a trace must follow its text.
+    let end = last_step(film);
+    if written.to.or(block.at()).is_none() && block.trace.is_none() {
+        lines.push(line("to", &end.to_string()));
+    }
+
+    let poster = film.first_step() + film.poster as u32;
+    if written.poster.is_none() && poster != end {
+        lines.push(line("poster", &poster.to_string()));
+    }
+
+    lines.extend(caption_lines(film, steps, 0..u32::MAX));
+    lines
+}
+
+/// Returns a line for each caption whose step is in `range`.
+fn caption_lines(film: &Film, steps: &[CheckedStep], range: Range<u32>) -> Vec<String> {
+    let is_in_range = |frame: usize| range.contains(&(film.first_step() + frame as u32));
+    let captions = film.captions().iter().filter(|(frame, _)| is_in_range(*frame));
+    captions.map(|(frame, text)| line(&steps[*frame].name, text)).collect()
+}
+
+/// Writes a line of a block. Unlike a generated text, a written one has a maximum length.
+fn line(key: &str, text: &str) -> String {
+    format!("{key}: {}", shortened(text, MAX_CAPTION_CHARS - 1))
 }
 
 fn last_step(film: &Film) -> u32 {
