@@ -171,7 +171,8 @@ pub fn Embed() -> Html {
     let story_views = story.as_deref().filter(|_| options.is_plain).map(Story::views);
     let story = story.as_deref().filter(|_| is_authors);
     let captions = state.run_view().map(|view| run::captions(view, story)).unwrap_or_default();
-    let played = is_authors.then(|| Figure { captions, ..Figure::clone(&figure) }.into());
+    let stops = story.map(Story::stop_steps).unwrap_or_default();
+    let played = is_authors.then(|| Figure { captions, stops, ..Figure::clone(&figure) }.into());
     use_figure_playback(&session, &state, played);
     script::use_stop_event(!state.playback.is_paused(), state.run_view());
     let tab = use_picture_tab();

@@ -37,6 +37,7 @@ use self::strikes::{Strikes, struck_item};
 use crate::platform::browser;
 use crate::platform::client::{AnswerCallback, EngineClient, PendingRequest};
 use crate::state::event_log::{EventConsumer, EventFetcher};
+use crate::state::remark::hide_replaced_chapters;
 use crate::state::{
     EngineFailure, IdentityRc, LayoutAction, PageAction, PageState, PlaybackAction, Screen,
     Selection, SelectionAction,
@@ -371,6 +372,7 @@ impl SessionHandle {
         if !view.timed && self.state().is_reading() {
             view.edge_lag = 0;
         }
+        hide_replaced_chapters(&mut view);
 
         let before = self.state().run_view().cloned();
         let view = IdentityRc::new(*view);

@@ -228,8 +228,9 @@ fn commentary<'a>(state: &PageState, view: &'a RunView, captions: &[StepNote]) -
     let latest = latest_remark(view, captions, is_free && !is_told);
     let conclusion = view.conclusion.as_ref().filter(|it| is_free && !is_outdated(state, view, it));
     let is_playing = state.playback.is_playing();
-    // The description would only flash before the first caption of an opening.
-    let would_flash = view.screen.is_opening && is_playing;
+    // The description would only flash before the first caption of an opening. A shared run has
+    // none of those captions.
+    let would_flash = view.screen.is_opening && is_playing && !Story::has_stretches(view);
     // Without a scenario of its own, a run has the description of the correct algorithm.
     let is_scenario = view.script.is_built_in && !view.screen.is_opening;
     let is_untrue = view.off_rule.is_some() && !is_scenario;

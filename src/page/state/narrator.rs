@@ -10,7 +10,7 @@ use super::playback::Mode;
 use super::remark::{Remark, RemarkKind};
 use super::{PageState, Screen, current_branch_id};
 use bivalent_wire::figure::{CaptionPause, Figure, LOOP_PAUSE_MS};
-use bivalent_wire::{Chapter, RunView, VerdictStatus};
+use bivalent_wire::{Chapter, RunView, Story, VerdictStatus};
 use std::rc::Rc;
 
 /// The least time for which a sentence stays at normal speed, in milliseconds.
@@ -33,7 +33,7 @@ pub struct Cue {
     pub pause: Option<Pause>,
     /// The step beyond which the run must not go for now.
     pub limit: Option<u32>,
-    /// The step that playback must reach within one stretch, if the move has chapters.
+    /// The step that playback must reach within one stretch.
     pub waypoint: Option<u32>,
 }
 
@@ -192,7 +192,8 @@ impl Narrator {
 
         let next = captions.iter().map(|caption| caption.step).find(|next| *next > step);
         let limit = next.into_iter().chain(end.filter(|end| *end >= step)).min();
-        let Some(before) = came_from else { return Cue { limit, ..Cue::default() } };
+        let waypoint = next_waypoint(figure, view);
+        let Some(before) = came_from else { return Cue { limit, waypoint, ..Cue::default() } };
 
         let caption = captions.iter().rfind(|caption| (before + 1..=step).contains(&caption.step));
         let unread = caption.filter(|_| !self.is_repeating);
@@ -218,8 +219,19 @@ impl Narrator {
         } else {
             resumes.then_some(Pause::Timed { milliseconds, from: None })
         };
-        Cue { pause, limit, ..Cue::default() }
+        Cue { remark: None, pause, limit, waypoint }
     }
+}
+
+/// Returns the next stop of a figure's story, or else its end, unless the run keeps its own pace.
+fn next_waypoint(figure: &Figure, view: &RunView) -> Option<u32> {
+    // An embed has no stops until the engine has told its story.
+    if figure.stops.is_empty() || !Story::has_stretches(view) {
+        return None;
+    }
+
+    let end = figure_end(figure, view).unwrap_or(view.target);
+    figure.stops.iter().copied().chain([end]).find(|step| *step > view.step)
 }
 
 /// Returns the remark of a demonstration once `shown` has been read.

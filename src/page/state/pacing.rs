@@ -4,6 +4,7 @@
 //! is paced by events. It depends only on the time and the view, and uses no browser APIs.
 
 use bivalent_draw::{Playhead, StageMotion, is_under_way};
+use bivalent_wire::figure::STRETCH_MS;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{MessageView, NextStep, RunView, phrase, say};
 
@@ -36,10 +37,6 @@ pub const UNHURRIED_MS: f64 = 8_500.0;
 
 /// The time by which that grows if an overlay also repairs itself, in milliseconds.
 pub const REPAIR_MS: f64 = 5_000.0;
-
-/// The time within which playback gets from one chapter of a recovery to the next, in milliseconds.
-/// The last steps may take some tenths of a second more.
-const STRETCH_MS: f64 = 2_600.0;
 
 /// The time that is allowed for the rest of a playback that is overdue, in milliseconds.
 const OVERDUE_MS: f64 = 100.0;
@@ -94,7 +91,7 @@ pub struct Pacer {
     /// The id of the unanswered request for more steps. There is at most one.
     pub pending_request: Option<u32>,
     deadline: Option<Deadline>,
-    /// The deadline of the next chapter, which takes the place of the other.
+    /// The deadline of the next stop, which takes the place of the other.
     stretch: Option<Deadline>,
     last_tick: Option<f64>,
 }
@@ -120,10 +117,11 @@ impl Pacer {
         (self.deadline, self.stretch, self.last_tick) = (deadline, None, None);
     }
 
-    /// Begins the stretch to a chapter or a result, unless playback is already on it.
+    /// Begins the stretch to a stop, unless playback is already on it. Its last steps may take some
+    /// tenths of a second more than [`STRETCH_MS`].
     pub fn head_for(&mut self, waypoint: Option<u32>) {
         if self.stretch.map(|stretch| stretch.step) != waypoint {
-            self.stretch = waypoint.map(|step| Deadline::new(step, STRETCH_MS));
+            self.stretch = waypoint.map(|step| Deadline::new(step, f64::from(STRETCH_MS)));
         }
     }
 

@@ -71,6 +71,13 @@ impl Mark {
     }
 }
 
+/// Removes the chapters of a run that its author has captioned. Their pictures stay.
+pub fn hide_replaced_chapters(view: &mut RunView) {
+    if !view.notes.is_empty() && !view.script.is_changed {
+        view.script.stops.retain(|stop| !stop.is_milestone);
+    }
+}
+
 /// Returns the captions of the run's stops.
 pub fn stop_captions(view: &RunView) -> Vec<StepNote> {
     view.script.lettered_stops().map(Stop::note).collect()

@@ -49,6 +49,8 @@ pub const MAX_STEP: u32 = 200_000;
 pub const DEFAULT_STEPS: u32 = 200;
 /// The time for which a looping figure shows its last step, in milliseconds.
 pub const LOOP_PAUSE_MS: u32 = 2000;
+/// The time within which playback gets from one stop to the next after a move, in milliseconds.
+pub const STRETCH_MS: u32 = 2600;
 const CAPTIONS: &str = "notes";
 
 #[deprecated = "merged into `ViewKind`"]
@@ -317,6 +319,9 @@ pub struct Figure {
     pub properties: Option<Vec<String>>,
     /// The captions, in the order of their steps. An open run keeps them as its notes instead.
     pub captions: Vec<StepNote>,
+    /// The steps of the story's stops, which the pictures and the pace follow, whoever wrote the
+    /// captions. They are not part of a link: [`Story::complete`] adds them.
+    pub stops: Vec<u32>,
     /// The what-ifs; `None` for those of the built-in scenario.
     pub what_ifs: Option<Vec<WhatIf>>,
 }

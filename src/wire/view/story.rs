@@ -52,6 +52,15 @@ impl Story {
         run.screen.is_opening && run.screen.acted.is_empty() && !is_reordered()
     }
 
+    /// True for a shared opening with moves. It plays from one stop to the next within
+    /// [`STRETCH_MS`](crate::figure::STRETCH_MS), as *Free play* did for its author.
+    pub fn has_stretches(run: &RunView) -> bool {
+        let has_moves = run.screen.is_opening && !run.screen.acted.is_empty();
+        // Every step of a counterexample that a search has found matters.
+        let is_found = || run.script.is_counterexample && has_action(run, Action::is_scheduling);
+        has_moves && !run.script.is_changed && !is_found()
+    }
+
     /// True for a built-in scenario or an opening to which nothing was done. Its story has the title
     /// and the stops of its screen.
     pub fn is_prepared(run: &RunView) -> bool {
@@ -80,12 +89,17 @@ impl Story {
         FigureViews { first: self.view, second: self.second_view }
     }
 
+    pub fn stop_steps(&self) -> Vec<u32> {
+        self.stops.iter().map(|stop| stop.step).collect()
+    }
+
     /// Returns the author's figure with the story in its open fields.
     pub fn complete(&self, figure: Figure) -> Figure {
         Figure {
             title: Some(self.title.clone()),
             about: self.about.clone(),
             captions: self.captions.clone(),
+            stops: self.stop_steps(),
             view: Some(self.view),
             second_view: self.second_view,
             poster: Some(self.poster),

@@ -24,7 +24,7 @@ use bands::Bands;
 use bivalent_wire::figure::{Figure, TimeDirection};
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::Language;
-use bivalent_wire::{DiagramAxis, ProcessView, RunView, StepNote, VerdictStatus};
+use bivalent_wire::{DiagramAxis, ProcessView, RunView, StepNote, Story, VerdictStatus};
 
 /// The width below which time runs down.
 const NARROW_WIDTH: f64 = 500.0;
@@ -226,10 +226,10 @@ pub fn draw_run(
     let violated = violated.min_by_key(|it| !view.main_properties.contains(&it.name));
     let cited = violated.map_or(&[][..], |it| &it.witness);
     cache.hide_undelivered(view, events, cited);
-    let captions = Figure::captions_of(view);
-    let captions = captions.iter().chain(&figure.captions).chain(options.bands);
-    let narrated: Vec<u32> =
-        captions.map(|caption| caption.step).chain(figure.poster).chain([view.step]).collect();
+    let captions = view.notes.iter().chain(&figure.captions).chain(options.bands);
+    let mut narrated: Vec<u32> = captions.map(|caption| caption.step).collect();
+    narrated.extend(Story::scripted_stops(view).iter().map(|stop| stop.step));
+    narrated.extend(figure.stops.iter().copied().chain(figure.poster).chain([view.step]));
     let arrange = |time: TimeDirection| {
         let bands = Bands::new(options, time, rows);
         let lines = PictureOptions { width: width - bands.side, ..*options };

@@ -8,7 +8,7 @@ use crate::{Document, OpenError, Session};
 use bivalent_draw::{Look, PictureOptions, Surface, draw_large_ring};
 use bivalent_overlay::open::OverlaySession;
 use bivalent_session::outcome::story;
-use bivalent_wire::figure::{Figure, FigureViews};
+use bivalent_wire::figure::{Figure, FigureViews, STRETCH_MS};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::node_names::NodeNames;
 use bivalent_wire::overlay::{OverlayView, RouteView};
@@ -23,6 +23,8 @@ use sha2::{Digest, Sha256};
 
 /// The time for which a hop or an operation is shown, in milliseconds.
 const SLOW_FRAME_MS: u32 = 2000;
+/// The shortest time for which a frame is shown, in milliseconds. Browsers slow down a faster GIF.
+const MIN_FRAME_MS: u32 = 20;
 /// An overlay network may be advanced this often, by `OVERLAY_BATCH` steps each time.
 const MAX_OVERLAY_BATCHES: u32 = 200;
 const OVERLAY_BATCH: u64 = 100_000;
@@ -230,8 +232,43 @@ fn record_run(
     let options = PictureOptions { fork, ..PictureOptions::new(figure, 0.0, language) };
     let picture = |view| pictures::run_picture(session, &whole, view, views, first, options);
     let pictures = views.iter().map(picture).collect();
+
+    let has_stretches = Story::has_stretches(&whole);
     let replay = Replay { figure, views, first, language };
-    Ok(replay.record(session, whole, pictures, &mut |_| {}))
+    let mut recording = replay.record(session, whole, pictures, &mut |_| {});
+    if has_stretches {
+        hurry_between_stops(&mut recording.moments, first, figure);
+    }
+    Ok(recording)
+}
+
+/// Shortens the way to each stop and to the end. The first of the `moments` is that of step `first`.
+fn hurry_between_stops(moments: &mut [Moment], first: u32, figure: &Figure) {
+    let last = moments.len() - 1;
+    let frames = figure.stops.iter().filter_map(|step| step.checked_sub(first));
+    let mut start = 0;
+    for end in frames.map(|frame| last.min(frame as usize)).chain([last]) {
+        fit_stretch(&mut moments[start..end]);
+        start = end;
+    }
+
+    // Nobody could read the text of every step at this pace.
+    for (step, moment) in (first..).zip(&mut moments[..last]) {
+        let is_told = step == first || figure.stops.contains(&step) || figure.poster == Some(step);
+        moment.is_left_out = !is_told;
+    }
+}
+
+/// Scales durations down until their sum is at most `STRETCH_MS`, or each is `MIN_FRAME_MS`.
+fn fit_stretch(moments: &mut [Moment]) {
+    let excess = |moment: &Moment| moment.duration.saturating_sub(MIN_FRAME_MS);
+    let wanted: u32 = moments.iter().map(excess).sum();
+    let available = STRETCH_MS.saturating_sub(MIN_FRAME_MS * moments.len() as u32);
+    if wanted > available {
+        for moment in moments {
+            moment.duration = MIN_FRAME_MS + excess(moment) * available / wanted;
+        }
+    }
 }
 
 /// The steps of a run to record, and how to show them.
@@ -254,11 +291,11 @@ impl Replay<'_> {
         let Self { figure, views, first, language } = self;
         let mut moments = Vec::new();
         let captions = figure.captions.clone();
-        let captioned = captions
-            .iter()
-            .map(|caption| caption.step)
-            .filter(|step| (first..=whole.step).contains(step));
-        let variables = pictures::changed_variables(session, captioned, language);
+        let is_narrated = |step: &u32| {
+            figure.stops.contains(step) || captions.iter().any(|caption| caption.step == *step)
+        };
+        let narrated = (first..=whole.step).filter(is_narrated);
+        let variables = pictures::changed_variables(session, narrated, language);
         session.seek(first);
         for step in first..=whole.step {
             session.step(u32::from(step > first));
