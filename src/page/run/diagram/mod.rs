@@ -228,23 +228,19 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             }
             None => arrange_at(time, 1.0),
         };
+        // The clocks' events need as much length either way, so the longer side shows more of them.
+        // Comparing the two layouts instead would turn a diagram while its run grows.
+        let needs_longer_side = props.is_figure && !props.keeps_frame && is_about_clocks(view);
         // Unless the user asks, time runs down only where there is more room for it.
         let stays_across = shown_axis.shows_all()
+            || needs_longer_side && size.height < size.width
             || max_zoom.is_some() && !props.is_figure && size.height < size.width
             || props.has_phases && !props.is_figure
             || size.height < size.width * if props.is_figure { 0.6 } else { 0.78 };
-        let chosen = time.or(stays_across.then_some(TimeDirection::Across));
-        let (time, other) = directions(chosen, size.width, cache.rows());
+        let time = time.or(stays_across.then_some(TimeDirection::Across));
+        let (time, other) = directions(time, size.width, cache.rows());
         let tried = arrange(time);
-        if tried.fits || !props.is_figure || is_changed {
-            return tried;
-        }
-
-        // A player grows downward, but an embed cannot, and would hide the start of the run.
-        if chosen.is_none() && time.is_down() && !props.keeps_frame {
-            return Some(arrange(TimeDirection::Across)).filter(|it| it.fits).unwrap_or(tried);
-        }
-        other.map_or(tried, arrange)
+        other.filter(|_| props.is_figure && !is_changed && !tried.fits).map_or(tried, arrange)
     });
     let Arrangement { fits, index, time, zoom } = (*planned).clone();
     if !is_changed {
