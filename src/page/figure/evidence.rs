@@ -17,6 +17,8 @@ pub fn evidence(views: &[ViewKind], story: &Story, run: &RunView) -> Option<View
         // A table does not show the crash or the partition that keeps a run from its goal.
         ViewKind::Grid => !is_stuck,
         ViewKind::Log => !is_stuck && has_entries(),
+        // The diagram of a replicated log is too long to show its end at a glance.
+        ViewKind::Diagram => run.ledger.is_none(),
         // Phases show one request and a route one lookup, whereas the network has every log and key.
         ViewKind::Phases | ViewKind::Route | ViewKind::Program | ViewKind::Network => false,
         _ => true,
