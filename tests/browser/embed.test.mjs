@@ -1,10 +1,11 @@
 // Runs in somebody else's page: when they start, what they cost, and what they are like.
 
 import assert from "node:assert/strict";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { command } from "./command.mjs";
 import { TWO_VALUES } from "./story.mjs";
 import { NOT_IN_DRAFT, chromium, inBrowser, sample, until } from "./support.mjs";
 import { frames, inFirefox, load, scrollTo, shown, weblog } from "./weblog.mjs";
@@ -468,17 +469,98 @@ test("an exercise opens in an embed; a lesson or an address without a run raises
   Object.values(refused).forEach((expected, i) => assert.match(errors[i], expected));
 });
 
-test("on a phone, a plain frame shows its whole title and its controls", async (t) => {
+/** The code of *Share* → *Any web page* for typical runs: a name, the picture that proves the result, and the address. */
+const CENSUS = readFileSync(new URL("plain_frames.tsv", import.meta.url), "utf8").trim().split("\n").slice(1).map((row) => row.split("\t"));
+const PICTURES = { network: ".stage", diagram: ".diagram", table: ".ledger", history: ".lab", ring: ".embed-overlay" };
+const censusAddress = (name) => CENSUS.find((row) => row[0] === name)[2];
+
+/** Returns a few rows of the census, or with `BIVALENT_SAMPLE=all` every row and every scenario with a rule off. */
+function plainFrames() {
+  if (process.env.BIVALENT_SAMPLE !== "all") return CENSUS.filter(([name]) => ["paxos-rule", "pbft-crash", "table"].includes(name));
+  const broken = ({ name, scenarios }) =>
+    scenarios.filter((it) => it.broken.length > 0).map((it) => [`${name}, ${it.name}`, undefined, `embed.html${it.link}`]);
+  return [...CENSUS, ...JSON.parse(command("list", "--json")).protocols.flatMap(broken)];
+}
+
+/** Opens an address in a plain iframe on a phone. Returns the frame, a function that resizes it, and the story of its run. */
+async function plainFrame(t, address) {
   const { home, open, folder } = await weblog(t);
-  const src = `${home.url}embed.html#v1/commit?n=3&do=3:crash.0&at=3&fig-view=diagram`;
-  const frame = `<iframe src="${src}" width="358" height="540" frameborder="0"></iframe>`;
-  writeFileSync(join(folder, "frame.html"), `<!doctype html><link rel="icon" href="data:,">${frame}`);
-  const page = await open("frame.html", { viewport: { width: 390, height: 664 }, touch: true });
-  const inside = page.frameLocator("iframe");
-  await inside.locator(".embed-head .tab-row").waitFor();
-  const title = inside.locator(".embed-title", { hasText: "p1 and p2 are blocked" });
-  assert.equal(await title.evaluate((text) => text.scrollHeight - text.clientHeight), 0);
-  assert.ok((await inside.locator("main.embed").boundingBox()).height <= 540);
+  const element = `<iframe src="${home.url}${address}" width="358" height="600" frameborder="0"></iframe>`;
+  writeFileSync(join(folder, "frame.html"), `<!doctype html><meta name="viewport" content="width=device-width"><link rel="icon" href="data:,">${element}`);
+  const page = await open("frame.html", { viewport: { width: 390, height: 664 }, touch: true, reducedMotion: "reduce" });
+  await page.frameLocator("iframe").locator(".card-picture").waitFor();
+  const inside = page.frames()[1];
+
+  const resize = async (width, height) => {
+    await page.locator("iframe").evaluate((frame, size) => Object.assign(frame, size), { width, height });
+    await inside.waitForFunction((width) => innerWidth === width, width);
+  };
+  // The engine answers in order, so the embed has its own story by then.
+  const tell = async () => {
+    const view = await bivalent.view();
+    // A history and a large overlay are not runs.
+    if (!view) return null;
+    return (await bivalent.command({ story: { link: view.link, end: view.target || null } })).story;
+  };
+  return { inside, resize, story: await inside.evaluate(tell) };
+}
+
+/** Returns what a plain frame cuts off, or lacks for a picture of `least` pixels. It runs in the frame. */
+async function layoutFaults(least) {
+  await new Promise(requestAnimationFrame);
+  const isOutside = (control) => {
+    const { left, top, right, bottom } = control.getBoundingClientRect();
+    return Math.min(left, top, innerWidth - right, innerHeight - bottom) < -0.5;
+  };
+  // A picture may scroll.
+  const controls = [...document.querySelectorAll(".embed :is(button, a, select)")].filter((it) => !it.closest(".card-picture"));
+  const faults = controls.filter(isOutside).map((it) => `${it.ariaLabel ?? it.textContent} is clipped`);
+
+  const [title, picture] = [".embed-title", ".card-picture"].map((part) => document.querySelector(part));
+  if (title.scrollHeight > title.clientHeight) faults.push("the title is cut");
+  if (picture.clientHeight < least) faults.push(`the picture has ${picture.clientHeight} px`);
+  return faults;
+}
+
+const seek = (inside, step) => inside.evaluate((step) => bivalent.seek(step), step);
+const showsPicture = (inside, picture) => inside.locator(`.card-picture > ${PICTURES[picture]}`).waitFor();
+
+for (const [name, picture, address] of plainFrames()) {
+  test(`on a phone, a plain frame shows its title, its evidence and its controls (${name})`, async (t) => {
+    const { inside, resize, story } = await plainFrame(t, address);
+    const check = async (when, least) => assert.deepEqual(await inside.evaluate(layoutFaults, least), [], when);
+    await check("at the opening", 290);
+
+    if (story) await seek(inside, story.end);
+    if (picture) await showsPicture(inside, picture);
+    await check("at the result", 290);
+
+    await resize(288, 540);
+    await check("in a small frame", 0);
+    if (!story) return;
+
+    await inside.evaluate(async () => {
+      const { id } = (await bivalent.view()).processes.find((it) => it.status === "up");
+      await bivalent.command({ act: { act: `crash.${id}` } });
+    });
+    await inside.locator(".embed-back").waitFor();
+    if (picture) await showsPicture(inside, picture);
+    await check("after a move", 0);
+  });
+}
+
+test("on a phone, a plain frame follows its chapters until the reader chooses a picture", async (t) => {
+  const { inside, story } = await plainFrame(t, censusAddress("pbft-crash"));
+  const chapters = story.stops.filter((stop) => stop.chapter);
+  for (const [step, picture] of [[0, "network"], [chapters.at(-1).step, "diagram"], [story.end, "network"]]) {
+    await seek(inside, step);
+    await showsPicture(inside, picture);
+  }
+
+  await inside.getByRole("tab", { name: "Phases" }).tap();
+  await seek(inside, 0);
+  await until(async () => (await inside.getByRole("slider").inputValue()) === "0", "the first step");
+  await showsPicture(inside, "diagram");
 });
 
 test("a plain frame follows its fragment, and shows no other run in place of a bad link", async (t) => {

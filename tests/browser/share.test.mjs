@@ -236,9 +236,9 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
   await reader.locator(".story h1", { hasText: /the coordinator crashes, and .* blocked/ }).waitFor();
   const { y, height } = await reader.locator(".sentence.is-stuck").boundingBox();
   assert.ok(y + height <= options.viewport.height);
-  await reader.locator(".stage").waitFor();
-  await reader.getByRole("tab", { name: "Diagram" }).click();
   await reader.locator(".story-picture > .diagram").waitFor();
+  await reader.getByRole("tab", { name: "Network" }).click();
+  await reader.locator(".stage").waitFor();
 });
 
 test("an opening is shared with its headline and pictures, and opens on the card with the diagram too", async (t) => {
