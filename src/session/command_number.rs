@@ -60,9 +60,9 @@ impl OpenRun {
         }
 
         let submitted = submitted_commands(&self.scenario().interventions);
-        let tests = self.performed().map(|it| submitted_commands(&it.added_requests));
+        let tests = submitted_commands(&self.test_requests());
         let opening = self.script.opening_requests().iter().filter_map(submitted_command);
-        let tests = &tests.unwrap_or_default() - &opening.collect();
+        let tests = &tests - &opening.collect();
         let generates_commands = generates_commands(self.scenario());
 
         for entry in log.rows.iter_mut().flat_map(|row| &mut row.cells) {

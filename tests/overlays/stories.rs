@@ -90,7 +90,7 @@ fn lookup_and_repair_each_have_a_stop() {
         ("chord", "crash-hop", ["The lookup finds N56.", "every successor list is right again"]),
         ("pastry", "crash-hop", ["The lookup finds 2331.", "every leaf set is right again"]),
         ("one-hop", "crash-leader", ["The lookup finds N54.", "table is right again"]),
-        ("chord", "add-node", ["Every successor list is right again.", "The lookup finds N26."]),
+        ("chord", "add-node", ["Every successor list is right again.", "lookup finds N26."]),
     ] {
         let mut session = at_rest(protocol);
         play(&mut session, &button(name));

@@ -39,7 +39,7 @@ fn visit_at(algorithm: &str, step: u32) -> Visit {
 
 /// Returns the crash or restart, the drag and the partition of each process, the healing of a
 /// partition, and the loss of each message.
-fn gestures(view: &RunView) -> Vec<String> {
+pub(super) fn gestures(view: &RunView) -> Vec<String> {
     let mut all = Vec::new();
     for process in &view.processes {
         let p = process.id;
@@ -55,7 +55,7 @@ fn gestures(view: &RunView) -> Vec<String> {
     all
 }
 
-fn latest_chapters(view: &RunView) -> Vec<Stop> {
+pub(super) fn latest_chapters(view: &RunView) -> Vec<Stop> {
     let latest = view.script.chapters().filter(|(_, chapter)| chapter.is_latest);
     latest.map(|(stop, _)| stop.clone()).collect()
 }
@@ -91,7 +91,6 @@ impl<'a> Check<'a> {
             if !check.chapters.is_empty() {
                 check.pictures();
                 check.second_viewing();
-                check.shared_link();
                 check.chinese();
             }
         }
@@ -207,19 +206,6 @@ impl<'a> Check<'a> {
             |it: &Stop| is_explained(it) && said.iter().any(|said| said.text == it.caption);
         let is_brief = !self.chapters.iter().any(repeats);
         self.require(is_brief, || format!("explains twice: {said:?}"));
-    }
-
-    fn shared_link(&mut self) {
-        let link = self.visit.view().link.clone();
-        let Answer::Story(story) = self.visit.ask(Command::Story { link, end: None }) else {
-            panic!("no story");
-        };
-        for chapter in self.chapters.clone() {
-            let is_same =
-                |it: &Stop| it.step == chapter.step && it.caption.contains(&chapter.caption);
-            let is_told = story.stops.iter().any(is_same);
-            self.require(is_told, || format!("its link omits {}", chapter.caption));
-        }
     }
 
     fn chinese(&mut self) {
@@ -537,13 +523,15 @@ fn the_last_picture_of_pbft_shows_the_view_change() {
 }
 
 #[test]
-fn an_authors_captions_take_the_place_of_chapters() {
+fn an_authors_captions_keep_the_pictures_of_chapters() {
     let visit = &mut Visit::new();
-    visit.open("#v1/raft?do=32:crash.3;52:ask.0.command.901&at=40");
+    visit.open("#v1/raft?do=32:crash.3;52:ask.0.command.901&at=38");
+    let faded = visit.view().script.faded.clone();
     visit.send(Command::Note { text: "Look here".to_owned() });
     let link = visit.view().link.clone();
 
     visit.open(&link);
     let script = &visit.view().script;
-    assert!(script.chapters().next().is_none() && script.faded.is_none(), "{script:?}");
+    assert!(faded.is_some() && script.faded == faded, "{script:?}");
+    assert!(script.stops.iter().any(|it| it.step == 38 && it.caption == "Look here"), "{script:?}");
 }

@@ -9,5 +9,7 @@ mod modes;
 mod narration;
 mod outcomes;
 mod playback;
+mod shared_runs;
+mod shared_stops;
 mod tabs;
 mod visit;

@@ -13,7 +13,8 @@
 //!
 //! After its `ending`, a run may be replaced by a new one, which gets an `announcement`.
 //!
-//! A run to which nothing was done has a `conclusion` instead. A `story` tells a whole run.
+//! A run to which nothing was done has a `conclusion` instead. A `story` tells a whole run, which
+//! consists of `moves`.
 
 mod analysis;
 mod announcement;
@@ -27,6 +28,7 @@ mod ending;
 mod influence;
 mod join;
 mod lookup;
+mod moves;
 mod obstacle;
 mod overwrite;
 mod progress;
@@ -51,7 +53,6 @@ pub use story::{figure_end, story};
 pub(crate) use variant::Variant;
 
 use crate::switch::Replay;
-use crate::upkeep::asked_to_maintain;
 use crate::{Link, OpenRun, open_at_start};
 use analysis::Analysis;
 use bivalent_engine::run::{Goal, Intervention, ProtocolText, Scenario};
@@ -75,6 +76,8 @@ const MAX_EAGER_STEPS: u32 = 1000;
 #[derive(Default)]
 pub(crate) struct OutcomeCache {
     entry: RefCell<Option<CacheEntry>>,
+    /// The requests that were recognized as added, after their scenario.
+    added_requests: RefCell<Option<(Scenario, Vec<Intervention>)>>,
     /// See [`OpenRun::withhold_values`].
     withholds_values: bool,
 }
@@ -230,9 +233,9 @@ impl OpenRun {
     /// Returns the step of the action that the outcome is about. Only its requests come later.
     pub fn outcome_action_step(&self) -> Option<u32> {
         let (last, goal) = (self.scenario().interventions.last()?, self.goal());
-        let is_wave = self.repairs_itself() && asked_to_maintain(&last.action, goal).is_some();
         let is_own_value = survivor::is_proposal(&last.action) && self.gives_values();
-        let may_be_added = is_wave || is_own_value || request::is_usual(&last.action, goal);
+        let may_be_added =
+            self.is_wave(last) || is_own_value || request::is_usual(&last.action, goal);
         match may_be_added && self.views_have_outcome() {
             true => Some(self.analysis()?.start.step()),
             false => Some(last.step),
@@ -317,11 +320,15 @@ impl OpenRun {
     }
 
     fn views_have_outcome(&self) -> bool {
+        let is_performed = self.script.performed.contains_key(&self.tree.current_branch().id);
+        self.can_look_ahead() || is_performed || self.has_cached_outcome()
+    }
+
+    /// True if a view can afford to simulate the run beyond its last intervention.
+    fn can_look_ahead(&self) -> bool {
         let is_small = self.scenario().processes <= MAX_EAGER_PROCESSES;
         let known_steps = self.tree.current_run().log().last_step();
-        let is_near = self.last_intervention_step() <= known_steps + MAX_EAGER_STEPS;
-        let is_performed = self.script.performed.contains_key(&self.tree.current_branch().id);
-        is_small && is_near || is_performed || self.has_cached_outcome()
+        is_small && self.last_intervention_step() <= known_steps + MAX_EAGER_STEPS
     }
 
     pub(crate) fn goal(&self) -> Goal {

@@ -14,9 +14,6 @@ use bivalent_protocols::shared::proposals::{PROPOSE, requested_values};
 use bivalent_protocols::shared::screen::OPENING;
 use bivalent_wire::words::VALUE_LETTERS;
 
-/// The number of a link's proposals that are compared with a plan, which takes a look ahead for each.
-const MAX_RECOGNIZED: usize = 16;
-
 /// A value that a process is asked to propose, in the step after its timeout.
 #[derive(Clone, Copy)]
 pub(super) struct OwnValue {
@@ -30,6 +27,7 @@ impl OpenRun {
     /// is performed, whose timing then decides.
     pub fn withhold_values(&mut self) {
         self.outcomes.entry.take();
+        self.outcomes.added_requests.take();
         self.outcomes.withholds_values = true;
     }
 
@@ -67,25 +65,11 @@ impl OpenRun {
         planned.scenario.interventions[now.scenario.interventions.len()..].to_vec()
     }
 
-    /// Returns the steps of the requests that have given values to processes. A link does not mark
-    /// them, but they are the ones that would be planned after the intervention before.
-    pub(super) fn given_values(&self) -> Vec<u32> {
-        if !self.gives_values() {
-            return Vec::new();
-        }
-
-        let all = &self.scenario().interventions;
-        let is_planned = |pair: &&[Intervention]| {
-            let (planned, _) = plan(&Cursor::at(self, pair[0].step), 0);
-            planned.scenario.interventions.contains(&pair[1])
-        };
-        let proposals = all.windows(2).filter(|pair| is_proposal(&pair[1].action));
-        let planned = proposals.take(MAX_RECOGNIZED).filter(is_planned).map(|pair| pair[1].step);
-
-        // A new run may instead begin by giving the first value to a second process.
-        let is_repeated =
-            matches!(self.proposals_up_to(1)[..], [(_, first), (_, second)] if first == second);
-        planned.chain(is_repeated.then_some(1)).collect()
+    /// Returns the request with which a new run begins by giving the first value to a second process.
+    pub(super) fn repeated_proposal(&self) -> Option<Intervention> {
+        let is_repeated = self.gives_values()
+            && matches!(self.proposals_up_to(1)[..], [(_, first), (_, second)] if first == second);
+        self.scenario().interventions.first().filter(|_| is_repeated).cloned()
     }
 }
 

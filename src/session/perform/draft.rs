@@ -42,8 +42,8 @@ impl Draft {
         scenario.notes.retain(|noted, _| *noted <= step);
         let mut draft = Self::new(*run.protocol(), scenario)?;
         draft.run.seek(step);
-        let added = run.performed().into_iter().flat_map(|earlier| &earlier.added_requests);
-        draft.performed.added_requests = added.filter(|done| done.step <= step).cloned().collect();
+        draft.performed.added_requests = run.added_requests();
+        draft.performed.added_requests.retain(|done| done.step <= step);
         Ok(draft)
     }
 

@@ -149,15 +149,21 @@ impl OpenRun {
         self.seek(step);
     }
 
-    /// Returns the script of the current branch, without its chapters.
-    pub(crate) fn script_view(&mut self, language: Language) -> ScriptView {
+    /// Returns the script of the current branch, without its chapters and its author's notes.
+    pub(crate) fn planned_script(&mut self, language: Language) -> ScriptView {
         let branch = self.tree.current_branch().id;
         let run = self.tree.current_run();
         let known = self.violation_in(run).or_else(|| Failure::missed_goal(run));
         let key = (branch, language, known);
         let cached = self.script.cached.take().filter(|(cached, _)| *cached == key);
-        let mut view = cached.map_or_else(|| self.plan(known, language), |(_, view)| view);
+        let view = cached.map_or_else(|| self.plan(known, language), |(_, view)| view);
         self.script.cached = Some((key, view.clone()));
+        view
+    }
+
+    /// Returns the script of the current branch, without its chapters.
+    pub(crate) fn script_view(&mut self, language: Language) -> ScriptView {
+        let mut view = self.planned_script(language);
         for (&step, text) in &self.scenario().notes {
             let mut title: String = text.chars().take(NOTE_TITLE_CHARS).collect();
             if title.len() < text.len() {

@@ -159,10 +159,7 @@ impl OpenRun {
     /// Returns the latest interventions that are neither scripted nor added for the user.
     fn user_actions(&self, language: Language) -> Vec<UserAction> {
         let performed = self.performed();
-        let is_added = |done: &Intervention| match performed {
-            Some(performed) => performed.added_requests.contains(done),
-            None => self.outcome_action_step().is_some_and(|step| done.step > step),
-        };
+        let added = self.added_requests();
         let all = &self.scenario().interventions;
         let kinds = ActionKinds::of(all);
         let describe = |done @ Intervention { step, action }: &Intervention| {
@@ -183,7 +180,7 @@ impl OpenRun {
         };
         let describe_gesture = |gesture: &[Intervention]| {
             let is_own = |done: &&Intervention| {
-                !self.script.built_in_interventions().contains(*done) && !is_added(done)
+                !self.script.built_in_interventions().contains(*done) && !added.contains(done)
             };
             let mut action = describe(gesture.last().filter(is_own)?)?;
             if let [first, second, ..] = gesture

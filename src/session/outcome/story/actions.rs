@@ -25,7 +25,7 @@ pub(super) struct ToldAction {
     pub message: Option<ToldMessage>,
     /// True if it fires a timer by which a process gives up waiting, such as an election timeout.
     pub is_timeout: bool,
-    /// True if the app has added this request, so that a process has a value to propose.
+    /// True if the app has added this request: a test, a value to propose, or maintenance.
     pub is_added: bool,
 }
 
@@ -64,7 +64,7 @@ impl ToldAction {
 pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
     let (log, all) = (run.tree.current_run().log(), &run.scenario().interventions);
     let kinds = ActionKinds::of(all);
-    let given_values = run.given_values();
+    let added = run.added_requests();
     let mut is_partitioned = false;
     let tell = |(index, done): (usize, &Intervention)| {
         let (step, kind) = (done.step, kinds.get(done)?);
@@ -118,7 +118,7 @@ pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
             clause,
             message,
             is_timeout: false,
-            is_added: given_values.contains(&step),
+            is_added: added.contains(done) || run.is_wave(done),
         })
     };
     all.iter().enumerate().filter_map(tell).collect()

@@ -1,9 +1,9 @@
 //! Narrates a run: its title, stops, last step, view and sentence.
 //!
 //! `actions` lists what was done, and `turns` finds what followed on the way. `title` puts both in
-//! one sentence with the clauses of `messages`. `chapters` tells how the algorithm recovered, `end`
-//! chooses the last step, and `picture` how to show it all. `overlay` adds results that no outcome
-//! covers.
+//! one sentence with the clauses of `messages`. `stops` lists each move with its `chapters` and its
+//! result. `end` chooses the last step, and `picture` how to show it all. `overlay` adds results that
+//! no outcome covers.
 //!
 //! Fields that a link does not set are derived from its interventions and their outcome, in the
 //! reader's language. The title and the captions tell only what has happened by the last step. An
@@ -15,6 +15,7 @@ mod end;
 mod messages;
 mod overlay;
 mod picture;
+mod stops;
 mod title;
 mod turns;
 
@@ -25,18 +26,14 @@ use super::analysis::Analysis;
 use super::cursor::Cursor;
 use super::disruption::Disruption;
 use super::wording::{Scope, Sentence, Wording};
-use crate::upkeep::asked_to_maintain;
 use crate::{Link, LoadError, OpenRun, open_at_link_step};
 use actions::ToldAction;
 use bivalent_engine::run::{Goal, Scenario};
-use bivalent_wire::compact::CompactSort;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Clause, Language, join_chinese, join_sentences};
 use bivalent_wire::{Outcome, OutcomeKind, RunView, ScriptView, Stop, StopKind, Story, say};
+use chapters::Aftermath;
 use turns::Turns;
-
-/// The maximum number of stops at actions.
-const MAX_ACTION_STOPS: usize = 6;
 
 /// The maximum number of actions in one text.
 const MAX_LISTED_ACTIONS: usize = 4;
@@ -52,6 +49,9 @@ pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result
     let mut run = open(Scenario { at, ..scenario.clone() })?;
     let mut view = run.view(language);
     let is_scripted = run.is_within_script();
+
+    // The move that is under way keeps the chapters that it has with its later requests.
+    let aftermaths = run.aftermaths(&view, language);
 
     let mut later = None;
     if at < last_action && Story::has_actions(&view) {
@@ -70,7 +70,7 @@ pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result
 
     let mut story = if is_told {
         let analysis = view.outcome.as_ref().and_then(|_| run.analysis_without_requests());
-        Narrator::new(&mut run, &view, analysis.as_deref(), language).story()
+        Narrator::new(&mut run, &view, analysis.as_deref(), language).story(&aftermaths)
     } else {
         scripted_story(&run, &view, language)
     };
@@ -191,6 +191,7 @@ struct Narrator<'a> {
     turns: Turns,
     /// The outcome, if the story reaches it.
     analysis: Option<&'a Analysis>,
+    /// The wording of that outcome for the title.
     wording: Option<Wording<'a>>,
     language: Language,
 }
@@ -202,7 +203,7 @@ impl<'a> Narrator<'a> {
         analysis: Option<&'a Analysis>,
         language: Language,
     ) -> Self {
-        let mut script = run.script_view(language);
+        let mut script = run.planned_script(language);
         script.violation.take_if(|violation| violation.step > view.step);
         script.missed_goal.take_if(|goal| goal.step > view.step);
         let run = &*run;
@@ -228,61 +229,38 @@ impl<'a> Narrator<'a> {
             language,
         };
 
-        let scope =
-            if narrator.has_several_actions() { Scope::WholeRun } else { Scope::LastAction };
-        narrator.wording = analysis.map(|it| Wording::new(run, it, language).with_scope(scope));
+        let for_title =
+            |it| Wording::new(run, it, language).with_scope(narrator.scope()).for_title();
+        narrator.wording = analysis.map(for_title);
         narrator
+    }
+
+    fn scope(&self) -> Scope {
+        if self.has_several_actions() { Scope::WholeRun } else { Scope::LastAction }
     }
 
     fn has_several_actions(&self) -> bool {
         self.actions.iter().filter(|told| !self.is_workload(told)).count() > 1
     }
 
-    fn story(&self) -> Story {
+    fn story(&self, aftermaths: &[Aftermath]) -> Story {
         let views = Story::screen_views(self.view).unwrap_or_else(|| self.views());
-        let wording = self.wording.as_ref().filter(|wording| wording.has_result());
+        let result = self.last_result(aftermaths.last());
         let mut story = Story {
             title: join_chinese(&self.title()),
             about: self.about(),
             view: views.first,
             second_view: views.second,
-            poster: self.poster(self.run.scenario().figure.views().unwrap_or(views)),
             end: self.view.step,
-            outcome: wording.map(|wording| wording.outcome()),
+            outcome: result.as_ref().map(|(outcome, _)| outcome.clone()),
             ..Story::default()
         };
-
-        let misses_goal =
-            self.script.missed_goal.is_some() && end::is_scheduled(self.run.scenario());
-        let has_key_steps = self.is_counterexample() || misses_goal;
-        let mut stops = if has_key_steps { self.key_steps() } else { self.action_stops() };
-        if let Some((outcome, wording)) = story.outcome.as_mut().zip(wording) {
-            outcome.step = outcome.step.min(story.end);
-            if !self.is_counterexample() {
-                // The outcome already has the cause of a violation.
-                stops.retain(|stop| stop.step != outcome.step || stop.kind != StopKind::Cause);
-                let caption = outcome.text(self.language);
-                stops.push(Stop {
-                    caption,
-                    ..self.stop(outcome.step, &wording.sentence().headline)
-                });
-            }
-        }
-        if let Some(result) = self.overlay_result() {
-            stops.push(self.stop(story.end, &result));
-        } else if let Some(Sentence { headline, reason }) = self.decisions() {
-            let stop = self.stop(story.end, &headline);
-            let caption = join_chinese(&join_sentences(&[&stop.caption, &reason], self.language));
-            stops.push(Stop { caption, ..stop });
-        }
-        story.stops = stops;
         self.run.names().apply(&mut story);
 
-        // The view's chapters have their names already.
-        if !has_key_steps {
-            story.stops.extend(self.view.script.chapters().map(|(stop, _)| stop.clone()));
-        }
-        story.stops = self.merged(story.stops);
+        story.stops = self.stops(aftermaths, result.map(|(_, stop)| stop));
+        story.poster = self
+            .stop_of_old_violation(aftermaths)
+            .unwrap_or_else(|| self.poster(self.run.scenario().figure.views().unwrap_or(views)));
         story
     }
 
@@ -324,54 +302,6 @@ impl<'a> Narrator<'a> {
         Some(text).filter(|text| !text.is_empty())
     }
 
-    fn key_steps(&self) -> Vec<Stop> {
-        let last = self.script.violation.as_ref().map(|violation| violation.step);
-        let shorten = |stop: &Stop| match stop.kind {
-            StopKind::Event | StopKind::Cause if Some(stop.step) != last => {
-                self.stop(stop.step, &Clause::starting_with_name(stop.title.clone()))
-            }
-            _ => stop.clone(),
-        };
-        self.script.stops.iter().filter(|stop| stop.kind != StopKind::Note).map(shorten).collect()
-    }
-
-    /// Returns the stops at the actions, and those of the run's script.
-    fn action_stops(&self) -> Vec<Stop> {
-        let mut gestures: Vec<_> = self.actions.chunk_by(ToldAction::leads_to).collect();
-        let is_wave = |told: &ToldAction| asked_to_maintain(&told.action, self.goal).is_some();
-        gestures.retain(|gesture| !self.run.repairs_itself() || !gesture.iter().all(is_wave));
-        let is_request = |gesture: &&[ToldAction]| gesture.iter().all(ToldAction::is_request);
-        if gestures.len() > MAX_ACTION_STOPS && !gestures.iter().all(is_request) {
-            gestures.retain(|gesture| !is_request(gesture));
-        }
-        if gestures.len() > MAX_ACTION_STOPS {
-            gestures.drain(1..=gestures.len() - MAX_ACTION_STOPS);
-        }
-        let is_kept = |stop: &&Stop| match stop.kind {
-            StopKind::Caption => !self.view.screen.is_opening,
-            StopKind::Event => self.analysis.is_none(),
-            kind => kind == StopKind::Cause,
-        };
-        let mut stops: Vec<Stop> = self.script.captioned_stops().filter(is_kept).cloned().collect();
-        let captioned =
-            stops.iter().rfind(|stop| stop.kind == StopKind::Caption).map(|stop| stop.step);
-        for gesture in gestures {
-            let (first, last) = (&gesture[0], &gesture[gesture.len() - 1]);
-            if captioned < Some(last.step) {
-                let caption = self.sentences(&gesture.iter().collect::<Vec<_>>());
-                let stop = self.stop(last.step, &Clause::new(&first.clause));
-                let title = if gesture.len() == 1 { stop.title.clone() } else { caption.clone() };
-                stops.push(Stop { title, caption, ..stop });
-            }
-        }
-        stops
-    }
-
-    fn stop(&self, step: u32, clause: &Clause) -> Stop {
-        let (title, caption) = (clause.title(), clause.sentence(self.language));
-        Stop { step, kind: StopKind::Event, title, caption, ..Stop::default() }
-    }
-
     /// Writes a sentence for each of the first actions, and counts the others.
     fn sentences(&self, actions: &[&ToldAction]) -> String {
         let is_short = actions.len() <= MAX_LISTED_ACTIONS;
@@ -387,17 +317,5 @@ impl<'a> Narrator<'a> {
             ));
         }
         all.join(self.language.gap())
-    }
-
-    /// Orders stops, and joins those of one step.
-    fn merged(&self, mut stops: Vec<Stop>) -> Vec<Stop> {
-        stops.compact_sort_by_key(|stop| stop.step);
-        stops.dedup_by(|later, earlier| {
-            if later.step == earlier.step {
-                earlier.caption.extend([self.language.gap(), &later.caption]);
-            }
-            later.step == earlier.step
-        });
-        stops
     }
 }

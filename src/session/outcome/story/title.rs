@@ -260,11 +260,16 @@ impl Narrator<'_> {
         clauses
     }
 
+    /// Returns the violation that the title names, unless that is the last move's own result.
+    pub(super) fn old_violation(&self) -> Option<&ViolationView> {
+        let is_old =
+            self.analysis.is_none_or(|it| it.was_violated || it.kind != OutcomeKind::Violated);
+        self.script.violation.as_ref().filter(|_| is_old)
+    }
+
     /// Returns the actions up to the title's result. A later action cannot be its cause.
     fn actions_before_result(&self) -> &[ToldAction] {
-        let is_old_violation =
-            self.analysis.is_none_or(|it| it.was_violated || it.kind != OutcomeKind::Violated);
-        let violation = self.script.violation.as_ref().filter(|_| is_old_violation);
+        let violation = self.old_violation();
         let overwrite = self.overwrite_as_result().map(|overwrite| overwrite.step);
 
         let last = violation.map(|violation| violation.step).or(overwrite).unwrap_or(u32::MAX);

@@ -65,6 +65,8 @@ pub(super) struct Wording<'a> {
     text: &'static dyn GoalText,
     language: Language,
     scope: Scope,
+    /// True for a story's title, which has no room to say who has made a request.
+    is_title: bool,
     /// The run that the action has started. Its viewer has not seen it without that action.
     new_run: Option<&'a NewRun>,
     replay: OnceCell<Option<Box<OpenRun>>>,
@@ -85,6 +87,7 @@ impl<'a> Wording<'a> {
             text,
             language,
             scope,
+            is_title: false,
             new_run: None,
             replay,
             overwrite,
@@ -93,6 +96,10 @@ impl<'a> Wording<'a> {
 
     pub fn with_scope(self, scope: Scope) -> Self {
         Self { scope, ..self }
+    }
+
+    pub fn for_title(self) -> Self {
+        Self { is_title: true, ..self }
     }
 
     pub fn in_new_run(self, new_run: Option<&'a NewRun>) -> Self {
@@ -198,15 +205,15 @@ impl<'a> Wording<'a> {
         self.with_joins(self.with_repair(self.with_own_request(sentence)))
     }
 
-    /// True if the app has added the trial's request. In a link, every request is its author's.
+    /// True if the trial's request is called a test.
     pub fn is_test(&self) -> bool {
         let Some((_, step)) = self.analysis.trial.test else { return false };
-        if self.scope == Scope::Forecast && !self.analysis.assumed.is_empty() {
+        if self.is_title || self.scope == Scope::Forecast && !self.analysis.assumed.is_empty() {
             return false;
         }
 
-        let added = self.run.performed().into_iter().flat_map(|it| &it.added_requests);
-        added.chain(&self.analysis.assumed).any(|request| request.step == step)
+        let tests = self.run.test_requests();
+        tests.iter().chain(&self.analysis.assumed).any(|request| request.step == step)
     }
 
     /// Returns the run up to the step that is described, with its log.
