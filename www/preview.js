@@ -32,8 +32,12 @@ const EVENTS = ["step", "watch", "try", "search"];
 /** @type {ReturnType<typeof createPlayer> | null} */
 let shown = null;
 
+/** The track and the step at which that player began. */
+let start = { track: 0, step: 0 };
+
 /**
- * Shows the poster of one track of a figure. The host's attributes describe each event before it fires `change`.
+ * Shows one track of a figure, at its poster or at the step that the author has chosen. The host's attributes describe each event
+ * before it fires `change`.
  * @param {string} page the text of a player's file
  * @param {number} track
  */
@@ -49,6 +53,8 @@ export function show(page, track) {
   root.adoptedStyleSheets = [sheet];
   root.replaceChildren(main);
 
+  const before = shown?.position();
+  const hasChosenStep = before && before.step !== start.step && start.track === track;
   shown?.destroy();
   shown = createPlayer(main, figure, (event, detail) => {
     if (event === "track") host.dataset.track = detail;
@@ -60,6 +66,11 @@ export function show(page, track) {
   shown.calls.settings({ controls: "min", readonly: false });
   shown.showVerdicts();
   if (track > 0) shown.calls.track(track);
+
+  // The caption that is being edited stays in view. In a run of another length, its step means nothing.
+  const { step, steps } = shown.position();
+  start = { track, step };
+  if (hasChosenStep && before.steps === steps) shown.calls.seek(before.step);
 }
 
 export function close() {
