@@ -22,7 +22,8 @@ const OVERRUN_MS: u32 = 600;
 const PAXOS: &str = "#v1/paxos?proposers=1&backoff=on&name=opening&do=17:crash.0;27:drop.4-4&at=43";
 
 /// Links that *Free play* has made. The small sample has the first.
-const CHAINS: [&str; 10] = [
+const CHAINS: [&str; 11] = [
+    "#v1/commit?n=5&name=opening&do=12:crash.4&at=17",
     PAXOS,
     "#v1/pbft?name=opening&do=5:crash.0;26:ask.4.put-a.7&at=99",
     "#v1/commit?n=3&name=opening&do=3:crash.0;10:recover.0&at=15",
@@ -45,8 +46,8 @@ const CHAINS: [&str; 10] = [
 const OTHER_BLOCKS: [&str; 7] = [
     "#v1/commit?n=3&do=3:crash.0",
     "#v1/commit?n=3&name=opening",
-    "#v1/paxos?name=ignore-votes",
-    "#v1/paxos?name=ignore-votes&at=12",
+    "#v1/paxos?name=two-proposers&at=20",
+    "Ann: p1 a1X crash\nBob: p1 a1X p2 a2X\nCy:         p2 a2X\n",
     "#v1/paxos?n=3&schedule=async&bug=ignore-votes&learn=off&do=next.0-1;next.0-4;next.0-3;\
         next.2-1;next.0-5;next.0-7;next.0-8;next.2-2;next.1-2;next.1-4;next.1-3;next.2-3;next.1-6;\
         next.1-7;next.1-8;next.2-4&at=16",
@@ -215,10 +216,30 @@ fn captioned_run_has_no_sentence_and_no_mark_of_a_chapter() {
 }
 
 #[test]
-fn copying_the_generated_captions_changes_no_frame_and_no_duration() {
-    let others = &OTHER_BLOCKS[..sample_size(2, OTHER_BLOCKS.len())];
+fn picture_of_a_chapter_does_not_depend_on_the_captions() {
+    let story = Reader::open(PAXOS).story;
+    let chapter = story.stops.iter().rfind(|stop| stop.chapter.is_some()).expect("a chapter").step;
+    let picture = |notes: &str| {
+        let link = format!("{PAXOS}&fig-from={}&fig-to={chapter}{notes}", chapter - 1);
+        let svg = Film::record(&link, English).expect(&link).bare_poster(ColourTheme::Light);
+        svg.split_once("</desc>").expect("a description with the caption").1.to_owned()
+    };
+    assert!(picture("") == picture(&format!("&notes={chapter}:Mine")));
+}
+
+#[test]
+fn copying_the_captions_of_moves_changes_no_frame_and_no_duration() {
+    assert_copying_changes_nothing(chains());
+}
+
+#[test]
+fn copying_the_captions_of_other_blocks_changes_no_frame_and_no_duration() {
+    assert_copying_changes_nothing(&OTHER_BLOCKS[..sample_size(2, OTHER_BLOCKS.len())]);
+}
+
+fn assert_copying_changes_nothing(texts: &[&str]) {
     let mut changed = Vec::new();
-    for text in chains().iter().chain(others) {
+    for text in texts {
         let (header, before) = check(text);
         let copied = insertions::with_lines(&(header + text), 0, &before.tracks[0].generated);
         let (_, after) = check(&copied);
