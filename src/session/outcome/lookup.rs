@@ -1,14 +1,22 @@
 //! The latest lookup of an overlay, with the nodes that it has missed and the reason why it fails.
 
 use super::cursor::Cursor;
+use super::recent::Recent;
 use crate::OpenRun;
 use crate::lookup::RequestKind;
-use bivalent_engine::run::{IdSpace, LoggedEffect, OverlayEvent, Protocol, ProtocolText, Trigger};
+use bivalent_engine::run::{
+    IdSpace, LoggedEffect, OverlayEvent, Protocol, ProtocolText, Scenario, Trigger,
+};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_protocols::parts::ID_SPACES;
 use bivalent_protocols::peers::ACK;
 use bivalent_wire::identifiers::{LookupStatus, LookupTrace};
 use bivalent_wire::words::Language;
+
+thread_local! {
+    /// The lookups that were last read. Each costs a replay, and every trial of a move asks again.
+    static READ: Recent<Scenario, Option<Lookup>> = const { Recent::new() };
+}
 
 /// The latest lookup of an overlay.
 #[derive(Clone)]
@@ -76,7 +84,8 @@ impl Lookup {
 
     pub fn at(cursor: &Cursor) -> Option<Self> {
         id_space(cursor)?;
-        Self::of_run(&*cursor.replay()?)
+        let read = |_: &Scenario| Self::of_run(&*cursor.replay()?);
+        READ.with(|known| known.get_or(cursor.scenario_here(), read))
     }
 
     pub fn is_running(&self) -> bool {

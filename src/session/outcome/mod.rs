@@ -32,6 +32,7 @@ mod moves;
 mod obstacle;
 mod overwrite;
 mod progress;
+mod recent;
 mod remedy;
 mod repair;
 mod request;

@@ -10,14 +10,13 @@ use crate::upkeep::asked_to_maintain;
 use crate::view::screen::ActionKinds;
 use bivalent_engine::run::Intervention;
 use bivalent_protocols::shared::screen::OPENING;
-use std::ops::RangeInclusive;
 
 /// The number of latest interventions among which added requests are sought. Each may cost a trial.
 const MAX_EXAMINED: usize = 48;
 
 impl OpenRun {
-    /// Returns the first and the last step of each move. Adjacent interventions are one move.
-    pub(super) fn moves(&self) -> Vec<RangeInclusive<u32>> {
+    /// Returns the first step of each move. Adjacent interventions are one move.
+    pub(super) fn moves(&self) -> Vec<u32> {
         let all = &self.scenario().interventions;
         let (kinds, added) = (ActionKinds::of(all), self.added_requests());
         let is_own = |done: &&Intervention| {
@@ -25,8 +24,7 @@ impl OpenRun {
         };
 
         let steps: Vec<u32> = all.iter().filter(is_own).map(|done| done.step).collect();
-        let groups = steps.chunk_by(|one, next| one + 1 == *next);
-        groups.map(|group| group[0]..=group[group.len() - 1]).collect()
+        steps.chunk_by(|one, next| one + 1 == *next).map(|group| group[0]).collect()
     }
 
     /// True for a request for maintenance, in an overlay that repairs itself.

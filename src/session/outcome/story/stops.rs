@@ -18,7 +18,7 @@ impl Narrator<'_> {
     pub(super) fn last_result(&self, aftermath: Option<&Aftermath>) -> Option<(Outcome, Stop)> {
         // A result can be certain some steps before it is shown, but the sender saw the chapter.
         let end = self.view.step;
-        let mut chapters = aftermath.into_iter().flat_map(Aftermath::chapters);
+        let mut chapters = aftermath.into_iter().flat_map(|aftermath| &aftermath.chapters);
         if chapters.any(|told| told.stop.step == end && !told.is_cause) {
             return None;
         }
@@ -71,7 +71,7 @@ impl Narrator<'_> {
     fn chapters(&self, aftermaths: &[Aftermath]) -> Vec<Stop> {
         // Once the story reaches a violation, its script has the causes in full.
         let causes = || self.script.stops.iter().filter(|stop| stop.kind == StopKind::Cause);
-        let all = aftermaths.iter().flat_map(Aftermath::chapters);
+        let all = aftermaths.iter().flat_map(|aftermath| &aftermath.chapters);
         let all = all.filter(|told| !told.is_cause || causes().all(|it| it.step != told.stop.step));
 
         let is_shown =
@@ -89,7 +89,7 @@ impl Narrator<'_> {
             ..Stop::default()
         };
         let earlier = &aftermaths[..aftermaths.len().saturating_sub(1)];
-        let results = earlier.iter().filter_map(Aftermath::result);
+        let results = earlier.iter().filter_map(|aftermath| aftermath.result.as_ref());
         results.filter(|result| self.last_caption() < Some(result.step)).map(stop).collect()
     }
 
@@ -187,5 +187,5 @@ impl Narrator<'_> {
 /// Returns the step of the earlier result that reports the violation at `step`, if there is one.
 fn result_of_violation(step: u32, aftermaths: &[Aftermath]) -> Option<u32> {
     let causing = aftermaths.iter().rfind(|aftermath| aftermath.steps.start <= step)?;
-    causing.result().map(|result| result.step).filter(|result| *result >= step)
+    causing.result.as_ref().map(|result| result.step).filter(|result| *result >= step)
 }

@@ -107,13 +107,13 @@ impl OpenRun {
         let aftermaths = match self.chapters.0.take_if(|(known, _)| *known == key) {
             Some((_, aftermaths)) => aftermaths,
             None if result.is_none() => Vec::from_iter(self.untouched_aftermath(language)),
-            None => self.find_aftermaths(u32::MAX, self.known_aftermaths(language), language),
+            None => self.find_aftermaths(u32::MAX, language),
         };
 
         // A built-in scenario's captions tell its own part of the run.
         let stops = &mut view.script.stops;
         let captioned = stops.iter().rfind(|it| it.kind == StopKind::Caption).map(|it| it.step);
-        let all = aftermaths.iter().flat_map(Aftermath::chapters);
+        let all = aftermaths.iter().flat_map(|aftermath| &aftermath.chapters);
         let shown: Vec<&Told> = all.filter(|told| Some(told.stop.step) > captioned).collect();
         for Told { stop, .. } in &shown {
             match stops.binary_search_by_key(&stop.step, |other| other.step) {
@@ -138,19 +138,13 @@ impl OpenRun {
         self.chapters.0 = Some((key, aftermaths));
     }
 
-    /// Returns the aftermaths of the latest moves up to the step of `view`. A run that has just been
-    /// opened has the results of its earlier moves there.
+    /// Returns the aftermaths of the latest moves up to the step of `view`, which is this run's.
     pub(super) fn aftermaths(&self, view: &RunView, language: Language) -> Vec<Aftermath> {
-        if view.outcome.is_none() || !self.has_chapters(view) {
-            return Vec::new();
-        }
-        self.find_aftermaths(view.step, self.known_aftermaths(language), language)
-    }
-
-    fn known_aftermaths(&self, language: Language) -> &[Aftermath] {
-        match &self.chapters.0 {
-            Some(((_, Some(_), worded_in), aftermaths)) if *worded_in == language => aftermaths,
-            _ => &[],
+        let is_told = view.outcome.is_some() && self.has_chapters(view);
+        match self.chapters.0.as_ref().filter(|_| is_told) {
+            Some((_, all)) if all.iter().all(|it| it.steps.start <= view.step) => all.clone(),
+            Some(_) => self.find_aftermaths(view.step, language),
+            None => Vec::new(),
         }
     }
 
