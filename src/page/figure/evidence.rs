@@ -1,7 +1,7 @@
 //! Chooses the picture that holds the evidence for a story's stop, where only one has room.
 
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::{OutcomeKind, RunView, Story};
+use bivalent_wire::{OutcomeKind, RunView, Stop, StopKind, Story};
 
 /// Returns the one of `views` to show at the run's step, or `None` if the reader has changed the run.
 pub fn evidence(views: &[ViewKind], story: &Story, run: &RunView) -> Option<ViewKind> {
@@ -31,18 +31,15 @@ pub fn evidence(views: &[ViewKind], story: &Story, run: &RunView) -> Option<View
         |view: &ViewKind| matches!(view, ViewKind::Grid | ViewKind::Phases | ViewKind::Diagram);
     let of_chapter = views.iter().copied().rfind(shows_chapters).unwrap_or(first);
 
-    let mut wishes = Vec::new();
-    let mut follows_chapter = false;
-    for stop in story.stops.iter().filter(|stop| stop.step < story.poster) {
-        let is_chapter = stop.chapter.is_some();
-        let view = match (is_chapter, follows_chapter) {
-            (true, _) => of_chapter,
-            (false, true) => of_result,
-            (false, false) => first,
-        };
-        wishes.push((stop.step, view));
-        follows_chapter = is_chapter;
-    }
+    let is_move = |stop: &Stop| run.screen.acted.iter().any(|action| action.step == stop.step);
+    let wish = |stop: &Stop| match stop.kind {
+        _ if stop.chapter.is_some() => of_chapter,
+        StopKind::Event if !is_move(stop) && Story::has_actions(run) => of_result,
+        _ => first,
+    };
+    let earlier = story.stops.iter().filter(|stop| stop.step < story.poster);
+    let mut wishes: Vec<_> = earlier.map(|stop| (stop.step, wish(stop))).collect();
+
     // A run that has not begun has nothing to prove.
     wishes.push((story.poster.max(1), of_result));
 

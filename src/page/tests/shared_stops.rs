@@ -135,6 +135,9 @@ impl Chain<'_> {
                 Some(text) if stop.kind == StopKind::Cause => {
                     text.starts_with(&stop.title) || stop.caption.contains(text)
                 }
+                Some(text) if *step == story.end && story.outcome.is_none() => {
+                    stop.caption.ends_with(text)
+                }
                 Some(text) => stop.caption.contains(text),
                 None => true,
             })

@@ -16,10 +16,7 @@ const MAX_ACTION_STOPS: usize = 6;
 impl Narrator<'_> {
     /// Returns the result of the last move and its stop, if the story reaches it.
     pub(super) fn last_result(&self, aftermath: Option<&Aftermath>) -> Option<(Outcome, Stop)> {
-        // A result can be certain some steps before it is shown, but the sender saw the chapter.
-        let end = self.view.step;
-        let mut chapters = aftermath.into_iter().flat_map(|aftermath| &aftermath.chapters);
-        if chapters.any(|told| told.stop.step == end && !told.is_cause) {
+        if self.ends_at_chapter(aftermath) {
             return None;
         }
 
@@ -31,10 +28,17 @@ impl Narrator<'_> {
         }
 
         let mut outcome = wording.outcome();
-        outcome.step = outcome.step.min(end);
+        outcome.step = outcome.step.min(self.view.step);
         let stop = self.stop(outcome.step, &wording.sentence().headline);
         let caption = outcome.text(self.language);
         Some((outcome, Stop { caption, ..stop }))
+    }
+
+    /// True if the last step has a chapter. The result may be certain by then, but the sender has
+    /// seen only that chapter.
+    fn ends_at_chapter(&self, aftermath: Option<&Aftermath>) -> bool {
+        let mut chapters = aftermath.into_iter().flat_map(|aftermath| &aftermath.chapters);
+        chapters.any(|told| told.stop.step == self.view.step && !told.is_cause)
     }
 
     /// Returns the stops in order, with the names of processes and values.
@@ -49,7 +53,9 @@ impl Narrator<'_> {
             false => [self.scripted_stops(aftermaths), self.action_stops(&chapters)].concat(),
         };
         let mut last = Vec::from_iter(last_result.filter(|_| !self.is_counterexample()));
-        last.extend(self.interim_result());
+        if !self.ends_at_chapter(aftermaths.last()) {
+            last.extend(self.interim_result());
+        }
 
         // The chapters and the earlier results have their names already.
         self.run.names().apply(&mut stops);
