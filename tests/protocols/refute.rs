@@ -8,6 +8,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 /// Regression cases: runs that once had a wrong verdict or explanation.
 const REGRESSIONS: &[&str] = &[
+    "#v1/chord?n=3&loss=1000&list=6&do=6:crash.2;recover.2.nothing&at=9",
     "#v1/one-hop?n=2&schedule=async&ids=1,6&do=ask.0.keep-alive&at=2",
     "#v1/ben-or?n=3&crashes=amnesia.lost.kept.lost&bug=one-is-enough&do=25:crash.2;crash.0;crash.1;recover.0;52:hold.0-19;57:recover.2.nothing&at=57",
     "#v1/dls?crashes=stop.lost.kept.lost&do=7:pause.0;12:crash.2;16:crash.3;21:crash.1&at=21",

@@ -113,7 +113,7 @@ impl Wording<'_> {
     /// Names a request that was added to test a service, unless the headline does.
     pub(super) fn added_request(&self) -> Option<String> {
         let (language, trial) = (self.language, &self.analysis.trial);
-        if !self.analysis.assumed.is_empty() {
+        if !self.analysis.assumed.is_empty() && self.failed_join().is_none() {
             return Some(match self.purpose {
                 _ if let Some(who) = self.owners_of_values() => say!(
                     language,

@@ -23,6 +23,10 @@ impl Wording<'_> {
             return true;
         }
         let has_failed_join_ahead = self.analysis.failed_joins.by(step) != self.outsiders();
+        // A join that has failed needs no lookup to show that.
+        if self.failed_join().is_some() && !has_failed_join_ahead {
+            return true;
+        }
         if self.analysis.ends_with_repair() || has_failed_join_ahead {
             return false;
         }
@@ -109,12 +113,6 @@ impl Wording<'_> {
     /// Says what happens if the run goes on from `now`, and why.
     pub fn forecast(&self, now: &Cursor) -> Sentence {
         let language = self.language;
-
-        // A join that has failed needs no lookup to show that.
-        if self.failed_join().is_some() && self.at(now).outsiders() == self.outsiders() {
-            return self.sentence();
-        }
-
         let ahead = Self { scope: Scope::Forecast, ..self.at(self.now) };
         let (condition, result) = (self.condition_of_forecast(now), ahead.prediction(now));
         let space = if result.to_string().starts_with(|c: char| c.is_ascii()) { " " } else { "" };
