@@ -10,7 +10,7 @@ use bivalent_wire::words::Language::{Chinese, English};
 use bivalent_wire::{Outcome, OutcomeKind, Story};
 
 /// The words with which every forecast begins.
-const CONDITION: &str = "If the run goes on";
+pub(super) const CONDITION: &str = "If the run goes on";
 
 /// The words after which a text gives the reasons of its forecast.
 const REASONS: &str = "In that run:";

@@ -103,12 +103,17 @@ fn check_story_up_to(
     let titled_step = told.outcome.as_ref().map_or(told.end, |outcome| outcome.step);
     let captions = told.stops.iter().map(|stop| (stop.step, &stop.caption, "a caption"));
     for (step, text, claim) in captions.chain([(titled_step, &told.title, "a title")]) {
+        // An earlier move's result foretells the run without the moves that follow.
+        let has_forecast = text.contains(forecasts::CONDITION);
+        let mut left_alone = has_forecast.then(|| before_next_move(&mut run, step)).flatten();
+        let run = left_alone.as_mut().unwrap_or(&mut run);
+
         run.seek(step);
         let view = run.view_without_outcome(English);
         let is_violated = view.script.violation.as_ref().is_some_and(|it| it.step <= told.end);
         let checked = if is_violated { assumption_in(text) } else { text };
 
-        let facts = Facts { run: &run, view: &view, goal, answer: None, has_added_request: None };
+        let facts = Facts { run, view: &view, goal, answer: None, has_added_request: None };
         let reading = facts.read(checked);
         matched.extend(reading.matched);
         if let Some(flaw) = sentences::gap(text).or(reading.false_claim) {
@@ -120,6 +125,24 @@ fn check_story_up_to(
     run.seek(told.end);
     forecasts::check(&mut run, &told, goal)?;
     Ok(matched)
+}
+
+/// Opens a run without its moves after `step`, with the log up to its horizon. `None` if it has none.
+fn before_next_move(run: &mut OpenRun, step: u32) -> Option<Box<OpenRun>> {
+    let moves = run.view_without_outcome(English).screen.acted;
+    let next = moves.iter().find(|action| action.step > step)?.step;
+
+    // A drag is listed at its second step.
+    let mut scenario = Scenario { at: step, ..run.scenario().clone() };
+    scenario.interventions.retain(|done| done.step < next);
+    scenario
+        .interventions
+        .pop_if(|done| done.step > step && matches!(done.action, Action::Move(..)));
+
+    let mut cut = open(scenario)?;
+    let horizon = cut.outcome_claims()?.story_horizon;
+    extend_log(&mut cut, horizon);
+    Some(cut)
 }
 
 /// Returns the first sentence of a text about a violation, if it counts faults against a limit.
