@@ -309,8 +309,12 @@ fn only_a_request_that_the_app_adds_is_called_a_test() {
     let added = play(&mut session, &gesture("crash.2"));
     assert!(added.headline.starts_with("A test write at p0"), "{}", added.headline);
 
-    let shared = open(&session.link().write()).expect("it opens").outcome(English);
-    assert_eq!(shared.expect("an outcome").headline, "p0's write completes anyway.");
+    let headline = |link: &str| open(link).expect(link).outcome(English).expect(link).headline;
+    let link = session.link().write();
+    assert_eq!(headline(&link), added.headline);
+
+    // Outside an opening, the author may have written the request.
+    assert_eq!(headline(&link.replace("&name=opening", "")), "p0's write completes anyway.");
 }
 
 #[test]

@@ -149,7 +149,10 @@ impl Chain<'_> {
         let own = story.stops.iter().filter(|it| it.step >= since && it.kind != StopKind::Cause);
         let moves = &self.visit.view().screen.acted;
         let steps = passed().map(|it| it.step).chain(moves.iter().map(|it| it.step));
-        let steps = BTreeSet::from_iter(steps);
+
+        // A violation that no result has told still gets a stop, since the title names it.
+        let violation = self.visit.view().script.violation.as_ref().map(|it| it.step);
+        let steps = BTreeSet::from_iter(steps.chain(violation));
         let extra = own.filter(|stop| !steps.contains(&stop.step));
         missing.chain(extra.map(|stop| format!("adds {}: {}", stop.step, stop.caption))).collect()
     }
@@ -188,10 +191,15 @@ fn a_link_has_the_stops_that_free_play_has_passed() {
     let catalog = visit.state.navigation.catalog.clone().unwrap();
     let mut seeds = 0..;
     for algorithm in &catalog.algorithms {
-        // Programs and the editors have no first screen, and a drawing has no story.
+        // Programs and the editors have no first screen.
         let plain = visit.try_send(Command::Open { link: plain_link(&algorithm.name) });
-        let screen = &visit.view().screen;
-        if plain.is_err() || screen.buttons.is_empty() || screen.keeps_drawing {
+        if plain.is_err() || visit.view().screen.buttons.is_empty() {
+            continue;
+        }
+
+        // The result of a drawing is about its last edit, which a link does not record.
+        visit.open_opening(&algorithm.name);
+        if visit.view().screen.keeps_drawing {
             continue;
         }
 
@@ -241,6 +249,14 @@ fn moves_after_a_violation_have_chapters_and_the_poster_shows_the_violation() {
 
     let poster = story.captions.iter().find(|caption| caption.step == story.poster);
     assert!(poster.is_some_and(|it| it.text.contains("wrong node")), "{story:?}");
+}
+
+#[test]
+fn a_drawing_has_no_results_of_the_openings_own_messages() {
+    let link = "#v1/lamport?n=3&pattern=quiet&name=opening&do=ask.0.event;ask.0.send.1;next.0-1;\
+                ask.2.send.1;next.2-1;ask.0.send.2;drop.0-2&at=7";
+    let story = story(&mut Visit::new(), link, None);
+    assert_eq!(story.stop_steps(), [7], "{:?}", story.captions);
 }
 
 #[test]

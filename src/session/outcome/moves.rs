@@ -27,6 +27,15 @@ impl OpenRun {
         steps.chunk_by(|one, next| one + 1 == *next).map(|group| group[0]).collect()
     }
 
+    /// Returns the step of the first action that is neither scripted nor a choice of order.
+    pub(super) fn first_own_step(&self) -> Option<u32> {
+        let (all, scripted) =
+            (&self.scenario().interventions, self.script.built_in_interventions());
+        let kinds = ActionKinds::of(all);
+        let first = all.iter().find(|done| kinds.get(done).is_some() && !scripted.contains(done));
+        first.map(|done| done.step)
+    }
+
     /// True for a request for maintenance, in an overlay that repairs itself.
     pub(super) fn is_wave(&self, done: &Intervention) -> bool {
         self.repairs_itself() && asked_to_maintain(&done.action, self.goal()).is_some()

@@ -97,10 +97,8 @@ impl OpenRun {
     /// come after the result of the move before.
     fn skipped_chapter(&self, replay: &OpenRun, start: u32, language: Language) -> Option<String> {
         // The opening's own course is no news.
-        let scripted = self.script.built_in_interventions();
-        let own = self.scenario().interventions.iter().find(|done| !scripted.contains(done))?;
-        let pressed_at =
-            self.performed()?.pressed_at.filter(|it| (own.step..start).contains(it))?;
+        let since_first_move = self.first_own_step()?..start;
+        let pressed_at = self.performed()?.pressed_at.filter(|it| since_first_move.contains(it))?;
 
         let last = chapters(replay, pressed_at + 1..start, language).pop()?;
         Some(replay.with_names(last.clause))
@@ -109,7 +107,7 @@ impl OpenRun {
 
 /// Tells the last move of a scenario that is cut, and keeps what precedes the next move.
 fn tell_cut((scenario, steps, language): &Cut) -> Option<Aftermath> {
-    let mut run = open(scenario.clone()).filter(|run| run.has_own_action())?;
+    let mut run = open(scenario.clone()).filter(|run| run.first_own_step().is_some())?;
     run.seek(run.last_intervention_step().min(MAX_REPLAYED_STEPS));
 
     // The next move may have come before requests that free play had planned by then.
