@@ -82,7 +82,7 @@ impl OpenRun {
     ) -> Option<Aftermath> {
         let mut replay = open(self.scenario().clone())?;
         let aftermath = tell(&mut replay, steps, analysis, language)?;
-        let skipped = self.skipped_chapter(&replay, aftermath.steps.start, language);
+        let skipped = self.skipped_chapter(&replay, language);
         Some(Aftermath { skipped, ..aftermath })
     }
 
@@ -93,12 +93,16 @@ impl OpenRun {
         TOLD.with(|told| told.get_or((scenario, steps, language), tell_cut))
     }
 
-    /// Returns the last chapter between the press of a button and its move at step `start`. It may
-    /// come after the result of the move before.
-    fn skipped_chapter(&self, replay: &OpenRun, start: u32, language: Language) -> Option<String> {
+    /// Returns the last chapter between the press of a button and its move. It may come after the
+    /// result of the move before.
+    fn skipped_chapter(&self, replay: &OpenRun, language: Language) -> Option<String> {
+        let pressed_at = self.performed()?.pressed_at?;
+        let start = *self.moves().last()?;
+
         // The opening's own course is no news.
-        let since_first_move = self.first_own_step()?..start;
-        let pressed_at = self.performed()?.pressed_at.filter(|it| since_first_move.contains(it))?;
+        if !(self.first_own_step()?..start).contains(&pressed_at) {
+            return None;
+        }
 
         let last = chapters(replay, pressed_at + 1..start, language).pop()?;
         Some(replay.with_names(last.clause))

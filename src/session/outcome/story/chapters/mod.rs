@@ -92,8 +92,8 @@ impl Told {
 #[derive(Default)]
 pub(crate) struct ChapterCache(Option<(CacheKey, Vec<Aftermath>)>);
 
-/// The scenario, the step of its outcome and the language.
-type CacheKey = (Scenario, Option<u32>, Language);
+/// The scenario, the step of its outcome, the step at which a button was pressed, and the language.
+type CacheKey = (Scenario, Option<u32>, Option<u32>, Language);
 
 impl OpenRun {
     /// Adds the chapters to a view that has its outcome and its names.
@@ -103,7 +103,8 @@ impl OpenRun {
         }
 
         let result = view.outcome.as_ref().and_then(|_| Some(self.analysis()?.step()));
-        let key = (self.scenario().clone(), result, language);
+        let pressed_at = self.performed().and_then(|performed| performed.pressed_at);
+        let key = (self.scenario().clone(), result, pressed_at, language);
         let aftermaths = match self.chapters.0.take_if(|(known, _)| *known == key) {
             Some((_, aftermaths)) => aftermaths,
             None if result.is_none() => Vec::from_iter(self.untouched_aftermath(language)),
