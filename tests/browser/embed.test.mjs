@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { command } from "./command.mjs";
 import { TWO_VALUES } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, inBrowser, sample, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, inBrowser, isDraft, sample, until } from "./support.mjs";
 import { frames, inFirefox, load, scrollTo, shown, weblog } from "./weblog.mjs";
 
 /** An article with five runs that have no light player. */
@@ -474,9 +474,9 @@ const CENSUS = readFileSync(new URL("plain_frames.tsv", import.meta.url), "utf8"
 const PICTURES = { network: ".stage", diagram: ".diagram", table: ".ledger", history: ".lab", ring: ".embed-overlay" };
 const censusAddress = (name) => CENSUS.find((row) => row[0] === name)[2];
 
-/** Returns a few rows of the census, or with `BIVALENT_SAMPLE=all` every row and every scenario with a rule off. */
+/** Returns every row of the census and every scenario with a rule off, or only a few rows for a draft. */
 function plainFrames() {
-  if (process.env.BIVALENT_SAMPLE !== "all") return CENSUS.filter(([name]) => ["paxos-rule", "pbft-crash", "table"].includes(name));
+  if (isDraft) return CENSUS.filter(([name]) => ["paxos-rule", "pbft-crash", "table"].includes(name));
   const broken = ({ name, scenarios }) =>
     scenarios.filter((it) => it.broken.length > 0).map((it) => [`${name}, ${it.name}`, undefined, `embed.html${it.link}`]);
   return [...CENSUS, ...JSON.parse(command("list", "--json")).protocols.flatMap(broken)];
