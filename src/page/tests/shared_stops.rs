@@ -5,7 +5,7 @@ use super::visit::Visit;
 use bivalent_playground::{Link, open_at_link_step, plain_link};
 use bivalent_testing::sample_size;
 use bivalent_wire::words::Language::English;
-use bivalent_wire::{Answer, Command, Move, RunView, StopKind, Story};
+use bivalent_wire::{Answer, Command, Move, OutcomeKind, RunView, StopKind, Story};
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -88,6 +88,13 @@ impl Chain<'_> {
         }
         self.passed.retain(|passed| passed.step < first);
 
+        // A move between two requests of a wave cancels the rest, which its chapter had announced.
+        let planned = action_steps(&before.link, first);
+        let wave = (1..=first).rev().take_while(|step| planned.contains(step)).last();
+        for passed in self.passed.iter_mut().filter(|it| Some(it.step) == wave) {
+            passed.text = None;
+        }
+
         self.passed.push(Passed { step: action.step, text: None });
         let chapters = latest_chapters(&view).into_iter();
         self.passed.extend(chapters.map(|it| Passed { step: it.step, text: Some(it.caption) }));
@@ -128,6 +135,8 @@ impl Chain<'_> {
 
     fn differences(&self, story: &Story) -> Vec<String> {
         let passed = || self.passed.iter().filter(|passed| passed.step <= story.end);
+        let outcome = self.visit.view().outcome.as_ref().map(|outcome| outcome.kind);
+        let is_violating = outcome == Some(OutcomeKind::Violated);
         let is_told = |Passed { step, text }: &&Passed| {
             let stop = story.stops.iter().find(|stop| stop.step == *step);
             stop.is_some_and(|stop| match text {
@@ -135,7 +144,8 @@ impl Chain<'_> {
                 Some(text) if stop.kind == StopKind::Cause => {
                     text.starts_with(&stop.title) || stop.caption.contains(text)
                 }
-                Some(text) if *step == story.end && story.outcome.is_none() => {
+                // A chapter at the end is not followed by a result.
+                Some(text) if *step == story.end && story.outcome.is_none() && !is_violating => {
                     stop.caption.ends_with(text)
                 }
                 Some(text) => stop.caption.contains(text),
