@@ -50,7 +50,7 @@ pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result
     let mut view = run.view(language);
     let is_scripted = run.is_within_script();
 
-    // The move that is under way keeps the chapters that it has with its later requests.
+    // The chapters depend on requests after the last step, so they are found before the run is cut.
     let aftermaths = run.aftermaths(&view, language);
 
     let mut later = None;
