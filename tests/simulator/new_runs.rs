@@ -214,6 +214,26 @@ fn moves_so_far(view: &RunView) -> Vec<(u32, &str)> {
     past.map(|it| (it.step, it.act.as_str())).collect()
 }
 
+/// Returns the process, the clock and the received message of each event in a diagram, so far.
+fn drawn_events(session: &Session) -> Vec<(u32, u64, Option<String>)> {
+    let events = session.events(1, session.at() + 1, English).events.into_iter();
+    let drawn = events.filter_map(|it| Some((it.process?, it.clock?, it.received.map(|it| it.id))));
+    drawn.collect()
+}
+
+/// Checks that a drop in a drawing keeps the events that the user has seen. Their digest changes,
+/// because every arrival becomes an intervention.
+fn check_drop_in_drawing(session: &Session, before: &RunView) -> Result<(), String> {
+    let mut earlier = open(&before.link).expect("a view has a valid link");
+    earlier.seek(before.step);
+
+    let seen = drawn_events(&earlier);
+    match !seen.is_empty() && drawn_events(session).starts_with(&seen) {
+        true => Ok(()),
+        false => Err("the drop has changed earlier events".to_owned()),
+    }
+}
+
 /// Checks the move that has just been made at the view `before`.
 fn check_move(session: &mut Session, before: &RunView, attempt: &Attempt) -> Result<(), String> {
     let view = session.view_without_outcome(English);
@@ -239,6 +259,10 @@ fn check_move(session: &mut Session, before: &RunView, attempt: &Attempt) -> Res
     if is_new {
         return check_new_run(session, before, attempt);
     }
+    if before.screen.keeps_drawing && matches!(attempt, Attempt::Drop(_)) {
+        return check_drop_in_drawing(session, before);
+    }
+
     session.seek(before.step);
     let then = session.view_without_outcome(English);
     let is_tree = before.protocol == "kademlia";

@@ -26,8 +26,11 @@ impl OpenRun {
 
         let (step, branch) = (self.current_step(), self.tree.current_branch().id);
         let earlier_runs = self.run_number() - 1;
+
+        // The edit covers all known steps, and *Undo* returns to the step at which it was made.
         self.seek(u32::MAX);
-        let edited_message = edit(&mut self.tree).inspect_err(|_| self.seek(step))?;
+        self.seek(step);
+        let edited_message = edit(&mut self.tree)?;
 
         let edited_branch = self.tree.current_branch().id;
         if edited_branch != branch {
