@@ -506,6 +506,12 @@ impl<P: Protocol> RunTree<P> {
             return self.intervene(&[request]).map(|()| None);
         };
 
+        // The sender would ignore the request, but the drawing would count a message.
+        let (process, processes) = (ProcessId(to), self.current_branch().scenario.processes);
+        if to >= processes {
+            return Err(InterventionRefusal::NoSuchProcess { process, processes }.into());
+        }
+
         if from == to && self.protocol().parse_input("event").is_ok() {
             let event = Action::Input(ProcessId(from), "event".to_owned());
             drawing.insert_event(event.clone(), sent);
