@@ -236,6 +236,56 @@ fn a_message_drawn_during_the_opening_leaves_none_in_flight() {
 }
 
 #[test]
+fn undo_returns_to_the_step_at_which_an_edit_was_made() {
+    let edits: [fn(&mut Session) -> bool; 3] = [
+        |run| run.send((1, 2), 1, 2).is_ok(),
+        |run| run.redeliver("0-1", 9).is_ok(),
+        |run| run.perform(&Move::Gesture("drop.0-1".to_owned()), true, English).is_ok(),
+    ];
+
+    for (index, edit) in edits.iter().enumerate() {
+        for step in 0..=5 {
+            let mut run = open(&format!("{OPENING}{}", MOVES[0])).expect("a valid link");
+            run.seek(step);
+            let before = run.link().write();
+
+            assert!(edit(&mut run), "edit {index} at step {step}");
+            run.undo();
+            assert_eq!(run.link().write(), before, "edit {index} at step {step}");
+        }
+    }
+}
+
+#[test]
+fn a_message_to_a_missing_process_is_refused() {
+    let mut run = finished(&format!("{OPENING}{}", MOVES[0]));
+    let before = run.link().write();
+
+    let refusal = run.send((0, 3), 1, 2).expect_err("there are three processes");
+    assert!(refusal.to_string().starts_with("there is no process p3"), "{refusal}");
+    assert_eq!(run.link().write(), before);
+}
+
+#[test]
+fn a_reader_gets_the_authors_result_unless_an_edit_precedes_other_events() {
+    for (bug, moves) in ["none", "no-jump"].into_iter().flat_map(|bug| MOVES.map(|it| (bug, it))) {
+        for (sent, arrival) in [(1, 2), (1, 99), (3, 5), (99, 99)] {
+            let mut run = finished(&format!("{OPENING}{moves}&bug={bug}"));
+            run.send((1, 0), sent, arrival).expect("it can be drawn");
+            let link = run.link().write();
+
+            let mut authors = run.outcome(English).expect("an edit has an outcome");
+            let readers = finished(&link).outcome(English).expect("its link has one too");
+            // A link has the order of the events, but not of the edits.
+            if arrival < 99 {
+                authors.reason.clone_from(&readers.reason);
+            }
+            assert_eq!(readers, authors, "{link}");
+        }
+    }
+}
+
+#[test]
 fn the_sentence_is_about_the_edited_message() {
     let mut run = finished(&format!("{OPENING}{}", MOVES[0]));
     run.send((1, 2), 1, 2).expect("it can be drawn");

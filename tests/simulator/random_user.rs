@@ -471,7 +471,17 @@ impl RandomUser {
             _ => Command::Open { link: view.link.clone() },
         };
         let again = run(ask(&mut self.fresh_worker(), command));
-        assert_same(&again, &normalized(view.clone()), "opened by somebody else");
+
+        // The author of a drawing reads about the last edit, and others about the last event.
+        let mut own = normalized(view.clone());
+        let has_edited = ["Send", "Redeliver"].iter().any(|name| self.counts.contains_key(*name));
+        if let (Some(own), Some(again)) = (&mut own.outcome, &again.outcome)
+            && view.screen.keeps_drawing
+            && has_edited
+        {
+            own.reason.clone_from(&again.reason);
+        }
+        assert_same(&again, &own, "opened by somebody else");
     }
 
     /// Returns a new worker with the same language and nothing open.
