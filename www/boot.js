@@ -212,6 +212,11 @@ if (!DEVELOPMENT && isSite && window === top) {
   addEventListener(isReturning ? "bivalent-shown" : "bivalent-left-home", prefetch, { once: true });
 }
 
+// A browser takes a click on a link that slips by five pixels for a drag, and would not follow the link.
+addEventListener("dragstart", (event) => {
+  if (event.target instanceof Element && event.target.closest("a")) event.preventDefault();
+});
+
 watchTranslation();
 const { default: start } = await programScript;
 await needed(PROGRAM.wasm, start(await programModule));

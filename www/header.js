@@ -73,6 +73,12 @@
     else if (control.matches("[hreflang]")) save("bivalent.language", control.getAttribute("hreflang") ?? "");
   });
 
+  // A click that slips follows a tab or a tile, as in the app (boot.js). Links in the text can still be dragged.
+  document.addEventListener("dragstart", (event) => {
+    const isControl = event.target instanceof Element && event.target.closest(":is(.top, .case-tiles, nav) a, a.button");
+    if (isControl) event.preventDefault();
+  });
+
   document.addEventListener("keydown", ({ key }) => {
     if (key === "Escape") leaveMenu();
   });

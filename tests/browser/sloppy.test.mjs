@@ -6,7 +6,7 @@ import { MAX_SLIP, centreOf, click, drag, fingerStroke, mouseStroke, random, tow
 import { LESSONS, beat, beats, part } from "./lesson.mjs";
 import { FINGER, MOUSE, challengeOf, settle, win } from "./moves.mjs";
 import { handle, menu, opened, outcomeReached, runView } from "./story.mjs";
-import { chromium, ready, sample, until } from "./support.mjs";
+import { chromium, isDraft, ready, sample, until } from "./support.mjs";
 
 const DESK = { simple: true, reducedMotion: "reduce", viewport: { width: 1366, height: 768 } };
 const PHONE = { ...DESK, viewport: { width: 390, height: 664 }, touch: true };
@@ -196,6 +196,51 @@ test("in a challenge, a message that is dragged onto its receiver crashes nobody
   await drag(page, await centreOf(page.locator(`[data-message="${id}"] .body-of`)), await centreOf(handle(page, to)));
   await toast(page, "That drag does nothing here.");
   assert.equal((await challengeOf(page)).spent, 0);
+});
+
+/** Slips on one control of each kind in `scope`, and returns the kinds with whether the control got a click. */
+async function slipOnControls(page, scope) {
+  // No click has an effect, except that a label passes it on.
+  await page.evaluate(() => {
+    const note = (event) => {
+      globalThis.clicked = event.target;
+      event.stopImmediatePropagation();
+      if (!event.target.closest("label") || event.target.matches("input, select")) event.preventDefault();
+    };
+    addEventListener("click", note, true);
+  });
+
+  const kinds = new Map();
+  const controls = page.locator(scope).locator("a, button:enabled:not(.skip), label, summary").filter({ visible: true });
+  for (const control of await controls.elementHandles()) {
+    const kind = await control.evaluate((it) => `${it.localName}.${it.className} in .${it.parentElement.className}`);
+    if (kinds.has(kind)) continue;
+
+    await control.scrollIntoViewIfNeeded();
+    const { x, y, width, height } = await control.boundingBox();
+    const start = { x: x + Math.min(width / 2, 40) - MAX_SLIP / 2, y: y + height / 2 };
+    await mouseStroke(page, [start, towards(start, MAX_SLIP / 2, 0), towards(start, MAX_SLIP, 0)]);
+    kinds.set(kind, await control.evaluate((it) => (it.control ?? it).contains(globalThis.clicked ?? null)));
+  }
+  return [...kinds];
+}
+
+test("a click that slips reaches every kind of link, button and label", async (t) => {
+  const { open } = await chromium(t);
+  const home = await open("", DESK);
+  await ready(home);
+  await home.locator(".case-tiles a").first().waitFor();
+
+  const settings = await opened(open);
+  await settings.keyboard.press("u");
+  await settings.locator("dialog label").first().waitFor();
+
+  const kinds = [...(await slipOnControls(home, "body")), ...(await slipOnControls(settings, "dialog"))];
+  // A draft has no page of all cases.
+  if (!isDraft) kinds.push(...(await slipOnControls(await open("cases/", DESK), "body")));
+
+  for (const name of ["a.", "button.", "label."]) assert.ok(kinds.some(([kind]) => kind.startsWith(name)), name);
+  assert.deepEqual(kinds.filter(([, isClicked]) => !isClicked), []);
 });
 
 test("a double click repeats no fault and presses no new button, but steps twice", async (t) => {
