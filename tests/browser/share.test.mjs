@@ -241,6 +241,27 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
   await reader.locator(".stage").waitFor();
 });
 
+test("on a phone, a story opens on its title, and a tall diagram follows the run", async (t) => {
+  const { open } = await chromium(t);
+  const options = { reducedMotion: "reduce", simple: true, viewport: { width: 390, height: 664 } };
+  const page = await open("#v1/commit?n=3&bug=impatient&do=5:drop.0-4&at=8", options);
+  const isUncovered = (item) =>
+    item.evaluate((element) => {
+      const { top, bottom } = element.getBoundingClientRect();
+      const edge = (selector) => document.querySelector(selector).getBoundingClientRect().top;
+      return edge(".story") <= top && bottom <= edge(".card-foot");
+    });
+
+  const word = (text) => page.locator(".story-picture > svg").getByText(text, { exact: true }).first();
+  assert.equal(await isUncovered(word("aborts")), false);
+  assert.equal(await isUncovered(page.locator(".story h1")), true);
+
+  for (const [step, text] of [[7, "Commit"], [8, "aborts"], [0, "p0"]]) {
+    await page.evaluate((to) => globalThis.bivalent.seek(to), step);
+    await until(() => isUncovered(word(text)), `"${text}" at step ${step}`);
+  }
+});
+
 test("an opening is shared with its headline and pictures, and opens on the card with the diagram too", async (t) => {
   const { open } = await chromium(t);
   const options = { reducedMotion: "reduce", simple: true };

@@ -27,6 +27,9 @@ use yew::prelude::*;
 pub const MIN_WIDTH: f64 = 280.0;
 /// The number of lines of a program that stay visible above those of the last step.
 const CONTEXT_LINES: u32 = 3;
+/// The pixels above and below a step of a whole diagram that belong to it: an arrow's tail, and the
+/// marks of a violation.
+const STEP_REACH: f64 = 56.0;
 
 pub fn render_picture(
     state: &PageState,
@@ -125,14 +128,20 @@ fn RoutePicture(RoutePictureProps { view }: &RoutePictureProps) -> Html {
     view.overlay.as_ref().map(|space| route_panel(view, space, &page, true)).unwrap_or_default()
 }
 
-/// Renders a whole diagram as it is at `step`, and its messages for screen readers.
+/// Renders a whole diagram as it is at `step`, and its messages for screen readers. If time runs
+/// down, the invisible `.current-step` tells where to scroll.
 pub fn render_diagram(diagram: &DiagramPicture, step: u32) -> Html {
     let (width, height) = (diagram.size.width as u32, diagram.size.height.ceil() as u32);
     let shapes = render_svg_element(&shapes_element(&diagram.at_step(step)));
     let messages = diagram.messages.iter().map(|message| html! { <li>{ message }</li> });
+    let current_step = diagram.step_y(step).map(|y| {
+        let (y, height) = ((y - STEP_REACH) as i32, (2.0 * STEP_REACH) as i32);
+        html! { <rect class="current-step" y={y.to_string()} width="1" height={height.to_string()} fill="none" /> }
+    });
+
     html! {
         <>
-            <svg viewBox={format!("0 0 {width} {height}")}>{ shapes }</svg>
+            <svg viewBox={format!("0 0 {width} {height}")}>{ shapes }{ for current_step }</svg>
             if !diagram.messages.is_empty() { <ol class="hidden">{ for messages }</ol> }
         </>
     }

@@ -485,17 +485,20 @@ pub fn has_element(selector: &str) -> bool {
 
 /// Returns the distance in pixels by which `holder` must scroll down to show the elements from
 /// `first` to `last`, or a negative one if it must scroll up. If they do not all fit, `first` stays
-/// in view, below any sticky header.
+/// in view, below any sticky header. A story's sticky sentence counts as its lower edge.
 fn scroll_distance(first: &Element, last: &Element, holder: &Element) -> i32 {
     const MARGIN: f64 = 12.0;
     const HEADER: &str = ":scope > .sheet-head, :scope > .sheet-body > .sheet-head";
+    const FOOTER: &str = ":scope.story .card-foot";
 
     let room = holder.get_bounding_client_rect();
     let head = holder.query_selector(HEADER).ok().flatten();
     let top = head.map_or(room.top(), |head| head.get_bounding_client_rect().bottom());
+    let foot = holder.query_selector(FOOTER).ok().flatten();
+    let bottom = foot.map_or(room.bottom(), |foot| foot.get_bounding_client_rect().top());
 
     let [first, last] = [first, last].map(Element::get_bounding_client_rect);
-    let hidden_below = (last.bottom() + MARGIN - room.bottom()).max(0.0);
+    let hidden_below = (last.bottom() + MARGIN - bottom).max(0.0);
     let space_above = first.top() - MARGIN - top;
     hidden_below.min(space_above) as i32
 }

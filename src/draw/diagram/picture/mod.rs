@@ -152,6 +152,7 @@ pub struct DiagramPicture {
     /// The processes and messages of a run on which a click acts.
     pub targets: Vec<ClickTarget>,
     layers: [usize; 3],
+    camera: Camera,
 }
 
 impl DiagramPicture {
@@ -173,7 +174,13 @@ impl DiagramPicture {
             messages: Vec::new(),
             targets: Vec::new(),
             layers,
+            camera: *camera,
         }
+    }
+
+    /// Returns the y coordinate of a step, if time runs down.
+    pub fn step_y(&self, step: u32) -> Option<f64> {
+        self.time.is_down().then(|| self.camera.axis_to_x(self.plan.position(step)))
     }
 
     /// Returns the lines, the bars, the arrows and the words. Within each, later steps may be painted
