@@ -103,7 +103,7 @@ fn read_history(
     model: Option<DataModelKind>,
     language: Language,
 ) -> Result<RecordedHistory, Box<dyn std::error::Error>> {
-    let source = Source::read(file)?;
+    let source = Source::read(file, language)?;
     // A recorded history is read directly, because it may be too large for a link.
     if let Source::File { path, text } = &source
         && !program::is_python(path)

@@ -1,7 +1,7 @@
 //! Reads the command's input files and writes its output files, but never over an input.
 
-use super::{CommandResult, Report, encoding};
-use bivalent_wire::words::Language;
+use super::{CommandResult, Report};
+use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{FileContent, say};
 use same_file::Handle;
 use std::error::Error;
@@ -29,9 +29,9 @@ pub fn is_standard_stream(path: &Path) -> bool {
     path == Path::new("-")
 }
 
-/// Reads a file in any encoding, or standard input for `-`. Input beyond `MAX_FILE_BYTES` is
+/// Reads a text file, or standard input for `-`. Input beyond `MAX_FILE_BYTES` is
 /// truncated, and the parser then rejects it as too long.
-pub fn read_text(path: &Path) -> Result<String, String> {
+pub fn read_text(path: &Path, language: Language) -> Result<String, String> {
     let unreadable = |error| format!("cannot read {}: {error}", path.display());
     let source: Box<dyn Read> = match is_standard_stream(path) {
         true => Box::new(io::stdin()),
@@ -41,7 +41,17 @@ pub fn read_text(path: &Path) -> Result<String, String> {
 
     let mut bytes = Vec::new();
     source.take(MAX_FILE_BYTES).read_to_end(&mut bytes).map_err(unreadable)?;
-    Ok(encoding::decode_input(bytes))
+    decode(&bytes, language).map_err(|why| format!("{}: {why}", path.display()))
+}
+
+/// Decodes UTF-8, or UTF-16 after a byte order mark. The text has Unix line endings.
+pub fn decode(bytes: &[u8], language: Language) -> Result<String, String> {
+    let (text, _, has_errors) = encoding_rs::UTF_8.decode(bytes);
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    if has_errors || text.contains('\0') {
+        bivalent_history::check_encoding(&text).map_err(|error| error.explain(language))?;
+    }
+    Ok(text)
 }
 
 /// Marks a file as an input, which [`write()`] refuses to replace.

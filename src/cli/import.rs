@@ -22,9 +22,10 @@ pub struct Arguments {
 /// Runs `bivalent import`: opens the files as one text, and reports the result with its link.
 pub fn import_run(arguments: &Arguments, language: Language) -> CommandResult {
     let path = arguments.files[0].clone();
-    let mut text = files::read_text(&path)?;
+    let mut text = files::read_text(&path, language)?;
     for file in &arguments.files[1..] {
-        text.extend([if text.ends_with('\n') { "" } else { "\n" }, &files::read_text(file)?]);
+        text += if text.ends_with('\n') { "" } else { "\n" };
+        text += &files::read_text(file, language)?;
     }
 
     let part = arguments.part.map_or(0, |number| number as usize - 1);

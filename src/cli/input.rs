@@ -19,11 +19,11 @@ pub enum Source {
 }
 
 impl Source {
-    pub fn read(argument: &Path) -> Result<Self, String> {
+    pub fn read(argument: &Path, language: Language) -> Result<Self, String> {
         if !names_file(argument) {
             return Ok(Self::Link(argument.to_string_lossy().into_owned()));
         }
-        Ok(Self::File { path: argument.to_owned(), text: files::read_text(argument)? })
+        Ok(Self::File { path: argument.to_owned(), text: files::read_text(argument, language)? })
     }
 }
 

@@ -46,8 +46,10 @@ pub fn compile_lessons(arguments: &Arguments) -> CommandResult {
     }
     if let Some(out) = &arguments.out {
         files::create_folder(out)?;
-        let glossary =
-            arguments.glossary.as_deref().map(read_text).transpose()?.unwrap_or_default();
+        let glossary = match &arguments.glossary {
+            Some(path) => read_text(path, Language::English)?,
+            None => String::new(),
+        };
         for file in data_files(&lessons, &glossary).into_iter().chain(failure_table_files()?) {
             files::write(&out.join(file.name), &file.bytes)?;
         }
@@ -82,7 +84,7 @@ pub fn read_lessons(folder: &Path) -> Result<Vec<[ParsedLesson; 2]>, Box<dyn Err
 
 fn read_lesson(folder: &Path, language: &str) -> Result<ParsedLesson, Box<dyn Error>> {
     let path = folder.join(language).with_extension("md");
-    let text = read_text(&path)?;
+    let text = read_text(&path, Language::English)?;
     let id = folder.file_name().unwrap_or_default().to_string_lossy();
     read(&id, &text).map_err(|error| path_error(&path, &error))
 }

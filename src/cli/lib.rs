@@ -21,7 +21,6 @@ mod cluster;
 mod diagnostic;
 mod draw;
 mod editor_link;
-mod encoding;
 mod exhaustive;
 mod explain;
 mod explore;
@@ -231,7 +230,7 @@ fn execute(mut command: Command, lang: Language) -> CommandResult {
     };
     let mut program = None;
     if let Some(link) = command.link_mut() {
-        let source = input::Source::read(Path::new(link))?;
+        let source = input::Source::read(Path::new(link), lang)?;
         let options = input::Options { run, finds_figure, warns, part: 0 };
         match input::resolve(source, options, lang)? {
             input::Input::Program(resolved, text) => (*link, program) = (resolved, Some(text)),
@@ -273,7 +272,6 @@ pub fn main() -> ExitCode {
     let parser = help::with_grouped_commands(Arguments::command());
     let arguments = Arguments::from_arg_matches(&parser.get_matches());
     let Arguments { lang, command } = arguments.unwrap_or_else(|error| error.exit());
-    encoding::prefer_language(lang);
     let code = match execute(command, lang) {
         Ok(report) => print(&report),
         Err(error) => {

@@ -42,7 +42,7 @@ pub fn merge_results(arguments: &Arguments, language: Language) -> CommandResult
     let mut searched = Vec::new();
     for file in &arguments.files {
         let name = file.display().to_string();
-        let text = files::read_text(file)?;
+        let text = files::read_text(file, language)?;
         match serde_json::from_str(&text).map_err(|_| MergeError::NoResult(name))? {
             ResultFile::Swept(one) => swept.push(one),
             ResultFile::Searched(one) => searched.push(one),

@@ -87,7 +87,7 @@ pub fn check_program(arguments: &Arguments, language: Language) -> CommandResult
 
 /// Checks a file that is meant to be a program, whatever its name.
 fn check_file(path: &Path, language: Language) -> Result<Checked, Box<dyn Error>> {
-    let source = files::read_text(path)?;
+    let source = files::read_text(path, language)?;
     if let Some(checked) = check_if_program(path, &source, BlockRun::Start, language)? {
         return Ok(checked);
     }

@@ -1,12 +1,42 @@
 //! Recognizes files that were given to the wrong reader, so that an error can name them.
 
-use super::log;
-use bivalent_wire::words::{Language, LocalizedError, Phrase};
+use super::{HistoryError, log};
+use bivalent_wire::words::{Language, LocalizedError, Phrase, clip};
 use bivalent_wire::{phrase, say};
 use std::fmt;
 
 /// The number of bytes at the start of a file that are searched for signs of its kind.
 const MAX_HEAD_BYTES: usize = 64 * 1024;
+
+const UTF_8: Phrase =
+    phrase!("text in UTF-8 (save the file as UTF-8)", " UTF-8 文本（请把文件另存为 UTF-8）");
+
+/// Checks a decoded file, in which U+FFFD stands for bytes that could not be decoded.
+///
+/// # Errors
+/// Returns an error that names the kind of a binary file, or the first line with such bytes.
+pub fn check_encoding(text: &str) -> Result<(), HistoryError> {
+    if let Some(kind) = FileKind::by_signature(text) {
+        return Err(HistoryError::OtherKind(kind));
+    }
+    let is_garbled = |text: &str| text.contains('\u{fffd}') || text.contains('\0');
+    if !is_garbled(text) {
+        return Ok(());
+    }
+
+    // Other programs write to a Jepsen log too, in any encoding, but only its events are read.
+    let events = log::extract_logged_events(text)?;
+    let mut lines = (1..).zip(events.as_deref().unwrap_or(text).lines());
+    match lines.find(|(_, line)| is_garbled(line)) {
+        None => Ok(()),
+        Some(_) if events.is_none() && text.contains('\0') => {
+            Err(HistoryError::OtherKind(FileKind::Binary))
+        }
+        Some((line, found)) => {
+            Err(HistoryError::Line { line, expected: UTF_8, found: clip(found.trim()) })
+        }
+    }
+}
 
 /// The kind of a file, as guessed from its content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,16 +118,16 @@ impl FileKind {
         })
     }
 
-    /// Recognizes binary formats by their first bytes, as [`decode_lossy`](bivalent_wire::decode_lossy) renders them.
+    /// Recognizes binary formats by their first bytes, decoded as UTF-8.
     /// An uncompressed archive may contain readable histories, so this check comes before reading.
     pub fn by_signature(text: &str) -> Option<Self> {
         const ARCHIVES: [&str; 7] = [
             "PK\u{3}\u{4}",
-            "\u{1f}\u{8b}",
+            "\u{1f}\u{fffd}",
             "BZh9",
-            "\u{fd}7zXZ",
-            "7z\u{bc}\u{af}",
-            "(\u{b5}/\u{fd}",
+            "\u{fffd}7zXZ",
+            "7z\u{fffd}\u{fffd}",
+            "(\u{fffd}/\u{fffd}",
             "Rar!\u{1a}",
         ];
         let starts = |signs: &[&str]| signs.iter().any(|sign| text.starts_with(sign));
@@ -110,7 +140,7 @@ impl FileKind {
         } else if starts(&["JEPSEN\0"]) {
             Some(Self::JepsenStore)
         } else {
-            starts(&["\u{89}PNG", "%PDF-", "GIF8", "\u{7f}ELF"]).then_some(Self::Binary)
+            starts(&["\u{fffd}PNG", "%PDF-", "GIF8", "\u{7f}ELF"]).then_some(Self::Binary)
         }
     }
 
@@ -189,6 +219,10 @@ impl FileKind {
             Self::Archive => phrase!(
                 "Bivalent does not read it. Unpack it and open the file that you need, such as history.edn",
                 "Bivalent 不读取这种文件。请先解压，再打开所需的文件，如 history.edn"
+            ),
+            Self::Binary => phrase!(
+                "Bivalent does not read it. If it is text, save it as UTF-8",
+                "Bivalent 不读取这种文件。如果它是文本，请另存为 UTF-8"
             ),
             _ => phrase!(
                 "Bivalent does not read it. It reads Jepsen's history.edn, history.txt and jepsen.log and its own JSON histories (`bivalent check`), and Mermaid sequence diagrams, vector-clock logs and the runs that it exports (`bivalent import`)",

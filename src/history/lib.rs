@@ -25,7 +25,7 @@ mod write;
 pub use bivalent_consistency::{ConsistencyVerdict, DEFAULT_LIMIT, OrderFlaw};
 pub use consistency_model::ConsistencyModel;
 pub use evidence::Evidence;
-pub use foreign::FileKind;
+pub use foreign::{FileKind, check_encoding};
 pub use read::{is_history, read, unknown_operations};
 
 use action::parse_value;

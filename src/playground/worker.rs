@@ -171,6 +171,7 @@ impl Worker {
             Command::Fail { row } => Ok(Answer::Failures(failure_table_row(row, language))),
             Command::List => Ok(Answer::Gallery(gallery(language))),
             Command::Import { text } => {
+                bivalent_history::check_encoding(&text).map_err(|error| error.explain(language))?;
                 self.replace_opened(Document::import_in(&text, 0, language))
             }
             Command::Program { source } if self.run().is_ok_and(|run| run.trace().is_some()) => {

@@ -65,7 +65,6 @@ pub use search::summary::{Conclusion, SearchSummary};
 pub use search::valence::{AdversaryResult, ContinuationView, ValenceView};
 pub use support::compact;
 pub use support::identity_rc::IdentityRc;
-pub use text::encoding::{decode_lossy, read_text, utf16_text};
 pub use text::notation;
 pub use text::words;
 pub use view::annotation::{ArrowLabel, BarChange, BarTone, EventLabel, LabelTone, PhaseView};

@@ -20,7 +20,11 @@ impl Folder {
     }
 
     pub fn write(&self, name: &str, text: &str) {
-        fs::write(self.0.join(name), text).expect("the file can be written");
+        self.write_bytes(name, text.as_bytes());
+    }
+
+    fn write_bytes(&self, name: &str, bytes: &[u8]) {
+        fs::write(self.0.join(name), bytes).expect("the file can be written");
     }
 
     fn read(&self, name: &str) -> String {
@@ -73,6 +77,61 @@ fn run_and_export_open_what_import_opens() {
     }
     assert!(folder.run("explore history.txt", 2).contains("history"));
     assert!(folder.run("run missing.mmd", 2).contains("cannot read missing.mmd"));
+}
+
+/// A command and a file of each notation. The second line of each file is not ASCII.
+const NOTATIONS: [(&str, &str, &str); 7] = [
+    ("program", "a.py", "def on_start():\n    log(\"请求\")\n"),
+    ("import", "a.mmd", "sequenceDiagram\n  A->>B: 请求\n"),
+    ("import", "a.log", "a {\"a\":1}\n请求\nb {\"a\":1, \"b\":1}\nStored\n"),
+    ("import", "table.txt", "title: Two votes\n甲: p1 a1X\n乙: p1 a1X\n"),
+    ("import", "post.md", "```bivalent\ntitle: 请求\n#v1/commit?n=3&at=2\n```\n"),
+    ("check", "history.txt", "P1: W(x)1\n甲: R(x)1\n"),
+    (
+        "check",
+        "jepsen.log",
+        "INFO jepsen.core - Run!\nINFO jepsen.util - 0 :invoke :write \"请求\"\n\
+         INFO jepsen.util - 0 :ok :write \"请求\"\n",
+    ),
+];
+
+fn utf16(text: &str, unit: fn(u16) -> [u8; 2]) -> Vec<u8> {
+    text.encode_utf16().flat_map(unit).collect()
+}
+
+#[test]
+fn unicode_files_read_alike_with_any_line_ending() {
+    let folder = Folder::new("unicode");
+    for (command, name, text) in NOTATIONS {
+        let line = format!("{command} {name}");
+        folder.write(name, text);
+        let expected = folder.run(&line, 0);
+
+        let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
+        for bytes in [
+            utf16(&windows, u16::to_le_bytes),
+            utf16(&windows, u16::to_be_bytes),
+            windows.into(),
+            text.replace('\n', "\r").into(),
+            text.replacen('\n', "\r", 1).into(),
+        ] {
+            folder.write_bytes(name, &bytes);
+            assert_eq!(folder.run(&line, 0), expected, "{bytes:?}");
+        }
+    }
+}
+
+#[test]
+fn other_encodings_are_refused_with_the_remedy() {
+    let folder = Folder::new("legacy");
+    for (command, name, text) in NOTATIONS {
+        let line = format!("{command} {name}");
+        folder.write_bytes(name, &encoding_rs::GBK.encode(text).0);
+        assert!(folder.run(&line, 2).contains("line 2: expected text in UTF-8"), "{line}");
+
+        folder.write_bytes(name, &utf16(text, u16::to_le_bytes));
+        assert!(folder.run(&line, 2).contains("save it as UTF-8"), "{line}");
+    }
 }
 
 #[test]

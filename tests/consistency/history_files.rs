@@ -5,7 +5,7 @@ use bivalent::history::{
     ConsistencyModel, ConsistencyVerdict, DEFAULT_LIMIT, RecordedHistory, read,
 };
 use bivalent::session::{Document, import, json, open};
-use bivalent::wire::{Answer, VerdictStatus, decode_lossy};
+use bivalent::wire::{Answer, VerdictStatus};
 use bivalent::words::{Language, LocalizedError};
 use std::fs;
 use std::path::Path;
@@ -14,7 +14,7 @@ const ENGLISH: Language = Language::English;
 
 fn case(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/samples").join(name);
-    decode_lossy(fs::read(path).expect("the case exists"))
+    String::from_utf8_lossy(&fs::read(path).expect("the case exists")).into_owned()
 }
 
 fn record(text: &str) -> RecordedHistory {
@@ -302,7 +302,7 @@ fn unsupported_formats_are_identified_by_every_reader() {
         (b"<!DOCTYPE html>\n<p>{:process 1}", "HTML"),
         (b"def on_start():\n    log(1)\n", "bivalent program"),
     ] {
-        let text = decode_lossy(bytes.to_vec());
+        let text = String::from_utf8_lossy(bytes);
         let error = read(&text, None).expect_err(&text);
         assert!(error.to_string().contains(name), "{text}: {error}");
         assert_eq!(import(&text).err().map(|it| it.chinese()), Some(error.chinese()), "{text}");
@@ -357,18 +357,6 @@ mod command {
         let output = child.wait_with_output().expect("it ends");
         let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
         (output.status.code(), text)
-    }
-
-    #[test]
-    fn program_has_one_link_in_every_encoding() {
-        let source = "# 每个进程开始时都写一行日志\ndef on_start():\n    log(\"here\")\n";
-        let expected = run("program", source.as_bytes());
-        assert_eq!(expected.0, Some(0));
-        let utf16 = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-        let gbk = encoding_rs::GBK.encode(source).0.into_owned();
-        for bytes in [gbk, utf16(source), utf16(&format!("\u{feff}{source}"))] {
-            assert_eq!(run("program", &bytes), expected);
-        }
     }
 
     #[test]

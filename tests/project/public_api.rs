@@ -57,8 +57,8 @@ mod paths {
         RowView as _, ScenarioView as _, SceneView as _, Searched as _, Shade as _, Shared as _,
         Side as _, Signature as _, Sought as _, Status as _, Subject as _, TariffView as _,
         Task as _, Telling as _, TimerView as _, Topic as _, Turn as _, Until as _, View as _,
-        Worksheet as _, ZoneView as _, heading as _, object_name as _, pack as _, read_text as _,
-        unpack as _, without_question as _,
+        Worksheet as _, ZoneView as _, heading as _, object_name as _, pack as _, unpack as _,
+        without_question as _,
     };
     use bivalent::words::{
         Explain as _, Language as _, Phrase as _, clip as _, grouped as _, list as _, one_of as _,

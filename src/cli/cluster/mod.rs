@@ -6,7 +6,7 @@
 mod channels;
 mod handshake;
 
-use super::{PEER_FAILED, encoding, print_notice, text};
+use super::{PEER_FAILED, files, print_notice, text};
 use bivalent_playground::Cluster;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -89,7 +89,8 @@ impl ClusterArguments {
         let (Some(hosts), Some(me)) = (&self.hosts, self.process) else {
             return Ok(Cluster::default());
         };
-        let addresses = read_hosts(hosts).map_err(|why| format!("{}: {why}", hosts.display()))?;
+        let addresses =
+            read_hosts(hosts, language).map_err(|why| format!("{}: {why}", hosts.display()))?;
         let count = addresses.len();
         let address = addresses.get(me).ok_or_else(|| {
             format!("--process {me}: expected 0 to {}, one for each address", count - 1)
@@ -110,8 +111,8 @@ impl ClusterArguments {
     }
 }
 
-fn read_hosts(path: &Path) -> Result<Vec<String>, Box<dyn Error>> {
-    Ok(parse_hosts(&encoding::decode_text(std::fs::read(path)?))?)
+fn read_hosts(path: &Path, language: Language) -> Result<Vec<String>, Box<dyn Error>> {
+    Ok(parse_hosts(&files::decode(&std::fs::read(path)?, language)?)?)
 }
 
 /// Parses one `host:port` per line. Blank lines and comments from `#` on are ignored.

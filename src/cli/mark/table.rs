@@ -4,7 +4,7 @@ use super::columns::{ChosenColumns, Columns, Layout};
 use super::header::Header;
 use super::ids::Id;
 use super::links::{self, FoundLink, LinkKind};
-use crate::encoding::decode_text;
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -96,12 +96,23 @@ impl Row {
     }
 }
 
+/// Decodes Unicode, or else the legacy encoding in which Excel saves plain CSV.
+fn decode(bytes: Vec<u8>) -> String {
+    if let (text, _, false) = encoding_rs::UTF_8.decode(&bytes) {
+        return text.into_owned();
+    }
+
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(&bytes, true);
+    detector.guess(None, Utf8Detection::Allow).decode(&bytes).0.into_owned()
+}
+
 /// Parses a text file of submissions.
 ///
 /// # Errors
 /// Returns an error if a chosen column does not exist.
 pub fn parse_submissions(bytes: Vec<u8>, chosen: ChosenColumns) -> Result<Table, MissingColumn> {
-    let mut text = decode_text(bytes);
+    let mut text = decode(bytes);
     if !text.contains('\n') {
         text = text.replace('\r', "\n");
     }
@@ -274,15 +285,14 @@ mod tests {
                     + "\n"
                     + &row(["Lee", "Bo", "Never submitted", ""])
                     + &row(["Çelik", "Cem", "Finished", &link]);
-                let utf16 = |unit: fn(u16) -> [u8; 2], mark: &str| {
-                    format!("{mark}{text}").encode_utf16().flat_map(unit).collect::<Vec<u8>>()
+                let utf16 = |unit: fn(u16) -> [u8; 2]| {
+                    format!("\u{feff}{text}").encode_utf16().flat_map(unit).collect::<Vec<u8>>()
                 };
                 let files = [
                     text.clone().into_bytes(),
                     format!("\u{feff}{text}").into_bytes(),
-                    utf16(u16::to_le_bytes, "\u{feff}"),
-                    utf16(u16::to_be_bytes, "\u{feff}"),
-                    utf16(u16::to_le_bytes, ""),
+                    utf16(u16::to_le_bytes),
+                    utf16(u16::to_be_bytes),
                     encoding_rs::WINDOWS_1252.encode(&text).0.into_owned(),
                     text.replace('\n', "\r\n").into_bytes(),
                 ];

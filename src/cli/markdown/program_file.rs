@@ -1,6 +1,6 @@
 //! Reads the program that a block names.
 
-use crate::encoding::decode_text;
+use crate::files;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::fs::{self, File};
@@ -37,12 +37,12 @@ pub fn read(page: &Path, name: &str, language: Language) -> Result<String, Strin
     if !path.is_file() {
         return Err(say!(language, "it is not a regular file", "它不是普通文件"));
     }
-    crate::files::protect(&path);
+    files::protect(&path);
 
     let (mut bytes, most) = (Vec::new(), MAX_KIB << 10);
     let length = File::open(path).and_then(|file| file.take(most + 1).read_to_end(&mut bytes));
     if length.map_err(unreadable)? as u64 > most {
         return Err(say!(language, "it exceeds {MAX_KIB} KiB", "文件超过了 {MAX_KIB} KiB"));
     }
-    Ok(decode_text(bytes))
+    files::decode(&bytes, language)
 }

@@ -1,15 +1,28 @@
-//! Downloads and data URLs.
+//! Opened files, downloads and data URLs.
 
 use super::browser;
 use base64ct::{Base64, Encoding};
 use bivalent_wire as wire;
 use bivalent_wire::words::Language;
-use js_sys::{Array, Uint8Array};
+use js_sys::{Array, Promise, Uint8Array};
 use wasm_bindgen::JsCast;
-use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Blob, BlobPropertyBag, File, FileReader, HtmlAnchorElement, Url};
 
 /// The time that the browser gets to start a download before its object URL is revoked.
 const REVOKE_URL_MS: i32 = 60_000;
+
+/// Reads a file as UTF-8, or as UTF-16 after a byte order mark. The text has Unix line endings, and
+/// U+FFFD in place of undecodable bytes.
+pub async fn read_text(file: &File) -> Option<String> {
+    let reader = FileReader::new().ok()?;
+    let finished = Promise::new(&mut |resolve, _| reader.set_onloadend(Some(&resolve)));
+    reader.read_as_text(file).ok()?;
+    JsFuture::from(finished).await.ok()?;
+
+    let text = reader.result().ok()?.as_string()?;
+    Some(text.replace("\r\n", "\n").replace('\r', "\n"))
+}
 
 /// Offers `file` as a download.
 pub fn download_file(file: &wire::ExportedFile) {

@@ -2,14 +2,14 @@
 
 use super::SessionHandle;
 use crate::platform::browser::{self, HistoryEntry};
+use crate::platform::files::read_text;
 use crate::state::address::{Address, EXERCISE, LESSON, TAB};
 use crate::state::{Dialog, LayoutAction, PageAction, Screen};
 use bivalent_wire as wire;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{notation, phrase};
-use js_sys::Uint8Array;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{ClipboardEvent, DragEvent, Element, File, FileList, UrlSearchParams};
 
 /// The maximum size of a file to open, in bytes. The worker has the same limit.
@@ -22,12 +22,17 @@ const TOO_LARGE: Phrase = phrase!(
     "This file is too large: a run can be at most 32 MiB.",
     "文件过大：一次运行最多 32 MiB。"
 );
-pub const NOT_UNICODE: Phrase = phrase!(
-    "This file has a legacy encoding, such as GBK or Latin-1. Save it as UTF-8, and open it again.",
-    "这个文件使用了 GBK 等旧编码。请把它另存为 UTF-8，再重新打开。"
+const NOT_UNICODE: Phrase = phrase!(
+    "This file is not UTF-8 text. If it is text, save it as UTF-8, and open it again.",
+    "这个文件不是 UTF-8 文本。如果它是文本，请另存为 UTF-8，再重新打开。"
 );
-pub const NOT_TEXT: Phrase = phrase!("This is not a text file.", "这不是文本文件。");
-const UNREADABLE: Phrase = phrase!("This file could not be read.", "无法读取这个文件。");
+pub const UNREADABLE: Phrase = phrase!("This file could not be read.", "无法读取这个文件。");
+
+/// Refuses a text for an editor, if its file was binary or in another encoding. The worker checks
+/// the texts that it imports.
+pub fn check_encoding(text: &str) -> Result<(), Phrase> {
+    if text.contains(['\0', '\u{fffd}']) { Err(NOT_UNICODE) } else { Ok(()) }
+}
 
 /// Opens files as one text, because a log may have a file for each host. On failure, `on_error`
 /// receives the reason.
@@ -45,18 +50,11 @@ pub fn import_files(
     spawn_local(async move {
         let mut text = String::new();
         for file in files {
-            let Ok(bytes) = JsFuture::from(file.array_buffer()).await else {
+            let Some(decoded) = read_text(&file).await else {
                 return on_error(UNREADABLE.say(language));
             };
-            let bytes = Uint8Array::new(&bytes).to_vec();
-            let is_legacy = str::from_utf8(&bytes).is_err() && !bytes.contains(&0);
-            let decoded = wire::decode_lossy(bytes);
-            let is_written = decoded.contains("sequenceDiagram") || decoded.contains("def ");
-            if is_legacy && is_written {
-                return on_error(NOT_UNICODE.say(language));
-            }
             text += if text.is_empty() || text.ends_with('\n') { "" } else { "\n" };
-            text += decoded.trim_start_matches('\u{feff}');
+            text += &decoded;
         }
         import_or_correct(&session, text, on_error);
     });
@@ -118,9 +116,9 @@ fn import_or_correct(session: &SessionHandle, text: String, on_error: impl FnOnc
         return;
     }
     if session.state().screen == Screen::Editor {
-        return match text.contains('\0') {
-            true => on_error(NOT_TEXT.say(session.state().language)),
-            false => session.open_text(&text),
+        return match check_encoding(&text) {
+            Ok(()) => session.open_text(&text),
+            Err(why) => on_error(why.say(session.state().language)),
         };
     }
     let (correcting, table) = (session.clone(), is_table(&text).then(|| text.clone()));
@@ -185,10 +183,7 @@ pub fn listen_for_drop_and_paste(session: &SessionHandle) {
 /// Shows errors from reading the file. The session already shows the worker's errors.
 fn report_read_error(session: &SessionHandle, why: &str) {
     let language = session.state().language;
-    if [TOO_LARGE, UNREADABLE, NOT_UNICODE, NOT_TEXT]
-        .iter()
-        .any(|phrase| phrase.say(language) == why)
-    {
+    if [TOO_LARGE, UNREADABLE, NOT_UNICODE].iter().any(|phrase| phrase.say(language) == why) {
         session.dispatch(PageAction::ShowToast(why.to_owned()));
     }
 }

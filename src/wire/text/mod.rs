@@ -1,6 +1,5 @@
-//! Localized text, and the reading of text files.
+//! Localized text, and the notations of textbooks.
 
 mod clause;
-pub(crate) mod encoding;
 pub mod notation;
 pub mod words;
