@@ -46,6 +46,22 @@ fn names_replace_values_but_not_rounds_or_counts() {
     }
 }
 
+#[test]
+fn no_note_or_title_renames_a_value() {
+    let names = |link: &str| {
+        let run = open_at_link_step(Link::read(link).expect(link)).expect(link);
+        run.value_names(Language::English)
+    };
+    for protocol in ["paxos", "ben-or", "dls", "chandra-toueg", "attempts", "initially-dead"] {
+        let link = format!("#v1/{protocol}?n=3");
+        for field in ["notes=1:", "fig-title=", "fig-about="] {
+            for text in ["Ballot%201", "0", "2%20of%203", "X"] {
+                assert_eq!(names(&format!("{link}&{field}{text}")), names(&link), "{protocol}");
+            }
+        }
+    }
+}
+
 /// A program in which `p2` is every kind of data, while the third process does nothing.
 const DATA: &str = r#"# About p2.
 title: show = "Partition p2"

@@ -4,7 +4,7 @@
 use crate::shared::proposals::{last_in_sequence, requested_values};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::Scenario;
-use bivalent_wire::words::{VALUE_LETTERS, refers_to_numbers};
+use bivalent_wire::words::VALUE_LETTERS;
 
 /// Returns the value that a letter stands for.
 pub fn of_letter(text: &str) -> Option<Value> {
@@ -14,7 +14,7 @@ pub fn of_letter(text: &str) -> Option<Value> {
 
 /// Returns the names of the values, by number. The values from 1 to `configured`, those that are
 /// written as letters and those of a built-in scenario have letters, and so do the requested values
-/// that continue them. All stay numbers if an author's texts call them that.
+/// that continue them.
 pub fn names(scenario: &Scenario, configured: u32) -> Vec<String> {
     let own_letter = |value: u32| Some((value, VALUE_LETTERS.chars().nth(value as usize - 1)?));
     let written = requested_values(scenario).filter_map(of_letter).map(|value| value.0);
@@ -41,8 +41,7 @@ pub fn names(scenario: &Scenario, configured: u32) -> Vec<String> {
         Some((_, letter)) => letter.to_string(),
         None => value.to_string(),
     };
-    let names: Vec<String> = (0..=last).map(name).collect();
-    if refers_to_numbers(scenario.notes.values(), &names) { Vec::new() } else { names }
+    (0..=last).map(name).collect()
 }
 
 /// Returns the values that the run's built-in scenario proposes.

@@ -4,7 +4,7 @@ use bivalent_engine::run::{EnumOption, Parameter, Scenario};
 use bivalent_engine::sim::{Action, ProcessId};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
-use bivalent_wire::words::{Phrase, VALUE_LETTERS, refers_to_numbers};
+use bivalent_wire::words::{Phrase, VALUE_LETTERS};
 
 /// The name of the value 0, which precedes X, Y and Z.
 const LETTER_OF_ZERO: char = 'W';
@@ -48,15 +48,11 @@ pub fn last_in_sequence(scenario: &Scenario, mut highest: u32) -> u32 {
 }
 
 /// Returns letters, by number, for the proposals of the first `proposers` processes and the requests
-/// that continue them, so that readers do not take values for rounds. Values stay numbers if an
-/// author's texts call them that.
+/// that continue them, so that readers do not take values for rounds.
 pub fn letters(scenario: &Scenario, proposers: u32, proposal: Proposal) -> Option<Vec<String>> {
-    let Scenario { processes, notes, figure, .. } = scenario;
-    let mut values = (0..proposers.min(*processes)).map(ProcessId).map(proposal);
+    let mut values = (0..proposers.min(scenario.processes)).map(ProcessId).map(proposal);
     let highest = last_in_sequence(scenario, values.clone().max()?);
     let zero = if values.any(|value| value == 0) { LETTER_OF_ZERO } else { '0' };
     let letters = VALUE_LETTERS.chars().take(highest as usize);
-    let names: Vec<String> = std::iter::once(zero).chain(letters).map(String::from).collect();
-    let texts = notes.values().chain(&figure.title).chain(&figure.about);
-    (!refers_to_numbers(texts, &names)).then_some(names)
+    Some(std::iter::once(zero).chain(letters).map(String::from).collect())
 }
