@@ -199,10 +199,77 @@ fn healing_is_not_judged_by_a_lookup_from_before_it() {
 
             let outcome = healed(&mut session, &gesture("join"));
             // One-Hop's suspicions outlast the partition, and can still give a slice a second leader.
-            let has_two_leaders = outcome.headline.contains("taken for a leader");
+            let has_two_leaders = outcome.headline.contains("had a wrong leader");
             assert!(outcome.kind == OutcomeKind::Survived || has_two_leaders, "{}", outcome.link);
         }
     }
+}
+
+#[test]
+#[ignore = "more"]
+fn wrong_leader_that_has_been_replaced_is_told_in_the_past_with_its_step() {
+    let (count, mut told) = (node_count("one-hop"), 0);
+    for p in 0..count {
+        let side: Vec<String> = (p..p + 3).map(|q| (q % count).to_string()).collect();
+        let mut session = opening("one-hop");
+        play(&mut session, &gesture(&format!("split.{}", side.join("-"))));
+
+        let outcome = healed(&mut session, &gesture("join"));
+        assert!(!outcome.headline.contains("is taken for a leader"), "{}", outcome.link);
+        if !outcome.headline.contains("had a wrong leader") {
+            continue;
+        }
+
+        let mut leaders_at = |step: u32| {
+            session.seek(step);
+            let lanes = session.view_without_outcome(English).lanes;
+            lanes.into_iter().find(|it| it.name == "one-leader").expect("a property").verdict
+        };
+        let (_, evidence) = outcome.reason.split_once("At step ").expect(&outcome.reason);
+        let (step, rest) = evidence.split_once(", ").expect(evidence);
+        let step: u32 = step.parse().expect(evidence);
+        assert_eq!(leaders_at(step - 1), VerdictStatus::Holds);
+        assert_eq!(leaders_at(step), VerdictStatus::Violated);
+        assert!(rest.starts_with('N') && rest.contains(" slice "), "{rest}");
+        told += 1;
+    }
+    assert!(told > 0);
+}
+
+#[test]
+fn pastry_calls_a_node_closer_only_if_it_is() {
+    // Two nodes in a ring of 16 keys wrongly suspect each other.
+    let (mut closer, mut ties) = (0, 0);
+    for other in 1..16 {
+        let link = format!(
+            "#v1/pastry?bits=4&b=2&ids=00,{}{}&do=split.0;ask.0.keep-alive;ask.1.keep-alive&at=60",
+            other / 4,
+            other % 4
+        );
+        let mut run = open(&link).expect(&link);
+        run.seek(END);
+        let view = run.view_without_outcome(English);
+        let lane = view.lanes.iter().find(|it| it.name == "correct-delivery").expect("a property");
+        if lane.verdict != VerdictStatus::Violated {
+            continue;
+        }
+
+        let words: Vec<&str> = lane.why.split([' ', ',']).collect();
+        let numbers = words.iter().filter_map(|word| i32::from_str_radix(word, 4).ok());
+        let [claimant, key, owner] = numbers.collect::<Vec<_>>()[..] else {
+            panic!("{}", lane.why)
+        };
+        let distance = |node: i32| (node - key).rem_euclid(16).min((key - node).rem_euclid(16));
+        if distance(owner) < distance(claimant) {
+            assert!(lane.why.contains("and closer"), "{}", lane.why);
+            closer += 1;
+        } else {
+            assert_eq!(distance(owner), distance(claimant), "{}", lane.why);
+            assert!(lane.why.contains("equally close"), "{}", lane.why);
+            ties += 1;
+        }
+    }
+    assert!(closer > 0 && ties > 0);
 }
 
 #[test]

@@ -20,7 +20,7 @@ pub const DISSEMINATION: Property = Property {
 };
 
 const ONE_LEADER: Property = Property {
-    name: "one-leader",
+    name: property::ONE_LEADER,
     title: phrase!("one leader per slice", "每个切片一个领导者"),
     holds: phrase!(
         "No slice has had two leaders at once, or a leader outside it.",

@@ -60,6 +60,15 @@ pub fn explain(
                 "{me} 与键有 {row} 位公共前缀，键的下一位是 {column:x}。"
             ),
         ),
+        // Only an injected bug forwards to such a node.
+        _ if key.distance(cx.id(to)) >= key.distance(cx.my_id()) => (
+            say!(language, "rare case", "罕见情形"),
+            say!(
+                language,
+                "Row {row} has no usable entry for the digit {column:x}. {next} shares at least as many digits with the key, but is no closer to it.",
+                "第 {row} 行没有数字 {column:x} 的可用表项。{next} 与键的公共前缀不会更短，但数值上并不更接近。"
+            ),
+        ),
         _ => (
             say!(language, "rare case", "罕见情形"),
             say!(

@@ -99,12 +99,19 @@ pub fn wrong_claim(
 fn misdelivery(facts: &Facts<PastryNode, Vec<KeyRange>>) -> Option<Evidence> {
     let claim = wrong_claim(&facts.setup, &facts.members().collect::<Vec<_>>())?;
     let (claimant, owner, key) = (name(claim.claimant), name(claim.owner), key_ref(claim.key));
-    let evidence = Evidence::new(move |language| {
-        say!(
+    let distance = |node| claim.key.distance(facts.setup.id(node));
+    let is_tie = distance(claim.claimant) == distance(claim.owner);
+    let evidence = Evidence::new(move |language| match is_tie {
+        true => say!(
+            language,
+            "{claimant} takes key {key} for its own, but {owner} is ready and equally close, and a tie goes to the smaller identifier.",
+            "{claimant} 把键 {key} 当作自己的，但 {owner} 已就绪且同样接近，而距离相等时键归标识符较小的节点。"
+        ),
+        false => say!(
             language,
             "{claimant} takes key {key} for its own, but {owner} is ready and closer.",
             "{claimant} 把键 {key} 当作自己的，但 {owner} 已就绪，而且更接近。"
-        )
+        ),
     });
     let evidence = evidence.with_lookup(claim.claimant, claim.key);
     Some(match claim.is_shared {

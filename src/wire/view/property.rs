@@ -9,6 +9,9 @@ pub const AGREEMENT: &str = "agreement";
 /// Safety of Paxos: majorities accept at most one value, in each slot.
 pub const ONE_CHOSEN: &str = "one-chosen";
 
+/// No process takes the wrong one for the leader, of a ring or of a slice of One-Hop.
+pub const ONE_LEADER: &str = "one-leader";
+
 /// Only proposed values are decided; in broadcast, a correct sender's message is delivered.
 pub const VALIDITY: &str = "validity";
 
@@ -73,7 +76,7 @@ const CLAUSES: [&str; 12] = [
     "live-contacts",
     ONE_CHOSEN,
     PROGRESS,
-    "one-leader",
+    ONE_LEADER,
     "one-value",
     "no-fault",
     "no-error",
@@ -97,7 +100,7 @@ pub fn describe_violation(name: &str, title: &str, language: Language) -> String
     match name {
         ONE_CHOSEN => say!(language, "two values are chosen", "选定了两个值"),
         "one-value" => say!(language, "one slot gets two values", "同一个槽位出现了两个值"),
-        "one-leader" => {
+        ONE_LEADER => {
             say!(language, "the wrong process is taken for a leader", "错误的进程被当成了领导者")
         }
         "election-safety" => say!(language, "one term has two leaders", "同一任期出现了两个领导者"),

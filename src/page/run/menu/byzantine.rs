@@ -121,7 +121,7 @@ pub fn MakeByzantine(MakeByzantineProps { view, refusals, ondone }: &MakeByzanti
             <div><BehaviourForm key={*chosen} {menu} id={*chosen} folds=true /></div>
             if let Some(f) = view.tolerated {
                 <p class="count-of quiet">
-                    { say!(language, "{count} replicas tolerate {f} Byzantine.", "{count} 个副本可容忍 {f} 个拜占庭节点。") }
+                    { say!(language, "This run assumes at most {f} Byzantine among {count} replicas.", "本次运行假设 {count} 个副本中至多有 {f} 个拜占庭节点。") }
                 </p>
             }
         </>

@@ -8,6 +8,7 @@ use crate::upkeep::some_nodes;
 use bivalent_engine::run::Upkeep;
 use bivalent_engine::sim::{Action, ProcessSet};
 use bivalent_wire::identifiers::PeerView;
+use bivalent_wire::property::ONE_LEADER;
 use bivalent_wire::words::{Clause, agreeing};
 use bivalent_wire::{OutcomeKind, RepairResult, say};
 
@@ -29,7 +30,12 @@ impl Wording<'_> {
             self.unfinished_repair().unwrap_or_else(|| self.successful_repair(repair, upkeep));
         match (repair.result, self.analysis.kind) {
             // The failure's reason describes tables that have been repaired since.
-            (RepairResult::Repaired, OutcomeKind::Violated) => Sentence { headline, reason: news },
+            (RepairResult::Repaired, OutcomeKind::Violated) => match self.past_wrong_leader() {
+                Some(Sentence { headline, reason }) => {
+                    Sentence { headline, reason: self.join([Some(reason), Some(news)]) }
+                }
+                None => Sentence { headline, reason: news },
+            },
             (RepairResult::Repaired, OutcomeKind::Blocked) if self.states_assumption() => {
                 Sentence { headline, reason: news }
             }
@@ -42,6 +48,25 @@ impl Wording<'_> {
             }
             _ => Sentence { headline, reason: self.join([Some(reason), Some(news)]) },
         }
+    }
+
+    /// Says when the leaders were wrong, and who they were. The picture shows the right ones again.
+    fn past_wrong_leader(&self) -> Option<Sentence> {
+        let (language, now) = (self.language, self.now);
+        let monitor = &now.state.monitors()[self.analysis.violated?];
+        if monitor.name() != ONE_LEADER {
+            return None;
+        }
+
+        let verdict = monitor.verdict(now.engine(), language);
+        let (step, why) = (verdict.witness.last()?, &verdict.why);
+        let headline = say!(
+            language,
+            "a slice had a wrong leader for a while",
+            "有一个切片的领导者曾一度出错"
+        );
+        let reason = say!(language, "At step {step}, {why}", "在第 {step} 步，{why}");
+        Some(Sentence { headline: Clause::new(headline), reason })
     }
 
     /// Returns the headline for a healing after which the tables stay wrong.
