@@ -2,7 +2,7 @@
 //! of a sentence.
 
 use bivalent_playground::{Document, Link, LinkError, catalog, gallery};
-use bivalent_wire::fragment::without_final_punctuation;
+use bivalent_wire::fragment::{unseal, without_final_punctuation};
 use bivalent_wire::words::Language::English;
 
 /// Returns the link that an address stands for. Any other text is returned unchanged.
@@ -10,6 +10,7 @@ pub fn link_of_address(address: String) -> String {
     let name = address.split('?').next().unwrap_or_default();
     let lacks_version = is_bare_name(name) && names_protocol(&format!("#v1/{name}"));
     let address = if lacks_version { format!("#v1/{address}") } else { address };
+    let address = unseal(&address);
 
     let trimmed = without_final_punctuation(address.trim());
     if let Some(link) = algorithm_name(trimmed).and_then(opening_link) {

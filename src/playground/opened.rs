@@ -12,7 +12,7 @@ use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{OverlayLink, OverlaySession};
 use bivalent_wire::Answer;
 use bivalent_wire::figure::Figure;
-use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
+use bivalent_wire::fragment::{FragmentError, LinkEncoding, LinkFragment};
 use bivalent_wire::identifiers::IDENTIFIERS;
 use bivalent_wire::overlay::OverlayAnswer;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
@@ -65,6 +65,12 @@ impl Document {
                 Ok(Self::overlay(OverlaySession::mend(link)?))
             }
             Some(fragment) if fragment.name() == lab::NAME => {
+                // The beginning of a history can have another verdict than the whole.
+                if let Err(error @ (FragmentError::CutOff | FragmentError::Damaged)) =
+                    LinkFragment::read(link)
+                {
+                    return Err(LinkError::from(error).into());
+                }
                 check_linked(&HISTORIES)?;
                 Ok(Self::Lab(Box::new(HistoryEditor::mend(&fragment)?)))
             }

@@ -43,7 +43,7 @@ test("the first example shows both verdicts, and its link opens the chosen fix o
 
   await press(page, /Check while buying/);
   await page.locator(".own-fix", { hasText: "if atomic and buyers" }).waitFor();
-  await until(() => page.url().endsWith("&fix=atomic"), "the address to name the fix");
+  await until(() => page.url().endsWith("&fix=atomic&.end"), "the address to name the fix");
   const share = await openShare(page);
   await share.locator("figcaption", { hasText: /.+\. With the fix: Check while buying/ }).waitFor();
   await openShare(page, "Picture", "SVG");

@@ -11,7 +11,7 @@ import { accessible } from "./axe.mjs";
 import { command } from "./command.mjs";
 import { useTool } from "./frame.mjs";
 import { download, openShare, sharedText } from "./sharing.mjs";
-import { NOT_IN_DRAFT, chromium, firefox, sample, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, sample, unsealed, until } from "./support.mjs";
 
 const folder = mkdtempSync(join(tmpdir(), "bivalent-exports-"));
 
@@ -30,7 +30,7 @@ const KINDS = [
 ];
 
 const digest = async (page) => (await page.evaluate(() => bivalent.view())).digest;
-const link = (page) => page.evaluate(() => location.hash);
+const link = (page) => page.evaluate(() => location.hash).then(unsealed);
 
 /** A run with notes in two languages, and one character that the font of pictures has not. */
 const NOTED = `${RUN};12:它落后了，于是重来 🎉;20:π ≥ 3 → «да»`;

@@ -9,7 +9,7 @@ import { runInNewContext } from "node:vm";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { types } from "../../tools/serve.mjs";
 import { scratchFolder } from "./scratch.mjs";
-import { chromium, dist, ready, until } from "./support.mjs";
+import { chromium, dist, ready, unsealed, until } from "./support.mjs";
 import { load, scrollTo, weblog } from "./weblog.mjs";
 
 test("the page starts whatever type a host gives to its programs", async (t) => {
@@ -26,7 +26,7 @@ test("on a host that drops .html, the app, a preview and a case open", async (t)
 
   await page.goto(`${url}previews/paxos.en.html#v1/paxos?n=4`);
   await page.locator('[data-process="3"]').waitFor();
-  assert.ok(page.url().startsWith(`${url}#v1/paxos?n=4`), page.url());
+  assert.ok(unsealed(page.url()).startsWith(`${url}#v1/paxos?n=4`), page.url());
 
   await page.goto(`${url}cases/cache.html`);
   await page.frameLocator("bivalent-run .plays .player").getByRole("button", { name: "Try it yourself" }).click();

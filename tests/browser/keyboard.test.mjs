@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { click } from "./hand.mjs";
 import { headerTab, openScenario } from "./navigation.mjs";
 import { PAXOS, dialog, fragment, handle, inPlace, menu, opened, rewritten, step, stepIs, steppedTo } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, unsealed, until } from "./support.mjs";
 
 /** Presses Tab until what has the focus fits a selector. */
 async function tabTo(page, selector, key = "Tab") {
@@ -114,7 +114,7 @@ test("a story by keyboard alone", async (t) => {
   await dialog(page).waitFor();
   await tabTo(page, ".link-field");
   const link = await page.evaluate(() => document.activeElement.value);
-  assert.equal(decodeURIComponent(new URL(link).hash).replace(/&fig-view=[a-z,]+/, ""), await fragment(page));
+  assert.equal(decodeURIComponent(unsealed(new URL(link).hash)).replace(/&fig-view=[a-z,]+/, ""), await fragment(page));
   await page.keyboard.press("Escape");
   await dialog(page).waitFor({ state: "detached" });
 

@@ -87,6 +87,29 @@ test("of a damaged link is shown what can be read, in both languages, with a wor
   assert.deepEqual(written.filter((address) => !/pacsos|raft/.test(address)), []);
 });
 
+test("a link from Share or the address bar says that it is incomplete if it is cut after a move", async (t) => {
+  const { open } = await chromium(t);
+  const options = { simple: true, reducedMotion: "reduce" };
+  const sender = await open("?home=1#v1/paxos?n=3&do=3:crash.0;9:crash.1&at=12", options);
+  await there(sender);
+  await until(() => sender.url().includes("&d="), "the address of the run");
+
+  for (const address of [sender.url(), await sharedText(sender)]) {
+    const { hash } = new URL(address);
+    const whole = await open(hash, options);
+    await whole.locator(".story h1").waitFor();
+    assert.equal(await whole.getByText("incomplete").count(), 0);
+    await whole.release();
+
+    const reader = await open(hash.slice(0, hash.indexOf(";9:crash")), options);
+    await reader.getByText(/truncated it/).first().waitFor();
+    await reader.release();
+  }
+
+  const history = await open("#v1/history?begin&ops=0.w1.0-40;1.r1.5-12", options);
+  await history.locator(".toast", { hasText: "link is incomplete" }).waitFor();
+});
+
 test("Firefox opens a link where it was shared, and says what is wrong with a damaged one", NOT_IN_DRAFT, async (t) => {
   const { open } = await firefox(t);
   for (const [hash, step, words] of [

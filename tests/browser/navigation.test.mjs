@@ -5,10 +5,10 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { chooseTab, openScenario } from "./navigation.mjs";
 import { runView } from "./story.mjs";
-import { chromium, ready, slowly, until } from "./support.mjs";
+import { chromium, ready, slowly, unsealed, until } from "./support.mjs";
 
 const back = (page) => page.evaluate(() => history.back());
-const at = (page, pattern) => until(() => pattern.test(page.url()), `the address ${pattern}`);
+const at = (page, pattern) => until(() => pattern.test(unsealed(page.url())), `the address ${pattern}`);
 
 test("the home page shows every tile without scrolling, and Raft is one click away", async (t) => {
   const { open, url } = await chromium(t);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { clickAt } from "./hand.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, unsealed, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce" };
 const phone = { viewport: { width: 390, height: 844 }, touch: true };
@@ -44,7 +44,7 @@ async function chosen(page, steps) {
   await panel(page).getByText(`Links refer to this node by the number ${steps}.`).waitFor();
 }
 
-const link = (page) => page.evaluate(() => location.hash);
+const link = (page) => page.evaluate(() => location.hash).then(unsealed);
 const written = (page, pattern) =>
   until(async () => pattern.test(await link(page)), `the address to be like ${pattern}`);
 

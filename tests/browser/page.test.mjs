@@ -293,7 +293,7 @@ test("a worker that ends leaves its words, the link and a way to go on", async (
   });
   await page.locator(".failure").waitFor();
   assert.match(await page.locator(".failure pre").textContent(), /panicked at the disco/);
-  assert.match(await page.locator(".failure .link-field").inputValue(), /#v1\/paxos\?seed=3$/);
+  assert.match(await page.locator(".failure .link-field").inputValue(), /#v1\/paxos\?begin&seed=3&\.end$/);
   await accessible(page);
 });
 

@@ -7,7 +7,7 @@ import { accessible } from "./axe.mjs";
 import { explain, showView } from "./frame.mjs";
 import { click, tap } from "./hand.mjs";
 import { fragment, handle, inPlace, menu, opened, phone, process, rewritten, stepIs } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, slowly, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, slowly, unsealed, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce" };
 const lane = (page, name) => page.locator(".lane", { hasText: name }).first();
@@ -76,7 +76,7 @@ test("the row of actions makes a replica Byzantine and explains each behaviour",
   const page = await open("#v1/pbft?n=5&clients=1", still);
   await page.getByRole("button", { name: "Byzantine faults" }).click();
   await menu(page).getByText("Sends nothing, so it looks crashed.").waitFor();
-  await menu(page).getByText("4 replicas tolerate 1 Byzantine.").waitFor();
+  await menu(page).getByText("This run assumes at most 1 Byzantine among 4 replicas.").waitFor();
   await accessible(page);
   await menu(page).getByRole("button", { name: "p2", exact: true }).click();
   await menu(page).getByRole("button", { name: "silent", exact: true }).click();
@@ -163,7 +163,7 @@ test("the log fills vote by vote, and tells how a view came about", async (t) =>
   assert.match(await phase(3, 1).getAttribute("aria-label"), /prepared: not yet/);
   assert.deepEqual(await phase(2, 1).locator("text").allTextContents(), ["3 votes", "0 1 2"]);
   assert.equal(await log.locator(".account").count(), 0, "nobody has asked for another view");
-  await page.goto(page.url().replace(/at=\d+.*/, "at=65"));
+  await page.goto(unsealed(page.url()).replace(/at=\d+.*/, "at=65"));
   await page.reload();
   await stepIs(page, 65);
   await page.getByRole("tab", { name: "Log" }).click();

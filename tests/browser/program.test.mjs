@@ -8,7 +8,7 @@ import { command } from "./command.mjs";
 import { editorText as text, type } from "./editor.mjs";
 import { scratchFolder } from "./scratch.mjs";
 import { openQuestionForm } from "./sharing.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, unsealed, until } from "./support.mjs";
 
 const TWO_LEADERS = `leader = None
 
@@ -193,7 +193,7 @@ def never_forgotten(processes):
   await find(student);
   await result(student).locator(".sentence", { hasText: "An ordinary run does not satisfy “eventually all heard”" }).waitFor();
   await type(student, right);
-  await until(async () => !(await student.evaluate(() => globalThis.bivalent.link())).includes(task.slice(url.length, -200)), "the program to run");
+  await until(async () => !(await student.evaluate(() => globalThis.bivalent.link())).includes(unsealed(task).slice(url.length, -200)), "the program to run");
   await find(student);
   await student.locator(".question .met").waitFor();
   const handed = await student.locator(".question .link-field").inputValue();

@@ -7,7 +7,7 @@ import { useTool } from "./frame.mjs";
 import { click } from "./hand.mjs";
 import { chooseTab, headerTab } from "./navigation.mjs";
 import { handle, opened, runView } from "./story.mjs";
-import { chromium, isDraft, sample } from "./support.mjs";
+import { chromium, isDraft, sample, unsealed } from "./support.mjs";
 import { openTile, tileNames } from "./tiles.mjs";
 
 const story = (title) => `#v1/commit?n=3&bug=impatient&do=5:drop.0-4&at=8&fig-title=${title}`;
@@ -157,7 +157,7 @@ test("the workbench shows a lesson's run as a reload does, and keeps what the vi
   await chooseTab(page, "Workbench");
   await page.evaluate(() => bivalent.command({ step: { steps: 6 } }));
   const shown = await runView(page);
-  await page.waitForURL((url) => url.hash === shown.link);
+  await page.waitForURL((url) => unsealed(url.hash) === shown.link);
   const reloaded = await runView(await opened(open, shown.link, { reducedMotion: "reduce" }));
   for (const part of ["messages", "main_properties", "screen"]) assert.deepEqual(shown[part], reloaded[part], part);
 

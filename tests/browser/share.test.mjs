@@ -10,7 +10,7 @@ import { click } from "./hand.mjs";
 import { chooseTab } from "./navigation.mjs";
 import { closeShare, download, editFigure, openShare, sharedText } from "./sharing.mjs";
 import { TWO_VALUES, fragment, handle, opened, outcomeReached, runView, stepIs } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, unsealed, until } from "./support.mjs";
 import { weblog } from "./weblog.mjs";
 
 /** Opens step 2 of a built-in scenario. Returns the page and the scenario's length. */
@@ -230,7 +230,7 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
   const address = await sharedText(sender);
 
   const { hash } = new URL(address);
-  assert.equal(hash.replace("&fig-view=stage,diagram", ""), link);
+  assert.equal(unsealed(hash).replace("&fig-view=stage,diagram", ""), link);
   assert.equal(new URL(address).search, "");
   const reader = await open(hash, { ...options, simple: true });
   await reader.locator(".story h1", { hasText: /the coordinator crashes, and .* blocked/ }).waitFor();
@@ -267,7 +267,7 @@ test("an opening is shared with its headline and pictures, and opens on the card
   const options = { reducedMotion: "reduce", simple: true };
   const sender = await opened(open, "#v1/pbft?name=opening&at=29", options);
   const { link, screen } = await runView(sender);
-  assert.equal(new URL(await sharedText(sender)).hash, link);
+  assert.equal(unsealed(new URL(await sharedText(sender)).hash), link);
   assert.match(await sharedText(sender, "Embed", "Files"), /fig-view=stage,phases/);
   await sender.locator(".share-terms", { hasText: "Readers can watch the run." }).waitFor();
   await until(async () => (await sender.getByLabel("Title").inputValue()) === screen.promise, "the headline");

@@ -1,7 +1,7 @@
 // What the stories of the browser tests are made of: the words that several of them use.
 
 import { click } from "./hand.mjs";
-import { until } from "./support.mjs";
+import { unsealed, until } from "./support.mjs";
 
 export const phone = { width: 390, height: 844 };
 
@@ -24,7 +24,7 @@ export const process = (page, id) => page.locator(`[data-process="${id}"]`);
 export const handle = (page, id) => process(page, id).locator(".body-of");
 export const menu = (page) => page.locator(".menu");
 export const dialog = (page) => page.locator("dialog");
-export const fragment = (page) => page.evaluate(() => decodeURIComponent(location.hash));
+export const fragment = (page) => page.evaluate(() => decodeURIComponent(location.hash)).then(unsealed);
 
 export const act = (page, name) =>
   menu(page).getByRole("button", { name, exact: true }).click();

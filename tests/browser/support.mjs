@@ -63,6 +63,9 @@ async function stop() {
 const isTest = process.argv[1].endsWith(".test.mjs");
 if (isTest) after(stop);
 
+/** Removes the marks that the address bar and Share put at both ends of a link. */
+export const unsealed = (link) => link.replace(/([?/])begin&/, "$1").replace("&.end", "");
+
 /** Asks `condition` again and again until it gives something true, and gives that back. */
 export async function until(condition, what = "the condition") {
   const deadline = Date.now() + patience;

@@ -6,7 +6,7 @@ import { accessible } from "./axe.mjs";
 import { click } from "./hand.mjs";
 import { openScenario } from "./navigation.mjs";
 import { inPlace, rewritten } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, sample, slowly, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, sample, slowly, unsealed, until } from "./support.mjs";
 
 const step = (page) =>
   page.locator(".where").innerText().then((text) => Number(/\d+/.exec(text)[0]));
@@ -33,11 +33,11 @@ async function branched(open, options) {
 /** Whether the tab keeps a run in which something was done, under the address that it has now. */
 const kept = (page, act) =>
   page.evaluate(
-    ([act]) => {
+    ([link, act]) => {
       const runs = (sessionStorage.getItem("bivalent.kept") ?? "").split("\u001e");
-      return runs.some((run) => run.startsWith(`${location.hash}\u001f`) && run.includes(act));
+      return runs.some((run) => run.startsWith(`${link}\u001f`) && run.includes(act));
     },
-    [act],
+    [unsealed(new URL(page.url()).hash), act],
   );
 
 const branches = async (page) => {
@@ -73,8 +73,9 @@ test("something kept that cannot be read costs nothing but itself", NOT_IN_DRAFT
   const { open } = await chromium(t);
   const page = await branched(open);
   const at = await step(page);
-  await page.evaluate(() =>
-    sessionStorage.setItem("bivalent.kept", `${location.hash}\u001fv1\tnonsense`),
+  await page.evaluate(
+    (link) => sessionStorage.setItem("bivalent.kept", `${link}\u001fv1\tnonsense`),
+    unsealed(new URL(page.url()).hash),
   );
   await page.reload();
   await page.locator('[data-process="1"].status-crashed').waitFor();

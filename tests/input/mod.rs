@@ -5,3 +5,4 @@ mod hostile;
 mod links;
 mod salvaged_links;
 mod traces;
+mod truncated_links;

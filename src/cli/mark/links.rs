@@ -4,6 +4,7 @@
 use base64ct::{Base64UrlUnpadded, Encoding};
 use bivalent_playground::exercises::sheet_of_address;
 use bivalent_playground::task::LinkInterventions;
+use bivalent_wire::fragment::as_written;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Question, Worksheet, without_question};
 use percent_encoding::percent_decode_str;
@@ -136,7 +137,11 @@ fn find_in_words(text: &str) -> Vec<FoundLink> {
         !is_intact(found) && next.is_some_and(|link| link.starts_with(&*found.link))
     };
     let mut seen = BTreeSet::new();
-    all.into_iter().filter(|found| !is_label(found) && seen.insert(found.link.clone())).collect()
+    all.into_iter()
+        .filter(|found| !is_label(found))
+        .map(|found| FoundLink { link: as_written(&found.link).into(), ..found })
+        .filter(|found| seen.insert(found.link.clone()))
+        .collect()
 }
 
 /// Finds the URLs in one word. Decoding stops once a URL is valid, because it may contain
@@ -162,7 +167,7 @@ fn tokens(text: &str) -> Vec<FoundLink> {
         let rest = &rest[..rest.find(|c: char| !belongs(c)).unwrap_or(rest.len())];
         let rest = without_trailer(rest).trim_end_matches(['.', ',', ';', ':', '?', '&', '*', '_']);
         let link = format!("#v1{rest}");
-        rest.contains('/').then(|| FoundLink { kind: kind(&link), link: link.into() })
+        rest.contains('/').then(|| FoundLink { kind: kind(&as_written(&link)), link: link.into() })
     };
     text.split("#v1").skip(1).filter_map(token).collect()
 }
@@ -252,6 +257,7 @@ fn proofpoint_v3(text: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use bivalent_wire::fragment::seal;
     use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
     const START: &str = "#v1/paxos?n=3";
@@ -296,6 +302,8 @@ mod tests {
                 address.replace('&', "&amp;amp;"),
                 address.replace('&', "\\u0026").replace('/', "\\/"),
                 format!("{address}&utm_source=mail"),
+                seal(&address),
+                format!("[{}...]({})", &seal(&address)[..50], safe_link(&seal(&address))),
                 format!("{head}<wbr>\u{200b}{tail}"),
                 format!("> {head}\n> {tail}"),
             ] {

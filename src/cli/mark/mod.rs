@@ -215,7 +215,7 @@ fn assigned_tasks(
     let sheet = exercises::sheet_of_address(link, language);
     let links = match Worksheet::of_link(sheet.as_deref().unwrap_or(link)) {
         Ok(Some(sheet)) => sheet.tasks,
-        _ => vec![link.to_owned()],
+        _ => vec![bivalent_wire::fragment::unseal(link)],
     };
     let read = |link: &String| {
         let question = Question::of_link(link).ok()??;

@@ -1,5 +1,6 @@
 //! Wrappers around browser APIs that never panic.
 
+use bivalent_wire::fragment::unseal;
 use std::cell::OnceCell;
 use wasm_bindgen::convert::FromWasmAbi;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
@@ -298,8 +299,13 @@ pub fn is_narrow_layout() -> bool {
     matches_media(NARROW_LAYOUT_MEDIA_QUERY)
 }
 
-/// Returns the URL fragment including `#`, or an empty string.
+/// Returns the link in the URL fragment, including `#` and without its seal, or an empty string.
 pub fn url_fragment() -> String {
+    unseal(&literal_url_fragment())
+}
+
+/// Returns the URL fragment as the address bar shows it.
+pub fn literal_url_fragment() -> String {
     window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 

@@ -5,6 +5,7 @@ use super::{SessionHandle, layout};
 use crate::platform::browser::{self, HistoryEntry};
 use crate::state::address::{self, Address, EXERCISE, LessonAddress, STORY, TAB};
 use crate::state::{Screen, TabAction};
+use bivalent_wire::fragment::seal;
 use bivalent_wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
 
@@ -32,12 +33,12 @@ pub(super) struct UrlState {
 fn url_of(address: &Address) -> String {
     let query = address.query();
     let changes = query.each_ref().map(|(name, value)| (*name, value.as_deref()));
-    browser::url_with_changes(&changes, &address.link)
+    browser::url_with_changes(&changes, &seal(&address.link))
 }
 
 /// Returns the path, query and fragment in the address bar, with some parameters changed.
 fn current_url(changes: &[(&str, Option<&str>)]) -> String {
-    browser::url_with_changes(changes, &browser::url_fragment())
+    browser::url_with_changes(changes, &browser::literal_url_fragment())
 }
 
 impl SessionHandle {

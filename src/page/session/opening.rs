@@ -275,6 +275,7 @@ impl SessionHandle {
 
     /// Like [`Self::open_scenario_url`], on the given screen.
     pub(super) fn open_on(&self, screen: Screen, link: &str, autoplay: bool) {
+        let link = &fragment::unseal(link);
         let sheet = Worksheet::of_link(link);
         let working = sheet.clone().ok().flatten().map(|sheet| OpenWorksheet::open(sheet, link));
         self.dispatch(CourseAction::SetWorksheet(working.clone()));

@@ -4,6 +4,7 @@ use crate::components::{system_share_button, use_copy_field};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::texts;
+use bivalent_wire::fragment::seal;
 use bivalent_wire::phrase;
 use bivalent_wire::snippet::is_local_address;
 use bivalent_wire::words::{Language, Phrase};
@@ -65,6 +66,7 @@ pub struct LinkTabProps {
 pub fn LinkTab(LinkTabProps { link, choice, more }: &LinkTabProps) -> Html {
     let language = use_page_context().language;
     let OfferedLink { title, address, about } = link;
+    let address = &AttrValue::from(seal(address));
     let label = texts::SCENARIO_URL_LABEL.say(language);
     let copy = use_copy_field(label.into(), address.clone(), texts::COPY_LINK_LABEL, 1);
     let is_on_disk = browser::is_single_file() && browser::page_url().starts_with("file:");

@@ -20,7 +20,12 @@ impl EditorLink {
     /// # Errors
     /// Returns an error if the text is damaged or too long.
     pub fn read(link: &str) -> Option<Result<Self, FragmentError>> {
-        let fragment = LinkFragment::read(link).ok().filter(|it| it.name() == NAME)?;
+        let is_editors = |fragment: &LinkFragment| fragment.name() == NAME;
+        let fragment = match LinkFragment::read(link) {
+            Ok(fragment) => Some(fragment).filter(is_editors)?,
+            Err(error) => return LinkFragment::mend(link).filter(is_editors).map(|_| Err(error)),
+        };
+
         let fix = fragment.field("fix").and_then(|fix| decode(fix, MAX_TITLE_CHARS));
         let fix = fix.map(|fix| leading_word(&fix).trim_end_matches('-').to_owned());
 

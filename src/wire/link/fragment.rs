@@ -11,7 +11,10 @@
 //! network (`overlay/open/link.rs`). Only the page reads the question (`question/`). A link is
 //! untrusted input: its size is limited, it is never evaluated, and parsing never panics.
 
-use super::transit::as_written;
+pub use super::seal::seal;
+pub use super::transit::{as_written, unseal};
+
+use super::seal::{has_first_mark, intact_part};
 use crate::course::question::without_question;
 use crate::figure::FigureError;
 use crate::overlay_size::MAX_SMALL_NODES;
@@ -77,7 +80,7 @@ pub enum FragmentError {
     Version(String),
     #[error("the packed link is damaged: it was truncated or changed in transit")]
     Damaged,
-    #[error("its end is missing, perhaps truncated by a chat app")]
+    #[error("this link is incomplete; a chat app may have truncated it, so ask for it again")]
     CutOff,
     #[error("`name`: expected letters, digits and hyphens, at most {MAX_NAME}")]
     Name,
@@ -95,8 +98,8 @@ impl LinkFragment {
     /// Parses a whole scenario URL or its fragment.
     ///
     /// # Errors
-    /// Returns an error if the text is not a scenario URL, is too long, has an unknown version or
-    /// cannot be decompressed.
+    /// Returns an error if the text is not a scenario URL, is too long, is truncated, has an
+    /// unknown version or cannot be decompressed.
     pub fn read(text: &str) -> Result<Self, FragmentError> {
         if text.len() > MAX_LENGTH {
             return Err(FragmentError::TooLong);
@@ -104,9 +107,11 @@ impl LinkFragment {
         if names_assignment(text) {
             return Err(FragmentError::NeedsApp);
         }
-        let fragment = as_written(text);
-        let fragment = after_hash(&fragment);
-        let (version, rest) = fragment.split_once('/').ok_or(FragmentError::NotALink)?;
+        let link = as_written(text);
+        if has_first_mark(&link) {
+            return Err(FragmentError::CutOff);
+        }
+        let (version, rest) = after_hash(&link).split_once('/').ok_or(FragmentError::NotALink)?;
         match version {
             "v1" => Ok(Self::readable(rest)),
             "v1z" => {
@@ -125,9 +130,9 @@ impl LinkFragment {
         if text.len() > MAX_LENGTH {
             return None;
         }
-        let fragment = as_written(text);
-        let fragment = after_hash(&fragment);
-        let (version, rest) = fragment.split_once('/')?;
+        let link = as_written(text);
+        let link = intact_part(&link).unwrap_or(link);
+        let (version, rest) = after_hash(&link).split_once('/')?;
         // A link from a future version may still begin with fields that this version understands.
         version.strip_prefix('v')?;
         match version.ends_with('z') {
@@ -320,7 +325,7 @@ impl LocalizedError for FragmentError {
             Self::NeedsLargeOverlay(field) => format!(
                 "`{field}` 只适用于大规模覆盖网络；请删去它，或删去 `n`、`ids` 等小规模网络的字段"
             ),
-            Self::CutOff => "末尾缺失，可能被聊天软件截断了".to_owned(),
+            Self::CutOff => "链接不完整，可能被聊天软件截断了，请让对方重新发送".to_owned(),
             Self::Name => format!("`name` 只能由字母、数字和连字符组成，最多 {MAX_NAME} 个字符"),
         }
     }

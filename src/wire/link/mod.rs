@@ -4,6 +4,7 @@ pub mod editor_link;
 pub mod fenced_block;
 pub mod figure;
 pub mod fragment;
+mod seal;
 pub mod snippet;
 pub(crate) mod transit;
 pub mod what_if;

@@ -1,6 +1,7 @@
 //! Undoes the changes that other programs make to a link on its way to the reader.
 
 use super::fragment::without_final_punctuation;
+use super::seal;
 use percent_encoding::percent_decode_str;
 use std::borrow::Cow;
 
@@ -9,16 +10,78 @@ const TRACKING: [&str; 4] = ["utm_", "fbclid=", "gclid=", "spm="];
 
 /// The fields that often end a link, and whose values never end in punctuation. That of a title may,
 /// and a list of actions that does was truncated.
-const PLAIN_FIELDS: [&str; 7] = ["at=", "d=", "fig-view=", "n=", "seed=", "name=", "bug="];
+const PLAIN_FIELDS: [&str; 8] =
+    [seal::END, "at=", "d=", "fig-view=", "n=", "seed=", "name=", "bug="];
 
 /// Chinese puts no space after these, so a link detector takes the following words too.
 const CHINESE_PUNCTUATION: [char; 9] = ['。', '，', '：', '；', '！', '？', '、', '”', '）'];
 
-/// Returns a link as its sender wrote it.
-pub(crate) fn as_written(link: &str) -> String {
-    let link = percent_decoded(link).replace("&amp;", "&");
+/// Returns a link as its sender's app wrote it, before it was [sealed](seal::seal). A truncated
+/// link keeps its first mark.
+pub fn as_written(link: &str) -> String {
+    let link = repaired(link);
+    seal::without_marks(&link).unwrap_or(link)
+}
+
+/// Like [`as_written`], but only changes a sealed link that is whole. Any other link may be a
+/// storage key as it stands.
+pub fn unseal(link: &str) -> String {
+    seal::without_marks(&repaired(link)).unwrap_or_else(|| link.to_owned())
+}
+
+fn repaired(link: &str) -> String {
+    let link = percent_decoded(link.trim()).replace("&amp;", "&");
     let (page, fragment) = link.split_at(link.rfind('#').map_or(0, |hash| hash + 1));
-    [page, without_sentence(without_tracking(fragment))].concat()
+    let fragment = with_separators(fragment);
+    [page, without_sentence(without_tracking(&fragment))].concat()
+}
+
+/// Undoes the percent-encoding that some programs apply only to `=`, `;` and `:`. Inside a text
+/// these are always encoded, and stay so.
+fn with_separators(fragment: &str) -> String {
+    let start = fragment.find(['?', '&']).map_or(fragment.len(), |separator| separator + 1);
+    let (name, fields) = fragment.split_at(start);
+    let fields: Vec<String> = fields.split('&').map(field_with_separators).collect();
+    [name, &fields.join("&")].concat()
+}
+
+fn field_with_separators(field: &str) -> String {
+    let Some((key, value)) = ["=", "%3D", "%3d"].into_iter().find_map(|it| field.split_once(it))
+    else {
+        return field.to_owned();
+    };
+
+    let in_upper_case = || value.replace("%3a", "%3A").replace("%3b", "%3B");
+    let value = match key {
+        "do" | "ops" => in_upper_case().replace("%3A", ":").replace("%3B", ";"),
+        "notes" => notes_with_separators(&in_upper_case()),
+        "fig-if" if let Some((question, changes)) = value.split_once('/') => {
+            let changes: Vec<String> = changes.split('/').map(field_with_separators).collect();
+            format!("{question}/{}", changes.join("/"))
+        }
+        _ => value.to_owned(),
+    };
+    format!("{key}={value}")
+}
+
+/// Restores `STEP:TEXT;STEP:TEXT`. A semicolon belongs to the text unless a step follows it.
+fn notes_with_separators(notes: &str) -> String {
+    let colon = if notes.contains(':') { ":" } else { "%3A" };
+    let semicolon = if notes.contains(';') { ";" } else { "%3B" };
+    let is_step = |text: &str| text == "end" || text.parse::<u32>().is_ok();
+
+    let mut restored = String::new();
+    for (index, part) in notes.split(semicolon).enumerate() {
+        let note = part.split_once(colon).filter(|(step, _)| is_step(step));
+        if index > 0 {
+            restored += if note.is_some() { ";" } else { semicolon };
+        }
+        match note {
+            Some((step, text)) => restored.extend([step, ":", text]),
+            None => restored += part,
+        }
+    }
+    restored
 }
 
 /// Undoes the percent-encoding that some programs apply to the `/`, `?` and `=` of a URL.

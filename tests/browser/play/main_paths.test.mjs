@@ -9,7 +9,7 @@ import { click } from "../hand.mjs";
 import { beat } from "../lesson.mjs";
 import { scratchFolder } from "../scratch.mjs";
 import { handle } from "../story.mjs";
-import { chromium, dist, ready, until } from "../support.mjs";
+import { chromium, dist, ready, unsealed, until } from "../support.mjs";
 import { goHome, openTile, testEachTile } from "../tiles.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true }).first();
@@ -128,7 +128,7 @@ test("the app works before any other part is built", async (t) => {
 
     await page.getByRole("button", { name: "Try again" }).click();
     await page.locator('[data-process="2"]').waitFor();
-    assert.match(page.url(), /#v1\/paxos\?n=3/);
+    assert.match(unsealed(page.url()), /#v1\/paxos\?n=3/);
     page.faults.length = 0;
   });
 });

@@ -6,6 +6,7 @@ use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::OpenQuestion;
 use crate::state::worksheet::OpenWorksheet;
+use bivalent_wire::fragment::seal;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use web_sys::HtmlInputElement;
@@ -63,7 +64,7 @@ pub fn HandIn(props: &HandInProps) -> Html {
                 <input type="text" maxlength="100" value={(*by).clone()} {oninput} />
             </label>
             if !needs_name {
-                <CopyField label={LINK.say(language)} text={browser::page_url() + &link} copy={COPY} />
+                <CopyField label={LINK.say(language)} text={browser::page_url() + &seal(&link)} copy={COPY} />
             }
             if let Some(note) = note { <p class="quiet">{ note.say(language) }</p> }
         </div>

@@ -17,7 +17,7 @@ pub use interventions::{LinkInterventions, count_by_category};
 pub use outcome::outcome;
 
 use crate::{Condition, Document, OpenError, Session};
-use bivalent_wire::fragment::LinkEncoding;
+use bivalent_wire::fragment::{LinkEncoding, unseal};
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{
     ConditionResult, Question, QuestionKind, TaskAttempt, TaskRestrictions, TaskSpec,
@@ -53,7 +53,10 @@ fn assignment(task: &str, language: Language) -> Result<(TaskSpec, String), Stri
     let Some(Question { asks: QuestionKind::Task(assignment), solution, .. }) = question else {
         return Err(NO_TASK.say(language).to_owned());
     };
-    Ok((assignment, solution.map_or_else(|| without_question(task).to_owned(), |it| it.start)))
+    Ok((
+        assignment,
+        solution.map_or_else(|| without_question(&unseal(task)).to_owned(), |it| it.start),
+    ))
 }
 
 /// Grades the open document as a solution of `assignment`, whose starting scenario is the URL

@@ -19,7 +19,7 @@ use super::{
     AnswerKey, MAX_QUESTION_TEXT, OPTION_COUNT_RANGE, Question, QuestionError, QuestionKind,
     Submission, TaskRestrictions, TaskSpec,
 };
-use crate::link::transit::as_written;
+use crate::fragment::{as_written, unseal};
 use crate::{AnswerOption, FaultBudget};
 use base64ct::{Base64UrlUnpadded, Encoding};
 
@@ -200,8 +200,9 @@ impl Question {
         }
         let text = format!("{mark}{text}\n{}{END}", lines.join("\n"));
         let text = Base64UrlUnpadded::encode_string(text.as_bytes());
+        let link = unseal(link);
         (text.len() <= MAX_LENGTH).then(|| {
-            format!("{}{QUESTION_SEPARATOR}{text}", without_question(link).trim_end_matches('&'))
+            format!("{}{QUESTION_SEPARATOR}{text}", without_question(&link).trim_end_matches('&'))
         })
     }
 
@@ -209,7 +210,8 @@ impl Question {
     /// the solver's ID `by` and their `answer`. Returns `None` if `asked` has no question.
     pub fn solution(asked: &str, way: &str, by: &str, answer: &str) -> Option<String> {
         let question = Self::of_link(asked).ok()??;
-        let [start, by, answer] = [without_question(asked), by, answer].map(str::to_owned);
+        let asked = unseal(asked);
+        let [start, by, answer] = [without_question(&asked), by, answer].map(str::to_owned);
         Self { solution: Some(Submission { start, by, answer }), ..question }.in_link(way)
     }
 

@@ -1,0 +1,90 @@
+//! Marks both ends of a link that leaves the app, so that its reader notices a truncation.
+//!
+//! ```text
+//! sealed = "v1/" name "?begin&" fields ( "&.end" / question )
+//!        / "v1z/begin&" packed question
+//! ```
+//!
+//! A link with `begin` is whole only if it has `.end` or a question, which has a terminator of its
+//! own. Unlike a length or a checksum, the marks let people edit and append fields by hand.
+//!
+//! Only the address bar and the links that users copy are sealed, and the marks are removed on
+//! arrival. Storage keys, editions and hashes therefore never contain them.
+
+const BEGIN: &str = "begin";
+/// The last field. No key starts with a dot, so no truncated field looks like it.
+pub(super) const END: &str = ".end";
+const QUESTION: &str = "&ask=";
+/// The fields whose value is packed, and so reveals its own truncation.
+const PACKED_FIELDS: [&str; 2] = ["text=", "of="];
+
+/// Returns a link or an address with its marks. One that has the first mark stays as it is, so a
+/// truncated link never becomes a whole one.
+pub fn seal(link: &str) -> String {
+    let Some((head, fields)) = split_before_fields(link) else { return link.to_owned() };
+    if has_first_mark(link) {
+        return link.to_owned();
+    }
+    if fields.contains(QUESTION) {
+        return format!("{head}{BEGIN}&{fields}");
+    }
+
+    let has_one_field = !fields.trim_end_matches('&').contains('&');
+    let is_packed = is_packed_head(head)
+        || has_one_field && PACKED_FIELDS.iter().any(|key| fields.starts_with(key));
+    if is_packed || fields.is_empty() {
+        return link.to_owned();
+    }
+    format!("{head}{BEGIN}&{fields}&{END}")
+}
+
+/// Returns a link without its marks, or `None` if it lacks one of them.
+pub(super) fn without_marks(link: &str) -> Option<String> {
+    let (head, fields) = split_before_fields(link)?;
+    let fields = after_first_mark(fields)?;
+
+    let is_whole = fields.contains(QUESTION) || fields.split('&').any(|field| field == END);
+    let kept: Vec<&str> = fields.split('&').filter(|field| *field != END).collect();
+    is_whole.then(|| [head, &kept.join("&")].concat())
+}
+
+/// True if a link has the first mark, or ends inside it.
+pub(super) fn has_first_mark(link: &str) -> bool {
+    split_before_fields(link).is_some_and(|(_, fields)| {
+        after_first_mark(fields).is_some() || !fields.is_empty() && BEGIN.starts_with(fields)
+    })
+}
+
+/// Returns a truncated link without its first mark, and without the field or the intervention in
+/// which it ends. Returns `None` if it has no such mark.
+pub(super) fn intact_part(link: &str) -> Option<String> {
+    let (head, fields) = split_before_fields(link).filter(|_| has_first_mark(link))?;
+    let fields = after_first_mark(fields).unwrap_or_default();
+
+    // A packed link is shortened when it is unpacked.
+    if is_packed_head(head) {
+        return Some([head, fields].concat());
+    }
+    let end = fields.rfind(['&', ';']).unwrap_or(0);
+    Some([head, &fields[..end]].concat())
+}
+
+fn after_first_mark(fields: &str) -> Option<&str> {
+    fields.strip_prefix(BEGIN)?.strip_prefix('&')
+}
+
+fn is_packed_head(head: &str) -> bool {
+    head.ends_with("v1z/")
+}
+
+/// Splits a link at the place of the first mark. Returns `None` if it has no fields.
+fn split_before_fields(link: &str) -> Option<(&str, &str)> {
+    let start = link.rfind('#').map_or(0, |hash| hash + 1);
+    let (version, rest) = link[start..].split_once('/')?;
+    let name_length = match version {
+        "v1" => rest.find('?')? + 1,
+        "v1z" => 0,
+        _ => return None,
+    };
+    Some(link.split_at(start + version.len() + 1 + name_length))
+}
