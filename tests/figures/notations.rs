@@ -103,7 +103,8 @@ fn warned_lines(text: &str) -> Vec<usize> {
 
 #[test]
 fn an_unknown_setting_above_the_first_row_gets_a_warning() {
-    for notation in [TABLE, HISTORY, LOG] {
+    // Directly above a table, the line could be an acceptor.
+    for notation in [&format!("\n{TABLE}"), HISTORY, LOG] {
         assert_eq!(warned_lines(&format!("titel: T\n{notation}")), [1]);
         assert_eq!(warned_lines(&format!("title: T\n\nveiw: grid\nseed: 3\n{notation}")), [3, 4]);
         assert_eq!(warned_lines(&format!("title: T\nNote: it is prose\n{notation}")), [0; 0]);
@@ -113,7 +114,7 @@ fn an_unknown_setting_above_the_first_row_gets_a_warning() {
 #[test]
 fn lines_that_a_notation_reads_get_no_warning() {
     for text in [
-        "ann: p1 a1X\nbob: p1\ncy:\n".to_owned(),
+        "ann: p1 a1X\nbob: p1\ncy: -\n".to_owned(),
         "a:\nb: p1 a1X\nc: p1\n".to_owned(),
         "ann: W(x)1\nbob: R(x)1\n".to_owned(),
         format!("bug: none\n{TABLE}"),
@@ -132,7 +133,7 @@ fn lines_that_a_notation_reads_get_no_warning() {
 fn prose_and_python_are_not_taken_for_settings() {
     let link = |text: &str| Document::import(text).expect(text).keep();
     for prose in ["Show: X is chosen", "Values: X and Y", "time: ---->", "Question 3: explain"] {
-        assert_eq!(link(&format!("{prose}\n{TABLE}")), link(TABLE));
+        assert_eq!(link(&format!("{prose}\n\n{TABLE}")), link(TABLE));
     }
     for python in ["view: int", "view: int = 0", "names: list[str] = []"] {
         assert_eq!(resolve(&format!("{python}\n{PROGRAM}")).expect(python).view, None);

@@ -166,8 +166,9 @@ fn spellings_of_a_table_give_the_same_run() {
         "| Server | 1 | 2 | / |---|---|---| / | S1 | p10 | a10vX | / | S2 | p10 | p11 | / | S3 | | |",
         "S1\tp10\ta10X / S2\tp10\tp11 / S3\t\t",
         "S1 wants to propose X. / S1: p10 a10X / S2: p10 p11 / S3: / “p10” is a prepare.",
-        "Alice: p10 a10X / Bob: p10 p11 / Carol:",
-        "Alice: p10 a10X / Bob: p10 p11 / Carol: (nothing yet)",
+        "Alice: p10 a10X / Bob: p10 p11 / Carol: -",
+        "```text / S1: p10 a10X / S2: p10 p11 / S3: (nothing yet) / ```",
+        "A: prepare(n10) accept(n10,X) / B: promise(N₁₀) promise(b11) / C:",
     ] {
         assert_eq!(
             table_of(&mut run(table), false),
@@ -182,38 +183,106 @@ fn acceptors(table: &str) -> Vec<String> {
     view.processes.iter().map(|it| view.name(it.id)).collect()
 }
 
+/// The ways to write a row, given its name and its entries.
+const LAYOUTS: [fn(&str, &str) -> String; 4] = [
+    |name, entries| format!("{name}: {entries}\n"),
+    |name, entries| format!("{name}: {entries}\n\n"),
+    |name, entries| format!("- {name}: {entries}\n# A comment\n"),
+    |name, entries| format!("| {name} | {entries} |\n"),
+];
+
 #[test]
-fn empty_row_is_an_acceptor_wherever_it_stands() {
-    let layouts: [fn(&str, &str) -> String; 4] = [
-        |name, entries| format!("{name}: {entries}\n"),
-        |name, entries| format!("{name}: {entries}\n\n"),
-        |name, entries| format!("- {name}: {entries} (slow)\n"),
-        |name, entries| format!("| {name} | {entries} |\n"),
-    ];
-    for names in [["Athens", "New York", "Cyrene"], ["甲", "乙", "丙"], ["S1", "S2", "S3"]] {
-        for (layout, promised) in layouts.iter().flat_map(|it| (1..8).map(move |set| (it, set))) {
-            let row = |p: usize| layout(names[p], if promised >> p & 1 == 1 { "p1" } else { "" });
-            let table: String = (0..names.len()).map(row).collect();
-            assert_eq!(acceptors(&table), names, "{table}");
+fn idle_row_is_an_acceptor_or_an_error_that_says_how_to_mark_it() {
+    for (names, have_one_stem) in [
+        (["S1", "S2", "S3"], true),
+        (["A", "B", "C"], true),
+        (["Athens", "Rio de Oro", "Cyrene"], false),
+        (["us-east-1", "eu-west-1", "ap-south-1"], false),
+        (["主节点", "乙", "备用节点"], false),
+    ] {
+        for (layout, busy) in LAYOUTS.iter().flat_map(|it| (1..7).map(move |set| (it, set))) {
+            let table = |idle: &str| -> String {
+                let row = |p: usize| layout(names[p], if busy >> p & 1 == 1 { "p1" } else { idle });
+                (0..names.len()).map(row).collect()
+            };
+            assert_eq!(acceptors(&table("-")), names, "{}", table("-"));
+
+            let is_idle_at_edge = busy & 0b101 != 0b101;
+            for table in ["", "(nothing yet)"].map(table) {
+                match is_idle_at_edge && !have_one_stem {
+                    true => assert!(error(&table).contains(": -`"), "{table}"),
+                    false => assert_eq!(acceptors(&table), names, "{table}"),
+                }
+            }
         }
     }
+}
 
-    let two_of_five = "Athens: / Byzantium: / Cyrene: p1 a1X / Delphi: p1 a1X / Ephesus: p1";
-    assert_eq!(still_possible(&mut run(two_of_five)), "Any value");
+#[test]
+fn label_at_the_edge_is_an_error_unless_a_blank_line_sets_it_apart() {
+    for label in ["Given:", "Athens: none", "Athens", "Part 2:", "St. Louis: p1", "情况如下："]
+    {
+        for names in [["Ann", "Bob", "Cy"], ["S1", "S2", "S3"]] {
+            let rows = names.map(|name| format!("{name}: p1 a1X"));
+            let (single, double) = (rows.join("\n"), rows.join("\n\n"));
+            for (table, line) in [
+                (format!("{label}\n{single}"), 1),
+                (format!("{single}\n{label}"), 4),
+                (format!("{label}\n\n{double}"), 1),
+                (format!("{double}\n\n{label}"), 7),
+            ] {
+                let why = error(&table);
+                assert!(why.starts_with(&format!("line {line}:")) && why.contains("`#`"), "{why}");
+                assert_eq!(acceptors(&table.replace(label, &format!("# {label}"))), names);
+            }
+            assert_eq!(acceptors(&format!("{label}\n\n{single}\n\n{label}")), names, "{label}");
+        }
+    }
 }
 
 #[test]
 fn heading_of_a_table_is_no_acceptor() {
-    for heading in [
-        "Acceptors:",
-        "Question 3:",
-        "Consider what follows:",
-        "各接受者的状态如下：",
-        "Homework: / ",
-        "| Name | | / |---|---|",
+    for heading in ["Acceptors:", "Question 3:", "状态：", "Homework: / ", "| Name | | / |---|---|"]
+    {
+        for rows in ["Ann: - / Bob: p1 a1X / Cy: p1", "Ann: / Bob: / Cy: p1"] {
+            let table = format!("{heading} / {rows}");
+            assert_eq!(acceptors(&table), ["Ann", "Bob", "Cy"], "{table}");
+        }
+        assert!(
+            error(&format!("{heading} / Given: / Bob: p1 a1X / Cy: p1 a1X")).contains("`Given`")
+        );
+    }
+}
+
+#[test]
+fn idle_acceptor_of_a_block_is_no_caption() {
+    let block = "title: T / New York: - / 甲: - / Cy: p1 a1X / Di: p1 a1X / Ed: p1";
+    assert_eq!(still_possible(&mut run(block)), "Any value");
+}
+
+#[test]
+fn unknown_remark_is_an_error_if_the_result_depends_on_its_entry() {
+    for voters in 1..=3 {
+        for remarked in 0..1_u32 << voters {
+            let row = |p: u32| match (p < voters, remarked >> p & 1 == 1) {
+                (false, _) => format!("S{p}: p1\n"),
+                (true, false) => format!("S{p}: p1 a1X\n"),
+                (true, true) => format!("S{p}: p1 a1X (in flight)\n"),
+            };
+            let table: String = (0..3).map(row).collect();
+            let needs_remarked = voters >= 2 && voters - remarked.count_ones() < 2;
+            let refusal = import(&table).err();
+            assert_eq!(refusal.is_some(), needs_remarked, "{table}");
+            assert!(refusal.is_none_or(|why| why.contains("`(in flight)`")), "{table}");
+        }
+    }
+
+    for table in [
+        "S1: (pending) a1X / S2: a1X / S3:",
+        "S1: p1 a1X / S2: p1 (sent) / S3:",
+        "S1: p1 a1X / S2: p1 p2 a2Y (maybe) / S3: p2",
     ] {
-        let table = format!("{heading} / Ann: / Bob: p1 a1X / Cy: p1");
-        assert_eq!(acceptors(&table), ["Ann", "Bob", "Cy"], "{table}");
+        assert!(error(table).contains("would change the result"), "{table}");
     }
 }
 
@@ -222,6 +291,7 @@ fn malformed_text_is_refused_at_its_line() {
     for (text, expected) in [
         ("S1: p1 / S2: p1 / S3: q1", "line 3: expected an entry"),
         ("S1: p1 a1 p2 / S2: p1", "found `a1`"),
+        ("A: prepare(m) / B: prepare(m)", "line 1: expected an entry such as p1"),
         ("S1: p1 / S2: p2.2", "line 2: expected ballots"),
         ("S1: p1 / S1: p2", "line 2: expected only one line"),
         ("S1: p1 / p2 a2X", "line 2: expected the name"),
@@ -404,7 +474,7 @@ fn table_can_have_remarks_and_leading_rejections() {
         "p1 p2 rejected a1vA a2vB",
         "p1 p2 a1 (rejected) a2vB",
         "p1 p2 a1vA rejected a2vB",
-        "(slow) p1 p2 (p2 is higher) a1vA (rejected: too old) a2vB （B 被选定）",
+        "p1 p2 a1vA (rejected: too old) （太晚了） a2vB",
     ] {
         assert_eq!(done(row), expected, "{row}");
     }

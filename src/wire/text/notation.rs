@@ -2,7 +2,6 @@
 //!
 //! The text may come from a PDF, a Markdown table, a spreadsheet or a Chinese keyboard.
 
-use crate::phrase;
 use crate::words::{Phrase, clip};
 use std::collections::BTreeSet;
 
@@ -11,11 +10,6 @@ pub const MAX_BYTES: usize = 64 * 1024;
 /// The maximum length of the name of a process.
 pub const MAX_NAME_CHARS: usize = 24;
 const TAB_WIDTH: usize = 8;
-
-/// The last words of labels that stand above or below a table, and name no process.
-const HEADINGS: &str = "acceptors answer example exercise history log logs nodes note problem \
-    processes question replicas run scenario servers state table trace votes \
-    接受者 服务器 节点 进程 状态 记录 如下 表格 下表 例 题 答案 注";
 
 /// A line that cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -138,7 +132,7 @@ pub struct Row<'a> {
     /// Empty if the line begins with no name.
     pub name: &'a str,
     pub entries: Scanner<'a>,
-    has_colon: bool,
+    pub has_colon: bool,
 }
 
 /// Tests whether an entry of a notation comes next.
@@ -169,16 +163,8 @@ impl<'a> Row<'a> {
         is_entry(self.entries)
     }
 
-    /// True if the row has the name of a process, and at most a remark such as `(nothing yet)`.
-    fn is_idle_process(mut self) -> bool {
-        self.entries.gap();
-        let rest = self.entries.rest.trim_end();
-        let is_idle = rest.is_empty() || rest.starts_with('(') && rest.ends_with(')');
-
-        is_idle && !self.name.is_empty() && !is_heading(self.name)
-    }
-
-    fn contains(mut self, is_entry: IsEntry) -> bool {
+    /// True if any word after the name is an entry.
+    pub fn contains(mut self, is_entry: IsEntry) -> bool {
         while !self.begins_with(is_entry) {
             self.entries.gap();
             if self.entries.take_while(|c| c != ' ').is_empty() {
@@ -190,20 +176,8 @@ impl<'a> Row<'a> {
 }
 
 /// Returns the part of a name that it shares with the names of other processes.
-fn stem(name: &str) -> &str {
+pub fn stem(name: &str) -> &str {
     if name.len() == 1 { "" } else { name.trim_end_matches(|c: char| c.is_ascii_digit()) }
-}
-
-/// True for a label such as `Acceptors`, `Question 3` or `What is chosen`.
-fn is_heading(label: &str) -> bool {
-    let words: Vec<&str> = label.split_whitespace().collect();
-    let Some(last) = words.last() else { return false };
-    // Chinese has no spaces between its words.
-    let is_last =
-        |word: &str| last.eq_ignore_ascii_case(word) || !word.is_ascii() && last.ends_with(word);
-
-    let is_numbered = last.ends_with(|c: char| c.is_ascii_digit());
-    words.len() > 2 || is_numbered || HEADINGS.split(' ').any(is_last)
 }
 
 /// Returns all lines of a text that [`normalize`] has returned.
@@ -250,40 +224,4 @@ pub fn process_lines(text: &str, is_entry: IsEntry) -> Vec<Row<'_>> {
         }
     }
     rows
-}
-
-/// Adds the idle processes that adjoin the `rows` of a table. If names such as Alice and Bob have
-/// nothing in common, only its place shows that a line without entries belongs to the table.
-fn with_idle_processes<'a>(text: &'a str, is_entry: IsEntry, rows: Vec<Row<'a>>) -> Vec<Row<'a>> {
-    if rows.first().is_none_or(|first| stem(first.name) != first.name) {
-        return rows;
-    }
-
-    let mut table: BTreeSet<usize> = rows.iter().map(|row| row.entries.line).collect();
-    let is_double_spaced = table.iter().all(|line| !table.contains(&(line + 1)));
-    let spacing = if is_double_spaced { 2 } else { 1 };
-
-    // The table grows upwards, and then downwards.
-    let idle: Vec<Row> = lines(text, is_entry).filter(|row| row.is_idle_process()).collect();
-    for row in idle.iter().rev().chain(&idle) {
-        let line = row.entries.line;
-        if (line.saturating_sub(spacing)..=line + spacing).any(|near| table.contains(&near)) {
-            table.insert(line);
-        }
-    }
-    lines(text, is_entry).filter(|row| table.contains(&row.entries.line)).collect()
-}
-
-/// Returns the rows of a notation that has one line for each process, including the idle ones.
-///
-/// # Errors
-/// Returns an error if a process has two lines.
-pub fn rows(text: &str, is_entry: IsEntry) -> Result<Vec<Row<'_>>, SyntaxError> {
-    let rows = with_idle_processes(text, is_entry, process_lines(text, is_entry));
-    let mut names = BTreeSet::new();
-    if let Some(row) = rows.iter().find(|row| !row.name.is_empty() && !names.insert(row.name)) {
-        let expected = phrase!("only one line for each process", "每个进程只占一行");
-        return Err(SyntaxError { found: clip(row.name), ..row.entries.error(expected) });
-    }
-    Ok(rows)
 }

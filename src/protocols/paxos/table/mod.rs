@@ -11,7 +11,9 @@
 
 mod promises;
 mod refusal;
+mod remarks;
 mod replay;
+mod rows;
 mod syntax;
 
 use super::bugs::BUGS;
@@ -19,7 +21,7 @@ use super::messages::Input;
 use super::{ABOUT, MAX_ROUND, Paxos, values};
 use bivalent_engine::check::{Ballot, Value};
 use bivalent_engine::run::{Intervention, Protocol, Scenario};
-use bivalent_engine::sim::{Action, ProcessId, Schedule};
+use bivalent_engine::sim::{Action, ProcessId, ProcessSet, Schedule};
 use bivalent_wire::figure::{MAX_NAME_CHARS, MAX_NAMED_VALUE};
 use bivalent_wire::notation::{self, Row, SyntaxError};
 use bivalent_wire::say;
@@ -63,11 +65,13 @@ struct Entry {
     /// True if the acceptor receives the request but does not grant it.
     is_rejected: bool,
     text: String,
+    /// The first remark about the entry that the parser has skipped.
+    remark: Option<String>,
     line: usize,
     column: usize,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Table {
     names: Vec<String>,
     /// The values as written. Until the link is made, a [`Value`] is an index into them.
@@ -130,9 +134,11 @@ pub fn is_table(text: &str) -> bool {
     notation::lines(&notation::normalize(text), syntax::is_entry).any(is_row)
 }
 
-/// True if a line is a name followed by an entry.
+/// True if a line is a name followed by an entry, or by the dash of an idle acceptor.
 pub fn is_row(line: &str) -> bool {
-    let is_row = |row: Row| !row.name.is_empty() && row.begins_with(syntax::is_entry);
+    let is_row = |row: Row| {
+        !row.name.is_empty() && row.begins_with(syntax::is_entry) || rows::is_marked_idle(row)
+    };
     notation::lines(&notation::normalize(line), syntax::is_entry).any(is_row)
 }
 
@@ -142,16 +148,19 @@ pub fn is_row(line: &str) -> bool {
 /// Returns an error that names the first entry that is malformed or that Paxos forbids, and an
 /// injected bug that would allow it.
 pub fn read(text: &str) -> Result<Scenario, TableError> {
-    let table = promises::infer(syntax::parse(&notation::normalize(text))?)?;
+    let written = syntax::parse(text)?;
+    let table = promises::infer(written.clone())?;
     if text.len() > notation::MAX_BYTES || table.names.is_empty() {
         let found = format!("{} KiB", text.len().div_ceil(1024));
         return Err(SyntaxError { line: 1, expected: syntax::SIZE, found }.into());
     }
     let replay = Replay::of(&table, table.bug);
-    match replay.is_complete() {
-        true => Ok(table.scenario(replay.actions)),
-        false => Err(refusal::explain(&replay)),
+    if !replay.is_complete() {
+        return Err(refusal::explain(&replay));
     }
+
+    remarks::check(&written)?;
+    Ok(table.scenario(replay.actions))
 }
 
 /// True if a run has only the steps with which [`read`] replays a table.
@@ -218,6 +227,12 @@ impl Table {
             scenario.at = step;
         }
         scenario
+    }
+
+    /// Returns the number of acceptors that grant a request anywhere in the table.
+    fn granting(&self, matches: impl Fn(Event) -> bool) -> usize {
+        let all = self.entries.iter().filter(|it| !it.is_rejected && matches(it.event));
+        all.map(|entry| entry.acceptor).collect::<ProcessSet>().len() as usize
     }
 
     /// Returns the values that the entries of a ballot name, from left to right.

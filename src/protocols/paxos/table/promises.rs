@@ -27,6 +27,7 @@ pub fn infer(table: Table) -> Result<Table, SyntaxError> {
             event: Event::Prepare(*ballot),
             is_rejected: false,
             text: format!("p{ballot}"),
+            remark: None,
             ..*place
         };
         let mut open = ballots.iter().peekable();

@@ -4,7 +4,7 @@ use super::super::bugs::BUGS;
 use super::replay::Replay;
 use super::{Entry, Event, TableError};
 use bivalent_engine::check::{Ballot, Value};
-use bivalent_engine::sim::{ProcessId, ProcessSet};
+use bivalent_engine::sim::ProcessId;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, clip, one_of};
 
@@ -99,13 +99,6 @@ impl Rules<'_> {
         )
     }
 
-    /// Returns the number of acceptors that grant a request anywhere in the table.
-    fn granting(&self, matches: impl Fn(Event) -> bool) -> usize {
-        let all =
-            self.replay.table.entries.iter().filter(|it| !it.is_rejected && matches(it.event));
-        all.map(|entry| entry.acceptor).collect::<ProcessSet>().len() as usize
-    }
-
     /// Returns the rule that an entry breaks, whatever else happens first.
     fn broken_by(&self, index: usize) -> Option<BrokenRule> {
         let Self { replay, language } = *self;
@@ -126,7 +119,7 @@ impl Rules<'_> {
                 let is_vote = |it| {
                     it == Event::Accept(ballot, Some(value)) || it == Event::Accept(ballot, None)
                 };
-                self.granting(is_vote) >= replay.majority()
+                replay.table.granting(is_vote) >= replay.majority()
             };
             let mut ballots = replay.table.entries.iter().filter_map(|it| it.event.ballot());
             let value = self.value(Some(value));
@@ -181,7 +174,8 @@ impl Rules<'_> {
                 bugs: ONE_VALUE_PER_BALLOT,
             });
         }
-        let (have, need) = (self.granting(|it| it == Event::Prepare(ballot)), replay.majority());
+        let (have, need) =
+            (replay.table.granting(|it| it == Event::Prepare(ballot)), replay.majority());
         if have < need {
             return Some(BrokenRule {
                 text: say!(

@@ -21,7 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct Replay<'a> {
     pub table: &'a Table,
     bug: BugSelection,
-    engine: Engine<PaxosProcess>,
+    pub engine: Engine<PaxosProcess>,
     pub actions: Vec<Action<Input>>,
     /// For each entry, true if it has happened.
     pub is_done: Vec<bool>,

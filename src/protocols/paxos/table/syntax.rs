@@ -1,7 +1,7 @@
 //! Parses a table.
 
 use super::super::bugs::BUGS;
-use super::{Entry, Event, MAX_ACCEPTORS, MAX_ENTRIES, MAX_ROUND, Table};
+use super::{Entry, Event, MAX_ACCEPTORS, MAX_ENTRIES, MAX_ROUND, Table, TableError, rows};
 use bivalent_engine::check::{Ballot, Value};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::notation::{self, Row, Scanner, SyntaxError};
@@ -52,17 +52,30 @@ const DENIALS: [&str; 17] = [
 /// An entry whose ballot and value are still text. The value `?` is left to the protocol.
 type Written<'a> = Event<&'a str, &'a str>;
 
+/// The beginnings that show an entry to be a request, even if the rest is malformed.
+const CALLS: [&str; 3] = ["prepare(", "promise(", "accept("];
+
 pub fn is_entry(mut scanner: Scanner<'_>) -> bool {
-    rejected_request(&mut scanner).or_else(|| event(&mut scanner)).is_some()
+    is_request(scanner) || rejected_request(&mut scanner).or_else(|| event(&mut scanner)).is_some()
 }
 
 pub fn is_request(mut scanner: Scanner<'_>) -> bool {
-    matches!(event(&mut scanner), Some(Event::Prepare(_) | Event::Accept(..) | Event::Want(_)))
+    scanner.take_any(&CALLS)
+        || matches!(
+            event(&mut scanner),
+            Some(Event::Prepare(_) | Event::Accept(..) | Event::Want(_))
+        )
+}
+
+pub fn is_vote(mut scanner: Scanner<'_>) -> bool {
+    matches!(event(&mut scanner), Some(Event::Accept(..)))
 }
 
 fn ballot<'a>(scanner: &mut Scanner<'a>) -> Option<&'a str> {
     scanner.skip(" _(<⟨");
     scanner.take_any(&["n=", "n = "]);
+    // Lectures also call the ballots n1, n2 or b1, b2.
+    scanner.take_any(&["n_", "n", "b_", "b"]);
     let number = scanner.take_while(|c| c.is_ascii_digit() || c == '.').trim_end_matches('.');
     (!number.is_empty()).then_some(number)
 }
@@ -195,25 +208,27 @@ fn rejects_next(mut scanner: Scanner<'_>, is_lower: impl FnOnce(&str) -> bool) -
         || bare_accept(&mut scanner).is_some()
 }
 
-/// Skips the gap before an entry, and the remarks in it.
-fn skip_remarks(scanner: &mut Scanner<'_>) {
+/// Skips the gap before an entry, and the remarks in it. Returns the first of them.
+fn skip_remarks(scanner: &mut Scanner<'_>) -> Option<String> {
+    let mut first = None;
     loop {
         scanner.gap();
         let Some(end) = scanner.rest.strip_prefix('(').and_then(|rest| rest.find(')')) else {
-            return;
+            return first;
         };
         let mut inside = Scanner { rest: &scanner.rest[..end + "()".len()], ..*scanner };
         let lower = inside.rest.to_ascii_lowercase();
         if DENIALS.iter().any(|word| lower.contains(word)) {
-            return;
+            return first;
         }
         while event(&mut inside).is_some() {
             inside.gap();
             if inside.rest.is_empty() {
-                return;
+                return first;
             }
         }
-        scanner.take_while(|c| c != ')');
+        let remark = scanner.take_while(|c| c != ')');
+        first.get_or_insert_with(|| format!("{})", clip(remark)));
         scanner.skip(")");
     }
 }
@@ -230,30 +245,29 @@ fn parse_ballot(text: &str, n: u32, has_pairs: bool) -> Option<Ballot> {
     Some(Ballot::among(n, index / n + 1, ProcessId(index % n)))
 }
 
-/// Parses a text that [`notation::normalize`] has returned.
-pub fn parse(text: &str) -> Result<Table, SyntaxError> {
-    let is_bug = |row: &Row| row.name.eq_ignore_ascii_case(super::BUG);
+/// Parses a table, without checking that Paxos allows it.
+pub fn parse(text: &str) -> Result<Table, TableError> {
+    let plain = notation::normalize(text);
     let mut table = Table::default();
-    if let Some(Row { entries, .. }) = notation::lines(text, is_entry).find(is_bug) {
+    if let Some(Row { entries, .. }) = notation::lines(&plain, is_entry).find(rows::is_bug) {
         let bug =
             BUGS.iter().position(|(_, name, _)| name.eq_ignore_ascii_case(entries.rest.trim()));
         table.bug = bug.ok_or_else(|| entries.error(BUG))?;
     }
-    let mut rows = notation::rows(text, is_entry)?;
-    rows.retain(|row| !is_bug(row));
+    let rows = rows::read(text, &plain)?;
     let n = rows.len() as u32;
     let mut has_pairs = None;
     for (Row { name, entries: mut scanner, .. }, p) in rows.into_iter().zip(0..) {
         scanner.gap();
         if name.is_empty() || p == MAX_ACCEPTORS {
-            return Err(scanner.error(if name.is_empty() { NAME } else { SIZE }));
+            return Err(scanner.error(if name.is_empty() { NAME } else { SIZE }).into());
         }
         table.names.push(name.to_owned());
-        skip_remarks(&mut scanner);
+        let mut leading_remark = skip_remarks(&mut scanner);
         while !scanner.rest.is_empty() {
             let start = scanner;
             if table.entries.len() == MAX_ENTRIES {
-                return Err(start.error(SIZE));
+                return Err(start.error(SIZE).into());
             }
             let rejected = rejected_request(&mut scanner);
             let written =
@@ -279,15 +293,16 @@ pub fn parse(text: &str) -> Result<Table, SyntaxError> {
                     && !rejects_next(scanner, is_lower)
                     && rejection(&mut scanner);
             let Scanner { line, column, .. } = start;
+            let remark = skip_remarks(&mut scanner).or(leading_remark.take());
             table.entries.push(Entry {
                 acceptor: ProcessId(p),
                 event,
                 is_rejected,
                 text,
+                remark,
                 line,
                 column,
             });
-            skip_remarks(&mut scanner);
         }
     }
     table.has_pairs = has_pairs == Some(true);
