@@ -7,10 +7,12 @@ use bivalent_playground::export::{export_overlay, session_svg};
 use bivalent_playground::{Document, recent_events};
 use bivalent_wire::words::Language;
 use bivalent_wire::{
-    ColourTheme, DiagramAxis, ExportFormat, FigureOptions, FileContent, ShownClocks,
+    ColourTheme, DiagramAxis, ExportFormat, FigureOptions, FileContent, ShownClocks, say,
 };
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use std::path::PathBuf;
+use std::fs::File;
+use std::io::Read;
+use std::path::{Path, PathBuf};
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -46,6 +48,9 @@ pub fn draw_diagram(arguments: &Arguments, language: Language) -> CommandResult 
     let Arguments { axis, theme: shade, small, .. } = *arguments;
     let clocks = ShownClocks::read(&arguments.clocks.join(".")).unwrap_or_default();
     let figure = FigureOptions { axis, shade, small, clocks };
+    let file = arguments.svg.clone().flatten().unwrap_or_else(|| "-".into());
+    check_output(&file, language)?;
+
     let mut notices = Vec::new();
     let picture = match open_document(&arguments.link, arguments.to, language)? {
         Document::Run(mut run) if arguments.sketch => {
@@ -63,8 +68,27 @@ pub fn draw_diagram(arguments: &Arguments, language: Language) -> CommandResult 
         }
         Document::Lab(lab) => render_history_svg(&lab.view(language), figure, language),
     };
-    let file = arguments.svg.clone().flatten().unwrap_or_else(|| "-".into());
     files::write_result(&file, FileContent::Text(picture), notices, language)
+}
+
+/// Refuses an output that is no SVG file. In `--svg *`, the shell puts an input in that place.
+fn check_output(file: &Path, language: Language) -> Result<(), String> {
+    files::check_extension(file, &["svg"], language)?;
+    if file.extension().is_some() || files::is_standard_stream(file) || !file.is_file() {
+        return Ok(());
+    }
+
+    let mut start = Vec::new();
+    let length = File::open(file).and_then(|file| file.take(4).read_to_end(&mut start));
+    if length.is_ok_and(|length| length == 0 || start == b"<svg") {
+        return Ok(());
+    }
+    let name = file.display();
+    Err(say!(
+        language,
+        "{name} is not an SVG file, so it is not replaced: choose another name",
+        "{name} 不是 SVG 文件，因此不会被覆盖：请换一个文件名"
+    ))
 }
 
 /// Parses `--theme`.

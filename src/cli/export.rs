@@ -8,7 +8,8 @@ use bivalent_playground::export::{
     ExportWarning, Film, export, export_figure, export_history, export_overlay, figure_warnings,
     rasterize, run_warnings,
 };
-use bivalent_playground::{Document, Link};
+use bivalent_playground::{Document, Link, redact};
+use bivalent_wire::block::Block;
 use bivalent_wire::figure::GifSummary;
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::say;
@@ -60,6 +61,24 @@ enum Format {
 }
 
 impl Format {
+    /// Returns the extensions that a file of this format may have, the usual one first.
+    fn extensions(self) -> &'static [&'static str] {
+        use ExportFormat as Engine;
+        match self {
+            Self::Gif => &["gif"],
+            Self::Poster | Self::Engine(Engine::Svg | Engine::AnimatedSvg | Engine::Panels) => {
+                &["svg"]
+            }
+            Self::Player | Self::Engine(Engine::Html) => &["html", "htm"],
+            Self::Engine(Engine::Png) => &["png"],
+            Self::Engine(Engine::Json) => &["json"],
+            Self::Engine(Engine::Edn) => &["edn"],
+            Self::Engine(Engine::Text) => &["txt", "text", "log"],
+            Self::Engine(Engine::Mermaid) => &["mmd", "mermaid", "txt"],
+            Self::Engine(Engine::Plantuml) => &["puml", "plantuml", "pu", "txt"],
+        }
+    }
+
     /// Returns the format that a file's extension stands for.
     fn of_file(path: &Path) -> Option<Self> {
         let name = path.file_name()?.to_string_lossy().to_lowercase();
@@ -102,12 +121,16 @@ pub fn export_run(arguments: &Arguments, language: Language) -> CommandResult {
         return Err("a binary format needs --out FILE".into());
     }
 
+    let is_folder = out.is_dir() && !files::is_standard_stream(out);
+    if !is_folder {
+        files::check_extension(out, format.extensions(), language)?;
+    }
+
     let mut warnings = Vec::new();
     let file = make_file(arguments, format, language, &mut warnings)?;
     let notice = |ExportWarning { text, .. }| say!(language, "Warning: {text}", "警告：{text}");
     let notices = warnings.into_iter().map(notice).chain(file.remark).collect();
 
-    let is_folder = out.is_dir() && !files::is_standard_stream(out);
     let out = if is_folder { out.join(file.name) } else { out.to_owned() };
     files::write_result(&out, file.content, notices, language)
 }
@@ -132,13 +155,27 @@ pub fn open_document(
     Ok(document)
 }
 
+/// Returns a link without the events of its trace that the figure or `--to` hides, because most
+/// formats quote their link.
+fn without_hidden_events(
+    link: &str,
+    to: Option<u32>,
+    language: Language,
+) -> Result<String, String> {
+    let Ok(mut block) = Block::of_link(link, language) else { return Ok(link.to_owned()) };
+    let (source, last) = (block.trace.clone(), to.max(block.figure.to));
+    redact(&mut block, last, language)?;
+    Ok(if block.trace == source { link.to_owned() } else { block.link() })
+}
+
 fn make_file(
     arguments: &Arguments,
     format: Format,
     language: Language,
     warnings: &mut Vec<ExportWarning>,
 ) -> Result<ExportedFile, Box<dyn Error>> {
-    let Arguments { axis, theme: shade, to, ref link, .. } = *arguments;
+    let Arguments { axis, theme: shade, to, .. } = *arguments;
+    let link = &without_hidden_events(&arguments.link, to, language)?;
     let open = || open_document(link, to, language);
     let figure_link = || match to {
         Some(_) => open().map(|document| document.link(LinkEncoding::Readable)),

@@ -39,7 +39,7 @@ const LOOKS = [["en", "light"], ["zh-Hans", "dark"]];
 
 /** The bytes of a file as the command writes it. */
 function written(run, format, language, theme) {
-  const file = join(folder, `written.${format}`);
+  const file = join(folder, "written");
   const options = ["--format", format, "--theme", theme, "--out", file];
   command("--lang", language, "export", run, ...options);
   return readFileSync(file);

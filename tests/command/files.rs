@@ -1,6 +1,7 @@
 //! Tests how the commands read and write files.
 #![cfg(feature = "cli")]
 
+use bivalent::wire::fragment::unpack;
 use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Output};
@@ -154,14 +155,140 @@ fn input_is_never_overwritten() {
     folder.write("a.py", PROGRAM);
     folder.write("post.md", "```bivalent\na.py\n```\n");
     fs::hard_link(folder.0.join("a.py"), folder.0.join("linked.svg")).expect("a link can be made");
-    for line in [
-        "export a.py --format svg -o ./a.py",
-        "export a.py -o linked.svg",
-        "export post.md --format svg -o a.py",
-        "draw a.py --svg a.py",
+    for (line, reason) in [
+        ("export a.py -o linked.svg", "would overwrite the input"),
+        ("export post.md -o linked.svg", "would overwrite the input"),
+        ("draw a.py --svg linked.svg", "would overwrite the input"),
+        ("export a.py --format svg -o ./a.py", "ends in .svg"),
     ] {
-        assert!(folder.run(line, 2).contains("would overwrite the input"), "{line}");
+        assert!(folder.run(line, 2).contains(reason), "{line}");
         assert_eq!(folder.read("a.py"), PROGRAM);
+    }
+}
+
+#[test]
+fn draw_replaces_only_an_svg_file() {
+    let folder = Folder::new("wildcard");
+    for name in ["a.py", "a"] {
+        folder.write(name, PROGRAM);
+        assert!(folder.run(&format!("draw --svg {name} {RUN}"), 2).contains("SVG"), "{name}");
+        assert_eq!(folder.read(name), PROGRAM);
+    }
+    for name in ["b.svg", "b.svg", "b", "b"] {
+        folder.run(&format!("draw --svg {name} {RUN}"), 0);
+    }
+}
+
+#[test]
+fn extension_of_another_format_is_refused() {
+    let folder = Folder::new("extensions");
+    let formats = [
+        ("svg", "svg animated-svg poster panels"),
+        ("png", "png"),
+        ("gif", "gif"),
+        ("html", "html player"),
+        ("json", "json"),
+        ("edn", "edn"),
+        ("log", "text"),
+        ("mmd", "mermaid"),
+        ("puml", "plantuml"),
+        ("py", ""),
+    ];
+    for (own, names) in formats {
+        for format in names.split_whitespace() {
+            for (other, _) in formats.iter().filter(|(other, _)| *other != own) {
+                let line = format!("export {RUN} --format {format} -o a.{other}");
+                assert!(folder.run(&line, 2).contains("choose a name that ends in"), "{line}");
+            }
+        }
+    }
+    assert_eq!(fs::read_dir(&folder.0).expect("the folder exists").count(), 0);
+}
+
+#[test]
+#[cfg(unix)]
+fn failed_write_leaves_the_old_file() {
+    let folder = Folder::new("full-disk");
+    folder.write("post.md", &format!("```bivalent\n{RUN}\n```\n"));
+    for (line, name) in [
+        ("export v1/commit -o a.svg", "a.svg"),
+        ("draw v1/commit --svg a.svg", "a.svg"),
+        ("figures chord-figure-10b --small --out .", "chord-figure-10b.svg"),
+        ("markdown post.md --html --force --out .", "post.html"),
+    ] {
+        folder.write(name, "old");
+        let mut shell = Command::new("sh");
+        shell.args(["-c", &format!("trap '' XFSZ; ulimit -f 0; exec \"$0\" {line}")]);
+        let output = shell.arg(env!("CARGO_BIN_EXE_bivalent")).current_dir(&folder.0).output();
+        assert_eq!(output.expect("the shell starts").status.code(), Some(3), "{line}");
+        assert_eq!(folder.read(name), "old", "{line}");
+    }
+
+    let files = fs::read_dir(&folder.0).expect("the folder exists").flatten();
+    let paths: Vec<PathBuf> = files.map(|file| file.path()).collect();
+    assert!(paths.iter().all(|path| path.extension().is_none_or(|it| it != "tmp")), "{paths:?}");
+}
+
+#[test]
+#[cfg(unix)]
+fn output_is_written_through_a_symbolic_link_or_to_a_device() {
+    let folder = Folder::new("symbolic");
+    folder.write("a.svg", "old");
+    std::os::unix::fs::symlink("a.svg", folder.0.join("b.svg")).expect("a link can be made");
+    folder.run(&format!("draw {RUN} --svg b.svg"), 0);
+    assert!(folder.read("a.svg").starts_with("<svg"));
+    assert!(folder.run(&format!("draw {RUN} --svg /dev/stdout"), 0).starts_with("<svg"));
+}
+
+/// Returns a text, followed by the source of each trace whose link it quotes.
+fn with_unpacked_traces(text: &str) -> String {
+    let is_packed = |c: char| c.is_ascii_alphanumeric() || "-_".contains(c);
+    let packed =
+        text.split("text=").skip(1).filter_map(|rest| rest.split(|c| !is_packed(c)).next());
+    text.to_owned() + &packed.filter_map(|it| unpack(it).ok()).collect::<String>()
+}
+
+#[test]
+fn hidden_events_are_in_no_link_and_no_export() {
+    let folder = Folder::new("hidden");
+    let diagram =
+        "sequenceDiagram\n%% secret\nA->>B: login\nB->>C: token secret\nNote over C: ok\n";
+    let log = "a {\"a\":1}\nlogin\nb {\"a\":1,\"b\":1}\nreceived\nb {\"a\":1,\"b\":2}\ntoken secret\n\
+               c {\"a\":1,\"b\":2,\"c\":1}\nok\n";
+    for trace in [diagram, log] {
+        let mut lines = vec!["import a.txt".to_owned()];
+        lines.extend(["text", "html"].map(|format| format!("export a.txt --format {format}")));
+        for setting in ["to: 2", "hide: token", "hide: p2"] {
+            folder.write("a.txt", &format!("{setting}\n{trace}"));
+            for line in &lines {
+                let all = with_unpacked_traces(&folder.run(line, 0));
+                assert!(all.contains(": login") && !all.contains("secret"), "{setting}, {line}");
+            }
+        }
+
+        folder.write("a.txt", trace);
+        for format in ["text", "mermaid", "plantuml", "json", "html", "svg", "poster"] {
+            let all = with_unpacked_traces(
+                &folder.run(&format!("export a.txt --to 2 --format {format}"), 0),
+            );
+            assert!(all.contains("login") && !all.contains("secret"), "{format}");
+        }
+    }
+}
+
+#[test]
+fn svg_has_no_source_and_no_hidden_timestamps() {
+    let folder = Folder::new("descriptions");
+    for (name, text) in [("a.py", PROGRAM), ("a.mmd", DIAGRAM)] {
+        folder.write(name, text);
+        assert!(!folder.run(&format!("draw {name} --svg"), 0).contains("#v1"), "{name}");
+    }
+
+    for (field, clocks) in [("", "lamport"), ("&event-clocks=vector", "vector")] {
+        let draw = |clocks: &str| {
+            folder.run(&format!("draw #v1/lamport?n=3{field}&at=8 --clocks {clocks} --svg"), 0)
+        };
+        assert!(draw("hidden").contains(">?</text>") && !draw(clocks).contains(">?</text>"));
     }
 }
 

@@ -3,6 +3,7 @@
 //! No file is deleted: a page that the index does not know may use any figure.
 
 use super::paths::relative;
+use crate::files;
 use base64ct::{Base64, Encoding};
 use bivalent_playground::notation::fences::Blocks;
 use bivalent_wire::say;
@@ -13,7 +14,7 @@ use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
-use std::{io, mem, process};
+use std::{io, mem};
 
 const INDEX: &str = ".bivalent.json";
 const LOCK: &str = ".bivalent.lock";
@@ -191,7 +192,5 @@ fn write(path: &Path, content: &[u8]) -> io::Result<()> {
     if let Some(folder) = path.parent() {
         fs::create_dir_all(folder)?;
     }
-    let partial = path.with_file_name(format!(".bivalent-{}.tmp", process::id()));
-    let written = fs::write(&partial, content).and_then(|()| fs::rename(&partial, path));
-    written.inspect_err(|_| drop(fs::remove_file(&partial)))
+    files::replace(path, content)
 }

@@ -66,6 +66,7 @@ pub fn render_run_svg(
     let mut story = EventCache::default();
     story.extend(events);
     view.clocks = if figure.clocks.any() { figure.clocks } else { view.clocks };
+    view.clocks.hidden |= figure.clocks.hidden;
     figure.axis = match figure.axis {
         DiagramAxis::Phase if view.phases.is_empty() => DiagramAxis::Causal,
         axis => axis,
@@ -331,7 +332,11 @@ fn describe_position(view: &RunView, language: Language) -> String {
     say!(language, "step {step}, {ms}.{tenths} ms", "第 {step} 步，{ms}.{tenths} 毫秒")
 }
 
-/// Returns the picture's description, including the URL of the run.
+/// Returns the picture's description, with the link of a built-in algorithm's run. The link of a
+/// program or a trace would publish its whole source.
 fn about(view: &RunView) -> String {
-    format!("{} {}", view.about, view.link)
+    match view.program.is_some() || view.trace.is_some() {
+        true => view.about.clone(),
+        false => format!("{} {}", view.about, view.link),
+    }
 }

@@ -8,6 +8,7 @@ mod imported;
 mod locate;
 mod pasted;
 mod program;
+mod redact;
 mod resolver;
 mod source;
 
@@ -16,6 +17,7 @@ pub use convert::to_block;
 pub use locate::{locate_figure_error, located_figure_warnings};
 pub use pasted::main_blocks;
 pub(super) use pasted::read_pasted;
+pub use redact::redact;
 pub(crate) use resolver::has_property;
 
 use self::resolver::{Finding, ReadFile, Resolver};

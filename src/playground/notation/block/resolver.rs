@@ -2,6 +2,7 @@
 
 use super::captions::Steps;
 use super::program::{Program, link_warnings};
+use super::redact;
 use super::source::Source;
 use crate::parts::HISTORIES;
 use crate::what_if::{FailureSearch, FixError, OnProgress, SearchEnd, failure, search_for_failure};
@@ -121,10 +122,14 @@ impl Resolver {
         Ok(())
     }
 
-    /// Finds the figure's run, and places its captions.
+    /// Finds the figure's run, places its captions, and removes the events that it hides.
     pub fn find_run(&mut self, on_progress: OnProgress<'_>) -> Result<Finding, BlockError> {
-        let finding =
-            self.search(on_progress).and_then(|finding| self.place_captions().map(|()| finding));
+        let finding = self.search(on_progress).and_then(|finding| {
+            self.place_captions()?;
+            let last = self.block.figure.to;
+            redact(&mut self.block, last, self.language).map_err(|why| self.at_run(why))?;
+            Ok(finding)
+        });
         finding.map_err(|error| self.source.locate(error))
     }
 

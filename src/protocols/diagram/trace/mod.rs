@@ -9,6 +9,7 @@ mod build;
 mod colour;
 mod edit;
 mod error;
+mod redact;
 mod syntax;
 mod write;
 
@@ -57,6 +58,8 @@ pub struct Trace {
     pub kinds: Vec<(String, u32)>,
     /// The defects of the log from which the trace was made, if it was made from one.
     pub log: Option<LogDefects>,
+    /// The texts of the messages and the events, in the order of the source.
+    texts: Vec<redact::TextSpan>,
 }
 
 #[derive(Debug, Default)]

@@ -115,7 +115,7 @@ impl TraceWriter {
 }
 
 /// Puts a text on one line, and replaces terminators and markup characters with numeric codes.
-fn escape(text: &str) -> String {
+pub fn escape(text: &str) -> String {
     // After these words and a colon, Mermaid treats `;` as the end of a style and drops it.
     let is_style = text.contains("style") || text.contains("classDef");
     let mut escaped = String::with_capacity(text.len());
