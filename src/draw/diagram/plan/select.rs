@@ -5,7 +5,8 @@ use super::{PlanArrow, PlanNode, PlanOptions, STUB_LENGTH};
 use crate::diagram::layout::{ArrowEnd, DiagramInput};
 use crate::diagram::partition::Sides;
 use bivalent_wire::{
-    BarChange, BarTone, EventKind, EventLabel, EventMessage, EventView, LabelTone, StatusChange,
+    BarChange, BarTone, EventKind, EventLabel, EventMessage, EventView, Gesture, LabelTone,
+    StatusChange,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -62,13 +63,16 @@ enum Trigger {
     Process,
     /// A request or a fault, with its virtual time.
     Outside(u64),
+    /// A send that a challenge asks for, with its step. Its order may be what wins.
+    Drawn(u32),
 }
 
 impl Trigger {
-    fn of(event: &EventView) -> Self {
+    fn of(event: &EventView, drawn_from: Option<u32>) -> Self {
         match event.kind {
             _ if event.received.is_some() => Self::Message,
             EventKind::Timer | EventKind::Choose => Self::Process,
+            _ if drawn_from.is_some_and(|first| event.step >= first) => Self::Drawn(event.step),
             _ => Self::Outside(event.time),
         }
     }
@@ -86,6 +90,8 @@ pub struct EventGraph<'a> {
     required_stubs: BTreeSet<usize>,
     /// The number of times that a partition has begun or ended so far.
     partitions: usize,
+    /// The first step at which the visitor can draw a message, if a challenge asks for one.
+    drawn_from: Option<u32>,
     sides: Sides<'a>,
     values: Option<ValueReader<'a>>,
 }
@@ -162,6 +168,8 @@ fn processes_of(event: &EventView) -> BTreeSet<u32> {
 
 impl<'a> EventGraph<'a> {
     pub fn new(run: DiagramInput<'a>, steps: &[&'a EventView], options: PlanOptions<'_>) -> Self {
+        let challenge =
+            run.view.challenge.as_ref().filter(|it| it.gestures.contains(&Gesture::Send));
         let mut graph = Self {
             events: Vec::new(),
             arrows: Vec::new(),
@@ -169,6 +177,7 @@ impl<'a> EventGraph<'a> {
             hidden: Vec::new(),
             required_stubs: BTreeSet::new(),
             partitions: 0,
+            drawn_from: challenge.map(|challenge| challenge.start),
             sides: Sides::new(run),
             values: ValueReader::new(run, steps, options),
         };
@@ -366,7 +375,7 @@ impl<'a> EventGraph<'a> {
             invokes,
             returns,
             is_hidden: false,
-            trigger: Trigger::of(event),
+            trigger: Trigger::of(event, self.drawn_from),
             partitions: self.partitions,
             received,
             is_required,

@@ -74,9 +74,13 @@ impl DiagramCanvas {
         let mut state = self.0.borrow_mut();
         state.ghost = None;
         let (session, draws_anywhere) = (state.session.clone(), state.draws_anywhere());
-        let receive = state.receive_after(from, tail);
+        let (receive, refusal) = (state.receive_after(from, tail), state.refuse_past_send(tail));
         drop(state);
 
+        if let Some(reason) = refusal {
+            self.request_frame();
+            return session.dispatch(PageAction::ShowToast(reason));
+        }
         match receive {
             _ if draws_anywhere => session.draw_message((from, to), sent, arrival),
             Some(step) => session.send_message_before(step, from, to),
@@ -218,12 +222,32 @@ impl CanvasState {
         (is_own_receive && is_before).then_some(step)
     }
 
+    /// Returns the reason why a challenge's message cannot leave at `x`, if that lies before the last
+    /// send of its start. Moving it to the present would judge another drawing than the visitor's.
+    fn refuse_past_send(&self, x: f64) -> Option<String> {
+        let state = self.session.state();
+        let challenge = state.open_challenge().filter(|it| it.accepts_moves)?;
+        let (run, camera) = self.run().zip(self.camera.as_ref())?;
+        let (_, send) =
+            run.events.range(..=challenge.start).rfind(|(_, event)| !event.sends.is_empty())?;
+
+        let is_before = x + HIT_RADIUS.1 < DiagramLayout::new(run, camera).event_x(send);
+        let name = run.view.name(send.process.filter(|_| is_before)?);
+        Some(say!(
+            state.language,
+            "That is in the past. Start to the right of {name}'s send.",
+            "不能从过去发出消息。请从 {name} 的发送事件右侧开始画。"
+        ))
+    }
+
     /// Returns the preview of a new message. It leaves now, unless it can leave where it is drawn.
     fn send_preview(&self, message: &DrawnMessage) -> Option<DragPreview> {
         let DrawnMessage { from, to, tail, head, .. } = *message;
         let (data, camera) = self.data.as_ref().zip(self.camera.as_ref())?;
         let present = camera.axis_to_x(data.run().current_position(camera.axis));
-        let keeps_tail = self.draws_anywhere() || self.receive_after(from, tail).is_some();
+        let is_blocked = self.refuse_past_send(tail).is_some();
+        let keeps_tail =
+            is_blocked || self.draws_anywhere() || self.receive_after(from, tail).is_some();
         let tail = if keeps_tail { tail } else { present };
 
         let (sender, receiver) = (data.view.name(from), data.view.name(to));
@@ -233,8 +257,11 @@ impl CanvasState {
             from,
             to,
             x: head.max(tail),
-            is_blocked: false,
-            label: texts::describe_message_send(data.language, &sender, &receiver),
+            is_blocked,
+            label: match is_blocked {
+                true => say!(data.language, "too early", "太早了"),
+                false => texts::describe_message_send(data.language, &sender, &receiver),
+            },
         })
     }
 
