@@ -40,7 +40,6 @@ pub fn App() -> Html {
     use_effect_with(page.session.clone(), |session| {
         keyboard::install_shortcuts(session);
         import::listen_for_drop_and_paste(session);
-        listen_to_navigation(session);
         listen_to_fullscreen(session);
         focus::watch_activations();
         press::watch();
@@ -154,12 +153,6 @@ fn side(state: &PageState) -> Html {
 fn link(state: &PageState) -> AttrValue {
     // Until a run is open, the scenario that failed is the one in the URL fragment.
     state.scenario_url().cloned().unwrap_or_else(browser::url_fragment).into()
-}
-
-/// Handles the browser's Back and Forward buttons, and URLs entered in the address bar.
-fn listen_to_navigation(session: &SessionHandle) {
-    let session = session.clone();
-    browser::add_permanent_listener("popstate", move |_: Event| session.handle_navigation());
 }
 
 /// Restores the normal layout when the user leaves full screen with the browser's own key.

@@ -1,15 +1,19 @@
 // A course from an idea to marks: a sheet is put together, solved by hand on a phone and on a desk, and marked.
+// A lesson rewards only what its reader has done.
 
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
-import { click } from "./hand.mjs";
+import { nodes, point } from "./diagram.mjs";
+import { click, mouseStroke } from "./hand.mjs";
+import { beat, part } from "./lesson.mjs";
+import { MOUSE, challengeOf, settle, win } from "./moves.mjs";
 import { openList } from "./navigation.mjs";
 import { scratchFolder } from "./scratch.mjs";
 import { phone } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const EXERCISES = ["The timestamp of a receive event", "Always zero", "One late message"];
 
@@ -65,4 +69,53 @@ test("a sheet of three exercises is solved on a phone and on a desk, and marked 
   assert.match(told.get("s4"), /the task, not a solution/);
   assert.match(told.get("s7"), /link may be truncated/);
   assert.match(told.get("s8"), /a run without a task/);
+});
+
+/** Opens the part of the first lesson that asks for a later event with a smaller timestamp. */
+async function openInversion(t) {
+  const { open } = await chromium(t);
+  const page = await open("?lesson=clocks&beat=inversion", { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
+  await beat(page, part("clocks", "inversion").title);
+  await until(async () => (await nodes(page)).size === 3, "the diagram");
+  await settle(page);
+  return page;
+}
+
+const rewards = (page) =>
+  page.evaluate(() => [localStorage["bivalent.challenges"] ?? "", localStorage["bivalent.lesson.clocks"].split(";")[1]]);
+
+test("a send wins as the later event only if it is drawn later, and the diagram shows it so", async (t) => {
+  const page = await openInversion(t);
+  const [first, send, receive] = [...(await nodes(page)).values()];
+  const draw = async (x, from, to) =>
+    mouseStroke(page, [{ x, y: (await point(page, 0, from)).y }, { x: x + 60, y: (await point(page, 0, to)).y }]);
+
+  for (const [from, to] of [[0, 1], [0, 2], [1, 0], [1, 2], [2, 0], [2, 1]]) {
+    await draw(first.x, from, to);
+    await page.locator(".toast", { hasText: "Start to the right of p0's send" }).waitFor();
+    assert.equal((await challengeOf(page)).spent, 0, `from p${from} to p${to}`);
+  }
+
+  await draw((send.x + receive.x) / 2, 1, 2);
+  await page.locator(".sentence.is-solved", { hasText: "p1's send came after p0's" }).waitFor();
+  await settle(page);
+  const drawn = await nodes(page);
+  assert.ok(drawn.get(3).x > drawn.get(2).x + 10, "the sends share no column");
+});
+
+test("Show me earns no tick, an own win after Undo earns it with the star, and a double click turns one page", async (t) => {
+  const page = await openInversion(t);
+  for (const name of ["Hint", "Show me"]) await page.getByRole("button", { name, exact: true }).click();
+  await page.locator(".sentence.is-solved").waitFor();
+  await settle(page);
+  assert.deepEqual(await rewards(page), ["", ""]);
+
+  await page.evaluate(() => globalThis.bivalent.command("undo"));
+  await win(page, MOUSE);
+  await until(async () => (await rewards(page)).join() === "lamport-inversion,inversion", "the star and the tick");
+
+  await page.locator(".lesson-back").dblclick({ delay: 50 });
+  await beat(page, part("clocks", "no-jump").title);
+  await page.locator(".lesson-next").dblclick({ delay: 50 });
+  await beat(page, part("clocks", "inversion").title);
 });

@@ -139,7 +139,7 @@ impl SessionHandle {
     pub fn let_time_pass(&self) {
         let session = self.clone();
         self.send_and_wait(Command::Step { steps: 1 }, Sequel::PlayToOutcome, move |answer| {
-            session.count_move(answer);
+            session.count_miss(answer);
         });
     }
 
@@ -152,6 +152,14 @@ impl SessionHandle {
 
     /// Records a move in the open challenge, given the answer to it.
     pub(super) fn count_move(&self, answer: &Answer) {
+        if challenge_in(answer).is_some_and(|after| self.state().takes_over_demonstration(after)) {
+            self.dispatch(ChallengeAction::Enter(ChallengeStage::Attempt));
+        }
+        self.count_miss(answer);
+    }
+
+    /// Records whether an answer misses the goal of the open challenge.
+    fn count_miss(&self, answer: &Answer) {
         if let Some(challenge) = challenge_in(answer) {
             let verdict = challenge.verdict.as_ref();
             let misses = verdict.is_some_and(|verdict| !verdict.is_solved && !verdict.is_repaired);
@@ -184,8 +192,10 @@ impl SessionHandle {
         let link = if let Entry::Link(link) = &entry { Some(link.clone()) } else { None };
         let command = Command::Challenge { ladder: ladder.to_owned(), index: index as u32, link };
         let (session, enter) = (self.clone(), self.enter_when_opened(screen));
-        let is_home = screen == Screen::Home;
+        let (is_home, history_entry) = (screen == Screen::Home, self.screen_entry());
         self.send_request_then(command, move |answer| match answer {
+            // The user has opened another address meanwhile, whose run must not be played.
+            _ if is_home && session.screen_entry() != history_entry => {}
             Answer::View(view) => {
                 enter(answer);
                 session.begin_challenge(

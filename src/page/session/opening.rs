@@ -33,6 +33,12 @@ impl SessionHandle {
                 session.load_catalog(state.language);
             }
         });
+
+        // Rendering may yield to the browser, so an effect could miss an address that is entered now.
+        let session = self.clone();
+        browser::add_permanent_listener("popstate", move |_: web_sys::Event| {
+            session.handle_navigation()
+        });
         self.begin_history();
     }
 

@@ -156,6 +156,17 @@ impl PageState {
         self.open_challenge().filter(|challenge| (challenge.index as usize) < listed)
     }
 
+    /// True if a move that leads to `after` makes a demonstration the visitor's own attempt. A replay
+    /// with the repair does not, and neither does a move that is added to the whole solution.
+    pub fn takes_over_demonstration(&self, after: &ChallengeView) -> bool {
+        let Some(before) = self.open_challenge() else { return false };
+        let is_replay = after.verdict.as_ref().is_some_and(|verdict| verdict.is_repaired);
+        let was_won = before.verdict.as_ref().is_some_and(|verdict| verdict.is_solved);
+        let extends_win = was_won && after.spent > before.spent;
+
+        self.challenge.stage == ChallengeStage::Demonstration && !is_replay && !extends_win
+    }
+
     /// True if the visitor runs the algorithm by hand.
     pub fn is_guided(&self) -> bool {
         self.open_challenge().is_some_and(|challenge| challenge.is_guided)

@@ -33,6 +33,8 @@ pub struct SectionProgress {
     pub shows_hint: bool,
     /// True once the task's goals have been met, or the challenge has been won.
     pub is_solved: bool,
+    /// True if the page has played the solution, which earns no tick.
+    pub is_shown: bool,
 }
 
 impl OpenLesson {

@@ -3,7 +3,7 @@
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::rules::{RULES, some_rules};
-use crate::state::{CourseAction, OpenLesson, PageState};
+use crate::state::{ChallengeStage, CourseAction, OpenLesson, PageState};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -19,8 +19,13 @@ pub fn ChallengeTask(ChallengeTaskProps { state }: &ChallengeTaskProps) -> Html 
     let is_won = challenge.is_some() && state.has_won_challenge();
 
     let (session, is_guided) = (page.session.clone(), state.is_guided());
-    use_effect_with(is_won, move |is_won| {
+    let is_shown = state.challenge.stage == ChallengeStage::Demonstration;
+    use_effect_with((is_won, is_shown), move |(is_won, is_shown)| {
         if *is_won {
+            session.dispatch(CourseAction::Progress(match is_shown {
+                true => |progress| progress.is_shown = true,
+                false => |progress| progress.is_shown = false,
+            }));
             session.dispatch(CourseAction::Progress(|progress| progress.is_solved = true));
         }
         // The message that had the focus has arrived, and nothing else is left to do.

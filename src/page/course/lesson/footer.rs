@@ -56,8 +56,9 @@ pub(super) fn footer(
         let select = event.target_dyn_into::<HtmlSelectElement>();
         select.and_then(|select| select.value().parse().ok()).unwrap_or(beat)
     });
+    let has_tick = is_next && !reading.progress.is_shown;
     let is_done =
-        |index: usize| saved.is_done(lesson.beats[index].names()) || (index == beat && is_next);
+        |index: usize| saved.is_done(lesson.beats[index].names()) || (index == beat && has_tick);
 
     let is_last = beat + 1 == lesson.beats.len();
     let ends_core = beat + 1 == lesson.chapter_of(0).end && !is_last;
@@ -69,7 +70,7 @@ pub(super) fn footer(
     let present = move |()| set_presentation_mode(&session, true);
     html! {
         <div class="lesson-turn">
-            <button type="button" class="button lesson-back" disabled={beat == 0} onclick={turn.reform(move |_: MouseEvent| beat.saturating_sub(1))}>
+            <button type="button" class="button lesson-back" data-once="" disabled={beat == 0} onclick={turn.reform(move |_: MouseEvent| beat.saturating_sub(1))}>
                 { icons::step_back() }<span>{ BACK.say(language) }</span>
             </button>
             <IconButton class="lesson-present" icon={icons::maximize()} label={texts::PRESENT_LABEL.say(language)} key_hint="F" worded=true
@@ -79,9 +80,9 @@ pub(super) fn footer(
                 <select aria-label={PARTS.say(language)} {onchange}>{ contents(lesson, beat, &is_done) }</select>
             </span>
             if let Some(onclick) = deeper {
-                <button type="button" class="button lesson-deeper" {onclick}>{ GO_DEEPER.say(language) }</button>
+                <button type="button" class="button lesson-deeper" data-once="" {onclick}>{ GO_DEEPER.say(language) }</button>
             }
-            <button type="button" class={classes!("button", "lesson-next", is_next.then_some("primary"))} onclick={onward}>
+            <button type="button" class={classes!("button", "lesson-next", is_next.then_some("primary"))} data-once="" onclick={onward}>
                 { label.say(language) }
                 // The longer labels need the arrow's room.
                 if !ends_core && !is_last { { icons::step_forward() } }

@@ -104,7 +104,7 @@ fn SectionText(props: &SectionProps) -> Html {
         None => reading.has_played() || saved.is_done(section.names()),
     };
     let is_completed = explains && (section.task.is_none() || progress.is_solved);
-    let earns_tick = is_completed && section.role.is_none();
+    let earns_tick = is_completed && section.role.is_none() && !progress.is_shown;
     use_effect_with(earns_tick.then(|| (lesson.id.clone(), section.id.clone())), |completed| {
         if let Some((lesson, section)) = completed {
             LessonProgress::mark_section_completed(lesson, section);

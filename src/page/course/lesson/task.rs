@@ -44,7 +44,10 @@ pub fn SectionTask(SectionTaskProps { task, progress, link }: &SectionTaskProps)
         session.dispatch(CourseAction::Progress(|progress| progress.shows_hint = true))
     };
     let solution = task.solution.clone();
-    let solve = move |_: MouseEvent| page.session.open_and_replay(&solution);
+    let solve = move |_: MouseEvent| {
+        page.session.dispatch(CourseAction::Progress(|progress| progress.is_shown = true));
+        page.session.open_and_replay(&solution);
+    };
     html! {
         <>
             <section class="task" aria-label={texts::YOUR_TURN_LABEL.say(language)}>

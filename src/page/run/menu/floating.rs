@@ -2,8 +2,9 @@
 
 use super::{ContextMenu, close_menu};
 use crate::platform::browser;
+use crate::run::legend::instructions;
 use crate::session::SessionHandle;
-use crate::state::{PageState, Selection, SelectionAction, direct_action};
+use crate::state::{PageAction, PageState, Selection, SelectionAction, direct_action};
 use bivalent_draw::{Point, Size};
 use bivalent_wire::Gesture;
 use web_sys::Element;
@@ -31,8 +32,9 @@ pub fn click_process(session: &SessionHandle, id: u32, event: &MouseEvent) {
     if let Some(challenge) =
         state.open_challenge().filter(|it| !it.gestures.contains(&Gesture::Crash))
     {
-        if let Some(act) = challenge.click_on(id) {
-            session.apply_action_text(act);
+        match challenge.click_on(id) {
+            Some(act) => session.apply_action_text(act),
+            None => refuse_click(session),
         }
         return;
     }
@@ -43,6 +45,18 @@ pub fn click_process(session: &SessionHandle, id: u32, event: &MouseEvent) {
         Some(action) => session.apply_actions(&[action]),
         None => open_menu_at(session, thing, event),
     }
+}
+
+/// Answers a click that the open challenge has no use for with the moves that it waits for.
+pub fn refuse_click(session: &SessionHandle) {
+    let state = session.state();
+    let Some(challenge) = state.open_challenge().filter(|it| it.accepts_moves) else { return };
+
+    let text = match challenge.is_guided {
+        true => state.guided_instruction().unwrap_or_default(),
+        false => instructions(challenge, browser::has_coarse_pointer(), state.language),
+    };
+    session.dispatch(PageAction::ShowToast(text));
 }
 
 /// Renders the menu that [`open_menu_at`] has opened, above the whole page.
