@@ -132,8 +132,12 @@ test("two tabs merge their progress, and the link that is handed in restores it"
   await elsewhere.getByText("Solutions handed in by Ada: 3").waitFor();
   await button(elsewhere, "Exercise 3, done").click();
   await elsewhere.locator(".question .met").waitFor();
+  const own = await tab(elsewhere, url + SHEET);
+  await done(own, "0 of 3");
+
+  await button(elsewhere, "Restore as my work").click();
   assert.equal(await elsewhere.locator(".hand-in .link-field").inputValue(), handedIn);
-  await done(await tab(elsewhere, url + SHEET), "3 of 3");
+  await done(own, "3 of 3");
 });
 
 test("progress stored for a whole sheet is still found after an exercise was revised", async (t) => {

@@ -2,7 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { deflateRawSync } from "node:zlib";
 import { accessible } from "./axe.mjs";
+import { append, editorText, type } from "./editor.mjs";
 import { click } from "./hand.mjs";
 import { chooseTab } from "./navigation.mjs";
 import { openQuestionForm } from "./sharing.mjs";
@@ -74,6 +76,8 @@ test("a task that its author has solved is solved, signed and handed in", async 
   assert.ok(await teacher.getByLabel("agreement: violated").isChecked(), "what was brought about");
   await teacher.getByLabel("only delays, pauses and reordering").click();
   await teacher.getByLabel("Solutions include a name").click();
+  await teacher.getByRole("button", { name: "Ask what happens next" }).click();
+  await teacher.getByRole("button", { name: "Set a task" }).click();
   await teacher.getByText("your students cannot open the link").waitFor();
   const link = await teacher.locator(".ask-form .link-field").inputValue();
 
@@ -97,6 +101,85 @@ test("a task that its author has solved is solved, signed and handed in", async 
   await question.getByLabel("Your student number").fill("s42");
   const solution = await question.locator(".link-field").inputValue();
   assert.ok(solution.startsWith(url) && solution.includes("delay.0-2.300"), solution);
+  await student.reload();
+  await question.getByText("You have solved this task before").waitFor();
+  assert.equal(await question.locator(".link-field").inputValue(), solution);
+
+  const author = await open(link.slice(url.length), { viewport: { width: 1280, height: 800 } });
+  await author.locator(".checklist").first().waitFor();
+  await openQuestionForm(author);
+  assert.equal(await author.locator(".ask-form .link-field").inputValue(), link, "the form is filled in");
+  await author.locator(".ask-form textarea").fill("Violate agreement.");
+  const reworded = await author.locator(".ask-form .link-field").inputValue();
+  const lines = (task) => Buffer.from(task.split("&ask=")[1], "base64url").toString().split("\n");
+  assert.deepEqual(lines(reworded), lines(link).with(0, "!Violate agreement."));
+  const { y, height } = await author.locator("dialog").boundingBox();
+  assert.ok(y + height <= 800, "the dialog ends inside the window");
+});
+
+test("a program is handed in as last accepted, and its link replaces another's work only on request", async (t) => {
+  const starter = `heard = False
+
+def on_start():
+    send(everyone, "news")
+
+def on_news(sender):
+    pass
+
+def eventually_heard(processes):
+    return any(p.heard for p in processes)
+`;
+  const right = starter.replace("pass", "heard = True");
+  const asks = Buffer.from("!Hear the news.\neventually_heard is holds\n~program.0.0.0\n\n").toString("base64url");
+  const task = `#v1/own?n=3&code=${deflateRawSync(starter).toString("base64url")}&ask=${asks}`;
+  const press = (page, name) => page.getByRole("button", { name }).first().click();
+
+  const { open, url } = await chromium(t);
+  const ann = await open(task);
+  const [met, field] = [ann.locator(".question .met"), ann.locator(".hand-in .link-field")];
+  await type(ann, right);
+  await press(ann, "Find a counterexample");
+  await met.waitFor();
+  await ann.getByLabel("Your name or number").fill("Ann");
+  const first = await field.inputValue();
+
+  await append(ann, "# def (");
+  await ann.getByText("without your later edits").waitFor();
+  assert.deepEqual([await met.count(), await field.inputValue()], [0, first]);
+  await press(ann, "Find a counterexample");
+  await met.waitFor();
+  const handedIn = await field.inputValue();
+  assert.notEqual(handedIn, first);
+  await ann.reload();
+  await met.waitFor();
+  await append(ann, "\ndef (");
+  await met.waitFor({ state: "detached" });
+  assert.equal(await field.inputValue(), handedIn);
+
+  const cy = await open(task);
+  await append(cy, "# by Cy");
+  const stored = () => cy.evaluate(() => Object.entries(localStorage).filter(([key]) => /draft|solution|signature/.test(key)).sort());
+  const before = await stored();
+  await cy.goto(url + handedIn.slice(url.length));
+  await cy.getByText("Handed in by Ann").waitFor();
+  await cy.locator(".question .met").waitFor();
+  await press(cy, "Restore as my work");
+  await cy.locator(".hand-in li", { hasText: "your program" }).waitFor();
+  await accessible(cy);
+  assert.deepEqual(await stored(), before);
+
+  await press(cy, "Replace my work");
+  assert.equal(await cy.locator(".hand-in .link-field").inputValue(), handedIn);
+  await until(async () => (await editorText(cy)) === `${right}# def (`, "Ann's program");
+});
+
+test("a programming exercise follows the language", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?exercise=one-leader-a-term");
+  await page.locator(".question-head", { hasText: "Fix Raft's leader election" }).waitFor();
+  await page.getByRole("button", { name: "中文" }).click();
+  await page.locator(".question-head", { hasText: "修正 Raft" }).waitFor();
+  await page.locator(".question h2", { hasText: "选举安全性" }).waitFor();
 });
 
 test("an exercise has only the buttons that its rules allow, and a click opens a menu", async (t) => {

@@ -2,6 +2,7 @@
 //!
 //! `authoring/` has the forms in which a teacher writes a question; `question/` shows it to a student.
 
+mod attempt;
 pub mod authoring;
 pub mod exercises;
 pub mod lesson;

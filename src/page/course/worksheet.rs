@@ -1,9 +1,8 @@
 //! The navigation of a worksheet: its tasks, and which of them are solved.
 
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
+use crate::state::CourseAction;
 use crate::state::worksheet::OpenWorksheet;
-use crate::state::{CourseAction, progress};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::Phrase;
@@ -11,10 +10,6 @@ use yew::prelude::*;
 
 const TASKS: Phrase = phrase!("Exercises of this sheet", "这份练习的题目");
 const NEXT: Phrase = phrase!("Next exercise", "下一题");
-const UNSAVED: Phrase = phrase!(
-    "Your progress is not being saved: this browser's storage is full or blocked. Copy the link to hand in before you leave or reload the page.",
-    "你的进度没有被保存：浏览器的存储空间已满或被禁用。离开或重新加载页面之前，请先复制要提交的链接。"
-);
 
 #[derive(PartialEq, Properties)]
 pub struct WorksheetNavProps {
@@ -27,14 +22,6 @@ pub fn WorksheetNav(props: &WorksheetNavProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let working = &props.working;
-    use_effect_with(page.session.clone(), |session| {
-        let session = session.clone();
-        browser::add_removable_listener("storage", move |_| {
-            session.dispatch(CourseAction::ReloadProgress)
-        })
-    });
-    let is_saved =
-        *use_memo(working.clone(), |_| browser::is_embedded() || progress::is_all_work_saved());
     let count = working.worksheet.tasks.len();
     let done = working.solutions.len();
     let step = |index: usize| {
@@ -64,7 +51,6 @@ pub fn WorksheetNav(props: &WorksheetNavProps) -> Html {
         <div class="worksheet">
             <nav aria-label={TASKS.say(language)}>{ for (0..count).map(step) }</nav>
             <span class="quiet">{ status }</span>
-            if !is_saved { <p class="warning" role="alert">{ UNSAVED.say(language) }</p> }
         </div>
     }
 }

@@ -10,9 +10,9 @@ use web_sys::{
     SvgElement, Window,
 };
 
-/// Returns the window. A page always has one, and workers never call this.
+/// Returns the window. A page always has one, a native test has none, and workers never call this.
 pub fn window() -> Option<Window> {
-    web_sys::window()
+    if cfg!(target_family = "wasm") { web_sys::window() } else { None }
 }
 
 pub fn document() -> Option<Document> {
@@ -68,9 +68,6 @@ fn local_storage() -> Option<Storage> {
 pub fn load_local(key: &str) -> Option<String> {
     local_storage()?.get_item(key).ok()?
 }
-
-/// The storage key of the name with which the student last signed a solution.
-pub const SIGNATURE_STORAGE_KEY: &str = "bivalent.signature";
 
 /// Opens the browser's print dialog.
 pub fn print() {

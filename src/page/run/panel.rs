@@ -86,15 +86,15 @@ impl PanelRenderer<'_> {
         let latest = self.latest.program.as_ref()?;
         let throttled = self.view.program.as_ref().filter(|it| it.source == latest.source);
         let program = throttled.unwrap_or(latest).clone();
-        let task =
-            match self.state.course.open_question.as_ref().filter(|asked| asked.allows_editing()) {
-                Some(asked) => match asked.start.as_ref().and_then(|start| start.program.clone()) {
-                    Some(original) => Some(ProgramTask { link: asked.opened.clone(), original }),
-                    // The view is still that of the previous run.
-                    None => return Some(html! { <section class="panel lesson program" /> }),
-                },
-                None => None,
-            };
+        let asked = self.state.course.open_question.as_ref();
+        let task = match asked.filter(|asked| asked.allows_editing() && !asked.is_handed_in()) {
+            Some(asked) => match asked.start.as_ref().and_then(|start| start.program.clone()) {
+                Some(original) => Some(ProgramTask { link: asked.link.clone(), original }),
+                // The view is still that of the previous run.
+                None => return Some(html! { <section class="panel lesson program" /> }),
+            },
+            None => None,
+        };
         let key = match &task {
             Some(task) => task.link.clone(),
             None => self.page.session.opened_count().to_string(),

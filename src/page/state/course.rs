@@ -1,6 +1,6 @@
 //! The open lesson, question and worksheet.
 
-use super::progress;
+use super::progress::{self, TaskSolution};
 use super::question::{OpenQuestion, QuestionStart};
 use super::reading::{OpenLesson, SectionProgress};
 use super::worksheet::OpenWorksheet;
@@ -37,9 +37,13 @@ pub enum CourseAction {
     AnswerQuestion(Vec<usize>, String),
     /// Records that a run solved a task. Both are given as URLs.
     Solve { task: String, run_link: String },
+    /// Records that the grader has refused the open program.
+    Refuse,
+    /// Records whether the text in the editor of the open task has errors.
+    SetProgramErrors(bool),
     /// Opens a worksheet. `None` closes it.
     SetWorksheet(Option<OpenWorksheet>),
-    /// Reloads the worksheet's stored progress after another tab has changed it.
+    /// Reloads the stored solutions after another tab has changed them.
     ReloadProgress,
 }
 
@@ -101,10 +105,14 @@ impl CourseState {
             CourseAction::QuestionStarted(link, start) => self.set_question_start(&link, start),
             CourseAction::AnswerQuestion(chosen, typed) => self.answer_question(chosen, typed),
             CourseAction::Solve { task, run_link } => self.solve(&task, run_link),
-            CourseAction::SetWorksheet(working) => self.open_worksheet = working,
-            CourseAction::ReloadProgress => {
-                self.open_worksheet.iter_mut().for_each(OpenWorksheet::reload_solutions)
+            CourseAction::Refuse => {
+                self.open_question.iter_mut().for_each(|asked| asked.solved = None)
             }
+            CourseAction::SetProgramErrors(has_errors) => {
+                self.open_question.iter_mut().for_each(|it| it.has_program_errors = has_errors)
+            }
+            CourseAction::SetWorksheet(working) => self.open_worksheet = working,
+            CourseAction::ReloadProgress => self.reload_solutions(),
         }
     }
 
@@ -124,23 +132,36 @@ impl CourseState {
     }
 
     fn answer_question(&mut self, chosen: Vec<usize>, typed: String) {
-        if let Some(asked) = &mut self.open_question {
-            (asked.answer, asked.typed) = (Some(chosen), typed);
-            progress::mark_done(&asked.link);
-            if let Some(working) = &mut self.open_worksheet {
-                working.record_solution(&asked.link, &asked.link, asked.submitted_answer());
-            }
-        }
+        let Some(asked) = &mut self.open_question else { return };
+        (asked.answer, asked.typed) = (Some(chosen), typed);
+
+        let (run_link, answer) = (asked.link.clone(), asked.submitted_answer());
+        self.save_solution(&TaskSolution { run_link, answer });
     }
 
     fn solve(&mut self, task: &str, run_link: String) {
-        let asked = self.open_question.as_mut().filter(|it| it.link == task && it.solved.is_none());
-        if let Some(asked) = asked {
-            if let Some(working) = &mut self.open_worksheet {
-                working.record_solution(task, &run_link, String::new());
-            }
-            progress::mark_done(task);
-            asked.solved = Some(run_link);
+        let Some(asked) = self.open_question.as_mut().filter(|it| it.opened == task) else {
+            return;
+        };
+        // A run goes on solving its task at every later step, but each program is a new solution.
+        if asked.solved.is_some() && !asked.asks_for_program() {
+            return;
         }
+
+        asked.solved = Some(run_link.clone());
+        self.save_solution(&TaskSolution { run_link, answer: String::new() });
+    }
+
+    /// Stores the solution of the open question, unless the visitor only views a handed-in one.
+    fn save_solution(&mut self, solution: &TaskSolution) {
+        if let Some(asked) = self.open_question.as_ref().filter(|asked| !asked.is_handed_in()) {
+            progress::save_solution(&asked.link, solution);
+            self.reload_solutions();
+        }
+    }
+
+    fn reload_solutions(&mut self) {
+        self.open_question.iter_mut().for_each(OpenQuestion::reload_solution);
+        self.open_worksheet.iter_mut().for_each(OpenWorksheet::reload_solutions);
     }
 }

@@ -1,15 +1,17 @@
-//! A student's work in `localStorage`: one solution and one program draft per task, and the
-//! names of the solved challenges.
+//! A student's work in `localStorage`: one solution and one program draft per task, the name that
+//! signs them, and the names of the solved challenges.
 //!
 //! Each task has its own keys, so tabs never overwrite each other's solutions. What cannot be stored is held in
 //! memory until the page is closed.
 
 use crate::platform::browser;
-use bivalent_wire::{ExerciseView, Question};
+use bivalent_wire::fragment::{LinkFragment, unpack};
+use bivalent_wire::{ExerciseView, Question, without_question};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 const CHALLENGES_KEY: &str = "bivalent.challenges";
+const NAME_KEY: &str = "bivalent.signature";
 
 thread_local! {
     /// Entries that the browser refused to store.
@@ -32,6 +34,39 @@ impl TaskSolution {
         let (way, answer) = text.split_once('\t')?;
         Some(Self { run_link: way.to_owned(), answer: answer.to_owned() })
     }
+
+    /// Returns the solution that a URL hands in, if it has one.
+    pub fn in_link(link: &str) -> Option<Self> {
+        let answer = Question::of_link(link).ok()??.solution?.answer;
+        Some(Self { run_link: without_question(link).to_owned(), answer })
+    }
+
+    /// Returns the URL that hands in this solution of `task` under the name `by`. It names the
+    /// edition that was solved.
+    pub fn submission_url(&self, task: &str, by: &str) -> Option<String> {
+        let task = Question::unsolved_link(&self.run_link).or(Question::unsolved_link(task))?;
+        Question::solution(&task, &self.run_link, by, &self.answer)
+    }
+
+    /// True if both have the same run and answer.
+    pub fn is_same_as(&self, other: &Self) -> bool {
+        without_question(&self.run_link) == without_question(&other.run_link)
+            && self.answer == other.answer
+    }
+}
+
+/// Returns the source of the program in a URL, if it has one.
+pub fn program_in(link: &str) -> Option<String> {
+    unpack(LinkFragment::read(link).ok()?.field("code")?).ok()
+}
+
+/// Returns the name with which the student signs solutions, which is empty until they enter one.
+pub fn load_name() -> String {
+    load(NAME_KEY).unwrap_or_default()
+}
+
+pub fn save_name(name: &str) {
+    save(NAME_KEY, name);
 }
 
 /// Returns the stored solution of a task, given the URL of the task or of a solution.
@@ -108,11 +143,6 @@ fn copy_work(superseded: &str, current: &str) {
     }
 }
 
-/// Records that the question with this URL was answered, or the task solved.
-pub fn mark_done(task: &str) {
-    browser::save_local(&format!("bivalent.done.{}", fnv1a_hex(task)), "1");
-}
-
 /// Returns true if a built-in exercise was done, alone or on a worksheet, in any language and
 /// edition.
 pub fn is_exercise_done(exercise: &ExerciseView) -> bool {
@@ -120,6 +150,7 @@ pub fn is_exercise_done(exercise: &ExerciseView) -> bool {
     let has = |kind: &str, link: &str| load(&format!("bivalent.{kind}.{link}")).is_some();
     let editions = exercise.superseded_links.iter().chain([&exercise.link]);
     let mut links = editions.map(|link| fnv1a_hex(link)).chain(last_opened);
+    // Earlier versions stored only `done` for an exercise outside a worksheet.
     links.any(|link| has("done", &link) || has("solution", &link))
 }
 

@@ -1,7 +1,9 @@
 //! The question or task contained in the opened URL, and the user's answer to it.
 
+use super::drafts::Draft;
+use super::progress::{self, TaskSolution, program_in};
 use bivalent_wire::fragment::LinkFragment;
-use bivalent_wire::{FaultBudget, Question, QuestionKind, TaskRestrictions};
+use bivalent_wire::{FaultBudget, Question, QuestionKind, TaskRestrictions, without_question};
 
 /// The question or task contained in the opened URL, and the user's progress on it.
 #[derive(Clone, Debug, PartialEq)]
@@ -14,8 +16,13 @@ pub struct OpenQuestion {
     pub answer: Option<Vec<usize>>,
     /// The text that the user typed.
     pub typed: String,
-    /// The scenario URL of the first run that solved the task.
+    /// The scenario URL of the first run that solved the task, or of the last accepted program,
+    /// unless one has been refused since.
     pub solved: Option<String>,
+    /// The visitor's stored solution, which may be from an earlier visit.
+    pub saved: Option<TaskSolution>,
+    /// True while the editor has a text with errors, so that the run shows an older program.
+    pub has_program_errors: bool,
     /// The URL that was opened: that of the question, or of a solution to it.
     pub opened: String,
     /// The initial state of the opened run, once the engine has loaded it.
@@ -55,7 +62,73 @@ impl OpenQuestion {
         let opened = link.to_owned();
         let unsolved = question.solution.as_ref().and_then(|_| Question::unsolved_link(link));
         let link = unsolved.unwrap_or_else(|| opened.clone());
-        Self { link, question, answer, typed, solved: None, opened, start: None }
+        let mut asked = Self {
+            link,
+            question,
+            answer,
+            typed,
+            solved: None,
+            saved: None,
+            has_program_errors: false,
+            opened,
+            start: None,
+        };
+        asked.reload_solution();
+
+        // The editor comes back with its draft, which may be the accepted program. A run starts anew.
+        if asked.asks_for_program() {
+            let is_of_this_edition = |link: &String| without_question(link) == link;
+            asked.solved = asked.saved.clone().map(|it| it.run_link).filter(is_of_this_edition);
+        }
+        // Earlier versions stored the edits of a handed-in program, which is now read-only.
+        if asked.is_handed_in()
+            && let Some(edited) = progress::load_program_draft(&asked.opened)
+        {
+            Draft::adopt(&edited);
+            progress::remove_program_draft(&asked.opened);
+        }
+        asked
+    }
+
+    /// True if the opened URL is that of a solution, which may be somebody else's.
+    pub fn is_handed_in(&self) -> bool {
+        self.question.solution.is_some()
+    }
+
+    /// Loads the stored solution, which another tab may have changed.
+    pub(super) fn reload_solution(&mut self) {
+        if !self.is_handed_in() {
+            self.saved = progress::load_solution(&self.link);
+        }
+    }
+
+    pub fn asks_for_program(&self) -> bool {
+        self.restrictions().is_some_and(|means| means.program.is_some())
+    }
+
+    /// True if the task counts as solved while the run with URL `shown` is open. A program does so
+    /// only until it is edited.
+    pub fn is_solved_in(&self, shown: &str) -> bool {
+        let Some(solved) = &self.solved else { return false };
+        !self.asks_for_program() || self.shows_program_of(solved, shown)
+    }
+
+    /// True if the solution to hand in is not the one on the screen, where the run with URL `shown`
+    /// is open.
+    pub fn hands_in_earlier_work(&self, shown: &str) -> bool {
+        match &self.saved {
+            Some(saved) if self.asks_for_program() => {
+                !self.shows_program_of(&saved.run_link, shown)
+            }
+            Some(saved) if self.restrictions().is_some() => {
+                self.solved.as_ref() != Some(&saved.run_link)
+            }
+            _ => false,
+        }
+    }
+
+    fn shows_program_of(&self, link: &str, shown: &str) -> bool {
+        !self.has_program_errors && program_in(link) == program_in(shown)
     }
 
     /// Returns the restrictions of a task, or `None` for a question.
@@ -81,9 +154,8 @@ impl OpenQuestion {
     /// Returns the URL that submits the solution under the name `by`, or `None` if there is nothing
     /// to hand in. An answer is handed in only if the question asks for a name.
     pub fn submission_url(&self, by: &str) -> Option<String> {
-        let is_submitted = self.answer.is_some() && self.question.signed.is_some();
-        let run_link = self.solved.as_ref().or(is_submitted.then_some(&self.link))?;
-        Question::solution(&self.link, run_link, by, &self.submitted_answer())
+        let is_wanted = self.restrictions().is_some() || self.question.signed.is_some();
+        self.saved.as_ref().filter(|_| is_wanted)?.submission_url(&self.link, by)
     }
 
     /// Returns true if this is a task that does not allow the counterexample search.

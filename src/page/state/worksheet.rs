@@ -2,8 +2,7 @@
 
 use super::progress::{self, TaskSolution, fnv1a_hex};
 use crate::platform::browser;
-use bivalent_wire::fragment::{LinkFragment, unpack};
-use bivalent_wire::{Question, QuestionKind, Worksheet, without_question};
+use bivalent_wire::{Question, Worksheet};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -23,26 +22,18 @@ pub struct OpenWorksheet {
 }
 
 impl OpenWorksheet {
-    /// Opens the worksheet from the URL `link` with the stored progress. Solutions contained in the
-    /// URL are added to that progress.
+    /// Opens the worksheet from the URL `link`: with the solutions that it hands in, or else with
+    /// the stored ones.
     pub fn open(sheet: Worksheet, link: &str) -> Self {
-        import_legacy_progress(link, &sheet.tasks);
-        let mut solutions = BTreeMap::new();
-        let mut submitted_by = None;
-        for (index, link) in sheet.tasks.iter().enumerate() {
-            let Ok(Some(Question { solution: Some(signature), asks, .. })) =
-                Question::of_link(link)
-            else {
-                continue;
-            };
-            let solution = TaskSolution {
-                run_link: without_question(link).to_owned(),
-                answer: signature.answer,
-            };
-            restore(link, &asks, &solution);
-            solutions.insert(index, solution);
-            submitted_by = Some(signature.by);
+        let tasks = sheet.tasks.iter().enumerate();
+        let solutions =
+            tasks.filter_map(|(index, it)| Some((index, TaskSolution::in_link(it)?))).collect();
+        let signature = |task: &String| Some(Question::of_link(task).ok()??.solution?.by);
+        let submitted_by = sheet.tasks.iter().find_map(signature);
+        if submitted_by.is_none() {
+            import_legacy_progress(link, &sheet.tasks);
         }
+
         let key = format!("bivalent.place.{}", fnv1a_hex(link));
         let mut working =
             Self { worksheet: Rc::new(sheet), task_index: 0, solutions, submitted_by, key };
@@ -84,18 +75,6 @@ impl OpenWorksheet {
         indices.into_iter().find(|index| !self.solutions.contains_key(index))
     }
 
-    /// Stores the run URL `way` and `answer` as the solution of the open task, if `task` is that
-    /// task's URL.
-    pub fn record_solution(&mut self, task: &str, way: &str, answer: String) {
-        // The link of a solution differs from that of its task, so looking at one stores nothing.
-        if self.current_task_url() == task {
-            let done = TaskSolution { run_link: way.to_owned(), answer };
-            progress::save_solution(task, &done);
-            self.solutions.insert(self.task_index, done);
-            self.reload_solutions();
-        }
-    }
-
     /// Returns the label of the name field, if a task requires a name.
     pub fn name_label(&self) -> Option<String> {
         self.worksheet.tasks.iter().find_map(|task| Question::of_link(task).ok()??.signed)
@@ -104,11 +83,8 @@ impl OpenWorksheet {
     /// Returns the URL that the student submits: all solutions, signed with the name `by`. Returns
     /// `None` if there is no solution yet.
     pub fn submission_url(&self, by: &str) -> Option<String> {
-        let solved = |(index, TaskSolution { run_link, answer }): (&usize, &TaskSolution)| {
-            // A solution is graded by the edition that it has solved.
-            let assigned = self.worksheet.tasks.get(*index)?;
-            let task = Question::unsolved_link(run_link).or(Question::unsolved_link(assigned))?;
-            Question::solution(&task, run_link, by, answer)
+        let solved = |(index, solution): (&usize, &TaskSolution)| {
+            solution.submission_url(self.worksheet.tasks.get(*index)?, by)
         };
         let tasks = self.solutions.iter().filter_map(solved).collect();
         Worksheet { title: self.worksheet.title.clone(), tasks }.link()
@@ -157,23 +133,6 @@ impl WorksheetDraft {
 
     pub fn to_url(&self, title: &str) -> Option<String> {
         Worksheet { title: title.to_owned(), tasks: self.tasks.clone() }.link()
-    }
-}
-
-/// Stores a solution from the URL `link`, and its program as the draft, unless the browser already
-/// has a solution or draft.
-fn restore(link: &str, asks: &QuestionKind, solution: &TaskSolution) {
-    if progress::load_solution(link).is_none() {
-        progress::save_solution(link, solution);
-    }
-    if matches!(asks, QuestionKind::Task(task) if task.means.program.is_some())
-        && let Some(task) =
-            Question::unsolved_link(link).filter(|it| progress::load_program_draft(it).is_none())
-        && let Ok(fragment) = LinkFragment::read(link)
-        && let Some((_, code)) = fragment.fields().find(|(key, _)| *key == "code")
-        && let Ok(source) = unpack(code)
-    {
-        progress::save_program_draft(&task, &source);
     }
 }
 

@@ -4,6 +4,7 @@ mod breaking_runs;
 mod chapters;
 mod demonstrations;
 mod free_play;
+mod homework;
 mod layers;
 mod modes;
 mod narration;

@@ -3,7 +3,7 @@
 
 use super::fields::{
     OPTIONAL_PLACEHOLDER, checkbox, on_input_value, render_question_url, signature_option,
-    text_field,
+    text_field, update_draft_callback as change,
 };
 use crate::context::{PageContext, use_page_context};
 use crate::share::ShareTarget;
@@ -51,7 +51,7 @@ fn remark(language: Language, number: usize) -> String {
 
 /// The current content of the form.
 #[derive(Clone, Default, PartialEq)]
-struct QuestionDraft {
+pub struct QuestionDraft {
     text: String,
     options: Vec<AnswerOption>,
     is_typed: bool,
@@ -61,6 +61,12 @@ struct QuestionDraft {
 }
 
 impl QuestionDraft {
+    pub fn new(given: &ShareTarget) -> Self {
+        // If the author has played further, the question plays to that step by default.
+        let until = given.run.as_ref().filter(|view| view.steps > view.step).map(|view| view.steps);
+        Self { options: vec![AnswerOption::default(); INITIAL_ANSWERS], until, ..Self::default() }
+    }
+
     /// Builds the question, omitting empty answers.
     fn question(&self) -> Question {
         let is_written = |option: &&AnswerOption| !option.text.trim().is_empty();
@@ -101,20 +107,14 @@ impl QuestionDraft {
 #[derive(PartialEq, Properties)]
 pub struct AnswersFormProps {
     pub given: ShareTarget,
+    pub draft: UseStateHandle<QuestionDraft>,
 }
 
 #[component]
 pub fn AnswersForm(props: &AnswersFormProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
-    let given = &props.given;
-    // If the author has played further, the question plays to that step by default.
-    let known = given.run.as_ref().filter(|view| view.steps > view.step).map(|view| view.steps);
-    let draft = use_state_eq(|| QuestionDraft {
-        options: vec![AnswerOption::default(); INITIAL_ANSWERS],
-        until: known,
-        ..QuestionDraft::default()
-    });
+    let AnswersFormProps { given, draft } = props;
     let outcome = use_state_eq(|| None::<RunOutcomeView>);
     use_effect_with((given.link.clone(), draft.until, given.run.is_some()), {
         let session = page.session.clone();
@@ -130,20 +130,20 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
         }
     });
     let doubt = outcome.as_ref().and_then(|outcome| draft.outcome_warning(outcome, language));
-    let ontext = change(&draft, |draft, text| draft.text = text);
-    let ontyped = change(&draft, |draft, is_typed| draft.is_typed = is_typed);
-    let onlookups = change(&draft, |draft, has_lookups| draft.has_lookups = has_lookups);
-    let onsign = change(&draft, |draft, signed| draft.signed = signed);
-    let onuntil = change(&draft, |draft, text: String| draft.until = text.trim().parse().ok());
-    let onmore = change(&draft, |draft, _: MouseEvent| draft.options.push(AnswerOption::default()));
+    let ontext = change(draft, |draft, text| draft.text = text);
+    let ontyped = change(draft, |draft, is_typed| draft.is_typed = is_typed);
+    let onlookups = change(draft, |draft, has_lookups| draft.has_lookups = has_lookups);
+    let onsign = change(draft, |draft, signed| draft.signed = signed);
+    let onuntil = change(draft, |draft, text: String| draft.until = text.trim().parse().ok());
+    let onmore = change(draft, |draft, _: MouseEvent| draft.options.push(AnswerOption::default()));
     let is_overlay = given.run.is_none() && !given.has_history;
     html! {
         <>
             <p class="quiet">{ ABOUT.say(language) }</p>
-            { text_field(TEXT.say(language), TEXT_PLACEHOLDER.say(language), ontext) }
+            { text_field(TEXT.say(language), &draft.text, TEXT_PLACEHOLDER.say(language), ontext) }
             <fieldset>
                 <legend>{ TITLE.say(language) }</legend>
-                { for (0..draft.options.len()).map(|index| row(page, &draft, index)) }
+                { for (0..draft.options.len()).map(|index| row(page, draft, index)) }
                 if draft.options.len() < OPTION_COUNT_RANGE.1 {
                     <button type="button" class="text-link" onclick={onmore}>{ MORE.say(language) }</button>
                 }
@@ -166,19 +166,6 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
             { render_question_url(given, draft.question(), &given.link, INCOMPLETE.say(language)) }
         </>
     }
-}
-
-/// Returns a callback that applies `set` to a copy of the draft and stores it.
-fn change<T: 'static>(
-    draft: &UseStateHandle<QuestionDraft>,
-    set: impl Fn(&mut QuestionDraft, T) + 'static,
-) -> Callback<T> {
-    let draft = draft.clone();
-    Callback::from(move |value| {
-        let mut changed = (*draft).clone();
-        set(&mut changed, value);
-        draft.set(changed);
-    })
 }
 
 /// One answer: a checkbox that marks it correct, its text and its feedback.

@@ -10,15 +10,18 @@ use bivalent_wire::{MAX_QUESTION_TEXT, Question};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-pub const TASK_LABEL: Phrase = phrase!("Task", "任务");
-pub const HINT_LABEL: Phrase = phrase!("Hint", "提示");
 pub const OPTIONAL_PLACEHOLDER: Phrase = phrase!("optional", "可以留空");
 const SIGNED: Phrase = phrase!("Solutions include a name", "解答需要署名");
 const SIGNED_WITH: Phrase = phrase!("Label of the name field", "姓名栏的标签");
 const SIGNED_DEFAULT: Phrase = phrase!("Your student number", "你的学号");
 
 /// The textarea for the text of the question or task.
-pub fn text_field(title: &str, placeholder_text: &str, oninput: Callback<String>) -> Html {
+pub fn text_field(
+    title: &str,
+    text: &str,
+    placeholder_text: &str,
+    oninput: Callback<String>,
+) -> Html {
     let oninput = Callback::from(move |event: InputEvent| {
         if let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>() {
             oninput.emit(field.value());
@@ -27,7 +30,8 @@ pub fn text_field(title: &str, placeholder_text: &str, oninput: Callback<String>
     html! {
         <label class="ask-text">
             { title.to_owned() }
-            <textarea rows="2" maxlength={MAX_QUESTION_TEXT.to_string()} placeholder={placeholder_text.to_owned()} {oninput} />
+            <textarea rows="2" maxlength={MAX_QUESTION_TEXT.to_string()} placeholder={placeholder_text.to_owned()}
+                value={text.to_owned()} {oninput} />
         </label>
     }
 }

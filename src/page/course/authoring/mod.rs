@@ -6,9 +6,9 @@ mod fields;
 mod program;
 mod task;
 
-use self::answers::AnswersForm;
-use self::task::TaskForm;
-use crate::context::use_page_context;
+use self::answers::{AnswersForm, QuestionDraft};
+use self::task::{TaskDraft, TaskForm};
+use crate::context::{PageContext, use_page_context};
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -27,8 +27,16 @@ pub struct QuestionFormProps {
 /// is complete.
 #[component]
 pub fn QuestionForm(props: &QuestionFormProps) -> Html {
-    let language = use_page_context().language;
-    let is_task = use_state_eq(|| false);
+    let PageContext { session, language, .. } = use_page_context();
+    // Both drafts live here, so that looking at the other form erases nothing.
+    let question = use_state_eq(|| QuestionDraft::new(&props.given));
+    let task = use_state_eq(|| {
+        let state = session.state();
+        let asked = state.course.open_question.as_ref();
+        asked.and_then(|asked| TaskDraft::of(&asked.link)).unwrap_or_default()
+    });
+    let is_task = use_state_eq(|| task.original.is_some());
+
     let kind = |word: Phrase, value: bool| {
         let is_task = is_task.clone();
         let is_on = *is_task == value;
@@ -45,7 +53,7 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
             <div class="chips" role="group" aria-label={KIND.say(language)}>
                 { kind(PREDICT, false) }{ kind(REACH, true) }
             </div>
-            if *is_task { <TaskForm {given} /> } else { <AnswersForm {given} /> }
+            if *is_task { <TaskForm {given} draft={task} /> } else { <AnswersForm {given} draft={question} /> }
         </section>
     }
 }

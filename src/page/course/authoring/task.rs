@@ -1,11 +1,11 @@
 //! The form for a task. The open run is the author's solution, which shows that the task can be
-//! solved.
+//! solved. A task that is already open can be reworded without one.
 
 use super::fields::{
-    HINT_LABEL, OPTIONAL_PLACEHOLDER, TASK_LABEL, checkbox, on_input_value, render_question_url,
-    signature_option, text_field, update_draft_callback,
+    OPTIONAL_PLACEHOLDER, checkbox, on_input_value, render_question_url, signature_option,
+    text_field, update_draft_callback,
 };
-use super::program::ProgramForm;
+use super::program::{self, ProgramDraft, ProgramForm};
 use crate::context::use_page_context;
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
@@ -13,12 +13,16 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     Answer, Command, GoalCandidate, Question, QuestionKind, TaskRestrictions, TaskSpec,
-    TaskSuggestions,
+    TaskSuggestions, without_question,
 };
 use std::collections::BTreeSet;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+const TASK_LABEL: Phrase = phrase!("Task", "任务");
+const HINT_LABEL: Phrase = phrase!("Hint", "提示");
+const KEEP: Phrase =
+    phrase!("Keep the open task's start, goals and limits", "沿用当前任务的起点、目标和限制");
 const ABOUT: Phrase = phrase!(
     "Solve the task yourself first: what is open now is the solution. Then choose which outcomes are required.",
     "先自己完成任务：现在打开的就是它的解答。然后选择必须达成哪些结果。"
@@ -49,7 +53,7 @@ const INCOMPLETE: Phrase =
 
 /// The current content of the form.
 #[derive(Clone, Default, PartialEq)]
-struct TaskDraft {
+pub struct TaskDraft {
     text: String,
     hint: String,
     /// The ticked goal conditions. `None` selects the first goal that is not reached without user
@@ -58,9 +62,28 @@ struct TaskDraft {
     means: TaskRestrictions,
     from: Option<u32>,
     signed: Option<String>,
+    pub program: ProgramDraft,
+    /// The task that was open when the form was opened, and the URL at which it starts.
+    pub original: Option<(TaskSpec, String)>,
+    /// True if only the words of the original change.
+    keeps_original: bool,
 }
 
 impl TaskDraft {
+    /// Returns a form that is filled in from the task in a URL, if it has one.
+    pub fn of(link: &str) -> Option<Self> {
+        let Question { text, asks, signed, .. } = Question::of_link(link).ok()??;
+        let QuestionKind::Task(task) = asks else { return None };
+        Some(Self {
+            text,
+            hint: task.hint.clone().unwrap_or_default(),
+            signed,
+            original: Some((task, without_question(link).to_owned())),
+            keeps_original: true,
+            ..Self::default()
+        })
+    }
+
     fn is_checked(&self, posed: &TaskSuggestions, aim: &GoalCandidate) -> bool {
         match &self.goals {
             Some(aims) => aims.contains(&aim.condition),
@@ -68,10 +91,9 @@ impl TaskDraft {
         }
     }
 
-    fn question(&self, chosen: &[&GoalCandidate]) -> Question {
-        let conditions: Vec<&str> = chosen.iter().map(|aim| aim.condition.as_str()).collect();
+    pub fn question(&self, condition: String, means: TaskRestrictions) -> Question {
         let hint = Some(self.hint.clone()).filter(|hint| !hint.trim().is_empty());
-        let task = TaskSpec { condition: conditions.join(" and "), means: self.means, hint };
+        let task = TaskSpec { condition, means, hint };
         let question = Question::new(&self.text, QuestionKind::Task(task));
         Question { signed: self.signed.clone(), ..question }
     }
@@ -80,24 +102,77 @@ impl TaskDraft {
 #[derive(PartialEq, Properties)]
 pub struct TaskFormProps {
     pub given: ShareTarget,
+    pub draft: UseStateHandle<TaskDraft>,
 }
 
 #[component]
-pub fn TaskForm(props: &TaskFormProps) -> Html {
-    let page = &use_page_context();
-    let language = page.language;
-    let given = &props.given;
-    let draft = use_state_eq(TaskDraft::default);
+pub fn TaskForm(TaskFormProps { given, draft }: &TaskFormProps) -> Html {
+    let language = use_page_context().language;
     let posed = use_task_options(&given.link, draft.from);
-    let Some(posed) = &*posed else { return html! {} };
-    if posed.acts == 0 && given.run.as_ref().is_some_and(|run| run.program.is_some()) {
-        return html! { <ProgramForm given={given.clone()} /> };
+    let about = |text: Phrase| html! { <p class="quiet">{ text.say(language) }</p> };
+
+    let form = match (draft.original.as_ref().filter(|_| draft.keeps_original), &*posed) {
+        (Some((task, start)), _) => {
+            let question = draft.question(task.condition.clone(), task.means);
+            html! {
+                <>
+                    { wording_fields(language, draft, TASK_PLACEHOLDER) }
+                    { render_question_url(given, question, start, INCOMPLETE.say(language)) }
+                </>
+            }
+        }
+        (None, None) => Html::default(),
+        (None, Some(posed)) if posed.acts > 0 => html! {
+            <>
+                { about(ABOUT) }
+                { wording_fields(language, draft, TASK_PLACEHOLDER) }
+                { run_fields(language, given, draft, posed) }
+            </>
+        },
+        _ if given.run.as_ref().is_some_and(|run| run.program.is_some()) => html! {
+            <>
+                { about(program::ABOUT) }
+                { wording_fields(language, draft, program::TASK_PLACEHOLDER) }
+                <ProgramForm given={given.clone()} draft={draft.clone()} />
+            </>
+        },
+        _ => html! { <>{ about(ABOUT) }<p role="status">{ NOTHING_DONE.say(language) }</p></> },
+    };
+
+    let onkeep = update_draft_callback(draft, |draft, is_on| draft.keeps_original = is_on);
+    html! {
+        <>
+            if draft.original.is_some() { { checkbox(KEEP.say(language), draft.keeps_original, onkeep) } }
+            <div>{ form }</div>
+        </>
     }
-    if posed.acts == 0 {
-        return html! {
-            <><p class="quiet">{ ABOUT.say(language) }</p><p role="status">{ NOTHING_DONE.say(language) }</p></>
-        };
+}
+
+/// Renders the fields that do not affect grading.
+fn wording_fields(language: Language, draft: &UseStateHandle<TaskDraft>, example: Phrase) -> Html {
+    let ontext = update_draft_callback(draft, |draft, text| draft.text = text);
+    let onhint = update_draft_callback(draft, |draft, hint| draft.hint = hint);
+    let onsign = update_draft_callback(draft, |draft, signed| draft.signed = signed);
+    html! {
+        <>
+            { text_field(TASK_LABEL.say(language), &draft.text, example.say(language), ontext) }
+            <label class="ask-text">
+                { HINT_LABEL.say(language) }
+                <input type="text" maxlength="300" placeholder={OPTIONAL_PLACEHOLDER.say(language)}
+                    value={draft.hint.clone()} oninput={on_input_value(onhint)} />
+            </label>
+            { signature_option(language, draft.signed.as_ref(), onsign) }
+        </>
     }
+}
+
+/// Renders the start, the goals and the limits of a task that the open run solves, and its link.
+fn run_fields(
+    language: Language,
+    given: &ShareTarget,
+    draft: &UseStateHandle<TaskDraft>,
+    posed: &TaskSuggestions,
+) -> Html {
     let chosen: Vec<&GoalCandidate> =
         posed.aims.iter().filter(|aim| draft.is_checked(posed, aim)).collect();
     let is_met = chosen.iter().all(|aim| aim.at_start);
@@ -113,28 +188,22 @@ pub fn TaskForm(props: &TaskFormProps) -> Html {
     let begin = |(from, words): &(u32, String)| {
         html! { <option value={from.to_string()} selected={*from == posed.from}>{ words }</option> }
     };
-    let change = |set: fn(&mut TaskDraft, String)| update_draft_callback(&draft, set);
-    let onsign = update_draft_callback(&draft, |draft, signed| draft.signed = signed);
     let missing = if is_met { ALREADY_MET } else { INCOMPLETE };
-    let text = if is_met { Question::task("", "") } else { draft.question(&chosen) };
+    let conditions: Vec<&str> = chosen.iter().map(|aim| aim.condition.as_str()).collect();
+    let question = match is_met {
+        true => Question::task("", ""),
+        false => draft.question(conditions.join(" and "), draft.means),
+    };
     html! {
         <>
-            <p class="quiet">{ ABOUT.say(language) }</p>
-            { text_field(TASK_LABEL.say(language), TASK_PLACEHOLDER.say(language), change(|draft, text| draft.text = text)) }
             <label class="ask-aim">
                 { BEGINS.say(language) }
                 <select onchange={onbegin}>{ for posed.begins.iter().map(begin) }</select>
             </label>
-            { goal_fields(language, &draft, posed, &chosen) }
-            { means_fields(language, &draft, posed, given.run.is_some()) }
-            <label class="ask-text">
-                { HINT_LABEL.say(language) }
-                <input type="text" maxlength="300" placeholder={OPTIONAL_PLACEHOLDER.say(language)}
-                    oninput={on_input_value(change(|draft, text| draft.hint = text))} />
-            </label>
-            { signature_option(language, draft.signed.as_ref(), onsign) }
+            { goal_fields(language, draft, posed, &chosen) }
+            { means_fields(language, draft, posed, given.run.is_some()) }
             if is_idle { <p class="warning" role="status">{ MET_WITHOUT_INTERVENTION.say(language) }</p> }
-            { render_question_url(given, text, &posed.start, missing.say(language)) }
+            { render_question_url(given, question, &posed.start, missing.say(language)) }
         </>
     }
 }

@@ -5,14 +5,14 @@ use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::lesson::{fetch_exercise_list, open_exercise};
 use crate::state::OpenQuestion;
-use crate::state::progress::{is_exercise_done, load_program_draft};
+use crate::state::progress::{is_exercise_done, load_program_draft, program_in};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ExerciseView, Question, phrase, say};
+use bivalent_wire::{ExerciseList, ExerciseView, Question, phrase, say};
 use yew::prelude::*;
 
 const REVISED: Phrase = phrase!(
-    "This exercise has changed since you began it. “Restore the original program” shows the new version. A solution to the earlier version still counts.",
-    "这道题在你开始作答后有过修改，点击“恢复原来的程序”可以看到新版。旧版的解答仍然有效。"
+    "This exercise has changed since you began it. “Restore the original program” shows the new version. Check your program again, because it may be graded by that version.",
+    "这道题在你开始作答后有过修改，点击“恢复原来的程序”可以看到新版。评分可能以新版为准，请重新检验你的程序。"
 );
 const OPEN_EARLIER: Phrase = phrase!("Open the earlier version", "打开旧版");
 
@@ -44,37 +44,49 @@ pub fn use_built_in_exercise(link: String) -> UseStateHandle<BuiltInExercise> {
 fn look_up(link: String, language: Language, found: UseStateSetter<BuiltInExercise>) {
     fetch_exercise_list(language, move |list| {
         let list = list.unwrap_or_default();
-        let Some(exercise) = list.with_link(&link).cloned() else { return };
-        let next = list.after(&exercise.name).find(|it| !is_exercise_done(it)).cloned();
-        let title = Some(exercise.title);
-        let mut superseded = exercise.superseded_links.iter();
-        let is_current = !exercise.superseded_links.contains(&link);
-        let begun_edition =
-            superseded.find(|it| is_current && load_program_draft(it).is_some()).cloned();
-        if exercise.link == link {
-            return found.set(BuiltInExercise { title, next, translation: None, begun_edition });
+        match list.with_link(&link) {
+            Some(exercise) if exercise.link == link => {
+                return found.set(BuiltInExercise::new(&list, exercise, &link));
+            }
+            // The comments of a program differ by language, so the other list may still have it.
+            None if program_in(&link).is_none() => return,
+            _ => {}
         }
 
         let other = match language {
             Language::English => Language::Chinese,
             Language::Chinese => Language::English,
         };
-        fetch_exercise_list(other, move |list| {
+        fetch_exercise_list(other, move |others| {
+            let original = others.as_ref().and_then(|others| others.with_link(&link));
+            let exercise = list.with_link(&link).or_else(|| list.named(&original?.name));
+            let Some(exercise) = exercise else { return };
+
             // A teacher may have reworded the exercise, and those words stay.
-            let original = list.as_ref().and_then(|list| list.named(&exercise.name));
             let is_verbatim = original.is_some_and(|original| original.link == link);
             let translation = Question::of_link(&exercise.link).ok().flatten();
             found.set(BuiltInExercise {
-                title,
-                next,
                 translation: translation.filter(|_| is_verbatim),
-                begun_edition,
+                ..BuiltInExercise::new(&list, exercise, &link)
             });
         });
     });
 }
 
 impl BuiltInExercise {
+    /// Describes an exercise of the list, which was opened by `link`.
+    fn new(list: &ExerciseList, exercise: &ExerciseView, link: &str) -> Self {
+        let mut superseded = exercise.superseded_links.iter();
+        let is_current = superseded.clone().all(|it| it != link);
+        let begun_edition = superseded.find(|it| is_current && load_program_draft(it).is_some());
+        Self {
+            title: Some(exercise.title.clone()),
+            next: list.after(&exercise.name).find(|it| !is_exercise_done(it)).cloned(),
+            translation: None,
+            begun_edition: begun_edition.cloned(),
+        }
+    }
+
     /// Returns the question with its words in the page's language.
     pub fn translate(&self, asked: &OpenQuestion) -> OpenQuestion {
         let mut asked = asked.clone();

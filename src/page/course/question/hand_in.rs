@@ -5,6 +5,7 @@ use crate::components::CopyField;
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::OpenQuestion;
+use crate::state::progress;
 use crate::state::worksheet::OpenWorksheet;
 use bivalent_wire::fragment::seal;
 use bivalent_wire::phrase;
@@ -18,28 +19,34 @@ const LINK: Phrase = phrase!("The link to hand in", "要提交的链接");
 const NAME_FIRST: Phrase =
     phrase!("Fill this in to get the link to hand in.", "填写之后，就会出现要提交的链接。");
 const KEEP_LINK: Phrase = phrase!(
-    "The link has your name and all your solutions so far. Keep it: opening it restores them. Browsers may delete saved progress, Safari after seven days.",
-    "链接包含你的姓名和目前的全部解答。请保存它：打开即可恢复解答。浏览器可能会删除已保存的进度，Safari 七天后就会删除。"
+    "The link has your name and all your solutions so far. Keep it: it can restore them in any browser. Browsers may delete saved progress, Safari after seven days.",
+    "链接包含你的姓名和目前的全部解答。请保存它：在任何浏览器里都能用它恢复解答。浏览器可能会删除已保存的进度，Safari 七天后就会删除。"
 );
+const EARLIER_PROGRAM: Phrase = phrase!(
+    "The link holds the program that was last accepted, without your later edits.",
+    "链接里是最近一次通过检验的程序，不含你之后的修改。"
+);
+const EARLIER_RUN: Phrase = phrase!(
+    "You have solved this task before, and the link holds that solution.",
+    "你之前完成过这个任务，链接里是那次的解答。"
+);
+const SHOW_EARLIER: Phrase = phrase!("Show it in a new tab", "在新标签页中查看");
 
 #[derive(PartialEq, Properties)]
 pub struct HandInProps {
     pub asked: OpenQuestion,
     /// The worksheet that contains the question, if any.
     pub worksheet: Option<OpenWorksheet>,
+    /// True if the open task's solution is not the one on the screen.
+    pub is_earlier: bool,
 }
 
 /// The name field and the button that copies the link, once there is something to hand in.
 #[component]
 pub fn HandIn(props: &HandInProps) -> Html {
     let language = use_page_context().language;
-    let HandInProps { asked, worksheet } = props;
-    let by = use_state_eq(|| {
-        let submitted = asked.question.solution.as_ref().map(|solution| solution.by.clone());
-        submitted
-            .or_else(|| browser::load_local(browser::SIGNATURE_STORAGE_KEY))
-            .unwrap_or_default()
-    });
+    let HandInProps { asked, worksheet, is_earlier } = props;
+    let by = use_state_eq(progress::load_name);
     let name = by.trim();
     let (label, link) = match worksheet {
         Some(sheet) => (sheet.name_label(), sheet.submission_url(name)),
@@ -51,14 +58,24 @@ pub fn HandIn(props: &HandInProps) -> Html {
         let by = by.setter();
         Callback::from(move |event: InputEvent| {
             if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-                browser::save_local(browser::SIGNATURE_STORAGE_KEY, &field.value());
+                progress::save_name(&field.value());
                 by.set(field.value());
             }
         })
     };
     let note = if needs_name { Some(NAME_FIRST) } else { worksheet.as_ref().map(|_| KEEP_LINK) };
+    let earlier = asked.submission_url(name).filter(|_| *is_earlier).map(|solution| {
+        let text = if asked.asks_for_program() { EARLIER_PROGRAM } else { EARLIER_RUN };
+        html! {
+            <p>
+                { text.say(language) }{ language.gap() }
+                <a href={browser::page_url() + &seal(&solution)} target="_blank">{ SHOW_EARLIER.say(language) }</a>
+            </p>
+        }
+    });
     html! {
         <div class="hand-in">
+            <div class="hand-in-version" role="status">{ earlier }</div>
             <label class="ask-text">
                 { label.unwrap_or_else(|| NAME.say(language).to_owned()) }
                 <input type="text" maxlength="100" value={(*by).clone()} {oninput} />

@@ -2,11 +2,12 @@
 
 use crate::components::{icons, render_success_status};
 use crate::context::use_page_context;
+use crate::course::attempt::use_attempt_result;
 use crate::state::{CourseAction, OpenQuestion};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Answer, ChecklistItem, Command, TaskChecklist, TaskSpec, VerdictStatus};
-use bivalent_wire::{phrase, say};
+use bivalent_wire::{phrase, say, without_question};
 use yew::prelude::*;
 
 const HINT: Phrase = phrase!("Hint", "提示");
@@ -18,6 +19,8 @@ const EDIT: Phrase = phrase!(
     "Edit the program, then click “Find a counterexample”.",
     "修改程序，然后点击“寻找反例”。"
 );
+const GRADING: Phrase = phrase!("Checking the program…", "正在检验程序……");
+const NOT_SOLVED: Phrase = phrase!("Not solved.", "未完成。");
 
 #[derive(PartialEq, Properties)]
 pub struct TaskSectionProps {
@@ -25,20 +28,21 @@ pub struct TaskSectionProps {
     pub task: TaskSpec,
     /// The URL of the open document, or `None` while it is still computing.
     pub link: Option<AttrValue>,
+    pub is_solved: bool,
 }
 
 #[component]
 pub fn TaskSection(props: &TaskSectionProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
-    let TaskSectionProps { asked, task, link } = props;
+    let TaskSectionProps { asked, task, link, is_solved } = props;
     let is_program = task.means.program.is_some();
 
     // The checklist of a program takes a whole run to compute, and depends only on its code.
     let code =
         |link: &AttrValue| Some(LinkFragment::read(link).ok()?.field("code")?.to_owned().into());
     let subject = link.as_ref().filter(|_| is_program).and_then(code).or(link.clone());
-    let TaskChecklist { goals, rules, refused, .. } = use_checklist(&asked.link, subject);
+    let TaskChecklist { goals, rules, refused, .. } = use_checklist(&asked.opened, subject);
     let has_hint = use_state_eq(|| false);
     let session = page.session.clone();
     let shown = has_hint.clone();
@@ -46,7 +50,7 @@ pub fn TaskSection(props: &TaskSectionProps) -> Html {
     let onhint = Callback::from(move |_: MouseEvent| shown.set(true));
     html! {
         <>
-            if asked.solved.is_some() {
+            if *is_solved {
                 { render_success_status(language, true) }
             } else {
                 { checks(if is_program { PROGRAM_GOAL } else { GOAL }, &goals, language) }
@@ -68,6 +72,36 @@ pub fn TaskSection(props: &TaskSectionProps) -> Html {
                     }
                 </p>
             }
+        </>
+    }
+}
+
+/// The result of a solution that was handed in. What the visitor then does in its run changes nothing.
+#[component]
+pub fn HandedInResult(TaskSectionProps { asked, link, is_solved, .. }: &TaskSectionProps) -> Html {
+    let language = use_page_context().language;
+    let is_program = asked.asks_for_program();
+
+    let program = is_program.then(|| without_question(&asked.opened).to_owned());
+    let graded = use_attempt_result(program, Some(asked.link.clone()), language);
+    let subject = (link.is_some() && !is_program).then(AttrValue::default);
+    let TaskChecklist { goals, rules, refused, .. } = use_checklist(&asked.opened, subject);
+
+    let why = match graded {
+        Some(Ok(())) => return render_success_status(language, true),
+        Some(Err(why)) => Some(why),
+        None if is_program => {
+            return html! { <p class="quiet" role="status">{ GRADING.say(language) }</p> };
+        }
+        None if *is_solved => return render_success_status(language, true),
+        None if link.is_none() || goals.is_empty() => return Html::default(),
+        None => refused,
+    };
+    html! {
+        <>
+            <p class="warning" role="status"><b>{ NOT_SOLVED.say(language) }</b>{ language.gap() }{ why }</p>
+            { checks(GOAL, &goals, language) }
+            { checks(CONDITIONS, &rules, language) }
         </>
     }
 }

@@ -15,7 +15,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::manual::{ManualPage, manual_links};
 use crate::platform::browser;
 use crate::state::drafts::Draft;
-use crate::state::{LayoutAction, progress};
+use crate::state::{CourseAction, LayoutAction, progress};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::ViewKind;
@@ -88,6 +88,9 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
     use_effect_with(program.source.clone(), {
         let editor = editor.clone();
         move |source| editor.sync_with_running_program(source)
+    });
+    use_effect_with((page.session.clone(), diagnostics.is_some()), |(session, has_errors)| {
+        session.dispatch(CourseAction::SetProgramErrors(*has_errors))
     });
     use_effect_with((), {
         let editor = editor.clone();

@@ -84,6 +84,7 @@ impl Grading {
 
     /// Gives the reason, and then plays the run that fails, if there is one.
     fn refuse(&self, TaskAttempt { refused, failure, .. }: TaskAttempt) {
+        self.session.dispatch(CourseAction::Refuse);
         let status = SearchStatus::Refused(refused.unwrap_or_default());
         self.report(status.clone());
 
