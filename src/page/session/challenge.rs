@@ -243,8 +243,12 @@ impl SessionHandle {
         open(if introduces { ChallengeStage::Introduction } else { ChallengeStage::Attempt });
         if introduces || !challenge.waits && can_play {
             // Playback needs the view, which is shown after this returns.
-            let session = self.clone();
-            self.send_request_then(Command::Seek { step: 0 }, move |_| session.play_from(None));
+            let (session, history_entry) = (self.clone(), self.screen_entry());
+            self.send_request_then(Command::Seek { step: 0 }, move |_| {
+                if session.screen_entry() == history_entry {
+                    session.play_from(None);
+                }
+            });
         }
     }
 

@@ -84,7 +84,7 @@ pub fn HandedInResult(TaskSectionProps { asked, link, is_solved, .. }: &TaskSect
 
     let program = is_program.then(|| without_question(&asked.opened).to_owned());
     let graded = use_attempt_result(program, Some(asked.link.clone()), language);
-    let subject = (link.is_some() && !is_program).then(AttrValue::default);
+    let subject = link.is_some().then(AttrValue::default);
     let TaskChecklist { goals, rules, refused, .. } = use_checklist(&asked.opened, subject);
 
     let why = match graded {
@@ -100,7 +100,7 @@ pub fn HandedInResult(TaskSectionProps { asked, link, is_solved, .. }: &TaskSect
     html! {
         <>
             <p class="warning" role="status"><b>{ NOT_SOLVED.say(language) }</b>{ language.gap() }{ why }</p>
-            { checks(GOAL, &goals, language) }
+            { checks(if is_program { PROGRAM_GOAL } else { GOAL }, &goals, language) }
             { checks(CONDITIONS, &rules, language) }
         </>
     }
