@@ -15,5 +15,6 @@ mod program_results;
 mod proofs;
 mod series;
 mod shipped_programs;
+mod stopped_clock;
 mod ticks;
 mod valency;

@@ -17,6 +17,7 @@
 //! | `random` | guided random runs |
 //! | `rounds` | the exhaustive rounds, and the turns of a program's proof |
 //! | `progress` | the checks of a program for deadlocks and missed goals |
+//! | `stopped_clock` | the second search of a program that calls `now()` |
 //! | `liveness` | the liveness checks of built-in protocols, and traps |
 //! | `simulation` | the rounds that run on the simulator |
 //! | `delays` | the simulated runs of a program with slow messages |
@@ -46,6 +47,7 @@ mod report;
 mod rounds;
 mod scope;
 mod simulation;
+mod stopped_clock;
 mod suggestions;
 mod timing;
 mod values;
@@ -171,7 +173,33 @@ impl<'a> Driver<'a> {
         round: SearchRound,
         language: Language,
     ) -> Result<RoundResult, Phrase> {
-        let searched = match round {
+        let mut result = self.search_round(paused, sought, round, language)?;
+
+        let second = match round {
+            _ if sought != SearchTarget::Violation => None,
+            SearchRound::Delays | SearchRound::MoreDelays => None,
+            // No turn follows that of a proof which has ended.
+            SearchRound::Proof { faults, .. } if paused.is_none() => {
+                Some(SearchRound::Proof { faults, work: u32::MAX })
+            }
+            _ => Some(round),
+        };
+        if let Some(round) = second {
+            self.add_failure_with_stopped_clock(&mut result, |stopped| {
+                stopped.search_round(&mut None, sought, round, language)
+            });
+        }
+        Ok(self.completed(result, language))
+    }
+
+    fn search_round(
+        &self,
+        paused: &mut Option<PausedProof>,
+        sought: SearchTarget,
+        round: SearchRound,
+        language: Language,
+    ) -> Result<RoundResult, Phrase> {
+        Ok(match round {
             SearchRound::Simulated { nth, limits, drops_assumptions } => {
                 let mut result = self.simulated_round(nth, limits, drops_assumptions, language);
                 result.finding = result.finding.or_else(|| self.find_trap(nth, limits, language));
@@ -191,8 +219,7 @@ impl<'a> Driver<'a> {
             SearchRound::Random { limits, from, work, .. } => {
                 self.random_round(self.query(sought, limits), from, work, language)?
             }
-        };
-        Ok(self.completed(searched, language))
+        })
     }
 
     /// Adds the scope, and all that the program's processes have observed, to the result of a round.

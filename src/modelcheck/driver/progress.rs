@@ -85,6 +85,13 @@ impl Driver<'_> {
         let outcomes = std::mem::take(&mut table.properties);
         let mut result = RoundResult { outcomes, ..RoundResult::default() };
         self.check_progress(query, options, &mut result, language);
+        self.clone().with_limits(options.limits).add_failure_with_stopped_clock(
+            &mut result,
+            |stopped| {
+                let query = stopped.query(query.sought, query.faults);
+                stopped.proof_round(&mut None, query, u64::MAX, language)
+            },
+        );
 
         table.properties = result.outcomes;
         if self.has_read_clock() {
