@@ -41,10 +41,13 @@ fn assert_has(printed: &str, expected: &[&str]) {
 #[test]
 fn deadlock_gets_no_tick_from_any_command() {
     let folder = folder_with("deadlock", DEADLOCK);
-    for line in
-        [EXPLORE, "explore a.py --timeouts 0", "export a.py -o a.svg", "markdown a.md --out b"]
-    {
-        let printed = folder.run(line, 0);
+    for (line, code) in [
+        (EXPLORE, 1),
+        ("explore a.py --timeouts 0", 1),
+        ("export a.py -o a.svg", 0),
+        ("markdown a.md --out b", 0),
+    ] {
+        let printed = folder.run(line, code);
         assert_has(&printed, &["It can deadlock.", "line 16"]);
         assert!(!printed.contains('✓'), "{printed}");
     }
@@ -71,7 +74,7 @@ fn cycle_of_waits_counts_after_a_restart() {
         assert!(REBUILD.contains(old), "{old}");
         let folder = folder_with("cycle", &(REBUILD.replace(old, new) + &helper));
         let line = "explore a.py --crashes 1 --timeouts 2 --require-proof";
-        let (code, expected) = if deadlocks { (4, "It can deadlock.") } else { (0, "✓") };
+        let (code, expected) = if deadlocks { (1, "It can deadlock.") } else { (0, "✓") };
         assert_has(&folder.run(line, code), &[expected]);
     }
 }
@@ -203,7 +206,7 @@ fn search_in_which_no_timer_fires_is_no_proof() {
 #[test]
 fn require_proof_succeeds_only_with_a_tick() {
     let correct = OVERDRAFT.replace("if locked:", "if True:");
-    for (program, code) in [(&*correct, 0), (OVERDRAFT, 1), (DEADLOCK, 4), ("", 4)] {
+    for (program, code) in [(&*correct, 0), (OVERDRAFT, 1), (DEADLOCK, 1), ("", 4)] {
         folder_with("proof", program).run("explore a.py --timeouts 3 --require-proof", code);
     }
 }

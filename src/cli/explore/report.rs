@@ -74,7 +74,9 @@ impl SearchReport {
 
         let summary = self.summarize(run, language);
         let fails = seeks_violation && summary.conclusion == Conclusion::Refuted || prior.is_some();
-        let code = if fails { VIOLATED } else { 0 };
+        let cause = self.status.stuck_cause.as_ref();
+        let has_deadlock = cause.is_some_and(|it| it.deadlock_line.is_some());
+        let code = if fails || has_deadlock { VIOLATED } else { 0 };
         let lacks_proof = arguments.require_proof && summary.conclusion != Conclusion::Verified;
 
         let evidence =
