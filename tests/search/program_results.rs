@@ -94,6 +94,77 @@ fn value_is_told_from_equal_ones_on_its_way() {
     }
 }
 
+/// Returns a program in which p0 runs `start`, and p1 collects the items that it gets.
+fn collector(start: &str, is_bad: &str) -> String {
+    format!(
+        "AMOUNTS = [60, 70]\ngot = []\n\
+         def on_start():\n    if me == 0:\n        {start}\n\
+         def on_put(sender, item):\n    got.append(item)\n\
+         def put(item):\n    send(1, 'put', item)\n\
+         def never_bad(processes):\n    items = processes[1].got\n    return {is_bad}\n"
+    )
+}
+
+#[test]
+fn code_that_uses_every_item_picks_none() {
+    for start in [
+        "for x in [60, 70]: send(1, 'put', x)",
+        "for x in AMOUNTS: put(x)",
+        "for x in sorted([70, 60]): put(x)",
+        "for i, x in enumerate(AMOUNTS): put(x)",
+        "for x in {60: 0, 70: 0}: put(x)",
+        "for i in range(2): put(AMOUNTS[i])",
+        "[put(x) for x in AMOUNTS]",
+        "a, b = AMOUNTS; put(a); put(b)",
+        "put(min(AMOUNTS)); put(max(AMOUNTS))",
+        "x = [60, 70]; put(x.pop(0)); put(x.pop(0))",
+    ] {
+        let lines = explain(&collector(start, "sum(items) > 100"), "").join("\n");
+        assert!(!lines.contains("picks"), "{start}: {lines}");
+        for amount in [60, 70] {
+            assert!(lines.contains(&format!("p0 sends put({amount}) to p1")), "{start}: {lines}");
+        }
+    }
+}
+
+#[test]
+fn literal_in_a_message_is_sent_and_not_created() {
+    for (start, is_created) in [
+        ("send(1, 'put', 70)", false),
+        ("send(1, 'put', item=70)", false),
+        ("send(others, 'put', 70)", false),
+        ("put(70)", false),
+        ("put(AMOUNTS[1])", false),
+        ("for x in [70]: put(x)", false),
+        ("put(70 + me)", true),
+    ] {
+        let lines = explain(&collector(start, "70 in items"), "").join("\n");
+        assert_eq!(lines.contains("creates"), is_created, "{start}: {lines}");
+        assert!(is_created || lines.contains("p0 sends put(70) to p1"), "{start}: {lines}");
+    }
+}
+
+#[test]
+fn short_list_is_named_whole_and_once() {
+    for is_bad in [
+        "len(items) == 2 and items != [60, 65, 70]",
+        "len(items) == 2 and items[1] > items[0]",
+        "len(items) == 2 and items[0] == 60",
+        "sum(items) > 100",
+        "70 in items",
+        "any(x > 65 for x in items)",
+    ] {
+        let source = collector("for x in AMOUNTS: put(x)", is_bad);
+        let violation = view(&source, "next.0-1;next.0-2", English).script.violation.expect(is_bad);
+        assert_eq!(violation.cause.as_deref(), Some("p1 has got = [60, 70]"), "{is_bad}");
+        let check = violation.data_flow.and_then(|flow| flow.check).expect(is_bad).text;
+        assert!(check.ends_with("`p1.got` is [60, 70].") && !check.contains("got["), "{check}");
+    }
+
+    let source = collector("for x in range(100, 120): put(x)", "len(items) > 19 and 119 in items");
+    assert!(explain(&source, "")[0].contains("] = 119"), "a long list is named by its item");
+}
+
 #[test]
 fn restart_names_the_lost_variable() {
     let source = r#"crashes: assume = 1, "recover"

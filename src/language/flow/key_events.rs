@@ -3,6 +3,7 @@
 use super::provenance::Part;
 use super::{FlowGraph, Node, NodeId, Role, Source, Witness};
 use crate::diagnostic::SourceLocation;
+use crate::library::Builtin;
 use crate::parse::Storage;
 use crate::process::Message;
 use crate::value::Value;
@@ -78,9 +79,11 @@ impl FlowGraph {
             })
         };
         let picks: Vec<_> = match &trails[..] {
-            [a, b] if a.value != b.value => {
-                [self.pick(a, b), self.pick(b, a)].into_iter().flatten().collect()
-            }
+            [a, b] if a.value != b.value => match [self.pick(a, b), self.pick(b, a)] {
+                // A process that goes on with both values has dropped neither.
+                [Some(one), Some(other)] if one.process == other.process => Vec::new(),
+                picks => picks.into_iter().flatten().collect(),
+            },
             _ => Vec::new(),
         };
         let mut all =
@@ -126,14 +129,7 @@ impl FlowGraph {
         stores: &[NodeId],
         last: u32,
     ) -> Vec<Vec<KeyEvent>> {
-        let first_send = |trail: &Trail<'_>| {
-            trail
-                .chain
-                .windows(2)
-                .rev()
-                .find_map(|it| self.send(it[1].node, self.nodes[it[0].node].process))
-        };
-        let mut rounds = vec![trails.iter().filter_map(first_send).collect()];
+        let mut rounds = vec![trails.iter().filter_map(|it| self.first_send(it)).collect()];
         let mut steps: Vec<_> =
             stores.iter().flat_map(|id| self.enabling_steps(*id)).chain([last]).collect();
         for _ in 0..MAX_HOPS {
@@ -143,6 +139,12 @@ impl FlowGraph {
             rounds.push(sends);
         }
         rounds
+    }
+
+    /// Returns the first message that carried the value of a trail.
+    fn first_send(&self, trail: &Trail<'_>) -> Option<KeyEvent> {
+        let mut hops = trail.chain.windows(2).rev();
+        hops.find_map(|it| self.send(it[1].node, self.nodes[it[0].node].process))
     }
 
     /// Returns the step of a store and, if it waited for a quorum as in `len(votes) >= majority`, the
@@ -306,7 +308,8 @@ impl FlowGraph {
     fn creation(&self, trail: &Trail<'_>) -> Option<KeyEvent> {
         let value = trail.value.clone();
         let is_constant = |it: &&Part| matches!(self.nodes[it.node].role, Role::Initial(index) if self.is_constant(index));
-        let id = trail.chain.iter().rfind(|it| !is_constant(it))?.node;
+        let position = trail.chain.iter().rposition(|it| !is_constant(&it))?;
+        let id = trail.chain[position].node;
         match self.nodes[id].role {
             Role::Initial(index) => {
                 Some(self.event(
@@ -318,8 +321,43 @@ impl FlowGraph {
             Role::Argument(ref name) => Some(self.event(id, FlowEvent::Gets(name.clone(), value))),
             Role::Forge(_) => self.send(id, 0),
             _ if matches!(value, Value::Bool(_) | Value::None) => None,
+            _ if self.is_literal(id) && self.is_sent_unnamed(&trail.chain[..position]) => {
+                self.first_send(trail)
+            }
             _ => Some(self.event(id, FlowEvent::Creates(value))),
         }
+    }
+
+    /// True if the program's text contains the value of a node, or names it as a constant.
+    fn is_literal(&self, id: NodeId) -> bool {
+        let node = &self.nodes[id];
+        match (&node.role, &node.source) {
+            (Role::Initial(index), _) => self.is_constant(*index),
+            (Role::Expression, Source::Created) => node.operands.is_empty(),
+            (Role::Expression, Source::Copy(from)) => self.is_literal(*from),
+            (Role::Expression, Source::Items | Source::Pairs)
+                if node.value.as_record().is_none() =>
+            {
+                node.operands.iter().all(|it| self.is_literal(*it))
+            }
+            _ => false,
+        }
+    }
+
+    /// True if a new value goes into a message, without being assigned on its own or stored first.
+    /// `copies` are its later parts, the last one first.
+    fn is_sent_unnamed(&self, copies: &[Part]) -> bool {
+        let is_assigned = copies.last().is_some_and(|Part { node, path }| {
+            let Node { source, role, at, .. } = &self.nodes[*node];
+            let is_assignment = matches!(source, Source::Among) && !matches!(role, Role::Call(_));
+            is_assignment && path.is_empty() && !at.is_generated()
+        });
+        let mut nodes = copies.iter().rev().map(|it| &self.nodes[it.node]);
+        let end = nodes.find(|it| match it.role {
+            Role::Store(variable, _) => !self.program.variables[variable].is_generated,
+            _ => matches!(it.role, Role::Send(_)),
+        });
+        !is_assigned && end.is_some_and(|it| matches!(it.role, Role::Send(_)))
     }
 
     fn message(&self, id: NodeId) -> Option<Message> {
@@ -357,7 +395,9 @@ impl FlowGraph {
                 Source::Among => &node.operands,
                 _ => &[],
             };
-            self.holds(options, dropped) && !self.holds(&[it.node], dropped)
+            self.holds(options, dropped)
+                && !self.holds(&[it.node], dropped)
+                && !self.goes_on_with(dropped, options, node.step)
         });
         // A loop takes each item in turn, so the step's last selection is the real one.
         let first = picks.next()?;
@@ -366,6 +406,30 @@ impl FlowGraph {
             .last()
             .unwrap_or(first);
         Some(self.event(found.node, FlowEvent::Picks(kept.value.clone(), dropped.value.clone())))
+    }
+
+    /// True if a step takes the value of a trail from `options`, and sends it, outputs it or leaves
+    /// it in a variable.
+    fn goes_on_with(&self, trail: &Trail<'_>, options: &[NodeId], step: u32) -> bool {
+        use Builtin::{Decide, Deliver, Respond, Submit};
+        let Some(&first) = options.iter().min() else { return false };
+        let later = (first..).zip(&self.nodes[first..]).take_while(|(_, it)| it.step <= step);
+
+        let (mut outputs, mut last_stores) = (Vec::new(), BTreeMap::new());
+        for (id, node) in later.take_while(|_| self.spend(1)) {
+            match node.role {
+                Role::Send(_) => outputs.push(id),
+                Role::Call(Decide | Deliver | Respond | Submit) => outputs.extend(&node.operands),
+                Role::Store(variable, _) if !self.program.variables[variable].is_generated => {
+                    last_stores.insert(variable, id);
+                }
+                _ => {}
+            }
+        }
+        outputs.extend(last_stores.into_values());
+
+        let mut uses = self.occurrences(&outputs, trail.value).into_iter();
+        uses.any(|part| self.provenance(part).any(|it| options.contains(&it.node)))
     }
 
     /// Returns the first write that removes a value from a collection on disk, or from one that the

@@ -20,11 +20,24 @@ pub struct Witness {
     /// The subscripts and fields that lead from the variable to the value: `[0].term`.
     pub subscripts: String,
     pub value: Value,
+    /// The subscripts and the value of the outermost short list that contains the value, if one does.
+    short_list: Option<(String, Value)>,
     /// The value of the whole variable.
     pub whole: Value,
     /// The step that last wrote the variable, or that made the call.
     pub written: Option<u32>,
     pub(super) part: Part,
+}
+
+impl Witness {
+    /// Returns the expression and the value by which to name the witness. An item cannot show what
+    /// its list lacks, so a short list is named whole.
+    pub fn named(&self) -> (String, &Value) {
+        match &self.short_list {
+            Some((subscripts, list)) => (format!("{}{subscripts}", self.name), list),
+            None => (format!("{}{}", self.name, self.subscripts), &self.value),
+        }
+    }
 }
 
 /// The comparison that decided a property.
@@ -222,7 +235,12 @@ impl FlowGraph {
         };
         // An item of a set and a key of a dict have no subscript, so their collection is named.
         let (mut subscripts, mut value) = (String::new(), &node.value);
+        let mut short_list = None;
         for index in &part.path {
+            let is_list = matches!(value, Value::List(_));
+            if short_list.is_none() && is_list && !value.to_short_string().ends_with('…') {
+                short_list = Some((subscripts.clone(), value.clone()));
+            }
             subscripts += &match value {
                 _ if let Some((class, _)) = value.as_record() => {
                     format!(".{}", class.names[*index])
@@ -241,6 +259,7 @@ impl FlowGraph {
             name: variable.name.clone(),
             subscripts,
             value,
+            short_list,
             whole,
             written,
             part,
@@ -259,6 +278,7 @@ impl FlowGraph {
                 name: function.to_owned(),
                 subscripts: String::new(),
                 value,
+                short_list: None,
                 whole,
                 written: Some(node.step),
                 part: Part::whole(*id),

@@ -4,6 +4,7 @@ use bivalent_engine::sim::ProcessId;
 use bivalent_language::{Comparison, Finding, FlowEvent, Message, Value, Witness, answered_kind};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list, verbatim};
+use std::collections::BTreeSet;
 
 /// The maximum number of values in a sentence.
 const MAX_VALUES: usize = 6;
@@ -24,9 +25,10 @@ pub fn headline(finding: &Finding, language: Language) -> Option<String> {
         ));
     }
     let mut clauses: Vec<(Vec<ProcessId>, String)> = Vec::new();
-    for own in finding.witnesses.chunk_by(|a, b| a.process == b.process) {
-        let value = |it: &Witness| {
-            verbatim(format!("{}{} = {}", it.name, it.subscripts, it.value.to_short_literal()))
+    for own in distinct(&finding.witnesses).chunk_by(|a, b| a.process == b.process) {
+        let value = |it: &&Witness| {
+            let (name, value) = it.named();
+            verbatim(format!("{name} = {}", value.to_short_literal()))
         };
         let (p, values) =
             (ProcessId(own[0].process), list(language, own.iter().take(MAX_CLAUSES).map(value)));
@@ -47,16 +49,22 @@ pub fn headline(finding: &Finding, language: Language) -> Option<String> {
     (!all.is_empty()).then(|| all.join(&say!(language, "; ", "；")))
 }
 
+/// Returns one witness for each name, since all items of a short list have the same.
+fn distinct(witnesses: &[Witness]) -> Vec<&Witness> {
+    let mut names = BTreeSet::new();
+    witnesses.iter().filter(|it| names.insert((it.process, it.named().0))).collect()
+}
+
 /// States the deciding comparison and the values that the property read.
 pub fn describe_check(finding: &Finding, language: Language) -> String {
-    let value = |Witness { process, name, subscripts, value, .. }: &Witness| {
-        let variable = verbatim(format!("{name}{subscripts}"));
-        let value = verbatim(value.to_short_literal());
+    let value = |it: &&Witness| {
+        let (process, (variable, value)) = (it.process, it.named());
+        let (variable, value) = (verbatim(variable), verbatim(value.to_short_literal()));
         say!(language, "`p{process}.{variable}` is {value}", "`p{process}.{variable}` 为 {value}")
     };
-    let mut values: Vec<_> = finding.witnesses.iter().take(MAX_VALUES).map(value).collect();
-    values.dedup();
-    values.extend((finding.witnesses.len() > MAX_VALUES).then(|| "…".to_owned()));
+    let witnesses = distinct(&finding.witnesses);
+    let mut values: Vec<_> = witnesses.iter().take(MAX_VALUES).map(value).collect();
+    values.extend((witnesses.len() > MAX_VALUES).then(|| "…".to_owned()));
     let (line, values) = (finding.line, values.join(&say!(language, ", ", "，")));
     let text = finding.comparison.as_ref().map_or_else(String::new, |check| verbatim(&check.text));
     match &finding.comparison {
