@@ -22,7 +22,7 @@ use crate::references::ReferenceIndex;
 use crate::show::Shown;
 use crate::value::Value;
 use crate::variables::Variables;
-use crate::warnings::find_warnings;
+use crate::warnings::{find_warnings, ineffective_properties};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -221,10 +221,11 @@ pub fn compile(source: &str) -> Result<Arc<Program>, Vec<Diagnostic>> {
         variable.order_use = order_use;
     }
 
-    program.warnings.extend(differences);
+    let ineffective = ineffective_properties(&program, &uses);
+    program.warnings.extend(differences.into_iter().chain(ineffective));
     program.differs_from_python = !program.warnings.is_empty();
     program.difference_line = program.warnings.iter().map(|warning| warning.at.line).min();
-    program.warnings = find_warnings(&program, &uses);
+    program.warnings = find_warnings(&program);
     calls::rewrite(&mut program);
     let program = Arc::new(program);
     program.labels.get_or_init(|| read_labels(&program));

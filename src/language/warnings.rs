@@ -4,22 +4,26 @@ use crate::ast::{Block, ExpressionKind, Function, StatementKind, all_statements}
 use crate::diagnostic::{Diagnostic, diagnostic};
 use crate::faults::declaration_warnings;
 use crate::lexer::MAX_DIAGNOSTICS;
-use crate::parse::ReferenceKind;
+use crate::parse::{Reference, ReferenceKind};
 use crate::program::{Program, TemporalOperator, property_operator};
 use crate::references::ReferenceIndex;
 use crate::value::Value;
 
-/// Returns the warnings that the program has so far and all others, in source order.
-pub fn find_warnings(program: &Program, uses: &ReferenceIndex) -> Vec<Diagnostic> {
+/// Returns the warnings about properties that check nothing. They withhold the tick.
+pub fn ineffective_properties(program: &Program, uses: &ReferenceIndex) -> Vec<Diagnostic> {
     let warn = |(index, function): (usize, &Function)| match property_operator(
         function,
         uses.called[index],
     ) {
         Some(operator) => missing_result(function, operator),
-        None => uncalled_property(function, index, uses),
+        None => uncalled_property(program, index, uses),
     };
-    let mut all: Vec<_> = program.functions.iter().enumerate().filter_map(warn).collect();
-    all.extend(declaration_warnings(program));
+    program.functions.iter().enumerate().filter_map(warn).collect()
+}
+
+/// Returns the warnings that the program has so far and those about its declarations, in source order.
+pub fn find_warnings(program: &Program) -> Vec<Diagnostic> {
+    let mut all = declaration_warnings(program);
     all.extend(program.warnings.iter().cloned());
     all.sort();
     all.dedup_by(|a, b| a.at.line == b.at.line && a.has_same_message(b));
@@ -59,23 +63,23 @@ fn missing_result(function: &Function, operator: TemporalOperator) -> Option<Dia
     }
 }
 
-fn uncalled_property(
-    function: &Function,
-    index: usize,
-    uses: &ReferenceIndex,
-) -> Option<Diagnostic> {
-    let at = function.at;
-    let name = &function.name;
+fn uncalled_property(program: &Program, index: usize, uses: &ReferenceIndex) -> Option<Diagnostic> {
+    let Function { at, name, parameters, .. } = &program.functions[index];
+    if name.starts_with("on_") || uses.called[index] {
+        return None;
+    }
+
     let lowercase = name.to_ascii_lowercase();
-    let is_like_property = function.parameters == ["processes"]
-        || ["never", "always", "eventually", "leads_to", "reachable"]
-            .iter()
-            .any(|word| lowercase.starts_with(word))
-        || uses
-            .in_function(index)
-            .iter()
-            .any(|one| matches!(one.kind, ReferenceKind::Attribute(_)));
-    (is_like_property && !name.starts_with("on_") && !uses.called[index]).then(|| {
+    let prefixes = ["never", "always", "eventually", "leads_to", "reachable"];
+    let reads_process = |one: &&Reference| match &one.kind {
+        ReferenceKind::Attribute(name) => program.variables.iter().any(|it| it.name == *name),
+        _ => false,
+    };
+    let is_like_property = *parameters == ["processes"]
+        || prefixes.iter().any(|prefix| lowercase.starts_with(prefix))
+        || parameters.len() == 1 && uses.reached_from(index).iter().any(reads_process);
+    is_like_property.then(|| {
+        let at = *at;
         diagnostic!(
             at,
             "`{name}` is never called, so it is not checked. A property takes `processes`, and its name begins with `never_`, `always_`, `eventually_`, `leads_to_` or `reachable_`.",

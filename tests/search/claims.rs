@@ -408,7 +408,7 @@ fn program_that_differs_from_python_gets_no_tick() {
     for (line, expected) in [
         ("for key in {k, 8}: got.append(key)", "not_proved"),
         ("got.append(float('inf'))", "not_proved"),
-        ("got.append(k)\ndef unused(processes):\n    return True", "holds"),
+        ("got.append(k)\ndef unused(processes):\n    return True", "not_proved"),
     ] {
         let source = GAP.replace("[2]", "[3]").replace("got.append(k)", line);
         assert!(!session(&source, "").program_warnings(English).is_empty(), "{line}");

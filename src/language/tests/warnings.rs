@@ -9,7 +9,7 @@ fn find_warnings(source: &str) -> String {
 }
 
 #[test]
-fn ineffective_properties_are_reported_with_their_line() {
+fn ineffective_property_withholds_the_tick_and_names_its_line() {
     let condition = "any(p.x for p in processes)";
     for (function, expected) in [
         (format!("never_x(processes):\n    {condition}"), "`never_x` returns nothing"),
@@ -19,9 +19,15 @@ fn ineffective_properties_are_reported_with_their_line() {
         (format!("at_most_one(processes):\n    return {condition}"), "is never called"),
         ("safe(nodes):\n    return nodes[0].x".to_owned(), "`safe` is never called"),
         ("Never_x(nodes):\n    return False".to_owned(), "`Never_x` is never called"),
+        (format!("nevr_x(processes):\n    return {condition}"), "`nevr_x` is never called"),
+        ("allways_x(nodes):\n    return first(nodes)".to_owned(), "is never called"),
+        ("leads_to_x(nodes):\n    return True, True".to_owned(), "is never called"),
     ] {
-        let rest = "def always_fine(processes):\n    return True\n";
-        let output = find_warnings(&format!("x = 0\ndef {function}\n{rest}"));
+        let rest =
+            "def first(ps):\n    return ps[0].x\ndef always_fine(ps):\n    return first(ps)\n";
+        let source = format!("x = 0\ndef {function}\n{rest}");
+        assert_eq!(compile(&source).map(|it| it.difference_line), Ok(Some(2)), "{function}");
+        let output = find_warnings(&source);
         assert!(output.starts_with("line 2,") && output.contains(expected), "{function}: {output}");
     }
 }
@@ -33,6 +39,7 @@ fn effective_properties_and_helpers_get_no_warning() {
         "def never_x(processes):\n    assert not processes[0].x",
         "def some(processes):\n    return processes[0].x\ndef never_x(ps):\n    return some(ps)",
         "def unused(number):\n    return number",
+        "Entry = namedtuple('Entry', 'term')\ndef unused(entry):\n    return entry.term",
     ] {
         assert_eq!(find_warnings(&format!("x = 0\n{functions}\n")), "", "{functions}");
     }
